@@ -9,24 +9,24 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-1855f605
+  name: redis-config-3e82579b
 data:
   README: |
     What happens in these pods. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
     Clients ask Sentinel, at redis:26379, for the master called redis, and write to the address that it names. The master refuses writes unless a replica is connected.
 
     first boot        The first member becomes the master when all members are there and none has data. The others copy from it.
-    pod stops         If it is the master, writes pause for about a second: redis ends when its replicas have everything, or after 45 seconds, and Sentinel promotes one.
+    pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when its replicas have everything, and Sentinel promotes one.
+                      If they lag, it waits up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.
     redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica.
-    node is lost      After about 6 seconds Sentinel promotes a replica, as when redis hangs. A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile.
-    disk is full      If it is that of the master, Sentinel promotes another member. Writes need 2 members with room: enlarge the claims.
+    node is lost      After about 6 seconds Sentinel replaces its master, as when redis hangs. A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
+    disk is full      Sentinel replaces such a master, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, and they come back by themselves.
     disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies everything from the master.
     all pods restart  The sentinels remember the last master. This one starts with its data when all are there, or after 40 seconds when more than half are. A power cut can cost the last second of writes.
-    master is lost    If all pods restarted and the last master or its data does not come back, redis is down until you choose a copy: of the members with keys (DBSIZE),
-                      the one whose log has the newest "last write". Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
-    bad change        The pod with the highest number gets a change first, and the others wait until it is ready. Undo it in Git, or: kubectl rollout undo statefulset/redis. If redis was newer, replace that pod's disk too.
-    new password      Add it to the Secret as redis-password-other and restart the pods. Exchange the two values, restart, move the clients. Delete the old one, restart.
-                      If you replaced it without these steps: delete all pods at once.
+    master is lost    If all pods restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.
+                      Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy is incomplete. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
+    bad change        The pod with the highest number gets a change first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
+    new password      Add it to the Secret as redis-password-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/redis
   cli.sh: |
     #!/bin/sh
     # For people: redis-cli, logged in. For example: kubectl exec redis-0 -- sh /etc/redis/cli.sh INFO replication
@@ -218,6 +218,10 @@ data:
     # the sentinels name the new master, or for three seconds after the end of redis.
     . /etc/redis/library.sh
     flock /data/lock true   # waits until redis has ended
+
+    # When all pods stop, all replicas have priority 0, and there is no failover to wait for.
+    if [ "$(ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME" | sed -n '/^slave-priority$/ { n; p; }' | sort -u)" = 0 ]; then exit; fi
+
     end=$(($(date +%s) + 3))
     while [ "$(date +%s)" -le $end ]; do
       case $(find_master) in '' | "$SELF") sleep 0.1 ;; *) exit ;; esac
@@ -244,7 +248,7 @@ data:
 
     case $info in
       *aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*role:slave*)
-        # All data is in DATA_FILES. OTHER_FILES are older: the copy that the master has sent, or the data before a change of `appendonly`.
+        # All data is in DATA_FILES. OTHER_FILES are not needed: the copy that the master has sent, the file of a BGSAVE, or the data before a change of `appendonly`.
         if [ -e "/data/$OTHER_FILES" ]; then rm -rf "/data/$OTHER_FILES"; fi
         ;;
       *role:slave*slave_priority:0*) echo 'writing its copy to the disk'; exit 1 ;;
@@ -881,7 +885,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-1855f605
+            name: redis-config-3e82579b
           name: config
         - emptyDir:
             medium: Memory

@@ -13,16 +13,10 @@ export interface ReadmeSettings {
 export function readme(release: Release, { persistent, passwordKey, tls }: ReadmeSettings): string {
   const events = release.members === 1 ? eventsOfOneMember(persistent) : eventsOfSeveralMembers(release, persistent);
   if (passwordKey !== undefined)
-    events.push(
-      [
-        'new password',
-        `Add it to the Secret as ${passwordKey}-other and restart the pods. Exchange the two values, restart, move the clients. Delete the old one, restart.`,
-      ],
-      [
-        '',
-        `If you replaced it without these steps: ${persistent ? 'delete all pods at once' : 'change it back, and delete the pods that wait'}.`,
-      ],
-    );
+    events.push([
+      'new password',
+      `Add it to the Secret as ${passwordKey}-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}`,
+    ]);
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
   return `What happens in these pods. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}
@@ -49,7 +43,11 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ['first boot', 'The first member becomes the master when all members are there and none has data. The others copy from it.'],
     [
       'pod stops',
-      'If it is the master, writes pause for about a second: redis ends when its replicas have everything, or after 45 seconds, and Sentinel promotes one.',
+      'A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when its replicas have everything, and Sentinel promotes one.',
+    ],
+    [
+      '',
+      'If they lag, it waits up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.',
     ],
     [
       'redis crashes',
@@ -57,12 +55,12 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel promotes a replica, as when redis hangs. A master that is cut off ${cutOff}.`,
+      `After about ${seconds} seconds Sentinel replaces its master, as when redis hangs. A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
       'bad change',
-      `The pod with the highest number gets a change first, and the others wait until it is ready. Undo it in Git, or: kubectl rollout undo statefulset/${release.name}. If redis was newer, replace that pod's disk too.`,
+      `The pod with the highest number gets a change first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
     ],
   ];
 }
@@ -72,7 +70,7 @@ const CHOOSE = 'sh /etc/redis/cli.sh CONFIG SET replica-priority 100';
 const restartedWith = ({ name, failover }: Release): Event[] => [
   [
     'disk is full',
-    `If it is that of the master, Sentinel promotes another member. Writes need ${failover.minReplicasToWrite + 1} members with room: enlarge the claims.`,
+    `Sentinel replaces such a master, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, and they come back by themselves.`,
   ],
   [
     'disk is lost',
@@ -84,9 +82,12 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'master is lost',
-    'If all pods restarted and the last master or its data does not come back, redis is down until you choose a copy: of the members with keys (DBSIZE),',
+    'If all pods restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.',
   ],
-  ['', `the one whose log has the newest "last write". Run in its pod: ${CHOOSE}`],
+  [
+    '',
+    `Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy is incomplete. Run in its pod: ${CHOOSE}`,
+  ],
 ];
 
 const RESTARTED_EMPTY: Event[] = [

@@ -19,7 +19,7 @@ esac
 
 case $info in
   *aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*role:slave*)
-    # All data is in DATA_FILES. OTHER_FILES are older: the copy that the master has sent, or the data before a change of `appendonly`.
+    # All data is in DATA_FILES. OTHER_FILES are not needed: the copy that the master has sent, the file of a BGSAVE, or the data before a change of `appendonly`.
     if [ -e "/data/$OTHER_FILES" ]; then rm -rf "/data/$OTHER_FILES"; fi
     ;;
   *role:slave*slave_priority:0*) echo 'writing its copy to the disk'; exit 1 ;;

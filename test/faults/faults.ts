@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { Engine } from '../../lib';
 import { kubectl } from '../cluster/command';
 import { FAULTS, throughProxy } from '../cluster/faults';
-import { ClusterRelease } from '../cluster/release';
+import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../load';
 import { asking } from '../load/topology';
 import { demandVersion, type Figures, measurements, type Run } from './page';
@@ -60,7 +60,7 @@ async function main(): Promise<void> {
   };
   for (const engine of values.page ? [] : values.engine.split(',')) {
     const missing = (fault: string) => {
-      const wanted = fault.startsWith('all') ? Number(values.runs) / 2 : Number(values.runs);
+      const wanted = fault === 'rest' ? MEMBERS.length : Number(values.runs) / (fault.startsWith('all') ? 2 : 1);
       return wanted - runs.filter((run) => run.engine === engine && run.fault === fault).length;
     };
     const faults = NAMES.filter((fault) => only.includes(fault) && missing(fault) > 0);

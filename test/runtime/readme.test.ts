@@ -28,7 +28,7 @@ it('is the first file, and tells in a dozen lines what happens in each event', (
 it('has the names and times of the release', () => {
   const { files } = render({ masterName: 'orders' });
   expect(files.README).toContain('at redis:26379, for the master called orders');
-  expect(events()['node is lost']).toMatch(/^After about 6 seconds Sentinel promotes .* within 5 seconds/);
+  expect(events()['node is lost']).toMatch(/^After about 6 seconds Sentinel replaces .* within 5 seconds/);
   expect(events({ failover: { downAfter: '10s' } })['node is lost']).toMatch(/^After about 12 seconds .* within 11 seconds/);
   expect(events({ failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } })['node is lost']).toMatch(
     /takes writes until it is back/,
@@ -51,8 +51,8 @@ it('of a release without volumes says that restarts lose data', () => {
 
 it('tells how to change passwords and certificates where there are some', () => {
   expect(events({ auth: Auth.none() })).not.toHaveProperty('new password');
-  expect(events({ auth: Auth.fromSecret('redis', 'secret-key') })['new password']).toMatch(/^Add it to the Secret as secret-key-other /);
-  expect(events({ auth: Auth.acl({ users: [{ name: 'shop' }] }) })['new password']).toMatch(/ shop-password-other /);
+  expect(events({ auth: Auth.fromSecret('redis', 'secret-key') })['new password']).toMatch(/^Add it to the Secret as secret-key-other\./);
+  expect(events({ auth: Auth.acl({ users: [{ name: 'shop' }] }) })['new password']).toMatch(/ shop-password-other\./);
   expect(events()).not.toHaveProperty('new certificate');
   expect(events({ tls: Tls.fromSecret('redis-tls') })['new certificate']).toMatch(/^redis reads it/);
 });

@@ -1,6 +1,7 @@
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Load } from '../load';
 import { installedEngine } from './engines';
 import { until } from './poll';
 import { LocalRelease } from './release';
@@ -92,8 +93,8 @@ test(
           ({ ordinal, name }) => ordinal === before && ['hangs', 'is cut off', 'has a full volume'].includes(name),
         );
         const isAlone = plan.filter(({ ordinal, name }) => ordinal !== before && ['hangs', 'is cut off'].includes(name)).length === 2;
-        const inFiveSeconds = (5 * report.acknowledged) / report.seconds / report.lostPerWriter.length;
-        expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(plan.length + (comesBack || isAlone ? inFiveSeconds : 0));
+        for (const [writer, lost] of report.lostPerWriter.entries())
+          expect(lost).toBeLessThanOrEqual(plan.length + (comesBack || isAlone ? inFiveSeconds(load, writer) : 0));
       }
     } catch (error) {
       process.stderr.write(`seed ${seed} failed: ${error}\n${story.slice(-3).join('\n')}\n${release.logs(200)}\n`);
@@ -104,6 +105,12 @@ test(
   },
   minutes * 60_000 + 300_000,
 );
+
+/** The most writes of a connection within five seconds. An average would also count the time in which nobody could write. */
+function inFiveSeconds({ ledger }: Load, writer: number): number {
+  const times = [...ledger.writes()].flatMap((write) => (write.writer === writer ? [write.time] : []));
+  return Math.max(...times.map((time) => ledger.acknowledgedSince(time, writer) - ledger.acknowledgedSince(time + 5000, writer)));
+}
 
 interface Planned {
   readonly ordinal: number;
