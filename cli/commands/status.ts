@@ -1,5 +1,5 @@
 import { type Command, CommandError } from '../command';
-import { look, textOf } from '../status';
+import { isWell, look, textOf } from '../status';
 
 /** Shows the state of an installed release. */
 export const status: Command = {
@@ -16,14 +16,21 @@ export const status: Command = {
   run: ([name, ...others], { namespace, output, watch }) => {
     if (others.length > 0) throw new CommandError('status takes the name of one release');
     if (output !== undefined && output !== 'json') throw new CommandError(`--output takes json; got ${output}`);
-    const state = () => look(name, namespace as string | undefined);
-    // Until somebody presses ctrl-c. The codes clear the screen.
-    while (watch) {
-      process.stdout.write(`\u001b[H\u001b[2J${textOf(state())}`);
+    const shown = () => {
+      const state = look(name, namespace as string | undefined);
+      return { output: output === 'json' ? `${JSON.stringify(state, undefined, 2)}\n` : textOf(state), code: isWell(state) ? 0 : 2 };
+    };
+    const clear = process.stdout.isTTY ? '\u001b[H\u001b[2J' : '';
+    // Until somebody presses ctrl-c or closes the pipe, also while the release or the cluster is away.
+    while (watch && !process.stdout.errored) {
+      try {
+        process.stdout.write(`${clear}${shown().output}`);
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+        process.stderr.write(`${clear}${error.message}\n`);
+      }
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
     }
-    const now = state();
-    const text = output === 'json' ? `${JSON.stringify(now, undefined, 2)}\n` : textOf(now);
-    return { output: text, code: now.problems.length + now.unseen.length > 0 ? 2 : 0 };
+    return shown();
   },
 };

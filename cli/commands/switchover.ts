@@ -15,7 +15,7 @@ const MEASURE = `
 now() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 write() { [ "$(ask_redis "$1" SET cdk8s-redis-ha:switchover now PX 1000)" = OK ]; }
 old=$(find_master) begin=$(now)
-while write "$old"; do last=$(now); done
+while write "$old" && [ $(($(now) - begin)) -lt 6000 ]; do last=$(now); done
 while [ $(($(now) - begin)) -lt 6000 ]; do
   for member in $SELF $OTHERS; do
     if write "$member"; then echo "$member $((($(now) - last) * 10))"; exit; fi
@@ -51,12 +51,12 @@ export const switchover: Command = {
       '--',
       ...command,
     ];
+    const deletion = ['delete', 'pod', state.master as string, '--namespace', state.namespace, '--wait=false'];
+    kubectl([...deletion, '--dry-run=server']); // without the right to do it, nothing is changed
     // Sentinel promotes the replica with the lowest number. Once it is master, the number goes back by itself.
     const answer = kubectl(inPod(next, 'sh', '/etc/redis/cli.sh', 'CONFIG', 'SET', 'replica-priority', '10')).trim();
     if (answer !== 'OK') throw new CommandError(`${next} refuses to be preferred: ${answer}`);
-    const [address, pause] = whileMeasured(inPod(next, 'sh', '-c', MEASURE), () => {
-      kubectl(['delete', 'pod', state.master as string, '--namespace', state.namespace, '--wait=false']);
-    });
+    const [address, pause] = whileMeasured(inPod(next, 'sh', '-c', MEASURE), () => kubectl(deletion));
     if (address === undefined)
       throw new CommandError(`no member takes writes after a minute: cdk8s-redis-ha status ${state.name} says why`);
     const { master } = look(state.name, state.namespace);
@@ -71,9 +71,9 @@ export const switchover: Command = {
  * @throws if the wanted one can't, or none can
  */
 function nextMaster({ members, master, sentinels }: ReleaseState, wanted: string | undefined): string {
-  const able = members.filter(({ role, connected }) => role === 'replica' && connected).map(({ name }) => name);
-  const candidates = able.length > 0 ? `it can be ${able.join(' or ')}` : 'no replica is connected to the master';
-  if (master === undefined) throw new CommandError('there is no master that could hand over: cdk8s-redis-ha status says why');
+  const able = members.filter(({ pod, connected, promotable }) => pod === 'Running' && connected && promotable).map(({ name }) => name);
+  const candidates = able.length > 0 ? `it can be ${able.join(' or ')}` : 'no replica is in sync';
+  if (master === undefined) throw new CommandError('no master was seen that could hand over: cdk8s-redis-ha status says why');
   if (sentinels.canFailOver <= members.length / 2) throw new CommandError('the sentinels could not elect another master now');
   if (wanted === master) throw new CommandError(`${wanted} is the master already; ${candidates}`);
   const next = able.find((name) => wanted === undefined || name === wanted);

@@ -1,15 +1,18 @@
+import { X509Certificate } from 'node:crypto';
 import type { Share } from './state';
 
-/** Runs in the container `redis` of a member. Each question has a second, because a server may hang. */
+/** Runs in the container `redis` of a member. Each question has two seconds, because a server may hang. */
 export const QUESTIONS = `
 . /etc/redis/release.env
 ask() { timeout 2 sh /etc/redis/cli.sh "$@" 2>&1; }
 echo '=== members'; echo "$MEMBERS"
+echo '=== source'; if [ -e /etc/redis/source.sh ]; then (. /etc/redis/source.sh; find_source && ask_source $SOURCE INFO replication); fi
 echo '=== info'; ask INFO
 echo '=== sentinel'; ask -p 26379 SENTINEL MASTER "$MASTER_NAME"
 echo '=== quorum'; ask -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"
 echo '=== volume'; df -Pk /data | tail -n 1
 echo '=== certificate'; cat /run/tls/tls.crt 2> /dev/null
+echo; echo '=== authorities'; cat /run/tls/ca.crt 2> /dev/null
 true`;
 
 /** What the questions have found out. */
@@ -22,16 +25,18 @@ export interface Answers {
   readonly sentinel: ReadonlyMap<string, string>;
   readonly canFailOver: boolean;
   readonly volume?: Share;
-  /** In the format PEM. */
-  readonly certificate?: string;
+  /** How much the server has that a standby follows, in bytes. */
+  readonly sourceOffset?: number;
+  /** When the certificate ends, or its authority if that ends sooner, in ISO 8601. */
+  readonly certificateEnds?: string;
 }
 
 export function answersIn(text: string): Answers {
   const [, ...parts] = text.split(/^=== (\w+)\r?\n/m);
-  const part = (name: string) => parts[parts.indexOf(name) + 1] ?? '';
+  const part = (name: string) => (parts.includes(name) ? parts[parts.indexOf(name) + 1] : '');
   const lines = part('sentinel').trim().split(/\r?\n/);
   const [, size, used] = part('volume').trim().split(/\s+/).map(Number);
-  const certificate = part('certificate').trim();
+  const offset = /^master_repl_offset:(\d+)/m.exec(part('source'))?.[1];
   return {
     members: part('members').trim().split(/\s+/),
     info: new Map([...part('info').matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value])),
@@ -39,6 +44,17 @@ export function answersIn(text: string): Answers {
     sentinel: new Map(lines.flatMap((name, index) => (index % 2 === 0 && index + 1 < lines.length ? [[name, lines[index + 1]]] : []))),
     canFailOver: part('quorum').startsWith('OK '),
     volume: size > 0 ? { used: used * 1024, limit: size * 1024 } : undefined,
-    certificate: certificate === '' ? undefined : certificate,
+    sourceOffset: offset === undefined ? undefined : Number(offset),
+    certificateEnds: endOf(certificatesIn(part('certificate')), certificatesIn(part('authorities'))),
   };
+}
+
+const certificatesIn = (text: string) =>
+  (text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map((each) => new X509Certificate(each));
+
+/** The first end in a chain. Of the authorities that have signed it, the one that lasts longest counts. */
+function endOf(chain: X509Certificate[], authorities: X509Certificate[]): string | undefined {
+  const ends = (list: X509Certificate[]) => list.map(({ validTo }) => new Date(validTo).toISOString()).sort();
+  const signers = authorities.filter(({ publicKey }) => chain.at(-1)?.verify(publicKey));
+  return [...ends(chain), ...ends(signers).slice(-1)].sort()[0];
 }

@@ -1,13 +1,10 @@
-import { X509Certificate } from 'node:crypto';
 import { CommandError } from '../command';
 import { PART_OF } from '../diff';
 import { kubectl } from '../kubectl';
 import { type Answers, answersIn, QUESTIONS } from './answers';
-import { problemsOf } from './problems';
+import { backupState, conditionOf, isLost, type Json, jobState, podState } from './objects';
+import { NODES, problemsOf } from './problems';
 import type { MemberState, ReleaseState } from './state';
-
-// biome-ignore lint/suspicious/noExplicitAny: objects of Kubernetes, as kubectl prints them
-type Json = any;
 
 /**
  * The state of a release, as far as the user's rights go.
@@ -31,15 +28,18 @@ export function look(name: string | undefined, namespace: string | undefined): R
   };
 
   const ofRelease = `${PART_OF},app.kubernetes.io/instance=${release}`;
-  const pods = get('pods', '--selector', `${ofRelease},app.kubernetes.io/component=database`);
-  const nodes = attempt('the zones of the nodes', () => get('nodes')) ?? [];
+  const pods = get('pods', '--selector', ofRelease);
+  const nodes = attempt(NODES, () => get('nodes')) ?? [];
   const proxy = attempt('the proxies', () => get('deployments.apps', '--selector', ofRelease))?.[0];
-  const jobs = attempt('the backups', () => get('cronjobs.batch', '--selector', ofRelease)) ?? [];
-  const restore = attempt('the restore', () => get('jobs.batch', '--selector', `${ofRelease},app.kubernetes.io/component=restore`))?.[0];
+  const cronJob = attempt('the backups', () => get('cronjobs.batch', '--selector', ofRelease))?.[0];
+  const jobs = attempt('the Jobs', () => get('jobs.batch', '--selector', ofRelease)) ?? [];
   const names = Array.from({ length: set.spec.replicas }, (_, ordinal) => `${release}-${ordinal}`);
-  const answers = names.map((member) => {
+  const placed = names.map((member) => {
     const pod = pods.find(({ metadata }) => metadata.name === member);
-    if (pod?.status.phase !== 'Running') return undefined;
+    return { member, pod, node: nodes.find(({ metadata }) => metadata.name === pod?.spec.nodeName) };
+  });
+  const answers = placed.map(({ member, pod, node }) => {
+    if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
     const command = ['exec', member, ...inNamespace, '--container', 'redis', '--', 'sh', '-c', QUESTIONS];
     return attempt(member, () => answersIn(kubectl(command, { seconds: 15 })));
   });
@@ -48,13 +48,12 @@ export function look(name: string | undefined, namespace: string | undefined): R
   const agreeing = answers.filter((each) => master !== undefined && each?.sentinel.get('ip') === master);
   const position = answers.find((each) => each !== undefined)?.members.indexOf(master ?? '') ?? -1;
   const infoOfMaster = answers[position]?.info;
-  const members = names.map((member, ordinal): MemberState => {
-    const pod = pods.find(({ metadata }) => metadata.name === member);
-    const node = nodes.find(({ metadata }) => metadata.name === pod?.spec.nodeName);
+  const members = placed.map(({ member, pod, node }, ordinal): MemberState => {
     const address = answers.find((each) => each !== undefined)?.members[ordinal] ?? '';
     return {
       name: member,
-      pod: stateOf(pod),
+      pod: podState(pod, node),
+      asked: answers[ordinal] !== undefined,
       ready: conditionOf(pod, 'Ready')?.status === 'True',
       node: pod?.spec.nodeName,
       zone: node?.metadata.labels['topology.kubernetes.io/zone'],
@@ -62,7 +61,6 @@ export function look(name: string | undefined, namespace: string | undefined): R
       ...serverState(answers[ordinal], infoOfMaster, address),
     };
   });
-  const certificate = answers.find((each) => each?.certificate)?.certificate;
   const info = answers.find((each) => each?.info.size)?.info;
   const version = info?.get('valkey_version') ?? info?.get('redis_version');
   const state = {
@@ -75,9 +73,9 @@ export function look(name: string | undefined, namespace: string | undefined): R
     sentinels: { agree: agreeing.length, canFailOver: answers.filter((each) => each?.canFailOver).length },
     members,
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
-    certificateEnds: certificate && new Date(new X509Certificate(certificate).validTo).toISOString(),
-    backups: jobs[0] && backupState(jobs[0].status ?? {}),
-    restore: restore && restoreState(restore.status ?? {}),
+    certificateEnds: answers.flatMap((each) => each?.certificateEnds ?? []).sort()[0],
+    backups: cronJob && backupState(cronJob, jobs, pods),
+    restore: jobState('restore', jobs, pods),
     unseen,
   };
   return { ...state, problems: problemsOf(state) };
@@ -108,28 +106,8 @@ function standby(answers: readonly (Answers | undefined)[]): ReleaseState['follo
   };
 }
 
-function backupState({ active = [], lastScheduleTime, lastSuccessfulTime: last }: Json): ReleaseState['backups'] {
-  return { last, failed: lastScheduleTime !== undefined && active.length === 0 && !(last > lastScheduleTime) };
-}
-
-function restoreState({ succeeded, conditions = [] }: Json): ReleaseState['restore'] {
-  if (succeeded > 0) return 'complete';
-  return conditions.some(({ type, status }: Json) => type === 'Failed' && status === 'True') ? 'failed' : 'under way';
-}
-
-/** `Running`, or the reason why a pod does not run. */
-function stateOf(pod: Json): string {
-  if (pod === undefined) return 'does not exist';
-  const waiting = (pod.status.containerStatuses ?? []).find(({ state }: Json) => state.waiting)?.state.waiting;
-  const scheduled = conditionOf(pod, 'PodScheduled');
-  const unscheduled = scheduled?.status === 'False' ? scheduled.message : undefined;
-  return pod.metadata.deletionTimestamp ? 'Terminating' : (waiting?.reason ?? unscheduled ?? pod.status.phase);
-}
-
-const conditionOf = (pod: Json, name: string) => (pod?.status.conditions ?? []).find(({ type }: Json) => type === name);
-
 function serverState(answers: Answers | undefined, infoOfMaster: Answers['info'] | undefined, address: string): Partial<MemberState> {
-  const { info, volume } = answers ?? {};
+  const { info, volume, sourceOffset } = answers ?? {};
   if (!info?.size) return { volume };
   const number = (name: string) => Number(info.get(name) ?? 0);
   const isMaster = info.get('role') === 'master';
@@ -137,11 +115,14 @@ function serverState(answers: Answers | undefined, infoOfMaster: Answers['info']
   const reported = [...(infoOfMaster ?? [])].find(([name, value]) => /^slave\d+$/.test(name) && value.startsWith(`ip=${address},`))?.[1];
   const offset = /offset=(\d+)/.exec(reported ?? '')?.[1];
   const lag = offset === undefined ? undefined : Number(infoOfMaster?.get('master_repl_offset')) - Number(offset);
+  const behindSource = sourceOffset === undefined ? undefined : Math.max(0, sourceOffset - number('slave_repl_offset'));
   return {
     role: isMaster ? 'master' : 'replica',
     connected: isMaster ? undefined : info.get('master_link_status') === 'up',
-    lag: isMaster ? undefined : lag,
+    lag: isMaster ? undefined : (lag ?? behindSource),
     keys: [...info].reduce((sum, [name, value]) => sum + (/^db\d+$/.test(name) ? Number(/keys=(\d+)/.exec(value)?.[1]) : 0), 0),
+    promotable: isMaster ? undefined : info.get('slave_priority') !== '0',
+    evicts: info.get('maxmemory_policy')?.startsWith('allkeys-'),
     memory: { used: number('used_memory'), limit: number('maxmemory') },
     volume,
     clients: { used: number('connected_clients'), limit: number('maxclients') },

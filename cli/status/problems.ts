@@ -1,59 +1,100 @@
+import { runbookOf } from '../../lib';
 import type { MemberState, Problem, ReleaseState, Share } from './state';
 
 /** Two weeks, in ms. */
 const SOON = 14 * 24 * 3_600_000;
+const RESTORE = 'docs/how-to/back-up.md#restore';
 
-/** What is wrong with a release, the worst first. Each problem has the alert for it, whose runbook says what to do. */
-export function problemsOf(state: Omit<ReleaseState, 'problems'>): Problem[] {
-  const { members, master, follows, sentinels, proxies, certificateEnds, backups, restore } = state;
+/** How `unseen` names the nodes. Most users may not read them, and a release can be judged without them. */
+export const NODES = 'the zones of the nodes';
+
+type Facts = Omit<ReleaseState, 'problems'>;
+type Check = [applies: boolean, what: string, page: string];
+
+/** What is wrong with a release, the worst first. What could not be seen is not called wrong. */
+export function problemsOf(state: Facts): Problem[] {
+  if (state.members.length === 0)
+    return [{ what: 'the release is scaled to 0', page: 'docs/how-to/operate.md#stop-a-release-and-start-it-again' }];
+  const checks = [...(state.follows || isHidden(state) ? [] : ofFailover(state)), ...state.members.flatMap(ofMember), ...ofOthers(state)];
+  return checks.flatMap(([applies, what, page]) => (applies ? [{ what, page }] : []));
+}
+
+export const isWell = ({ problems, unseen }: ReleaseState) => problems.length === 0 && unseen.every((each) => each.startsWith(NODES));
+
+/** Whether most members run and could not be asked, as without the right to `kubectl exec`. */
+export const isHidden = ({ members }: Facts) => members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
+
+function ofFailover({ members, master, sentinels }: Facts): Check[] {
   const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
-  const problems: [boolean, string, string?][] = [
-    [master === undefined && !follows, 'no majority of the sentinels names a master', 'RedisNoMaster'],
-    [master !== undefined && !masters.includes(master), `the sentinels name ${master}, which is not master`, 'RedisNoMaster'],
-    [masters.length > 1, `${masters.join(' and ')} are masters`, 'RedisSeveralMasters'],
-    ...members.flatMap(ofMember),
+  const several = members.length > 1;
+  return [
+    [master === undefined, 'no majority of the sentinels names a master', runbookOf('RedisNoMaster')],
     [
-      members.length > 1 && !follows && sentinels.agree < members.length,
-      `${sentinels.agree} of ${members.length} sentinels name the master`,
-      'RedisSentinelMissing',
+      master !== undefined && !masters.includes(master),
+      `the sentinels name ${master}, which does not answer as master`,
+      runbookOf('RedisNoMaster'),
     ],
+    [masters.length > 1, `${masters.join(' and ')} are masters`, runbookOf('RedisSeveralMasters')],
     [
-      members.length > 1 && !follows && sentinels.canFailOver <= members.length / 2,
+      several && sentinels.canFailOver <= members.length / 2,
       'the sentinels could not replace the master now',
-      'RedisQuorumUnreachable',
+      runbookOf('RedisQuorumUnreachable'),
     ],
     [
-      proxies !== undefined && proxies.ready < proxies.wanted,
+      several && masters.length > 0 && !members.some(({ promotable }) => promotable),
+      'no replica could become master now',
+      runbookOf('RedisReplicaDown'),
+    ],
+    [
+      several && master !== undefined && sentinels.agree < members.length,
+      `${sentinels.agree} of ${members.length} sentinels name the master`,
+      runbookOf('RedisSentinelMissing'),
+    ],
+  ];
+}
+
+function ofMember(member: MemberState): Check[] {
+  const { name, pod, asked, ready, role, connected, evicts, memory, volume, clients, persistenceFails } = member;
+  const full = (share: Share | undefined, limit: number) => share !== undefined && share.limit > 0 && share.used > limit * share.limit;
+  const silent = asked && role === undefined;
+  return [
+    [pod !== 'Running', `${name} does not run: ${pod}`, runbookOf('RedisDown')],
+    [pod === 'Running' && silent, `redis in ${name} does not answer`, runbookOf('RedisDown')],
+    [
+      pod === 'Running' && !silent && connected !== false && !ready,
+      `${name} is not ready yet, and gets no clients`,
+      runbookOf('RedisReplicaDown'),
+    ],
+    [connected === false, `${name} is not connected to the master`, runbookOf('RedisReplicaDisconnected')],
+    [persistenceFails === true, `${name} can't write its data to the disk`, runbookOf('RedisPersistenceFails')],
+    [full(volume, 0.85), `the volume of ${name} is nearly full`, runbookOf('RedisVolumeNearFull')],
+    [!evicts && full(memory, 0.95), `the memory of ${name} is nearly full`, runbookOf('RedisMemoryNearLimit')],
+    [full(clients, 0.9), `${name} has nearly as many clients as it allows`, runbookOf('RedisConnectionsRejected')],
+  ];
+}
+
+function ofOthers({ members, follows, proxies, certificateEnds, backups, restore }: Facts): Check[] {
+  const backup = backups?.job;
+  return [
+    [
+      !follows && proxies !== undefined && proxies.ready < proxies.wanted,
       `${proxies?.ready} of ${proxies?.wanted} proxies are ready`,
-      'RedisProxyWithoutMaster',
+      runbookOf('RedisProxyWithoutMaster'),
     ],
     [
       certificateEnds !== undefined && Date.parse(certificateEnds) - Date.now() < SOON,
-      `the certificate ends on ${certificateEnds?.slice(0, 10)}`,
-      'RedisCertificateExpires',
+      `the certificate or its authority ends on ${certificateEnds?.slice(0, 10)}`,
+      runbookOf('RedisCertificateExpires'),
     ],
+    [backups?.last !== undefined && members.every(({ keys }) => keys === 0), 'the release has no keys, and there are backups', RESTORE],
+    [restore?.state === 'under way', `the restore has not ended yet: ${restore?.reason ?? 'keys are missing'}`, RESTORE],
+    [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE],
+    [backup?.state === 'failed', `the last backup failed: ${backup?.reason}`, runbookOf('RedisBackupFails')],
     [
-      backups?.last !== undefined && members.every(({ keys }) => keys === 0),
-      'the release has no keys, and there are backups: docs/how-to/back-up.md#restore says how to get the data back',
+      backup?.state === 'under way' && backup.reason !== undefined,
+      `the backup has not succeeded yet: ${backup?.reason}`,
+      runbookOf('RedisBackupFails'),
     ],
-    [restore === 'under way', 'the restore has not ended yet: keys are missing'],
-    [restore === 'failed', 'the restore failed: the log of its Job says why'],
-    [backups?.failed === true, 'the last backup failed: the log of its Job says why', 'RedisBackupFails'],
-  ];
-  return problems.flatMap(([applies, what, alert]) => (applies ? [{ what, alert }] : []));
-}
-
-function ofMember(member: MemberState): [boolean, string, string?][] {
-  const { name, pod, ready, role, connected, memory, volume, clients, persistenceFails } = member;
-  const full = (share: Share | undefined, limit: number) => share !== undefined && share.limit > 0 && share.used > limit * share.limit;
-  return [
-    [pod !== 'Running', `${name} does not run: ${pod}`, 'RedisDown'],
-    [pod === 'Running' && role === undefined, `redis in ${name} does not answer`, 'RedisDown'],
-    [pod === 'Running' && role !== undefined && connected !== false && !ready, `${name} is not ready yet, and gets no clients`],
-    [connected === false, `${name} is not connected to the master`, 'RedisReplicaDisconnected'],
-    [persistenceFails === true, `${name} can't write its data to the disk`, 'RedisPersistenceFails'],
-    [full(volume, 0.85), `the volume of ${name} is nearly full`, 'RedisVolumeNearFull'],
-    [full(memory, 0.95), `the memory of ${name} is nearly full`, 'RedisMemoryNearLimit'],
-    [full(clients, 0.9), `${name} has nearly as many clients as it allows`, 'RedisConnectionsRejected'],
+    [backups?.suspended === true, 'the backups are suspended', runbookOf('RedisBackupTooOld')],
   ];
 }

@@ -14,12 +14,20 @@ export interface ReleaseState {
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
   readonly members: readonly MemberState[];
   readonly proxies?: { readonly ready: number; readonly wanted: number };
-  /** When the certificate ends, in ISO 8601. */
+  /** When the certificate or its authority ends, in ISO 8601. */
   readonly certificateEnds?: string;
-  /** When a backup last succeeded, in ISO 8601, and whether a later one failed; undefined without backups. */
-  readonly backups?: { readonly last?: string; readonly failed: boolean };
+  /** Undefined if the release makes no backups. */
+  readonly backups?: {
+    /** When one last succeeded, in ISO 8601. */
+    readonly last?: string;
+    /** What that one has reported, while its pod exists. */
+    readonly result?: { readonly file: string; readonly keys: number; readonly bytes: number; readonly seconds: number };
+    readonly suspended: boolean;
+    /** The newest Job. */
+    readonly job?: JobState;
+  };
   /** The Job that restores a backup, if there is one. */
-  readonly restore?: 'under way' | 'complete' | 'failed';
+  readonly restore?: JobState;
   readonly problems: readonly Problem[];
   /** What kubectl could not read, each with the reason. */
   readonly unseen: readonly string[];
@@ -30,6 +38,8 @@ export interface MemberState {
   readonly name: string;
   /** `Running`, or why it does not run. */
   readonly pod: string;
+  /** Whether kubectl could ask its servers. */
+  readonly asked: boolean;
   /** Whether it gets clients. */
   readonly ready: boolean;
   readonly node?: string;
@@ -41,12 +51,22 @@ export interface MemberState {
   readonly connected?: boolean;
   /** What a replica has not received yet. */
   readonly lag?: number;
+  /** Whether Sentinel may promote a replica. */
+  readonly promotable?: boolean;
+  /** Whether it deletes any key to make room, so that a full memory is normal. */
+  readonly evicts?: boolean;
   readonly keys?: number;
   readonly memory?: Share;
   readonly volume?: Share;
   readonly clients?: Share;
   /** Whether the last write into the files of its data failed. */
   readonly persistenceFails?: boolean;
+}
+
+export interface JobState {
+  readonly state: 'under way' | 'complete' | 'failed';
+  /** Why its last try failed, or can't start. */
+  readonly reason?: string;
 }
 
 export interface Share {
@@ -56,6 +76,6 @@ export interface Share {
 
 export interface Problem {
   readonly what: string;
-  /** The alert whose runbook helps, if there is one. */
-  readonly alert?: string;
+  /** The page of the documentation that helps. */
+  readonly page: string;
 }

@@ -1,5 +1,5 @@
 import { styleText } from 'node:util';
-import { runbookOf } from '../../lib';
+import { isHidden, isWell } from './problems';
 import type { MemberState, ReleaseState, Share } from './state';
 
 /** The state of a release on one screen. */
@@ -22,13 +22,11 @@ export function textOf(state: ReleaseState): string {
   const facts: [string, string | undefined][] = [
     ['release', `${name} in ${namespace}${engine ? `, ${engine}` : ''}`],
     ['follows', follows && `${follows.source}, ${follows.heard < 0 ? 'not connected' : `heard ${follows.heard} seconds ago`}`],
-    ['master', follows ? undefined : master ? `${master}, for ${duration(masterFor)} or longer` : 'none'],
-    [
-      'failover',
-      follows ? undefined : `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`,
-    ],
+    ['master', follows ? undefined : master ? `${master}, for ${duration(masterFor)} or longer` : isHidden(state) ? 'not seen' : 'none'],
+    ['failover', master && `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`],
     ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
-    ['backup', backups && (backups.last ? `loaded and stored on ${backups.last.slice(0, 16).replace('T', ' at ')} UTC` : 'none yet')],
+    ['backup', backups && backupText(backups)],
+    ['restore', state.restore?.state],
     ['certificate', certificateEnds && `ends on ${certificateEnds.slice(0, 10)}`],
   ];
   const rows = members.map(rowOf);
@@ -39,20 +37,26 @@ export function textOf(state: ReleaseState): string {
     ...table([['MEMBER', 'ROLE', 'LAG', 'KEYS', 'MEMORY', 'VOLUME', 'CLIENTS', 'RESTARTS', 'NODE', 'ZONE'], ...rows]),
     ...list(
       'Problems:',
-      problems.map(({ what, alert }) => coloured('red', alert ? `${what}: ${runbookOf(alert)}` : what)),
+      problems.map(({ what, page }) => `${coloured('red', what)} (see ${page})`),
     ),
     ...list('Not seen:', unseen),
     '',
-    problems.length === 0 && unseen.length === 0 ? `${coloured('green', 'All is well.')}\n` : '',
+    isWell(state) ? `${coloured('green', 'All is well.')}\n` : '',
   ]
     .join('\n')
     .replace(/\n+$/, '\n');
 }
 
+function backupText({ last, result }: NonNullable<ReleaseState['backups']>): string {
+  if (last === undefined) return 'none since its CronJob was created';
+  const facts = result ? `: ${result.keys} keys, ${size(result.bytes)}, in ${result.seconds} s` : '';
+  return `loaded and stored on ${last.slice(0, 16).replace('T', ' at ')} UTC${facts}`;
+}
+
 const coloured = (colour: 'green' | 'red', text: string) => (process.stdout.isTTY ? styleText(colour, text) : text);
 
 function rowOf({ name, pod, role, connected, lag, keys, memory, volume, clients, restarts, node, zone }: MemberState): string[] {
-  const state = role === undefined ? pod : connected === false ? `${role}, not connected` : role;
+  const state = role === undefined ? (pod === 'Running' ? 'unknown' : pod) : connected === false ? `${role}, not connected` : role;
   const text = [
     lag === undefined ? '' : size(lag),
     String(keys ?? ''),

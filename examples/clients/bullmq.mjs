@@ -1,5 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createBullBoard } from '@bull-board/api';
+import { BullMQAdapter } from '@bull-board/api/bullMQAdapter';
+import { ExpressAdapter } from '@bull-board/express';
 import { Queue, Worker } from 'bullmq';
+import express from 'express';
 
 const { env } = process;
 const connection = {
@@ -21,6 +25,13 @@ const worker = new Worker('jobs', async ({ data }) => console.log('did', data), 
   prefix,
 });
 for (const each of [queue, worker]) each.on('error', ({ message }) => console.error(message));
+
+// The dashboard, Bull Board, uses the connection of the queue.
+const serverAdapter = new ExpressAdapter();
+createBullBoard({ queues: [new BullMQAdapter(queue)], serverAdapter });
+const board = express()
+  .use(serverAdapter.getRouter())
+  .listen(0, '127.0.0.1', () => console.log(`dashboard at http://127.0.0.1:${board.address().port}`));
 
 for (let n = 1; ; n++) {
   try {

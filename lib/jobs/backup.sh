@@ -8,6 +8,22 @@ began=$(date +%s)
 # keys: how many never expire, and how many there are
 keys() { ask_here INFO keyspace | tr -d '\r' | awk -F '[:=,]' '/^db/ { lasting += $3 - $5; all += $3 } END { print lasting + 0, all + 0 }'; }
 
+# types: how many keys each type has, as in `2 hash, 10 string`
+types() {
+  ask_here EVAL "
+    local counts, words = {}, {}
+    for database in redis.call('INFO', 'keyspace'):gmatch('db(%d+):') do
+      redis.call('SELECT', database)
+      local page = { '0' }
+      repeat
+        page = redis.call('SCAN', page[1], 'COUNT', 1000)
+        for _, key in ipairs(page[2]) do local kind = redis.call('TYPE', key).ok; counts[kind] = (counts[kind] or 0) + 1 end
+      until page[1] == '0'
+    end
+    for kind, count in pairs(counts) do words[#words + 1] = count .. ' ' .. kind end
+    return table.concat(words, ', ')" 0
+}
+
 # has_copied: whether all data of the source is here. Fails if the source is gone.
 silent=0
 has_copied() {
@@ -27,6 +43,7 @@ log "copying $source"
 start_server "replicaof $source 6379" 'replica-announced no' 'replica-priority 0'
 wait_until has_copied
 ask_here REPLICAOF NO ONE > /dev/null
+if [ "$(ask_here EXISTS cdk8s-redis-ha:copy)" = 1 ]; then fail 'a restore or a copy into the release has not ended, so keys are missing'; fi
 answer=$(ask_here SAVE)
 if [ "$answer" != OK ]; then fail "$answer"; fi
 saved=$(keys)
@@ -39,5 +56,6 @@ start_server
 wait_until says PONG PING
 loaded=$(keys)
 if [ "${saved% *}" != "${loaded% *}" ]; then fail "the file has ${loaded% *} keys that never expire, and redis had ${saved% *}"; fi
+log "saved and loaded ${loaded#* } keys: $(types); $((${loaded#* } - ${loaded% *})) of them expire"
 ask_here SHUTDOWN NOSAVE > /dev/null; wait $server
-log "saved and loaded ${saved#* } keys in $(($(date +%s) - began)) seconds"
+echo "${loaded#* } $began" > /backup/loaded   # for upload.sh

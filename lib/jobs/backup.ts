@@ -20,7 +20,7 @@ const RCLONE = 'rclone:1.75';
 export function backupJob(scope: Construct, release: Release, inputs: JobSettings, props: BackupProps): ApiObject {
   checkType('BackupProps', 'backup', props);
   const { schedule, to, keep = 14 } = props;
-  if (!/^(\S+ ){4}\S+$/.test(schedule) && !/^@[a-z]+$/.test(schedule))
+  if (!/^(\S+ ){4}\S+$/.test(schedule) && !/^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/.test(schedule))
     refuse({
       prop: 'backup.schedule',
       reason: 'not a schedule of a CronJob',
@@ -34,7 +34,8 @@ export function backupJob(scope: Construct, release: Release, inputs: JobSetting
     field: 'backup',
     schedule,
     files: ['backup.sh', 'server.sh', 'upload.sh'],
-    spec: { backoffLimit: 2 },
+    // A backup that never ends would keep all later ones from starting.
+    spec: { backoffLimit: 2, activeDeadlineSeconds: 6 * 3600 },
     after: [
       rclone(release, inputs, 'upload', to, props.image, [
         { name: 'KEEP', value: String(wholeNumber('backup.keep', keep, { minimum: 1, below: 'no backup would stay' })) },
@@ -105,11 +106,15 @@ function rclone(
     env: [
       { name: 'RCLONE_CONFIG', value: '/dev/null' }, // all settings are in variables
       { name: 'RCLONE_LOW_LEVEL_RETRIES', value: '3' },
+      { name: 'RCLONE_RETRIES', value: '1' }, // Kubernetes tries again
+      { name: 'RCLONE_CONTIMEOUT', value: '5s' },
+      { name: 'RCLONE_TIMEOUT', value: '1m' }, // without a byte
       ...variables,
       ...env,
     ],
     resources: requirements(script, { cpuRequest: '50m', memoryRequest: '64Mi', memoryLimit: '256Mi' }, {}),
     securityContext: containerSecurityContext(),
+    terminationMessagePath: `${MOUNT.mountPath}/result`,
     volumeMounts: [CONFIG_MOUNT, MOUNT, ...mounts],
   };
 }

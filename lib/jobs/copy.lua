@@ -95,7 +95,8 @@ end
 -- The type of a key, and when it expires; 0: never.
 local function look(key)
   local left = call('PTTL', key)
-  return call('TYPE', key).ok, left > 0 and now() + left or 0
+  -- Servers before Redis 7.0 don't know PEXPIRETIME.
+  return call('TYPE', key).ok, left > 0 and (tonumber(redis.pcall('PEXPIRETIME', key)) or now() + left) or 0
 end
 
 -- The same data has the same digest on every version. For a large key it is only the number of elements. For a type of a module it is always 0.
@@ -155,6 +156,10 @@ local function copy(key, at)
   local kind, expires = look(key)
   local commands
   if at == '0' then write({ 'UNLINK', key }) end
+  if not types[kind] and kind ~= 'none' then
+    -- A type of a module. If the release can't read it, the comparison names the key.
+    write({ 'EVAL', "redis.pcall('RESTORE', KEYS[1], 0, ARGV[1])", '1', key, call('DUMP', key) })
+  end
   while at and types[kind] and size < PART do
     commands, at = types[kind](key, at, 1000)
     for _, command in ipairs(commands) do

@@ -4,8 +4,8 @@ log() { echo "$(date -u +%FT%TZ) $*" >&2; }
 files=$(rclone lsf --files-only "$STORE") || exit 1
 if [ "$BACKUP" = latest ]; then BACKUP=$(echo "$files" | grep -x "$RELEASE\.[-0-9TZ]*\.rdb" | sort | tail -n 1); fi
 if ! echo "$files" | grep -qxF "${BACKUP:-none}"; then
-  log "The store has no backup ${BACKUP:-of $RELEASE}. It has:" "${files:-nothing}"
-  exit 1
+  log "The store has no backup ${BACKUP:-of $RELEASE}. It has:" "$(echo "${files:-nothing}" | tr '\n' ' ')"
+  exit 3   # Kubernetes does not try again
 fi
 log "restoring $BACKUP"
 rclone copyto "$STORE/$BACKUP" /backup/dump.rdb

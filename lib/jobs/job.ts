@@ -69,7 +69,7 @@ export interface JobTemplate {
 export function jobObjects(scope: Construct, release: Release, inputs: JobSettings, plan: JobTemplate): ApiObject {
   const { component } = plan;
   const id = component.replace(/^./, (first) => first.toUpperCase());
-  const name = jobName(release, component);
+  const name = jobName(release, plan);
   if (scope.node.tryFindChild(id))
     refuse({
       prop: `add${id}`,
@@ -109,7 +109,7 @@ export function jobObjects(scope: Construct, release: Release, inputs: JobSettin
   const annotations = unlessEmpty({ ...metadata.annotations, ...plan.annotations });
   const job = k8s.KubeJob.manifest({ metadata: { ...metadata, annotations }, spec: { ...plan.spec, template } });
   if (plan.schedule === undefined) return new ApiObject(objects, 'Job', job);
-  const spec = { schedule: plan.schedule, concurrencyPolicy: 'Forbid', jobTemplate: { spec: job.spec } };
+  const spec = { schedule: plan.schedule, timeZone: 'Etc/UTC', concurrencyPolicy: 'Forbid', jobTemplate: { spec: job.spec } };
   return new ApiObject(objects, 'CronJob', { apiVersion: 'batch/v1', kind: 'CronJob', metadata: job.metadata, spec } as ApiObjectProps);
 }
 
@@ -137,7 +137,8 @@ function jobPod(release: Release, configMap: string, inputs: JobSettings, plan: 
   };
   const { before = [], after = [] } = plan;
   const { nodeSelector, tolerations, priorityClassName } = inputs.placement;
-  const inOrder = [...before, script, ...after];
+  // `status` reads in the pod why a container has failed.
+  const inOrder = [...before, script, ...after].map((each) => ({ ...each, terminationMessagePolicy: 'FallbackToLogsOnError' }));
   return podSpec(inputs.pod, {
     restartPolicy: 'Never',
     ...{ nodeSelector, tolerations, priorityClassName },
@@ -154,9 +155,9 @@ function jobPod(release: Release, configMap: string, inputs: JobSettings, plan: 
   });
 }
 
-/** The name of a Job. Kubernetes uses it as a label, which has at most 63 characters. */
-function jobName({ name }: Release, component: string): string {
-  const maximum = 62 - component.length;
+/** The name of a Job. Kubernetes uses it as a label, which has at most 63 characters, and a CronJob adds 11 of them. */
+function jobName({ name }: Release, { component, schedule }: JobTemplate): string {
+  const maximum = (schedule === undefined ? 62 : 51) - component.length;
   if (name.length <= maximum) return `${name}-${component}`;
   return refuse({
     prop: 'name',

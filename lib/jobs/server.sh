@@ -15,7 +15,7 @@ start_server() {
 # wait_until COMMAND...: until it succeeds
 wait_until() {
   until "$@"; do
-    if ! kill -0 $server 2> /dev/null; then fail "$(tail -n 2 /backup/log)"; fi
+    if ! kill -0 $server 2> /dev/null; then fail "$(grep ' # ' /backup/log | tail -n 2 | sed 's/^[^#]*# //' | tr '\n' ' ')"; fi
     sleep 0.5
   done
 }

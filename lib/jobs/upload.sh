@@ -3,8 +3,12 @@
 log() { echo "$(date -u +%FT%TZ) $*" >&2; }
 file=$RELEASE.$(date -u +%Y-%m-%dT%H-%M-%SZ).rdb
 if ! rclone copyto /backup/dump.rdb "$STORE/$file"; then log 'No backup: the store did not take the file. Earlier backups stay.'; exit 1; fi
-log "$file has $(wc -c < /backup/dump.rdb) bytes"
 
 rclone lsf --files-only "$STORE" | grep -x "$RELEASE\.[-0-9TZ]*\.rdb" | sort -r | tail -n "+$((KEEP + 1))" | while IFS= read -r old; do
   rclone deletefile "$STORE/$old" && log "deleted $old"
 done
+
+# Kubernetes keeps the file `result` in the status of the pod, where `cdk8s-redis-ha status` reads it.
+read -r keys began < /backup/loaded
+printf '{"succeeded":true,"loaded":true,"keys":%d,"bytes":%d,"seconds":%d,"file":"%s"}\n' \
+  "$keys" "$(wc -c < /backup/dump.rdb)" $(($(date +%s) - began)) "$file" | tee /backup/result

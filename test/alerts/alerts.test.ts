@@ -115,6 +115,8 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     { differ: { [`redis_connected_slave_lag_seconds${of('metrics')},pod="redis-0",instance="10.1.0.0:9121",slave_ip="10.0.0.1"`]: 9 } },
   ],
   [['RedisReplicaLags', 'RedisWritesBlocked'], 'all replicas are behind', { differ: { redis_connected_slave_lag_seconds: 9 } }],
+  [['RedisStandbyLags'], 'a standby gets nothing', { differ: { redis_connected_slave_offset_bytes: 5 } }],
+  [['RedisBackupFails'], 'the newest backup has failed', { differ: { kube_job_status_start_time: 4 } }],
   [['RedisFullSyncLoop'], 'a replica copies all data again and again', { differ: { redis_replica_resyncs_full: 1 } }],
   [['RedisPersistenceFails'], 'the append-only file cannot be written', { differ: { redis_aof_last_write_status: 0 } }],
   [['RedisPersistenceFails'], 'a rewrite fails', { differ: { redis_aof_last_bgrewrite_status: 0 } }],
@@ -135,9 +137,12 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
   ],
 ];
 
-test('RedisBackupFails: two hours after its time, a backup has not succeeded', () => {
-  const series = timeline(redis, [130 * MINUTE, { differ: { kube_cronjob_status_last_successful_time: 1 } }]);
-  expectAlerts(rules, SCRAPE_SECONDS, series, ['RedisBackupFails']);
+test.each<[string, State['differ']]>([
+  ['has not succeeded', { kube_cronjob_status_last_successful_time: 1 }],
+  ['has not started', { kube_cronjob_next_schedule_time: 4 }],
+  ['is suspended', { kube_cronjob_spec_suspend: 1 }],
+])('RedisBackupTooOld: after two hours, a backup %s', (_, differ) => {
+  expectAlerts(rules, SCRAPE_SECONDS, timeline(redis, [130 * MINUTE, { differ }]), ['RedisBackupTooOld']);
 });
 
 test.each(causes)('%j: %s', (alerts, _, state, of = rules) => {
@@ -159,6 +164,6 @@ test('["RedisFailoversFlap"]: the master changes every five minutes', () => {
 
 test('every alert is fired by a test', () => {
   const all = [...`${rules}${cache}`.matchAll(/alert: (\w+)/g)].map(([, name]) => name);
-  const fired = [...causes.flatMap(([alerts]) => alerts), 'RedisBackupFails', 'RedisSentinelsDisagree', 'RedisFailoversFlap'];
+  const fired = [...causes.flatMap(([alerts]) => alerts), 'RedisBackupTooOld', 'RedisSentinelsDisagree', 'RedisFailoversFlap'];
   expect([...new Set(all)].filter((name) => !fired.includes(name))).toEqual([]);
 });

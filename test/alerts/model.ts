@@ -57,6 +57,8 @@ export function scrape({ name, namespace, members }: Named, state: State, number
           set('redis_connected_slave_lag_seconds', 1, { ...redis, slave_ip: `10.0.0.${other}`, slave_state: 'online' });
       for (const status of ['redis_aof_last_write_status', 'redis_aof_last_bgrewrite_status', 'redis_rdb_last_bgsave_status'])
         set(status, 1, redis);
+      set('redis_master_repl_offset', 1000 * number, redis);
+      if (role === 'slave') set('redis_connected_slave_offset_bytes', 1000 * number - 100, { ...redis, slave_ip: 'standby.invalid' });
       set('redis_memory_used_bytes', 4e8, redis);
       set('redis_memory_max_bytes', 5e8, redis);
       set('redis_db_keys', 1000, { ...redis, db: 'db0' });
@@ -86,8 +88,17 @@ export function scrape({ name, namespace, members }: Named, state: State, number
   for (const pod of ['a', 'b'])
     set('haproxy_backend_active_servers', masters.length, { job: `${name}-proxy-metrics`, endpoint: 'http-metrics', pod, proxy: 'master' });
   set('certmanager_certificate_renewal_timestamp_seconds', 1e6, { name: `${name}-tls`, job: 'cert-manager' });
-  for (const [event, time] of Object.entries({ created: 1, status_last_schedule_time: 2, status_last_successful_time: 3 }))
+  for (const [event, time] of Object.entries({
+    created: 1,
+    status_last_schedule_time: 2,
+    status_last_successful_time: 3,
+    next_schedule_time: 1e6,
+    spec_suspend: 0,
+  }))
     set(`kube_cronjob_${event}`, time, { cronjob: `${name}-backup` });
+  // A backup that failed before the last one that succeeded
+  set('kube_job_status_start_time', 1, { job_name: `${name}-backup-1` });
+  set('kube_job_failed', 1, { job_name: `${name}-backup-1`, condition: 'true' });
   for (const [beginning, value] of Object.entries(state.differ ?? {})) {
     const series = Object.keys(samples).filter((each) => each.startsWith(beginning));
     if (series.length === 0) throw new Error(`no series begins with ${beginning}`);

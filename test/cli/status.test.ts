@@ -1,4 +1,8 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { run } from '../../cli';
+import { Authority } from '../servers/certificates';
 import type { Json } from '../support';
 
 // kubectl answers for a release with three members, of which tests break something.
@@ -17,8 +21,9 @@ interface Cluster {
   readonly statefulSets?: Json[];
   /** The status of the CronJob for backups. */
   readonly backups?: Json;
-  /** The status of the Job that restores a backup. */
-  readonly restore?: Json;
+  /** A Job with its status, and that of its pod. */
+  readonly job?: { readonly component: string; readonly status: Json; readonly pod?: Json };
+  readonly nodeIsLost?: boolean;
 }
 
 function answer(ordinal: number, { master = 0, link = 'up', used = 10, keys = 7 } = {}): string {
@@ -42,7 +47,8 @@ function answer(ordinal: number, { master = 0, link = 'up', used = 10, keys = 7 
 === quorum\nOK 3 usable Sentinels\n=== volume\n/dev/sda 1000 100 900 10% /data\n=== certificate\n`;
 }
 
-function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, restore }: Cluster = {}): void {
+function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, job, nodeIsLost }: Cluster = {}): void {
+  const ofJob = { name: 'job', labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' } };
   const set = { metadata: { name: 'redis', namespace: 'shop', labels }, spec: { replicas: 3 } };
   const pod = (ordinal: number) => ({
     metadata: { name: `redis-${ordinal}` },
@@ -58,14 +64,15 @@ function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, restor
     const [verb, what] = words;
     const given = {
       'statefulsets.apps': () => statefulSets ?? [set],
-      pods: () => [0, 1, 2].map(pod),
+      pods: () => [...[0, 1, 2].map(pod), ...(job?.pod ? [{ metadata: ofJob, status: job.pod }] : [])],
       nodes: () => {
         if (nodes) throw nodes;
-        return [{ metadata: { name: 'node-0', labels: { 'topology.kubernetes.io/zone': 'north' } } }];
+        const status = { conditions: [{ type: 'Ready', status: nodeIsLost ? 'Unknown' : 'True' }] };
+        return [{ metadata: { name: 'node-0', labels: { 'topology.kubernetes.io/zone': 'north' } }, status }];
       },
       'deployments.apps': () => [],
-      'cronjobs.batch': () => (backups ? [{ status: backups }] : []),
-      'jobs.batch': () => (restore ? [{ status: restore }] : []),
+      'cronjobs.batch': () => (backups ? [{ spec: {}, status: backups }] : []),
+      'jobs.batch': () => (job ? [{ metadata: ofJob, status: job.status }] : []),
     }[what as 'pods'];
     if (verb === 'get') return JSON.stringify({ items: given() });
     const ordinal = Number(what.slice(-1));
@@ -76,6 +83,13 @@ function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, restor
 }
 
 const failed = (stderr: string) => Object.assign(new Error('Command failed'), { stderr });
+
+const ended = (exitCode: number, message: string) => [{ state: { terminated: { exitCode, message } } }];
+const failedJob = (component: string) => ({
+  component,
+  status: { conditions: [{ type: 'Failed', status: 'True' }] },
+  pod: { initContainerStatuses: ended(1, 'copying\n2026-12-24T02:00:00Z job-x7k2p: the reason\n') },
+});
 
 test('all is well', () => {
   kubectl();
@@ -90,21 +104,33 @@ test.each<[string, Cluster, RegExp]>([
   [
     'a pod that finds no node',
     { pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', message: '0/3 nodes are free' }] } } },
-    /redis-2 does not run: 0\/3 nodes are free: .*#redisdown/,
+    /redis-2 does not run: 0\/3 nodes are free .*#redisdown/,
   ],
   [
     'a pod that is not ready',
     { pods: { 1: { conditions: [{ type: 'Ready', status: 'False' }] } } },
     /redis-1 is not ready yet, and gets no clients/,
   ],
-  ['a restore that copies keys', { restore: { active: 1 } }, /the restore has not ended yet: keys are missing/],
-  ['a restore that failed', { restore: { conditions: [{ type: 'Failed', status: 'True' }] } }, /the restore failed: the log of its Job/],
+  [
+    'a restore that copies keys',
+    { job: { component: 'restore', status: { active: 1 } } },
+    /the restore has not ended yet: keys are missing/,
+  ],
+  ['a restore that failed', { job: failedJob('restore') }, /the restore failed: the reason .*#restore/],
+  ['a backup that failed', { backups: {}, job: failedJob('backup') }, /the last backup failed: the reason .*#redisbackupfails/],
+  [
+    'a restore without its Secret',
+    { job: { component: 'restore', status: {}, pod: { initContainerStatuses: [{ state: { waiting: { message: 'no secret' } } }] } } },
+    /the restore has not ended yet: no secret/,
+  ],
+  ['a lost node', { nodeIsLost: true }, /redis-0 does not run: its node node-0 does not answer/],
+  ['a release without pods', { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] }, /is scaled to 0/],
   [
     'a replica that lost its master',
     { answers: { 1: answer(1, { link: 'down' }) } },
-    /redis-1 is not connected to the master: .*#redisreplicadisconnected/,
+    /redis-1 is not connected to the master .*#redisreplicadisconnected/,
   ],
-  ['sentinels that disagree', { answers: { 2: answer(2, { master: 2 }) } }, /redis-0 and redis-2 are masters: .*#redisseveralmasters/],
+  ['sentinels that disagree', { answers: { 2: answer(2, { master: 2 }) } }, /redis-0 and redis-2 are masters .*#redisseveralmasters/],
   ['a full memory', { answers: { 0: answer(0, { used: 99 }) } }, /the memory of redis-0 is nearly full/],
 ])('%s is a problem, with the page that helps', (_, cluster, expected) => {
   kubectl(cluster);
@@ -118,16 +144,21 @@ test('a standby says what it follows, and is well without a master', () => {
     answer(ordinal, { master: 3 })
       .replace(/(?<==== sentinel\n)[^=]*/, '\n')
       .replace(/(?<==== quorum\n)[^=]*/, '\n')
-      .replace('role:slave', 'role:slave\r\nmaster_host:redis.example.com\r\nmaster_port:6379\r\nmaster_last_io_seconds_ago:1');
+      .replace(
+        'role:slave',
+        'role:slave\r\nmaster_host:redis.example.com\r\nmaster_port:6379\r\nmaster_last_io_seconds_ago:1\r\nslave_repl_offset:100',
+      )
+      .concat('=== source\nmaster_repl_offset:170\r\n');
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
   expect(run(['status'])).toEqual({ output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 seconds ago$/m), code: 0 });
+  expect(run(['status']).output).toMatch(/^redis-1 +replica +70 B/m);
 });
 
-test('tells the last backup, and whether a later one failed', () => {
-  kubectl({ backups: { lastScheduleTime: '2026-12-24T02:00:00Z', lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
-  expect(run(['status'])).toEqual({ output: expect.stringMatching(/^backup +loaded and stored on 2026-12-24 at 02:00 UTC$/m), code: 0 });
-  kubectl({ backups: { lastScheduleTime: '2026-12-25T02:00:00Z', lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
-  expect(run(['status'])).toEqual({ output: expect.stringContaining('the last backup failed'), code: 2 });
+test('tells the last backup, and that a release without keys has one', () => {
+  const pod = { phase: 'Succeeded', containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}') };
+  kubectl({ backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' }, job: { component: 'backup', status: { succeeded: 1 }, pod } });
+  const line = /^backup +loaded and stored on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
+  expect(run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
   const empty = { 0: answer(0, { keys: 0 }), 1: answer(1, { keys: 0 }), 2: answer(2, { keys: 0 }) };
   kubectl({ answers: empty, backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
   expect(run(['status'])).toEqual({ output: expect.stringContaining('the release has no keys, and there are backups'), code: 2 });
@@ -138,6 +169,37 @@ test('says what the rights of the user do not show', () => {
   const { unseen, members } = JSON.parse(run(['status', '--output', 'json']).output ?? '');
   expect(unseen).toEqual([expect.stringMatching(/^the zones of the nodes: .*Forbidden/)]);
   expect(members).toHaveLength(3);
+  expect(run(['status']).code).toBe(0);
+});
+
+test('calls nothing wrong that it may not see, and nothing well', () => {
+  const forbidden = failed('Error from server (Forbidden): cannot create resource "pods/exec"');
+  kubectl({ answers: [forbidden, forbidden, forbidden] });
+  const { output, code } = run(['status']);
+  expect(output).toMatch(/^master +not seen$/m);
+  expect(output).not.toMatch(/Problems|All is well/);
+  expect(code).toBe(2);
+});
+
+test('a full cache is well', () => {
+  kubectl({ answers: [answer(0, { used: 99 }).replace('# Server', 'maxmemory_policy:allkeys-lru')] });
+  expect(run(['status']).code).toBe(0);
+});
+
+test('an authority that ends before its certificate is a problem, and another authority is none', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'authority-'));
+  const files = new Authority(folder).sign({ name: 'redis', serial: 1, days: 365 });
+  const other = new Authority(folder, 'other').certificate;
+  rmSync(folder, { recursive: true });
+  kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}`] });
+  expect(run(['status']).code).toBe(0);
+  kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`] });
+  expect(run(['status']).output).toContain('the certificate or its authority ends on');
+});
+
+test('fails for a switchover to a replica whose copy is not on its disk yet', () => {
+  kubectl({ answers: { 1: answer(1).replace('# Server', 'slave_priority:0') } });
+  expect(run(['switchover', '--to', 'redis-1', '--yes']).stderr).toContain("redis-1 can't be the next master; it can be redis-2");
 });
 
 test('fails for a release of a chart, and says where it can go', () => {

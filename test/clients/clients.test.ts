@@ -168,13 +168,15 @@ else {
       expect(longest.get(program.name)?.stop).toBeLessThan(5000);
     });
 
+    if (!program.key && !program.work) return; // its sessions and messages don't last
+
     test('loses nothing', async () => {
       const { wrote, did } = running[index];
       const key = program.key;
       if (key) {
         const found = await release.ask(await release.settled(), (redis) => Promise.all(wrote.map((n) => redis.exists(key(n)))));
         expect(wrote.filter((_, at) => found[at] === 0)).toEqual([]);
-      } else if (program.work) {
+      } else {
         const missing = () => wrote.filter((n) => !did.has(n));
         await until('all jobs are done', 30, async () => missing().length === 0).catch(() => undefined);
         if (program.waiting === undefined) return expect(missing()).toEqual([]);
@@ -185,6 +187,20 @@ else {
         expect(late).toBeLessThanOrEqual(inRedis + 1);
       }
     }, 60_000);
+  });
+
+  const named = (name: string) => running[PROGRAMS.findIndex((program) => program.name === name)];
+
+  test('Spring gets the events of expired sessions from the new master', async () => {
+    const before = named('spring').errors.length;
+    await until('an event', 20, () => /^expired /m.test(named('spring').errors.slice(before)));
+  }, 30_000);
+
+  test('the dashboard of BullMQ shows the queue and the new master', async () => {
+    const address = /dashboard at (\S+)/.exec(named('bullmq').errors)?.[1];
+    const page = async (path: string) => (await fetch(`${address}/api/${path}`)).json();
+    expect(await page('queues?activeQueue=jobs')).toMatchObject({ queues: [{ name: 'jobs' }] });
+    expect(await page('redis/stats')).toMatchObject({ version: expect.stringMatching(/^8\.6/) });
   });
 
   test('Spring Boot writes with TLS', async () => {

@@ -55,6 +55,12 @@ export const PROGRAMS: readonly ClientProgram[] = [
     work: ['sidekiq', '--concurrency', '1', '--require', './sidekiq.rb'],
   },
   { name: 'rails', proxy: true, user: { keys: ['rails:*'] }, write: ['ruby', 'rails_cache.rb'], key: (n) => `rails:${n}` },
+  {
+    name: 'cable',
+    proxy: true,
+    user: { keys: [], channels: ['cable:*', '_action_cable_internal'] },
+    write: ['sh', '-c', 'for start in $(seq 100); do ruby action_cable.rb; done'], // as Kubernetes restarts a container
+  },
   { name: 'laravel', proxy: true, user: { keys: ['laravel:*'] }, write: ['php', 'laravel.php'], key: (n) => `laravel:${n}` },
 ];
 

@@ -1,22 +1,26 @@
+import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { JsonPatch } from 'cdk8s';
-import { type RedisProps, Store } from '../../lib';
+import type { Redis } from 'ioredis';
+import { Store } from '../../lib';
 import { findMaster, readBack } from '../load';
 import { asking } from '../load/topology';
 import { fill, picture } from '../servers/copied-data';
 import { run } from './command';
 import { FAULTS } from './faults';
+import type { ClusterRelease } from './release';
 import type { stage } from './stage';
+
+const command = ({ namespace }: ClusterRelease, ...words: string[]) =>
+  run('node', [join(__dirname, '../../cli/main.js'), ...words, '--namespace', namespace]);
 
 /** The commands for an installed release. */
 export function commands({ release, scenario }: ReturnType<typeof stage>): void {
-  const command = (...words: string[]) => run('node', [join(__dirname, '../../cli/main.js'), ...words, '--namespace', release.namespace]);
-
   scenario('`status` says that all is well, and `switchover` leads to the member that one names', async () => {
     const old = await release.settled();
     const next = old === 'redis-2' ? 'redis-1' : 'redis-2';
     const report = await release.underLoad('switchover', async () => {
-      expect(await command('switchover', '--to', next, '--yes')).toMatch(
+      expect(await command(release, 'switchover', '--to', next, '--yes')).toMatch(
         new RegExp(`^${next} is the master now. Writes stopped for \\d+ ms`),
       );
     });
@@ -24,7 +28,7 @@ export function commands({ release, scenario }: ReturnType<typeof stage>): void 
     expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
     expect(await release.settled()).toBe(next);
     await release.rolledOut();
-    const state = JSON.parse(await command('status', '--output', 'json'));
+    const state = JSON.parse(await command(release, 'status', '--output', 'json'));
     expect(state).toMatchObject({ master: next, sentinels: { agree: 3, canFailOver: 3 }, problems: [], unseen: [] });
   });
 
@@ -42,31 +46,71 @@ export function commands({ release, scenario }: ReturnType<typeof stage>): void 
   });
 }
 
-export function backups({ release, scenario }: ReturnType<typeof stage>, props: RedisProps): void {
-  scenario('when everything is lost, a backup has every key with its expiry', async () => {
+export function backups({ release, scenario }: ReturnType<typeof stage>): void {
+  scenario('when a gigabyte is lost, a backup has every key with its expiry', async () => {
+    const props = { resources: { redis: { memoryLimit: '2560Mi' } } };
+    await release.remove(); // sooner than a rolling update
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     await release.kubectl('create -f -', { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec });
     const store = Store.volume('backups');
     await release.apply(props, (redis) => void redis.addBackup({ schedule: '0 2 29 2 *', to: store }));
     const onMaster = async <T>(question: Parameters<typeof asking<T>>[2]) =>
       asking(await findMaster(release.connection), release.connection, question);
+    await release.settled();
     await onMaster((redis) => redis.flushall());
+    const gigabyte = new Gigabyte();
+    await onMaster((redis) => gigabyte.write(redis));
     await onMaster((redis) => fill(redis, true));
     const before = await onMaster(picture);
     await release.settled();
 
     const report = await release.underLoad('backup', async () => {
       await release.kubectl('create job --from=cronjob/redis-backup now');
-      await release.kubectl('wait --for=condition=Complete job/now --timeout=120s');
+      await release.kubectl('wait --for=condition=Complete job/now --timeout=240s');
     });
     expect(report.lost).toBe(0);
     expect(report.longestStallMs).toBeLessThan(1000);
+    const { result } = JSON.parse(await command(release, 'status', '--output', 'json')).backups;
+    expect(result.bytes).toBeGreaterThan(1e9);
 
     await release.remove();
     await release.kubectl('delete persistentvolumeclaim -l app.kubernetes.io/instance=redis');
+    const began = Date.now();
     await release.apply(props, (redis) => void redis.addRestore({ from: store }));
     await release.rolledOut();
     await release.kubectl('wait --for=condition=Complete job/redis-restore --timeout=240s');
+    const seconds = Math.round((Date.now() - began) / 1000);
+    process.stderr.write(`figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, new release and restore ${seconds} s\n`);
     expect(await onMaster(picture)).toMatchObject(before);
+    expect(await onMaster((redis) => gigabyte.missing(redis))).toBe(0);
   });
+}
+
+/** 100,000 keys in database 1, each with 10,000 bytes that can't be compressed, and an expiry of its own. */
+class Gigabyte {
+  private readonly noise = randomBytes(110_000);
+  private readonly soon = Math.round(Date.now() / 1000) + 3600;
+  private readonly parts = Array.from({ length: 200 }, (_, part) => Array.from({ length: 500 }, (_, index) => part * 500 + index));
+
+  async write(redis: Redis): Promise<void> {
+    await redis.select(1);
+    for (const keys of this.parts) {
+      await Promise.all(keys.map((key) => redis.set(`${key}`, this.value(key), 'EXAT', this.soon + key)));
+      await redis.wait(2, 5000);
+    }
+  }
+
+  /** How many keys are not as they were written. */
+  async missing(redis: Redis): Promise<number> {
+    await redis.select(1);
+    const isThere = async (key: number) =>
+      (await redis.getBuffer(`${key}`))?.equals(this.value(key)) && (await redis.expiretime(`${key}`)) === this.soon + key;
+    let count = 0;
+    for (const keys of this.parts) count += (await Promise.all(keys.map(isThere))).filter((there) => !there).length;
+    return count;
+  }
+
+  private value(key: number): Buffer {
+    return this.noise.subarray(key, key + 10_000);
+  }
 }

@@ -105,4 +105,4 @@ scenario('a release that was deleted and is applied again has new addresses and 
   expect((await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost).toBe(0);
 });
 
-backups(played, settings);
+backups(played);

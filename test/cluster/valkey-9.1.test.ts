@@ -8,4 +8,4 @@ release.survives('deleted');
 release.survives('killed');
 release.survives('forced');
 commands(release);
-backups(release, {});
+backups(release);

@@ -76,3 +76,9 @@ test('a release file can have both', () => {
   const names = Testing.synth(Chart.of(redis)).map(({ kind, metadata }) => `${kind} ${metadata.name}`);
   expect(names).toEqual(expect.arrayContaining(['CronJob redis-backup', 'Job redis-restore', 'NetworkPolicy redis-backup']));
 });
+
+test('fails for a name that is too long for a CronJob', () => {
+  const add = (length: number) => () => render({ name: 'a'.repeat(length) }).redis.addBackup({ schedule: '@daily', to });
+  expect(add(45)).not.toThrow();
+  expect(add(46)).toThrow('at most 45 characters with a backup');
+});

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Tls } from '../../lib';
 import { scripts } from '../../package.json';
+import { PROGRAMS } from '../clients/programs';
 import { render } from '../support';
 import { markdown } from './docs';
 import { read, root } from './releases';
@@ -64,6 +65,11 @@ test('every alert has a runbook, and every runbook an alert', () => {
   expect(runbooks).toEqual([...new Set(alerts)].sort());
   const index = text('docs/runbooks/README.md');
   expect(runbooks.filter((name) => !index.includes(`(alerts.md#${name.toLowerCase()})`))).toEqual([]);
+});
+
+test.each(PROGRAMS)('the table of frameworks has the address and the user with which $name is tested', ({ user, proxy }) => {
+  const rights = Object.entries(user).map(([prop, list]) => `${prop}: ${JSON.stringify(list).replaceAll('"', "'").replaceAll(',', ', ')}`);
+  expect(text('docs/how-to/connect-an-app.md')).toContain(`| ${proxy ? 'proxy' : 'Sentinel'} | \`${rights.join(', ')}\``);
 });
 
 test('the README is short', () => {

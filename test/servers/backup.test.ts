@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Store } from '../../lib';
@@ -48,6 +48,7 @@ async function run(
     () => !container.isUp,
     () => container.log,
   );
+  await pod.crash();
   return `${container.log}\n${pod.volume('backup')}`;
 }
 
@@ -84,6 +85,7 @@ function backups(): void {
       release.addBackup({ schedule: '@daily', to: store, keep: 2 });
       release.addRestore({ from: store });
     };
+    rmSync(bucket, { recursive: true, force: true });
     mkdirSync(bucket, { recursive: true });
     const secrets = { redis: { 'redis-password': 'password' }, store: { ...KEYS }, authority: { certificate: authority.certificate } };
     await withRelease('redis-8.6', { redis, jobs, secrets, client: { password: 'password' }, programs: rclone }, async (release) => {
@@ -107,6 +109,10 @@ function backups(): void {
       expect(await backUp(release)).toContain('No backup: the store did not take the file');
       release.secrets.store = { ...KEYS };
       expect(readdirSync(bucket)).toEqual(stored);
+
+      // A store that takes connections, and answers nothing
+      server.kill('SIGSTOP');
+      expect(await backUp(release).finally(() => server.kill('SIGCONT'))).toContain('No backup: the store did not take the file');
 
       startStore(release, '1');
       await release.ask(master, (redis) => redis.set('noise', randomBytes(100_000)));
@@ -137,6 +143,31 @@ function backups(): void {
       expect(await backUp(release)).toContain('No backup: the store did not take the file');
     });
   }, 240_000);
+
+  test('a restore brings back functions and the types of modules, and no backup is made of half a restore', async () => {
+    await withStore(async (release) => {
+      const master = await release.settled();
+      const call = (command: string, ...words: (string | number)[]) => release.ask(master, (redis) => redis.call(command, ...words));
+      expect(await run(release, 'redis-restore', 'download')).toMatch(/The store has no backup[\s\S]*ended with 3/);
+      await call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
+      await call('EXPIRE', 'vectors', 900);
+      await call('FUNCTION', 'LOAD', "#!lua name=shop\nredis.register_function('answer', function() return 42 end)");
+      const saved = await run(release, 'redis-backup', 'backup');
+      expect(saved).toContain('1 vectorset; 1 of them expire');
+      const [result] = /^\{.*/m.exec(await run(release, 'redis-backup', 'upload', saved.split('\n').at(-1))) ?? [''];
+      const [file] = readdirSync(bucket);
+      expect(JSON.parse(result)).toMatchObject({ keys: 1, file, bytes: statSync(join(bucket, file)).size });
+      await call('SET', 'cdk8s-redis-ha:copy', 'copy');
+      expect(await backUp(release)).toContain('No backup: a restore');
+
+      await call('FLUSHALL');
+      await call('FUNCTION', 'FLUSH');
+      const fetched = await run(release, 'redis-restore', 'download');
+      expect(await run(release, 'redis-restore', 'restore', fetched.split('\n').at(-1))).toContain('ended with 0');
+      expect([await call('VCARD', 'vectors'), await call('FCALL', 'answer', 0)]).toEqual([1, 42]);
+      expect(await call('TTL', 'vectors')).toBeGreaterThan(800);
+    });
+  }, 120_000);
 
   test('a backup of a cache evicts nothing, even if somebody has raised the limit of the members while they run', async () => {
     await withStore(

@@ -1,9 +1,11 @@
+import { execSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { Tls } from '../../lib';
+import { describeReport } from '../load';
 import { Authority } from './certificates';
 import { until } from './poll';
 import { type LocalRelease, PASSWORD } from './release';
@@ -57,6 +59,18 @@ test('a release that is deleted and applied again has its data, although its Ser
       expect(release.network.address(0)).not.toBe(old.network.address(0));
       expect(await release.settled()).toBe(master);
       expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
+    });
+  });
+}, 120_000);
+
+test('a release starts with the volumes of version 0.1, whose Sentinel has not noted the members', async () => {
+  await withRelease('redis-8.6', {}, async (old) => {
+    await old.restart(0);
+    await old.ask(await old.settled(), (redis) => redis.set('greeting', 'hello'));
+    await stopAll(old);
+    execSync("sed -i '/^# members/d' data-*/sentinel/sentinel.conf", { cwd: old.folder });
+    await withRelease('redis-8.6', { volumes: old.folder }, async (release) => {
+      expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe('hello');
     });
   });
 }, 120_000);
@@ -122,6 +136,32 @@ test('a renewed certificate is used without a restart of redis', async () => {
     expect(report.longestStallMs).toBeLessThan(1000);
   });
 }, 120_000);
+
+test('an authority changes its key while clients write, in the three steps of the docs', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'authority-'));
+  const [old, next] = ['old', 'next'].map((name) => ({ ...new Authority(folder, name).sign({ name: 'redis.shop.svc', serial: 1 }) }));
+  const both = old['ca.crt'] + next['ca.crt'];
+  const tls = { ca: both, servername: 'redis.shop.svc' };
+  const secrets = { redis: { 'redis-password': PASSWORD }, 'redis-tls': old };
+  await withRelease(
+    'valkey-9.1',
+    { redis: { tls: Tls.fromSecret('redis-tls') }, secrets, client: { password: PASSWORD, tls } },
+    async (release) => {
+      const load = await release.load();
+      for (const files of [{ ...old, 'ca.crt': both }, { ...next, 'ca.crt': both }, next]) {
+        release.changeSecret('redis-tls', files);
+        for (const ordinal of [2, 1, 0]) {
+          await release.restart(ordinal);
+          await release.settled();
+        }
+      }
+      const report = await load.finish();
+      process.stderr.write(`figure: ${describeReport('another authority', report)}\n`);
+      expect(report.lost).toBe(0);
+      expect(await release.ask(0, (redis) => redis.ping(), { tls: { ...tls, ca: next['ca.crt'] } })).toBe('PONG');
+    },
+  );
+}, 240_000);
 
 test('a changed kind of data files never makes a release start empty or old', async () => {
   const redisConfig = { appendonly: false, save: '3600 1' };

@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeReport } from '../load';
@@ -60,13 +60,15 @@ test('a volume that becomes read-only costs its member the lead, and the log say
 }, 120_000);
 
 const TORN = '*3\r\n$3\r\nSET\r\n$5\r\ngre';
+const ZEROS = '\0'.repeat(4096);
 
 test.each([
-  ['redis-8.6', 'half a command and zeros', TORN + '\0'.repeat(4096)],
-  ['valkey-9.1', 'half a command', TORN],
+  ['redis-8.6', 'half a command and zeros', TORN + ZEROS, false],
+  ['valkey-9.1', 'half a command', TORN, false],
+  ['valkey-9.1', 'zeros, which the command of the runbook cuts off,', ZEROS, true],
 ])(
   'after a power cut that leaves %s with %s at the end of each file, all data before it is there',
-  async (engineName, _, tail) => {
+  async (engineName, _, tail, needsRepair) => {
     await withRelease(engineName, {}, async (release) => {
       await release.ask(await release.settled(), (redis) => redis.set('greeting', 'hello'));
       await Promise.all([0, 1, 2].map((ordinal) => release.crash(ordinal)));
@@ -76,9 +78,22 @@ test.each([
         appendFileSync(join(folder, file.sort().at(-1) ?? ''), tail);
       }
       release.start();
+      if (needsRepair) await repair(release);
       const master = await release.settled();
       expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
     });
   },
   120_000,
 );
+
+async function repair(release: LocalRelease): Promise<void> {
+  await until('a server refuses its file', 30, () => release.logs().includes('Bad file format'));
+  const page = readFileSync(join(__dirname, '../../docs/runbooks/README.md'), 'utf8');
+  const command = /-c sentinel -- sh -c '(.*check-aof.*)'/.exec(page)?.[1];
+  // As in the images, the program is a link to the server.
+  const script = `ln -s "$(command -v valkey-server)" /run/redis/valkey-check-aof; PATH=$PATH:/run/redis; ${command}`;
+  for (const ordinal of [0, 1, 2])
+    expect(await release.pod(ordinal).container('sentinel').exec(['sh', '-c', script])).toMatchObject({
+      output: expect.stringContaining('Successfully truncated'),
+    });
+}

@@ -1,12 +1,15 @@
 import { type Alert, type AlertSettings, Series } from './alert';
 
+/** The address that the members of a standby announce: see follow-redis.sh. */
+const STANDBY = '"standby.invalid"';
+
 /** The alerts about the copies of the data, and about the writes that need them. */
 export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
   if (release.members === 1) return [];
   const series = new Series(release);
   const { members } = release;
   const { minReplicasToWrite, minReplicasMaxLagSeconds: lag } = release.failover;
-  const lags = (...matchers: string[]) => series.redis('redis_connected_slave_lag_seconds', ...matchers);
+  const lags = (...matchers: string[]) => series.redis('redis_connected_slave_lag_seconds', `slave_ip!=${STANDBY}`, ...matchers);
   const blocked: Alert = {
     name: 'RedisWritesBlocked',
     severity: 'critical',
@@ -43,6 +46,14 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       seconds: 300,
       summary: 'the replica {{ $labels.slave_ip }} is {{ $value }} s behind',
       description: 'It does not count for writes, and a hand-over leaves it behind. See the CPU, the disk and the network of its node.',
+    },
+    {
+      name: 'RedisStandbyLags',
+      severity: 'warning',
+      expression: `max(${series.redis('redis_connected_slave_offset_bytes', `slave_ip=${STANDBY}`)}) < max(${series.redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
+      seconds: 600,
+      summary: 'the standby is more than a minute behind',
+      description: 'If it is promoted now, these writes are lost. The line between the clusters is too slow for the writes.',
     },
     {
       name: 'RedisFullSyncLoop',

@@ -44,7 +44,7 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
     ...(settings.hasClaims ? [volumeAlert(settings)] : []),
     ...(settings.hasPasswords ? [passwordAlert(series)] : []),
     ...certificateAlerts(settings),
-    backupAlert(settings),
+    ...backupAlerts(settings),
   ];
 }
 
@@ -81,18 +81,29 @@ function volumeAlert({ release }: AlertSettings): Alert {
   };
 }
 
-/** By kube-state-metrics. It never fires in a release without backups. */
-function backupAlert({ release }: AlertSettings): Alert {
-  const ofBackups = `{namespace="${release.namespace}",cronjob="${release.name}-backup"}`;
-  const time = (event: string) => `kube_cronjob_${event}${ofBackups}`;
-  return {
-    name: 'RedisBackupFails',
-    severity: 'warning',
-    expression: `${time('status_last_schedule_time')} > (${time('status_last_successful_time')} or ${time('created')})`,
-    seconds: 7200,
-    summary: 'the backup of {{ $value | humanizeTimestamp }} has not succeeded',
-    description: 'It could not be made, loaded or stored. Older backups are still there. The log of the Job has the reason.',
-  };
+/** By kube-state-metrics. They never fire in a release without backups. */
+function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] {
+  const cronJob = (metric: string) => `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
+  const jobs = `namespace="${namespace}",job_name=~"${name}-backup-[0-9]+"`;
+  const success = `(${cronJob('status_last_successful_time')} or ${cronJob('created')})`;
+  return [
+    {
+      name: 'RedisBackupFails',
+      severity: 'warning',
+      expression: `max(kube_job_status_start_time{${jobs}} and on (job_name) kube_job_failed{${jobs},condition="true"} == 1) > ${success}`,
+      seconds: 0,
+      summary: 'the backup of {{ $value | humanizeTimestamp }} has failed',
+      description: 'It could not be made, loaded or stored. Older backups are still there. The log of the Job has the reason.',
+    },
+    {
+      name: 'RedisBackupTooOld',
+      severity: 'warning',
+      expression: `${cronJob('status_last_schedule_time')} > ${success} or ${cronJob('next_schedule_time')} < time() or ${cronJob('spec_suspend')} == 1`,
+      seconds: 7200,
+      summary: 'a backup is overdue',
+      description: 'Its Job fails, does not end or does not start, or the CronJob is suspended.',
+    },
+  ];
 }
 
 /** During a rotation, log-ins may fail for some minutes. With a wrong password, they fail for ever. */

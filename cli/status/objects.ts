@@ -1,0 +1,65 @@
+import type { JobState, ReleaseState } from './state';
+
+// What the objects of Kubernetes say of a release.
+
+// biome-ignore lint/suspicious/noExplicitAny: objects of Kubernetes, as kubectl prints them
+export type Json = any;
+
+export const conditionOf = (object: Json, name: string) => (object?.status?.conditions ?? []).find(({ type }: Json) => type === name);
+
+export const isLost = (node: Json) => conditionOf(node, 'Ready')?.status === 'Unknown';
+
+/** `Running`, or the reason why a pod does not run. */
+export function podState(pod: Json, node?: Json): string {
+  if (pod === undefined) return 'does not exist';
+  if (isLost(node)) return `its node ${node.metadata.name} does not answer`;
+  if (pod.metadata.deletionTimestamp) return 'Terminating';
+  return waitsFor(pod) ?? containerStates(pod).find(({ waiting }) => waiting)?.waiting.reason ?? pod.status.phase;
+}
+
+export function backupState(cronJob: Json, jobs: readonly Json[], pods: readonly Json[]): ReleaseState['backups'] {
+  const succeeded = newestFirst('backup', pods).find(({ status }) => status.phase === 'Succeeded');
+  const result = succeeded && containerStates(succeeded).at(-1).terminated.message;
+  return {
+    last: cronJob.status?.lastSuccessfulTime,
+    result: result ? JSON.parse(result) : undefined,
+    suspended: cronJob.spec.suspend === true,
+    job: jobState('backup', jobs, pods),
+  };
+}
+
+/** The newest Job of a component; undefined if there is none. */
+export function jobState(component: string, jobs: readonly Json[], pods: readonly Json[]): JobState | undefined {
+  const [job] = newestFirst(component, jobs);
+  if (job === undefined) return undefined;
+  if (job.status.succeeded > 0) return { state: 'complete' };
+  const tries = newestFirst(component, pods).filter(({ metadata }) => metadata.labels['job-name'] === job.metadata.name);
+  const reason = tries.map((pod) => lastError(pod) ?? waitsFor(pod)).find(Boolean);
+  const failed = conditionOf(job, 'Failed');
+  return failed?.status === 'True' ? { state: 'failed', reason: reason ?? failed.message } : { state: 'under way', reason };
+}
+
+function newestFirst(component: string, objects: readonly Json[]): Json[] {
+  return objects
+    .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === component)
+    .sort((one, other) => other.metadata.creationTimestamp.localeCompare(one.metadata.creationTimestamp));
+}
+
+const containerStates = ({ status }: Json): Json[] =>
+  [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].map(({ state }) => state);
+
+/** Why a pod has no node, or a container can't start. */
+function waitsFor(pod: Json): string | undefined {
+  return conditionOf(pod, 'PodScheduled')?.message ?? containerStates(pod).find(({ waiting }) => waiting?.message)?.waiting.message;
+}
+
+/** The last line of a container that has failed, without the time and the name of the pod. */
+function lastError(pod: Json): string | undefined {
+  const { reason, message } = containerStates(pod).find(({ terminated }) => terminated?.exitCode > 0)?.terminated ?? {};
+  if (reason === 'OOMKilled' || !message) return reason;
+  return message
+    .trim()
+    .split('\n')
+    .at(-1)
+    .replace(/^\S+Z (\S+: )?/, '');
+}
