@@ -11,7 +11,8 @@ export function kubectl(args: readonly string[], { input, seconds }: { input?: s
     const timeout = seconds === undefined ? undefined : seconds * 1000;
     return execFileSync('kubectl', args, { encoding: 'utf8', input, timeout, maxBuffer: 2 ** 28, stdio: 'pipe' });
   } catch (error) {
-    const { stderr, message } = error as { stderr?: string; message: string };
+    const { stderr, message, code } = error as { stderr?: string; message: string; code?: string };
+    if (code === 'ETIMEDOUT') throw new CommandError(`no answer within ${seconds} seconds`);
     // The API server refuses objects. kubectl prints the whole objects, then the reason.
     const refused = [...(stderr ?? '').matchAll(/\w+ "[^"]*" is invalid: .*/g)];
     if (refused.length > 0) throw new CommandError(`Kubernetes refuses:\n${refused.map(([reason]) => `  ${reason}`).join('\n')}`, 2);

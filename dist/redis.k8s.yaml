@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-3e82579b
+  name: redis-config-25f2e008
 data:
   README: |
     What happens in these pods. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -17,16 +17,16 @@ data:
 
     first boot        The first member becomes the master when all members are there and none has data. The others copy from it.
     pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when its replicas have everything, and Sentinel promotes one.
-                      If they lag, it waits up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.
-    redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica.
+                      If they lag, writes pause for up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.
+    redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none was ready.
     node is lost      After about 6 seconds Sentinel replaces its master, as when redis hangs. A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
     disk is full      Sentinel replaces such a master, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, and they come back by themselves.
     disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies everything from the master.
     all pods restart  The sentinels remember the last master. This one starts with its data when all are there, or after 40 seconds when more than half are. A power cut can cost the last second of writes.
-    master is lost    If all pods restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.
+    master is lost    If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.
                       Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy is incomplete. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
-    bad change        The pod with the highest number gets a change first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
-    new password      Add it to the Secret as redis-password-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/redis
+    bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
+    new password      Add it to the Secret as redis-password-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/redis, and wait for its end.
   cli.sh: |
     #!/bin/sh
     # For people: redis-cli, logged in. For example: kubectl exec redis-0 -- sh /etc/redis/cli.sh INFO replication
@@ -352,17 +352,21 @@ data:
       # so the position of the old address leads to the new one.
       old_address=$(awk '$2 == "monitor" { print $4 }' sentinel.conf)
       position=$(sed -n 's/^# members //p' sentinel.conf | tr ' ' '\n' | grep -nxF "$old_address" | cut -d : -f 1)
-      MASTER=$(echo "$MEMBERS" | cut -d ' ' -f "$position")
+      if [ -n "$position" ]; then MASTER=$(echo "$MEMBERS" | cut -d ' ' -f "$position"); fi
     fi
     if [ -z "$MASTER" ]; then MASTER=$(find_master); fi
     if [ -z "$MASTER" ]; then MASTER=${MEMBERS%% *}; fi   # nobody knows a master: the first member
+
+    # sentinel_id ADDRESS: the same after each start. With a new id, a sentinel could take a late message of its previous run for one more voter.
+    sentinel_id() { echo "$1" | hash | cut -c 1-40; }
 
     {
       users sentinel
       fill_template /etc/redis/sentinel.conf
       if [ -n "$REDISCLI_AUTH" ]; then setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"; setting 'sentinel sentinel-pass' "$REDISCLI_AUTH"; fi
-      # All members are known from the start. Sentinel replaces the made-up ids.
-      for member in $OTHERS; do echo "sentinel known-sentinel $MASTER_NAME $member 26379 id-of-$member"; done
+      # All members are known from the start.
+      echo "sentinel myid $(sentinel_id "$SELF")"
+      for member in $OTHERS; do echo "sentinel known-sentinel $MASTER_NAME $member 26379 $(sentinel_id "$member")"; done
       for member in $MEMBERS; do if [ "$member" != "$MASTER" ]; then echo "sentinel known-replica $MASTER_NAME $member 6379"; fi; done
       # Each election has a number, the epoch. Where sentinels disagree, the newest election wins.
       if [ -e sentinel.conf ]; then grep -e current-epoch -e "-epoch $MASTER_NAME " sentinel.conf; fi
@@ -885,7 +889,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-3e82579b
+            name: redis-config-25f2e008
           name: config
         - emptyDir:
             medium: Memory

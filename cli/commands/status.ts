@@ -6,7 +6,7 @@ export const status: Command = {
   usage: 'status [NAME] [--namespace NAME] [--output json] [--watch]',
   help: [
     'shows an installed release on one screen: the master, each member, and what is wrong; asks by your kubectl, and installs nothing',
-    'NAME is not needed if the namespace has one release; --watch shows it again every two seconds',
+    'NAME is not needed if the namespace has one release; --watch shows it again and again',
   ],
   options: {
     namespace: { type: 'string', short: 'n' },

@@ -21,6 +21,8 @@ export interface Answers {
   readonly members: readonly string[];
   /** The fields of INFO; empty if redis does not answer. */
   readonly info: ReadonlyMap<string, string>;
+  /** The error with which redis answers instead. */
+  readonly error?: string;
   /** What Sentinel says of the master; empty if it does not answer. */
   readonly sentinel: ReadonlyMap<string, string>;
   readonly canFailOver: boolean;
@@ -36,10 +38,12 @@ export function answersIn(text: string): Answers {
   const part = (name: string) => (parts.includes(name) ? parts[parts.indexOf(name) + 1] : '');
   const lines = part('sentinel').trim().split(/\r?\n/);
   const [, size, used] = part('volume').trim().split(/\s+/).map(Number);
+  const answered = /^role:/m.test(part('info'));
   const offset = /^master_repl_offset:(\d+)/m.exec(part('source'))?.[1];
   return {
     members: part('members').trim().split(/\s+/),
-    info: new Map([...part('info').matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value])),
+    error: answered ? undefined : /\b(ERR|BUSY|WRONGPASS) [^.\n]*/.exec(part('info'))?.[0],
+    info: new Map([...(answered ? part('info') : '').matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value])),
     // names and values take turns
     sentinel: new Map(lines.flatMap((name, index) => (index % 2 === 0 && index + 1 < lines.length ? [[name, lines[index + 1]]] : []))),
     canFailOver: part('quorum').startsWith('OK '),

@@ -33,6 +33,7 @@ export function look(name: string | undefined, namespace: string | undefined): R
   const proxy = attempt('the proxies', () => get('deployments.apps', '--selector', ofRelease))?.[0];
   const cronJob = attempt('the backups', () => get('cronjobs.batch', '--selector', ofRelease))?.[0];
   const jobs = attempt('the Jobs', () => get('jobs.batch', '--selector', ofRelease)) ?? [];
+  const services = attempt('the Services', () => get('services', '--selector', ofRelease));
   const names = Array.from({ length: set.spec.replicas }, (_, ordinal) => `${release}-${ordinal}`);
   const placed = names.map((member) => {
     const pod = pods.find(({ metadata }) => metadata.name === member);
@@ -41,7 +42,7 @@ export function look(name: string | undefined, namespace: string | undefined): R
   const answers = placed.map(({ member, pod, node }) => {
     if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
     const command = ['exec', member, ...inNamespace, '--container', 'redis', '--', 'sh', '-c', QUESTIONS];
-    return attempt(member, () => answersIn(kubectl(command, { seconds: 15 })));
+    return attempt(member, () => answersIn(kubectl(command, { seconds: 10 })));
   });
 
   const master = majority(answers.map((each) => each?.sentinel.get('ip')));
@@ -50,8 +51,11 @@ export function look(name: string | undefined, namespace: string | undefined): R
   const infoOfMaster = answers[position]?.info;
   const members = placed.map(({ member, pod, node }, ordinal): MemberState => {
     const address = answers.find((each) => each !== undefined)?.members[ordinal] ?? '';
+    const service = services?.find(({ metadata }) => metadata.name === member);
+    const known = answers.flatMap((each) => each?.members[ordinal] ?? []);
     return {
       name: member,
+      moved: services !== undefined && known.some((each) => each !== service?.spec.clusterIP),
       pod: podState(pod, node),
       asked: answers[ordinal] !== undefined,
       ready: conditionOf(pod, 'Ready')?.status === 'True',
@@ -107,8 +111,8 @@ function standby(answers: readonly (Answers | undefined)[]): ReleaseState['follo
 }
 
 function serverState(answers: Answers | undefined, infoOfMaster: Answers['info'] | undefined, address: string): Partial<MemberState> {
-  const { info, volume, sourceOffset } = answers ?? {};
-  if (!info?.size) return { volume };
+  const { info, volume, sourceOffset, error } = answers ?? {};
+  if (!info?.size) return { volume, error };
   const number = (name: string) => Number(info.get(name) ?? 0);
   const isMaster = info.get('role') === 'master';
   // The master says how much each replica has, at the same moment as its own offset.

@@ -3,6 +3,7 @@ import type { MemberState, Problem, ReleaseState, Share } from './state';
 
 /** Two weeks, in ms. */
 const SOON = 14 * 24 * 3_600_000;
+const ON_CALL = 'docs/runbooks/README.md';
 const RESTORE = 'docs/how-to/back-up.md#restore';
 
 /** How `unseen` names the nodes. Most users may not read them, and a release can be judged without them. */
@@ -54,12 +55,17 @@ function ofFailover({ members, master, sentinels }: Facts): Check[] {
 }
 
 function ofMember(member: MemberState): Check[] {
-  const { name, pod, asked, ready, role, connected, evicts, memory, volume, clients, persistenceFails } = member;
+  const { name, pod, asked, moved, error, ready, role, connected, evicts, memory, volume, clients, persistenceFails } = member;
   const full = (share: Share | undefined, limit: number) => share !== undefined && share.limit > 0 && share.used > limit * share.limit;
   const silent = asked && role === undefined;
   return [
-    [pod !== 'Running', `${name} does not run: ${pod}`, runbookOf('RedisDown')],
-    [pod === 'Running' && silent, `redis in ${name} does not answer`, runbookOf('RedisDown')],
+    [pod !== 'Running', `${name} does not run: ${pod}`, pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookOf('RedisDown')],
+    [moved, `the Service ${name} no longer has the address that the pods use`, `${ON_CALL}#a-service-was-deleted`],
+    [
+      pod === 'Running' && silent,
+      `redis in ${name} ${error ? `says ${error}` : 'does not answer'}`,
+      runbookOf(error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'),
+    ],
     [
       pod === 'Running' && !silent && connected !== false && !ready,
       `${name} is not ready yet, and gets no clients`,

@@ -10,7 +10,7 @@ export interface ReleaseState {
   readonly masterFor?: number;
   /** For a standby: the server that it follows, and how many seconds ago all members had heard of it. */
   readonly follows?: { readonly source: string; readonly heard: number };
-  /** How many sentinels name this master, and how many say that they could replace it now. */
+  /** How many of the sentinels that could be asked name this master, and how many say that they could replace it now. */
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
   readonly members: readonly MemberState[];
   readonly proxies?: { readonly ready: number; readonly wanted: number };
@@ -40,6 +40,10 @@ export interface MemberState {
   readonly pod: string;
   /** Whether kubectl could ask its servers. */
   readonly asked: boolean;
+  /** Whether its Service has another address than a pod has started with, or is gone. */
+  readonly moved: boolean;
+  /** The error with which its redis answers. */
+  readonly error?: string;
   /** Whether it gets clients. */
   readonly ready: boolean;
   readonly node?: string;

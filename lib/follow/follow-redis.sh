@@ -17,7 +17,7 @@ until is_watched || [ -n "$(find_master)" ]; do
       echo 'replica-priority 0'
       echo 'replica-announced no'
       # A replica that becomes master shows a standby to the sentinels there for a moment. They ignore one without an address.
-      if [ -n "$STANDBY" ]; then echo 'replica-announce-ip standby.invalid'; fi
+      if [ -n "$STANDBY" ]; then echo "replica-announce-ip $POD_NAME.standby.invalid"; fi
     } > /run/redis/redis.conf
     touch /run/redis/fixed-priority   # for ready.sh
     exec "$SERVER" /run/redis/redis.conf

@@ -18,6 +18,7 @@ if [ -z "$MASTER" ]; then log 'nothing has changed: no member has a copy'; exit 
 ask_redis "$MASTER" REPLICAOF NO ONE > /dev/null
 for member in $MEMBERS; do
   ask_redis "$member" CONFIG SET replica-announce-ip "$member" replica-announced yes replica-priority 100 > /dev/null
+  printf '%s' "$REDISCLI_AUTH" | ask_redis "$member" -x CONFIG SET masterauth > /dev/null   # until now the password of the other side
   if [ "$member" != "$MASTER" ]; then ask_redis "$member" REPLICAOF "$MASTER" 6379 > /dev/null; fi
 done
 log "$name is master. Now apply the release without the prop 'follow'."

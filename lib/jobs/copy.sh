@@ -37,7 +37,7 @@ case $progress in
   "copy $run_id "*) log "going on after $(keys) keys" ;;
   'copy '*) log 'the source has restarted: copying everything again'; progress="copy $run_id 0 0 0" ;;
   '')
-    if [ "$(ask_release INFO keyspace | tr -d '\r')" != '# Keyspace' ]; then try_again 'The release has keys already, which a copy could replace: empty it first.'; fi
+    if [ "$(ask_release INFO keyspace | tr -d '\r')" != '# Keyspace' ]; then give_up 'Nothing was changed: the release has keys already, and this Job writes only into an empty one.'; fi
     progress="copy $run_id 0 0 0" ;;
   *) try_again "the master of the release answered: $progress" ;;
 esac

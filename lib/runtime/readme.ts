@@ -15,7 +15,7 @@ export function readme(release: Release, { persistent, passwordKey, tls }: Readm
   if (passwordKey !== undefined)
     events.push([
       'new password',
-      `Add it to the Secret as ${passwordKey}-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}`,
+      `Add it to the Secret as ${passwordKey}-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
     ]);
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
   return `What happens in these pods. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -47,11 +47,11 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ],
     [
       '',
-      'If they lag, it waits up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.',
+      'If they lag, writes pause for up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.',
     ],
     [
       'redis crashes',
-      'If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica.',
+      'If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none was ready.',
     ],
     [
       'node is lost',
@@ -60,7 +60,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
       'bad change',
-      `The pod with the highest number gets a change first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
+      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
     ],
   ];
 }
@@ -82,7 +82,7 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'master is lost',
-    'If all pods restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.',
+    'If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.',
   ],
   [
     '',

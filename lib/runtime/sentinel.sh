@@ -9,17 +9,21 @@ if [ -e sentinel.conf ]; then
   # so the position of the old address leads to the new one.
   old_address=$(awk '$2 == "monitor" { print $4 }' sentinel.conf)
   position=$(sed -n 's/^# members //p' sentinel.conf | tr ' ' '\n' | grep -nxF "$old_address" | cut -d : -f 1)
-  MASTER=$(echo "$MEMBERS" | cut -d ' ' -f "$position")
+  if [ -n "$position" ]; then MASTER=$(echo "$MEMBERS" | cut -d ' ' -f "$position"); fi
 fi
 if [ -z "$MASTER" ]; then MASTER=$(find_master); fi
 if [ -z "$MASTER" ]; then MASTER=${MEMBERS%% *}; fi   # nobody knows a master: the first member
+
+# sentinel_id ADDRESS: the same after each start. With a new id, a sentinel could take a late message of its previous run for one more voter.
+sentinel_id() { echo "$1" | hash | cut -c 1-40; }
 
 {
   users sentinel
   fill_template /etc/redis/sentinel.conf
   if [ -n "$REDISCLI_AUTH" ]; then setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"; setting 'sentinel sentinel-pass' "$REDISCLI_AUTH"; fi
-  # All members are known from the start. Sentinel replaces the made-up ids.
-  for member in $OTHERS; do echo "sentinel known-sentinel $MASTER_NAME $member 26379 id-of-$member"; done
+  # All members are known from the start.
+  echo "sentinel myid $(sentinel_id "$SELF")"
+  for member in $OTHERS; do echo "sentinel known-sentinel $MASTER_NAME $member 26379 $(sentinel_id "$member")"; done
   for member in $MEMBERS; do if [ "$member" != "$MASTER" ]; then echo "sentinel known-replica $MASTER_NAME $member 6379"; fi; done
   # Each election has a number, the epoch. Where sentinels disagree, the newest election wins.
   if [ -e sentinel.conf ]; then grep -e current-epoch -e "-epoch $MASTER_NAME " sentinel.conf; fi

@@ -152,7 +152,7 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
 /** Warns of users that can log in and do nothing, which is rarely meant. In Python, a dict with wrong keys is such a user. */
 export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
   for (const { name, onRedis, reach } of users) {
-    if (!onRedis || reach.some((pattern) => !pattern.startsWith('&'))) continue;
+    if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
     console.warn(`[WARNING] ${release}: the user ${name} has no keys, so it reads and writes nothing; list them, or write keys: ['*']`);
   }
 }

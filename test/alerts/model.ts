@@ -58,7 +58,8 @@ export function scrape({ name, namespace, members }: Named, state: State, number
       for (const status of ['redis_aof_last_write_status', 'redis_aof_last_bgrewrite_status', 'redis_rdb_last_bgsave_status'])
         set(status, 1, redis);
       set('redis_master_repl_offset', 1000 * number, redis);
-      if (role === 'slave') set('redis_connected_slave_offset_bytes', 1000 * number - 100, { ...redis, slave_ip: 'standby.invalid' });
+      if (role === 'slave')
+        set('redis_connected_slave_offset_bytes', 1000 * number - 100, { ...redis, slave_ip: 'redis-0.standby.invalid' });
       set('redis_memory_used_bytes', 4e8, redis);
       set('redis_memory_max_bytes', 5e8, redis);
       set('redis_db_keys', 1000, { ...redis, db: 'db0' });

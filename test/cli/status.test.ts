@@ -70,6 +70,7 @@ function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, job, n
         const status = { conditions: [{ type: 'Ready', status: nodeIsLost ? 'Unknown' : 'True' }] };
         return [{ metadata: { name: 'node-0', labels: { 'topology.kubernetes.io/zone': 'north' } }, status }];
       },
+      services: () => addresses.map((clusterIP, ordinal) => ({ metadata: { name: `redis-${ordinal}` }, spec: { clusterIP } })),
       'deployments.apps': () => [],
       'cronjobs.batch': () => (backups ? [{ spec: {}, status: backups }] : []),
       'jobs.batch': () => (job ? [{ metadata: ofJob, status: job.status }] : []),
@@ -122,6 +123,12 @@ test.each<[string, Cluster, RegExp]>([
     'a restore without its Secret',
     { job: { component: 'restore', status: {}, pod: { initContainerStatuses: [{ state: { waiting: { message: 'no secret' } } }] } } },
     /the restore has not ended yet: no secret/,
+  ],
+  ['a Service with a new address', { answers: { 1: answer(1).replace('10.0.0.1 ', '10.0.0.9 ') } }, /the Service redis-0 no longer has/],
+  [
+    'a server without room for a client',
+    { answers: [answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, 'AUTH failed: ERR max number of clients reached\nError: closed\n')] },
+    /redis-0 says ERR max number of clients reached .*#redisconnectionsrejected/,
   ],
   ['a lost node', { nodeIsLost: true }, /redis-0 does not run: its node node-0 does not answer/],
   ['a release without pods', { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] }, /is scaled to 0/],

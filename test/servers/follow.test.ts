@@ -184,6 +184,8 @@ describe('valkey 9.1 as a standby of another cluster', () => {
       (await Promise.all([0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.dbsize())))).every((size) => size === keys),
     );
     await servers.close();
+    // As if the other side had another password than the standby
+    for (const ordinal of [0, 1, 2]) await release.ask(ordinal, (redis) => redis.config('SET', 'masterauth', 'another'));
     await until('the promotion', 30, async () => (await run('promote.sh')).includes('is master'));
     const master = await release.settled();
     expect(await run('promote.sh')).toContain('nothing has changed'); // a second time

@@ -163,7 +163,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
   test('fails to copy into a release that has keys', async () => {
     await empty();
     await release.ask(0, (client) => client.set('large', 'mine'));
-    expect(await start('copy').end()).toMatch(/has keys already[\s\S]*ended with 1 at/);
+    expect(await start('copy').end()).toMatch(/has keys already[\s\S]*ended with 3 at/);
     expect(await release.ask(0, (client) => client.get('large'))).toBe('mine');
   });
 

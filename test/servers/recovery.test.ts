@@ -75,6 +75,19 @@ test('a release starts with the volumes of version 0.1, whose Sentinel has not n
   });
 }, 120_000);
 
+test('a sentinel does not count its previous run as one more voter', async () => {
+  await withRelease('valkey-9.1', {}, async (release) => {
+    const id = await release.askSentinel(1, 'MYID');
+    await release.restart(1);
+    await release.settled();
+    // Its last message, which a cut of the network has held back
+    const hello = `${release.network.address(1)},26379,${id},0,redis,${release.network.address(0)},6379,0`;
+    await release.ask(0, (redis) => redis.publish('__sentinel__:hello', hello));
+    await sleep(1000);
+    expect(await release.askSentinel(1, 'SENTINELS', 'redis')).toHaveLength(2);
+  });
+}, 60_000);
+
 test('a password changes while clients write, by restarts alone', async () => {
   await withRelease('redis-8.6', {}, async (release) => {
     const secret = release.secrets.redis;

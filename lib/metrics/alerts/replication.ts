@@ -1,7 +1,7 @@
 import { type Alert, type AlertSettings, Series } from './alert';
 
-/** The address that the members of a standby announce: see follow-redis.sh. */
-const STANDBY = '"standby.invalid"';
+/** The addresses that the members of a standby announce: see follow-redis.sh. */
+const STANDBY = '".*standby.invalid"';
 
 /** The alerts about the copies of the data, and about the writes that need them. */
 export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
@@ -9,7 +9,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
   const series = new Series(release);
   const { members } = release;
   const { minReplicasToWrite, minReplicasMaxLagSeconds: lag } = release.failover;
-  const lags = (...matchers: string[]) => series.redis('redis_connected_slave_lag_seconds', `slave_ip!=${STANDBY}`, ...matchers);
+  const lags = (...matchers: string[]) => series.redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
   const blocked: Alert = {
     name: 'RedisWritesBlocked',
     severity: 'critical',
@@ -50,7 +50,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
     {
       name: 'RedisStandbyLags',
       severity: 'warning',
-      expression: `max(${series.redis('redis_connected_slave_offset_bytes', `slave_ip=${STANDBY}`)}) < max(${series.redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
+      expression: `max(${series.redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < max(${series.redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
       seconds: 600,
       summary: 'the standby is more than a minute behind',
       description: 'If it is promoted now, these writes are lost. The line between the clusters is too slow for the writes.',
