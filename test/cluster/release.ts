@@ -21,13 +21,13 @@ export class ClusterRelease {
 
   /** Deletes what a test that was killed has left, makes the namespaces, and applies the release. */
   async install(props: RedisProps = {}): Promise<void> {
-    await kubectl('delete namespaces -l redis-test --wait=false');
+    await kubectl(`delete namespaces -l redis-test=${this.engine.server} --wait=false`);
     const namespace = (name: string, level: string) => ({
       apiVersion: 'v1',
       kind: 'Namespace',
       metadata: {
         name,
-        labels: { 'redis-test': '', 'pod-security.kubernetes.io/enforce': level, 'pod-security.kubernetes.io/warn': level },
+        labels: { 'redis-test': this.engine.server, 'pod-security.kubernetes.io/enforce': level, 'pod-security.kubernetes.io/warn': level },
       },
     });
     await kubectl('create -f -', namespace(this.namespace, 'restricted'), namespace(this.outside.namespace, 'privileged'));

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,6 +9,7 @@ import { FAULTS, throughProxy } from '../cluster/faults';
 import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../load';
 import { asking } from '../load/topology';
+import { until } from '../servers/poll';
 import { demandVersion, type Figures, measurements, type Run } from './page';
 import { atRest } from './rest';
 
@@ -17,16 +18,17 @@ const HELP = `npm run faults -- [options]
 
 Breaks a release again and again on the cluster that KUBECONFIG names, while four clients write without a pause, and writes the figures to
 docs/explanation/measurements.md. Run nothing else on the machine. Each result is kept in faults-report/, so the same command goes on after an
-interruption.
+interruption. All of it takes two hours. Commands for different engines can run at the same time, except for unplugged: say so with --note.
 
   --only NAMES    some of ${NAMES.join(', ')}
   --engine NAMES  default: redis-8.6,valkey-9.1
   --runs NUMBER   wanted runs of each fault, with those of earlier commands; half as many when all pods are deleted; default: 20
+  --note TEXT     what else the machine does meanwhile, for the page
   --page          only writes the page, from the results so far
 `;
 
 const ROOT = join(__dirname, '..', '..');
-const RESULTS = join(ROOT, 'faults-report', 'runs.json');
+const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
 const KEYS = 100_000;
 
 /** The last commit of what runs in the pods. */
@@ -35,12 +37,18 @@ function runtimeVersion(): string {
   return git('log', '-1', '--format=%h') + (git('status', '--porcelain') === '' ? '' : ' with changes');
 }
 
+function results(): Run[] {
+  const lines = existsSync(RESULTS) ? readFileSync(RESULTS, 'utf8').trim().split('\n') : [];
+  return lines.map((line) => JSON.parse(line));
+}
+
 async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
       only: { type: 'string', default: NAMES.join() },
       engine: { type: 'string', default: 'redis-8.6,valkey-9.1' },
       runs: { type: 'string', default: '20' },
+      note: { type: 'string' },
       page: { type: 'boolean' },
       help: { type: 'boolean' },
     },
@@ -51,22 +59,18 @@ async function main(): Promise<void> {
   if (unknown !== undefined) throw new Error(`--only takes ${NAMES.join(', ')}; got ${unknown}`);
 
   const version = runtimeVersion();
-  const runs: Run[] = existsSync(RESULTS) ? JSON.parse(readFileSync(RESULTS, 'utf8')) : [];
-  demandVersion(runs, version);
-  const add = (run: Figures) => {
-    runs.push({ version, ...run });
-    mkdirSync(dirname(RESULTS), { recursive: true });
-    writeFileSync(RESULTS, `[\n${runs.map((each) => JSON.stringify(each)).join(',\n')}\n]\n`);
-  };
+  demandVersion(results(), version);
+  mkdirSync(dirname(RESULTS), { recursive: true });
+  const add = (run: Figures) => appendFileSync(RESULTS, `${JSON.stringify({ version, note: values.note, ...run })}\n`);
   for (const engine of values.page ? [] : values.engine.split(',')) {
     const missing = (fault: string) => {
       const wanted = fault === 'rest' ? MEMBERS.length : Number(values.runs) / (fault.startsWith('all') ? 2 : 1);
-      return wanted - runs.filter((run) => run.engine === engine && run.fault === fault).length;
+      return wanted - results().filter((run) => run.engine === engine && run.fault === fault).length;
     };
     const faults = NAMES.filter((fault) => only.includes(fault) && missing(fault) > 0);
     if (faults.length > 0) await measure(engine, faults, missing, add);
   }
-  writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.md'), measurements(runs, await conditions()));
+  writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.md'), measurements(results(), await conditions()));
 }
 
 /** Plays faults with one release, until none is missing. */
@@ -95,14 +99,26 @@ async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
   const fault = FAULTS[name];
   const clients = name === 'proxy' ? await throughProxy(release) : {};
   let broken = '';
-  const play = (master: string) => {
+  const play = async (master: string) => {
     broken = master;
-    return fault.play(release, master);
+    await fault.play(release, master);
+    if (name === 'hangs' || name === 'unplugged') await probeSooner(release, master);
   };
   const report = await release.underLoad(fault.event, play, { pauseMilliseconds: 0, ...clients });
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod begins anew.
   if (name === 'killed') await release.deletePods([broken]);
   return { stall: report.longestStallMs, lost: report.lost };
+}
+
+/** Once the old master is a replica, runs the probes, for which each run would otherwise wait up to 20 seconds. */
+async function probeSooner(release: ClusterRelease, old: string): Promise<void> {
+  const address = { host: await release.address(old), port: 6379 };
+  const info = () => asking(address, release.connection, (redis) => redis.info('replication'));
+  const probe = (pod: string) => release.kubectl(`exec ${pod} -c redis -- sh /etc/redis/ready.sh`).then(() => true);
+  await until('the old master is a replica', 90, async () => (await info()).includes('master_link_status:up'));
+  await until('it is ready', 90, () => probe(old));
+  await release.settled();
+  await Promise.all(MEMBERS.map(probe));
 }
 
 /** Data besides that of the clients, to load and to copy. */

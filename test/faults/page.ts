@@ -17,6 +17,8 @@ export interface Figures {
 export interface Run extends Figures {
   /** The commit of lib/runtime. */
   readonly version: string;
+  /** What else the machine did meanwhile. */
+  readonly note?: string;
 }
 
 /** Refuses runs of another version: a table of two versions says nothing about either. */
@@ -24,7 +26,7 @@ export function demandVersion(runs: readonly Run[], version: string): void {
   const other = runs.find((run) => run.version !== version);
   if (other === undefined) return;
   throw new Error(
-    `faults-report/runs.json is about lib/runtime at ${other.version}, which is now at ${version}: delete the file to begin anew`,
+    `faults-report/runs.jsonl is about lib/runtime at ${other.version}, which is now at ${version}: delete the file to begin anew`,
   );
 }
 
@@ -46,6 +48,9 @@ export function measurements(runs: readonly Run[], conditions: string): string {
           `\nAt rest, a pod of ${nameOf(engine)} takes ${millicores} thousandths of a core and starts ${processes} processes a second, probes included.\n`,
         ];
   });
+  const notes = Object.entries(FAULTS).flatMap(([fault, { event }]) =>
+    [...new Set(runs.flatMap((run) => (run.fault === fault && run.note) || []))].map((note) => `\n- ${event}: ${note}`),
+  );
   return `# Measurements
 
 How long writes stop in each event, and how many acknowledged writes are lost. *Stall* is the longest time without an acknowledged write, in ms: min / median / max.
@@ -57,6 +62,7 @@ ${Object.entries(FAULTS)
   .join('\n')}
 ${rest.join('')}
 **Conditions**: ${conditions}
+${notes.join('')}
 
 \`npm run faults\` measured this, with \`lib/runtime\` of commit ${runs[0]?.version}.
 `;

@@ -3,9 +3,7 @@ import { join } from 'node:path';
 import { typescriptApp } from '../../cli/import';
 import * as library from '../../lib';
 import { complaints } from './compiler';
-import { markdown } from './docs';
-import { imported } from './imported';
-import { root } from './releases';
+import { imported, markdown, root } from './releases';
 
 // The TypeScript of the documentation, of the docstrings and of imports compiles with the current types, each block as a separate file: a reader
 // may copy it. One program for all of them, because the types of Kubernetes take ten seconds.
@@ -106,6 +104,6 @@ test('the TypeScript in the documentation, in the docstrings and of imports comp
     `${block.page}.${block.line}.ts`,
     `${preamble(block)}${'\n'.repeat(block.line - 1)}${block.code}`,
   ]);
-  const apps = imported.map(({ file, release }): [string, string] => [`${file}.0.ts`, typescriptApp(release)]);
+  const apps = imported().map(({ file, release }): [string, string] => [`${file}.0.ts`, typescriptApp(release)]);
   expect(complaints(new Map([...files, ...apps]))).toEqual([]);
 }, 120_000);

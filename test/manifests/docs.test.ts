@@ -4,8 +4,7 @@ import { Tls } from '../../lib';
 import { scripts } from '../../package.json';
 import { PROGRAMS } from '../clients/programs';
 import { render } from '../support';
-import { markdown } from './docs';
-import { read, root } from './releases';
+import { markdown, read, root } from './releases';
 
 // Files, commands and names in the documentation must exist.
 

@@ -6,7 +6,7 @@ import { App } from 'cdk8s';
 import { releaseFile, typescriptApp } from '../../cli/import';
 import { readReleases } from '../../cli/release-file';
 import * as library from '../../lib';
-import { imported } from './imported';
+import { imported } from './releases';
 
 // `import --as typescript`: the app writes the same bytes as the release file. That it compiles, docs-code.test.ts proves.
 
@@ -28,7 +28,7 @@ function run(app: string): string {
   }
 }
 
-test.each(imported)('the app from $file writes what its release file does', ({ file, release }) => {
+test.each(imported())('the app from $file writes what its release file does', ({ file, release }) => {
   const app = new App();
   readReleases(releaseFile(release), file, app);
   const yaml = app.synthYaml();

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { importValues } from '../../cli/import';
 
 export const root = join(__dirname, '..', '..');
 
@@ -69,3 +70,18 @@ export function titled(apps: readonly Synthesized[]): [string, Manifest][] {
     app.objects.map((object): [string, Manifest] => [`${app.name}: ${object.kind} ${object.metadata.name}`, object]),
   );
 }
+
+/** Every page of the documentation, by its path in the repository. */
+export const markdown = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'examples/README.md'].concat(
+  readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.md'))
+    .map((file) => join('docs', file)),
+);
+
+const fixtures = join(root, 'test', 'cli', 'import', 'fixtures');
+
+/** The releases from the values of charts in the fixtures. */
+export const imported = () =>
+  readdirSync(fixtures)
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => ({ file, release: importValues([{ name: file, text: readFileSync(join(fixtures, file), 'utf8') }]) }));
