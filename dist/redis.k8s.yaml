@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-25f2e008
+  name: redis-config-d06b0639
 data:
   README: |
     What happens in these pods. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -263,6 +263,7 @@ data:
 
     # For Valkey 9.1: a sentinel that heard from another one that the old master was down (master_down) believes it for ever. Cut off later, it would replace a
     # healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the old master is one of them.
+    case $info in *valkey_version:*) ;; *) exit 0 ;; esac
     case $(ask_sentinel 127.0.0.1 SENTINEL SENTINELS "$MASTER_NAME") in
       *master_down*)
         case $(ask_sentinel 127.0.0.1 SENTINEL MASTER "$MASTER_NAME"; ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME") in
@@ -889,7 +890,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-25f2e008
+            name: redis-config-d06b0639
           name: config
         - emptyDir:
             medium: Memory

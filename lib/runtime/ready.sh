@@ -34,6 +34,7 @@ if [ -e /data/last-write ]; then rm -f /data/last-write; fi   # of init.sh
 
 # For Valkey 9.1: a sentinel that heard from another one that the old master was down (master_down) believes it for ever. Cut off later, it would replace a
 # healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the old master is one of them.
+case $info in *valkey_version:*) ;; *) exit 0 ;; esac
 case $(ask_sentinel 127.0.0.1 SENTINEL SENTINELS "$MASTER_NAME") in
   *master_down*)
     case $(ask_sentinel 127.0.0.1 SENTINEL MASTER "$MASTER_NAME"; ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME") in
