@@ -5,7 +5,7 @@ cd /data || exit 1   # redis writes its files into this folder
 lock_folder          # redis holds this lock until it ends
 rm -f temp-*         # files that redis was writing when it was killed
 
-# redis loads DATA_FILES. If OTHER_FILES are newer, a copy of the master was not complete, or `appendonly` was changed.
+# redis loads DATA_FILES. They may lack data if OTHER_FILES are newer: a copy of the master was cut short, or `appendonly` was changed. A last BGSAVE looks the same.
 complete=no newest=''
 for file in appendonlydir/*.incr.aof dump.rdb; do
   if [ -f "$file" ] && { [ -z "$newest" ] || [ "$file" -nt "$newest" ]; }; then newest=$file; fi

@@ -18,7 +18,7 @@ export function readme(release: Release, { persistent, passwordKey, tls }: Readm
       `Add it to the Secret as ${passwordKey}-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
     ]);
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
-  return `What happens in these pods. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
+  return `Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}
 
 ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
@@ -55,7 +55,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, as when redis hangs. A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
+      `After about ${seconds} seconds Sentinel replaces its master, as after a hang or a deletion by force. A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
@@ -86,7 +86,7 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     '',
-    `Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy is incomplete. Run in its pod: ${CHOOSE}`,
+    `Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy may be incomplete. Run in its pod: ${CHOOSE}`,
   ],
 ];
 
