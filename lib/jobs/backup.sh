@@ -40,7 +40,7 @@ done
 if [ -z "$source" ]; then source=$(find_master); fi   # a release with one member
 if [ -z "$source" ]; then fail "no member has all data: none is master, and none is connected to a master. The last one said: $(echo "$answer" | head -n 1)"; fi
 log "copying $source"
-start_server "replicaof $source 6379" 'replica-announced no' 'replica-priority 0'
+start_server "replicaof $source 6379" 'replica-announced no' 'replica-priority 0' 'repl-diskless-load swapdb'   # straight into memory: a member may share the disk
 wait_until has_copied
 ask_here REPLICAOF NO ONE > /dev/null
 if [ "$(ask_here EXISTS cdk8s-redis-ha:copy)" = 1 ]; then fail 'a restore or a copy into the release has not ended, so keys are missing'; fi

@@ -7,9 +7,10 @@ import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { type JobSettings, type JobTemplate, jobObjects } from './job';
 import type { BackupProps, RestoreProps } from './job-props';
-import type { Store } from './store';
+import { checkUrl, type Store } from './store';
 
 const MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
+const NAMESPACE: k8s.EnvVar = { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } };
 const RCLONE = 'rclone:1.75';
 
 /**
@@ -19,7 +20,8 @@ const RCLONE = 'rclone:1.75';
  */
 export function backupJob(scope: Construct, release: Release, inputs: JobSettings, props: BackupProps): ApiObject {
   checkType('BackupProps', 'backup', props);
-  const { schedule, to, keep = 14 } = props;
+  const { schedule, to, keep = 14, pushgateway } = props;
+  if (pushgateway !== undefined) checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   if (!/^(\S+ ){4}\S+$/.test(schedule) && !/^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/.test(schedule))
     refuse({
       prop: 'backup.schedule',
@@ -40,6 +42,7 @@ export function backupJob(scope: Construct, release: Release, inputs: JobSetting
       rclone(release, inputs, 'upload', to, props.image, [
         { name: 'KEEP', value: String(wholeNumber('backup.keep', keep, { minimum: 1, below: 'no backup would stay' })) },
         { name: 'RELEASE', value: release.name },
+        ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }, NAMESPACE] : []),
       ]),
     ],
   });

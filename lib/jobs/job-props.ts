@@ -50,6 +50,9 @@ export interface BackupProps extends StoreClientProps {
    * @constraint at least 1
    */
   readonly keep?: number;
+
+  /** The Prometheus Pushgateway that gets keys, bytes and seconds of each backup: `http://pushgateway.monitoring:9091`. @default - none */
+  readonly pushgateway?: string;
 }
 
 /** The restore of a backup into a new release. In a release file, the field `restore`. */

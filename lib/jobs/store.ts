@@ -47,27 +47,9 @@ export class Store {
   public static s3(props: S3Props): Store {
     checkType('S3Props', 'store', props);
     const { bucket, folder = '', endpoint, region, authoritySecret: authority } = props;
-    check(
-      'store.bucket',
-      bucket,
-      /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
-      'the name of a bucket: lower-case letters, digits, dots and dashes',
-      'backups',
-    );
-    check(
-      'store.folder',
-      folder,
-      /^([\w.-]+(\/[\w.-]+)*)?$/,
-      'names with letters, digits, dots, dashes and underscores, and slashes between them',
-      'redis/shop',
-    );
-    check(
-      'store.endpoint',
-      endpoint ?? 'https://s3',
-      /^https?:\/\/[\w.:[\]-]+$/,
-      'an address with http:// or https://',
-      'https://minio.example.com',
-    );
+    check('store.bucket', bucket, /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, '3 to 63 lower-case letters, digits, dots and dashes', 'backups');
+    check('store.folder', folder, /^([\w.-]+(\/[\w.-]+)*)?$/, 'names of letters, digits and . - _, with / between them', 'redis/shop');
+    if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
     const secret = objectName('store.secret', props.secret);
     // rclone reads the settings of the remote `store` from these variables.
     const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
@@ -114,7 +96,12 @@ export class Store {
   }
 }
 
+/** Refuses what is not the address of an HTTP server, without a path. */
+export function checkUrl(prop: string, url: string, example: string): void {
+  check(prop, url, /^https?:\/\/[\w.:[\]-]+$/, 'an address with http:// or https://, and no path', example);
+}
+
 function check(prop: string, value: string, pattern: RegExp, allowed: string, example: string): void {
   if (pattern.test(value)) return;
-  refuse({ prop, reason: 'the store would not be found', got: value, allowed, fix: `write it like '${example}'` });
+  refuse({ prop, reason: 'the Job would not find it', got: value, allowed, fix: `write it like '${example}'` });
 }

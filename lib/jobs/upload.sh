@@ -10,5 +10,11 @@ done
 
 # Kubernetes keeps the file `result` in the status of the pod, where `cdk8s-redis-ha status` reads it.
 read -r keys began < /backup/loaded
-printf '{"succeeded":true,"loaded":true,"keys":%d,"bytes":%d,"seconds":%d,"file":"%s"}\n' \
-  "$keys" "$(wc -c < /backup/dump.rdb)" $(($(date +%s) - began)) "$file" | tee /backup/result
+bytes=$(wc -c < /backup/dump.rdb) seconds=$(($(date +%s) - began))
+printf '{"succeeded":true,"loaded":true,"keys":%d,"bytes":%d,"seconds":%d,"file":"%s"}\n' "$keys" "$bytes" $seconds "$file" | tee /backup/result
+
+if [ -n "$PUSHGATEWAY" ]; then
+  printf 'redis_backup_%s %d\n' keys "$keys" size_bytes "$bytes" duration_seconds $seconds last_success_timestamp_seconds "$(date +%s)" > /backup/metrics
+  timeout 10 wget -q -O /dev/null --post-file /backup/metrics "$PUSHGATEWAY/metrics/job/$RELEASE-backup/namespace/$NAMESPACE" ||
+    log "The backup is stored, but $PUSHGATEWAY did not take its metrics."
+fi

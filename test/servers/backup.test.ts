@@ -1,8 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { Store } from '../../lib';
 import { notRun } from '../not-run';
 import { Authority } from './certificates';
@@ -82,7 +84,8 @@ function backups(): void {
         secret: 'store',
         authoritySecret: { name: 'authority', key: 'certificate' },
       });
-      release.addBackup({ schedule: '@daily', to: store, keep: 2 });
+      // In most tests nobody listens at this address, which must not fail a backup.
+      release.addBackup({ schedule: '@daily', to: store, keep: 2, pushgateway: `http://${network.address(253)}:9091` });
       release.addRestore({ from: store });
     };
     rmSync(bucket, { recursive: true, force: true });
@@ -154,9 +157,18 @@ function backups(): void {
       await call('FUNCTION', 'LOAD', "#!lua name=shop\nredis.register_function('answer', function() return 42 end)");
       const saved = await run(release, 'redis-backup', 'backup');
       expect(saved).toContain('1 vectorset; 1 of them expire');
+      let pushed = '';
+      const gateway = createServer(async (request, response) => {
+        pushed = `${request.method} ${request.url}\n${await text(request)}`;
+        response.end();
+      });
+      gateway.listen(9091, release.network.address(253)).unref();
       const [result] = /^\{.*/m.exec(await run(release, 'redis-backup', 'upload', saved.split('\n').at(-1))) ?? [''];
       const [file] = readdirSync(bucket);
-      expect(JSON.parse(result)).toMatchObject({ keys: 1, file, bytes: statSync(join(bucket, file)).size });
+      const bytes = statSync(join(bucket, file)).size;
+      gateway.close();
+      expect(JSON.parse(result)).toMatchObject({ keys: 1, file, bytes });
+      expect(pushed).toContain(`POST /metrics/job/redis-backup/namespace/shop\nredis_backup_keys 1\nredis_backup_size_bytes ${bytes}\n`);
       await call('SET', 'cdk8s-redis-ha:copy', 'copy');
       expect(await backUp(release)).toContain('No backup: a restore');
 

@@ -217,6 +217,7 @@ export function variables(
   for (const { name, value, valueFrom } of env) {
     if (value !== undefined) known[name] = value.replaceAll(/\$\((\w+)\)/g, (text, other) => known[other] ?? text);
     else if (valueFrom?.fieldRef?.fieldPath === 'metadata.name') known[name] = pod;
+    else if (valueFrom?.fieldRef?.fieldPath === 'metadata.namespace') known[name] = 'shop';
     else if (valueFrom?.secretKeyRef) known[name] = given[`SECRET ${valueFrom.secretKeyRef.name} ${valueFrom.secretKeyRef.key}`] ?? '';
   }
   return known;
