@@ -53,6 +53,14 @@ export function answersIn(text: string): Answers {
   };
 }
 
+/** The replicas of a server, each with the bytes that it has not confirmed yet. */
+export function replicasIn(info: Answers['info'] = new Map()): { host: string; lag: number }[] {
+  return [...info.values()].flatMap((value) => {
+    const [, host, offset] = /^ip=([^,]+),.*\boffset=(\d+)/.exec(value) ?? [];
+    return host ? [{ host, lag: Number(info.get('master_repl_offset')) - Number(offset) }] : [];
+  });
+}
+
 const certificatesIn = (text: string) =>
   (text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map((each) => new X509Certificate(each));
 

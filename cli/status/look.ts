@@ -1,7 +1,7 @@
 import { CommandError } from '../command';
 import { PART_OF } from '../diff';
 import { kubectl } from '../kubectl';
-import { type Answers, answersIn, QUESTIONS } from './answers';
+import { type Answers, answersIn, QUESTIONS, replicasIn } from './answers';
 import { backupState, conditionOf, isLost, type Json, jobState, podState } from './objects';
 import { NODES, problemsOf } from './problems';
 import type { MemberState, ReleaseState } from './state';
@@ -74,6 +74,9 @@ export function look(name: string | undefined, namespace: string | undefined): R
     master: names[position],
     masterFor: Math.max(...agreeing.map((each) => Number(each?.sentinel.get('role-reported-time') ?? 0) / 1000), 0),
     follows: master === undefined ? standby(answers) : undefined,
+    standbyLags: answers.flatMap((each, ordinal) =>
+      replicasIn(each?.info).flatMap(({ host, lag }) => (host.endsWith('.standby.invalid') ? [lag + (members[ordinal].lag ?? 0)] : [])),
+    ),
     sentinels: { agree: agreeing.length, canFailOver: answers.filter((each) => each?.canFailOver).length },
     members,
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
@@ -115,10 +118,7 @@ function serverState(answers: Answers | undefined, infoOfMaster: Answers['info']
   if (!info?.size) return { volume, error };
   const number = (name: string) => Number(info.get(name) ?? 0);
   const isMaster = info.get('role') === 'master';
-  // The master says how much each replica has, at the same moment as its own offset.
-  const reported = [...(infoOfMaster ?? [])].find(([name, value]) => /^slave\d+$/.test(name) && value.startsWith(`ip=${address},`))?.[1];
-  const offset = /offset=(\d+)/.exec(reported ?? '')?.[1];
-  const lag = offset === undefined ? undefined : Number(infoOfMaster?.get('master_repl_offset')) - Number(offset);
+  const lag = replicasIn(infoOfMaster).find(({ host }) => host === address)?.lag;
   const behindSource = sourceOffset === undefined ? undefined : Math.max(0, sourceOffset - number('slave_repl_offset'));
   return {
     role: isMaster ? 'master' : 'replica',

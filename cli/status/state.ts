@@ -10,6 +10,8 @@ export interface ReleaseState {
   readonly masterFor?: number;
   /** For a standby: the server that it follows, and how many seconds ago all members had heard of it. */
   readonly follows?: { readonly source: string; readonly heard: number };
+  /** For a release that a standby follows: how far each member of the standby is behind the master. */
+  readonly standbyLags: readonly number[];
   /** How many of the sentinels that could be asked name this master, and how many say that they could replace it now. */
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
   readonly members: readonly MemberState[];

@@ -25,7 +25,8 @@ export function textOf(state: ReleaseState): string {
     ['master', follows ? undefined : master ? `${master}, for ${duration(masterFor)} or longer` : isHidden(state) ? 'not seen' : 'none'],
     ['failover', master && `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`],
     ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
-    ['backup', backups && backupText(backups)],
+    ['standby', standbyText(state.standbyLags)],
+    ['backup', backups && backupText(backups) + (backups.job?.state === 'under way' ? '; a new one is under way' : '')],
     ['restore', state.restore?.state],
     ['certificate', certificateEnds && `ends on ${certificateEnds.slice(0, 10)}`],
   ];
@@ -46,6 +47,9 @@ export function textOf(state: ReleaseState): string {
     .join('\n')
     .replace(/\n+$/, '\n');
 }
+
+const standbyText = (lags: readonly number[]) =>
+  lags.length === 0 ? undefined : `${lags.length} of its members connected, at most ${size(Math.max(...lags))} behind the master`;
 
 function backupText({ last, result }: NonNullable<ReleaseState['backups']>): string {
   if (last === undefined) return 'none since its CronJob was created';

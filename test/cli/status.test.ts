@@ -161,6 +161,16 @@ test('a standby says what it follows, and is well without a master', () => {
   expect(run(['status']).output).toMatch(/^redis-1 +replica +70 B/m);
 });
 
+test('a release says how far its standby is behind the master', () => {
+  kubectl({ answers: { 1: answer(1).replace('# Server', 'slave9:ip=redis-0.standby.invalid,port=6379,state=online,offset=70,lag=0') } });
+  expect(run(['status']).output).toMatch(/^standby +1 of its members connected, at most 40 B behind the master$/m);
+});
+
+test('a backup that is under way is shown, and is no problem', () => {
+  kubectl({ backups: {}, job: { component: 'backup', status: { active: 1 } } });
+  expect(run(['status'])).toEqual({ output: expect.stringMatching(/^backup .*a new one is under way$/m), code: 0 });
+});
+
 test('tells the last backup, and that a release without keys has one', () => {
   const pod = { phase: 'Succeeded', containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}') };
   kubectl({ backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' }, job: { component: 'backup', status: { succeeded: 1 }, pod } });
