@@ -8,7 +8,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   WaitForMasterProps: {"user":"string","certificate":"VolumeMount"},
   VerificationProps: {"annotations":"string{}"},
   CopyProps: {"from":"Source!","authoritySecret":"SecretReference"},
-  BackupProps: {"image":"string","schedule":"string!","to":"Store!","keep":"number"},
+  BackupProps: {"image":"string","schedule":"string!","to":"Store!","keep":"number","pushgateway":"string"},
   RestoreProps: {"image":"string","from":"Store!","backup":"string","release":"string"},
   FailoverProps: {"quorum":"number","downAfter":"Duration","timeout":"Duration","minReplicasToWrite":"number","minReplicasMaxLag":"Duration","allowMinorityWrites":"boolean"},
   ResourcesProps: {"redis":"ContainerResources","sentinel":"ContainerResources","exporter":"ContainerResources"},

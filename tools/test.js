@@ -62,13 +62,14 @@ function servers() {
   const folder = path.join(root, 'test', 'servers');
   const files = fs.readdirSync(folder).filter((file) => {
     if (!file.endsWith('.test.ts')) return false;
-    const named = [...`${file}${fs.readFileSync(path.join(folder, file), 'utf8')}`.matchAll(/\b(redis|valkey)-\d+\.\d+\b/g)];
+    const named = [...fs.readFileSync(path.join(folder, file), 'utf8').matchAll(/\b(redis|valkey)-\d+\.\d+\b/g)];
     const absent = [...new Set(named.map(([name]) => name))].filter((name) => !hasEngine(name));
     if (absent.length > 0)
       sum.missing.push(`test/servers/${file}: TEST_ENGINES="${absent[0]}=/folder" names the programs of ${absent.join(', ')}`);
     return absent.length === 0;
   });
-  if (files.length > 0) jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${files.join('|')})`);
+  // These tests mostly wait, so two cores are enough for six at a time.
+  if (files.length > 0) jest(['servers'], '--maxWorkers=6', `--testPathPatterns=/servers/(${files.join('|')})`);
 }
 
 /** @param {string} name for example `redis-8.6` */

@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { Engine } from '../../lib';
@@ -12,9 +12,6 @@ export interface InstalledEngine {
   readonly engine: Engine;
 }
 
-/** The engines that have test files. */
-export const wantedEngines = ['redis-7.0', 'redis-8.0', 'redis-8.2', 'redis-8.6', 'valkey-8.1', 'valkey-9.1'];
-
 /**
  * The engine of that name: from `TEST_ENGINES="redis-7.0=/folder,valkey-8.1=/folder"`, or else the server in PATH if it has that
  * version. Undefined when the engine is not installed.
@@ -24,25 +21,6 @@ export function installedEngine(name: string): InstalledEngine | undefined {
   if (programs === undefined) return undefined;
   const [family, version] = split(name);
   return { name, programs, engine: family === 'valkey' ? Engine.valkey(version) : Engine.redis(version) };
-}
-
-/** Whether that build of the server has TLS. The test reads its error message about a missing certificate. */
-export function hasTls({ name, programs }: InstalledEngine): boolean {
-  const server = join(programs, `${split(name)[0]}-server`);
-  const { stdout } = spawnSync(server, ['--port', '0', '--tls-port', '6379', '--tls-cert-file', '/nowhere', '--save', ''], {
-    encoding: 'utf8',
-    timeout: 10_000,
-  });
-  if (stdout.includes('Missing implement of connection type tls')) return false;
-  if (stdout.includes('Failed to load certificate') || stdout.includes('Failed to configure TLS')) return true;
-  throw new Error(`${name} does not say whether it has TLS: ${stdout}`);
-}
-
-/** The installed engines that have no test file. */
-export function otherEngines(): string[] {
-  const named = [...namedFolders().keys()];
-  const all = named.length > 0 ? named : ['redis', 'valkey'].map(nameInPath).filter((name) => name !== undefined);
-  return all.filter((name) => !wantedEngines.includes(name));
 }
 
 function split(name: string): [string, string] {

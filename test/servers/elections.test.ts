@@ -1,0 +1,69 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from './poll';
+import { withRelease } from './with-release';
+
+// Moments in which the wrong member could become master.
+
+test('a sentinel does not count its previous run as one more voter', async () => {
+  await withRelease('valkey-9.1', {}, async (release) => {
+    const id = await release.askSentinel(1, 'MYID');
+    await release.restart(1);
+    await release.settled();
+    // Its last message, which a cut of the network has held back
+    const hello = `${release.network.address(1)},26379,${id},0,redis,${release.network.address(0)},6379,0`;
+    await release.ask(0, (redis) => redis.publish('__sentinel__:hello', hello));
+    await sleep(1000);
+    expect(await release.askSentinel(1, 'SENTINELS', 'redis')).toHaveLength(2);
+  });
+}, 60_000);
+
+test('a master that stops while no replica has all data loses nothing', async () => {
+  // Each copy of the data takes some seconds.
+  await withRelease('redis-8.6', { redis: { redisConfig: { 'rdb-key-save-delay': 100 } } }, async (release) => {
+    const master = await release.settled();
+    const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
+    await release.pod(master).container('redis').exec(script("for i = 1, 80000 do redis.call('SET', 'key' .. i, i) end"));
+    await release.settled();
+    // Both replicas lose their connection before they get these writes, which are more than the master keeps for them.
+    await release.ask(master, (redis) => redis.config('SET', 'repl-backlog-size', '16kb'));
+    await release.ask(master, (redis) =>
+      redis
+        .multi()
+        .eval("for i = 1, 20 do redis.call('SET', 'large' .. i, string.rep('x', 100000)) end", 0)
+        .call('CLIENT', 'KILL', 'TYPE', 'replica')
+        .exec(),
+    );
+    expect(await release.ask(master, (redis) => redis.dbsize())).toBe(80_020);
+    await sleep(1000);
+    await release.restart(master);
+    const next = await release.settled();
+    expect(await release.ask(next, (redis) => redis.dbsize())).toBe(80_020);
+  });
+}, 120_000);
+
+test('a master that comes back from a cut does not win with its old data', async () => {
+  // It copies the data of the new master for some seconds.
+  const redisConfig = { 'rdb-key-save-delay': 100 };
+  await withRelease('redis-8.6', { redis: { redisConfig } }, async (release) => {
+    const old = await release.settled();
+    const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
+    await release.pod(old).container('redis').exec(script("for i = 1, 40000 do redis.call('SET', 'key' .. i, i) end"));
+    await release.settled();
+    for (const other of [0, 1, 2, 253]) if (other !== old) release.network.cut(old, [other]);
+    // Its offset is the highest from now on.
+    await release.pod(old).container('redis').exec(script("for i = 1, 200 do redis.call('SET', 'cut off', string.rep('x', 100000)) end"));
+    const others = [0, 1, 2].filter((ordinal) => ordinal !== old);
+    const master = await until('another master', 20, async () => (await release.masters()).find((ordinal) => others.includes(ordinal)));
+    const load = await release.load();
+    await load.steady();
+    release.network.heal();
+    await until('the old master copies the new one', 30, async () =>
+      (await release.ask(old, (redis) => redis.info('replication'))).includes('master_sync_in_progress:1'),
+    );
+    release.pod(master).container('redis').signal('KILL');
+    await load.steady({ deadlineMilliseconds: 90_000 });
+    await release.settled(90);
+    const report = await load.finish();
+    expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
+  });
+}, 180_000);

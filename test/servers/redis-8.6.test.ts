@@ -1,3 +1,0 @@
-import { faults } from './faults';
-
-faults('redis-8.6');

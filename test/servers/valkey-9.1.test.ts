@@ -1,3 +1,0 @@
-import { faults } from './faults';
-
-faults('valkey-9.1');
