@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-cf515fb7
+  name: redis-config-ca4aa43f
 data:
   README: |
     Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -19,12 +19,12 @@ data:
     pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when its replicas have everything, and Sentinel promotes one.
                       If they lag, writes pause for up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.
     redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none was ready.
-    node is lost      After about 6 seconds Sentinel replaces its master, as after a hang or a deletion by force. A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
+    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a hang or a deletion by force. A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
     disk is full      Sentinel replaces such a master, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, and they come back by themselves.
-    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies everything from the master.
+    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty: the setting restore brings back a backup.
     all pods restart  The sentinels remember the last master. This one starts with its data when all are there, or after 40 seconds when more than half are. A power cut can cost the last second of writes.
-    master is lost    If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.
-                      Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy may be incomplete. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
+    master is lost    If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too. More than half of the pods must run.
+                      Of the members with keys (DBSIZE), take the one whose log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
     bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
     new password      Add it to the Secret as redis-password-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/redis, and wait for its end.
   cli.sh: |
@@ -890,7 +890,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-cf515fb7
+            name: redis-config-ca4aa43f
           name: config
         - emptyDir:
             medium: Memory

@@ -55,7 +55,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, as after a hang or a deletion by force. A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
+      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a hang or a deletion by force. A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
@@ -74,7 +74,7 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'disk is lost',
-    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies everything from the master.`,
+    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty: the setting restore brings back a backup.`,
   ],
   [
     'all pods restart',
@@ -82,11 +82,11 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'master is lost',
-    'If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. More than half of the pods must run.',
+    'If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too. More than half of the pods must run.',
   ],
   [
     '',
-    `Of the members with keys (DBSIZE), take the one whose log has the newest "last write"; without this line, a copy may be incomplete. Run in its pod: ${CHOOSE}`,
+    `Of the members with keys (DBSIZE), take the one whose log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: ${CHOOSE}`,
   ],
 ];
 
