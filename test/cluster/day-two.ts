@@ -6,6 +6,7 @@ import { Store } from '../../lib';
 import { findMaster, readBack } from '../load';
 import { asking } from '../load/topology';
 import { fill, picture } from '../servers/copied-data';
+import { until } from '../servers/poll';
 import { run } from './command';
 import { FAULTS } from './faults';
 import type { ClusterRelease } from './release';
@@ -63,11 +64,17 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     await onMaster((redis) => fill(redis, true));
     const before = await onMaster(picture);
     await release.settled();
+    await rewritten(release);
+    await onMaster((redis) => redis.config('SET', 'latency-monitor-threshold', 5));
 
     const report = await release.underLoad('backup', async () => {
       await release.kubectl('create job --from=cronjob/redis-backup now');
       await release.kubectl('wait --for=condition=Complete job/now --timeout=240s');
+      const events = (await onMaster((redis) => redis.latency('LATEST'))) as unknown[][];
+      process.stderr.write(`figure: the master's own pauses: ${events.map(([name, , , longest]) => `${name} ${longest} ms`).join(', ')}\n`);
     });
+    for (const sentinel of release.connection.sentinels)
+      expect(await asking(sentinel, release.connection, (redis) => redis.call('SENTINEL', 'REPLICAS', 'redis'))).toHaveLength(2);
     expect(report.lost).toBe(0);
     expect(report.longestStallMs).toBeLessThan(1000);
     const { result } = JSON.parse(await command(release, 'status', '--output', 'json')).backups;
@@ -84,6 +91,14 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     expect(await onMaster(picture)).toMatchObject(before);
     expect(await onMaster((redis) => gigabyte.missing(redis))).toBe(0);
   });
+}
+
+/** Waits until the members have rewritten their append-only files, which is no part of a backup. */
+async function rewritten({ connection }: ClusterRelease): Promise<void> {
+  for (const { host } of connection.sentinels) {
+    const info = () => asking({ host, port: 6379 }, connection, (redis) => redis.info('persistence'));
+    await until('the end of the rewrite', 120, async () => (await info()).includes('aof_rewrite_in_progress:0'));
+  }
 }
 
 /** 100,000 keys in database 1, each with 10,000 bytes that can't be compressed, and an expiry of its own. */
