@@ -70,9 +70,10 @@ export const switchover: Command = {
  *
  * @throws if the wanted one can't, or none can
  */
-function nextMaster({ members, master, sentinels }: ReleaseState, wanted: string | undefined): string {
+function nextMaster({ members, master, follows, sentinels }: ReleaseState, wanted: string | undefined): string {
   const able = members.filter(({ pod, connected, promotable }) => pod === 'Running' && connected && promotable).map(({ name }) => name);
   const candidates = able.length > 0 ? `it can be ${able.join(' or ')}` : 'no replica is in sync';
+  if (follows) throw new CommandError(`this release follows ${follows.source}: /etc/redis/README in its pods says how it becomes master`);
   if (master === undefined) throw new CommandError('no master was seen that could hand over: cdk8s-redis-ha status says why');
   if (sentinels.canFailOver <= members.length / 2) throw new CommandError('the sentinels could not elect another master now');
   if (wanted === master) throw new CommandError(`${wanted} is the master already; ${candidates}`);

@@ -16,7 +16,8 @@ type Check = [applies: boolean, what: string, page: string];
 export function problemsOf(state: Facts): Problem[] {
   if (state.members.length === 0)
     return [{ what: 'the release is scaled to 0', page: 'docs/how-to/operate.md#stop-a-release-and-start-it-again' }];
-  const checks = [...(state.follows || isHidden(state) ? [] : ofFailover(state)), ...state.members.flatMap(ofMember), ...ofOthers(state)];
+  const ofMaster = state.follows ? ofSource(state) : isHidden(state) ? [] : ofFailover(state);
+  const checks = [...ofMaster, ...state.members.flatMap(ofMember), ...ofOthers(state)];
   return checks.flatMap(([applies, what, page]) => (applies ? [{ what, page }] : []));
 }
 
@@ -24,6 +25,16 @@ export const isWell = ({ problems, unseen }: ReleaseState) => problems.length ==
 
 /** Whether most members run and could not be asked, as without the right to `kubectl exec`. */
 export const isHidden = ({ members }: Facts) => members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
+
+function ofSource({ members, follows }: Facts): Check[] {
+  return [
+    [
+      members.every(({ connected }) => !connected) && members.some(({ keys }) => keys),
+      `no member follows ${follows?.source} now. If its data is lost, do not create it again yet: it would overwrite this copy`,
+      'docs/how-to/keep-a-standby.md#when-the-first-release-is-lost',
+    ],
+  ];
+}
 
 function ofFailover({ members, master, sentinels }: Facts): Check[] {
   const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);

@@ -90,7 +90,7 @@ follow-redis.sh     starts each redis as a replica of that server
 follow-sentinel.sh  waits until this release has taken over, and then starts Sentinel
 ${
   standby
-    ? 'promote.sh          for people: makes this release master when the other side is lost or was stopped'
+    ? 'promote.sh          for people: makes this release master when the other side is lost or was stopped. If that comes back empty before, it overwrites this copy'
     : `take-over.sh        for people: makes this release master. The other server becomes its replica
 go-back.sh          for people: the way back, until the prop follow is removed`
 }

@@ -159,6 +159,10 @@ test('a standby says what it follows, and is well without a master', () => {
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
   expect(run(['status'])).toEqual({ output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 seconds ago$/m), code: 0 });
   expect(run(['status']).output).toMatch(/^redis-1 +replica +70 B/m);
+  expect(run(['switchover', '--yes']).stderr).toContain('this release follows redis.example.com:6379');
+
+  kubectl({ answers: [0, 1, 2].map((ordinal) => replica(ordinal).replace('link_status:up', 'link_status:down')) });
+  expect(run(['status'])).toEqual({ output: expect.stringMatching(/would overwrite this copy .*keep-a-standby/), code: 2 });
 });
 
 test('a release says how far its standby is behind the master', () => {
