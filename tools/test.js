@@ -57,19 +57,27 @@ function quick() {
   return check('shellcheck', ...scripts.filter((file) => file.endsWith('.sh')));
 }
 
-/** A file of tests names the engines that it needs: `redis-8.6`. */
-function servers() {
+/** Files of test/servers that `npm test` leaves to `--only servers`, which CI runs. */
+const SLOW = ['backup', 'credentials', 'elections', 'follow', 'random', 'storage'];
+
+function quickServers() {
+  servers(SLOW);
+  console.log(`\nnpm run test:servers also runs the slow tests: ${SLOW.join(', ')}`);
+}
+
+/** A file of tests names the engines that it needs: `redis-8.6`. @param {string[]} without */
+function servers(without = []) {
   const folder = path.join(root, 'test', 'servers');
   const files = fs.readdirSync(folder).filter((file) => {
-    if (!file.endsWith('.test.ts')) return false;
+    if (!file.endsWith('.test.ts') || without.includes(path.basename(file, '.test.ts'))) return false;
     const named = [...fs.readFileSync(path.join(folder, file), 'utf8').matchAll(/\b(redis|valkey)-\d+\.\d+\b/g)];
     const absent = [...new Set(named.map(([name]) => name))].filter((name) => !hasEngine(name));
     if (absent.length > 0)
       sum.missing.push(`test/servers/${file}: TEST_ENGINES="${absent[0]}=/folder" names the programs of ${absent.join(', ')}`);
     return absent.length === 0;
   });
-  // These tests mostly wait, so two cores are enough for six at a time.
-  if (files.length > 0) jest(['servers'], '--maxWorkers=6', `--testPathPatterns=/servers/(${files.join('|')})`);
+  // With six at a time, two cores are so busy that writes stall longer than the tests allow.
+  if (files.length > 0) jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${files.join('|')})`);
 }
 
 /** @param {string} name for example `redis-8.6` */
@@ -85,11 +93,11 @@ const TIERS = {
   servers,
   cluster: () => jest(['cluster'], '--maxWorkers=1'),
   clients: () => jest(['clients']),
-  languages: () => jest(['languages'], '--maxWorkers=1'),
+  languages: () => jest(['languages'], '--maxWorkers=4'),
 };
 
 const { values } = parseArgs({ options: { only: { type: 'string' }, built: { type: 'boolean' } } });
-const tiers = values.only === undefined ? [quick, servers] : [TIERS[/** @type {keyof typeof TIERS} */ (values.only)]];
+const tiers = values.only === undefined ? [quick, quickServers] : [TIERS[/** @type {keyof typeof TIERS} */ (values.only)]];
 if (tiers[0] === undefined) throw new Error(`--only takes ${Object.keys(TIERS).join(', ')}; got ${values.only}`);
 if (values.built || check('npm', 'run', '--silent', 'build')) for (const tier of tiers) tier();
 

@@ -31,11 +31,11 @@ replace (
 )
 `,
     );
-  }, 300_000);
+  }, 600_000);
 
   test('a program of ten lines compiles, and writes what TypeScript writes', () => {
     run(cwd, { GOFLAGS: '-mod=mod' }, 'go', 'mod', 'tidy');
     run(cwd, { GOFLAGS: '-mod=mod' }, 'go', 'run', '.');
     expect(yaml(cwd, 'redis.k8s.yaml')).toBe(expected('minimal', 'redis.k8s.yaml'));
-  }, 300_000);
+  }, 600_000);
 });

@@ -21,5 +21,5 @@ language('Kubernetes 1.38', there('go', 'version'), () => {
     const objects = examples.filter(({ apiVersion }) => !/cert-manager|monitoring\.coreos/.test(apiVersion));
     expect(read(objects)).toBe(`${objects.length} objects`);
     expect(read([{ apiVersion: 'v1', kind: 'Service', spec: { ports: [{ prot: 1 }] } }])).toContain('unknown field "spec.ports[0].prot"');
-  }, 300_000);
+  }, 600_000);
 });

@@ -13,7 +13,7 @@ language('Python', there('python3', '-m', 'venv', '--help'), () => {
     run(cwd, {}, 'python3', '-m', 'venv', 'environment');
     const [wheel] = execFileSync('find', [packages, '-name', '*.whl'], { encoding: 'utf8' }).trim().split('\n');
     run(cwd, {}, python, '-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', wheel);
-  }, 300_000);
+  }, 600_000);
 
   test.each([
     ['minimal', 'redis.k8s.yaml'],

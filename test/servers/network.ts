@@ -44,10 +44,13 @@ export class Network {
     } catch {} // the first pod
     this.ip('link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', pod.pid);
     this.connect(this.router.pid, port, this.address(number));
-    inside(pod.pid, 'ip', 'link', 'set', 'lo', 'up');
-    inside(pod.pid, 'ip', 'address', 'add', `${this.address(number)}/32`, 'dev', 'eth0');
-    inside(pod.pid, 'ip', 'link', 'set', 'eth0', 'up');
-    inside(pod.pid, 'ip', 'route', 'add', 'default', 'via', GATEWAY, 'dev', 'eth0', 'onlink');
+    batch(
+      pod.pid,
+      'link set lo up',
+      `address add ${this.address(number)}/32 dev eth0`,
+      'link set eth0 up',
+      `route add default via ${GATEWAY} dev eth0 onlink`,
+    );
     return pod;
   }
 
@@ -74,10 +77,13 @@ export class Network {
   }
 
   private connect(pid: string, device: string, address: string): void {
-    inside(pid, 'ip', 'link', 'set', 'lo', 'up');
-    inside(pid, 'ip', 'address', 'add', `${GATEWAY}/32`, 'dev', device);
-    inside(pid, 'ip', 'link', 'set', device, 'up');
-    inside(pid, 'ip', 'route', 'add', `${address}/32`, 'dev', device);
+    batch(
+      pid,
+      'link set lo up',
+      `address add ${GATEWAY}/32 dev ${device}`,
+      `link set ${device} up`,
+      `route add ${address}/32 dev ${device}`,
+    );
   }
 
   private ip(...words: string[]): void {
@@ -98,13 +104,13 @@ function namespace(): Namespace {
   // It ends with this process, however that ends.
   const holder: ChildProcess = spawn('setpriv', ['--pdeathsig', 'KILL', 'unshare', '--net', 'sleep', 'infinity'], { stdio: 'ignore' });
   const pid = String(holder.pid);
-  const outside = readNamespace('self');
-  while (readNamespace(pid) === outside || !readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep'));
+  while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep')); // `unshare` has done its part then
   return { pid, end: () => void holder.kill('SIGKILL') };
 }
 
-function readNamespace(pid: string): string {
-  return execFileSync('readlink', [`/proc/${pid}/ns/net`], { encoding: 'utf8' });
+/** Commands of `ip` in one process: each new process stops the clients of the test for a moment. */
+function batch(pid: string, ...commands: string[]): void {
+  execFileSync('nsenter', ['--target', pid, '--net', 'ip', '-batch', '-'], { input: `${commands.join('\n')}\n`, stdio: 'pipe' });
 }
 
 function inside(pid: string, ...command: string[]): void {
