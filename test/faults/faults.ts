@@ -18,7 +18,7 @@ const HELP = `npm run faults -- [options]
 
 Breaks a release again and again on the cluster that KUBECONFIG names, while four clients write without a pause, and writes the figures to
 docs/explanation/measurements.md. Run nothing else on the machine. Each result is kept in faults-report/, so the same command goes on after an
-interruption. All of it takes two hours. Commands for different engines can run at the same time, except for unplugged: say so with --note.
+interruption. All of it takes two hours.
 
   --only NAMES    some of ${NAMES.join(', ')}
   --engine NAMES  default: redis-8.6,valkey-9.1
@@ -30,6 +30,8 @@ interruption. All of it takes two hours. Commands for different engines can run 
 const ROOT = join(__dirname, '..', '..');
 const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
 const KEYS = 100_000;
+/** A time-out decides how long writes stop in these faults, not the CPU. So all engines are measured at once, which saves half an hour. */
+const AT_ONCE = ['forced', 'hangs'];
 
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
@@ -61,15 +63,20 @@ async function main(): Promise<void> {
   const version = runtimeVersion();
   demandVersion(results(), version);
   mkdirSync(dirname(RESULTS), { recursive: true });
-  const add = (run: Figures) => appendFileSync(RESULTS, `${JSON.stringify({ version, note: values.note, ...run })}\n`);
-  for (const engine of values.page ? [] : values.engine.split(',')) {
+  const measureMissing = async (engine: string, names: readonly string[], note?: string) => {
     const missing = (fault: string) => {
       const wanted = fault === 'rest' ? MEMBERS.length : Number(values.runs) / (fault.startsWith('all') ? 2 : 1);
       return wanted - results().filter((run) => run.engine === engine && run.fault === fault).length;
     };
-    const faults = NAMES.filter((fault) => only.includes(fault) && missing(fault) > 0);
+    const notes = [note, values.note].filter(Boolean).join('; ') || undefined;
+    const add = (run: Figures) => appendFileSync(RESULTS, `${JSON.stringify({ version, note: notes, ...run })}\n`);
+    const faults = names.filter((fault) => only.includes(fault) && missing(fault) > 0);
     if (faults.length > 0) await measure(engine, faults, missing, add);
-  }
+  };
+  const engines = values.page ? [] : values.engine.split(',');
+  const alone = NAMES.filter((name) => !AT_ONCE.includes(name));
+  for (const engine of engines) await measureMissing(engine, alone);
+  await Promise.all(engines.map((engine) => measureMissing(engine, AT_ONCE, engines.length > 1 ? 'all engines at once' : undefined)));
   writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.md'), measurements(results(), await conditions()));
 }
 
