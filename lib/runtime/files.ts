@@ -23,7 +23,7 @@ export function memberFiles(release: Release, { settings, security, persistent }
   return {
     README: readme(release, {
       persistent,
-      passwordKey: (credentials.users[0]?.secret ?? credentials.itself)?.key,
+      password: credentials.users[0]?.secret ?? credentials.itself,
       tls: encryption.enabled,
     }),
     'redis.conf': redisConf(release, settings, encryption),

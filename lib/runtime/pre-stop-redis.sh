@@ -13,8 +13,15 @@ if [ "$(ask_redis 127.0.0.1 ROLE | head -n 1)" != master ]; then exit; fi
 # While all replicas get a copy of the whole data, a failover would lose writes. Wait until one of them has loaded it, for half a minute at most.
 tries=0
 while [ $tries -lt 60 ]; do
-  case $(ask_redis 127.0.0.1 INFO replication) in *state=online,offset=[1-9]*) break ;; *state=*) sleep 0.5 ;; *) break ;; esac
+  connected=$(ask_redis 127.0.0.1 INFO replication)
+  case $connected in *state=online,offset=[1-9]*) break ;; *state=*) sleep 0.5 ;; *) break ;; esac
   tries=$((tries + 1))
+done
+
+# in_sync ADDRESS: whether this replica gets each write. If one does, Sentinel must not promote another one, which has old data.
+in_sync() { case $connected in *"ip=$1,port=6379,state=online,offset="[1-9]*) true ;; *) false ;; esac; }
+for replica in $OTHERS; do
+  case $connected in *state=online,offset=[1-9]*) in_sync "$replica" || ask_redis "$replica" CONFIG SET replica-priority 0 > /dev/null ;; esac
 done
 
 # Once a second, Sentinel reads who is master now. This moves its next look to just after the promotion, which takes half a second.
@@ -23,14 +30,14 @@ sleep 0.2
 ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 1000 > /dev/null
 sleep 0.4
 
-# The rest only saves time. SIGTERM alone is just as safe, but then redis waits up to a second for the next report of its replicas, and writes stall for two
-# seconds instead of one. Asked directly, the replicas tell at once how much they have: ROLE has the offset of a master in line 2, that of a replica in line 5.
+# The rest saves time. After SIGTERM alone, redis waits up to a second for the next report of its replicas, and up to ten for one that is not in sync.
+# Asked directly, those in sync tell at once how much they have: ROLE has the offset of a master in line 2, that of a replica in line 5.
 ask_redis 127.0.0.1 CLIENT PAUSE 60000 WRITE > /dev/null
 offset=$(ask_redis 127.0.0.1 ROLE | sed -n 2p)
 tries=0 connected=$(ask_redis 127.0.0.1 INFO replication)
 case $connected in *state=online,offset=[1-9]* | *connected_slaves:0*) ;; *) exit ;; esac
 for replica in $OTHERS; do
-  case $connected in *"ip=$replica,port=6379,state=online,offset="[1-9]*) ;; *) continue ;; esac
+  in_sync "$replica" || continue
   until [ "$(ask_redis "$replica" ROLE | sed -n 5p)" -ge "$offset" ]; do
     tries=$((tries + 1))
     if [ $tries = 5 ]; then exit; fi

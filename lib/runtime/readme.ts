@@ -1,21 +1,22 @@
 import type { Release } from '../release';
+import type { SecretReference } from '../security';
 
 /** What the README of a release depends on, besides the release. */
 export interface ReadmeSettings {
   /** Whether the data is on a volume that outlives the pod. */
   readonly persistent: boolean;
-  /** The key of the Secret with the password of clients; undefined without passwords. */
-  readonly passwordKey?: string;
+  /** Where the password of clients is; undefined without passwords. */
+  readonly password?: SecretReference;
   readonly tls: boolean;
 }
 
 /** The first file of the ConfigMap: a dozen lines that say what happens in the pods in each event. */
-export function readme(release: Release, { persistent, passwordKey, tls }: ReadmeSettings): string {
+export function readme(release: Release, { persistent, password, tls }: ReadmeSettings): string {
   const events = release.members === 1 ? eventsOfOneMember(persistent) : eventsOfSeveralMembers(release, persistent);
-  if (passwordKey !== undefined)
+  if (password !== undefined)
     events.push([
       'new password',
-      `Add it to the Secret as ${passwordKey}-other. Exchange the two values. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
+      `You create the Secret ${password.name}. Add the new one as ${password.key}-other, and exchange it with ${password.key}. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
     ]);
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
   return `Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -43,19 +44,19 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ['first boot', 'The first member becomes the master when all members are there and none has data. The others copy from it.'],
     [
       'pod stops',
-      'A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when its replicas have everything, and Sentinel promotes one.',
+      'A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.',
     ],
     [
       '',
-      'If they lag, writes pause for up to 15 seconds, and what no replica has then is lost. If no replica is ready, redis may be down until this pod is back.',
+      'If they lag, writes pause for up to 15 seconds, and what the promoted one lacks then is lost. If none can be promoted, redis may be down until this pod is back.',
     ],
     [
       'redis crashes',
-      'If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none was ready.',
+      'If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none could be promoted.',
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a hang or a deletion by force. A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
+      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts it later). A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
@@ -74,7 +75,7 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'disk is lost',
-    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty: the setting restore brings back a backup.`,
+    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, or with the backup that the setting restore names.`,
   ],
   [
     'all pods restart',

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from './poll';
+import { PASSWORD } from './release';
 import { withRelease } from './with-release';
 
 // Moments in which the wrong member could become master.
@@ -38,6 +39,24 @@ test('a master that stops while no replica has all data loses nothing', async ()
     await release.restart(master);
     const next = await release.settled();
     expect(await release.ask(next, (redis) => redis.dbsize())).toBe(80_020);
+  });
+}, 120_000);
+
+test('a master that stops is not replaced by a replica that has lost its connection, while the other one is not ready', async () => {
+  await withRelease('redis-8.6', {}, async (release) => {
+    const master = await release.settled();
+    const [behind, inSync] = [(master + 1) % 3, (master + 2) % 3];
+    await release.ask(behind, (redis) =>
+      redis.multi().config('SET', 'masterauth', 'wrong').call('CLIENT', 'KILL', 'TYPE', 'master').exec(),
+    );
+    // As while it writes its first copy to the disk
+    await release.pod(inSync).container('redis').exec(['touch', '/run/redis/fixed-priority']);
+    await release.ask(inSync, (redis) => redis.config('SET', 'replica-priority', 0));
+    await release.ask(master, (redis) => redis.set('greeting', 'hello'));
+    await release.restart(master);
+    await release.ask(behind, (redis) => redis.config('SET', 'masterauth', PASSWORD));
+    await release.pod(inSync).container('redis').exec(['rm', '/run/redis/fixed-priority']);
+    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe('hello');
   });
 }, 120_000);
 
