@@ -236,7 +236,7 @@ export class Redis extends Construct implements IRedis {
   }
 
   /**
-   * Adds the Job `<name>-restore`, which restores a backup into the release. The release must be empty.
+   * Lets a new release start with a backup, which the Job `<name>-restore` loads. If any member has data, nothing is restored.
    *
    * @returns the Job
    * @throws if a prop is invalid, the name of the release is too long, or the release has a restore already

@@ -10,6 +10,7 @@ echo '=== source'; if [ -e /etc/redis/source.sh ]; then (. /etc/redis/source.sh;
 echo '=== info'; ask INFO
 echo '=== sentinel'; ask -p 26379 SENTINEL MASTER "$MASTER_NAME"
 echo '=== quorum'; ask -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"
+echo '=== restore'; if [ -S /run/redis/socket ]; then echo waits; fi
 echo '=== volume'; df -Pk /data | tail -n 1
 echo '=== certificate'; cat /run/tls/tls.crt 2> /dev/null
 echo; echo '=== authorities'; cat /run/tls/ca.crt 2> /dev/null
@@ -26,6 +27,8 @@ export interface Answers {
   /** What Sentinel says of the master; empty if it does not answer. */
   readonly sentinel: ReadonlyMap<string, string>;
   readonly canFailOver: boolean;
+  /** Whether it waits for a backup, or copies one, before its redis starts. */
+  readonly takesBackup: boolean;
   readonly volume?: Share;
   /** How much the server has that a standby follows, in bytes. */
   readonly sourceOffset?: number;
@@ -47,6 +50,7 @@ export function answersIn(text: string): Answers {
     // names and values take turns
     sentinel: new Map(lines.flatMap((name, index) => (index % 2 === 0 && index + 1 < lines.length ? [[name, lines[index + 1]]] : []))),
     canFailOver: part('quorum').startsWith('OK '),
+    takesBackup: part('restore').startsWith('waits'),
     volume: size > 0 ? { used: used * 1024, limit: size * 1024 } : undefined,
     sourceOffset: offset === undefined ? undefined : Number(offset),
     certificateEnds: endOf(certificatesIn(part('certificate')), certificatesIn(part('authorities'))),

@@ -17,7 +17,8 @@ export function problemsOf(state: Facts): Problem[] {
   if (state.members.length === 0)
     return [{ what: 'the release is scaled to 0', page: 'docs/how-to/operate.md#stop-a-release-and-start-it-again' }];
   const ofMaster = state.follows ? ofSource(state) : isHidden(state) ? [] : ofFailover(state);
-  const checks = [...ofMaster, ...state.members.flatMap(ofMember), ...ofOthers(state)];
+  // A release that waits for its backup has no master, and that is as it should be.
+  const checks = [...ofRestore(state), ...(state.takesBackup ? [] : [...ofMaster, ...state.members.flatMap(ofMember), ...ofOthers(state)])];
   return checks.flatMap(([applies, what, page]) => (applies ? [{ what, page }] : []));
 }
 
@@ -25,6 +26,18 @@ export const isWell = ({ problems, unseen }: ReleaseState) => problems.length ==
 
 /** Whether most members run and could not be asked, as without the right to `kubectl exec`. */
 export const isHidden = ({ members }: Facts) => members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
+
+function ofRestore({ name, restore, takesBackup }: Facts): Check[] {
+  return [
+    [restore?.state === 'under way', `the restore has not ended yet: ${restore?.reason ?? 'redis starts when it has the backup'}`, RESTORE],
+    [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE],
+    [
+      takesBackup && restore?.state !== 'under way',
+      `redis waits for a backup, and no Job brings one: delete the Job ${name}-restore, and apply the release again`,
+      RESTORE,
+    ],
+  ];
+}
 
 function ofSource({ members, follows }: Facts): Check[] {
   return [
@@ -90,7 +103,7 @@ function ofMember(member: MemberState): Check[] {
   ];
 }
 
-function ofOthers({ members, follows, proxies, certificateEnds, backups, restore }: Facts): Check[] {
+function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts): Check[] {
   const backup = backups?.job;
   return [
     [
@@ -104,8 +117,6 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups, restore
       runbookOf('RedisCertificateExpires'),
     ],
     [backups?.last !== undefined && members.every(({ keys }) => keys === 0), 'the release has no keys, and there are backups', RESTORE],
-    [restore?.state === 'under way', `the restore has not ended yet: ${restore?.reason ?? 'keys are missing'}`, RESTORE],
-    [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE],
     [backup?.state === 'failed', `the last backup failed: ${backup?.reason}`, runbookOf('RedisBackupFails')],
     [
       backup?.state === 'under way' && backup.reason !== undefined,

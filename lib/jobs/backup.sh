@@ -2,6 +2,7 @@
 # The first container of a backup. It knows the password of redis, and not the store.
 . /etc/redis/library.sh
 . /etc/redis/server.sh
+cd /backup || exit 1
 fail() { log "No backup: $*"; exit 1; }
 began=$(date +%s)
 
@@ -40,14 +41,14 @@ done
 if [ -z "$source" ]; then source=$(find_master); fi   # a release with one member
 if [ -z "$source" ]; then fail "no member has all data: none is master, and none is connected to a master. The last one said: $(echo "$answer" | head -n 1)"; fi
 log "copying $source"
-start_server "replicaof $source 6379" 'replica-announced no' 'replica-priority 0' 'repl-diskless-load swapdb'   # straight into memory: a member may share the disk
+start_replica "$source"
 wait_until has_copied
 ask_here REPLICAOF NO ONE > /dev/null
-if [ "$(ask_here EXISTS cdk8s-redis-ha:copy)" = 1 ]; then fail 'a restore or a copy into the release has not ended, so keys are missing'; fi
+if [ "$(ask_here EXISTS cdk8s-redis-ha:copy)" = 1 ]; then fail 'a copy into the release has not ended, so keys are missing'; fi
 answer=$(ask_here SAVE)
 if [ "$answer" != OK ]; then fail "$answer"; fi
 saved=$(keys)
-ask_here SHUTDOWN NOSAVE > /dev/null; wait $server
+stop_server
 
 if [ "${saved#* }" = 0 ]; then fail 'the release has no keys, and an empty backup could replace the last one with data'; fi
 
@@ -57,5 +58,5 @@ wait_until says PONG PING
 loaded=$(keys)
 if [ "${saved% *}" != "${loaded% *}" ]; then fail "the file has ${loaded% *} keys that never expire, and redis had ${saved% *}"; fi
 log "saved and loaded ${loaded#* } keys: $(types); $((${loaded#* } - ${loaded% *})) of them expire"
-ask_here SHUTDOWN NOSAVE > /dev/null; wait $server
+stop_server
 echo "${loaded#* } $began" > /backup/loaded   # for upload.sh

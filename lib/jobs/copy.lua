@@ -7,7 +7,7 @@
 -- On the release it compares keys. ARGV is the SHA and a database, and then the name, type, time of expiry and digest of each key on the source.
 local call = redis.call
 local size = 0        -- bytes that this call has read
-local PART = @PART@   -- bytes that a call reads: it blocks the source for that time
+local PART = 250000   -- bytes that a call reads: they block the source for a few milliseconds
 local LARGE = 20000   -- elements
 
 local function now()

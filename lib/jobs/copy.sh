@@ -3,7 +3,7 @@
 # it continues from the position saved in the key cdk8s-redis-ha:copy.
 # The Job sets SOURCE_HOSTS, SOURCE_PORT, SOURCE_OPTIONS (of redis-cli), and SOURCE_MASTER_NAME, if sentinels name the source.
 . /etc/redis/library.sh
-lua=$(sed "s/@PART@/${PART:-250000}/" /etc/redis/copy.lua)   # 250 KB block the source for a few milliseconds
+lua=$(cat /etc/redis/copy.lua)
 try_again() { log "$*"; exit 1; }
 give_up() { log "$*"; exit 3; }   # after exit code 3, Kubernetes does not start the Job again
 keys() { echo "$progress" | cut -d ' ' -f 5; }   # how many are copied or compared so far

@@ -1,5 +1,6 @@
-export { backupJob, restoreJob } from './backup';
+export { backupJob } from './backup';
 export { copyJob } from './copy';
 export type { BackupProps, CopyProps, RestoreProps, StoreClientProps, VerificationProps } from './job-props';
+export { restoreJob } from './restore';
 export { type S3Props, Store } from './store';
 export { type VerificationSettings, verificationJob } from './verification';

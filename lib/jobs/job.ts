@@ -58,6 +58,8 @@ export interface JobTemplate {
   readonly mounts?: k8s.VolumeMount[];
   /** What it connects to. */
   readonly reach: JobReach;
+  /** Whether the members connect to a redis in it. @default false */
+  readonly serves?: boolean;
 }
 
 /**
@@ -100,7 +102,8 @@ export function jobObjects(scope: Construct, release: Release, inputs: JobSettin
   );
   if (inputs.network.enabled) {
     inputs.network.jobs.push(podLabels);
-    new ApiObject(objects, 'NetworkPolicy', jobNetworkPolicy(release, metadata, podLabels, plan.reach));
+    if (plan.serves) inputs.network.servingJobs.push(podLabels);
+    new ApiObject(objects, 'NetworkPolicy', jobNetworkPolicy(release, metadata, podLabels, plan.reach, plan.serves));
   }
   const template = {
     metadata: { labels: { ...metadata.labels, ...inputs.pod.labels }, annotations: unlessEmpty(inputs.pod.annotations) },

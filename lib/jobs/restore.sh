@@ -1,16 +1,18 @@
 #!/bin/sh
-# The second container of a restore: a server loads the backup, and the script of the copy copies all keys from there into the release, which must be empty.
+# The second container of a restore: a server loads the backup, and offers it until the release has a master. The first member takes it by take-backup.sh.
 . /etc/redis/library.sh
 . /etc/redis/server.sh
-fail() { log "The engine of this release can't load the backup, and nothing was changed: $*"; exit 3; }
-start_server 'bind 127.0.0.1' 'port 7000'
-wait_until says PONG PING
-# No client waits for this server, so that a call may read more than from a running one.
-export PART=10000000 SOURCE_HOSTS=127.0.0.1 SOURCE_PORT=7000 SOURCE_OPTIONS='' SOURCE_MASTER_NAME=''
-. /etc/redis/copy.sh
+cd /backup || exit 1
+give_up() { log "$*"; exit 3; }   # after exit code 3, Kubernetes does not start the Job again
 
-# The functions of FUNCTION LOAD are not keys.
-if says library_name FUNCTION LIST; then
-  answer=$(ask_here -D '' --raw FUNCTION DUMP | ask_release -X dump FUNCTION RESTORE dump REPLACE)
-  if [ "$answer" != OK ]; then give_up "All keys are restored, and the functions are not: $answer"; fi
-fi
+fail() { give_up "The engine of this release can't load the backup, and nothing was changed: $*"; }
+start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"
+wait_until says PONG PING
+keys=$(ask_here INFO keyspace | awk -F '[:=,]' '/^db/ { all += $3 } END { print all + 0 }')
+log "loaded $keys keys, waiting for the first member to take them"
+
+fail() { log "The server with the backup has ended: $*"; exit 1; }
+has_master() { master=$(find_master); [ -n "$master" ] && [ "$(ask_redis "$master" ROLE | head -n 1)" = master ]; }
+wait_until has_master
+if says sync_full:0 INFO stats; then give_up 'Nothing was changed: the release has started without the backup, and only a new release with new volumes takes one.'; fi
+log "The release has started with the backup: $keys keys."

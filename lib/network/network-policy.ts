@@ -45,6 +45,8 @@ export interface NetworkSettings {
   readonly scrapers: Peer[];
   /** The labels of the release's own Jobs, which connect like clients and read metrics. The app may add them until synth. */
   readonly jobs: StringMap[];
+  /** The labels of those Jobs to which the members connect. */
+  readonly servingJobs: StringMap[];
 }
 
 /**
@@ -78,6 +80,7 @@ export function resolveNetwork(hasMetrics: boolean, props: NetworkPolicyProps = 
     clients: new Clients(props.allowFrom),
     scrapers: props.allowMetricsFrom ?? [Peer.podsAnywhere({ 'app.kubernetes.io/name': 'prometheus' })],
     jobs: [],
+    servingJobs: [],
   };
 }
 
@@ -107,6 +110,7 @@ export function networkPolicy(
     ],
     egress: [
       ...opening(members, release.ports),
+      ...opening(network.servingJobs.flatMap(podsWith), [release.redisPort]),
       // The server that the members follow may be anywhere, and may have a name.
       ...(sourcePorts.length > 0 ? [{ peers: [], ports: [...portRules(sourcePorts), ...portRules([53, 5353], ['UDP', 'TCP'])] }] : []),
     ],
@@ -144,18 +148,20 @@ export interface JobReach {
 }
 
 /**
- * The NetworkPolicy of a Job of the release. Nothing connects to the Job.
+ * The NetworkPolicy of a Job of the release.
  *
  * @param labels the labels of its pods
+ * @param serves whether the members may connect to it; nobody else may
  */
 export function jobNetworkPolicy(
-  { selectorLabels, proxyLabels }: Release,
+  { selectorLabels, proxyLabels, redisPort }: Release,
   metadata: k8s.ObjectMeta,
   labels: StringMap,
   { memberPorts, proxyPorts = [], anywhere }: JobReach,
+  serves = false,
 ): ApiObjectProps {
   return policy(metadata, labels, () => ({
-    ingress: [],
+    ingress: opening(podsWith(selectorLabels), serves ? [redisPort] : []),
     egress: [
       ...opening(podsWith(selectorLabels), memberPorts),
       ...opening(podsWith(proxyLabels), proxyPorts),

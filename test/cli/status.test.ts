@@ -113,9 +113,14 @@ test.each<[string, Cluster, RegExp]>([
     /redis-1 is not ready yet, and gets no clients/,
   ],
   [
-    'a restore that copies keys',
+    'a restore under way',
     { job: { component: 'restore', status: { active: 1 } } },
-    /the restore has not ended yet: keys are missing/,
+    /the restore has not ended yet: redis starts when it has the backup/,
+  ],
+  [
+    'a first member that waits for a restore which has ended',
+    { answers: [`${answer(0)}=== restore\nwaits\n`], job: { component: 'restore', status: { succeeded: 1 } } },
+    /Problems:\n +redis waits for a backup, and no Job brings one/,
   ],
   ['a restore that failed', { job: failedJob('restore') }, /the restore failed: the reason .*#restore/],
   ['a backup that failed', { backups: {}, job: failedJob('backup') }, /the last backup failed: the reason .*#redisbackupfails/],

@@ -84,8 +84,8 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     await release.kubectl('delete persistentvolumeclaim -l app.kubernetes.io/instance=redis');
     const began = Date.now();
     await release.apply(props, (redis) => void redis.addRestore({ from: store }));
-    await release.rolledOut();
     await release.kubectl('wait --for=condition=Complete job/redis-restore --timeout=240s');
+    await release.settled(240);
     const seconds = Math.round((Date.now() - began) / 1000);
     process.stderr.write(`figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, new release and restore ${seconds} s\n`);
     expect(await onMaster(picture)).toMatchObject(before);

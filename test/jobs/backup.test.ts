@@ -50,6 +50,20 @@ test('a restore loads the file after it was fetched', () => {
   expect(initContainers[0].env).toContainEqual({ name: 'RELEASE', value: 'old' });
 });
 
+test('the members reach the Job of a restore, whose Service is older than their pods, and know nothing of the store', () => {
+  const all = objects((redis) => redis.addRestore({ from: to }));
+  const position = (kind: string, name: string) => all.indexOf(find(all, kind, name));
+  expect(position('Service', 'redis-restore')).toBeLessThan(position('StatefulSet', 'redis'));
+  const { template } = find(all, 'StatefulSet', 'redis').spec;
+  expect(JSON.stringify(template)).not.toContain('store"');
+  const { selector } = find(all, 'Service', 'redis-restore').spec;
+  expect(find(all, 'Job', 'redis-restore').spec.template.metadata.labels).toMatchObject(selector);
+  const ports = [{ port: 6379, protocol: 'TCP' }];
+  const members = find(all, 'NetworkPolicy', 'redis').spec;
+  expect(members.egress).toContainEqual({ to: [{ podSelector: { matchLabels: selector } }], ports });
+  expect(find(all, 'NetworkPolicy', 'redis-restore').spec.ingress).toEqual([{ from: [{ podSelector: members.podSelector }], ports }]);
+});
+
 test('the container that knows the store has no password of redis, and the other way round', () => {
   for (const { initContainers, containers } of [backup().jobTemplate.spec.template.spec, restore().template.spec]) {
     for (const container of [...initContainers, ...containers]) {

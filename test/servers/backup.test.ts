@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { Authority } from './certificates';
 import { programFolder } from './engines';
 import { writeFiles } from './kubelet';
 import { until } from './poll';
-import type { LocalRelease, LocalReleaseProps } from './release';
+import { JOB, type LocalRelease, type LocalReleaseProps } from './release';
 import { withRelease } from './with-release';
 
 // Backups on a server that speaks S3, which is rclone too.
@@ -23,9 +23,6 @@ const bucket = join(folder, 'backups');
 afterAll(() => rmSync(folder, { recursive: true }));
 const authority = new Authority(folder);
 const KEYS = { 'access-key-id': 'a-name-of-some-length', 'secret-access-key': 'a-secret-of-some-length' };
-
-/** The address of all Jobs. */
-const JOB = 10;
 
 /** Runs a container of a Job until it ends, and returns what it says. `interfere` is asked again and again until it has done its part. */
 async function run(
@@ -62,6 +59,8 @@ async function backUp(release: LocalRelease): Promise<string> {
 
 function backups(): void {
   let server: ChildProcess;
+  /** Whether the next apply has a restore. */
+  let restores: boolean;
   afterEach(() => server?.kill());
 
   /** Starts the store. With a limit, it can't write a larger file, as if its disk were full. */
@@ -77,6 +76,7 @@ function backups(): void {
   }
 
   async function withStore(play: (release: LocalRelease) => Promise<void>, redis: LocalReleaseProps['redis'] = {}): Promise<void> {
+    restores = false;
     const jobs: LocalReleaseProps['jobs'] = (release, network) => {
       const store = Store.s3({
         bucket: 'backups',
@@ -86,7 +86,7 @@ function backups(): void {
       });
       // In most tests nobody listens at this address, which must not fail a backup.
       release.addBackup({ schedule: '@daily', to: store, keep: 2, pushgateway: `http://${network.address(253)}:9091` });
-      release.addRestore({ from: store });
+      if (restores) release.addRestore({ from: store });
     };
     rmSync(bucket, { recursive: true, force: true });
     mkdirSync(bucket, { recursive: true });
@@ -137,24 +137,21 @@ function backups(): void {
 
       await release.ask(master, (redis) => redis.flushall());
       expect(await backUp(release)).toContain('No backup: the release has no keys');
-      truncateSync(join(bucket, String(readdirSync(bucket).sort().at(-1))), 60);
-      const fetched = await run(release, 'redis-restore', 'download');
-      const restored = await run(release, 'redis-restore', 'restore', fetched.split('\n').at(-1));
-      expect(restored).toMatch(/can't load the backup, and nothing was changed/);
       await release.ask(master, (redis) => redis.set('greeting', 'hello'));
       server.kill();
       expect(await backUp(release)).toContain('No backup: the store did not take the file');
     });
   }, 240_000);
 
-  test('a restore brings back functions and the types of modules, and no backup is made of half a restore', async () => {
+  test('a backup tells its figures, a restore fetches it, and no backup is made of half a copy', async () => {
     await withStore(async (release) => {
       const master = await release.settled();
       const call = (command: string, ...words: (string | number)[]) => release.ask(master, (redis) => redis.call(command, ...words));
+      restores = true;
+      release.apply({});
       expect(await run(release, 'redis-restore', 'download')).toMatch(/The store has no backup[\s\S]*ended with 3/);
       await call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
       await call('EXPIRE', 'vectors', 900);
-      await call('FUNCTION', 'LOAD', "#!lua name=shop\nredis.register_function('answer', function() return 42 end)");
       const saved = await run(release, 'redis-backup', 'backup');
       expect(saved).toContain('1 vectorset; 1 of them expire');
       let pushed = '';
@@ -170,14 +167,10 @@ function backups(): void {
       expect(JSON.parse(result)).toMatchObject({ keys: 1, file, bytes });
       expect(pushed).toContain(`POST /metrics/job/redis-backup/namespace/shop\nredis_backup_keys 1\nredis_backup_size_bytes ${bytes}\n`);
       await call('SET', 'cdk8s-redis-ha:copy', 'copy');
-      expect(await backUp(release)).toContain('No backup: a restore');
+      expect(await backUp(release)).toContain('No backup: a copy');
 
-      await call('FLUSHALL');
-      await call('FUNCTION', 'FLUSH');
-      const fetched = await run(release, 'redis-restore', 'download');
-      expect(await run(release, 'redis-restore', 'restore', fetched.split('\n').at(-1))).toContain('ended with 0');
-      expect([await call('VCARD', 'vectors'), await call('FCALL', 'answer', 0)]).toEqual([1, 42]);
-      expect(await call('TTL', 'vectors')).toBeGreaterThan(800);
+      const fetched = String((await run(release, 'redis-restore', 'download')).split('\n').at(-1));
+      expect(readFileSync(join(fetched, 'dump.rdb'))).toEqual(readFileSync(join(bucket, file)));
     });
   }, 120_000);
 

@@ -1,9 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from './poll';
-import { PASSWORD } from './release';
+import { type LocalRelease, PASSWORD } from './release';
 import { withRelease } from './with-release';
 
 // Moments in which the wrong member could become master.
+
+/** Each copy of this member's data takes some seconds. */
+const copySlowly = (release: LocalRelease, ordinal: number) =>
+  release.ask(ordinal, (redis) => redis.config('SET', 'rdb-key-save-delay', 100));
 
 test('a sentinel does not count its previous run as one more voter', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
@@ -19,12 +23,12 @@ test('a sentinel does not count its previous run as one more voter', async () =>
 }, 60_000);
 
 test('a master that stops while no replica has all data loses nothing', async () => {
-  // Each copy of the data takes some seconds.
-  await withRelease('redis-8.6', { redis: { redisConfig: { 'rdb-key-save-delay': 100 } } }, async (release) => {
+  await withRelease('redis-8.6', {}, async (release) => {
     const master = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
     await release.pod(master).container('redis').exec(script("for i = 1, 80000 do redis.call('SET', 'key' .. i, i) end"));
     await release.settled();
+    await copySlowly(release, master);
     // Both replicas lose their connection before they get these writes, which are more than the master keeps for them.
     await release.ask(master, (redis) => redis.config('SET', 'repl-backlog-size', '16kb'));
     await release.ask(master, (redis) =>
@@ -61,9 +65,7 @@ test('a master that stops is not replaced by a replica that has lost its connect
 }, 120_000);
 
 test('a master that comes back from a cut does not win with its old data', async () => {
-  // It copies the data of the new master for some seconds.
-  const redisConfig = { 'rdb-key-save-delay': 100 };
-  await withRelease('redis-8.6', { redis: { redisConfig } }, async (release) => {
+  await withRelease('redis-8.6', {}, async (release) => {
     const old = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
     await release.pod(old).container('redis').exec(script("for i = 1, 40000 do redis.call('SET', 'key' .. i, i) end"));
@@ -73,6 +75,7 @@ test('a master that comes back from a cut does not win with its old data', async
     await release.pod(old).container('redis').exec(script("for i = 1, 200 do redis.call('SET', 'cut off', string.rep('x', 100000)) end"));
     const others = [0, 1, 2].filter((ordinal) => ordinal !== old);
     const master = await until('another master', 20, async () => (await release.masters()).find((ordinal) => others.includes(ordinal)));
+    await copySlowly(release, master);
     const load = await release.load();
     await load.steady();
     release.network.heal();

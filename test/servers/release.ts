@@ -17,6 +17,9 @@ export const PASSWORD = `p"a'ss \\w$HOME \`x\` #;%s*{}&|<>~!\\n`;
 /** The number of the proxy's address. */
 const PROXY = 100;
 
+/** The number of the address of all Jobs. */
+export const JOB = 10;
+
 export interface LocalReleaseProps {
   readonly engine: InstalledEngine;
   readonly redis?: RedisProps;
@@ -317,6 +320,7 @@ export class LocalRelease {
     const members = Array.from({ length: this.members }, (_, ordinal) => [`REDIS_${ordinal}_SERVICE_HOST`, this.network.address(ordinal)]);
     const others = [
       ['REDIS_SERVICE_HOST', this.network.address(0)],
+      ['REDIS_RESTORE_SERVICE_HOST', this.network.address(JOB)],
       ['REDIS_METRICS_SERVICE_HOST', this.network.address(253)],
     ]; // the test itself has metrics
     return Object.fromEntries([...members, ...others, ...secrets]);

@@ -1,0 +1,132 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Redis as Client } from 'ioredis';
+import { Auth, Store, Tls } from '../../lib';
+import { Authority } from './certificates';
+import { fill, picture } from './copied-data';
+import { installedEngine } from './engines';
+import { until } from './poll';
+import { JOB, LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
+
+// A new release starts with a backup. The file is in the folder of the Job already: backup.test.ts has the way there.
+
+jest.setTimeout(90_000);
+
+const folder = mkdtempSync(join(tmpdir(), 'restore-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const busybox = mkdtempSync(join(folder, 'busybox-'));
+execFileSync('busybox', ['--install', '-s', busybox]);
+const authority = new Authority(folder);
+
+function engineOf(name: string) {
+  const engine = installedEngine(name);
+  if (engine === undefined) throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+  return engine;
+}
+
+/** A folder with the dump.rdb of a server, and the keys in it. */
+async function backupOf(name: string, write: (client: Client) => Promise<unknown> = (client) => fill(client, false)) {
+  const { engine, programs } = engineOf(name);
+  const files = mkdtempSync(join(folder, 'backup-'));
+  const server = spawn(join(programs, engine.server), ['--port', '0', '--unixsocket', 'socket'], { cwd: files, stdio: 'ignore' });
+  const client = new Client({ path: join(files, 'socket') }).on('error', () => undefined);
+  try {
+    await write(client);
+    await client.save();
+    return { files, keys: await picture(client) };
+  } finally {
+    client.disconnect();
+    server.kill('SIGKILL');
+  }
+}
+
+async function withNewRelease(name: string, props: Partial<LocalReleaseProps>, play: (release: LocalRelease) => Promise<void>) {
+  const jobs: LocalReleaseProps['jobs'] = (redis) => void redis.addRestore({ from: Store.volume('backups') });
+  const release = new LocalRelease({ engine: engineOf(name), jobs, ...props });
+  try {
+    release.start();
+    await play(release);
+  } catch (error) {
+    process.stderr.write(`${expect.getState().currentTestName} failed: ${error}\n${release.logs()}\n`);
+    throw error;
+  } finally {
+    await release.close();
+  }
+}
+
+/** Runs the Job until it ends, and returns its log. */
+async function restore(release: LocalRelease, files: string): Promise<string> {
+  const { spec } = release.manifest('Job', 'redis-restore').spec.template;
+  const volumes = spec.volumes.filter(({ name }: { name: string }) => name !== 'backup');
+  const pod = release.run('redis-restore-x7k2p', JOB, { ...spec, volumes }, { backup: files });
+  const container = pod.container('restore');
+  container.shouldRestart = false;
+  const ended = () => !container.isUp;
+  await until('the end of the Job', 40, ended, () => container.log).finally(() => pod.crash());
+  return container.log;
+}
+
+test.each<[string, string, Partial<LocalReleaseProps>]>([
+  ['redis-7.0', 'one member and no password', { redis: { members: 1, auth: Auth.none() } }],
+  [
+    'redis-8.0',
+    'users and TLS',
+    {
+      redis: { auth: Auth.acl(), tls: Tls.fromSecret('redis-tls', { acceptRemoteCodeExecution: true }) },
+      secrets: {
+        redis: { 'internal-password': PASSWORD, 'exporter-password': 'exporter', 'redis-password': 'of clients' },
+        'redis-tls': { ...authority.sign({ name: 'redis', serial: 1 }) },
+      },
+      client: { password: PASSWORD, tls: authority.client('redis') },
+    },
+  ],
+  ['redis-8.2', 'snapshots only, and busybox', { redis: { redisConfig: { appendonly: false, save: '3600 1' } }, programs: busybox }],
+  ['valkey-8.1', 'an open Sentinel', { redis: { auth: Auth.fromSecret('redis', 'redis-password', { passwordlessDiscovery: true }) } }],
+])('%s with %s starts with every key of the backup', async (engine, _, props) => {
+  const { files, keys } = await backupOf('redis-7.0');
+  await withNewRelease(engine, props, async (release) => {
+    expect(await restore(release, files)).toContain('ended with 0');
+    await release.settled();
+    expect(await release.ask(release.members - 1, picture)).toEqual(keys);
+  });
+});
+
+test('nothing starts with a file that is cut short or of another engine, and the next try brings the data', async () => {
+  const [short, foreign, good] = await Promise.all([backupOf('valkey-9.1'), backupOf('redis-8.6'), backupOf('valkey-9.1')]);
+  const file = join(short.files, 'dump.rdb');
+  truncateSync(file, statSync(file).size - 100);
+  await withNewRelease('valkey-9.1', {}, async (release) => {
+    expect(await restore(release, short.files)).toMatch(/can't load the backup, and nothing was changed: .+\n.*ended with 3/);
+    expect(await restore(release, foreign.files)).toMatch(/can't load the backup, and nothing was changed: .*version.*\n.*ended with 3/);
+    await sleep(4000); // a release without a restore has a master by now
+    expect(await release.masters()).toEqual([]);
+    expect(await restore(release, good.files)).toContain('ended with 0');
+    expect(await release.ask(await release.settled(), picture)).toEqual(good.keys);
+  });
+});
+
+test('a restore has functions and the types of modules, and never replaces newer data', async () => {
+  const { files } = await backupOf('redis-8.6', async (client) => {
+    await client.call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
+    await client.call('FUNCTION', 'LOAD', "#!lua name=shop\nredis.register_function('answer', function() return 42 end)");
+  });
+  await withNewRelease('redis-8.6', {}, async (release) => {
+    expect(await restore(release, files)).toContain('ended with 0');
+    const master = await release.settled();
+    expect(await release.ask(master, (redis) => redis.multi().call('VCARD', 'vectors').fcall('answer', 0).exec())).toEqual([
+      [null, 1],
+      [null, 42],
+    ]);
+    await release.ask(master, (redis) => redis.set('greeting', 'newer').then(() => redis.wait(2, 2000)));
+
+    await release.crash(0);
+    await release.loseVolume(0);
+    release.start(0);
+    expect(await restore(release, files)).toMatch(/Nothing was changed.*\n.*ended with 3/);
+    await release.settled();
+    expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('newer');
+  });
+});
