@@ -58,7 +58,7 @@ function quick() {
 }
 
 /** Files of test/servers that `npm test` leaves to `--only servers`, which CI runs. */
-const SLOW = ['backup', 'credentials', 'elections', 'follow', 'random', 'storage'];
+const SLOW = ['backup', 'credentials', 'elections', 'follow', 'random', 'restore', 'storage'];
 
 function quickServers() {
   servers(SLOW);

@@ -18,8 +18,7 @@ export function podState(pod: Json, node?: Json): string {
 }
 
 export function backupState(cronJob: Json, jobs: readonly Json[], pods: readonly Json[]): ReleaseState['backups'] {
-  const succeeded = newestFirst('backup', pods).find(({ status }) => status.phase === 'Succeeded');
-  const result = succeeded && containerStates(succeeded).at(-1).terminated.message;
+  const result = resultOf(newestFirst('backup', pods));
   return {
     last: cronJob.status?.lastSuccessfulTime,
     result: result ? JSON.parse(result) : undefined,
@@ -32,11 +31,17 @@ export function backupState(cronJob: Json, jobs: readonly Json[], pods: readonly
 export function jobState(component: string, jobs: readonly Json[], pods: readonly Json[]): JobState | undefined {
   const [job] = newestFirst(component, jobs);
   if (job === undefined) return undefined;
-  if (job.status.succeeded > 0) return { state: 'complete' };
   const tries = newestFirst(component, pods).filter(({ metadata }) => metadata.labels['job-name'] === job.metadata.name);
+  if (job.status.succeeded > 0) return { state: 'complete', result: resultOf(tries) };
   const reason = tries.map((pod) => lastError(pod) ?? waitsFor(pod)).find(Boolean);
   const failed = conditionOf(job, 'Failed');
   return failed?.status === 'True' ? { state: 'failed', reason: reason ?? failed.message } : { state: 'under way', reason };
+}
+
+/** What the first of these pods that has succeeded wrote into its status. */
+function resultOf(pods: readonly Json[]): string | undefined {
+  const succeeded = pods.find(({ status }) => status.phase === 'Succeeded');
+  return succeeded && containerStates(succeeded).at(-1).terminated.message?.trim();
 }
 
 function newestFirst(component: string, objects: readonly Json[]): Json[] {

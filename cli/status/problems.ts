@@ -29,11 +29,11 @@ export const isHidden = ({ members }: Facts) => members.filter(({ pod, asked }) 
 
 function ofRestore({ name, restore, takesBackup }: Facts): Check[] {
   return [
-    [restore?.state === 'under way', `the restore has not ended yet: ${restore?.reason ?? 'redis starts when it has the backup'}`, RESTORE],
+    [restore?.state === 'under way', `the restore has not ended yet: ${restore?.reason ?? 'its Job runs'}`, RESTORE],
     [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE],
     [
       takesBackup && restore?.state !== 'under way',
-      `redis waits for a backup, and no Job brings one: delete the Job ${name}-restore, and apply the release again`,
+      `redis waits for a backup, and no Job brings one: check the setting restore, delete the Job ${name}-restore, and apply again`,
       RESTORE,
     ],
   ];

@@ -75,6 +75,8 @@ export interface JobState {
   readonly state: 'under way' | 'complete' | 'failed';
   /** Why its last try failed, or can't start. */
   readonly reason?: string;
+  /** What it has reported when it succeeded, while its pod exists. */
+  readonly result?: string;
 }
 
 export interface Share {

@@ -1,33 +1,22 @@
 import { styleText } from 'node:util';
 import { isHidden, isWell } from './problems';
-import type { MemberState, ReleaseState, Share } from './state';
+import type { JobState, MemberState, ReleaseState, Share } from './state';
 
 /** The state of a release on one screen. */
 export function textOf(state: ReleaseState): string {
-  const {
-    name,
-    namespace,
-    engine,
-    master,
-    masterFor = 0,
-    follows,
-    sentinels,
-    members,
-    proxies,
-    certificateEnds,
-    backups,
-    problems,
-    unseen,
-  } = state;
-  const facts: [string, string | undefined][] = [
+  const { name, namespace, engine, follows, sentinels, members, proxies, certificateEnds, backups, problems, unseen } = state;
+  const facts: [string, string | false | undefined][] = [
     ['release', `${name} in ${namespace}${engine ? `, ${engine}` : ''}`],
     ['follows', follows && `${follows.source}, ${follows.heard < 0 ? 'not connected' : `heard ${follows.heard} seconds ago`}`],
-    ['master', follows ? undefined : master ? `${master}, for ${duration(masterFor)} or longer` : isHidden(state) ? 'not seen' : 'none'],
-    ['failover', master && `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`],
+    ['master', follows ? undefined : masterText(state)],
+    [
+      'failover',
+      leads(state) && `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`,
+    ],
     ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
     ['standby', standbyText(state.standbyLags)],
     ['backup', backups && backupText(backups) + (backups.job?.state === 'under way' ? '; a new one is under way' : '')],
-    ['restore', state.restore?.state],
+    ['restore', state.restore && restoreText(state.restore, state.takesBackup)],
     ['certificate', certificateEnds && `ends on ${certificateEnds.slice(0, 10)}`],
   ];
   const rows = members.map(rowOf);
@@ -46,6 +35,22 @@ export function textOf(state: ReleaseState): string {
   ]
     .join('\n')
     .replace(/\n+$/, '\n');
+}
+
+/** Whether the sentinels name a master, and it was not seen to be something else. */
+const leads = ({ master, members }: ReleaseState) =>
+  members.some(({ name, asked, role }) => name === master && (!asked || role === 'master'));
+
+function masterText(state: ReleaseState): string {
+  const { master, masterFor = 0, takesBackup } = state;
+  if (leads(state)) return `${master}, for ${duration(masterFor)} or longer`;
+  if (master === undefined) return isHidden(state) ? 'not seen' : 'none';
+  return `none: ${master} ${takesBackup ? 'starts when it has the backup' : 'is named, and does not answer as master'}`;
+}
+
+function restoreText({ state, result }: JobState, takesBackup: boolean): string {
+  if (state !== 'complete') return state;
+  return takesBackup ? 'its Job has ended earlier' : `complete${result ? `: ${result}` : ''}`;
 }
 
 const standbyText = (lags: readonly number[]) =>

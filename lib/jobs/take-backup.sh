@@ -3,11 +3,9 @@
 # The pod sets RESTORE: the address of the Job that has loaded the backup.
 . /etc/redis/library.sh
 . /etc/redis/server.sh
-start_redis() { rm -rf /data/restore; exec sh /etc/redis/init.sh; }
+start_redis() { cd /; rm -rf /data/restore; exec sh /etc/redis/init.sh; }
 fail() { log "could not take the backup: $*"; exit 1; }
-cd /data || exit 1
-lock_folder
-if [ "$SELF" != "${MEMBERS%% *}" ] || [ -e "$DATA_FILES" ] || [ -e "$OTHER_FILES" ]; then start_redis; fi
+if [ "$SELF" != "${MEMBERS%% *}" ] || [ -e "/data/$DATA_FILES" ] || [ -e "/data/$OTHER_FILES" ]; then start_redis; fi
 
 log 'asking the other members whether they have data'
 all_empty=no
@@ -36,7 +34,9 @@ has_written() {
 }
 
 # In a folder of its own, so that init.sh never finds half a backup.
-rm -rf restore; mkdir restore; cd restore || exit 1
+mkdir -p /data/restore; cd /data/restore || exit 1
+lock_folder
+rm -rf appendonlydir ./*.rdb temp-*   # of an earlier try
 log 'waiting for the backup from the Job'
 start_replica "$RESTORE"
 wait_until has_copied

@@ -7,6 +7,7 @@ if ! rclone copyto /backup/dump.rdb "$STORE/$file"; then log 'No backup: the sto
 rclone lsf --files-only "$STORE" | grep -x "$RELEASE\.[-0-9TZ]*\.rdb" | sort -r | tail -n "+$((KEEP + 1))" | while IFS= read -r old; do
   rclone deletefile "$STORE/$old" && log "deleted $old"
 done
+log 'the store has:' $(rclone lsf --files-only --format ps --separator ' (' "$STORE" | sed 's/$/ bytes)/')
 
 # Kubernetes keeps the file `result` in the status of the pod, where `cdk8s-redis-ha status` reads it.
 read -r keys began < /backup/loaded

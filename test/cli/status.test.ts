@@ -101,6 +101,15 @@ test('all is well', () => {
   expect(output).toMatch(/\nAll is well\.\n$/);
 });
 
+test('a restore says what it has brought, and there is no master before', () => {
+  const pod = { phase: 'Succeeded', containerStatuses: ended(0, '7 keys from dump.rdb\n') };
+  kubectl({ job: { component: 'restore', status: { succeeded: 1 }, pod } });
+  expect(run(['status']).output).toMatch(/^restore +complete: 7 keys from dump\.rdb$/m);
+  const waiting = `${answer(0).replace('role:master', '')}=== restore\nwaits\n`;
+  kubectl({ answers: [waiting], job: { component: 'restore', status: { active: 1 } } });
+  expect(run(['status']).output).toMatch(/^master +none: redis-0 starts when it has the backup\nrestore +under way$/m);
+});
+
 test.each<[string, Cluster, RegExp]>([
   [
     'a pod that finds no node',
@@ -112,11 +121,7 @@ test.each<[string, Cluster, RegExp]>([
     { pods: { 1: { conditions: [{ type: 'Ready', status: 'False' }] } } },
     /redis-1 is not ready yet, and gets no clients/,
   ],
-  [
-    'a restore under way',
-    { job: { component: 'restore', status: { active: 1 } } },
-    /the restore has not ended yet: redis starts when it has the backup/,
-  ],
+  ['a restore under way', { job: { component: 'restore', status: { active: 1 } } }, /the restore has not ended yet: its Job runs/],
   [
     'a first member that waits for a restore which has ended',
     { answers: [`${answer(0)}=== restore\nwaits\n`], job: { component: 'restore', status: { succeeded: 1 } } },

@@ -86,9 +86,12 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     await release.apply(props, (redis) => void redis.addRestore({ from: store }));
     await release.kubectl('wait --for=condition=Complete job/redis-restore --timeout=240s');
     await release.settled(240);
+    await release.rolledOut();
     const seconds = Math.round((Date.now() - began) / 1000);
     process.stderr.write(`figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, new release and restore ${seconds} s\n`);
     expect(await onMaster(picture)).toMatchObject(before);
+    const { restore } = JSON.parse(await command(release, 'status', '--output', 'json'));
+    expect(restore.result).toBe(`${result.keys} keys from ${result.file}`);
     expect(await onMaster((redis) => gigabyte.missing(redis))).toBe(0);
   });
 }

@@ -149,7 +149,7 @@ function backups(): void {
       const call = (command: string, ...words: (string | number)[]) => release.ask(master, (redis) => redis.call(command, ...words));
       restores = true;
       release.apply({});
-      expect(await run(release, 'redis-restore', 'download')).toMatch(/The store has no backup[\s\S]*ended with 3/);
+      expect(await run(release, 'redis-restore', 'download')).toMatch(/The store has no backup.*It has: nothing\n.*ended with 3/);
       await call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
       await call('EXPIRE', 'vectors', 900);
       const saved = await run(release, 'redis-backup', 'backup');

@@ -99,8 +99,8 @@ test('nothing starts with a file that is cut short or of another engine, and the
   const file = join(short.files, 'dump.rdb');
   truncateSync(file, statSync(file).size - 100);
   await withNewRelease('valkey-9.1', {}, async (release) => {
-    expect(await restore(release, short.files)).toMatch(/can't load the backup, and nothing was changed: .+\n.*ended with 3/);
-    expect(await restore(release, foreign.files)).toMatch(/can't load the backup, and nothing was changed: .*version.*\n.*ended with 3/);
+    expect(await restore(release, short.files)).toMatch(/can't read, and nothing was changed: .+\n.*ended with 3/);
+    expect(await restore(release, foreign.files)).toMatch(/can't read, and nothing was changed: .*version.*\n.*ended with 3/);
     await sleep(4000); // a release without a restore has a master by now
     expect(await release.masters()).toEqual([]);
     expect(await restore(release, good.files)).toContain('ended with 0');
