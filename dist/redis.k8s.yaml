@@ -9,24 +9,24 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-e2e7b473
+  name: redis-config-2313ee68
 data:
   README: |
-    Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
+    Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
     Clients ask Sentinel, at redis:26379, for the master called redis, and write to the address that it names. The master refuses writes unless a replica is connected.
 
     first boot        The first member becomes the master when all members are there and none has data. The others copy from it.
     pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.
                       If they lag, writes pause for up to 15 seconds, and what the promoted one lacks then is lost. If none can be promoted, redis may be down until this pod is back.
     redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none could be promoted.
-    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts it later). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
+    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
     disk is full      Sentinel replaces such a master, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, and they come back by themselves.
-    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, or with the backup that the setting restore names.
+    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, unless the release has the setting restore.
     all pods restart  The sentinels remember the last master. This one starts with its data when all are there, or after 40 seconds when more than half are. A power cut can cost the last second of writes.
     master is lost    If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too. More than half of the pods must run.
                       Of the members with keys (DBSIZE), take the one whose log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
     bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
-    new password      You create the Secret redis. Add the new one as redis-password-other, and exchange it with redis-password. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/redis, and wait for its end.
+    new password      You create the Secret redis. 1. Add the new one as redis-password-other. 2. Exchange it with redis-password. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/redis, and wait for its end.
   cli.sh: |
     #!/bin/sh
     # For people: redis-cli, logged in. For example: kubectl exec redis-0 -- sh /etc/redis/cli.sh INFO replication
@@ -897,7 +897,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-e2e7b473
+            name: redis-config-2313ee68
           name: config
         - emptyDir:
             medium: Memory

@@ -83,7 +83,7 @@ export function look(name: string | undefined, namespace: string | undefined): R
     certificateEnds: answers.flatMap((each) => each?.certificateEnds ?? []).sort()[0],
     backups: cronJob && backupState(cronJob, jobs, pods),
     restore: jobState('restore', jobs, pods),
-    takesBackup: answers[0]?.takesBackup ?? false,
+    takesBackup: answers.some((each) => each?.takesBackup),
     unseen,
   };
   return { ...state, problems: problemsOf(state) };

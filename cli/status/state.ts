@@ -30,7 +30,7 @@ export interface ReleaseState {
   };
   /** The Job that restores a backup, if there is one. */
   readonly restore?: JobState;
-  /** Whether the first member waits for a backup, or copies one. Until it has it, the release has no master. */
+  /** Whether a member waits for a backup, or copies one. Until it has it, the release has no master. */
   readonly takesBackup: boolean;
   readonly problems: readonly Problem[];
   /** What kubectl could not read, each with the reason. */

@@ -1,23 +1,26 @@
 #!/bin/sh
-# Runs before init.sh in a release with a restore. The first member takes the backup if, and only if, no member has data.
-# The pod sets RESTORE: the address of the Job that has loaded the backup.
+# Runs before init.sh in a release with a restore. If no member has data, and only then, the one that the sentinels name takes the backup. In a new
+# release that is the first member. The pod sets RESTORE: the address of the Job that has loaded the backup.
 . /etc/redis/library.sh
 . /etc/redis/server.sh
 start_redis() { cd /; rm -rf /data/restore; exec sh /etc/redis/init.sh; }
 fail() { log "could not take the backup: $*"; exit 1; }
-if [ "$SELF" != "${MEMBERS%% *}" ] || [ -e "/data/$DATA_FILES" ] || [ -e "/data/$OTHER_FILES" ]; then start_redis; fi
+if [ -e "/data/$DATA_FILES" ] || [ -e "/data/$OTHER_FILES" ]; then start_redis; fi
 
-log 'asking the other members whether they have data'
-all_empty=no
-until [ $all_empty = yes ]; do
-  all_empty=yes
+# An empty member never gets to init.sh as the master, which would start the release without the backup.
+told=''
+while :; do
+  master=$(find_master) reason=''
+  case $master in '') reason='the sentinels name no master yet' ;; "$SELF") ;; *) start_redis ;; esac
   for member in $OTHERS; do
     case $(ask_redis "$member" INFO) in
-      *:keys=* | *role:master* | *link_status:up*) log "no restore: $member has data or a master"; start_redis ;;
-      *loading:0*role:slave*) ;;
-      *) all_empty=no ;;
+      *:keys=* | *loading:1* | *role:master*) reason="$member has data, which no backup replaces: /etc/redis/README says how it becomes master"; break ;;
+      *slave_priority:0*) ;;
+      *) reason=${reason:-"$member does not wait as an empty replica yet"} ;;
     esac
   done
+  if [ -z "$reason" ]; then break; fi
+  if [ "$reason" != "$told" ]; then log "waiting: $reason"; told=$reason; fi
   sleep 0.5
 done
 case $RESTORE in *'$('*) fail "Kubernetes does not know the Service of the Job: $RESTORE" ;; esac

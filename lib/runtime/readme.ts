@@ -16,10 +16,10 @@ export function readme(release: Release, { persistent, password, tls }: ReadmeSe
   if (password !== undefined)
     events.push([
       'new password',
-      `You create the Secret ${password.name}. Add the new one as ${password.key}-other, and exchange it with ${password.key}. Move the clients, and delete the old one. After each change of the Secret: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
+      `You create the Secret ${password.name}. 1. Add the new one as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
     ]);
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
-  return `Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
+  return `Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}
 
 ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
@@ -56,7 +56,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts it later). A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
+      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
@@ -75,7 +75,7 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'disk is lost',
-    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, or with the backup that the setting restore names.`,
+    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, unless the release has the setting restore.`,
   ],
   [
     'all pods restart',

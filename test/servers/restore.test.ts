@@ -130,3 +130,27 @@ test('a restore has functions and the types of modules, and never replaces newer
     expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('newer');
   });
 });
+
+test('a release that loses its volumes one after the other starts with the backup, and not empty', async () => {
+  const { files, keys } = await backupOf('redis-8.6');
+  await withNewRelease('redis-8.6', {}, async (release) => {
+    await restore(release, files);
+    await release.settled();
+    await release.restart(0); // the sentinels now name another member than the first
+    const master = await release.settled();
+    const others = [0, 1, 2].filter((ordinal) => ordinal !== master);
+    await Promise.all([0, 1, 2].map((ordinal) => release.crash(ordinal)));
+    await release.loseVolume(master);
+    release.start(...others);
+    await until('the sentinels of the others', 10, async () => (await Promise.all(others.map((each) => release.named(each)))).length > 0);
+    release.start(master);
+    for (const ordinal of others) {
+      await sleep(3000); // the master has seen that this one has data
+      await release.crash(ordinal);
+      await release.loseVolume(ordinal);
+      release.start(ordinal);
+    }
+    expect(await restore(release, files)).toContain('ended with 0');
+    expect(await release.ask(await release.settled(), picture)).toEqual(keys);
+  });
+});
