@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-2313ee68
+  name: redis-config-bf7d0fa3
 data:
   README: |
     Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -40,6 +40,9 @@ data:
     cd /data || exit 1   # redis writes its files into this folder
     lock_folder          # redis holds this lock until it ends
     rm -f temp-*         # files that redis was writing when it was killed
+
+    # After a crash, Sentinel could promote this member by what it read of the previous run. It reads again when that is a second old.
+    if [ -e /run/redis/started ]; then sleep 1; fi
 
     # redis loads DATA_FILES. They may lack data if OTHER_FILES are newer: a copy of the master was cut short, or `appendonly` was changed. A last BGSAVE looks the same.
     complete=no newest=''
@@ -98,7 +101,7 @@ data:
       fill_template /etc/redis/redis.conf "/etc/redis/$role.conf"
       setting masterauth "$REDISCLI_AUTH"
     } > /run/redis/redis.conf
-    rm -f /run/redis/fixed-priority; touch /run/redis/started   # for ready.sh
+    rm -f /run/redis/fixed-priority; touch /run/redis/started   # for ready.sh and the next start
     exec "$SERVER" /run/redis/redis.conf
   library.sh: |
     # Functions and variables for the other scripts. The pod sets POD_NAME, and MEMBERS: the addresses of the members' Services, in the order of the pods.
@@ -897,7 +900,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-2313ee68
+            name: redis-config-bf7d0fa3
           name: config
         - emptyDir:
             medium: Memory

@@ -5,6 +5,9 @@ cd /data || exit 1   # redis writes its files into this folder
 lock_folder          # redis holds this lock until it ends
 rm -f temp-*         # files that redis was writing when it was killed
 
+# After a crash, Sentinel could promote this member by what it read of the previous run. It reads again when that is a second old.
+if [ -e /run/redis/started ]; then sleep 1; fi
+
 # redis loads DATA_FILES. They may lack data if OTHER_FILES are newer: a copy of the master was cut short, or `appendonly` was changed. A last BGSAVE looks the same.
 complete=no newest=''
 for file in appendonlydir/*.incr.aof dump.rdb; do
@@ -62,5 +65,5 @@ log "starting redis with $role.conf"
   fill_template /etc/redis/redis.conf "/etc/redis/$role.conf"
   setting masterauth "$REDISCLI_AUTH"
 } > /run/redis/redis.conf
-rm -f /run/redis/fixed-priority; touch /run/redis/started   # for ready.sh
+rm -f /run/redis/fixed-priority; touch /run/redis/started   # for ready.sh and the next start
 exec "$SERVER" /run/redis/redis.conf

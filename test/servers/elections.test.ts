@@ -64,6 +64,23 @@ test('a master that stops is not replaced by a replica that has lost its connect
   });
 }, 120_000);
 
+test('a master that stops is not replaced by a replica that crashes in this second', async () => {
+  await withRelease('redis-8.6', {}, async (release) => {
+    const master = await release.settled();
+    const crashes = (master + 1) % 3;
+    await release.ask(crashes, (redis) => redis.config('SET', 'replica-priority', 10)); // Sentinel prefers it
+    const load = await release.load();
+    await load.steady();
+    const restarted = release.restart(master);
+    await sleep(1500); // Sentinel has just read the replicas, for the last time before the failover
+    release.pod(crashes).container('redis').signal('KILL');
+    await restarted;
+    await load.steady();
+    await release.settled();
+    expect((await load.finish()).lost).toBe(0);
+  });
+}, 120_000);
+
 test('a master that comes back from a cut does not win with its old data', async () => {
   await withRelease('redis-8.6', {}, async (release) => {
     const old = await release.settled();
