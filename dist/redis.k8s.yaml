@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-bf7d0fa3
+  name: redis-config-0e722588
 data:
   README: |
     Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
@@ -272,12 +272,12 @@ data:
     if [ -e /data/last-write ]; then rm -f /data/last-write; fi   # of init.sh
 
     # For Valkey 9.1: a sentinel that heard from another one that the old master was down (master_down) believes it for ever. Cut off later, it would replace a
-    # healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the old master is one of them.
+    # healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the failover is over and the old master is one of them.
     case $info in *valkey_version:*) ;; *) exit 0 ;; esac
     case $(ask_sentinel 127.0.0.1 SENTINEL SENTINELS "$MASTER_NAME") in
       *master_down*)
         case $(ask_sentinel 127.0.0.1 SENTINEL MASTER "$MASTER_NAME"; ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME") in
-          *s_down* | *master-link-status?err*) ;;
+          *s_down* | *master-link-status?err* | *failover_in_progress*) ;;
           *) ask_sentinel 127.0.0.1 SENTINEL RESET "$MASTER_NAME" > /dev/null ;;
         esac
         ;;
@@ -900,7 +900,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-bf7d0fa3
+            name: redis-config-0e722588
           name: config
         - emptyDir:
             medium: Memory

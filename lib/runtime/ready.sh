@@ -33,12 +33,12 @@ case $info in *role:master* | *slave_priority:0*) if [ ! -e /run/redis/fixed-pri
 if [ -e /data/last-write ]; then rm -f /data/last-write; fi   # of init.sh
 
 # For Valkey 9.1: a sentinel that heard from another one that the old master was down (master_down) believes it for ever. Cut off later, it would replace a
-# healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the old master is one of them.
+# healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the failover is over and the old master is one of them.
 case $info in *valkey_version:*) ;; *) exit 0 ;; esac
 case $(ask_sentinel 127.0.0.1 SENTINEL SENTINELS "$MASTER_NAME") in
   *master_down*)
     case $(ask_sentinel 127.0.0.1 SENTINEL MASTER "$MASTER_NAME"; ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME") in
-      *s_down* | *master-link-status?err*) ;;
+      *s_down* | *master-link-status?err* | *failover_in_progress*) ;;
       *) ask_sentinel 127.0.0.1 SENTINEL RESET "$MASTER_NAME" > /dev/null ;;
     esac
     ;;

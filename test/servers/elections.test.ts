@@ -81,6 +81,21 @@ test('a master that stops is not replaced by a replica that crashes in this seco
   });
 }, 120_000);
 
+test('the sentinels agree on the new master, if the old one wakes up and probes run while the failover is not over', async () => {
+  await withRelease('valkey-9.1', {}, async (release) => {
+    const old = await release.settled();
+    const redis = release.pod(old).container('redis');
+    const leads = async (ordinal: number) => String(await release.askSentinel(ordinal, 'MASTER', 'redis')).includes('reconf_slaves');
+    redis.signal('STOP');
+    const leader = await until('the promotion', 30, async () => {
+      const ordinal = (await Promise.all([0, 1, 2].map(leads))).indexOf(true);
+      return ordinal >= 0 && { ordinal };
+    }).finally(() => redis.signal('CONT'));
+    while (await leads(leader.ordinal)) await release.probe(leader.ordinal);
+    expect(await release.settled(40)).not.toBe(old);
+  });
+}, 120_000);
+
 test('a master that comes back from a cut does not win with its old data', async () => {
   await withRelease('redis-8.6', {}, async (release) => {
     const old = await release.settled();
