@@ -6,9 +6,6 @@ cd /backup || exit 1
 fail() { log "No backup: $*"; exit 1; }
 began=$(date +%s)
 
-# keys: how many never expire, and how many there are
-keys() { ask_here INFO keyspace | tr -d '\r' | awk -F '[:=,]' '/^db/ { lasting += $3 - $5; all += $3 } END { print lasting + 0, all + 0 }'; }
-
 # types: how many keys each type has, as in `2 hash, 10 string`
 types() {
   ask_here EVAL "

@@ -26,6 +26,9 @@ wait_until() {
 }
 last_warnings() { grep ' # ' log | tail -n 2 | sed 's/^[^#]*# //' | uniq | tr '\n' ' '; }
 
+# keys: how many never expire, and how many there are
+keys() { ask_here INFO keyspace | tr -d '\r' | awk -F '[:=,]' '/^db/ { lasting += $3 - $5; all += $3 } END { print lasting + 0, all + 0 }'; }
+
 # says TEXT COMMAND...: whether the server's answer contains the text
 says() { text=$1; shift; case $(ask_here "$@") in *"$text"*) true ;; *) false ;; esac; }
 

@@ -9,7 +9,8 @@ import { Authority } from './certificates';
 import { fill, picture } from './copied-data';
 import { installedEngine } from './engines';
 import { until } from './poll';
-import { JOB, LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
+import { JOB, type LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
+import { withStartingRelease } from './with-release';
 
 // A new release starts with a backup. The file is in the folder of the Job already: backup.test.ts has the way there.
 
@@ -45,16 +46,7 @@ async function backupOf(name: string, write: (client: Client) => Promise<unknown
 
 async function withNewRelease(name: string, props: Partial<LocalReleaseProps>, play: (release: LocalRelease) => Promise<void>) {
   const jobs: LocalReleaseProps['jobs'] = (redis) => void redis.addRestore({ from: Store.volume('backups') });
-  const release = new LocalRelease({ engine: engineOf(name), jobs, ...props });
-  try {
-    release.start();
-    await play(release);
-  } catch (error) {
-    process.stderr.write(`${expect.getState().currentTestName} failed: ${error}\n${release.logs()}\n`);
-    throw error;
-  } finally {
-    await release.close();
-  }
+  await withStartingRelease(name, { jobs, ...props }, play);
 }
 
 /** Runs the Job until it ends, and returns its log. */
