@@ -30,8 +30,8 @@ interruption. All of it takes two hours.
 const ROOT = join(__dirname, '..', '..');
 const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
 const KEYS = 100_000;
-/** A time-out decides how long writes stop in these faults, not the CPU. So all engines are measured at once, which saves half an hour. */
-const AT_ONCE = ['forced', 'hangs'];
+/** These need little CPU, or a time-out decides how long writes stop. So all engines are measured at once, which saves twenty minutes. */
+const AT_ONCE = ['rest', 'forced', 'hangs'];
 
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
@@ -114,7 +114,7 @@ async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
   const report = await release.underLoad(fault.event, play, { pauseMilliseconds: 0, ...clients });
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod begins anew.
   if (name === 'killed') await release.deletePods([broken]);
-  return { stall: report.longestStallMs, lost: report.lost };
+  return { stall: report.longestStallMs, lost: report.lost, lostByOne: Math.max(...report.lostPerWriter) };
 }
 
 /** Once the old master is a replica, runs the probes, for which each run would otherwise wait up to 20 seconds. */

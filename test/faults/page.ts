@@ -9,6 +9,8 @@ export interface Figures {
   /** The longest time without an acknowledged write, in ms. */
   readonly stall?: number;
   readonly lost?: number;
+  /** The most writes that one connection lost. */
+  readonly lostByOne?: number;
   readonly millicores?: number;
   /** New processes a second. */
   readonly processes?: number;
@@ -37,7 +39,9 @@ export function measurements(runs: readonly Run[], conditions: string): string {
   const cells = (engine: string, fault: string) => {
     const found = runs.filter((run) => run.engine === engine && run.fault === fault);
     if (found.length === 0) return ['not measured', '', ''];
-    return [summarize(found.map(({ stall = 0 }) => stall)), found.length, found.reduce((sum, { lost = 0 }) => sum + lost, 0)];
+    const all = found.reduce((sum, { lost = 0 }) => sum + lost, 0);
+    const most = Math.max(...found.map(({ lostByOne = 0 }) => lostByOne));
+    return [summarize(found.map(({ stall = 0 }) => stall)), found.length, all === 0 ? 0 : `${all} (${most})`];
   };
   const rest = engines.flatMap((engine) => {
     const pods = runs.filter((run) => run.engine === engine && run.fault === 'rest');
@@ -54,6 +58,7 @@ export function measurements(runs: readonly Run[], conditions: string): string {
   return `# Measurements
 
 How long writes stop in each event, and how many acknowledged writes are lost. *Stall* is the longest time without an acknowledged write, in ms: min / median / max.
+*Lost* is the sum of all runs, and in brackets the most that one connection lost in one run.
 
 ${row(['event', ...engines.flatMap((engine) => [`${nameOf(engine)}: stall`, 'runs', 'lost'])])}
 |---|${engines.map(() => '--:|--:|--:|').join('')}
