@@ -9,24 +9,24 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-0e722588
+  name: redis-config-90e3da4d
 data:
   README: |
     Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
-    Clients ask Sentinel, at redis:26379, for the master called redis, and write to the address that it names. The master refuses writes unless a replica is connected.
+    Clients ask Sentinel, at redis:26379, for the master called redis, and write to the address that it names. The master refuses writes unless a replica is connected. The password is redis-password in the Secret redis: no pod starts without it.
 
     first boot        The first member becomes the master when all members are there and none has data. The others copy from it.
     pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.
                       If they lag, writes pause for up to 15 seconds, and what the promoted one lacks then is lost. If none can be promoted, redis may be down until this pod is back.
     redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none could be promoted.
-    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile. The pod waits until the node is back or deleted.
-    disk is full      Sentinel replaces such a master, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, and they come back by themselves.
-    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, unless the release has the setting restore.
+    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile; the same can happen to one that wakes up. The pod waits until the node is back or deleted.
+    disk is full      Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, and they come back by themselves.
+    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. If all disks are lost, redis starts empty.
     all pods restart  The sentinels remember the last master. This one starts with its data when all are there, or after 40 seconds when more than half are. A power cut can cost the last second of writes.
-    master is lost    If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too. More than half of the pods must run.
-                      Of the members with keys (DBSIZE), take the one whose log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
-    bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
-    new password      You create the Secret redis. 1. Add the new one as redis-password-other. 2. Exchange it with redis-password. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/redis, and wait for its end.
+    master is lost    If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.
+                      Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
+    bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: keep their ConfigMap. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.
+    new password      1. Add the new one to the Secret as redis-password-other. 2. Exchange it with redis-password. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/redis, and wait for its end.
   cli.sh: |
     #!/bin/sh
     # For people: redis-cli, logged in. For example: kubectl exec redis-0 -- sh /etc/redis/cli.sh INFO replication
@@ -188,22 +188,25 @@ data:
     sleep 1.2
     if [ "$(ask_redis 127.0.0.1 ROLE | head -n 1)" != master ]; then exit; fi
 
+    # in_sync [ADDRESS]: whether this replica, or any, gets each write, according to `connected`
+    in_sync() { case $connected in *"${1:+ip=$1,port=6379,}state=online,offset="[1-9]*) true ;; *) false ;; esac; }
+
     # While all replicas get a copy of the whole data, a failover would lose writes. Wait until one of them has loaded it, for half a minute at most.
     tries=0
     while [ $tries -lt 60 ]; do
       connected=$(ask_redis 127.0.0.1 INFO replication)
-      case $connected in *state=online,offset=[1-9]*) break ;; *state=*) sleep 0.5 ;; *) break ;; esac
-      tries=$((tries + 1))
+      case $connected in *state=*) in_sync && break ;; *) break ;; esac
+      sleep 0.5; tries=$((tries + 1))
     done
 
-    # in_sync ADDRESS: whether this replica gets each write. If one does, Sentinel must not promote another one, which has old data.
-    in_sync() { case $connected in *"ip=$1,port=6379,state=online,offset="[1-9]*) true ;; *) false ;; esac; }
+    # If a replica is in sync, Sentinel must not promote another one, which has old data.
     for replica in $OTHERS; do
-      case $connected in *state=online,offset=[1-9]*) in_sync "$replica" || ask_redis "$replica" CONFIG SET replica-priority 0 > /dev/null ;; esac
+      if in_sync && ! in_sync "$replica"; then ask_redis "$replica" CONFIG SET replica-priority 0 > /dev/null; fi
     done
 
+    ask_redis 127.0.0.1 CONFIG SET hz 100 > /dev/null   # redis will see SIGTERM within 10 ms, not 100
     # Once a second, Sentinel reads who is master now. This moves its next look to just after the promotion, which takes half a second.
-    ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 100 ping-period 400 > /dev/null
+    ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 10 ping-period 400 > /dev/null
     sleep 0.2
     ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 1000 > /dev/null
     sleep 0.4
@@ -213,7 +216,7 @@ data:
     ask_redis 127.0.0.1 CLIENT PAUSE 60000 WRITE > /dev/null
     offset=$(ask_redis 127.0.0.1 ROLE | sed -n 2p)
     tries=0 connected=$(ask_redis 127.0.0.1 INFO replication)
-    case $connected in *state=online,offset=[1-9]* | *connected_slaves:0*) ;; *) exit ;; esac
+    case $connected in *connected_slaves:0*) ;; *) in_sync || exit 0 ;; esac
     for replica in $OTHERS; do
       in_sync "$replica" || continue
       until [ "$(ask_redis "$replica" ROLE | sed -n 5p)" -ge "$offset" ]; do
@@ -900,7 +903,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-0e722588
+            name: redis-config-90e3da4d
           name: config
         - emptyDir:
             medium: Memory

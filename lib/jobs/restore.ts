@@ -48,7 +48,7 @@ export function restoreJob(members: Members, release: Release, inputs: JobSettin
     k8s.KubeService.manifest({ metadata: job.metadata.toJson(), spec }),
   );
 
-  const readme = `${inputs.files.README}restore           If no member has data, the first one takes the backup from the Job ${job.name} before it starts. If that Job has failed or ended, redis is down until you delete it and apply again.\n`;
+  const readme = `${inputs.files.README}restore           If no member has data, redis does not start empty: the first one takes the backup from the Job ${job.name}. If that Job has failed or ended, redis is down until you delete it and apply again.\n`;
   members.configMap.addJsonPatch(
     JsonPatch.replace('/data/README', readme),
     ...['server.sh', 'take-backup.sh'].map((file) => JsonPatch.add(`/data/${file}`, textFile(__dirname, file))),

@@ -10,22 +10,25 @@ ask_redis 127.0.0.1 CONFIG SET replica-priority 0 > /dev/null
 sleep 1.2
 if [ "$(ask_redis 127.0.0.1 ROLE | head -n 1)" != master ]; then exit; fi
 
+# in_sync [ADDRESS]: whether this replica, or any, gets each write, according to `connected`
+in_sync() { case $connected in *"${1:+ip=$1,port=6379,}state=online,offset="[1-9]*) true ;; *) false ;; esac; }
+
 # While all replicas get a copy of the whole data, a failover would lose writes. Wait until one of them has loaded it, for half a minute at most.
 tries=0
 while [ $tries -lt 60 ]; do
   connected=$(ask_redis 127.0.0.1 INFO replication)
-  case $connected in *state=online,offset=[1-9]*) break ;; *state=*) sleep 0.5 ;; *) break ;; esac
-  tries=$((tries + 1))
+  case $connected in *state=*) in_sync && break ;; *) break ;; esac
+  sleep 0.5; tries=$((tries + 1))
 done
 
-# in_sync ADDRESS: whether this replica gets each write. If one does, Sentinel must not promote another one, which has old data.
-in_sync() { case $connected in *"ip=$1,port=6379,state=online,offset="[1-9]*) true ;; *) false ;; esac; }
+# If a replica is in sync, Sentinel must not promote another one, which has old data.
 for replica in $OTHERS; do
-  case $connected in *state=online,offset=[1-9]*) in_sync "$replica" || ask_redis "$replica" CONFIG SET replica-priority 0 > /dev/null ;; esac
+  if in_sync && ! in_sync "$replica"; then ask_redis "$replica" CONFIG SET replica-priority 0 > /dev/null; fi
 done
 
+ask_redis 127.0.0.1 CONFIG SET hz 100 > /dev/null   # redis will see SIGTERM within 10 ms, not 100
 # Once a second, Sentinel reads who is master now. This moves its next look to just after the promotion, which takes half a second.
-ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 100 ping-period 400 > /dev/null
+ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 10 ping-period 400 > /dev/null
 sleep 0.2
 ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 1000 > /dev/null
 sleep 0.4
@@ -35,7 +38,7 @@ sleep 0.4
 ask_redis 127.0.0.1 CLIENT PAUSE 60000 WRITE > /dev/null
 offset=$(ask_redis 127.0.0.1 ROLE | sed -n 2p)
 tries=0 connected=$(ask_redis 127.0.0.1 INFO replication)
-case $connected in *state=online,offset=[1-9]* | *connected_slaves:0*) ;; *) exit ;; esac
+case $connected in *connected_slaves:0*) ;; *) in_sync || exit 0 ;; esac
 for replica in $OTHERS; do
   in_sync "$replica" || continue
   until [ "$(ask_redis "$replica" ROLE | sed -n 5p)" -ge "$offset" ]; do

@@ -16,11 +16,12 @@ export function readme(release: Release, { persistent, password, tls }: ReadmeSe
   if (password !== undefined)
     events.push([
       'new password',
-      `You create the Secret ${password.name}. 1. Add the new one as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
+      `1. Add the new one to the Secret as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
     ]);
+  const login = password === undefined ? '' : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
   return `Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
-Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}
+Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}${login}
 
 ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
 `;
@@ -56,12 +57,12 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}. The pod waits until the node is back or deleted.`,
+      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}; the same can happen to one that wakes up. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
       'bad change',
-      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
+      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: keep their ConfigMap. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
     ],
   ];
 }
@@ -71,11 +72,11 @@ const CHOOSE = 'sh /etc/redis/cli.sh CONFIG SET replica-priority 100';
 const restartedWith = ({ name, failover }: Release): Event[] => [
   [
     'disk is full',
-    `Sentinel replaces such a master, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, and they come back by themselves.`,
+    `Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, and they come back by themselves.`,
   ],
   [
     'disk is lost',
-    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master. If all disks are lost, redis starts empty, unless the release has the setting restore.`,
+    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. If all disks are lost, redis starts empty.`,
   ],
   [
     'all pods restart',
@@ -83,11 +84,11 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'master is lost',
-    'If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too. More than half of the pods must run.',
+    'If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.',
   ],
   [
     '',
-    `Of the members with keys (DBSIZE), take the one whose log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: ${CHOOSE}`,
+    `Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: ${CHOOSE}`,
   ],
 ];
 

@@ -51,7 +51,7 @@ it('of a release without volumes says that restarts lose data', () => {
 
 it('tells how to change passwords and certificates where there are some', () => {
   expect(events({ auth: Auth.none() })).not.toHaveProperty('new password');
-  expect(events({ auth: Auth.fromSecret('redis', 'secret-key') })['new password']).toMatch(/the Secret redis\. .* as secret-key-other\./);
+  expect(events({ auth: Auth.fromSecret('redis', 'secret-key') })['new password']).toMatch(/ as secret-key-other\./);
   expect(events({ auth: Auth.acl({ users: [{ name: 'shop' }] }) })['new password']).toMatch(/ shop-password-other\./);
   expect(events()).not.toHaveProperty('new certificate');
   expect(events({ tls: Tls.fromSecret('redis-tls') })['new certificate']).toMatch(/^redis reads it/);
