@@ -37,9 +37,9 @@ export function textOf(state: ReleaseState): string {
     .replace(/\n+$/, '\n');
 }
 
-/** Whether the sentinels name a master, and it was not seen to be something else. */
+/** Whether the sentinels name a master, whose pod runs, and it was not seen to be something else. */
 const leads = ({ master, members }: ReleaseState) =>
-  members.some(({ name, asked, role }) => name === master && (!asked || role === 'master'));
+  members.some(({ name, pod, asked, role }) => name === master && pod === 'Running' && (!asked || role === 'master'));
 
 function masterText(state: ReleaseState): string {
   const { master, masterFor = 0, takesBackup } = state;

@@ -101,6 +101,11 @@ test('all is well', () => {
   expect(output).toMatch(/\nAll is well\.\n$/);
 });
 
+test('a master whose node is lost is no master, though the sentinels still name it', () => {
+  kubectl({ nodeIsLost: true });
+  expect(run(['status']).output).toMatch(/^master +none: redis-0 is named/m);
+});
+
 test('a restore says what it has brought, and there is no master before', () => {
   const pod = { phase: 'Succeeded', containerStatuses: ended(0, '7 keys from dump.rdb\n') };
   kubectl({ job: { component: 'restore', status: { succeeded: 1 }, pod } });
