@@ -49,6 +49,12 @@ it('of a release without volumes says that restarts lose data', () => {
   expect(events({ storage, members: 1 })['pod is back']).toMatch(/^redis starts empty/);
 });
 
+it('names the Secret that the pods need', () => {
+  const text = (props: RedisProps) => render(props).files.README;
+  expect(text({ auth: Auth.fromSecret('passwords', 'secret-key') })).toContain('The password is secret-key in the Secret passwords:');
+  expect(text({ auth: Auth.none() })).not.toContain('The password is');
+});
+
 it('tells how to change passwords and certificates where there are some', () => {
   expect(events({ auth: Auth.none() })).not.toHaveProperty('new password');
   expect(events({ auth: Auth.fromSecret('redis', 'secret-key') })['new password']).toMatch(/ as secret-key-other\./);
