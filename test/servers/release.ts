@@ -245,7 +245,9 @@ export class LocalRelease {
       for (const [index, info] of infos.entries()) {
         const follows = info.includes(`master_host:${this.network.address(master)}\r`) && info.includes('master_link_status:up');
         const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]); // a server that the release has replaced is one more
-        const fine = up[index] === master ? info.includes('role:master') && replicas >= up.length - 1 : follows;
+        // After a short cut, TCP sends the replicas' reports again only seconds later. Until they come, the master may still begin to refuse writes.
+        const reporting = !/,lag=([2-9]|\d\d)/.test(info);
+        const fine = up[index] === master ? info.includes('role:master') && replicas >= up.length - 1 && reporting : follows;
         if (info.includes('slave_priority:0')) await this.probe(up[index]); // as the kubelet does, but sooner
         if (!fine || !info.includes('slave_priority:100') === (up[index] !== master))
           seen.push(`redis-${up[index]}: ${/role:[\s\S]*?slave_priority.*/.exec(info)?.[0]}`);
