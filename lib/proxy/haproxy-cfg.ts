@@ -10,7 +10,7 @@ export const PROXY_PATH = '/etc/haproxy';
  * from the Secret. HAProxy does not start before the Services exist: it cannot resolve the name `no-Service`.
  *
  * HAProxy asks each member every 200 ms whether it is the master. That takes 0.004 of a core in each proxy, or 0.03 with TLS, because HAProxy makes a
- * full handshake for each question. Without TLS it asks the others twice as often, so that it finds a new master within 100 ms.
+ * full handshake for each question. Without TLS it asks the others four times as often, so that it finds a new master within 50 ms.
  */
 export function haproxyCfg(release: Release, proxy: ProxySettings, ipFamilies: string[] = []): string {
   // Some nodes have no IPv6 at all.
@@ -49,7 +49,7 @@ listen master
   ${bind(proxy.masterPort)}
 ${ask}
   tcp-check expect rstring "role:master\\r\\nconnected_slaves:[0-9]+\\r\\n${followed}"
-${proxy.membersUseTls ? '' : '  default-server downinter 100ms\n'}${servers}
+${proxy.membersUseTls ? '' : '  default-server downinter 50ms\n'}${servers}
 # Replicas that are in sync, or that lost their master less than ten seconds ago, as in a failover; and a master without replicas.
 listen replicas
   ${bind(proxy.replicasPort)}
