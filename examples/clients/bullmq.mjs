@@ -15,6 +15,7 @@ const connection = {
   sentinelPassword: env.REDIS_SENTINEL_PASSWORD,
   connectTimeout: 500,
   sentinelCommandTimeout: 1000,
+  maxLoadingRetryTime: 100, // else it may wait ten seconds for a master that loads its data in two
   maxRetriesPerRequest: null, // BullMQ asks for it
 };
 const prefix = 'bullmq'; // the user may write the keys bullmq:*

@@ -12,6 +12,7 @@ const redis = new Redis({
   socketTimeout: 2000,
   connectTimeout: 500,
   sentinelCommandTimeout: 1000,
+  maxLoadingRetryTime: 100, // else it may wait ten seconds for a master that loads its data in two
 });
 redis.on('error', ({ message }) => console.error(message)); // ioredis connects again
 

@@ -138,7 +138,7 @@ async function conditions(): Promise<string> {
   const { serverVersion } = JSON.parse(await kubectl('version -o json'));
   const nodes = (await kubectl('get nodes -l !node-role.kubernetes.io/control-plane -o name')).trim().split('\n').length;
   const machine = `${nodes} nodes that share ${cpus().length} cores (${cpus()[0].model.trim()})`;
-  return `Kubernetes ${serverVersion.gitVersion}, ${machine}, default settings. Four clients (ioredis, by Sentinel) write without a pause.
+  return `Kubernetes ${serverVersion.gitVersion}, ${machine}, default settings. Four clients (ioredis, by Sentinel) write without a pause, and ask again every 100 ms when they find no master.
 When all pods were deleted, the release had ${KEYS.toLocaleString('en')} keys, and those of the clients.`;
 }
 

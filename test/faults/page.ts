@@ -52,7 +52,7 @@ export function measurements(runs: readonly Run[], conditions: string): string {
           `\nAt rest, a pod of ${nameOf(engine)} takes ${millicores} thousandths of a core and starts ${processes} processes a second, probes included.\n`,
         ];
   });
-  const notes = Object.entries(FAULTS).flatMap(([fault, { event }]) =>
+  const notes = Object.entries({ ...FAULTS, rest: { event: 'at rest' } }).flatMap(([fault, { event }]) =>
     [...new Set(runs.flatMap((run) => (run.fault === fault && run.note) || []))].map((note) => `\n- ${event}: ${note}`),
   );
   return `# Measurements

@@ -50,6 +50,8 @@ const PATIENCE: RedisOptions = {
   socketTimeout: 2000,
   commandTimeout: 3000,
   retryStrategy: retryAfter,
+  // While a server loads its data, ioredis waits as long as that server guesses, up to ten seconds. Its first guess can be far too high.
+  maxLoadingRetryTime: 100,
   // A demoted master answers READONLY: look for the new one. 1 = reconnect, and do not send the command again.
   reconnectOnError: (error) => (error.message.startsWith('READONLY') ? 1 : false),
   // A command whose connection ended fails at once and is never sent a second time.
