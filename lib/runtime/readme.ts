@@ -16,11 +16,11 @@ export function readme(release: Release, { persistent, password, tls }: ReadmeSe
   if (password !== undefined)
     events.push([
       'new password',
-      `1. Add the new one to the Secret as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end.`,
+      `1. Add the new one to the Secret as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end. If it was simply overwritten, delete all pods at once.`,
     ]);
   const login = password === undefined ? '' : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
-  return `Made by cdk8s-redis-ha: change settings and add backups there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
+  return `Made by cdk8s-redis-ha: settings, backups and restores are made there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}${login}
 
 ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
@@ -62,7 +62,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
       'bad change',
-      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: keep their ConfigMap. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
+      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
     ],
   ];
 }
@@ -80,11 +80,11 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'all pods restart',
-    'The sentinels remember the last master. This one starts with its data when all are there, or after 40 seconds when more than half are. A power cut can cost the last second of writes.',
+    'The sentinels remember the last master. If its data is complete, it starts when all are there, or after 40 seconds when more than half are. A power cut can cost the last two seconds of writes.',
   ],
   [
     'master is lost',
-    'If all replicas restarted and the last master or its data does not come back, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.',
+    'If all replicas restarted and the last master does not come back with complete data, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.',
   ],
   [
     '',
