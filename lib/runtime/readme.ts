@@ -62,7 +62,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
     ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
     [
       'bad change',
-      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. If the change was a newer version of redis, replace that pod's disk too.`,
+      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. An older redis may not read the data of a newer one: replace that pod's disk too, or restore a backup if all pods got it.`,
     ],
   ];
 }
@@ -72,11 +72,11 @@ const CHOOSE = 'sh /etc/redis/cli.sh CONFIG SET replica-priority 100';
 const restartedWith = ({ name, failover }: Release): Event[] => [
   [
     'disk is full',
-    `Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, and they come back by themselves.`,
+    `Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, and they come back by themselves: choose a StorageClass that allows this.`,
   ],
   [
     'disk is lost',
-    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. If all disks are lost, redis starts empty.`,
+    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. Keep the other pods running: else one with older data can become master by itself. If all disks are lost, redis starts empty.`,
   ],
   [
     'all pods restart',
@@ -88,7 +88,7 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     '',
-    `Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. Run in its pod: ${CHOOSE}`,
+    `Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. It is master within half a minute after you run in its pod: ${CHOOSE}`,
   ],
 ];
 
