@@ -31,6 +31,8 @@ export interface ServerSettings {
   readonly maxmemoryPolicy: string;
   /** Whether writes go to an append-only file, and not only into snapshots. */
   readonly appendOnly: boolean;
+  /** Whether redis writes snapshots by itself (`save`). */
+  readonly snapshots: boolean;
   /** The user's directives for redis.conf, and those that load modules. */
   readonly redis: Directive[];
   /** The user's directives for sentinel.conf. */
@@ -50,6 +52,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     rewrites: defaultRewrites(memory),
     maxmemoryPolicy: checkPolicy(inputs.maxmemoryPolicy ?? 'noeviction'),
     appendOnly: argumentsOf(redis, 'appendonly')[0]?.[0]?.toLowerCase() !== 'no',
+    snapshots: argumentsOf(redis, 'save').some(([seconds]) => Boolean(seconds)),
     redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...redis],
     sentinel: userSentinelDirectives(inputs.sentinelConfig ?? {}, inputs.masterName),
   };

@@ -24,6 +24,7 @@ export function resolvePod(release: Release, props: PodProps = {}): PodSettings 
   const gracePeriod = parseDuration('pod.terminationGracePeriod', props.terminationGracePeriod ?? '60s', {
     ...SECONDS,
     minimum: '60s',
+    example: '90s',
     below: 'the pod would be killed before its replicas have everything, and acknowledged writes would be lost',
   });
   if (props.imagePullPolicy !== undefined) checkType("'Always' | 'IfNotPresent' | 'Never'", 'pod.imagePullPolicy', props.imagePullPolicy);

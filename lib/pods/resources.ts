@@ -77,7 +77,7 @@ export interface ResourcesProps {
   readonly sentinel?: ContainerResources;
 
   /**
-   * Each of the containers `exporter` and `sentinel-exporter`, and the init container that generates their password.
+   * Each of the containers `exporter` and `sentinel-exporter`.
    *
    * @default - requests of 10m and 16Mi, a memory limit of 64Mi
    */

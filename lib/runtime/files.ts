@@ -22,7 +22,8 @@ export function memberFiles(release: Release, { settings, security, persistent }
   const text = (name: string) => textFile(__dirname, name);
   return {
     README: readme(release, {
-      persistent,
+      persistent: persistent && (settings.appendOnly || settings.snapshots),
+      appendOnly: settings.appendOnly,
       password: credentials.users[0]?.secret ?? credentials.itself,
       tls: encryption.enabled,
     }),

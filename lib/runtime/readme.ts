@@ -3,16 +3,19 @@ import type { SecretReference } from '../security';
 
 /** What the README of a release depends on, besides the release. */
 export interface ReadmeSettings {
-  /** Whether the data is on a volume that outlives the pod. */
+  /** Whether redis saves its data, on a volume that outlives the pod. */
   readonly persistent: boolean;
+  /** Whether it saves each write, and not only snapshots. */
+  readonly appendOnly: boolean;
   /** Where the password of clients is; undefined without passwords. */
   readonly password?: SecretReference;
   readonly tls: boolean;
 }
 
 /** The first file of the ConfigMap: a dozen lines that say what happens in the pods in each event. */
-export function readme(release: Release, { persistent, password, tls }: ReadmeSettings): string {
-  const events = release.members === 1 ? eventsOfOneMember(persistent) : eventsOfSeveralMembers(release, persistent);
+export function readme(release: Release, settings: ReadmeSettings): string {
+  const { password, tls } = settings;
+  const events = release.members === 1 ? eventsOfOneMember(settings) : eventsOfSeveralMembers(release, settings);
   if (password !== undefined)
     events.push([
       'new password',
@@ -20,7 +23,7 @@ export function readme(release: Release, { persistent, password, tls }: ReadmeSe
     ]);
   const login = password === undefined ? '' : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
-  return `Made by cdk8s-redis-ha: settings, backups and restores are made there. Sentinel chooses the master, if more than half of the pods run. The scripts start and stop the servers. When the master has ended, its pod asks Sentinel for the next one.
+  return `Made by cdk8s-redis-ha: settings, backups and restores are made there. The scripts start and stop the servers.${election(release)}
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}${login}
 
 ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
@@ -29,12 +32,18 @@ ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
 
 type Event = [event: string, text: string];
 
+function election({ members, failover }: Release): string {
+  if (members === 1) return '';
+  const voters = Math.max(failover.quorum, Math.floor(members / 2) + 1);
+  return ` Sentinel chooses the master, if ${voters} of the ${members} pods run. When the master has ended, its pod asks Sentinel for the next one.`;
+}
+
 function membersForWrites({ failover: { minReplicasToWrite } }: Release): string {
   if (minReplicasToWrite === 0) return '';
   return ` The master refuses writes unless ${minReplicasToWrite === 1 ? 'a replica is' : `${minReplicasToWrite} replicas are`} connected.`;
 }
 
-function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] {
+function eventsOfSeveralMembers(release: Release, { persistent, appendOnly }: ReadmeSettings): Event[] {
   const { downAfterMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds } = release.failover;
   const seconds = Math.round(downAfterMilliseconds / 1000) + 2;
   const cutOff =
@@ -59,7 +68,7 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
       'node is lost',
       `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}; the same can happen to one that wakes up. The pod waits until the node is back or deleted.`,
     ],
-    ...(persistent ? restartedWith(release) : RESTARTED_EMPTY),
+    ...(persistent ? restartedWith(release, appendOnly) : RESTARTED_EMPTY),
     [
       'bad change',
       `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. An older redis may not read the data of a newer one: replace that pod's disk too, or restore a backup if all pods got it.`,
@@ -69,10 +78,17 @@ function eventsOfSeveralMembers(release: Release, persistent: boolean): Event[] 
 
 const CHOOSE = 'sh /etc/redis/cli.sh CONFIG SET replica-priority 100';
 
-const restartedWith = ({ name, failover }: Release): Event[] => [
+const powerCut = (appendOnly: boolean) =>
+  appendOnly
+    ? 'With appendfsync everysec, a power cut can cost the last two seconds of writes.'
+    : 'A power cut costs the writes since the last snapshot.';
+
+const restartedWith = ({ name, failover }: Release, appendOnly: boolean): Event[] => [
   [
     'disk is full',
-    `Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, and they come back by themselves: choose a StorageClass that allows this.`,
+    appendOnly
+      ? `Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, if their StorageClass allows it, and writes go on. Then send each member BGREWRITEAOF: its file can have a gap.`
+      : 'Snapshots fail, and by default such a master refuses writes. Enlarge the claims, if their StorageClass allows it.',
   ],
   [
     'disk is lost',
@@ -80,11 +96,11 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
   ],
   [
     'all pods restart',
-    'The sentinels remember the last master. If its data is complete, it starts when all are there, or after 40 seconds when more than half are. A power cut can cost the last two seconds of writes.',
+    `The sentinels remember the last master. Unless its data is missing or looks half copied, it starts when all are there, or after 40 seconds when more than half are. ${powerCut(appendOnly)}`,
   ],
   [
     'master is lost',
-    'If all replicas restarted and the last master does not come back with complete data, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.',
+    'If all replicas restarted and the last master stays away or cannot start, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.',
   ],
   [
     '',
@@ -93,13 +109,13 @@ const restartedWith = ({ name, failover }: Release): Event[] => [
 ];
 
 const RESTARTED_EMPTY: Event[] = [
-  ['a pod restarts', 'It has lost its data, which is in the pod, and copies that of the master.'],
+  ['a pod restarts', 'It has lost its data, which no volume keeps, and copies that of the master.'],
   ['all pods restart', 'All data is lost. The release starts empty, as at its first boot.'],
 ];
 
-function eventsOfOneMember(persistent: boolean): Event[] {
+function eventsOfOneMember({ persistent }: ReadmeSettings): Event[] {
   return [
     ['pod stops', 'redis is down until the pod is back.'],
-    ['pod is back', persistent ? 'redis starts with the data on its disk.' : 'redis starts empty: its data was in the pod.'],
+    ['pod is back', persistent ? 'redis starts with the data on its disk.' : 'redis starts empty: no volume keeps its data.'],
   ];
 }

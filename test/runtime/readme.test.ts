@@ -49,6 +49,20 @@ it('of a release without volumes says that restarts lose data', () => {
   expect(events({ storage, members: 1 })['pod is back']).toMatch(/^redis starts empty/);
 });
 
+it('says what a power cut costs with the files that the release writes', () => {
+  const restart = (redisConfig: RedisProps['redisConfig']) => events({ redisConfig })['all pods restart'];
+  expect(restart({})).toMatch(/the last two seconds/);
+  expect(restart({ appendonly: false, save: '300 1' })).toMatch(/since the last snapshot/);
+  expect(restart({ appendonly: false })).toMatch(/^All data is lost/);
+  expect(restart({ appendonly: false, save: '' })).toMatch(/^All data is lost/);
+});
+
+it('says how many pods an election needs', () => {
+  expect(render({ members: 5 }).files.README).toContain('if 3 of the 5 pods run');
+  expect(render({ members: 5, failover: { quorum: 4 } }).files.README).toContain('if 4 of the 5 pods run');
+  expect(render({ members: 1 }).files.README).not.toContain('Sentinel chooses');
+});
+
 it('names the Secret that the pods need', () => {
   const text = (props: RedisProps) => render(props).files.README;
   expect(text({ auth: Auth.fromSecret('passwords', 'secret-key') })).toContain('The password is secret-key in the Secret passwords:');

@@ -41,7 +41,7 @@ const FAULTS: Record<string, (release: LocalRelease, ordinal: number, random: ()
     fill(file);
     await sleep(random() * 5000);
     rmSync(file, { force: true });
-    // The file can have a gap now, as docs/how-to/operate.md says, with what to do.
+    // The file can have a gap now, as docs/runbooks/README.md and the README in the pod say, with what to do.
     await release.pod(ordinal).container('redis').exec(['sh', '/etc/redis/cli.sh', 'BGREWRITEAOF']);
     await until('the file is written anew', 30, async () =>
       (await release.ask(ordinal, (redis) => redis.info('persistence'))).includes('aof_rewrite_in_progress:0'),

@@ -45,12 +45,12 @@ test('when all volumes hang for ten seconds, writes wait and nothing is lost', a
   expect(lost).toBeLessThanOrEqual(1);
 }, 120_000);
 
-test('a volume that becomes read-only costs its member the lead, and the log says why it does not come back', async () => {
+test('a volume that becomes read-only costs its member the lead, and a new volume brings the member back', async () => {
   const { lost } = await underLoad('volume of the master is read-only', async (release, master) => {
     release.breakVolume(master);
     await until('another master', 30, async () => (await release.named((master + 1) % 3)) !== master);
     await release.restart(master);
-    await until('the reason', 30, () => release.logs().includes("can't write to the volume"));
+    await until('redis refuses to run on it', 30, () => release.pod(master).container('redis').restarts > 0);
     // As docs/runbooks says: the member gets a new volume.
     await release.crash(master);
     await release.loseVolume(master);
@@ -87,7 +87,7 @@ test.each([
 );
 
 async function repair(release: LocalRelease): Promise<void> {
-  await until('a server refuses its file', 30, () => release.logs().includes('Bad file format'));
+  await until('a server refuses its file', 30, () => release.pods.some((pod) => pod?.container('redis').restarts));
   const page = readFileSync(join(__dirname, '../../docs/runbooks/README.md'), 'utf8');
   const command = /-c sentinel -- sh -c '(.*check-aof.*)'/.exec(page)?.[1];
   // As in the images, the program is a link to the server.

@@ -44,6 +44,7 @@ const VARIANTS: Variant[] = [
     engine: 'valkey-8.1',
     redis: { auth: Auth.fromSecret('redis', 'redis-password', { passwordlessDiscovery: true }) },
   },
+  { name: 'with the defaults', engine: 'valkey-9.1' },
 ];
 
 describe.each(VARIANTS)('$engine $name', ({ name, engine: engineName, persistent = true, ...props }) => {
