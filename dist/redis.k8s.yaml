@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-3089cb7b
+  name: redis-config-074def68
 data:
   README: |
     Made by cdk8s-redis-ha: settings, backups and restores are made there. The scripts start and stop the servers. Sentinel chooses the master, if 2 of the 3 pods run. When the master has ended, its pod asks Sentinel for the next one.
@@ -19,7 +19,7 @@ data:
     pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.
                       If they lag, writes pause for up to 15 seconds, and what the promoted one lacks then is lost. If none can be promoted, redis may be down until this pod is back.
     redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none could be promoted.
-    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile; the same can happen to one that wakes up. The pod waits until the node is back or deleted.
+    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile; one that wakes up can lose some seconds of writes too. The pod waits until the node is back or deleted.
     disk is full      Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, if their StorageClass allows it, and writes go on. Then send each member BGREWRITEAOF: its file can have a gap.
     disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. Keep the other pods running: else one with older data can become master by itself. If all disks are lost, redis starts empty.
     all pods restart  The sentinels remember the last master. Unless its data is missing or looks half copied, it starts when all are there, or after 40 seconds when more than half are. With appendfsync everysec, a power cut can cost the last two seconds of writes.
@@ -903,7 +903,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-3089cb7b
+            name: redis-config-074def68
           name: config
         - emptyDir:
             medium: Memory

@@ -66,7 +66,7 @@ function eventsOfSeveralMembers(release: Release, { persistent, appendOnly }: Re
     ],
     [
       'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}; the same can happen to one that wakes up. The pod waits until the node is back or deleted.`,
+      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}; one that wakes up can lose some seconds of writes too. The pod waits until the node is back or deleted.`,
     ],
     ...(persistent ? restartedWith(release, appendOnly) : RESTARTED_EMPTY),
     [

@@ -92,9 +92,12 @@ test(
         const comesBack = plan.some(
           ({ ordinal, name }) => ordinal === before && ['hangs', 'is cut off', 'has a full volume'].includes(name),
         );
-        const isAlone = plan.filter(({ ordinal, name }) => ordinal !== before && ['hangs', 'is cut off'].includes(name)).length === 2;
+        const away = plan.filter(({ ordinal, name }) => ordinal !== before && ['hangs', 'is cut off'].includes(name)).length;
+        // A replica that missed the failover follows the old master until Sentinel corrects it: a second to see that it is back, five of
+        // failover.timeout, and a second until the next look.
+        const seconds = comesBack && away > 0 ? 7 : comesBack || away === 2 ? 5 : 0;
         for (const [writer, lost] of report.lostPerWriter.entries())
-          expect(lost).toBeLessThanOrEqual(plan.length + (comesBack || isAlone ? inFiveSeconds(load, writer) : 0));
+          expect(lost).toBeLessThanOrEqual(plan.length + mostWritesWithin(seconds, load, writer));
       }
     } catch (error) {
       process.stderr.write(`seed ${seed} failed: ${error}\n${story.slice(-3).join('\n')}\n${release.logs(200)}\n`);
@@ -106,10 +109,10 @@ test(
   minutes * 60_000 + 300_000,
 );
 
-/** The most writes of a connection within five seconds. An average would also count the time in which nobody could write. */
-function inFiveSeconds({ ledger }: Load, writer: number): number {
+/** The most writes of a connection within so many seconds. An average would also count the time in which nobody could write. */
+function mostWritesWithin(seconds: number, { ledger }: Load, writer: number): number {
   const times = [...ledger.writes()].flatMap((write) => (write.writer === writer ? [write.time] : []));
-  return Math.max(...times.map((time) => ledger.acknowledgedSince(time, writer) - ledger.acknowledgedSince(time + 5000, writer)));
+  return Math.max(...times.map((time) => ledger.acknowledgedSince(time, writer) - ledger.acknowledgedSince(time + seconds * 1000, writer)));
 }
 
 interface Planned {
