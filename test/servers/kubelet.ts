@@ -199,8 +199,9 @@ export class Container {
     if (outer === undefined) return undefined;
     try {
       const inner = readFileSync(`/proc/${outer}/task/${outer}/children`, 'utf8').trim();
-      const mounting = readFileSync(`/proc/${inner}/cmdline`, 'utf8').includes(MOUNTING);
-      return mounting ? undefined : inner;
+      // The command is empty while the process changes to another program, and also when that is the script that mounts.
+      const command = inner === '' ? '' : readFileSync(`/proc/${inner}/cmdline`, 'utf8');
+      return command === '' || command.includes(MOUNTING) ? undefined : inner;
     } catch {
       return undefined;
     }
