@@ -9,10 +9,10 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: "8.6"
-  name: redis-config-074def68
+  name: redis-config-e7651862
 data:
   README: |
-    Made by cdk8s-redis-ha: settings, backups and restores are made there. The scripts start and stop the servers. Sentinel chooses the master, if 2 of the 3 pods run. When the master has ended, its pod asks Sentinel for the next one.
+    Made by cdk8s-redis-ha: use it to change settings, back up and restore. The scripts start and stop the servers. Sentinel chooses the master, if 2 of the 3 pods run. When the master has ended, its pod asks Sentinel for the next one.
     Clients ask Sentinel, at redis:26379, for the master called redis, and write to the address that it names. The master refuses writes unless a replica is connected. The password is redis-password in the Secret redis: no pod starts without it.
 
     first boot        The first member becomes the master when all members are there and none has data. The others copy from it.
@@ -24,7 +24,7 @@ data:
     disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. Keep the other pods running: else one with older data can become master by itself. If all disks are lost, redis starts empty.
     all pods restart  The sentinels remember the last master. Unless its data is missing or looks half copied, it starts when all are there, or after 40 seconds when more than half are. With appendfsync everysec, a power cut can cost the last two seconds of writes.
     master is lost    If all replicas restarted and the last master stays away or cannot start, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.
-                      Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. It is master within half a minute after you run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
+                      Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. To make it master within half a minute, run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
     bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. An older redis may not read the data of a newer one: replace that pod's disk too, or restore a backup if all pods got it.
     new password      1. Add the new one to the Secret as redis-password-other. 2. Exchange it with redis-password. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/redis, and wait for its end. If it was simply overwritten, delete all pods at once.
   cli.sh: |
@@ -903,7 +903,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-074def68
+            name: redis-config-e7651862
           name: config
         - emptyDir:
             medium: Memory

@@ -23,7 +23,7 @@ export function readme(release: Release, settings: ReadmeSettings): string {
     ]);
   const login = password === undefined ? '' : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
   if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
-  return `Made by cdk8s-redis-ha: settings, backups and restores are made there. The scripts start and stop the servers.${election(release)}
+  return `Made by cdk8s-redis-ha: use it to change settings, back up and restore. The scripts start and stop the servers.${election(release)}
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}${login}
 
 ${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
@@ -34,8 +34,7 @@ type Event = [event: string, text: string];
 
 function election({ members, failover }: Release): string {
   if (members === 1) return '';
-  const voters = Math.max(failover.quorum, Math.floor(members / 2) + 1);
-  return ` Sentinel chooses the master, if ${voters} of the ${members} pods run. When the master has ended, its pod asks Sentinel for the next one.`;
+  return ` Sentinel chooses the master, if ${failover.quorum} of the ${members} pods run. When the master has ended, its pod asks Sentinel for the next one.`;
 }
 
 function membersForWrites({ failover: { minReplicasToWrite } }: Release): string {
@@ -104,7 +103,7 @@ const restartedWith = ({ name, failover }: Release, appendOnly: boolean): Event[
   ],
   [
     '',
-    `Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. It is master within half a minute after you run in its pod: ${CHOOSE}`,
+    `Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. To make it master within half a minute, run in its pod: ${CHOOSE}`,
   ],
 ];
 

@@ -171,8 +171,7 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     await load.steady();
     expect(await run('promote.sh')).toContain('nothing has changed');
 
-    // The sentinels there don't see the standby.
-    // Each of them looks for replicas every ten seconds, and can't promote one that it has not seen before the master ends.
+    // The sentinels there don't see the standby. Each looks for replicas every ten seconds, and can promote only those that it knows.
     for (const host of servers.hosts) {
       const known = () => release.askAt(host, 26379, (redis) => redis.call('SENTINEL', 'MASTER', 'redis'));
       await until(`two replicas at ${host}`, 15, async () => String(await known()).includes('num-slaves,2,num-other-sentinels,2,'));
@@ -180,7 +179,7 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     await servers.crash(0);
     const rest = servers.hosts.slice(1);
     const sizes = () => Promise.all(rest.map((host) => release.askAt(host, 6379, (redis) => redis.dbsize())));
-    await load.steady({ deadlineMilliseconds: 40_000 }); // after a tie, these sentinels vote again in 14 seconds
+    await load.steady({ deadlineMilliseconds: 20_000 });
     await load.stop();
     const keys = Math.max(...(await sizes()));
     await until('all members have all keys', 20, async () =>
