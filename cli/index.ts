@@ -9,7 +9,14 @@ import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { YamlFileError } from './release-file';
 
-const COMMANDS: { readonly [name: string]: Command } = { init, import: importCommand, synth, diff, status, switchover };
+const COMMANDS: { readonly [name: string]: Command } = {
+  init,
+  import: importCommand,
+  synth,
+  diff,
+  status,
+  switchover,
+};
 
 const COMMON = { help: { type: 'boolean', short: 'h' }, version: { type: 'boolean' } } as const;
 
@@ -23,11 +30,15 @@ export function run(args: readonly string[]): CommandResult {
     return resultOf(args);
   } catch (error) {
     if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
-    if (error instanceof CommandError) return { stderr: `cdk8s-redis-ha: ${error.message}\n`, code: error.exitCode };
+    if (error instanceof CommandError)
+      return { stderr: `cdk8s-redis-ha: ${error.message}\n`, code: error.exitCode };
     // Node's errors for unknown options, and for files that can't be read or written, have a code.
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    return { stderr: `cdk8s-redis-ha: ${message.replace(/\. To specify a positional .*/s, '')}\n`, code: 1 };
+    return {
+      stderr: `cdk8s-redis-ha: ${message.replace(/\. To specify a positional .*/s, '')}\n`,
+      code: 1,
+    };
   }
 }
 
@@ -43,7 +54,9 @@ function resultOf([name, ...args]: readonly string[]): CommandResult {
   if (values.version) return { output: `${version()}\n` };
   if (command) return command.run(positionals, values);
   const near = meant(name, Object.keys(COMMANDS));
-  throw new CommandError(`there is no command ${name}; ${near === undefined ? 'cdk8s-redis-ha --help lists all' : `write ${near}`}`);
+  throw new CommandError(
+    `there is no command ${name}; ${near === undefined ? 'cdk8s-redis-ha --help lists all' : `write ${near}`}`,
+  );
 }
 
 function version(): string {

@@ -13,6 +13,10 @@ console.warn = (warning: string) => warn(inYaml(warning));
 
 const { output = '', stderr = '', code = 0 } = run(process.argv.slice(2));
 // On a terminal the positions are bold.
-process.stderr.write(process.stderr.hasColors?.() ? stderr.replaceAll(/^\S+:\d+:\d+:/gm, '\u001b[1m$&\u001b[0m') : stderr);
+process.stderr.write(
+  process.stderr.hasColors?.()
+    ? stderr.replaceAll(/^\S+:\d+:\d+:/gm, '\u001b[1m$&\u001b[0m')
+    : stderr,
+);
 process.stdout.write(output);
 process.exitCode = code;

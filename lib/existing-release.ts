@@ -83,7 +83,10 @@ export class ExistingRelease extends Construct implements IRedis {
     super(scope, id);
     checkType('RedisAttributes', '', attributes);
     const { name, members, masterName, engine, imageRegistry } = attributes;
-    const namespace = attributes.namespace === undefined ? Chart.of(this).namespace : namespaceName('namespace', attributes.namespace);
+    const namespace =
+      attributes.namespace === undefined
+        ? Chart.of(this).namespace
+        : namespaceName('namespace', attributes.namespace);
     this.release = new Release(id, namespace, { name, members, masterName, engine, imageRegistry });
     const security = {
       credentials: resolveCredentials(this.release, attributes.auth),
@@ -91,7 +94,12 @@ export class ExistingRelease extends Construct implements IRedis {
     };
     const proxyProps = ifEnabled(attributes.proxy);
     const proxy = proxyProps && resolveProxy(this.release, security, proxyProps);
-    this.connection = new Connection(this.release, security, resolveUserIds('securityContext', attributes.securityContext), proxy);
+    this.connection = new Connection(
+      this.release,
+      security,
+      resolveUserIds('securityContext', attributes.securityContext),
+      proxy,
+    );
   }
 
   public connect(workload: IConstruct, props: ConnectProps = {}): void {
@@ -104,7 +112,12 @@ export class ExistingRelease extends Construct implements IRedis {
  *
  * @returns the object of the workload
  */
-export function connect(connection: IConnection, release: Release, workload: IConstruct, props: ConnectProps): ApiObject {
+export function connect(
+  connection: IConnection,
+  release: Release,
+  workload: IConstruct,
+  props: ConnectProps,
+): ApiObject {
   checkType('ConnectProps', 'connect', props);
   const { certificate, ...env } = props;
   const initContainer = connection.waitForMaster({ user: props.user, certificate });

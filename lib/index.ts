@@ -3,7 +3,12 @@ export * as k8s from '../imports/k8s';
 export { checkType, meant } from './checks';
 export { Engine, type EngineProps, maintainedVersion, RedisModule } from './engine';
 export type { IRedis, RedisAttributes } from './existing-release';
-export { type RedisSourceProps, type SentinelSourceProps, Source, type SourceProps } from './follow';
+export {
+  type RedisSourceProps,
+  type SentinelSourceProps,
+  Source,
+  type SourceProps,
+} from './follow';
 export {
   type BackupProps,
   type CopyProps,

@@ -3,7 +3,13 @@ import { Construct, type IConstruct } from 'constructs';
 import { checkType } from './checks';
 import { connect, ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
 import { withholdServices } from './follow';
-import type { BackupProps, CopyProps, RestoreProps, VerificationProps, VerificationSettings } from './jobs';
+import type {
+  BackupProps,
+  CopyProps,
+  RestoreProps,
+  VerificationProps,
+  VerificationSettings,
+} from './jobs';
 import { backupJob, copyJob, restoreJob, verificationJob } from './jobs';
 import { conflictsOf } from './kubernetes';
 import { metricsObjects } from './metrics';
@@ -93,7 +99,11 @@ export class Redis extends Construct implements IRedis {
    * const redis = Redis.fromReleaseAttributes(chart, 'redis', { name: 'redis', namespace: 'databases' });
    * redis.connect(deployment);
    */
-  public static fromReleaseAttributes(scope: Construct, id: string, attributes: RedisAttributes): IRedis {
+  public static fromReleaseAttributes(
+    scope: Construct,
+    id: string,
+    attributes: RedisAttributes,
+  ): IRedis {
     return new ExistingRelease(scope, id, attributes);
   }
 
@@ -102,7 +112,19 @@ export class Redis extends Construct implements IRedis {
     checkType('RedisProps', '', props);
     const release = new Release(id, Chart.of(this).namespace, props);
     const resolved = resolveProps(release, props);
-    const { storage, resources, placement, encryption, metrics, security, network, pod, proxy, services, following } = resolved;
+    const {
+      storage,
+      resources,
+      placement,
+      encryption,
+      metrics,
+      security,
+      network,
+      pod,
+      proxy,
+      services,
+      following,
+    } = resolved;
 
     this.name = release.name;
     this.memberNames = release.memberNames;
@@ -122,12 +144,22 @@ export class Redis extends Construct implements IRedis {
       follows: following !== undefined,
     };
 
-    const configMap = versionedConfigMap(this, 'ConfigMap', release.metadata(release.configMapName), resolved.files);
+    const configMap = versionedConfigMap(
+      this,
+      'ConfigMap',
+      release.metadata(release.configMapName),
+      resolved.files,
+    );
     this.configMap = configMap.object;
-    this.headlessService = new ApiObject(this, 'HeadlessService', headlessService(release, services));
+    this.headlessService = new ApiObject(
+      this,
+      'HeadlessService',
+      headlessService(release, services),
+    );
     const members = new Construct(this, 'MemberServices');
     this.memberServices = release.memberNames.map(
-      (member, ordinal) => new ApiObject(members, String(ordinal), memberService(release, member, services)),
+      (member, ordinal) =>
+        new ApiObject(members, String(ordinal), memberService(release, member, services)),
     );
     this.clientService = new ApiObject(this, 'ClientService', clientService(release, services));
     const watched = metricsObjects(this, release, metrics, {
@@ -143,15 +175,22 @@ export class Redis extends Construct implements IRedis {
     this.serviceMonitor = watched.serviceMonitor;
     this.alerts = watched.alerts;
     this.dashboard = watched.dashboard;
-    if (encryption.certificate) this.certificate = new ApiObject(this, 'Certificate', encryption.certificate);
+    if (encryption.certificate)
+      this.certificate = new ApiObject(this, 'Certificate', encryption.certificate);
     if (network.enabled)
       this.networkPolicy = new ApiObject(
         this,
         'NetworkPolicy',
         networkPolicy(release, network, metrics.ports, proxy !== undefined, following?.ports),
       );
-    if (proxy) this.proxy = proxyObjects(this, release, proxy, { pod, security, network, services });
-    if (release.members > 1) this.podDisruptionBudget = new ApiObject(this, 'PodDisruptionBudget', memberDisruptionBudget(release));
+    if (proxy)
+      this.proxy = proxyObjects(this, release, proxy, { pod, security, network, services });
+    if (release.members > 1)
+      this.podDisruptionBudget = new ApiObject(
+        this,
+        'PodDisruptionBudget',
+        memberDisruptionBudget(release),
+      );
     this.statefulSet = new ApiObject(
       this,
       'StatefulSet',

@@ -83,10 +83,16 @@ export const LARGEST = 2 ** 31 - 1;
  * @returns the value
  * @throws if the value is not a whole number from `minimum` to `maximum`, with the reason that applies
  */
-export function wholeNumber(prop: string, value: number, { minimum, maximum = LARGEST, below, above, fix }: WholeNumbers): number {
+export function wholeNumber(
+  prop: string,
+  value: number,
+  { minimum, maximum = LARGEST, below, above, fix }: WholeNumbers,
+): number {
   if (Number.isInteger(value) && value >= minimum && value <= maximum) return value;
   let reason = 'must be a whole number';
-  if (Number.isInteger(value)) reason = value < minimum ? (below ?? 'the number is too small') : (above ?? 'the number is too large');
+  if (Number.isInteger(value))
+    reason =
+      value < minimum ? (below ?? 'the number is too small') : (above ?? 'the number is too large');
   return refuse({
     prop,
     reason,
@@ -111,7 +117,10 @@ const LONGEST = 100;
 /** The value as text of a limited length. Strings are in quotes, which make empty strings and blanks visible. */
 function show(value: unknown): string {
   if (typeof value === 'string') return shortened(JSON.stringify(value));
-  if (Array.isArray(value)) return shortened(`[${value.slice(0, 10).map(show).join(', ')}${value.length > 10 ? ', ...' : ''}]`);
+  if (Array.isArray(value))
+    return shortened(
+      `[${value.slice(0, 10).map(show).join(', ')}${value.length > 10 ? ', ...' : ''}]`,
+    );
   if (typeof value === 'function') return 'a function';
   if (typeof value !== 'object' || value === null) return shortened(String(value));
   // The names of the fields, not their values, which may be passwords.

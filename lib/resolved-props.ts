@@ -4,7 +4,14 @@ import { moduleFiles } from './engine';
 import { resolveFollow } from './follow';
 import { resolveExporters, resolveMetrics } from './metrics';
 import { resolveNetwork, resolveServices } from './network';
-import { resolveExtras, resolvePlacement, resolvePod, resolveResources, resolveStorage, usableBytes } from './pods';
+import {
+  resolveExtras,
+  resolvePlacement,
+  resolvePod,
+  resolveResources,
+  resolveStorage,
+  usableBytes,
+} from './pods';
 import { resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import type { Release } from './release';
@@ -37,10 +44,22 @@ export function resolveProps(release: Release, props: RedisProps) {
   const pod = resolvePod(release, props.pod);
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
   const services = resolveServices(release, proxy?.services ?? [], props.services);
-  const exporters = resolveExporters(release, metrics, security, resources.exporter, pod.imagePullPolicy);
+  const exporters = resolveExporters(
+    release,
+    metrics,
+    security,
+    resources.exporter,
+    pod.imagePullPolicy,
+  );
   const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
   const following = props.follow && resolveFollow(release, encryption, props.follow);
-  const parts = [credentials.part, encryption.part, exporters, extras, ...(following ? [following.part] : [])];
+  const parts = [
+    credentials.part,
+    encryption.part,
+    exporters,
+    extras,
+    ...(following ? [following.part] : []),
+  ];
   const settings = resolveSettings({
     masterName: release.masterName,
     memoryLimit: resources.memoryLimit,
@@ -54,9 +73,24 @@ export function resolveProps(release: Release, props: RedisProps) {
     sentinelConfig: props.sentinelConfig,
   });
   const persistent = storage.claimTemplate !== undefined;
-  const files = { ...memberFiles(release, { settings, security, persistent }), ...following?.files };
+  const files = {
+    ...memberFiles(release, { settings, security, persistent }),
+    ...following?.files,
+  };
   return {
-    ...{ storage, resources, placement, encryption, metrics, security, network, pod, proxy, services, following },
+    ...{
+      storage,
+      resources,
+      placement,
+      encryption,
+      metrics,
+      security,
+      network,
+      pod,
+      proxy,
+      services,
+      following,
+    },
     /** What the features add to the pods. */
     parts,
     /** The files of the ConfigMap. */

@@ -12,31 +12,60 @@ type Anything = any;
 
 const redis = (props: Anything) => render(props as RedisProps);
 
-test.each(['8.6', '8.6.6', '8.6-alpine', '8.6-alpine3.22', '8.6.6-bookworm', '8.8-rc1', '8.8-m02-alpine'])(
-  '%s is a tag of the official image',
-  (tag) => {
-    expect(Engine.redis(tag).version).toBe(tag);
-  },
-);
+test.each([
+  '8.6',
+  '8.6.6',
+  '8.6-alpine',
+  '8.6-alpine3.22',
+  '8.6.6-bookworm',
+  '8.8-rc1',
+  '8.8-m02-alpine',
+])('%s is a tag of the official image', (tag) => {
+  expect(Engine.redis(tag).version).toBe(tag);
+});
 
 test('fails for an invalid namespace, and for a namespace that is resolved too late', () => {
-  expect(refusal(() => render({}, 'redis', 'My Shop'))).toMatch(/^namespace: not a valid name of a namespace \(got "My Shop"/);
+  expect(refusal(() => render({}, 'redis', 'My Shop'))).toMatch(
+    /^namespace: not a valid name of a namespace \(got "My Shop"/,
+  );
   const late = Lazy.any({ produce: () => 'shop' });
   expect(refusal(() => render({}, 'redis', late))).toMatch(/^namespace: must be a string /);
 });
 
 test('numbers and booleans of directives are written as the server has them', () => {
-  const rendered = redis({ redisConfig: { maxclients: 100, 'lazyfree-lazy-user-del': true, activerehashing: false, hz: '10' } });
+  const rendered = redis({
+    redisConfig: {
+      maxclients: 100,
+      'lazyfree-lazy-user-del': true,
+      activerehashing: false,
+      hz: '10',
+    },
+  });
   expect(rendered.directives('redis.conf')).toEqual(
-    expect.arrayContaining(['maxclients 100', 'lazyfree-lazy-user-del yes', 'activerehashing no', 'hz 10']),
+    expect.arrayContaining([
+      'maxclients 100',
+      'lazyfree-lazy-user-del yes',
+      'activerehashing no',
+      'hz 10',
+    ]),
   );
 });
 
 test("a user's native sidecar keeps its restartPolicy, and quantities of another copy of the schema are taken", () => {
   const quantity = { value: '1Gi' } as k8s.Quantity;
-  const agent: k8s.Container = { name: 'agent', image: 'agent:1', restartPolicy: 'Always', resources: { limits: { memory: quantity } } };
-  const rendered = redis({ pod: { initContainers: [agent], volumes: [{ name: 'x', image: { reference: 'data:1' } }] } });
-  expect(rendered.container('agent')).toMatchObject({ restartPolicy: 'Always', resources: { limits: { memory: '1Gi' } } });
+  const agent: k8s.Container = {
+    name: 'agent',
+    image: 'agent:1',
+    restartPolicy: 'Always',
+    resources: { limits: { memory: quantity } },
+  };
+  const rendered = redis({
+    pod: { initContainers: [agent], volumes: [{ name: 'x', image: { reference: 'data:1' } }] },
+  });
+  expect(rendered.container('agent')).toMatchObject({
+    restartPolicy: 'Always',
+    resources: { limits: { memory: '1Gi' } },
+  });
   expect(rendered.pod.volumes).toContainEqual({ name: 'x', image: { reference: 'data:1' } });
 });
 
@@ -86,16 +115,20 @@ describe('arbitrary values', () => {
     ),
   );
 
-  test.each(Object.keys(STRUCTS.RedisProps))('%s: a refusal with its path, or YAML that the API server accepts', (prop) => {
-    fc.assert(
-      fc.property(values, (value) => {
-        const rendered = attempt({ [prop]: value });
-        if (typeof rendered !== 'string') expect(rendered.objects.flatMap(faults)).toEqual([]);
-        else if (!/^.+: [^A-Z].* \(got .*, allowed: .+\); .*[^.]$/s.test(rendered)) throw new Error(`not a refusal: ${rendered}`);
-      }),
-      { numRuns: 25 },
-    );
-  });
+  test.each(Object.keys(STRUCTS.RedisProps))(
+    '%s: a refusal with its path, or YAML that the API server accepts',
+    (prop) => {
+      fc.assert(
+        fc.property(values, (value) => {
+          const rendered = attempt({ [prop]: value });
+          if (typeof rendered !== 'string') expect(rendered.objects.flatMap(faults)).toEqual([]);
+          else if (!/^.+: [^A-Z].* \(got .*, allowed: .+\); .*[^.]$/s.test(rendered))
+            throw new Error(`not a refusal: ${rendered}`);
+        }),
+        { numRuns: 25 },
+      );
+    },
+  );
 
   function attempt(props: Anything) {
     try {

@@ -8,7 +8,9 @@ import { type Json, refusal } from './support';
 
 const newChart = (namespace?: string) => new Chart(Testing.app(), 'test', { namespace });
 const find = (chart: Chart, kind: string, name: string): Json =>
-  Testing.synth(chart).find((object: Json) => object.kind === kind && object.metadata.name === name);
+  Testing.synth(chart).find(
+    (object: Json) => object.kind === kind && object.metadata.name === name,
+  );
 const names = (list: { readonly name: string }[]) => list.map(({ name }) => name);
 
 describe.each([
@@ -41,7 +43,9 @@ describe.each([
   });
 
   test('is let in, whoever else may connect', () => {
-    const { chart, deployment } = application({ networkPolicy: { allowFrom: [Peer.pods({ app: 'other' })] } });
+    const { chart, deployment } = application({
+      networkPolicy: { allowFrom: [Peer.pods({ app: 'other' })] },
+    });
     const { ingress } = find(chart, 'NetworkPolicy', 'redis').spec;
     expect(ingress[1].from).toEqual([
       { podSelector: { matchLabels: { app: 'other' } } },
@@ -53,10 +57,19 @@ describe.each([
 describe('Redis.fromReleaseAttributes', () => {
   test('connects as the release itself does, and makes no objects', () => {
     const there = newChart('data');
-    const props = { members: 5, masterName: 'orders', auth: Auth.acl({ users: [{ name: 'shop' }] }), tls: Tls.fromSecret('certificates') };
+    const props = {
+      members: 5,
+      masterName: 'orders',
+      auth: Auth.acl({ users: [{ name: 'shop' }] }),
+      tls: Tls.fromSecret('certificates'),
+    };
     const { connection } = new Redis(there, 'redis', { name: 'store', ...props });
     const here = newChart('shop');
-    const existing = Redis.fromReleaseAttributes(here, 'redis', { name: 'store', namespace: 'data', ...props });
+    const existing = Redis.fromReleaseAttributes(here, 'redis', {
+      name: 'store',
+      namespace: 'data',
+      ...props,
+    });
     expect(existing.connection.env()).toEqual(connection.env());
     expect(existing.connection.env({ style: EnvStyle.SPRING, user: 'shop' })).toEqual(
       connection.env({ style: EnvStyle.SPRING, user: 'shop' }),
@@ -73,21 +86,39 @@ describe('Redis.fromReleaseAttributes', () => {
       'authoritySecret',
       'tlsServerName',
     ] as const)
-      expect({ [attribute]: existing.connection[attribute] }).toEqual({ [attribute]: connection[attribute] });
+      expect({ [attribute]: existing.connection[attribute] }).toEqual({
+        [attribute]: connection[attribute],
+      });
     expect(Testing.synth(here)).toEqual([]);
   });
 
   test('is in the namespace of the chart by default', () => {
-    expect(Redis.fromReleaseAttributes(newChart('shop'), 'redis', { name: 'redis' }).connection.address).toBe('redis.shop.svc');
+    expect(
+      Redis.fromReleaseAttributes(newChart('shop'), 'redis', { name: 'redis' }).connection.address,
+    ).toBe('redis.shop.svc');
   });
 
   test.each<[string, object, RegExp]>([
     ['no name', {}, /^name: a required field is missing/],
-    ['an invalid namespace', { name: 'redis', namespace: 'My Shop' }, /^namespace: not a valid name of a namespace/],
-    ['two members', { name: 'redis', members: 2 }, /^members: the loss of one of two members leaves no majority/],
-    ['a password as text', { name: 'redis', auth: 'secret' }, /^auth: must be a value of the class Auth/],
+    [
+      'an invalid namespace',
+      { name: 'redis', namespace: 'My Shop' },
+      /^namespace: not a valid name of a namespace/,
+    ],
+    [
+      'two members',
+      { name: 'redis', members: 2 },
+      /^members: the loss of one of two members leaves no majority/,
+    ],
+    [
+      'a password as text',
+      { name: 'redis', auth: 'secret' },
+      /^auth: must be a value of the class Auth/,
+    ],
   ])('fails for %s', (_, props, message) => {
-    expect(refusal(() => Redis.fromReleaseAttributes(newChart(), 'redis', props as never))).toMatch(message);
+    expect(refusal(() => Redis.fromReleaseAttributes(newChart(), 'redis', props as never))).toMatch(
+      message,
+    );
   });
 });
 
@@ -99,33 +130,52 @@ describe('a construct of cdk8s', () => {
 
   test('takes ids in PascalCase', () => {
     const chart = newChart();
-    expect([new Redis(chart, 'Cache').name, new Redis(chart, 'SessionCache').name, new Redis(chart, 'orders').name]).toEqual([
-      'cache',
-      'session-cache',
-      'orders',
-    ]);
+    expect([
+      new Redis(chart, 'Cache').name,
+      new Redis(chart, 'SessionCache').name,
+      new Redis(chart, 'orders').name,
+    ]).toEqual(['cache', 'session-cache', 'orders']);
   });
 
   test.each<[string, (chart: Chart) => void]>([
-    ['before', (chart) => void new ApiObject(chart, 'mine', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'redis' } })],
-  ])('fails where the chart has an object of its kind and name, also one that came %s', (_, add) => {
-    for (const first of [true, false]) {
-      const chart = newChart();
-      if (first) add(chart);
-      new Redis(chart, 'redis');
-      if (!first) add(chart);
-      expect(refusal(() => Testing.synth(chart))).toMatch(
-        /name: the chart has another Service redis, of the construct .*, and one would replace the other/,
-      );
-    }
-  });
+    [
+      'before',
+      (chart) =>
+        void new ApiObject(chart, 'mine', {
+          apiVersion: 'v1',
+          kind: 'Service',
+          metadata: { name: 'redis' },
+        }),
+    ],
+  ])(
+    'fails where the chart has an object of its kind and name, also one that came %s',
+    (_, add) => {
+      for (const first of [true, false]) {
+        const chart = newChart();
+        if (first) add(chart);
+        new Redis(chart, 'redis');
+        if (!first) add(chart);
+        expect(refusal(() => Testing.synth(chart))).toMatch(
+          /name: the chart has another Service redis, of the construct .*, and one would replace the other/,
+        );
+      }
+    },
+  );
 
   test('accepts an object of another kind, name, or namespace', () => {
     const chart = newChart();
     new Redis(chart, 'redis');
     new ApiObject(chart, 'kind', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' } });
-    new ApiObject(chart, 'name', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'other' } });
-    new ApiObject(chart, 'namespace', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'redis', namespace: 'other' } });
+    new ApiObject(chart, 'name', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'other' },
+    });
+    new ApiObject(chart, 'namespace', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'redis', namespace: 'other' },
+    });
     expect(() => Testing.synth(chart)).not.toThrow();
   });
 });

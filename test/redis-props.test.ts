@@ -7,7 +7,11 @@ const allProps: Required<RedisProps> = {
   name: 'sessions',
   development: true,
   members: 5,
-  engine: Engine.of({ image: 'registry.example.com/redis:8.6.6', family: 'redis', version: '8.6.6' }),
+  engine: Engine.of({
+    image: 'registry.example.com/redis:8.6.6',
+    family: 'redis',
+    version: '8.6.6',
+  }),
   imageRegistry: 'mirror.example.com/hub',
   masterName: 'orders',
   failover: {

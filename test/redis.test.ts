@@ -5,7 +5,11 @@ import { Rendered, refusal, render } from './support';
 describe('the objects of a release', () => {
   it('all carry the labels and annotations of the release and of the user', () => {
     const rendered = render({ labels: { team: 'shop' }, annotations: { note: 'x y' } });
-    const labels = { ...rendered.redis.selectorLabels, 'app.kubernetes.io/version': '8.6', team: 'shop' };
+    const labels = {
+      ...rendered.redis.selectorLabels,
+      'app.kubernetes.io/version': '8.6',
+      team: 'shop',
+    };
     for (const { metadata } of [...rendered.objects, rendered.statefulSet.template]) {
       const own = metadata.name === 'redis-metrics' ? { 'redis-sentinel/metrics-of': 'redis' } : {};
       expect(metadata.labels).toEqual({ ...labels, ...own });
@@ -15,7 +19,9 @@ describe('the objects of a release', () => {
 
   it('have a namespace only if the chart has one', () => {
     expect(render().objects.some(({ metadata }) => 'namespace' in metadata)).toBe(false);
-    expect(render({}, 'redis', 'shop').objects.every(({ metadata }) => metadata.namespace === 'shop')).toBe(true);
+    expect(
+      render({}, 'redis', 'shop').objects.every(({ metadata }) => metadata.namespace === 'shop'),
+    ).toBe(true);
   });
 
   it('are the same each time: nothing random, no clock', () => {
@@ -32,20 +38,34 @@ describe('the objects of a release', () => {
 });
 
 describe('every object takes patches', () => {
-  const reserved = (redis: Redis): ApiObject[] => redis.node.findAll().filter((node): node is ApiObject => ApiObject.isApiObject(node));
+  const reserved = (redis: Redis): ApiObject[] =>
+    redis.node.findAll().filter((node): node is ApiObject => ApiObject.isApiObject(node));
   const count = reserved(render().redis).length;
 
-  it.each(Array.from({ length: count }, (_, index) => index))('object %d: wire names, plain quantities, unknown fields', (index) => {
-    const { redis } = render();
-    const object = reserved(redis)[index];
-    object.addJsonPatch(
-      JsonPatch.add('/metadata/labels/patched', 'yes'),
-      JsonPatch.add('/fieldOfTheFuture', { clusterIPs: ['None'], storage: '1Gi', port: 80, unknown: true }),
-    );
-    const patched = new Rendered(redis).objects[index];
-    expect(patched.metadata.labels.patched).toBe('yes');
-    expect(patched.fieldOfTheFuture).toEqual({ clusterIPs: ['None'], storage: '1Gi', port: 80, unknown: true });
-  });
+  it.each(Array.from({ length: count }, (_, index) => index))(
+    'object %d: wire names, plain quantities, unknown fields',
+    (index) => {
+      const { redis } = render();
+      const object = reserved(redis)[index];
+      object.addJsonPatch(
+        JsonPatch.add('/metadata/labels/patched', 'yes'),
+        JsonPatch.add('/fieldOfTheFuture', {
+          clusterIPs: ['None'],
+          storage: '1Gi',
+          port: 80,
+          unknown: true,
+        }),
+      );
+      const patched = new Rendered(redis).objects[index];
+      expect(patched.metadata.labels.patched).toBe('yes');
+      expect(patched.fieldOfTheFuture).toEqual({
+        clusterIPs: ['None'],
+        storage: '1Gi',
+        port: 80,
+        unknown: true,
+      });
+    },
+  );
 
   it('within deep fields by their names in Kubernetes', () => {
     const { redis } = render();
@@ -57,7 +77,9 @@ describe('every object takes patches', () => {
     redis.podDisruptionBudget?.addJsonPatch(JsonPatch.replace('/spec/maxUnavailable', '25%'));
     const rendered = new Rendered(redis);
     expect(rendered.object('Service', 'redis-headless').spec.clusterIP).toBe('10.0.0.1');
-    expect(rendered.statefulSet.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('16Gi');
+    expect(rendered.statefulSet.volumeClaimTemplates[0].spec.resources.requests.storage).toBe(
+      '16Gi',
+    );
     expect(rendered.container('redis').resources.limits['example.com/device']).toBe('1');
     expect(rendered.object('PodDisruptionBudget').spec.maxUnavailable).toBe('25%');
   });
@@ -68,7 +90,9 @@ describe('one member', () => {
     const rendered = render({ members: 1 });
     expect(rendered.names()).not.toContain('Service redis-1');
     expect(rendered.statefulSet.replicas).toBe(1);
-    expect(rendered.directives('sentinel.conf')).toContain('sentinel monitor redis @MASTER@ 6379 1');
+    expect(rendered.directives('sentinel.conf')).toContain(
+      'sentinel monitor redis @MASTER@ 6379 1',
+    );
   });
 });
 

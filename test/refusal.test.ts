@@ -4,7 +4,9 @@ import { refusal, refusalForm, render } from './support';
 
 describe('refuse', () => {
   it('says what is wrong, the value, the allowed values, and the fix', () => {
-    const message = refusal(() => refuse({ prop: 'members', reason: 'too many', got: 12, allowed: '1 to 9', fix: 'use 3' }));
+    const message = refusal(() =>
+      refuse({ prop: 'members', reason: 'too many', got: 12, allowed: '1 to 9', fix: 'use 3' }),
+    );
     expect(message).toBe('members: too many (got 12, allowed: 1 to 9); use 3');
     expect(message).toMatch(refusalForm);
   });
@@ -20,7 +22,9 @@ describe('refuse', () => {
     ['x'.repeat(200), `"${'x'.repeat(99)}...`],
     [Array.from({ length: 200 }, (_, index) => index), '[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, ...]'],
   ])('shows %p visibly', (got, shown) => {
-    expect(refusal(() => refuse({ prop: 'p', reason: 'x', got, allowed: 'y', fix: 'z' }))).toContain(`(got ${shown}, `);
+    expect(
+      refusal(() => refuse({ prop: 'p', reason: 'x', got, allowed: 'y', fix: 'z' })),
+    ).toContain(`(got ${shown}, `);
   });
 });
 
@@ -57,7 +61,9 @@ describe('a password in a directive', () => {
 
   it('shows the value of other directives', () => {
     expect(refusal(() => render({ redisConfig: { port: '6380' } }))).toContain('(got "6380", ');
-    expect(refusal(() => render({ redisConfig: { masteruser: 'repl' } }))).toContain('(got "repl", ');
+    expect(refusal(() => render({ redisConfig: { masteruser: 'repl' } }))).toContain(
+      '(got "repl", ',
+    );
     expect(refusal(() => render({ labels: { user: 'a b' } }))).toContain('(got "a b", ');
   });
 });
@@ -77,7 +83,11 @@ describe('wholeNumber', () => {
   const range = { minimum: 1, maximum: 3 };
 
   it('returns a number in its range, the ends included', () => {
-    expect([wholeNumber('p', 1, range), wholeNumber('p', 3, range), wholeNumber('p', 1e9, { minimum: 1 })]).toEqual([1, 3, 1e9]);
+    expect([
+      wholeNumber('p', 1, range),
+      wholeNumber('p', 3, range),
+      wholeNumber('p', 1e9, { minimum: 1 }),
+    ]).toEqual([1, 3, 1e9]);
   });
 
   it.each([
@@ -97,7 +107,11 @@ describe('wholeNumber', () => {
     expect(refusal(() => wholeNumber('p', 1, reasons))).toBe(
       'p: nothing would happen (got 1, allowed: a whole number of at least 2); leave it out to use the default',
     );
-    expect(refusal(() => wholeNumber('p', 1e12, reasons))).toContain('p: too much would happen (got 1000000000000, ');
-    expect(refusal(() => wholeNumber('p', 2.5, reasons))).toContain('p: must be a whole number (got 2.5, ');
+    expect(refusal(() => wholeNumber('p', 1e12, reasons))).toContain(
+      'p: too much would happen (got 1000000000000, ',
+    );
+    expect(refusal(() => wholeNumber('p', 2.5, reasons))).toContain(
+      'p: must be a whole number (got 2.5, ',
+    );
   });
 });

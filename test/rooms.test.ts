@@ -13,10 +13,16 @@ interface Arrow {
 }
 
 function arrows(folder: string): Arrow[] {
-  const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter((file) => /(?<!\.d)\.ts$/.test(file));
+  const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter(
+    (file) => /(?<!\.d)\.ts$/.test(file),
+  );
   return files.flatMap((file) => {
     const from = `${folder}/${file}`;
-    const paths = [...readFileSync(join(root, from), 'utf8').matchAll(/^(?:import|export|\}).* from '(\.[^']*)';/gm)];
+    const paths = [
+      ...readFileSync(join(root, from), 'utf8').matchAll(
+        /^(?:import|export|\}).* from '(\.[^']*)';/gm,
+      ),
+    ];
     return paths.map(([, path]) => ({ from, to: normalize(join(dirname(from), path)) }));
   });
 }
@@ -27,12 +33,16 @@ const roomOf = (path: string) => path.replace(/\.ts$/, '').split('/').slice(0, 2
 const inside = arrows('lib').filter(({ to }) => to.startsWith('lib'));
 
 test('a room imports from the door of another one, not from behind it', () => {
-  const behind = inside.filter(({ from, to }) => roomOf(from) !== roomOf(to) && to.split('/').length > 2);
+  const behind = inside.filter(
+    ({ from, to }) => roomOf(from) !== roomOf(to) && to.split('/').length > 2,
+  );
   expect(behind).toEqual([]);
 });
 
 test('no arrow between rooms runs in a circle', () => {
-  const targets = (room: string) => [...new Set(inside.filter(({ from }) => roomOf(from) === room).map(({ to }) => roomOf(to)))];
+  const targets = (room: string) => [
+    ...new Set(inside.filter(({ from }) => roomOf(from) === room).map(({ to }) => roomOf(to))),
+  ];
   const circles = (path: string[]): string[] =>
     targets(path[path.length - 1]).flatMap((next) => {
       if (next === path[path.length - 1]) return [];
@@ -42,7 +52,10 @@ test('no arrow between rooms runs in a circle', () => {
 });
 
 test('the command line uses what lib/index.ts exports, and the generated tables', () => {
-  const outside = arrows('cli').filter(({ to }) => !to.startsWith('cli/') && !to.startsWith('imports/') && to !== 'lib' && to !== 'cli');
+  const outside = arrows('cli').filter(
+    ({ to }) =>
+      !to.startsWith('cli/') && !to.startsWith('imports/') && to !== 'lib' && to !== 'cli',
+  );
   expect(outside).toEqual([]);
   expect(statSync(join(root, 'cli')).isDirectory()).toBe(true);
 });

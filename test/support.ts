@@ -16,7 +16,9 @@ export class Rendered {
 
   /** The one object of a kind and name; the name defaults to that of the release. */
   object(kind: string, name: string = this.redis.name): Json {
-    const found = this.objects.filter((object) => object.kind === kind && object.metadata.name === name);
+    const found = this.objects.filter(
+      (object) => object.kind === kind && object.metadata.name === name,
+    );
     expect(found).toHaveLength(1);
     return found[0];
   }
@@ -34,12 +36,17 @@ export class Rendered {
   }
 
   container(name: string): Json {
-    return [...this.pod.containers, ...(this.pod.initContainers ?? [])].find((container: Json) => container.name === name);
+    return [...this.pod.containers, ...(this.pod.initContainers ?? [])].find(
+      (container: Json) => container.name === name,
+    );
   }
 
   /** The ConfigMap of the members, whose name ends with a hash. */
   get configMap(): Json {
-    return this.objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name.startsWith(`${this.redis.name}-config-`));
+    return this.objects.find(
+      ({ kind, metadata }) =>
+        kind === 'ConfigMap' && metadata.name.startsWith(`${this.redis.name}-config-`),
+    );
   }
 
   /** The files in the ConfigMap. */

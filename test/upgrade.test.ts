@@ -9,7 +9,10 @@ function pinned(what: string, consequence: string, actual: unknown, expected: un
   try {
     expect(actual).toEqual(expected);
   } catch (cause) {
-    throw new Error(`${what} changed. On every installed release ${consequence}.\n${(cause as Error).message}`, { cause });
+    throw new Error(
+      `${what} changed. On every installed release ${consequence}.\n${(cause as Error).message}`,
+      { cause },
+    );
   }
 }
 
@@ -38,59 +41,94 @@ it('the governing Service and the pod management', () => {
 });
 
 it('the claim templates', () => {
-  const consequence = '`kubectl apply` is refused (immutable field); with another name, members would start on new, empty volumes';
+  const consequence =
+    '`kubectl apply` is refused (immutable field); with another name, members would start on new, empty volumes';
   pinned('volumeClaimTemplates', consequence, statefulSet.volumeClaimTemplates, [
     {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       metadata: { name: 'data' },
-      spec: { accessModes: ['ReadWriteOnce'], volumeMode: 'Filesystem', resources: { requests: { storage: '8Gi' } } },
+      spec: {
+        accessModes: ['ReadWriteOnce'],
+        volumeMode: 'Filesystem',
+        resources: { requests: { storage: '8Gi' } },
+      },
     },
   ]);
 });
 
 it.each<RedisProps>([
-  { labels: { team: 'shop' }, annotations: { note: 'x' }, pod: { annotations: { note: 'y' }, labels: { tier: 'data' } } },
-  { members: 5, maxmemory: '100Mi', metrics: { enabled: false }, masterName: 'orders', failover: { downAfter: '9s' } },
+  {
+    labels: { team: 'shop' },
+    annotations: { note: 'x' },
+    pod: { annotations: { note: 'y' }, labels: { tier: 'data' } },
+  },
+  {
+    members: 5,
+    maxmemory: '100Mi',
+    metrics: { enabled: false },
+    masterName: 'orders',
+    failover: { downAfter: '9s' },
+  },
 ])('no such value depends on props that users may change: %p', (props) => {
-  const other = render({ ...props, storage: Storage.persistentVolumeClaim({ size: '8Gi' }) }).statefulSet;
+  const other = render({
+    ...props,
+    storage: Storage.persistentVolumeClaim({ size: '8Gi' }),
+  }).statefulSet;
   for (const field of ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates']) {
-    pinned(`${field}, by a prop that may change,`, '`kubectl apply` is refused (immutable field)', other[field], statefulSet[field]);
+    pinned(
+      `${field}, by a prop that may change,`,
+      '`kubectl apply` is refused (immutable field)',
+      other[field],
+      statefulSet[field],
+    );
   }
 });
 
 it('the names of the objects', () => {
-  const names = objects.map((object) => `${object.kind} ${object.metadata.name}`.replace(/[0-9a-f]{8}$/, '...'));
-  pinned('the names of objects', 'the old objects stay behind, clients and members look for names that are gone', names, [
-    'ConfigMap redis-config-...',
-    'Service redis-headless',
-    'Service redis-0',
-    'Service redis-1',
-    'Service redis-2',
-    'Service redis',
-    'Service redis-metrics',
-    'NetworkPolicy redis',
-    'PodDisruptionBudget redis',
-    'StatefulSet redis',
-  ]);
+  const names = objects.map((object) =>
+    `${object.kind} ${object.metadata.name}`.replace(/[0-9a-f]{8}$/, '...'),
+  );
+  pinned(
+    'the names of objects',
+    'the old objects stay behind, clients and members look for names that are gone',
+    names,
+    [
+      'ConfigMap redis-config-...',
+      'Service redis-headless',
+      'Service redis-0',
+      'Service redis-1',
+      'Service redis-2',
+      'Service redis',
+      'Service redis-metrics',
+      'NetworkPolicy redis',
+      'PodDisruptionBudget redis',
+      'StatefulSet redis',
+    ],
+  );
 });
 
 it('the paths in the construct tree', () => {
   const paths = redis.node.findAll().map((node) => node.node.path);
-  pinned('construct paths', 'apps that reach objects by path, or patch them, no longer find them', paths, [
-    'test/redis',
-    'test/redis/ConfigMap',
-    'test/redis/HeadlessService',
-    'test/redis/MemberServices',
-    'test/redis/MemberServices/0',
-    'test/redis/MemberServices/1',
-    'test/redis/MemberServices/2',
-    'test/redis/ClientService',
-    'test/redis/MetricsService',
-    'test/redis/NetworkPolicy',
-    'test/redis/PodDisruptionBudget',
-    'test/redis/StatefulSet',
-  ]);
+  pinned(
+    'construct paths',
+    'apps that reach objects by path, or patch them, no longer find them',
+    paths,
+    [
+      'test/redis',
+      'test/redis/ConfigMap',
+      'test/redis/HeadlessService',
+      'test/redis/MemberServices',
+      'test/redis/MemberServices/0',
+      'test/redis/MemberServices/1',
+      'test/redis/MemberServices/2',
+      'test/redis/ClientService',
+      'test/redis/MetricsService',
+      'test/redis/NetworkPolicy',
+      'test/redis/PodDisruptionBudget',
+      'test/redis/StatefulSet',
+    ],
+  );
 });
 
 it('the addresses that clients know', () => {
@@ -116,5 +154,8 @@ it('the addresses that clients know', () => {
 it('the paths of the data and of the Sentinel state', () => {
   const mounts = render().container('redis').volumeMounts;
   const data = mounts.find(({ name }: { name: string }) => name === 'data');
-  pinned('the mount of the data', 'members start empty', data, { name: 'data', mountPath: '/data' });
+  pinned('the mount of the data', 'members start empty', data, {
+    name: 'data',
+    mountPath: '/data',
+  });
 });

@@ -7,10 +7,13 @@ const zlib = require('node:zlib');
 /** A type, a member or a reference in the assembly. @typedef {{ [key: string]: any }} Item */
 
 /** @type {{ name: string, types: { [fqn: string]: Item } }} */
-const { name: library, types } = JSON.parse(zlib.gunzipSync(fs.readFileSync(path.join(__dirname, '..', '.jsii.gz'))).toString());
+const { name: library, types } = JSON.parse(
+  zlib.gunzipSync(fs.readFileSync(path.join(__dirname, '..', '.jsii.gz'))).toString(),
+);
 
 /** The assembly sorts by name. @param {Item[]} [items] */
-const inSourceOrder = (items = []) => [...items].sort((one, other) => one.locationInModule.line - other.locationInModule.line);
+const inSourceOrder = (items = []) =>
+  [...items].sort((one, other) => one.locationInModule.line - other.locationInModule.line);
 
 /** The props of a struct. Inherited props come first, because the base struct is more general. @param {Item} struct @returns {Item[]} */
 const propsOf = ({ interfaces = [], properties }) => [
@@ -31,15 +34,20 @@ const typeNamed = (name) => types[`${library}.${name}`] ?? types[`${library}.k8s
  * @returns {string}
  */
 function compactType({ primitive, union, collection, fqn }) {
-  if (collection) return `${compactType(collection.elementtype)}${collection.kind === 'array' ? '[]' : '{}'}`;
+  if (collection)
+    return `${compactType(collection.elementtype)}${collection.kind === 'array' ? '[]' : '{}'}`;
   // A Size or a Duration of cdk8s, or a text.
-  const ofCdk8s = union?.types.find((/** @type {Item} */ each) => /^cdk8s\.(Size|Duration)$/.test(each.fqn));
+  const ofCdk8s = union?.types.find((/** @type {Item} */ each) =>
+    /^cdk8s\.(Size|Duration)$/.test(each.fqn),
+  );
   if (ofCdk8s) return ofCdk8s.fqn.replace('cdk8s.', '');
   if (union) return union.types.map(compactType).join(' | ');
   if (primitive) return primitive;
   const { name } = types[fqn];
   if (typeNamed(name).fqn !== fqn)
-    throw new Error(`this library and Kubernetes both have a ${name}, which a release file could not tell apart`);
+    throw new Error(
+      `this library and Kubernetes both have a ${name}, which a release file could not tell apart`,
+    );
   return name;
 }
 

@@ -80,7 +80,11 @@ function figure(title, description, expression, thresholds) {
     .colorMode(common.BigValueColorMode.Background)
     .graphMode(common.BigValueGraphMode.None)
     .reduceOptions(new common.ReduceDataOptionsBuilder().calcs(['lastNotNull']))
-    .thresholds(new dashboard.ThresholdsConfigBuilder().mode(dashboard.ThresholdsMode.Absolute).steps(/** @type {any} */ (thresholds)))
+    .thresholds(
+      new dashboard.ThresholdsConfigBuilder()
+        .mode(dashboard.ThresholdsMode.Absolute)
+        .steps(/** @type {any} */ (thresholds)),
+    )
     .withTarget(query(expression).instant());
 }
 
@@ -98,7 +102,9 @@ const neutral = [{ value: null, color: BLUE }];
 function build() {
   const roles = new statetimeline.PanelBuilder()
     .title('Who is master')
-    .description('The role of each member. A hand-over or a failover moves the master to another row.')
+    .description(
+      'The role of each member. A hand-over or a failover moves the master to another row.',
+    )
     .datasource(SOURCE)
     .height(6)
     .span(24)
@@ -114,14 +120,18 @@ function build() {
     ])
     .withTarget(query(ROLES, '{{pod}}'));
   return new dashboard.DashboardBuilder('Redis')
-    .description('A release of cdk8s-redis-ha: who is master, what clients notice, and how far the replicas are.')
+    .description(
+      'A release of cdk8s-redis-ha: who is master, what clients notice, and how far the replicas are.',
+    )
     .tags(['redis', 'valkey', 'sentinel'])
     .timezone('browser')
     .refresh('30s')
     .time({ from: 'now-1h', to: 'now' })
     .tooltip(dashboard.DashboardCursorSync.Crosshair)
     .readonly()
-    .withVariable(new dashboard.DatasourceVariableBuilder('datasource').label('Prometheus').type('prometheus'))
+    .withVariable(
+      new dashboard.DatasourceVariableBuilder('datasource').label('Prometheus').type('prometheus'),
+    )
     .withVariable(
       new dashboard.QueryVariableBuilder('namespace')
         .label('Namespace')
@@ -146,7 +156,14 @@ function build() {
         .expr(`changes(max(redis_sentinel_master_config_epoch{${SENTINEL}})[1m:15s]) > 0`),
     )
     .withRow(new dashboard.RowBuilder('Can clients write?'))
-    .withPanel(figure('Masters', 'Exactly one is right.', `count(redis_instance_info{${REDIS},role="master"}) or vector(0)`, fromOne))
+    .withPanel(
+      figure(
+        'Masters',
+        'Exactly one is right.',
+        `count(redis_instance_info{${REDIS},role="master"}) or vector(0)`,
+        fromOne,
+      ),
+    )
     .withPanel(
       figure(
         'Replicas in time',
@@ -183,7 +200,12 @@ function build() {
       ),
     )
     .withPanel(
-      figure('Members that answer', 'The number of redis processes that answer.', `count(redis_up{${REDIS}} == 1) or vector(0)`, neutral),
+      figure(
+        'Members that answer',
+        'The number of redis processes that answer.',
+        `count(redis_up{${REDIS}} == 1) or vector(0)`,
+        neutral,
+      ),
     )
     .withPanel(roles)
     .withPanel(
@@ -195,20 +217,34 @@ function build() {
       ).span(12),
     )
     .withPanel(
-      lines('Refused commands', 'What clients got instead of an answer. NOREPLICAS, MISCONF and OOM: the master refuses writes.', 'ops', [
-        [`sum by (err) (rate(redis_errors_total{${REDIS}}[$__rate_interval]))`, '{{err}}'],
-      ]).span(12),
+      lines(
+        'Refused commands',
+        'What clients got instead of an answer. NOREPLICAS, MISCONF and OOM: the master refuses writes.',
+        'ops',
+        [[`sum by (err) (rate(redis_errors_total{${REDIS}}[$__rate_interval]))`, '{{err}}']],
+      ).span(12),
     )
     .withRow(new dashboard.RowBuilder('Failover'))
     .withPanel(
-      steps('Failovers', 'The number of the last failover, as each sentinel knows it. A step is a hand-over or a failover.', 'none', [
-        [`max by (pod) (redis_sentinel_master_config_epoch{${SENTINEL}})`, '{{pod}}'],
-      ]),
+      steps(
+        'Failovers',
+        'The number of the last failover, as each sentinel knows it. A step is a hand-over or a failover.',
+        'none',
+        [[`max by (pod) (redis_sentinel_master_config_epoch{${SENTINEL}})`, '{{pod}}']],
+      ),
     )
     .withPanel(
-      steps('Agreement of the sentinels', 'How many sentinels name each address as master. All should name one.', 'none', [
-        [`count by (master_address) (redis_sentinel_master_status{${SENTINEL}})`, '{{master_address}}'],
-      ]),
+      steps(
+        'Agreement of the sentinels',
+        'How many sentinels name each address as master. All should name one.',
+        'none',
+        [
+          [
+            `count by (master_address) (redis_sentinel_master_status{${SENTINEL}})`,
+            '{{master_address}}',
+          ],
+        ],
+      ),
     )
     .withPanel(
       steps('Sentinels and replicas', 'What the sentinel with the worst view reaches.', 'none', [
@@ -231,26 +267,41 @@ function build() {
       ]),
     )
     .withPanel(
-      lines('Copies of all data', 'Replicas that could not go on where they were. Again and again is a loop.', 'none', [
-        [`sum(increase(redis_replica_resyncs_full{${REDIS}}[$__rate_interval]))`, 'copies'],
-      ]),
+      lines(
+        'Copies of all data',
+        'Replicas that could not go on where they were. Again and again is a loop.',
+        'none',
+        [[`sum(increase(redis_replica_resyncs_full{${REDIS}}[$__rate_interval]))`, 'copies']],
+      ),
     )
     .withRow(new dashboard.RowBuilder('Load'))
     .withPanel(
       lines('Commands', 'The commands of clients, of replicas and of the release itself.', 'ops', [
-        [`sum by (pod) (rate(redis_commands_processed_total{${REDIS}}[$__rate_interval]))`, '{{pod}}'],
-      ]),
-    )
-    .withPanel(
-      lines('Time per command', 'The mean time that the server takes for a command, without the network.', 's', [
         [
-          `sum by (pod) (rate(redis_commands_duration_seconds_total{${REDIS}}[$__rate_interval]))` +
-            ` / sum by (pod) (rate(redis_commands_total{${REDIS}}[$__rate_interval]))`,
+          `sum by (pod) (rate(redis_commands_processed_total{${REDIS}}[$__rate_interval]))`,
           '{{pod}}',
         ],
       ]),
     )
-    .withPanel(lines('Clients', 'The connections of clients.', 'none', [[`max by (pod) (redis_connected_clients{${REDIS}})`, '{{pod}}']]))
+    .withPanel(
+      lines(
+        'Time per command',
+        'The mean time that the server takes for a command, without the network.',
+        's',
+        [
+          [
+            `sum by (pod) (rate(redis_commands_duration_seconds_total{${REDIS}}[$__rate_interval]))` +
+              ` / sum by (pod) (rate(redis_commands_total{${REDIS}}[$__rate_interval]))`,
+            '{{pod}}',
+          ],
+        ],
+      ),
+    )
+    .withPanel(
+      lines('Clients', 'The connections of clients.', 'none', [
+        [`max by (pod) (redis_connected_clients{${REDIS}})`, '{{pod}}'],
+      ]),
+    )
     .withPanel(
       lines('Memory', 'The memory that counts against maxmemory, and maxmemory.', 'bytes', [
         [`max by (pod) (redis_memory_used_bytes{${REDIS}})`, '{{pod}}'],
@@ -258,10 +309,15 @@ function build() {
       ]),
     )
     .withPanel(
-      lines('Keys that left by themselves', 'Evicted: the memory was full. Expired: their time was over.', 'ops', [
-        [`sum(rate(redis_evicted_keys_total{${REDIS}}[$__rate_interval]))`, 'evicted'],
-        [`sum(rate(redis_expired_keys_total{${REDIS}}[$__rate_interval]))`, 'expired'],
-      ]),
+      lines(
+        'Keys that left by themselves',
+        'Evicted: the memory was full. Expired: their time was over.',
+        'ops',
+        [
+          [`sum(rate(redis_evicted_keys_total{${REDIS}}[$__rate_interval]))`, 'evicted'],
+          [`sum(rate(redis_expired_keys_total{${REDIS}}[$__rate_interval]))`, 'expired'],
+        ],
+      ),
     )
     .withPanel(
       lines('Hits', 'The part of reads that found a key.', 'percentunit', [
@@ -274,13 +330,19 @@ function build() {
     )
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
     .withPanel(
-      steps('Members that take writes', 'As each proxy sees it: one, or none without a master.', 'none', [
-        [`max by (pod) (haproxy_backend_active_servers{${PROXY},proxy="master"})`, '{{pod}}'],
-      ]),
+      steps(
+        'Members that take writes',
+        'As each proxy sees it: one, or none without a master.',
+        'none',
+        [[`max by (pod) (haproxy_backend_active_servers{${PROXY},proxy="master"})`, '{{pod}}']],
+      ),
     )
     .withPanel(
       lines('Sessions', 'The connections of clients, by port.', 'none', [
-        [`sum by (proxy) (haproxy_frontend_current_sessions{${PROXY},proxy=~"master|replicas|sentinel"})`, '{{proxy}}'],
+        [
+          `sum by (proxy) (haproxy_frontend_current_sessions{${PROXY},proxy=~"master|replicas|sentinel"})`,
+          '{{proxy}}',
+        ],
       ]),
     )
     .build();

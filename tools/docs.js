@@ -23,7 +23,9 @@ const root = path.dirname(__dirname);
 /** @typedef {import('./assembly').Item} Item */
 
 /** The types that get a section, in the order of their first use. */
-const sections = new Set(['RedisProps', ...Object.values(JOBS)].map((name) => `${library}.${name}`));
+const sections = new Set(
+  ['RedisProps', ...Object.values(JOBS)].map((name) => `${library}.${name}`),
+);
 
 /**
  * A type as in TypeScript. A type of this library gets a section.
@@ -69,25 +71,37 @@ function propRow(prop) {
 
 /** @param {Item} method */
 function signature({ name, parameters = [] }) {
-  const list = parameters.map((/** @type {Item} */ each) => `${each.name}${each.optional ? '?' : ''}: ${cell(typeText(each.type))}`);
+  const list = parameters.map(
+    (/** @type {Item} */ each) =>
+      `${each.name}${each.optional ? '?' : ''}: ${cell(typeText(each.type))}`,
+  );
   return `${name}(${list.join(', ')})`;
 }
 
 /** @param {string} fqn */
 function section(fqn) {
   const type = types[fqn];
-  const choices = [...(type.methods ?? []), ...(type.properties ?? [])].filter((member) => member.static);
+  const choices = [...(type.methods ?? []), ...(type.properties ?? [])].filter(
+    (member) => member.static,
+  );
   const rows =
     type.kind === 'interface'
-      ? ['| Prop | Type | Default | Constraint | Description |', '|---|---|---|---|---|', ...propsOf(type).map(propRow)]
+      ? [
+          '| Prop | Type | Default | Constraint | Description |',
+          '|---|---|---|---|---|',
+          ...propsOf(type).map(propRow),
+        ]
       : [
           '| Choice | Description |',
           '|---|---|',
           ...(type.members ?? inSourceOrder(choices)).map(
-            (/** @type {Item} */ each) => `| \`${type.name}.${each.returns ? signature(each) : each.name}\` | ${description(each)} |`,
+            (/** @type {Item} */ each) =>
+              `| \`${type.name}.${each.returns ? signature(each) : each.name}\` | ${description(each)} |`,
           ),
         ];
-  return [`## ${type.name}`, description(type), rows.join('\n')].filter((part) => part !== '').join('\n\n');
+  return [`## ${type.name}`, description(type), rows.join('\n')]
+    .filter((part) => part !== '')
+    .join('\n\n');
 }
 
 function reference() {

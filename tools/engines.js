@@ -16,7 +16,10 @@ The facts about each line of server versions that the library uses. \`npm run do
 - **fixed in** is the first version without the known vulnerability of its family. The library refuses an older version with TLS, and prints a warning
   without TLS: [Keep the engine free of known vulnerabilities](../how-to/operate.md#keep-the-engine-free-of-known-vulnerabilities).
 ${Object.entries(VULNERABILITIES)
-  .map(([family, { name, problem }]) => `  - ${family}: ${name}. ${problem[0].toUpperCase()}${problem.slice(1)}.`)
+  .map(
+    ([family, { name, problem }]) =>
+      `  - ${family}: ${name}. ${problem[0].toUpperCase()}${problem.slice(1)}.`,
+  )
   .join('\n')}
 - The library assumes that a line newer than all of these reads every format of its family, and has no known vulnerability.
 `;
@@ -31,7 +34,9 @@ const engineOf = (family, line) => (family === 'redis' ? Engine.redis(line) : En
 function readBy(engine) {
   return ['redis', 'valkey']
     .flatMap((family) => {
-      const lines = LINES.filter((line) => line.family === family).map(({ major, minor }) => `${major}.${minor}`);
+      const lines = LINES.filter((line) => line.family === family).map(
+        ({ major, minor }) => `${major}.${minor}`,
+      );
       const newest = lines.reverse().find((line) => engine.canRead(engineOf(family, line)));
       return newest === undefined ? [] : [`${titleOf(family)} up to ${newest}`];
     })

@@ -46,7 +46,9 @@ function page() {
   return lines
     .map((line) => {
       const code = codeOf(line);
-      return code === undefined ? line : `- \`${code}\`: ${quoted(refusal(code)?.message ?? 'NOT REFUSED')}`;
+      return code === undefined
+        ? line
+        : `- \`${code}\`: ${quoted(refusal(code)?.message ?? 'NOT REFUSED')}`;
     })
     .join('\n');
 }
@@ -58,18 +60,24 @@ function quoted(text) {
 
 /** The places in the compiled library that refuse a value, for example `configuration/memory.js:55`. */
 function places() {
-  const files = fs.readdirSync(library, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.js'));
+  const files = fs
+    .readdirSync(library, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.js'));
   return files.flatMap((name) =>
     fs
       .readFileSync(path.join(library, name), 'utf8')
       .split('\n')
-      .flatMap((line, index) => (/\.refuse\)\(|\brefuse\(\{/.test(line) ? [`${name}:${index + 1}`] : [])),
+      .flatMap((line, index) =>
+        /\.refuse\)\(|\brefuse\(\{/.test(line) ? [`${name}:${index + 1}`] : [],
+      ),
   );
 }
 
 /** The places in the stack of a refusal, or of the first refusal in a release file. @param {Error & { problems?: any[] } | undefined} error */
 function placesOf(error) {
-  return [...((error?.problems?.[0].cause ?? error)?.stack ?? '').matchAll(/lib\/([\w/-]+\.js:\d+)/g)].map(([, place]) => place);
+  return [
+    ...((error?.problems?.[0].cause ?? error)?.stack ?? '').matchAll(/lib\/([\w/-]+\.js:\d+)/g),
+  ].map(([, place]) => place);
 }
 
 function main() {
@@ -80,7 +88,14 @@ function main() {
   const all = codes.map((code) => ({ code, error: refusal(code) }));
   const reached = new Set(all.flatMap(({ error }) => placesOf(error)));
   const messages = all.map(({ code, error }) => [code, error?.message ?? '']);
-  console.log(JSON.stringify({ messages, page: page(), places: places(), unreached: places().filter((place) => !reached.has(place)) }));
+  console.log(
+    JSON.stringify({
+      messages,
+      page: page(),
+      places: places(),
+      unreached: places().filter((place) => !reached.has(place)),
+    }),
+  );
 }
 
 module.exports = { file, page };

@@ -11,11 +11,15 @@ const { execFileSync } = require('node:child_process');
  */
 function json(kubectl, ...args) {
   try {
-    return JSON.parse(execFileSync(kubectl, args, { maxBuffer: 2 ** 26, encoding: 'utf8', stdio: 'pipe' }));
+    return JSON.parse(
+      execFileSync(kubectl, args, { maxBuffer: 2 ** 26, encoding: 'utf8', stdio: 'pipe' }),
+    );
   } catch (error) {
     const { stderr, message } = /** @type {{ stderr?: string, message: string }} */ (error);
     const said = (stderr || message).trim().split('\n').pop();
-    console.error(`${kubectl} does not reach a Kubernetes, whose schema this reads: set KUBECONFIG to the file of a cluster (${said})`);
+    console.error(
+      `${kubectl} does not reach a Kubernetes, whose schema this reads: set KUBECONFIG to the file of a cluster (${said})`,
+    );
     process.exit(1);
   }
 }

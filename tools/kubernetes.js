@@ -22,7 +22,16 @@ const { parseApiTypeName } = require(path.join(cli, 'k8s-util.js'));
  * The kinds that the library renders, claims, which are part of a StatefulSet, and the Deployment of an application
  * next to a release.
  */
-const KINDS = ['ConfigMap', 'Deployment', 'Job', 'NetworkPolicy', 'PersistentVolumeClaim', 'PodDisruptionBudget', 'Service', 'StatefulSet'];
+const KINDS = [
+  'ConfigMap',
+  'Deployment',
+  'Job',
+  'NetworkPolicy',
+  'PersistentVolumeClaim',
+  'PodDisruptionBudget',
+  'Service',
+  'StatefulSet',
+];
 
 /** Values that are strings or numbers, although the specification of Kubernetes declares strings. */
 const EITHER = {
@@ -36,7 +45,10 @@ const source = json('kubectl', 'get', '--raw', '/openapi/v2');
 /** @type {{ [name: string]: Schema }} */
 const definitions = source.definitions;
 for (const [name, other] of Object.entries(EITHER))
-  definitions[name] = { description: definitions[name].description, oneOf: [{ type: 'string' }, { type: other }] };
+  definitions[name] = {
+    description: definitions[name].description,
+    oneOf: [{ type: 'string' }, { type: other }],
+  };
 
 /**
  * Whole numbers and enums by `definition#field`, which the types of TypeScript do not contain.
@@ -50,14 +62,19 @@ for (const [name, { properties = {} }] of Object.entries(definitions)) {
     const list = property.type === 'array' ? '[]' : '';
     if (values.type === 'integer') narrower.set(`${name}#${field}`, `integer${list}`);
     if (values.enum)
-      narrower.set(`${name}#${field}`, `${values.enum.map((/** @type {string} */ choice) => `'${choice}'`).join(' | ')}${list}`);
+      narrower.set(
+        `${name}#${field}`,
+        `${values.enum.map((/** @type {string} */ choice) => `'${choice}'`).join(' | ')}${list}`,
+      );
     // A string for TypeScript, as in cdk8s-plus, so that its structs are compatible.
     delete values.enum;
   }
 }
 
 const objects = KINDS.map((kind) => {
-  const found = Object.entries(definitions).find(([name, schema]) => name.endsWith(`.v1.${kind}`) && schema.properties?.metadata);
+  const found = Object.entries(definitions).find(
+    ([name, schema]) => name.endsWith(`.v1.${kind}`) && schema.properties?.metadata,
+  );
   if (found === undefined) throw new Error(`this Kubernetes has no ${kind} in version v1`);
   const [fqn, schema] = found;
   const [{ group, version }] = schema['x-kubernetes-group-version-kind'];
@@ -71,7 +88,8 @@ const generator = new TypeGenerator({
     return version ? getTypeName(false, basename, version.raw) : basename;
   },
 });
-for (const object of objects) generator.addDefinition(object.fqn, { $ref: `#/definitions/${getPropsTypeName(object)}` });
+for (const object of objects)
+  generator.addDefinition(object.fqn, { $ref: `#/definitions/${getPropsTypeName(object)}` });
 for (const object of objects) generateConstruct(generator, object);
 
 const made = `made by tools/kubernetes.js from the schema of Kubernetes ${source.info.version}`;
@@ -98,10 +116,12 @@ const IN_PROPS = [
 const structs = new Map(
   [...text.matchAll(/^export interface (\w+) \{\n(.*?)^\}/gms)].map(([, name, body]) => [
     name,
-    [...body.matchAll(/@schema (\S+)\n {3}\*\/\n {2}readonly (\w+)(\??): (.*);$/gm)].map(([, origin, field, optional, type]) => [
-      field,
-      `${narrower.get(origin) ?? type.replace(/^\{ \[key: string\]: (.*) \}$/, '$1{}')}${optional ? '' : '!'}`,
-    ]),
+    [...body.matchAll(/@schema (\S+)\n {3}\*\/\n {2}readonly (\w+)(\??): (.*);$/gm)].map(
+      ([, origin, field, optional, type]) => [
+        field,
+        `${narrower.get(origin) ?? type.replace(/^\{ \[key: string\]: (.*) \}$/, '$1{}')}${optional ? '' : '!'}`,
+      ],
+    ),
   ]),
 );
 

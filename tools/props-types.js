@@ -13,19 +13,31 @@ const { compactType, factoriesOf, propsOf, typeNamed } = require('./assembly');
 const file = path.join(path.dirname(__dirname), 'imports', 'props.ts');
 
 /** The structs that users pass to the library. The others are in them. */
-const STRUCTS = ['RedisProps', 'RedisAttributes', 'EnvProps', 'ConnectProps', 'WaitForMasterProps', ...Object.values(JOBS)];
+const STRUCTS = [
+  'RedisProps',
+  'RedisAttributes',
+  'EnvProps',
+  'ConnectProps',
+  'WaitForMasterProps',
+  ...Object.values(JOBS),
+];
 
 /** @param {Item[]} [items] props or parameters */
 const typesOf = (items = []) =>
-  Object.fromEntries(items.map((item) => [item.name, `${compactType(item.type)}${item.optional ? '' : '!'}`]));
+  Object.fromEntries(
+    items.map((item) => [item.name, `${compactType(item.type)}${item.optional ? '' : '!'}`]),
+  );
 
 /** @param {Item} type */
-const factoryTypes = (type) => Object.fromEntries(factoriesOf(type).map(({ name, parameters }) => [name, typesOf(parameters)]));
+const factoryTypes = (type) =>
+  Object.fromEntries(factoriesOf(type).map(({ name, parameters }) => [name, typesOf(parameters)]));
 
 /** The first call of a factory in the examples of a class. @param {Item} type */
 function callOf(type) {
   const [{ name, docs }] = factoriesOf(type);
-  const text = docs.example.slice(docs.example.indexOf(`${type.name}.${name}(`)).replace(/\s+/g, ' ');
+  const text = docs.example
+    .slice(docs.example.indexOf(`${type.name}.${name}(`))
+    .replace(/\s+/g, ' ');
   for (let end = 1, open = 0; end <= text.length; end += 1) {
     if (text[end - 1] === '(') open += 1;
     if (text[end - 1] === ')') open -= 1;
@@ -40,7 +52,10 @@ const writtenName = ({ docs }) => docs.custom.schema.replace(/.*#/, '');
 /** @param {{ [name: string]: unknown }} table */
 const lines = (table) =>
   Object.entries(table)
-    .map(([name, each]) => `  ${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${JSON.stringify(each)},`)
+    .map(
+      ([name, each]) =>
+        `  ${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${JSON.stringify(each)},`,
+    )
     .join('\n');
 
 function text() {
@@ -56,17 +71,23 @@ function text() {
     if (type.kind === 'interface') {
       structs[name] = typesOf(propsOf(type));
       const needed = propsOf(type).filter(({ optional }) => !optional);
-      for (const { name: field, docs } of needed) if (docs?.example) examples[`${name}.${field}`] = docs.example;
+      for (const { name: field, docs } of needed)
+        if (docs?.example) examples[`${name}.${field}`] = docs.example;
     }
     if (type.kind === 'class') {
       classes[name] = factoryTypes(type);
       examples[name] = callOf(type);
     }
-    const used = JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
-    for (const each of used) if (!/^(Size|Duration)$/.test(each) && !typeNamed(each).fqn.includes('.k8s.')) names.add(each);
+    const used =
+      JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
+    for (const each of used)
+      if (!/^(Size|Duration)$/.test(each) && !typeNamed(each).fqn.includes('.k8s.'))
+        names.add(each);
   }
   const fields = Object.keys(K8S_FIELDS).flatMap((name) => typeNamed(name).properties);
-  const spellings = fields.filter((field) => writtenName(field) !== field.name).map((field) => [writtenName(field), field.name]);
+  const spellings = fields
+    .filter((field) => writtenName(field) !== field.name)
+    .map((field) => [writtenName(field), field.name]);
   return `// The types of the props: made by tools/props-types.js from the interfaces in lib/.
 /** By struct, the type of each field: \`[]\` is a list, \`{}\` is a map, \`!\` a required field. */
 export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: string } } = {
@@ -96,7 +117,9 @@ function main() {
   const fresh = text();
   if (fs.readFileSync(file, 'utf8') === fresh) return;
   fs.writeFileSync(file, fresh);
-  const { outputText } = transpileModule(fresh, { compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 } });
+  const { outputText } = transpileModule(fresh, {
+    compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
+  });
   fs.writeFileSync(file.replace(/ts$/, 'js'), outputText);
   console.log(`${path.basename(file)} is new`);
 }

@@ -19,7 +19,8 @@ const definitions = {};
 /** The schema of a value, by its type as text. @param {string} type @returns {Schema} */
 function valueSchema(type) {
   if (type.endsWith('[]')) return { type: 'array', items: valueSchema(type.slice(0, -2)) };
-  if (type.endsWith('{}')) return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
+  if (type.endsWith('{}'))
+    return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
   if (type === 'any') return {};
   if (type === 'Size' || type === 'Duration') return { type: 'string' };
   if (type.startsWith("'")) return { enum: type.split(' | ').map((each) => each.slice(1, -1)) };
@@ -36,7 +37,11 @@ function valueSchema(type) {
 function typeSchema(type) {
   if (type.name in K8S_FIELDS) return k8sSchema(type);
   if (type.kind === 'interface') return structSchema(type);
-  if (type.kind === 'enum') return { description: choicesOf(type), enum: type.members.map((/** @type {Item} */ { name }) => name) };
+  if (type.kind === 'enum')
+    return {
+      description: choicesOf(type),
+      enum: type.members.map((/** @type {Item} */ { name }) => name),
+    };
   // Quantity and IntOrString of Kubernetes.
   return type.fqn.includes('.k8s.') ? { type: ['string', 'number'] } : instanceSchema(type);
 }
@@ -46,7 +51,10 @@ function structSchema(struct) {
   const props = propsOf(struct);
   return objectSchema(
     sentences(struct),
-    props.map((prop) => [prop.name, { ...valueSchema(compactType(prop.type)), ...aboutProp(prop) }]),
+    props.map((prop) => [
+      prop.name,
+      { ...valueSchema(compactType(prop.type)), ...aboutProp(prop) },
+    ]),
     props.filter(({ optional }) => !optional).map(({ name }) => name),
   );
 }
@@ -86,8 +94,14 @@ function objectSchema(description, properties, required) {
  */
 function instanceSchema(type) {
   /** @type {[string, Schema][]} */
-  const factories = factoriesOf(type).map((factory) => [factory.name, { description: sentences(factory), ...argumentsSchema(factory) }]);
-  return { ...objectSchema(sentences(type), factories, []), oneOf: factories.map(([name]) => ({ required: [name] })) };
+  const factories = factoriesOf(type).map((factory) => [
+    factory.name,
+    { description: sentences(factory), ...argumentsSchema(factory) },
+  ]);
+  return {
+    ...objectSchema(sentences(type), factories, []),
+    oneOf: factories.map(([name]) => ({ required: [name] })),
+  };
 }
 
 /** Every form of arguments that a release file may have: see cli/release-file/values.ts. @param {Item} factory @returns {Schema} */
@@ -95,7 +109,9 @@ function argumentsSchema({ parameters = [] }) {
   const [first, ...others] = parameters;
   if (first === undefined) return { type: ['object', 'null'], maxProperties: 0 };
   const type = compactType(first.type);
-  const required = parameters.filter((/** @type {Item} */ { optional }) => !optional).map((/** @type {Item} */ { name }) => name);
+  const required = parameters
+    .filter((/** @type {Item} */ { optional }) => !optional)
+    .map((/** @type {Item} */ { name }) => name);
   const byName = parameters.map((/** @type {Item} */ each) => [
     each.name,
     { ...valueSchema(compactType(each.type)), description: sentences(each) },
@@ -108,11 +124,17 @@ function argumentsSchema({ parameters = [] }) {
 }
 
 /** The docstring of an item, with the examples as a release file has them. @param {Item} item */
-const sentences = ({ docs: { summary = '', remarks = '' } = {} }) => inYaml(`${summary} ${remarks}`.replace(/\s+/g, ' ').trim());
+const sentences = ({ docs: { summary = '', remarks = '' } = {} }) =>
+  inYaml(`${summary} ${remarks}`.replace(/\s+/g, ' ').trim());
 
 /** @param {Item} type an enum */
 const choicesOf = (type) =>
-  [sentences(type), ...type.members.map((/** @type {Item} */ member) => `- \`${member.name}\`: ${sentences(member)}`)].join('\n');
+  [
+    sentences(type),
+    ...type.members.map(
+      (/** @type {Item} */ member) => `- \`${member.name}\`: ${sentences(member)}`,
+    ),
+  ].join('\n');
 
 /** What an editor shows of a prop, and the value that it fills in. @param {Item} prop @returns {Schema} */
 function aboutProp(prop) {
@@ -124,15 +146,23 @@ function aboutProp(prop) {
     custom?.constraint && `Allowed: ${custom.constraint}`,
     see,
   ];
-  const description = paragraphs.flatMap((text) => (text ? [inYaml(text.replace(/\s+/g, ' '))] : [])).join('\n\n');
+  const description = paragraphs
+    .flatMap((text) => (text ? [inYaml(text.replace(/\s+/g, ' '))] : []))
+    .join('\n\n');
   return { description, ...(isValue ? { default: parse(inYaml(otherwise)) } : {}) };
 }
 
 /** The schema as text, a line for each prop and each type. */
 function text() {
-  const namespace = { type: 'string', description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`' };
+  const namespace = {
+    type: 'string',
+    description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
+  };
   const { properties, ...release } = structSchema(typeNamed('RedisProps'));
-  const jobs = Object.entries(JOBS).map(([field, type]) => [field, { ...valueSchema(type), description: sentences(typeNamed(type)) }]);
+  const jobs = Object.entries(JOBS).map(([field, type]) => [
+    field,
+    { ...valueSchema(type), description: sentences(typeNamed(type)) },
+  ]);
   const lines = (/** @type {object} */ table) =>
     Object.entries(table)
       .map(([name, each]) => `    ${JSON.stringify(name)}: ${JSON.stringify(each)}`)

@@ -21,7 +21,15 @@ const KINDS = {
 
 /** The fields that only the cluster writes. A manifest must not contain them. */
 const SERVER_SIDE = {
-  ObjectMeta: ['creationTimestamp', 'deletionTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid'],
+  ObjectMeta: [
+    'creationTimestamp',
+    'deletionTimestamp',
+    'generation',
+    'managedFields',
+    'resourceVersion',
+    'selfLink',
+    'uid',
+  ],
 };
 
 /** @typedef {{ [key: string]: any }} Schema */
@@ -38,7 +46,9 @@ for (const [api, wanted] of Object.entries(KINDS)) {
   Object.assign(source, schemas);
   for (const kind of wanted) {
     const [name, schema] = /** @type {[string, Schema]} */ (
-      Object.entries(schemas).find(([, { 'x-kubernetes-group-version-kind': [gvk] = [{}] }]) => gvk.kind === kind)
+      Object.entries(schemas).find(
+        ([, { 'x-kubernetes-group-version-kind': [gvk] = [{}] }]) => gvk.kind === kind,
+      )
     );
     const { group, version } = schema['x-kubernetes-group-version-kind'][0];
     kinds[`${group === '' ? '' : `${group}/`}${version} ${kind}`] = name;
@@ -69,8 +79,10 @@ function strict(schema, kind = '') {
   if (schema.allOf) return reference(schema.allOf[0].$ref);
   if (schema.oneOf) return { type: schema.oneOf.map((/** @type {Schema} */ one) => one.type) };
   if (schema.type === 'array') return { type: 'array', items: strict(schema.items) };
-  if (schema.type !== 'object') return { type: schema.type, ...(schema.enum && { enum: schema.enum }) };
-  if (schema.additionalProperties) return { type: 'object', additionalProperties: strict(schema.additionalProperties) };
+  if (schema.type !== 'object')
+    return { type: schema.type, ...(schema.enum && { enum: schema.enum }) };
+  if (schema.additionalProperties)
+    return { type: 'object', additionalProperties: strict(schema.additionalProperties) };
   if (!schema.properties) return { type: 'object' };
   const unwanted = new Set(['status', ...(SERVER_SIDE[/** @type {'ObjectMeta'} */ (kind)] ?? [])]);
   const properties = Object.entries(schema.properties).filter(([name]) => !unwanted.has(name));
@@ -90,10 +102,14 @@ function reference(ref) {
 }
 
 const version = json(kubectl, 'version', '-o', 'json').serverVersion.gitVersion;
-const sorted = Object.fromEntries(Object.entries(definitions).sort(([one], [other]) => (one < other ? -1 : 1)));
+const sorted = Object.fromEntries(
+  Object.entries(definitions).sort(([one], [other]) => (one < other ? -1 : 1)),
+);
 const file = path.join(path.dirname(__dirname), 'test', 'manifests', 'schema', 'kubernetes.json');
 fs.mkdirSync(path.dirname(file), { recursive: true });
-const lines = Object.entries(sorted).map(([name, definition]) => ` ${JSON.stringify(name)}: ${JSON.stringify(definition)}`);
+const lines = Object.entries(sorted).map(
+  ([name, definition]) => ` ${JSON.stringify(name)}: ${JSON.stringify(definition)}`,
+);
 const text = `{
 "kubernetes": ${JSON.stringify(version)},
 "kinds": ${JSON.stringify(kinds)},

@@ -6,8 +6,13 @@ const path = require('node:path');
 
 const root = path.dirname(__dirname);
 
-for (const folder of ['lib', 'cli', 'imports', 'examples'].filter((name) => fs.existsSync(path.join(root, name)))) {
-  for (const name of fs.readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })) {
+for (const folder of ['lib', 'cli', 'imports', 'examples'].filter((name) =>
+  fs.existsSync(path.join(root, name)),
+)) {
+  for (const name of fs.readdirSync(path.join(root, folder), {
+    recursive: true,
+    encoding: 'utf8',
+  })) {
     const file = path.join(root, folder, name);
     const source = file.replace(/(\.d\.ts|\.js)$/, '.ts');
     if (source !== file && !fs.existsSync(source)) fs.rmSync(file);

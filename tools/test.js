@@ -19,7 +19,10 @@ const sum = { passed: 0, failed: 0, missing: [] };
 /** Runs a command with the tools of this checkout, and shows its output. @param {string[]} command */
 function run([program, ...words]) {
   const PATH = `${path.join(root, 'node_modules', '.bin')}${path.delimiter}${process.env.PATH}`;
-  return spawnSync(program, words, { cwd: root, stdio: 'inherit', env: { ...process.env, PATH } }).status === 0;
+  return (
+    spawnSync(program, words, { cwd: root, stdio: 'inherit', env: { ...process.env, PATH } })
+      .status === 0
+  );
 }
 
 /** A command that counts as one test. @param {string[]} command */
@@ -35,24 +38,41 @@ const has = (program, ...version) => spawnSync(program, version, { encoding: 'ut
 /** Runs jest for some of its projects, and adds the results. @param {string[]} projects @param {string[]} options */
 function jest(projects, ...options) {
   const file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'jest-')), 'result.json');
-  const good = run(['jest', '--json', `--outputFile=${file}`, ...options, '--selectProjects', ...projects]);
+  const good = run([
+    'jest',
+    '--json',
+    `--outputFile=${file}`,
+    ...options,
+    '--selectProjects',
+    ...projects,
+  ]);
   const report = fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
   fs.rmSync(path.dirname(file), { recursive: true });
-  const { numPassedTests = 0, numFailedTests = 0, numRuntimeErrorTestSuites = 0, testResults = [] } = report;
+  const {
+    numPassedTests = 0,
+    numFailedTests = 0,
+    numRuntimeErrorTestSuites = 0,
+    testResults = [],
+  } = report;
   sum.passed += numPassedTests;
   sum.failed += Math.max(numFailedTests + numRuntimeErrorTestSuites, good ? 0 : 1);
   const tests = testResults.flatMap((/** @type {any} */ { assertionResults }) => assertionResults);
-  for (const { status, fullName } of tests) if (!['passed', 'failed'].includes(status)) sum.missing.push(fullName);
+  for (const { status, fullName } of tests)
+    if (!['passed', 'failed'].includes(status)) sum.missing.push(fullName);
 }
 
 function quick() {
   const projects = ['unit', 'manifests', 'package'];
   if (has('promtool', '--version')) projects.push('alerts');
-  else sum.missing.push('the alerts: install promtool, which is in the package prometheus of Debian');
+  else
+    sum.missing.push('the alerts: install promtool, which is in the package prometheus of Debian');
   jest(projects, `--maxWorkers=${os.availableParallelism()}`);
-  if (!has('shellcheck', '--version')) return sum.missing.push('shellcheck of the scripts: install shellcheck');
+  if (!has('shellcheck', '--version'))
+    return sum.missing.push('shellcheck of the scripts: install shellcheck');
   const scripts = ['lib', 'test', 'tools'].flatMap((folder) =>
-    fs.readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => path.join(folder, file)),
+    fs
+      .readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
+      .map((file) => path.join(folder, file)),
   );
   return check('shellcheck', ...scripts.filter((file) => file.endsWith('.sh')));
 }
@@ -69,20 +89,27 @@ function quickServers() {
 function servers(without = []) {
   const folder = path.join(root, 'test', 'servers');
   const files = fs.readdirSync(folder).filter((file) => {
-    if (!file.endsWith('.test.ts') || without.includes(path.basename(file, '.test.ts'))) return false;
-    const named = [...fs.readFileSync(path.join(folder, file), 'utf8').matchAll(/\b(redis|valkey)-\d+\.\d+\b/g)];
+    if (!file.endsWith('.test.ts') || without.includes(path.basename(file, '.test.ts')))
+      return false;
+    const named = [
+      ...fs.readFileSync(path.join(folder, file), 'utf8').matchAll(/\b(redis|valkey)-\d+\.\d+\b/g),
+    ];
     const absent = [...new Set(named.map(([name]) => name))].filter((name) => !hasEngine(name));
     if (absent.length > 0)
-      sum.missing.push(`test/servers/${file}: TEST_ENGINES="${absent[0]}=/folder" names the programs of ${absent.join(', ')}`);
+      sum.missing.push(
+        `test/servers/${file}: TEST_ENGINES="${absent[0]}=/folder" names the programs of ${absent.join(', ')}`,
+      );
     return absent.length === 0;
   });
   // With six at a time, two cores are so busy that writes stall longer than the tests allow.
-  if (files.length > 0) jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${files.join('|')})`);
+  if (files.length > 0)
+    jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${files.join('|')})`);
 }
 
 /** @param {string} name for example `redis-8.6` */
 function hasEngine(name) {
-  if (process.env.TEST_ENGINES) return process.env.TEST_ENGINES.split(',').some((entry) => entry.trim().startsWith(`${name}=`));
+  if (process.env.TEST_ENGINES)
+    return process.env.TEST_ENGINES.split(',').some((entry) => entry.trim().startsWith(`${name}=`));
   const [family, version] = name.split('-');
   const { stdout } = spawnSync(`${family}-server`, ['--version'], { encoding: 'utf8' });
   return stdout?.toLowerCase().startsWith(family) && stdout.includes(` v=${version}.`);
@@ -97,8 +124,12 @@ const TIERS = {
 };
 
 const { values } = parseArgs({ options: { only: { type: 'string' }, built: { type: 'boolean' } } });
-const tiers = values.only === undefined ? [quick, quickServers] : [TIERS[/** @type {keyof typeof TIERS} */ (values.only)]];
-if (tiers[0] === undefined) throw new Error(`--only takes ${Object.keys(TIERS).join(', ')}; got ${values.only}`);
+const tiers =
+  values.only === undefined
+    ? [quick, quickServers]
+    : [TIERS[/** @type {keyof typeof TIERS} */ (values.only)]];
+if (tiers[0] === undefined)
+  throw new Error(`--only takes ${Object.keys(TIERS).join(', ')}; got ${values.only}`);
 if (values.built || check('npm', 'run', '--silent', 'build')) for (const tier of tiers) tier();
 
 if (sum.missing.length > 0) console.log(['\nNot run:', ...sum.missing].join('\n  - '));

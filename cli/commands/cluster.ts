@@ -23,7 +23,10 @@ const KINDS = [
  * @param namespace the namespace of manifests without one; undefined: the one of kubectl's context
  * @throws if kubectl fails
  */
-export function onCluster(manifests: readonly Manifest[], namespace: string | undefined): [before: Manifest[], after: Manifest[]] {
+export function onCluster(
+  manifests: readonly Manifest[],
+  namespace: string | undefined,
+): [before: Manifest[], after: Manifest[]] {
   const next = manifests.map((each) => ({ ...each, metadata: { namespace, ...each.metadata } }));
   const before = installed(next);
   const pairs = pairsOf(before, next);
@@ -33,24 +36,41 @@ export function onCluster(manifests: readonly Manifest[], namespace: string | un
     return pair === undefined ? each : withImmutableFields(each, pair.before);
   });
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: accepted });
-  const applied = objects(kubectl(['apply', '--dry-run=server', '--output=json', '--filename=-'], { input: list }));
-  return [before, pairsOf(next, applied).map((pair) => withImmutableFields(pair.after, pair.before))];
+  const applied = objects(
+    kubectl(['apply', '--dry-run=server', '--output=json', '--filename=-'], { input: list }),
+  );
+  return [
+    before,
+    pairsOf(next, applied).map((pair) => withImmutableFields(pair.after, pair.before)),
+  ];
 }
 
 /** The objects on the cluster of the releases that manifests describe, and those of others that have their names. */
 function installed(manifests: readonly Manifest[]): Manifest[] {
-  const known = kubectl(['api-resources', '--verbs=list', '--namespaced', '--output=name']).split('\n');
+  const known = kubectl(['api-resources', '--verbs=list', '--namespaced', '--output=name']).split(
+    '\n',
+  );
   const kinds = KINDS.filter((kind) => known.includes(kind)).join(',');
-  const names = new Set(manifests.map(({ metadata }) => metadata.labels?.['app.kubernetes.io/instance']));
+  const names = new Set(
+    manifests.map(({ metadata }) => metadata.labels?.['app.kubernetes.io/instance']),
+  );
   const selector = `${PART_OF},app.kubernetes.io/instance in (${[...names].join(',')})`;
   const namespaces = new Set(manifests.map(({ metadata }) => metadata.namespace));
   const ofReleases = [...namespaces].flatMap((each) => {
     const namespace = each === undefined ? [] : [`--namespace=${each}`];
-    return objects(kubectl(['get', kinds, `--selector=${selector}`, '--output=json', ...namespace]));
+    return objects(
+      kubectl(['get', kinds, `--selector=${selector}`, '--output=json', ...namespace]),
+    );
   });
   // Objects of others with the same names, which kubectl finds by the manifests.
-  const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: without(manifests, ofReleases) });
-  const others = objects(kubectl(['get', '--ignore-not-found', '--output=json', '--filename=-'], { input: list }));
+  const list = JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'List',
+    items: without(manifests, ofReleases),
+  });
+  const others = objects(
+    kubectl(['get', '--ignore-not-found', '--output=json', '--filename=-'], { input: list }),
+  );
   return [...ofReleases, ...others];
 }
 

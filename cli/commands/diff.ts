@@ -13,9 +13,11 @@ export const diff: Command = {
   ],
   options: { namespace: { type: 'string', short: 'n' } },
   run: (files, { namespace }) => {
-    if (files.length < 1 || files.length > 2) throw new CommandError('diff needs one or two files of manifests');
+    if (files.length < 1 || files.length > 2)
+      throw new CommandError('diff needs one or two files of manifests');
     const manifests = files.map(manifestsIn);
-    const [before, after] = manifests.length === 2 ? manifests : onCluster(manifests[0], namespace as string | undefined);
+    const [before, after] =
+      manifests.length === 2 ? manifests : onCluster(manifests[0], namespace as string | undefined);
     const changes = changesOf(before, after);
     return { output: textOf(changes), code: changes.impossible.length > 0 ? 2 : 0 };
   },
@@ -23,13 +25,19 @@ export const diff: Command = {
 
 /** The objects of releases in a file. */
 function manifestsIn(file: string): Manifest[] {
-  const objects = [...yaml.parseAllDocuments(readFileSync(file === '-' ? 0 : file, 'utf8'))].flatMap((document) => {
-    if (document.errors.length > 0) throw new CommandError(`${file}: ${document.errors[0].message}`);
+  const objects = [
+    ...yaml.parseAllDocuments(readFileSync(file === '-' ? 0 : file, 'utf8')),
+  ].flatMap((document) => {
+    if (document.errors.length > 0)
+      throw new CommandError(`${file}: ${document.errors[0].message}`);
     const object = document.toJS();
     return object?.kind === 'List' ? object.items : [object];
   });
   const releases = objects.filter(isOfRelease);
-  if (releases.length === 0) throw new CommandError(`${file} has no object of a release; synth makes manifests of a release file`);
+  if (releases.length === 0)
+    throw new CommandError(
+      `${file} has no object of a release; synth makes manifests of a release file`,
+    );
   return releases;
 }
 
@@ -41,7 +49,9 @@ function textOf({ impossible, pods, left, others }: Changes): string {
     ['Left behind, because an apply deletes nothing:', left],
     ['Other changes:', others],
   ];
-  const paragraphs = parts.flatMap(([title, list]) => (list.length === 0 ? [] : [[title, ...list.flatMap(linesOf)].join('\n')]));
+  const paragraphs = parts.flatMap(([title, list]) =>
+    list.length === 0 ? [] : [[title, ...list.flatMap(linesOf)].join('\n')],
+  );
   return paragraphs.length === 0 ? 'No change for any release.\n' : `${paragraphs.join('\n\n')}\n`;
 }
 

@@ -4,11 +4,15 @@ import { refusalOf } from '../../lib';
 import { type Command, CommandError, type Options } from '../command';
 import { CHARTS, importValues, releaseFile, reportOf, typescriptApp } from '../import';
 
-const FORMS: { readonly [form: string]: typeof releaseFile } = { file: releaseFile, typescript: typescriptApp };
+const FORMS: { readonly [form: string]: typeof releaseFile } = {
+  file: releaseFile,
+  typescript: typescriptApp,
+};
 
 /** Makes a release from the values of a chart. */
 export const importCommand: Command = {
-  usage: 'import VALUES... [--chart NAME] [--names keep|new] [--namespace NAME] [--as file|typescript] [--accept KEY]',
+  usage:
+    'import VALUES... [--chart NAME] [--names keep|new] [--namespace NAME] [--as file|typescript] [--accept KEY]',
   help: [
     'makes a release file from the values of a Helm chart, and reports to the standard error output what becomes of each key',
     'VALUES are files as Helm reads them: a later file overrides earlier ones; also a HelmRelease, an Application, or - for the standard input',
@@ -28,7 +32,8 @@ export const importCommand: Command = {
     report: { type: 'string' },
   },
   run: (files, options) => {
-    if (files.length === 0) throw new CommandError('import needs a file with values, as helm get values writes it');
+    if (files.length === 0)
+      throw new CommandError('import needs a file with values, as helm get values writes it');
     const names = choice(options, 'names', ['keep', 'new']);
     const form = choice(options, 'as', Object.keys(FORMS));
     const accepted = (options.accept ?? []) as string[];
@@ -56,7 +61,9 @@ export const importCommand: Command = {
 
 function textOf(file: string): string {
   if (file !== '-' && statSync(file).isDirectory())
-    throw new CommandError(`${file} is a folder: name the files with values in it, in the order in which helm reads them`);
+    throw new CommandError(
+      `${file} is a folder: name the files with values in it, in the order in which helm reads them`,
+    );
   const bytes = readFileSync(file === '-' ? 0 : file);
   // PowerShell writes `helm get values redis > values.yaml` in UTF-16.
   return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');

@@ -7,11 +7,17 @@ const SCHEMA = 'node_modules/cdk8s-redis-ha/release.schema.json';
 /** Writes a first release file. */
 export const init: Command = {
   usage: 'init [FILE]',
-  help: ['writes a first release file, with the settings that people change; FILE is release.yaml by default'],
+  help: [
+    'writes a first release file, with the settings that people change; FILE is release.yaml by default',
+  ],
   run: ([file = 'release.yaml', ...others]) => {
     if (others.length > 0) throw new CommandError('init writes one file');
-    writeFileSync(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`, { flag: 'wx' });
-    return { stderr: `${file} is written. Next: npx cdk8s-redis-ha synth ${file} --output redis.k8s.yaml\n` };
+    writeFileSync(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`, {
+      flag: 'wx',
+    });
+    return {
+      stderr: `${file} is written. Next: npx cdk8s-redis-ha synth ${file} --output redis.k8s.yaml\n`,
+    };
   },
 };
 
@@ -19,8 +25,11 @@ export const init: Command = {
 function schemaFor(file: string): string {
   const folder = dirname(resolve(file));
   let project = folder;
-  while (!existsSync(join(project, SCHEMA)) && dirname(project) !== project) project = dirname(project);
-  return existsSync(join(project, SCHEMA)) ? relative(folder, join(project, SCHEMA)).replaceAll('\\', '/') : SCHEMA;
+  while (!existsSync(join(project, SCHEMA)) && dirname(project) !== project)
+    project = dirname(project);
+  return existsSync(join(project, SCHEMA))
+    ? relative(folder, join(project, SCHEMA)).replaceAll('\\', '/')
+    : SCHEMA;
 }
 
 const RELEASE = `# A highly available Redis. The settings after a # show the defaults: remove the # to change one.

@@ -15,10 +15,14 @@ export const status: Command = {
   },
   run: ([name, ...others], { namespace, output, watch }) => {
     if (others.length > 0) throw new CommandError('status takes the name of one release');
-    if (output !== undefined && output !== 'json') throw new CommandError(`--output takes json; got ${output}`);
+    if (output !== undefined && output !== 'json')
+      throw new CommandError(`--output takes json; got ${output}`);
     const shown = () => {
       const state = look(name, namespace as string | undefined);
-      return { output: output === 'json' ? `${JSON.stringify(state, undefined, 2)}\n` : textOf(state), code: isWell(state) ? 0 : 2 };
+      return {
+        output: output === 'json' ? `${JSON.stringify(state, undefined, 2)}\n` : textOf(state),
+        code: isWell(state) ? 0 : 2,
+      };
     };
     const clear = process.stdout.isTTY ? '\u001b[H\u001b[2J' : '';
     // Until somebody presses ctrl-c or closes the pipe, also while the release or the cluster is away.

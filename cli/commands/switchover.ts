@@ -38,7 +38,12 @@ export const switchover: Command = {
     if (others.length > 0) throw new CommandError('switchover takes the name of one release');
     const state = look(name, namespace as string | undefined);
     const next = nextMaster(state, to as string | undefined);
-    if (!yes && !confirmed(`Make ${next} the master of ${state.name} in ${state.namespace} instead of ${state.master}? [y/N] `)) {
+    if (
+      !yes &&
+      !confirmed(
+        `Make ${next} the master of ${state.name} in ${state.namespace} instead of ${state.master}? [y/N] `,
+      )
+    ) {
       return { stderr: 'Nothing was changed.\n', code: 1 };
     }
     const inPod = (pod: string, ...command: string[]) => [
@@ -51,16 +56,32 @@ export const switchover: Command = {
       '--',
       ...command,
     ];
-    const deletion = ['delete', 'pod', state.master as string, '--namespace', state.namespace, '--wait=false'];
+    const deletion = [
+      'delete',
+      'pod',
+      state.master as string,
+      '--namespace',
+      state.namespace,
+      '--wait=false',
+    ];
     kubectl([...deletion, '--dry-run=server']); // without the right to do it, nothing is changed
     // Sentinel promotes the replica with the lowest number. Once it is master, the number goes back by itself.
-    const answer = kubectl(inPod(next, 'sh', '/etc/redis/cli.sh', 'CONFIG', 'SET', 'replica-priority', '10')).trim();
+    const answer = kubectl(
+      inPod(next, 'sh', '/etc/redis/cli.sh', 'CONFIG', 'SET', 'replica-priority', '10'),
+    ).trim();
     if (answer !== 'OK') throw new CommandError(`${next} refuses to be preferred: ${answer}`);
-    const [address, pause] = whileMeasured(inPod(next, 'sh', '-c', MEASURE), () => kubectl(deletion));
+    const [address, pause] = whileMeasured(inPod(next, 'sh', '-c', MEASURE), () =>
+      kubectl(deletion),
+    );
     if (address === undefined)
-      throw new CommandError(`no member takes writes after a minute: cdk8s-redis-ha status ${state.name} says why`);
+      throw new CommandError(
+        `no member takes writes after a minute: cdk8s-redis-ha status ${state.name} says why`,
+      );
     const { master } = look(state.name, state.namespace);
-    const who = master === next ? `${next} is the master now.` : `${master ?? address} is the master now, and not ${next}.`;
+    const who =
+      master === next
+        ? `${next} is the master now.`
+        : `${master ?? address} is the master now, and not ${next}.`;
     return { output: `${who} Writes stopped for ${pause} ms.\n`, code: master === next ? 0 : 2 };
   },
 };
@@ -70,15 +91,28 @@ export const switchover: Command = {
  *
  * @throws if the wanted one can't, or none can
  */
-function nextMaster({ members, master, follows, sentinels }: ReleaseState, wanted: string | undefined): string {
-  const able = members.filter(({ pod, connected, promotable }) => pod === 'Running' && connected && promotable).map(({ name }) => name);
+function nextMaster(
+  { members, master, follows, sentinels }: ReleaseState,
+  wanted: string | undefined,
+): string {
+  const able = members
+    .filter(({ pod, connected, promotable }) => pod === 'Running' && connected && promotable)
+    .map(({ name }) => name);
   const candidates = able.length > 0 ? `it can be ${able.join(' or ')}` : 'no replica is in sync';
-  if (follows) throw new CommandError(`this release follows ${follows.source}: /etc/redis/README in its pods says how it becomes master`);
-  if (master === undefined) throw new CommandError('no master was seen that could hand over: cdk8s-redis-ha status says why');
-  if (sentinels.canFailOver <= members.length / 2) throw new CommandError('the sentinels could not elect another master now');
+  if (follows)
+    throw new CommandError(
+      `this release follows ${follows.source}: /etc/redis/README in its pods says how it becomes master`,
+    );
+  if (master === undefined)
+    throw new CommandError(
+      'no master was seen that could hand over: cdk8s-redis-ha status says why',
+    );
+  if (sentinels.canFailOver <= members.length / 2)
+    throw new CommandError('the sentinels could not elect another master now');
   if (wanted === master) throw new CommandError(`${wanted} is the master already; ${candidates}`);
   const next = able.find((name) => wanted === undefined || name === wanted);
-  if (next === undefined) throw new CommandError(`${wanted ?? 'no member'} can't be the next master; ${candidates}`);
+  if (next === undefined)
+    throw new CommandError(`${wanted ?? 'no member'} can't be the next master; ${candidates}`);
   return next;
 }
 
@@ -93,7 +127,8 @@ function confirmed(question: string): boolean {
 function whileMeasured(args: readonly string[], event: () => void): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'switchover-'));
   const file = join(folder, 'output');
-  const wait = (milliseconds: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+  const wait = (milliseconds: number) =>
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
   const measuring = spawn('kubectl', args, { stdio: ['ignore', openSync(file, 'w'), 'inherit'] });
   try {
     wait(1000); // it has to write before the master stops

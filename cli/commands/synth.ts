@@ -13,7 +13,10 @@ export const synth: Command = {
   ],
   options: { output: { type: 'string', short: 'o' } },
   run: (files, { output }) => {
-    if (files.length === 0) throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init writes a first one');
+    if (files.length === 0)
+      throw new CommandError(
+        'synth needs a release file; npx cdk8s-redis-ha init writes a first one',
+      );
     const manifests = manifestsOf(files.flatMap(releaseFiles));
     if (output === undefined) return { output: manifests };
     writeFileSync(String(output), manifests);
@@ -24,8 +27,13 @@ export const synth: Command = {
 /** The file itself, or the release files in a folder. */
 function releaseFiles(path: string): string[] {
   if (path === '-' || !statSync(path).isDirectory()) return [path];
-  const files = readdirSync(path).filter((name) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name));
-  if (files.length === 0) throw new CommandError(`${path} has no release file: no file that ends with .yaml and not with .k8s.yaml`);
+  const files = readdirSync(path).filter(
+    (name) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name),
+  );
+  if (files.length === 0)
+    throw new CommandError(
+      `${path} has no release file: no file that ends with .yaml and not with .k8s.yaml`,
+    );
   return files.sort().map((name) => join(path, name));
 }
 

@@ -16,7 +16,11 @@ export function unreadableData({ before, after }: Pair): Consequence[] {
 /** A change of the server that cannot be undone. */
 export function oneWay({ before, after }: Pair): Consequence[] {
   if (!canRead(after, before) || canRead(before, after)) return [];
-  return [{ what: `${releaseOf(after)}: there is no way back, because the old server does not read the data of the new one` }];
+  return [
+    {
+      what: `${releaseOf(after)}: there is no way back, because the old server does not read the data of the new one`,
+    },
+  ];
 }
 
 function canRead(reader: Manifest, writer: Manifest): boolean {
@@ -28,5 +32,7 @@ function canRead(reader: Manifest, writer: Manifest): boolean {
 function engineOf({ data, metadata }: Manifest): Engine | undefined {
   const [, family] = /^SERVER=(\w+)-server$/m.exec(data?.['release.env'] ?? '') ?? [];
   const version = metadata.labels?.['app.kubernetes.io/version'];
-  return family === undefined || version === undefined ? undefined : Engine.of({ image: `${family}:${version}`, family, version });
+  return family === undefined || version === undefined
+    ? undefined
+    : Engine.of({ image: `${family}:${version}`, family, version });
 }

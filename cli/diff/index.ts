@@ -2,7 +2,15 @@ import type { Consequence } from './consequence';
 import { oneWay, unreadableData } from './data';
 import { describe, differences } from './differences';
 import { leftovers } from './leftovers';
-import { current, isOfRelease, type Manifest, type Pair, pairsOf, titleOf, without } from './manifest';
+import {
+  current,
+  isOfRelease,
+  type Manifest,
+  type Pair,
+  pairsOf,
+  titleOf,
+  without,
+} from './manifest';
 import { replacedPods, scaledPods } from './pods';
 import { immutableChanges, immutableFields } from './refusals';
 import { foreignObjects, notTakenOver } from './takeover';
@@ -30,7 +38,9 @@ export interface Changes {
 export function changesOf(installed: readonly Manifest[], after: readonly Manifest[]): Changes {
   const before = current(installed);
   const pairs = pairsOf(before.filter(isOfRelease), after);
-  const workloads = pairs.filter(({ after: { kind } }) => kind === 'StatefulSet' || kind === 'Deployment');
+  const workloads = pairs.filter(
+    ({ after: { kind } }) => kind === 'StatefulSet' || kind === 'Deployment',
+  );
   const added = without(after, before);
   return {
     impossible: [...pairs.flatMap(immutableChanges), ...pairs.flatMap(unreadableData)],
@@ -59,10 +69,14 @@ function remainder(object: Manifest): object {
   const { metadata, spec } = object;
   const covered = ['template', 'replicas', ...Object.keys(immutableFields(object))];
   const { 'app.kubernetes.io/version': _, ...labels } = metadata.labels ?? {};
-  const annotations = Object.entries(metadata.annotations ?? {}).filter(([name]) => !/^(kubectl|deployment)\.kubernetes\.io\//.test(name));
+  const annotations = Object.entries(metadata.annotations ?? {}).filter(
+    ([name]) => !/^(kubectl|deployment)\.kubernetes\.io\//.test(name),
+  );
   return {
     labels,
     annotations: Object.fromEntries(annotations),
-    spec: Object.fromEntries(Object.entries(spec ?? {}).filter(([name]) => !covered.includes(name))),
+    spec: Object.fromEntries(
+      Object.entries(spec ?? {}).filter(([name]) => !covered.includes(name)),
+    ),
   };
 }

@@ -20,13 +20,19 @@ export function leftovers(gone: readonly Manifest[], pairs: readonly Pair[]): Co
 
 /** The claims of removed members. */
 function unusedClaims({ before, after }: Pair): Consequence[] {
-  const { volumeClaimTemplates = [], persistentVolumeClaimRetentionPolicy: policy } = after.spec ?? {};
+  const { volumeClaimTemplates = [], persistentVolumeClaimRetentionPolicy: policy } =
+    after.spec ?? {};
   if (policy?.whenScaled === 'Delete') return [];
   const claims = podNames(after, replicasOf(after), replicasOf(before)).flatMap((pod) =>
     volumeClaimTemplates.map(({ metadata }) => `persistentvolumeclaim/${metadata.name}-${pod}`),
   );
   if (claims.length === 0) return [];
-  return [{ what: 'the data of the removed members', advice: `when you no longer need it: ${deletion(after.metadata.namespace, claims)}` }];
+  return [
+    {
+      what: 'the data of the removed members',
+      advice: `when you no longer need it: ${deletion(after.metadata.namespace, claims)}`,
+    },
+  ];
 }
 
 /** The command that deletes objects. */

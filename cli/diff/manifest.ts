@@ -38,12 +38,16 @@ export const titleOf = ({ kind, metadata }: Manifest) => `${kind} ${metadata.nam
 const HASH = /-[0-9a-f]{8}$/;
 
 /** The release of a ConfigMap. */
-export const releaseOf = ({ metadata }: Manifest) => metadata.name.replace(HASH, '').replace(/-config$/, '');
+export const releaseOf = ({ metadata }: Manifest) =>
+  metadata.name.replace(HASH, '').replace(/-config$/, '');
 
 /** Objects without the ConfigMaps of earlier versions, which stay on the cluster and which the workloads no longer use. */
 export function current(objects: readonly Manifest[]): Manifest[] {
   const pods = JSON.stringify(objects.map(({ spec }) => spec?.template));
-  return objects.filter(({ kind, metadata: { name } }) => kind !== 'ConfigMap' || !HASH.test(name) || pods.includes(`"${name}"`));
+  return objects.filter(
+    ({ kind, metadata: { name } }) =>
+      kind !== 'ConfigMap' || !HASH.test(name) || pods.includes(`"${name}"`),
+  );
 }
 
 /** An object before and after an apply. */
@@ -67,7 +71,10 @@ export function without(objects: readonly Manifest[], others: readonly Manifest[
 
 /** A manifest without a namespace gets one when it is applied. */
 function isSame(one: Manifest, other: Manifest): boolean {
-  const [{ namespace: oneNamespace }, { namespace: otherNamespace }] = [one.metadata, other.metadata];
+  const [{ namespace: oneNamespace }, { namespace: otherNamespace }] = [
+    one.metadata,
+    other.metadata,
+  ];
   return (
     one.kind === other.kind &&
     lastingName(one) === lastingName(other) &&
@@ -75,4 +82,5 @@ function isSame(one: Manifest, other: Manifest): boolean {
   );
 }
 
-const lastingName = ({ kind, metadata: { name } }: Manifest) => (kind === 'ConfigMap' ? name.replace(HASH, '') : name);
+const lastingName = ({ kind, metadata: { name } }: Manifest) =>
+  kind === 'ConfigMap' ? name.replace(HASH, '') : name;

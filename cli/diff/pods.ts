@@ -15,7 +15,8 @@ export const replicasOf = ({ spec }: Manifest) => spec?.replicas ?? 1;
 /** The pods that an apply replaces, and why. */
 export function replacedPods({ before, after }: Pair, pairs: readonly Pair[]): Consequence[] {
   const changes = differences(before.spec?.template, after.spec?.template).flatMap((each) => {
-    if (/^spec\.volumes\.\w+\.configMap\.name$/.test(each.path)) return changedFiles(String(each.after), pairs);
+    if (/^spec\.volumes\.\w+\.configMap\.name$/.test(each.path))
+      return changedFiles(String(each.after), pairs);
     // The version of the image, which differs too.
     if (each.path === 'metadata.labels.app.kubernetes.io/version') return [];
     return [describe(each).replace(/^spec\.(.*\.(?=image:))?/, '')];
@@ -23,17 +24,30 @@ export function replacedPods({ before, after }: Pair, pairs: readonly Pair[]): C
   if (changes.length === 0) return [];
   // Several containers have one image.
   const reasons = [...new Set(changes)];
-  const why = [...reasons.slice(0, MOST), ...(reasons.length > MOST ? [`and ${reasons.length - MOST} more`] : [])].join(', ');
+  const why = [
+    ...reasons.slice(0, MOST),
+    ...(reasons.length > MOST ? [`and ${reasons.length - MOST} more`] : []),
+  ].join(', ');
   if (after.kind === 'Deployment')
-    return [{ what: `the pods of ${titleOf(after)} are replaced (${why})`, advice: 'their clients connect again' }];
+    return [
+      {
+        what: `the pods of ${titleOf(after)} are replaced (${why})`,
+        advice: 'their clients connect again',
+      },
+    ];
   const pods = podNames(after, 0, Math.min(replicasOf(before), replicasOf(after))).reverse();
   return [
-    { what: `${listed(pods)} replaced${pods.length > 1 ? ', one after the other' : ''} (${why})`, advice: effectOf(after, pods.length) },
+    {
+      what: `${listed(pods)} replaced${pods.length > 1 ? ', one after the other' : ''} (${why})`,
+      advice: effectOf(after, pods.length),
+    },
   ];
 }
 
 function changedFiles(configMap: string, pairs: readonly Pair[]): string[] {
-  const pair = pairs.find(({ after }) => after.kind === 'ConfigMap' && after.metadata.name === configMap);
+  const pair = pairs.find(
+    ({ after }) => after.kind === 'ConfigMap' && after.metadata.name === configMap,
+  );
   return differences(pair?.before.data, pair?.after.data).map(({ path }) => path);
 }
 
@@ -52,7 +66,8 @@ export function scaledPods({ before, after }: Pair): Consequence[] {
   return [
     {
       what: `${listed(podNames(after, to, from).reverse())} removed`,
-      advice: 'a master among them hands over; then reset the sentinels: docs/how-to/operate.md#change-the-size',
+      advice:
+        'a master among them hands over; then reset the sentinels: docs/how-to/operate.md#change-the-size',
     },
   ];
 }

@@ -17,7 +17,13 @@ const MUTABLE_FIELDS: { readonly [kind: string]: readonly string[] } = {
     'persistentVolumeClaimRetentionPolicy',
     'minReadySeconds',
   ],
-  Job: ['parallelism', 'backoffLimit', 'activeDeadlineSeconds', 'ttlSecondsAfterFinished', 'suspend'],
+  Job: [
+    'parallelism',
+    'backoffLimit',
+    'activeDeadlineSeconds',
+    'ttlSecondsAfterFinished',
+    'suspend',
+  ],
 };
 
 /** What Kubernetes refuses to change in place, and what to do instead. */
@@ -25,7 +31,10 @@ export function immutableChanges(pair: Pair): Consequence[] {
   const { after } = pair;
   const refused = refusedIn(pair);
   if (after.kind !== 'Job')
-    return refused.map((difference) => ({ what: `${titleOf(after)}: ${describe(difference)}`, advice: adviceOf(difference) }));
+    return refused.map((difference) => ({
+      what: `${titleOf(after)}: ${describe(difference)}`,
+      advice: adviceOf(difference),
+    }));
   if (refused.length === 0) return [];
   const advice = `delete it first, then it runs again: ${deletion(after.metadata.namespace, [`job/${after.metadata.name}`])}`;
   return [{ what: `${titleOf(after)}: ${refused.map(describe).join(', ')}`, advice }];
@@ -34,7 +43,9 @@ export function immutableChanges(pair: Pair): Consequence[] {
 function refusedIn({ before, after }: Pair): Difference[] {
   const all = differences(immutableFields(before), immutableFields(after));
   // The cluster adds a status to claim templates, and defaults and labels to the pod of a Job.
-  return all.filter((each) => (after.kind === 'Job' ? each.after !== undefined : !each.path.endsWith('.status')));
+  return all.filter((each) =>
+    after.kind === 'Job' ? each.after !== undefined : !each.path.endsWith('.status'),
+  );
 }
 
 function adviceOf({ path, before, after }: Difference): string {
@@ -54,12 +65,16 @@ function bytes(size: unknown): number {
 /** The fields of an object that Kubernetes never changes. */
 export function immutableFields({ kind, spec = {} }: Manifest): Spec {
   const mutable = MUTABLE_FIELDS[kind];
-  return Object.fromEntries(Object.entries(spec).filter(([name]) => mutable !== undefined && !mutable.includes(name)));
+  return Object.fromEntries(
+    Object.entries(spec).filter(([name]) => mutable !== undefined && !mutable.includes(name)),
+  );
 }
 
 /** An object with the immutable fields of another one. */
 export function withImmutableFields(object: Manifest, other: Manifest): Manifest {
   if (MUTABLE_FIELDS[object.kind] === undefined) return object;
-  const mutable = Object.entries(object.spec ?? {}).filter(([name]) => MUTABLE_FIELDS[object.kind].includes(name));
+  const mutable = Object.entries(object.spec ?? {}).filter(([name]) =>
+    MUTABLE_FIELDS[object.kind].includes(name),
+  );
   return { ...object, spec: { ...Object.fromEntries(mutable), ...immutableFields(other) } };
 }

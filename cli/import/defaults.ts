@@ -4,7 +4,8 @@ import type { Translation } from './translation';
 import { leavesOf, type Path, put } from './tree';
 
 /** Props whose value is never that of the default, or is the user's own: a try takes 10 ms. */
-const NEVER_REMOVED = /^(name|namespace|engine|labels|annotations|pod|resources|imageRegistry|maxmemory)$/;
+const NEVER_REMOVED =
+  /^(name|namespace|engine|labels|annotations|pod|resources|imageRegistry|maxmemory)$/;
 /** Keys below props that have no default. */
 const WITHOUT_DEFAULT =
   /^(rename-command .+|storageClassName|tolerations|nodeSelector|priorityClassName|affinity|allowFrom|serviceMonitor)$/;
@@ -15,9 +16,18 @@ const WITHOUT_DEFAULT =
  * @param manifests the manifests of the release as JSON text
  */
 export function removeDefaults(translation: Translation, manifests: string): void {
-  const kept = new Set(translation.entries.flatMap((entry) => (entry.prop && isKept(entry, entry.prop) ? [entry.prop.join()] : [])));
+  const kept = new Set(
+    translation.entries.flatMap((entry) =>
+      entry.prop && isKept(entry, entry.prop) ? [entry.prop.join()] : [],
+    ),
+  );
   for (const { path } of leavesOf(translation.release)) {
-    if (NEVER_REMOVED.test(path[0]) || path.some((key) => WITHOUT_DEFAULT.test(key)) || kept.has(path.join())) continue;
+    if (
+      NEVER_REMOVED.test(path[0]) ||
+      path.some((key) => WITHOUT_DEFAULT.test(key)) ||
+      kept.has(path.join())
+    )
+      continue;
     const shorter = structuredClone(translation.release);
     put(shorter, path, undefined);
     if (synthesize(shorter) === manifests) put(translation.release, path, undefined);
@@ -29,5 +39,8 @@ export function removeDefaults(translation: Translation, manifests: string): voi
  * placement that depends on other props.
  */
 function isKept({ outcome, isChartDefault }: Entry, [prop]: Path): boolean {
-  return outcome === 'changed' || (isChartDefault === true && !/^(masterName|storage|placement)$/.test(prop));
+  return (
+    outcome === 'changed' ||
+    (isChartDefault === true && !/^(masterName|storage|placement)$/.test(prop))
+  );
 }

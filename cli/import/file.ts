@@ -9,7 +9,9 @@ const ORDER = ['name', 'namespace', ...Object.keys(STRUCTS.RedisProps)];
 
 /** The props of a release, in the order of the reference. */
 export function ordered(release: Tree): Tree {
-  return Object.fromEntries(Object.entries(release).sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other)));
+  return Object.fromEntries(
+    Object.entries(release).sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other)),
+  );
 }
 
 /** The release file, with a comment above the chart defaults, each text only once. */
@@ -28,9 +30,15 @@ export function releaseFile({ chart, release, entries }: ImportedRelease): strin
 }
 
 /** Writes a comment above the key at a path. */
-function comment(document: { getIn(path: Path, keepScalar: boolean): unknown }, path: Path, text: string): void {
+function comment(
+  document: { getIn(path: Path, keepScalar: boolean): unknown },
+  path: Path,
+  text: string,
+): void {
   const parent = path.length === 1 ? document : document.getIn(path.slice(0, -1), true);
   const contents = yaml.isDocument(parent) ? parent.contents : parent;
-  const pair = yaml.isMap(contents) ? contents.items.find(({ key }) => String(key) === path[path.length - 1]) : undefined;
+  const pair = yaml.isMap(contents)
+    ? contents.items.find(({ key }) => String(key) === path[path.length - 1])
+    : undefined;
   if (yaml.isScalar(pair?.key)) pair.key.commentBefore = ` ${text}`;
 }

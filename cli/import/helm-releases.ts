@@ -46,7 +46,9 @@ function ofFlux(document: Tree): HelmRelease {
   const at = (path: string) => text(valueAt(document, path.split('.')));
   return {
     sections: [sectionOf(valueAt(document, ['spec', 'values']), 'spec.values')],
-    words: ['spec.chart.spec.chart', 'spec.chart.spec.sourceRef.name', 'spec.chartRef.name'].map(at).join(' '),
+    words: ['spec.chart.spec.chart', 'spec.chart.spec.sourceRef.name', 'spec.chartRef.name']
+      .map(at)
+      .join(' '),
     chart: at('spec.chart.spec.chart'),
     version: at('spec.chart.spec.version'),
     name: at('spec.releaseName') ?? at('metadata.name'),
@@ -66,7 +68,9 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
     const helm = tree(source.helm);
     const variables = valueAt(source, ['plugin', 'env']);
     const sections = [
-      ...(Array.isArray(variables) ? variables.map((each) => sectionOf(parsed(tree(each).value, parse), 'plugin.env')) : []),
+      ...(Array.isArray(variables)
+        ? variables.map((each) => sectionOf(parsed(tree(each).value, parse), 'plugin.env'))
+        : []),
       sectionOf(parsed(helm.values, parse), 'helm.values'),
       sectionOf(helm.valuesObject, 'helm.valuesObject'),
       sectionOf(parameters(helm.parameters), 'helm.parameters'),
@@ -88,7 +92,10 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
 function ofK3s(document: Tree, parse: Parse): HelmRelease {
   const spec = tree(document.spec);
   return {
-    sections: [sectionOf(parsed(spec.valuesContent, parse), 'spec.valuesContent'), sectionOf(spec.set, 'spec.set')],
+    sections: [
+      sectionOf(parsed(spec.valuesContent, parse), 'spec.valuesContent'),
+      sectionOf(spec.set, 'spec.set'),
+    ],
     words: `${text(spec.repo)} ${text(spec.chart)}`,
     chart: text(spec.chart),
     version: text(spec.version),
@@ -111,7 +118,10 @@ function ofKustomize(chart: Tree, index: number): HelmRelease {
 function ofHelmfile(release: Tree, index: number): HelmRelease {
   const inline = Array.isArray(release.values) ? allMerged(release.values) : {};
   return {
-    sections: [sectionOf(inline, `releases[${index}].values`), sectionOf(parameters(release.set), `releases[${index}].set`)],
+    sections: [
+      sectionOf(inline, `releases[${index}].values`),
+      sectionOf(parameters(release.set), `releases[${index}].set`),
+    ],
     words: `${text(release.chart)}`,
     chart: text(release.chart),
     version: text(release.version),

@@ -54,8 +54,11 @@ export function importValues(
 ): ImportedRelease {
   const contents = files.map(contentsOf);
   const releases = contents.map(helmReleaseOf);
-  const sections = releases.flatMap((release) => release.sections).filter(({ values }) => Object.keys(values).length > 0);
-  const last = <T>(field: (release: HelmRelease) => T | undefined) => releases.map(field).reduce((one, other) => other ?? one, undefined);
+  const sections = releases
+    .flatMap((release) => release.sections)
+    .filter(({ values }) => Object.keys(values).length > 0);
+  const last = <T>(field: (release: HelmRelease) => T | undefined) =>
+    releases.map(field).reduce((one, other) => other ?? one, undefined);
   const content = allMerged(sections.map((section) => section.values));
   const { chart, range, path, values } = recognize(
     content,
@@ -70,15 +73,26 @@ export function importValues(
   const inFile = (below: Path): string => {
     const isShared = below[0] === 'global' && valueAt(content, below) !== undefined;
     const whole = isShared ? below : [...path, ...below];
-    const [section = sections[0]] = sections.filter((each) => valueAt(each.values, whole) !== undefined).reverse();
+    const [section = sections[0]] = sections
+      .filter((each) => valueAt(each.values, whole) !== undefined)
+      .reverse();
     return [...section.path, ...whole].join('.');
   };
-  const translation = new Translation(range, values, inFile, unknownKeys(chart, range, path.length > 0));
+  const translation = new Translation(
+    range,
+    values,
+    inFile,
+    unknownKeys(chart, range, path.length > 0),
+  );
   const oldName = props(
     translation,
     chart,
     range,
-    { release: last(({ name }) => name), section: path[path.length - 1], namespace: namespace ?? last((release) => release.namespace) },
+    {
+      release: last(({ name }) => name),
+      section: path[path.length - 1],
+      namespace: namespace ?? last((release) => release.namespace),
+    },
     keepNames,
   );
   const manifests = repair(translation);
@@ -97,24 +111,39 @@ export function importValues(
 }
 
 /** What becomes of each key, in the order of the files, and of the keys beside the values. */
-function everyKey(translation: Translation, contents: readonly Tree[], sections: readonly ValuesSection[]): Entry[] {
+function everyKey(
+  translation: Translation,
+  contents: readonly Tree[],
+  sections: readonly ValuesSection[],
+): Entry[] {
   const reported = new Set(translation.entries.map(({ key }) => key));
-  const keys = [...contents.flatMap((content) => leavesOf(content)), ...sections.flatMap(({ values, path }) => leavesOf(values, path))];
+  const keys = [
+    ...contents.flatMap((content) => leavesOf(content)),
+    ...sections.flatMap(({ values, path }) => leavesOf(values, path)),
+  ];
   const order = new Map(keys.map(({ path }, index) => [path.join('.'), index]));
-  for (const key of order.keys()) if (!reported.has(key)) translation.addEntry(key, besideValues(key, sections));
-  const indexOf = ({ key, isChartDefault }: Entry) => (isChartDefault ? keys.length : (order.get(key) ?? 0));
+  for (const key of order.keys())
+    if (!reported.has(key)) translation.addEntry(key, besideValues(key, sections));
+  const indexOf = ({ key, isChartDefault }: Entry) =>
+    isChartDefault ? keys.length : (order.get(key) ?? 0);
   return [...translation.entries].sort((one, other) => indexOf(one) - indexOf(other));
 }
 
 /** The entry for a key that is not one of the values. */
 function besideValues(key: string, sections: readonly ValuesSection[]): EntryDetails {
   if (/(^|\.)(valuesFrom|valueFiles|valuesFile|additionalValuesFiles)$/.test(key))
-    return { outcome: 'not possible', why: 'the import does not see the values there: name them after this file' };
+    return {
+      outcome: 'not possible',
+      why: 'the import does not see the values there: name them after this file',
+    };
   const hasValues = sections.some(({ path }) => `${path.join('.')}[`.startsWith(`${key}[`));
-  return hasValues ? { outcome: 'taken over', why: 'each value in it is listed separately' } : { outcome: 'not a value' };
+  return hasValues
+    ? { outcome: 'taken over', why: 'each value in it is listed separately' }
+    : { outcome: 'not a value' };
 }
 
-const DATA = 'The release starts without data. To take over that of the running server, read docs/how-to/move-a-running-redis.md.';
+const DATA =
+  'The release starts without data. To take over that of the running server, read docs/how-to/move-a-running-redis.md.';
 
 /** A chart without maxmemory stores data until the kernel kills the server, and a release as much as fits safely. */
 function memoryStep(manifests: string): string {
@@ -127,7 +156,10 @@ const VALUES = { kind: 'a file with values', empty: 'the file has no values' };
 function contentsOf({ name, text }: ValuesFile): Tree[] {
   return documentsOf(text, VALUES).map(({ content, fault, positionOf }) => {
     if (isTree(content)) return content;
-    const problem = fault ?? { ...positionOf(''), text: 'values are a map of keys: pass the file that helm gets with --values' };
+    const problem = fault ?? {
+      ...positionOf(''),
+      text: 'values are a map of keys: pass the file that helm gets with --values',
+    };
     throw new YamlFileError([{ file: name, ...problem }]);
   });
 }
@@ -142,10 +174,14 @@ function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
   if (found.length === 1) return found[0];
   return refuse({
     prop: 'values',
-    reason: found.length === 0 ? 'the file has no values of a chart' : 'the file has several releases',
+    reason:
+      found.length === 0 ? 'the file has no values of a chart' : 'the file has several releases',
     got: found.map(({ name, words }) => name ?? words),
     allowed: 'the values of one release of Redis or Valkey',
-    fix: found.length === 0 ? 'pass the file that helm gets with --values' : 'write each release into a file of its own',
+    fix:
+      found.length === 0
+        ? 'pass the file that helm gets with --values'
+        : 'write each release into a file of its own',
   });
 }
 

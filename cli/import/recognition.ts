@@ -40,20 +40,35 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
   if (charts.length === 0) refuseChart('the import does not know this chart', name);
   const words = `${hints.words} ${name ?? ''}`;
   const candidates = charts.flatMap((chart) =>
-    sectionsOf(content).map(([path, values]) => ({ chart, path, values, score: scoreOf(chart, path, values, words) })),
+    sectionsOf(content).map(([path, values]) => ({
+      chart,
+      path,
+      values,
+      score: scoreOf(chart, path, values, words),
+    })),
   );
   const best = Math.max(...candidates.map(({ score }) => score));
   const found = candidates.filter(({ score }) => score === best);
-  const likely = found.filter(({ chart, path, values }) => chart.family === familyIn(`${words} ${path.join()} ${JSON.stringify(values)}`));
+  const likely = found.filter(
+    ({ chart, path, values }) =>
+      chart.family === familyIn(`${words} ${path.join()} ${JSON.stringify(values)}`),
+  );
   const [first, ...others] = likely.length > 0 ? likely : found;
   if (best === 0 && name === undefined)
-    return refuseChart('these values have no key of a chart that the import knows', Object.keys(content));
+    return refuseChart(
+      'these values have no key of a chart that the import knows',
+      Object.keys(content),
+    );
   if (others.some(({ chart }) => chart !== first.chart)) {
     const names = [...new Set([first, ...others].map(({ chart }) => chart.name))];
     return refuseChart('the keys of these values fit several charts', names, names);
   }
   const second = candidates.find(
-    ({ path, values, score }) => score > 0 && isTree(values.sentinel) && values.enabled !== false && isBeside(path, first.path),
+    ({ path, values, score }) =>
+      score > 0 &&
+      isTree(values.sentinel) &&
+      values.enabled !== false &&
+      isBeside(path, first.path),
   );
   if (second) {
     return refuse({
@@ -65,24 +80,45 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
     });
   }
   const isWhole = first.path.length === 0;
-  if (isWhole && name === undefined && hints.chart !== undefined && !/(redis|valkey)(-ha)?(-\d[^/]*)?$/i.test(hints.chart))
+  if (
+    isWhole &&
+    name === undefined &&
+    hints.chart !== undefined &&
+    !/(redis|valkey)(-ha)?(-\d[^/]*)?$/i.test(hints.chart)
+  )
     return refuseChart('the values are for another chart', hints.chart);
   // An umbrella chart shares its global values with the charts in it.
-  const values = isWhole || !isTree(content.global) ? first.values : allMerged([first.values, { global: content.global }]);
-  return withoutSentinel({ ...first, values, range: rangeOf(first.chart, values, version ?? (isWhole ? hints.version : undefined)) });
+  const values =
+    isWhole || !isTree(content.global)
+      ? first.values
+      : allMerged([first.values, { global: content.global }]);
+  return withoutSentinel({
+    ...first,
+    values,
+    range: rangeOf(first.chart, values, version ?? (isWhole ? hints.version : undefined)),
+  });
 }
 
 /** What is different if the values switch Sentinel off, or have no key below `sentinel`. */
 function withoutSentinel(found: Recognized): Recognized {
   const { chart, range, values } = found;
   const sentinel = isTree(values.sentinel) ? values.sentinel : {};
-  const hasSentinel = sentinel.enabled === undefined ? Object.keys(sentinel).length > 0 : isOn(sentinel.enabled);
+  const hasSentinel =
+    sentinel.enabled === undefined ? Object.keys(sentinel).length > 0 : isOn(sentinel.enabled);
   if (hasSentinel || range.withoutSentinel === undefined) return found;
   const { renamed, ...changes } = range.withoutSentinel();
-  return { ...found, chart: { ...chart, renamed }, range: { ...range, ...changes, name: `${range.name}, without Sentinel` } };
+  return {
+    ...found,
+    chart: { ...chart, renamed },
+    range: { ...range, ...changes, name: `${range.name}, without Sentinel` },
+  };
 }
 
-function refuseChart(reason: string, got: unknown, allowed = CHARTS.map((chart) => chart.name)): never {
+function refuseChart(
+  reason: string,
+  got: unknown,
+  allowed = CHARTS.map((chart) => chart.name),
+): never {
   return refuse({
     prop: 'chart',
     reason,
@@ -100,11 +136,16 @@ function isBeside(one: Path, other: Path): boolean {
 /** The maps of a file that may be the values of a chart, the outermost first. */
 function sectionsOf(content: Tree, path: Path = []): [Path, Tree][] {
   const below = path.length < DEEPEST ? Object.entries(content) : [];
-  return [[path, content], ...below.flatMap(([key, value]) => (isTree(value) ? sectionsOf(value, [...path, key]) : []))];
+  return [
+    [path, content],
+    ...below.flatMap(([key, value]) => (isTree(value) ? sectionsOf(value, [...path, key]) : [])),
+  ];
 }
 
 function scoreOf(chart: Chart, path: Path, values: Tree, words: string): number {
-  const distinctive = chart.distinctiveKeys.filter((key) => valueAt(values, key.split('.')) !== undefined).length;
+  const distinctive = chart.distinctiveKeys.filter(
+    (key) => valueAt(values, key.split('.')) !== undefined,
+  ).length;
   const isNamed = new RegExp(chart.name.split('/')[0], 'i').test(words);
   // Charts of other software have keys like `image`, `persistence` and `primary` too.
   if (
@@ -118,7 +159,9 @@ function scoreOf(chart: Chart, path: Path, values: Tree, words: string): number 
 }
 
 function knownKeys({ keys }: VersionRange, values: Tree): number {
-  return leavesOf(values).filter(({ path }) => path.some((_, length) => Object.hasOwn(keys, path.slice(0, length + 1).join('.')))).length;
+  return leavesOf(values).filter(({ path }) =>
+    path.some((_, length) => Object.hasOwn(keys, path.slice(0, length + 1).join('.'))),
+  ).length;
 }
 
 /** Values for Valkey often mention Redis, and values for Redis do not mention Valkey. */
@@ -134,7 +177,9 @@ function rangeOf({ ranges }: Chart, values: Tree, version?: string): VersionRang
   const most = Math.max(...ranges.map((range) => knownKeys(range, values)));
   const server = versionOf(String(valueAt(values, ['image', 'tag']) ?? ''));
   const isOlder = ({ server: oldest }: VersionRange) =>
-    server !== undefined && oldest !== undefined && Number(`${server.major}.${server.minor}`) < oldest;
+    server !== undefined &&
+    oldest !== undefined &&
+    Number(`${server.major}.${server.minor}`) < oldest;
   const fitting = ranges.filter((range) => knownKeys(range, values) === most);
   return fitting.find((range) => !isOlder(range)) ?? fitting[fitting.length - 1];
 }

@@ -24,14 +24,18 @@ export function repair(translation: Translation): string {
     const path = pathOf(translation, refusal.prop);
     // The details after a colon are about the value that goes.
     const [reason] = refusal.reason.split(': ');
-    const why = needsNamespace(refusal, translation) ? `${reason}: import again with --namespace` : reason;
+    const why = needsNamespace(refusal, translation)
+      ? `${reason}: import again with --namespace`
+      : reason;
     const outcome = refusal.reserved ? 'not needed' : 'not possible';
     // A repair that did not help is not tried again: the value goes, and if that does not help either, the whole prop.
     const changes = times === 0 ? changesFor(refusal, translation) : {};
     if (times > 1) translation.drop(path.slice(0, 1), { outcome, why });
     else if (refusal.reserved) translation.drop(path, { outcome, why });
     else if (Object.keys(changes).length === 0) remove(translation, path, why);
-    else for (const [prop, value] of Object.entries(changes)) translation.change(prop, value, why, path);
+    else
+      for (const [prop, value] of Object.entries(changes))
+        translation.change(prop, value, why, path);
   }
   throw new Error('the import finds no release that works');
 }
@@ -50,7 +54,12 @@ function changesFor({ prop, minimum = {} }: Refusal, translation: Translation): 
   if (prop === 'members') return { members: nearestMembers(Number(translation.get('members'))) };
   if (prop === 'name') return { name: nearestName(String(translation.get('name'))) };
   if (prop === 'storage.sizeLimit') return { 'storage.emptyDir.medium': undefined };
-  return Object.fromEntries(Object.entries(minimum).map(([each, value]) => [each === 'storage' ? sizeOf(translation) : each, value]));
+  return Object.fromEntries(
+    Object.entries(minimum).map(([each, value]) => [
+      each === 'storage' ? sizeOf(translation) : each,
+      value,
+    ]),
+  );
 }
 
 /** An even number of members survives no more losses than the odd number below it. */
@@ -71,17 +80,22 @@ function nearestName(name: string): string {
 }
 
 function sizeOf(translation: Translation): string {
-  return translation.get('storage.emptyDir') === undefined ? 'storage.persistentVolumeClaim.size' : 'storage.emptyDir.sizeLimit';
+  return translation.get('storage.emptyDir') === undefined
+    ? 'storage.persistentVolumeClaim.size'
+    : 'storage.emptyDir.sizeLimit';
 }
 
 /** Removes the value at a path, or the nearest one above it. Of a list, the element goes. */
 function remove(translation: Translation, path: readonly string[], problem: string): void {
-  const index = path.findIndex((_, length) => Array.isArray(translation.get(path.slice(0, length))));
+  const index = path.findIndex((_, length) =>
+    Array.isArray(translation.get(path.slice(0, length))),
+  );
   const list = index < 0 ? path : path.slice(0, index);
   const elements = translation.get(list);
   const hasDefault = path.length === 1 && !isTree(elements) && !Array.isArray(elements);
   if (hasDefault) translation.change(path, undefined, problem);
-  else if (!Array.isArray(elements) || elements.length < 2) translation.drop(list, { outcome: 'not possible', why: problem });
+  else if (!Array.isArray(elements) || elements.length < 2)
+    translation.drop(list, { outcome: 'not possible', why: problem });
   else
     translation.change(
       list,

@@ -28,12 +28,16 @@ export function reportOf(imported: ImportedRelease): string {
     const matching = given.filter((entry) => entry.outcome === outcome);
     return [`${title} (${matching.length})`, grouped(matching, release)];
   });
-  const chartDefaults = entries.filter((entry) => entry.isChartDefault && entry.prop && valueAt(release, entry.prop) !== undefined);
+  const chartDefaults = entries.filter(
+    (entry) => entry.isChartDefault && entry.prop && valueAt(release, entry.prop) !== undefined,
+  );
   return [
     `The release ${release.name}, from values of ${chart.name}${chart.ranges.length > 1 ? `, version ${range.name}` : ''}`,
     ...section('Before you apply', steps.flatMap(step)),
     ...section('Names that change', renamed(imported)),
-    ...sections.filter(([, lines]) => lines.length > 0).flatMap(([title, lines]) => section(title, lines)),
+    ...sections
+      .filter(([, lines]) => lines.length > 0)
+      .flatMap(([title, lines]) => section(title, lines)),
     ...section(
       'Not in the values: set so that the release behaves like the chart',
       grouped(chartDefaults.map(defaultEntry(release)), release),
@@ -78,7 +82,9 @@ function grouped(entries: readonly Entry[], release: Tree): string[] {
 
 /** A value that fits into a line. */
 function shown(value: unknown): string {
-  return ['string', 'number', 'boolean'].includes(typeof value) && String(value).length < 60 ? `: ${value}` : '';
+  return ['string', 'number', 'boolean'].includes(typeof value) && String(value).length < 60
+    ? `: ${value}`
+    : '';
 }
 
 /** A default of the chart, as an entry without a key. */
@@ -96,8 +102,11 @@ function renamed({ chart, release, oldName }: ImportedRelease): string[] {
     const isThere = prop === undefined || valueAt(release, prop.split('.')) !== undefined;
     return (
       isThere &&
-      all.findIndex(([first, , other]) => first === old && (other === undefined || valueAt(release, other.split('.')) !== undefined)) ===
-        index
+      all.findIndex(
+        ([first, , other]) =>
+          first === old &&
+          (other === undefined || valueAt(release, other.split('.')) !== undefined),
+      ) === index
     );
   });
   const whole = oldName === release.name ? [] : [`${oldName}... -> ${release.name}...`];

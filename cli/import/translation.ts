@@ -15,7 +15,9 @@ export interface ChartValue {
 }
 
 /** An entry without its key. */
-export type EntryDetails = Omit<Entry, 'key' | 'isChartDefault' | 'prop'> & { readonly prop?: PropPath };
+export type EntryDetails = Omit<Entry, 'key' | 'isChartDefault' | 'prop'> & {
+  readonly prop?: PropPath;
+};
 
 /** The path of a prop in a release file. In a text, dots part the steps. */
 export type PropPath = string | Path;
@@ -37,26 +39,39 @@ export class Translation {
    * @param inFile the whole key in the file for a path in the values
    * @param unknown the entry for a key that the chart does not have
    */
-  public constructor(range: VersionRange, values: Tree, inFile: (path: Path) => string, unknown: (path: Path) => EntryDetails) {
+  public constructor(
+    range: VersionRange,
+    values: Tree,
+    inFile: (path: Path) => string,
+    unknown: (path: Path) => EntryDetails,
+  ) {
     const found = new Map<string, { path: Path; leaves: ChartValue['leaves'] }>();
     for (const { path, value } of Object.keys(values).length > 0 ? leavesOf(values) : []) {
-      const ruled = path.map((_, index) => path.slice(0, path.length - index)).find((each) => Object.hasOwn(range.keys, each.join('.')));
+      const ruled = path
+        .map((_, index) => path.slice(0, path.length - index))
+        .find((each) => Object.hasOwn(range.keys, each.join('.')));
       if (ruled) {
         const key = ruled.join('.');
         const leaf = { key: inFile(path), below: path.slice(ruled.length) };
         found.set(key, { path: ruled, leaves: [...(found.get(key)?.leaves ?? []), leaf] });
       } else {
         const isGroup = Object.keys(range.keys).some((key) => key.startsWith(`${path.join('.')}.`));
-        this.addEntry(inFile(path), isGroup && isEmpty(value) ? { outcome: 'default' } : unknown(path));
+        this.addEntry(
+          inFile(path),
+          isGroup && isEmpty(value) ? { outcome: 'default' } : unknown(path),
+        );
       }
     }
     this.chartValues = Object.entries(range.keys).flatMap(([key, rule]) => {
       const { path, leaves } = found.get(key) ?? {};
-      const inValues = path && leaves && { key, rule, value: valueAt(values, path), leaves, isChartDefault: false };
+      const inValues = path &&
+        leaves && { key, rule, value: valueAt(values, path), leaves, isChartDefault: false };
       const missing = missingDefaults(range.defaults[key], inValues?.value);
       return [
         ...(inValues ? [inValues] : []),
-        ...(missing === undefined ? [] : [{ key, rule, value: missing, leaves: [{ key, below: [] }], isChartDefault: true }]),
+        ...(missing === undefined
+          ? []
+          : [{ key, rule, value: missing, leaves: [{ key, below: [] }], isChartDefault: true }]),
       ];
     });
   }
@@ -73,7 +88,8 @@ export class Translation {
 
   /** The values that are not empty. The others are reported. */
   public nonEmpty(chartValues: readonly ChartValue[]): ChartValue[] {
-    for (const each of chartValues) if (isEmpty(each.value)) this.addEntries(each, { outcome: 'default' });
+    for (const each of chartValues)
+      if (isEmpty(each.value)) this.addEntries(each, { outcome: 'default' });
     return chartValues.filter(({ value }) => !isEmpty(value));
   }
 
@@ -83,20 +99,30 @@ export class Translation {
       if (JSON.stringify(each.value) === JSON.stringify(first.value))
         this.addEntries(each, { outcome: 'taken over', why: `${first.key} says the same` });
       else if (lastKeys(each) === lastKeys(first))
-        this.addEntries(each, { outcome: 'not possible', why: `the release has one value for both, that of ${first.key}` });
-      else this.addEntries(each, { outcome: 'without effect', why: `${first.key} takes precedence` });
+        this.addEntries(each, {
+          outcome: 'not possible',
+          why: `the release has one value for both, that of ${first.key}`,
+        });
+      else
+        this.addEntries(each, { outcome: 'without effect', why: `${first.key} takes precedence` });
     }
     return first;
   }
 
   /** Adds an entry for each key of a value: what becomes of it. */
   public addEntries(chartValue: ChartValue | undefined, details: EntryDetails): undefined {
-    for (const { key } of chartValue?.leaves ?? []) this.addEntry(key, details, chartValue?.isChartDefault);
+    for (const { key } of chartValue?.leaves ?? [])
+      this.addEntry(key, details, chartValue?.isChartDefault);
   }
 
   /** Adds an entry for one key: what becomes of it. */
   public addEntry(key: string, { prop, ...details }: EntryDetails, isChartDefault = false): void {
-    this.entries.push({ key, ...details, prop: prop === undefined ? undefined : stepsOf(prop), isChartDefault });
+    this.entries.push({
+      key,
+      ...details,
+      prop: prop === undefined ? undefined : stepsOf(prop),
+      isChartDefault,
+    });
   }
 
   /** The value of a prop. */
@@ -136,19 +162,31 @@ export class Translation {
    */
   public end(accepted: readonly string[]): void {
     const reported = new Set(this.entries.map(({ key }) => key));
-    const open = this.chartValues.filter(({ isChartDefault, leaves }) => !isChartDefault && leaves.some(({ key }) => !reported.has(key)));
-    for (const each of open) this.addEntries(each, { outcome: 'without effect', why: 'other values decide about it' });
-    const isGone = ({ outcome, prop }: Entry) => outcome === 'taken over' && prop !== undefined && this.get(prop) === undefined;
+    const open = this.chartValues.filter(
+      ({ isChartDefault, leaves }) =>
+        !isChartDefault && leaves.some(({ key }) => !reported.has(key)),
+    );
+    for (const each of open)
+      this.addEntries(each, { outcome: 'without effect', why: 'other values decide about it' });
+    const isGone = ({ outcome, prop }: Entry) =>
+      outcome === 'taken over' && prop !== undefined && this.get(prop) === undefined;
     this.entries = this.entries.map((entry) => {
-      if (entry.outcome === 'dangerous' && accepted.includes(entry.key)) return { ...entry, outcome: 'accepted' };
+      if (entry.outcome === 'dangerous' && accepted.includes(entry.key))
+        return { ...entry, outcome: 'accepted' };
       return isGone(entry) ? { ...entry, outcome: 'default', prop: undefined } : entry;
     });
   }
 
-  private updateEntries(prop: PropPath, details: Partial<Pick<Entry, 'outcome' | 'why' | 'prop'>>): void {
+  private updateEntries(
+    prop: PropPath,
+    details: Partial<Pick<Entry, 'outcome' | 'why' | 'prop'>>,
+  ): void {
     const path = stepsOf(prop);
-    const isFromThere = (entry: Entry) => entry.prop !== undefined && path.every((step, index) => entry.prop?.[index] === step);
-    this.entries = this.entries.map((entry) => (isFromThere(entry) ? { ...entry, ...details } : entry));
+    const isFromThere = (entry: Entry) =>
+      entry.prop !== undefined && path.every((step, index) => entry.prop?.[index] === step);
+    this.entries = this.entries.map((entry) =>
+      isFromThere(entry) ? { ...entry, ...details } : entry,
+    );
   }
 }
 

@@ -25,14 +25,22 @@ export function leavesOf(value: unknown, path: Path = []): Leaf[] {
 
 /** The value at a path; undefined if there is none. */
 export function valueAt(value: unknown, path: Path): unknown {
-  return path.reduce((found, key) => (isTree(found) && Object.hasOwn(found, key) ? found[key] : undefined), value);
+  return path.reduce(
+    (found, key) => (isTree(found) && Object.hasOwn(found, key) ? found[key] : undefined),
+    value,
+  );
 }
 
 /** A later value over an earlier one, as Helm merges them: maps by key, everything else whole. */
 export function merged(earlier: unknown, later: unknown): unknown {
   if (!isTree(earlier) || !isTree(later)) return later;
   const keys = new Set([...Object.keys(earlier), ...Object.keys(later)]);
-  return Object.fromEntries([...keys].map((key) => [key, Object.hasOwn(later, key) ? merged(earlier[key], later[key]) : earlier[key]]));
+  return Object.fromEntries(
+    [...keys].map((key) => [
+      key,
+      Object.hasOwn(later, key) ? merged(earlier[key], later[key]) : earlier[key],
+    ]),
+  );
 }
 
 /** The values of several files: a later file overrides earlier ones. */

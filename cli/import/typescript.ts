@@ -47,7 +47,9 @@ function code(type: string, value: unknown, used: Set<string>): string {
     const fields = STRUCTS[type] ?? K8S_FIELDS[type] ?? {};
     const entries = Object.entries(value).map(([written, fieldValue]) => {
       const name = Object.hasOwn(fields, written) ? written : (K8S_SPELLINGS[written] ?? written);
-      const below = type.endsWith('{}') ? type.slice(0, -2) : (fields[name] ?? 'any').replace('!', '');
+      const below = type.endsWith('{}')
+        ? type.slice(0, -2)
+        : (fields[name] ?? 'any').replace('!', '');
       return `${/^[a-zA-Z_]\w*$/.test(name) ? name : quoted(name)}: ${code(below, fieldValue, used)}`;
     });
     return enclosed('{', entries, '}');
@@ -69,7 +71,9 @@ function instance(type: string, value: Tree, used: Set<string>): string {
   const values =
     isTree(given) && hasParameterNames(CLASSES[type][factory], given)
       ? parameters.map(([name, parameterType]) =>
-          given[name] === undefined ? 'undefined' : code(parameterType.replace('!', ''), given[name], used),
+          given[name] === undefined
+            ? 'undefined'
+            : code(parameterType.replace('!', ''), given[name], used),
         )
       : [code(parameters[0][1].replace('!', ''), given, used)];
   while (values[values.length - 1] === 'undefined') values.pop();

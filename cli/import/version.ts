@@ -11,5 +11,10 @@ export interface Version {
 export function versionOf(tag: string): Version | undefined {
   const [, text, major, minor, patch] = /^v?((\d+)\.(\d+)(?:\.(\d+))?)/.exec(tag) ?? [];
   if (text === undefined) return undefined;
-  return { text, major: Number(major), minor: Number(minor), patch: patch === undefined ? undefined : Number(patch) };
+  return {
+    text,
+    major: Number(major),
+    minor: Number(minor),
+    patch: patch === undefined ? undefined : Number(patch),
+  };
 }

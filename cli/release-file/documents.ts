@@ -33,7 +33,10 @@ export interface FileWords {
   readonly empty: string;
 }
 
-const RELEASE_FILE: FileWords = { kind: 'a release file', empty: "the file has no release; 'name: redis' is one, with all defaults" };
+const RELEASE_FILE: FileWords = {
+  kind: 'a release file',
+  empty: "the file has no release; 'name: redis' is one, with all defaults",
+};
 
 const template = ({ kind }: FileWords) =>
   `${kind} has no templates: replace {{ }} by values, or let your template tool write the file first`;
@@ -41,16 +44,24 @@ const template = ({ kind }: FileWords) =>
 /** The documents of a YAML file. Empty documents are left out, unless all of them are empty. */
 export function documentsOf(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
   if (text.length > MOST_CHARACTERS)
-    return [withFault(`${words.kind} has at most ${MOST_CHARACTERS} characters, and this one ${text.length}`)];
+    return [
+      withFault(
+        `${words.kind} has at most ${MOST_CHARACTERS} characters, and this one ${text.length}`,
+      ),
+    ];
   const lines = new yaml.LineCounter();
   let parsed: Document.Parsed[];
   try {
-    parsed = [...yaml.parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, merge: true })] as Document.Parsed[];
+    parsed = [
+      ...yaml.parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, merge: true }),
+    ] as Document.Parsed[];
   } catch (error) {
     if (error instanceof RangeError) return [withFault('the YAML is nested too deeply')];
     throw error;
   }
-  const documents = parsed.map((each) => documentOf(each, lines, text, words)).filter(({ content }) => content !== null);
+  const documents = parsed
+    .map((each) => documentOf(each, lines, text, words))
+    .filter(({ content }) => content !== null);
   return documents.length > 0 ? documents : [withFault(words.empty)];
 }
 
@@ -60,7 +71,12 @@ function withFault(text: string): YamlDocument {
   return { fault: { ...begin, text }, positionOf: () => begin };
 }
 
-function documentOf(parsed: Document.Parsed, lines: LineCounter, text: string, words: FileWords): YamlDocument {
+function documentOf(
+  parsed: Document.Parsed,
+  lines: LineCounter,
+  text: string,
+  words: FileWords,
+): YamlDocument {
   const positionAt = (offset: number): Position => {
     const { line, col } = lines.linePos(offset);
     return { line, column: col };
@@ -70,11 +86,21 @@ function documentOf(parsed: Document.Parsed, lines: LineCounter, text: string, w
   const [error] = [...parsed.errors, ...parsed.warnings];
   if (error) {
     const [key] = /[^\s:]*/.exec(text.slice(error.pos[0])) ?? [];
-    const message = error.code === 'DUPLICATE_KEY' ? `the key ${key} is here a second time; keep one of them` : error.message;
-    return { fault: { ...positionAt(error.pos[0]), text: text.includes('{{') ? `${message}; ${template(words)}` : message }, positionOf };
+    const message =
+      error.code === 'DUPLICATE_KEY'
+        ? `the key ${key} is here a second time; keep one of them`
+        : error.message;
+    return {
+      fault: {
+        ...positionAt(error.pos[0]),
+        text: text.includes('{{') ? `${message}; ${template(words)}` : message,
+      },
+      positionOf,
+    };
   }
   const key = keyInBraces(parsed);
-  if (key !== undefined) return { fault: { ...positionAt(key), text: template(words) }, positionOf };
+  if (key !== undefined)
+    return { fault: { ...positionAt(key), text: template(words) }, positionOf };
   try {
     return { content: parsed.toJS(), positionOf };
   } catch (cause) {

@@ -5,8 +5,14 @@
  */
 export function inYaml(refusal: string): string {
   return refusal
-    .replaceAll(/\bthe result of k8s\.\w+\.fromString\(\) or fromNumber\(\)/g, 'a string or a number')
+    .replaceAll(
+      /\bthe result of k8s\.\w+\.fromString\(\) or fromNumber\(\)/g,
+      'a string or a number',
+    )
     .replaceAll(/\bk8s\.\w+\.from\w+\(([^)]+)\)/g, '$1')
-    .replaceAll(/\b[A-Z]\w*\.([a-z]\w*)\((.*?)\)/g, (_, factory: string, value: string) => `{ ${factory}: ${value || '{}'} }`)
+    .replaceAll(
+      /\b[A-Z]\w*\.([a-z]\w*)\((.*?)\)/g,
+      (_, factory: string, value: string) => `{ ${factory}: ${value || '{}'} }`,
+    )
     .replaceAll(/\b[A-Z]\w*[a-z]\.([A-Z][A-Z\d_]+)\b/g, '$1');
 }

@@ -22,17 +22,26 @@ export function offsetOf(document: Document.Parsed, path: string): number | unde
   let found: Child | undefined;
   for (const step of stepsOf(path)) {
     const parent = found === undefined ? document.contents : found.node;
-    found = childOf(document, parent, step) ?? childOf(document, onlyValueOf(document, parent), step) ?? found;
+    found =
+      childOf(document, parent, step) ??
+      childOf(document, onlyValueOf(document, parent), step) ??
+      found;
   }
   return found?.offset;
 }
 
 /** `networkPolicy.allowFrom[0].labels['app']` has five steps. */
 export function stepsOf(path: string): string[] {
-  return [...path.matchAll(/\['(.*?)'\](?=[.[]|$)|([^.[\]]+)/gs)].map(([, quoted, plain]) => quoted ?? plain);
+  return [...path.matchAll(/\['(.*?)'\](?=[.[]|$)|([^.[\]]+)/gs)].map(
+    ([, quoted, plain]) => quoted ?? plain,
+  );
 }
 
-function childOf(document: Document.Parsed, parent: Node | null | undefined, step: string): Child | undefined {
+function childOf(
+  document: Document.Parsed,
+  parent: Node | null | undefined,
+  step: string,
+): Child | undefined {
   const node = yaml.isAlias(parent) ? parent.resolve(document) : parent;
   if (yaml.isSeq<ParsedNode>(node)) {
     const element = node.items[Number(step)];
@@ -44,7 +53,12 @@ function childOf(document: Document.Parsed, parent: Node | null | undefined, ste
 }
 
 /** The value of a map with a single key, such as `persistentVolumeClaim`. */
-function onlyValueOf(document: Document.Parsed, parent: Node | null | undefined): Node | null | undefined {
+function onlyValueOf(
+  document: Document.Parsed,
+  parent: Node | null | undefined,
+): Node | null | undefined {
   const node = yaml.isAlias(parent) ? parent.resolve(document) : parent;
-  return yaml.isMap<ParsedNode, ParsedNode | null>(node) && node.items.length === 1 ? node.items[0].value : undefined;
+  return yaml.isMap<ParsedNode, ParsedNode | null>(node) && node.items.length === 1
+    ? node.items[0].value
+    : undefined;
 }

@@ -36,7 +36,11 @@ export interface Problem extends Fault {
 /** The problems of YAML files. The message has one line for each: file, line, column and what is wrong. */
 export class YamlFileError extends Error {
   public constructor(public readonly problems: readonly Problem[]) {
-    super(problems.map(({ file, line, column, text }) => `${file}:${line}:${column}: ${text}`).join('\n'));
+    super(
+      problems
+        .map(({ file, line, column, text }) => `${file}:${line}:${column}: ${text}`)
+        .join('\n'),
+    );
   }
 }
 
@@ -126,12 +130,17 @@ function checked(part: unknown): object {
   });
 }
 
-const isKubernetes = (content: unknown): content is { kind: unknown } => isMap(content) && 'apiVersion' in content && 'kind' in content;
+const isKubernetes = (content: unknown): content is { kind: unknown } =>
+  isMap(content) && 'apiVersion' in content && 'kind' in content;
 
 /** The release in the chart of its namespace: the objects of a chart have different names. */
-function release(app: App, { namespace, verify, copy, backup, restore, ...props }: DocumentFields): FileRelease {
+function release(
+  app: App,
+  { namespace, verify, copy, backup, restore, ...props }: DocumentFields,
+): FileRelease {
   const id = namespace === undefined ? 'releases' : `releases in ${namespace}`;
-  const chart = (app.node.tryFindChild(id) as Chart | undefined) ?? new Chart(app, id, { namespace });
+  const chart =
+    (app.node.tryFindChild(id) as Chart | undefined) ?? new Chart(app, id, { namespace });
   const name = props.name || 'redis';
   if (chart.node.tryFindChild(name)) {
     refuse({

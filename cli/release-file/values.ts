@@ -4,7 +4,9 @@ import * as library from '../../lib';
 import { meant, refusalOf, refuse } from '../../lib';
 
 /** The classes of the library by their names. */
-const named = library as unknown as { readonly [name: string]: { readonly [member: string]: unknown } };
+const named = library as unknown as {
+  readonly [name: string]: { readonly [member: string]: unknown };
+};
 
 interface Map {
   readonly [key: string]: unknown;
@@ -19,7 +21,8 @@ interface Types {
 const typeOf = (types: Types, name: string) => types[name].replace('!', '');
 
 /** Whether a plain value has keys. */
-export const isMap = (value: unknown): value is Map => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isMap = (value: unknown): value is Map =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
  * The value of a prop, made from the plain value in a file. A value of another form stays as it is: the library refuses
@@ -32,14 +35,23 @@ export const isMap = (value: unknown): value is Map => typeof value === 'object'
 export function propValue(type: string, given: unknown, path: string): unknown {
   if (type.endsWith('[]')) {
     const element = type.slice(0, -2);
-    return Array.isArray(given) ? given.map((each, index) => propValue(element, each, `${path}[${index}]`)) : given;
+    return Array.isArray(given)
+      ? given.map((each, index) => propValue(element, each, `${path}[${index}]`))
+      : given;
   }
   if (type.endsWith('{}')) {
-    const each = (key: string, fieldValue: unknown) => [key, propValue(type.slice(0, -2), fieldValue, `${path}['${key}']`)];
-    return isMap(given) ? Object.fromEntries(Object.entries(given).map(([key, fieldValue]) => each(key, fieldValue))) : given;
+    const each = (key: string, fieldValue: unknown) => [
+      key,
+      propValue(type.slice(0, -2), fieldValue, `${path}['${key}']`),
+    ];
+    return isMap(given)
+      ? Object.fromEntries(Object.entries(given).map(([key, fieldValue]) => each(key, fieldValue)))
+      : given;
   }
-  if (type === 'Quantity' || type === 'IntOrString') return ['string', 'number'].includes(typeof given) ? { value: given } : given;
-  if (Object.hasOwn(CLASSES, type)) return isMap(given) && Object.keys(given).length > 0 ? instanceOf(type, given, path) : given;
+  if (type === 'Quantity' || type === 'IntOrString')
+    return ['string', 'number'].includes(typeof given) ? { value: given } : given;
+  if (Object.hasOwn(CLASSES, type))
+    return isMap(given) && Object.keys(given).length > 0 ? instanceOf(type, given, path) : given;
   const fields = STRUCTS[type] ?? K8S_FIELDS[type];
   if (fields !== undefined) return isMap(given) ? structOf(fields, given, path) : given;
   const members = ENUMS[type] ?? {};
@@ -49,10 +61,17 @@ export function propValue(type: string, given: unknown, path: string): unknown {
 /** A struct. cdk8s spells a few fields of Kubernetes otherwise: `hostIp` is `hostIP` in YAML. */
 function structOf(fields: Types, given: Map, path: string): Map {
   const entries = Object.entries(given).map(([written, fieldValue]) => {
-    const name = !Object.hasOwn(fields, written) && Object.hasOwn(K8S_SPELLINGS, written) ? K8S_SPELLINGS[written] : written;
+    const name =
+      !Object.hasOwn(fields, written) && Object.hasOwn(K8S_SPELLINGS, written)
+        ? K8S_SPELLINGS[written]
+        : written;
     return [
       name,
-      propValue(Object.hasOwn(fields, name) ? typeOf(fields, name) : 'any', fieldValue, path === '' ? written : `${path}.${written}`),
+      propValue(
+        Object.hasOwn(fields, name) ? typeOf(fields, name) : 'any',
+        fieldValue,
+        path === '' ? written : `${path}.${written}`,
+      ),
     ];
   });
   return Object.fromEntries(entries);
@@ -94,7 +113,10 @@ function instanceOf(type: string, given: Map, path: string): unknown {
     const refusal = refusalOf(error);
     if (refusal === undefined) throw error;
     const { prop } = refusal;
-    return refuse({ ...refusal, prop: prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}` });
+    return refuse({
+      ...refusal,
+      prop: prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`,
+    });
   }
 }
 
@@ -104,18 +126,32 @@ function instanceOf(type: string, given: Map, path: string): unknown {
  */
 function argumentsOf(parameters: Types, given: unknown, path: string): unknown[] {
   const names = Object.keys(parameters);
-  if (given === null || (isMap(given) && Object.keys(given).length === 0 && names.length === 0)) return [];
+  if (given === null || (isMap(given) && Object.keys(given).length === 0 && names.length === 0))
+    return [];
   if (names.length === 0)
-    refuse({ prop: path, reason: 'takes no value', got: given, allowed: '{}', fix: `write ${path.replace(/.*\./, '')}: {}` });
-  if (!isMap(given) || !hasParameterNames(parameters, given)) return [propValue(typeOf(parameters, names[0]), given, path)];
+    refuse({
+      prop: path,
+      reason: 'takes no value',
+      got: given,
+      allowed: '{}',
+      fix: `write ${path.replace(/.*\./, '')}: {}`,
+    });
+  if (!isMap(given) || !hasParameterNames(parameters, given))
+    return [propValue(typeOf(parameters, names[0]), given, path)];
   checkNames(names, path, given);
-  return names.map((name) => (given[name] === undefined ? undefined : propValue(typeOf(parameters, name), given[name], `${path}.${name}`)));
+  return names.map((name) =>
+    given[name] === undefined
+      ? undefined
+      : propValue(typeOf(parameters, name), given[name], `${path}.${name}`),
+  );
 }
 
 /** Whether the keys of a map are the names of parameters, and not those of the first parameter's value. */
 export function hasParameterNames(parameters: Types, given: Map): boolean {
   const [first, ...others] = Object.keys(parameters).map((name) => typeOf(parameters, name));
   if (first.endsWith('{}'))
-    return Object.entries(given).every(([name, fieldValue]) => Object.hasOwn(parameters, name) && isMap(fieldValue));
+    return Object.entries(given).every(
+      ([name, fieldValue]) => Object.hasOwn(parameters, name) && isMap(fieldValue),
+    );
   return others.length > 0 || !(first in STRUCTS || first in K8S_FIELDS);
 }

@@ -46,14 +46,26 @@ export function answersIn(text: string): Answers {
   return {
     members: part('members').trim().split(/\s+/),
     error: answered ? undefined : /\b(ERR|BUSY|WRONGPASS) [^.\n]*/.exec(part('info'))?.[0],
-    info: new Map([...(answered ? part('info') : '').matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value])),
+    info: new Map(
+      [...(answered ? part('info') : '').matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [
+        name,
+        value,
+      ]),
+    ),
     // names and values take turns
-    sentinel: new Map(lines.flatMap((name, index) => (index % 2 === 0 && index + 1 < lines.length ? [[name, lines[index + 1]]] : []))),
+    sentinel: new Map(
+      lines.flatMap((name, index) =>
+        index % 2 === 0 && index + 1 < lines.length ? [[name, lines[index + 1]]] : [],
+      ),
+    ),
     canFailOver: part('quorum').startsWith('OK '),
     takesBackup: part('restore').startsWith('waits'),
     volume: size > 0 ? { used: used * 1024, limit: size * 1024 } : undefined,
     sourceOffset: offset === undefined ? undefined : Number(offset),
-    certificateEnds: endOf(certificatesIn(part('certificate')), certificatesIn(part('authorities'))),
+    certificateEnds: endOf(
+      certificatesIn(part('certificate')),
+      certificatesIn(part('authorities')),
+    ),
   };
 }
 
@@ -66,11 +78,14 @@ export function replicasIn(info: Answers['info'] = new Map()): { host: string; l
 }
 
 const certificatesIn = (text: string) =>
-  (text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map((each) => new X509Certificate(each));
+  (text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
+    (each) => new X509Certificate(each),
+  );
 
 /** The first end in a chain. Of the authorities that have signed it, the one that lasts longest counts. */
 function endOf(chain: X509Certificate[], authorities: X509Certificate[]): string | undefined {
-  const ends = (list: X509Certificate[]) => list.map(({ validTo }) => new Date(validTo).toISOString()).sort();
+  const ends = (list: X509Certificate[]) =>
+    list.map(({ validTo }) => new Date(validTo).toISOString()).sort();
   const signers = authorities.filter(({ publicKey }) => chain.at(-1)?.verify(publicKey));
   return [...ends(chain), ...ends(signers).slice(-1)].sort()[0];
 }

@@ -14,7 +14,8 @@ import type { MemberState, ReleaseState } from './state';
  */
 export function look(name: string | undefined, namespace: string | undefined): ReleaseState {
   const inNamespace = namespace === undefined ? [] : ['--namespace', namespace];
-  const get = (...what: string[]): Json[] => JSON.parse(kubectl(['get', ...what, ...inNamespace, '--output', 'json'])).items;
+  const get = (...what: string[]): Json[] =>
+    JSON.parse(kubectl(['get', ...what, ...inNamespace, '--output', 'json'])).items;
   const set = chosen(get('statefulsets.apps'), name);
   const release = set.metadata.name;
   const unseen: string[] = [];
@@ -37,16 +38,32 @@ export function look(name: string | undefined, namespace: string | undefined): R
   const names = Array.from({ length: set.spec.replicas }, (_, ordinal) => `${release}-${ordinal}`);
   const placed = names.map((member) => {
     const pod = pods.find(({ metadata }) => metadata.name === member);
-    return { member, pod, node: nodes.find(({ metadata }) => metadata.name === pod?.spec.nodeName) };
+    return {
+      member,
+      pod,
+      node: nodes.find(({ metadata }) => metadata.name === pod?.spec.nodeName),
+    };
   });
   const answers = placed.map(({ member, pod, node }) => {
     if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
-    const command = ['exec', member, ...inNamespace, '--container', 'redis', '--', 'sh', '-c', QUESTIONS];
+    const command = [
+      'exec',
+      member,
+      ...inNamespace,
+      '--container',
+      'redis',
+      '--',
+      'sh',
+      '-c',
+      QUESTIONS,
+    ];
     return attempt(member, () => answersIn(kubectl(command, { seconds: 10 })));
   });
 
   const master = majority(answers.map((each) => each?.sentinel.get('ip')));
-  const agreeing = answers.filter((each) => master !== undefined && each?.sentinel.get('ip') === master);
+  const agreeing = answers.filter(
+    (each) => master !== undefined && each?.sentinel.get('ip') === master,
+  );
   const position = answers.find((each) => each !== undefined)?.members.indexOf(master ?? '') ?? -1;
   const infoOfMaster = answers[position]?.info;
   const members = placed.map(({ member, pod, node }, ordinal): MemberState => {
@@ -61,7 +78,10 @@ export function look(name: string | undefined, namespace: string | undefined): R
       ready: conditionOf(pod, 'Ready')?.status === 'True',
       node: pod?.spec.nodeName,
       zone: node?.metadata.labels['topology.kubernetes.io/zone'],
-      restarts: (pod?.status.containerStatuses ?? []).reduce((sum: number, { restartCount }: Json) => sum + restartCount, 0),
+      restarts: (pod?.status.containerStatuses ?? []).reduce(
+        (sum: number, { restartCount }: Json) => sum + restartCount,
+        0,
+      ),
       ...serverState(answers[ordinal], infoOfMaster, address),
     };
   });
@@ -72,12 +92,20 @@ export function look(name: string | undefined, namespace: string | undefined): R
     namespace: set.metadata.namespace,
     engine: version && `${info?.has('valkey_version') ? 'valkey' : 'redis'} ${version}`,
     master: names[position],
-    masterFor: Math.max(...agreeing.map((each) => Number(each?.sentinel.get('role-reported-time') ?? 0) / 1000), 0),
+    masterFor: Math.max(
+      ...agreeing.map((each) => Number(each?.sentinel.get('role-reported-time') ?? 0) / 1000),
+      0,
+    ),
     follows: master === undefined ? standby(answers) : undefined,
     standbyLags: answers.flatMap((each, ordinal) =>
-      replicasIn(each?.info).flatMap(({ host, lag }) => (host.endsWith('.standby.invalid') ? [lag + (members[ordinal].lag ?? 0)] : [])),
+      replicasIn(each?.info).flatMap(({ host, lag }) =>
+        host.endsWith('.standby.invalid') ? [lag + (members[ordinal].lag ?? 0)] : [],
+      ),
     ),
-    sentinels: { agree: agreeing.length, canFailOver: answers.filter((each) => each?.canFailOver).length },
+    sentinels: {
+      agree: agreeing.length,
+      canFailOver: answers.filter((each) => each?.canFailOver).length,
+    },
     members,
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
     certificateEnds: answers.flatMap((each) => each?.certificateEnds ?? []).sort()[0],
@@ -91,16 +119,27 @@ export function look(name: string | undefined, namespace: string | undefined): R
 
 /** The StatefulSet of the release. */
 function chosen(sets: readonly Json[], name: string | undefined): Json {
-  const ours = sets.filter(({ metadata }) => PART_OF.endsWith(`=${metadata.labels?.['app.kubernetes.io/part-of']}`));
+  const ours = sets.filter(({ metadata }) =>
+    PART_OF.endsWith(`=${metadata.labels?.['app.kubernetes.io/part-of']}`),
+  );
   const found = name === undefined ? ours : ours.filter(({ metadata }) => metadata.name === name);
   if (found.length === 1) return found[0];
   const list = (all: Json[]) => all.map(({ metadata }) => metadata.name).join(', ');
-  if (found.length > 1) throw new CommandError(`the namespace has several releases; name one of ${list(found)}`);
-  const others = sets.filter((each) => !ours.includes(each) && /\b(redis|valkey)/.test(JSON.stringify(each.spec.template.spec.containers)));
+  if (found.length > 1)
+    throw new CommandError(`the namespace has several releases; name one of ${list(found)}`);
+  const others = sets.filter(
+    (each) =>
+      !ours.includes(each) &&
+      /\b(redis|valkey)/.test(JSON.stringify(each.spec.template.spec.containers)),
+  );
   const known = ours.length > 0 ? `; there is ${list(ours)}` : '';
   const charts =
-    others.length > 0 ? `; ${list(others)} was made by something else, such as a chart: import makes a release of its values` : '';
-  throw new CommandError(`no release${name === undefined ? '' : ` ${name}`} of cdk8s-redis-ha in this namespace${known}${charts}`);
+    others.length > 0
+      ? `; ${list(others)} was made by something else, such as a chart: import makes a release of its values`
+      : '';
+  throw new CommandError(
+    `no release${name === undefined ? '' : ` ${name}`} of cdk8s-redis-ha in this namespace${known}${charts}`,
+  );
 }
 
 /** What a release follows that has no master of its own: a server that is no member. */
@@ -114,30 +153,46 @@ function standby(answers: readonly (Answers | undefined)[]): ReleaseState['follo
   };
 }
 
-function serverState(answers: Answers | undefined, infoOfMaster: Answers['info'] | undefined, address: string): Partial<MemberState> {
+function serverState(
+  answers: Answers | undefined,
+  infoOfMaster: Answers['info'] | undefined,
+  address: string,
+): Partial<MemberState> {
   const { info, volume, sourceOffset, error } = answers ?? {};
   if (!info?.size) return { volume, error };
   const number = (name: string) => Number(info.get(name) ?? 0);
   const isMaster = info.get('role') === 'master';
   const lag = replicasIn(infoOfMaster).find(({ host }) => host === address)?.lag;
-  const behindSource = sourceOffset === undefined ? undefined : Math.max(0, sourceOffset - number('slave_repl_offset'));
+  const behindSource =
+    sourceOffset === undefined
+      ? undefined
+      : Math.max(0, sourceOffset - number('slave_repl_offset'));
   return {
     role: isMaster ? 'master' : 'replica',
     connected: isMaster ? undefined : info.get('master_link_status') === 'up',
     lag: isMaster ? undefined : (lag ?? behindSource),
-    keys: [...info].reduce((sum, [name, value]) => sum + (/^db\d+$/.test(name) ? Number(/keys=(\d+)/.exec(value)?.[1]) : 0), 0),
+    keys: [...info].reduce(
+      (sum, [name, value]) =>
+        sum + (/^db\d+$/.test(name) ? Number(/keys=(\d+)/.exec(value)?.[1]) : 0),
+      0,
+    ),
     promotable: isMaster ? undefined : info.get('slave_priority') !== '0',
     evicts: info.get('maxmemory_policy')?.startsWith('allkeys-'),
     memory: { used: number('used_memory'), limit: number('maxmemory') },
     volume,
     clients: { used: number('connected_clients'), limit: number('maxclients') },
-    persistenceFails: ['aof_last_write_status', 'aof_last_bgrewrite_status', 'rdb_last_bgsave_status'].some(
-      (name) => info.get(name) === 'err',
-    ),
+    persistenceFails: [
+      'aof_last_write_status',
+      'aof_last_bgrewrite_status',
+      'rdb_last_bgsave_status',
+    ].some((name) => info.get(name) === 'err'),
   };
 }
 
 /** The value that more than half of a list has. */
 function majority(values: readonly (string | undefined)[]): string | undefined {
-  return values.find((value) => value !== undefined && values.filter((other) => other === value).length > values.length / 2);
+  return values.find(
+    (value) =>
+      value !== undefined && values.filter((other) => other === value).length > values.length / 2,
+  );
 }

@@ -5,7 +5,8 @@ import type { JobState, ReleaseState } from './state';
 // biome-ignore lint/suspicious/noExplicitAny: objects of Kubernetes, as kubectl prints them
 export type Json = any;
 
-export const conditionOf = (object: Json, name: string) => (object?.status?.conditions ?? []).find(({ type }: Json) => type === name);
+export const conditionOf = (object: Json, name: string) =>
+  (object?.status?.conditions ?? []).find(({ type }: Json) => type === name);
 
 export const isLost = (node: Json) => conditionOf(node, 'Ready')?.status === 'Unknown';
 
@@ -14,10 +15,18 @@ export function podState(pod: Json, node?: Json): string {
   if (pod === undefined) return 'does not exist';
   if (isLost(node)) return `its node ${node.metadata.name} does not answer`;
   if (pod.metadata.deletionTimestamp) return 'Terminating';
-  return waitsFor(pod) ?? containerStates(pod).find(({ waiting }) => waiting)?.waiting.reason ?? pod.status.phase;
+  return (
+    waitsFor(pod) ??
+    containerStates(pod).find(({ waiting }) => waiting)?.waiting.reason ??
+    pod.status.phase
+  );
 }
 
-export function backupState(cronJob: Json, jobs: readonly Json[], pods: readonly Json[]): ReleaseState['backups'] {
+export function backupState(
+  cronJob: Json,
+  jobs: readonly Json[],
+  pods: readonly Json[],
+): ReleaseState['backups'] {
   const result = resultOf(newestFirst('backup', pods));
   return {
     last: cronJob.status?.lastSuccessfulTime,
@@ -28,14 +37,22 @@ export function backupState(cronJob: Json, jobs: readonly Json[], pods: readonly
 }
 
 /** The newest Job of a component; undefined if there is none. */
-export function jobState(component: string, jobs: readonly Json[], pods: readonly Json[]): JobState | undefined {
+export function jobState(
+  component: string,
+  jobs: readonly Json[],
+  pods: readonly Json[],
+): JobState | undefined {
   const [job] = newestFirst(component, jobs);
   if (job === undefined) return undefined;
-  const tries = newestFirst(component, pods).filter(({ metadata }) => metadata.labels['job-name'] === job.metadata.name);
+  const tries = newestFirst(component, pods).filter(
+    ({ metadata }) => metadata.labels['job-name'] === job.metadata.name,
+  );
   if (job.status.succeeded > 0) return { state: 'complete', result: resultOf(tries) };
   const reason = tries.map((pod) => lastError(pod) ?? waitsFor(pod)).find(Boolean);
   const failed = conditionOf(job, 'Failed');
-  return failed?.status === 'True' ? { state: 'failed', reason: reason ?? failed.message } : { state: 'under way', reason };
+  return failed?.status === 'True'
+    ? { state: 'failed', reason: reason ?? failed.message }
+    : { state: 'under way', reason };
 }
 
 /** What the first of these pods that has succeeded wrote into its status. */
@@ -47,20 +64,28 @@ function resultOf(pods: readonly Json[]): string | undefined {
 function newestFirst(component: string, objects: readonly Json[]): Json[] {
   return objects
     .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === component)
-    .sort((one, other) => other.metadata.creationTimestamp.localeCompare(one.metadata.creationTimestamp));
+    .sort((one, other) =>
+      other.metadata.creationTimestamp.localeCompare(one.metadata.creationTimestamp),
+    );
 }
 
 const containerStates = ({ status }: Json): Json[] =>
-  [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].map(({ state }) => state);
+  [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].map(
+    ({ state }) => state,
+  );
 
 /** Why a pod has no node, or a container can't start. */
 function waitsFor(pod: Json): string | undefined {
-  return conditionOf(pod, 'PodScheduled')?.message ?? containerStates(pod).find(({ waiting }) => waiting?.message)?.waiting.message;
+  return (
+    conditionOf(pod, 'PodScheduled')?.message ??
+    containerStates(pod).find(({ waiting }) => waiting?.message)?.waiting.message
+  );
 }
 
 /** The last line of a container that has failed, without the time and the name of the pod. */
 function lastError(pod: Json): string | undefined {
-  const { reason, message } = containerStates(pod).find(({ terminated }) => terminated?.exitCode > 0)?.terminated ?? {};
+  const { reason, message } =
+    containerStates(pod).find(({ terminated }) => terminated?.exitCode > 0)?.terminated ?? {};
   if (reason === 'OOMKilled' || !message) return reason;
   return message
     .trim()

@@ -15,21 +15,37 @@ type Check = [applies: boolean, what: string, page: string];
 /** What is wrong with a release, the worst first. What could not be seen is not called wrong. */
 export function problemsOf(state: Facts): Problem[] {
   if (state.members.length === 0)
-    return [{ what: 'the release is scaled to 0', page: 'docs/how-to/operate.md#stop-a-release-and-start-it-again' }];
+    return [
+      {
+        what: 'the release is scaled to 0',
+        page: 'docs/how-to/operate.md#stop-a-release-and-start-it-again',
+      },
+    ];
   const ofMaster = state.follows ? ofSource(state) : isHidden(state) ? [] : ofFailover(state);
   // A release that waits for its backup has no master, and that is as it should be.
-  const checks = [...ofRestore(state), ...(state.takesBackup ? [] : [...ofMaster, ...state.members.flatMap(ofMember), ...ofOthers(state)])];
+  const checks = [
+    ...ofRestore(state),
+    ...(state.takesBackup
+      ? []
+      : [...ofMaster, ...state.members.flatMap(ofMember), ...ofOthers(state)]),
+  ];
   return checks.flatMap(([applies, what, page]) => (applies ? [{ what, page }] : []));
 }
 
-export const isWell = ({ problems, unseen }: ReleaseState) => problems.length === 0 && unseen.every((each) => each.startsWith(NODES));
+export const isWell = ({ problems, unseen }: ReleaseState) =>
+  problems.length === 0 && unseen.every((each) => each.startsWith(NODES));
 
 /** Whether most members run and could not be asked, as without the right to `kubectl exec`. */
-export const isHidden = ({ members }: Facts) => members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
+export const isHidden = ({ members }: Facts) =>
+  members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
 
 function ofRestore({ name, restore, takesBackup }: Facts): Check[] {
   return [
-    [restore?.state === 'under way', `the restore has not ended yet: ${restore?.reason ?? 'its Job runs'}`, RESTORE],
+    [
+      restore?.state === 'under way',
+      `the restore has not ended yet: ${restore?.reason ?? 'its Job runs'}`,
+      RESTORE,
+    ],
     [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE],
     [
       takesBackup && restore?.state !== 'under way',
@@ -53,7 +69,11 @@ function ofFailover({ members, master, sentinels }: Facts): Check[] {
   const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
   const several = members.length > 1;
   return [
-    [master === undefined, 'no majority of the sentinels names a master', runbookOf('RedisNoMaster')],
+    [
+      master === undefined,
+      'no majority of the sentinels names a master',
+      runbookOf('RedisNoMaster'),
+    ],
     [
       master !== undefined && !masters.includes(master),
       `the sentinels name ${master}, which does not answer as master`,
@@ -79,12 +99,35 @@ function ofFailover({ members, master, sentinels }: Facts): Check[] {
 }
 
 function ofMember(member: MemberState): Check[] {
-  const { name, pod, asked, moved, error, ready, role, connected, evicts, memory, volume, clients, persistenceFails } = member;
-  const full = (share: Share | undefined, limit: number) => share !== undefined && share.limit > 0 && share.used > limit * share.limit;
+  const {
+    name,
+    pod,
+    asked,
+    moved,
+    error,
+    ready,
+    role,
+    connected,
+    evicts,
+    memory,
+    volume,
+    clients,
+    persistenceFails,
+  } = member;
+  const full = (share: Share | undefined, limit: number) =>
+    share !== undefined && share.limit > 0 && share.used > limit * share.limit;
   const silent = asked && role === undefined;
   return [
-    [pod !== 'Running', `${name} does not run: ${pod}`, pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookOf('RedisDown')],
-    [moved, `the Service ${name} no longer has the address that the pods use`, `${ON_CALL}#a-service-was-deleted`],
+    [
+      pod !== 'Running',
+      `${name} does not run: ${pod}`,
+      pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookOf('RedisDown'),
+    ],
+    [
+      moved,
+      `the Service ${name} no longer has the address that the pods use`,
+      `${ON_CALL}#a-service-was-deleted`,
+    ],
     [
       pod === 'Running' && silent,
       `redis in ${name} ${error ? `says ${error}` : 'does not answer'}`,
@@ -95,11 +138,27 @@ function ofMember(member: MemberState): Check[] {
       `${name} is not ready yet, and gets no clients`,
       runbookOf('RedisReplicaDown'),
     ],
-    [connected === false, `${name} is not connected to the master`, runbookOf('RedisReplicaDisconnected')],
-    [persistenceFails === true, `${name} can't write its data to the disk`, runbookOf('RedisPersistenceFails')],
+    [
+      connected === false,
+      `${name} is not connected to the master`,
+      runbookOf('RedisReplicaDisconnected'),
+    ],
+    [
+      persistenceFails === true,
+      `${name} can't write its data to the disk`,
+      runbookOf('RedisPersistenceFails'),
+    ],
     [full(volume, 0.85), `the volume of ${name} is nearly full`, runbookOf('RedisVolumeNearFull')],
-    [!evicts && full(memory, 0.95), `the memory of ${name} is nearly full`, runbookOf('RedisMemoryNearLimit')],
-    [full(clients, 0.9), `${name} has nearly as many clients as it allows`, runbookOf('RedisConnectionsRejected')],
+    [
+      !evicts && full(memory, 0.95),
+      `the memory of ${name} is nearly full`,
+      runbookOf('RedisMemoryNearLimit'),
+    ],
+    [
+      full(clients, 0.9),
+      `${name} has nearly as many clients as it allows`,
+      runbookOf('RedisConnectionsRejected'),
+    ],
   ];
 }
 
@@ -116,8 +175,16 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts
       `the certificate or its authority ends on ${certificateEnds?.slice(0, 10)}`,
       runbookOf('RedisCertificateExpires'),
     ],
-    [backups?.last !== undefined && members.every(({ keys }) => keys === 0), 'the release has no keys, and there are backups', RESTORE],
-    [backup?.state === 'failed', `the last backup failed: ${backup?.reason}`, runbookOf('RedisBackupFails')],
+    [
+      backups?.last !== undefined && members.every(({ keys }) => keys === 0),
+      'the release has no keys, and there are backups',
+      RESTORE,
+    ],
+    [
+      backup?.state === 'failed',
+      `the last backup failed: ${backup?.reason}`,
+      runbookOf('RedisBackupFails'),
+    ],
     [
       backup?.state === 'under way' && backup.reason !== undefined,
       `the backup has not succeeded yet: ${backup?.reason}`,

@@ -23,7 +23,12 @@ export interface ReleaseState {
     /** When one last succeeded, in ISO 8601. */
     readonly last?: string;
     /** What that one has reported, while its pod exists. */
-    readonly result?: { readonly file: string; readonly keys: number; readonly bytes: number; readonly seconds: number };
+    readonly result?: {
+      readonly file: string;
+      readonly keys: number;
+      readonly bytes: number;
+      readonly seconds: number;
+    };
     readonly suspended: boolean;
     /** The newest Job. */
     readonly job?: JobState;

@@ -7,7 +7,10 @@ import express from 'express';
 
 const { env } = process;
 const connection = {
-  sentinels: env.REDIS_SENTINELS.split(',').map((at) => ({ host: at.split(':')[0], port: Number(at.split(':')[1]) })),
+  sentinels: env.REDIS_SENTINELS.split(',').map((at) => ({
+    host: at.split(':')[0],
+    port: Number(at.split(':')[1]),
+  })),
   name: env.REDIS_SENTINEL_MASTER,
   username: env.REDIS_USERNAME,
   password: env.REDIS_PASSWORD,
@@ -32,7 +35,9 @@ const serverAdapter = new ExpressAdapter();
 createBullBoard({ queues: [new BullMQAdapter(queue)], serverAdapter });
 const board = express()
   .use(serverAdapter.getRouter())
-  .listen(0, '127.0.0.1', () => console.log(`dashboard at http://127.0.0.1:${board.address().port}`));
+  .listen(0, '127.0.0.1', () =>
+    console.log(`dashboard at http://127.0.0.1:${board.address().port}`),
+  );
 
 for (let n = 1; ; n++) {
   try {

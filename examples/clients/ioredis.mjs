@@ -3,7 +3,10 @@ import { Redis } from 'ioredis';
 
 const { env } = process;
 const redis = new Redis({
-  sentinels: env.REDIS_SENTINELS.split(',').map((at) => ({ host: at.split(':')[0], port: Number(at.split(':')[1]) })),
+  sentinels: env.REDIS_SENTINELS.split(',').map((at) => ({
+    host: at.split(':')[0],
+    port: Number(at.split(':')[1]),
+  })),
   name: env.REDIS_SENTINEL_MASTER,
   username: env.REDIS_USERNAME,
   password: env.REDIS_PASSWORD,

@@ -17,20 +17,34 @@ const shop = new k8s.KubeDeployment(chart, 'shop', {
       metadata: { labels },
       spec: {
         automountServiceAccountToken: false,
-        securityContext: { runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, seccompProfile: { type: 'RuntimeDefault' } },
+        securityContext: {
+          runAsNonRoot: true,
+          runAsUser: 10001,
+          runAsGroup: 10001,
+          seccompProfile: { type: 'RuntimeDefault' },
+        },
         containers: [
           {
             name: 'shop',
             image: 'registry.example.org/shop:1.0',
             ports: [{ name: 'http', containerPort: 8080 }],
             // No probe asks redis, so Kubernetes does not restart the application while the master changes.
-            readinessProbe: { httpGet: { path: '/ready', port: k8s.IntOrString.fromString('http') } },
-            livenessProbe: { httpGet: { path: '/live', port: k8s.IntOrString.fromString('http') }, failureThreshold: 5 },
+            readinessProbe: {
+              httpGet: { path: '/ready', port: k8s.IntOrString.fromString('http') },
+            },
+            livenessProbe: {
+              httpGet: { path: '/live', port: k8s.IntOrString.fromString('http') },
+              failureThreshold: 5,
+            },
             resources: {
               requests: { cpu: quantity('100m'), memory: quantity('128Mi') },
               limits: { memory: quantity('256Mi') },
             },
-            securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
+            securityContext: {
+              allowPrivilegeEscalation: false,
+              readOnlyRootFilesystem: true,
+              capabilities: { drop: ['ALL'] },
+            },
           },
         ],
       },

@@ -19,7 +19,10 @@ new Redis(chart, 'orders', {
     priorityClassName: 'database',
   },
   networkPolicy: {
-    allowFrom: [Peer.pods({ 'orders.example.org/redis-client': 'yes' }), Peer.podsIn('reports', { app: 'nightly' })],
+    allowFrom: [
+      Peer.pods({ 'orders.example.org/redis-client': 'yes' }),
+      Peer.podsIn('reports', { app: 'nightly' }),
+    ],
     allowMetricsFrom: [Peer.podsIn('monitoring', { 'app.kubernetes.io/name': 'prometheus' })],
   },
   redisConfig: { 'notify-keyspace-events': 'Ex' },

@@ -11,7 +11,10 @@ const redis = new Redis(chart, 'redis', {
       { name: 'reports', access: AclAccess.readOnly(), keys: ['order:*'] },
     ],
   }),
-  tls: Tls.certManager({ issuerRef: { name: 'redis-ca' }, clientAuthentication: ClientAuthentication.OPTIONAL }),
+  tls: Tls.certManager({
+    issuerRef: { name: 'redis-ca' },
+    clientAuthentication: ClientAuthentication.OPTIONAL,
+  }),
 });
 
 const quantity = k8s.Quantity.fromString;
@@ -24,19 +27,33 @@ for (const name of ['orders', 'reports']) {
         metadata: { labels: { app: name } },
         spec: {
           automountServiceAccountToken: false,
-          securityContext: { runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, seccompProfile: { type: 'RuntimeDefault' } },
+          securityContext: {
+            runAsNonRoot: true,
+            runAsUser: 10001,
+            runAsGroup: 10001,
+            seccompProfile: { type: 'RuntimeDefault' },
+          },
           containers: [
             {
               name,
               image: `registry.example.org/${name}:1.0`,
               ports: [{ name: 'http', containerPort: 8080 }],
-              readinessProbe: { httpGet: { path: '/ready', port: k8s.IntOrString.fromString('http') } },
-              livenessProbe: { httpGet: { path: '/live', port: k8s.IntOrString.fromString('http') }, failureThreshold: 5 },
+              readinessProbe: {
+                httpGet: { path: '/ready', port: k8s.IntOrString.fromString('http') },
+              },
+              livenessProbe: {
+                httpGet: { path: '/live', port: k8s.IntOrString.fromString('http') },
+                failureThreshold: 5,
+              },
               resources: {
                 requests: { cpu: quantity('100m'), memory: quantity('128Mi') },
                 limits: { memory: quantity('256Mi') },
               },
-              securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
+              securityContext: {
+                allowPrivilegeEscalation: false,
+                readOnlyRootFilesystem: true,
+                capabilities: { drop: ['ALL'] },
+              },
             },
           ],
         },

@@ -18,15 +18,33 @@ const shop = new k8s.KubeDeployment(chart, 'shop', {
       metadata: { labels },
       spec: {
         automountServiceAccountToken: false,
-        securityContext: { runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, seccompProfile: { type: 'RuntimeDefault' } },
+        securityContext: {
+          runAsNonRoot: true,
+          runAsUser: 10001,
+          runAsGroup: 10001,
+          seccompProfile: { type: 'RuntimeDefault' },
+        },
         containers: [
           {
             name: 'shop',
             image: 'registry.example.org/shop:1.0',
-            resources: { requests: { cpu: quantity('100m'), memory: quantity('128Mi') }, limits: { memory: quantity('128Mi') } },
-            securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
-            livenessProbe: { httpGet: { path: '/live', port: k8s.IntOrString.fromNumber(8080) }, failureThreshold: 5 },
-            readinessProbe: { httpGet: { path: '/ready', port: k8s.IntOrString.fromNumber(8080) }, periodSeconds: 5 },
+            resources: {
+              requests: { cpu: quantity('100m'), memory: quantity('128Mi') },
+              limits: { memory: quantity('128Mi') },
+            },
+            securityContext: {
+              allowPrivilegeEscalation: false,
+              readOnlyRootFilesystem: true,
+              capabilities: { drop: ['ALL'] },
+            },
+            livenessProbe: {
+              httpGet: { path: '/live', port: k8s.IntOrString.fromNumber(8080) },
+              failureThreshold: 5,
+            },
+            readinessProbe: {
+              httpGet: { path: '/ready', port: k8s.IntOrString.fromNumber(8080) },
+              periodSeconds: 5,
+            },
           },
         ],
       },

@@ -40,8 +40,19 @@ export const ALIASES: { readonly [struct: string]: { readonly [name: string]: st
     allowFrom: 'networkPolicy.allowFrom',
   },
   // Users write these as in a container spec, and usually mean the container `redis`.
-  ResourcesProps: { memory: 'redis', memoryLimit: 'redis', cpu: 'redis', limits: 'redis', requests: 'redis' },
-  ContainerResources: { memory: 'memoryLimit', cpu: 'cpuRequest', limits: 'memoryLimit', requests: 'cpuRequest' },
+  ResourcesProps: {
+    memory: 'redis',
+    memoryLimit: 'redis',
+    cpu: 'redis',
+    limits: 'redis',
+    requests: 'redis',
+  },
+  ContainerResources: {
+    memory: 'memoryLimit',
+    cpu: 'cpuRequest',
+    limits: 'memoryLimit',
+    requests: 'cpuRequest',
+  },
   PersistentVolumeClaimProps: { storageClass: 'storageClassName' },
   EmptyDirProps: { size: 'sizeLimit' },
 };

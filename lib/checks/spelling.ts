@@ -21,7 +21,10 @@ function distance(one: string, other: string): number {
     const next = [i];
     for (let j = 1; j <= other.length; j += 1) {
       const replaced = row[j - 1] + (one[i - 1] === other[j - 1] ? 0 : 1);
-      const swapped = i > 1 && j > 1 && one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1] ? before[j - 2] + 1 : replaced;
+      const swapped =
+        i > 1 && j > 1 && one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1]
+          ? before[j - 2] + 1
+          : replaced;
       next.push(Math.min(replaced, swapped, row[j] + 1, next[j - 1] + 1));
     }
     before = row;

@@ -23,7 +23,8 @@ export function checkType(type: string, path: string, value: unknown): void {
   else if (type.endsWith('{}')) checkMap(type, path, value);
   else if (type.startsWith("'")) {
     const choices = type.split(' | ');
-    if (typeof value !== 'string' || !choices.includes(`'${value}'`)) refuseChoice(path, value, choices);
+    if (typeof value !== 'string' || !choices.includes(`'${value}'`))
+      refuseChoice(path, value, choices);
   } else if (Object.hasOwn(PLAIN, type)) checkPlain(PLAIN[type], path, value);
   else if (Object.hasOwn(ENUMS, type)) {
     const choices = Object.keys(ENUMS[type]).map((member) => `${type}.${member}`);
@@ -39,8 +40,10 @@ interface Plain {
   fix(value: unknown): string;
 }
 
-const hasMethod = (value: unknown, name: string) => typeof (Object(value) as Given)[name] === 'function';
-const hasValue = (value: unknown) => ['string', 'number'].includes(typeof (Object(value) as Given).value);
+const hasMethod = (value: unknown, name: string) =>
+  typeof (Object(value) as Given)[name] === 'function';
+const hasValue = (value: unknown) =>
+  ['string', 'number'].includes(typeof (Object(value) as Given).value);
 
 const PLAIN: { readonly [type: string]: Plain } = {
   string: {
@@ -48,15 +51,25 @@ const PLAIN: { readonly [type: string]: Plain } = {
     accepts: (value) => typeof value === 'string',
     // Without quotes, the version 8.10 arrives as 8.1, so the fix does not repeat a number with a dot.
     fix: (value) =>
-      ['number', 'boolean'].includes(typeof value) && !/\./.test(String(value)) ? `write it in quotes: '${value}'` : 'write it in quotes',
+      ['number', 'boolean'].includes(typeof value) && !/\./.test(String(value))
+        ? `write it in quotes: '${value}'`
+        : 'write it in quotes',
   },
   boolean: {
     allowed: 'true or false',
     accepts: (value) => typeof value === 'boolean',
     fix: () => 'write true or false, without quotes',
   },
-  number: { allowed: 'a number', accepts: (value) => typeof value === 'number', fix: () => 'write a number, without quotes' },
-  integer: { allowed: 'a whole number', accepts: Number.isSafeInteger, fix: () => 'write a whole number, without quotes' },
+  number: {
+    allowed: 'a number',
+    accepts: (value) => typeof value === 'number',
+    fix: () => 'write a number, without quotes',
+  },
+  integer: {
+    allowed: 'a whole number',
+    accepts: Number.isSafeInteger,
+    fix: () => 'write a whole number, without quotes',
+  },
   'string | number | boolean': {
     allowed: 'a string, a number, true or false',
     accepts: (value) => ['string', 'boolean'].includes(typeof value) || Number.isFinite(value),
@@ -74,18 +87,29 @@ const PLAIN: { readonly [type: string]: Plain } = {
     fix: () => "write it in quotes and with its unit, like '30s' or '24h'",
   },
   // An instance from another copy of the schema works too, for example from cdk8s-plus.
-  Quantity: { allowed: 'a k8s.Quantity', accepts: hasValue, fix: () => "write it like k8s.Quantity.fromString('1Gi')" },
-  IntOrString: { allowed: 'a k8s.IntOrString', accepts: hasValue, fix: () => 'write it like k8s.IntOrString.fromNumber(8080)' },
+  Quantity: {
+    allowed: 'a k8s.Quantity',
+    accepts: hasValue,
+    fix: () => "write it like k8s.Quantity.fromString('1Gi')",
+  },
+  IntOrString: {
+    allowed: 'a k8s.IntOrString',
+    accepts: hasValue,
+    fix: () => 'write it like k8s.IntOrString.fromNumber(8080)',
+  },
 };
 
 function checkPlain({ allowed, accepts, fix }: Plain, path: string, value: unknown): void {
-  if (!accepts(value)) refuse({ prop: path, reason: `must be ${allowed}`, got: value, allowed, fix: fix(value) });
+  if (!accepts(value))
+    refuse({ prop: path, reason: `must be ${allowed}`, got: value, allowed, fix: fix(value) });
 }
 
 /** @param choices as a user writes them: `'Always'`, `AntiAffinity.REQUIRED` */
 function refuseChoice(path: string, value: unknown, choices: readonly string[]): void {
   const near =
-    typeof value === 'string' ? choices.find((choice) => meant(value, [choice.replace(/^\w+\.|'/g, '')]) !== undefined) : undefined;
+    typeof value === 'string'
+      ? choices.find((choice) => meant(value, [choice.replace(/^\w+\.|'/g, '')]) !== undefined)
+      : undefined;
   refuse({
     prop: path,
     reason: 'not one of the choices',
@@ -98,20 +122,38 @@ function refuseChoice(path: string, value: unknown, choices: readonly string[]):
 function checkList(type: string, path: string, value: unknown): void {
   const element = type.slice(0, -2);
   if (!Array.isArray(value)) {
-    const example = element === 'string' && typeof value === 'string' ? `'${value}'` : exampleOf(element);
-    refuse({ prop: path, reason: 'must be a list', got: value, allowed: 'a list', fix: `write it like [${example}]` });
+    const example =
+      element === 'string' && typeof value === 'string' ? `'${value}'` : exampleOf(element);
+    refuse({
+      prop: path,
+      reason: 'must be a list',
+      got: value,
+      allowed: 'a list',
+      fix: `write it like [${example}]`,
+    });
   }
   for (const [index, each] of value.entries()) checkType(element, `${path}[${index}]`, each);
 }
 
 function checkMap(type: string, path: string, value: unknown): void {
-  const given = asObject(path, value, 'an object of keys and values', "write it like { key: 'value' }");
-  for (const [key, each] of Object.entries(given)) checkType(type.slice(0, -2), `${path}['${key}']`, each);
+  const given = asObject(
+    path,
+    value,
+    'an object of keys and values',
+    "write it like { key: 'value' }",
+  );
+  for (const [key, each] of Object.entries(given))
+    checkType(type.slice(0, -2), `${path}['${key}']`, each);
 }
 
 /** Accepts an instance of any class, because an app may have two copies of this package, each with its own classes. */
 function checkInstance(type: string, path: string, value: unknown): void {
-  if (typeof value === 'object' && value !== null && ![undefined, 'Object', 'Array'].includes(value.constructor?.name)) return;
+  if (
+    typeof value === 'object' &&
+    value !== null &&
+    ![undefined, 'Object', 'Array'].includes(value.constructor?.name)
+  )
+    return;
   refuse({
     prop: path,
     reason: `must be a value of the class ${type}`,
@@ -126,10 +168,19 @@ function checkInstance(type: string, path: string, value: unknown): void {
 function checkStruct(struct: string, path: string, value: unknown): void {
   const fields = STRUCTS[struct] ?? K8S_FIELDS[struct];
   const known = Object.keys(fields).join(', ');
-  const fix = typeof value === 'boolean' && 'enabled' in fields ? `write { enabled: ${value} }` : `write it like ${exampleOf(struct)}`;
-  const given = asObject(path === '' ? 'props' : path, value, `an object with the fields ${known}`, fix);
+  const fix =
+    typeof value === 'boolean' && 'enabled' in fields
+      ? `write { enabled: ${value} }`
+      : `write it like ${exampleOf(struct)}`;
+  const given = asObject(
+    path === '' ? 'props' : path,
+    value,
+    `an object with the fields ${known}`,
+    fix,
+  );
   const within = (name: string) => (path === '' ? name : `${path}.${name}`);
-  for (const name of Object.keys(given)) if (!Object.hasOwn(fields, name)) refuseField(struct, within(name), name, given);
+  for (const name of Object.keys(given))
+    if (!Object.hasOwn(fields, name)) refuseField(struct, within(name), name, given);
   for (const [name, written] of Object.entries(fields)) {
     const type = written.replace('!', '');
     if (given[name] !== undefined) checkType(type, within(name), given[name]);
@@ -150,16 +201,24 @@ function refuseField(struct: string, path: string, name: string, given: Given): 
   const fields = STRUCTS[struct] ?? K8S_FIELDS[struct];
   const aliases = ALIASES[struct] ?? {};
   const alias = Object.hasOwn(aliases, name) ? aliases[name] : undefined;
-  const near = alias !== undefined && given[alias.split('.')[0]] === undefined ? alias : meant(name, Object.keys(fields));
+  const near =
+    alias !== undefined && given[alias.split('.')[0]] === undefined
+      ? alias
+      : meant(name, Object.keys(fields));
   // Users wrap `Redis` in classes that have more props, and pass all props on.
   if (struct === 'RedisProps' && near === undefined) return;
-  const otherwise = STRUCTS[struct] ? 'correct the name, or leave the field out' : 'correct the name, or add the field with a JSON patch';
+  const otherwise = STRUCTS[struct]
+    ? 'correct the name, or leave the field out'
+    : 'correct the name, or add the field with a JSON patch';
   refuse({
     prop: path,
     reason: 'unknown field',
     got: name,
     allowed: Object.keys(fields).join(', '),
-    fix: near === undefined ? otherwise : `write ${near}${near === alias && fields[near] ? `: ${exampleOf(fields[near])}` : ''}`,
+    fix:
+      near === undefined
+        ? otherwise
+        : `write ${near}${near === alias && fields[near] ? `: ${exampleOf(fields[near])}` : ''}`,
   });
 }
 
@@ -174,8 +233,17 @@ function exampleOf(type: string): string {
   if (type.endsWith('[]')) return `[${exampleOf(type.slice(0, -2))}]`;
   if (type.endsWith('{}')) return `{ key: ${exampleOf(type.slice(0, -2))} }`;
   if (Object.hasOwn(ENUMS, type)) return `${type}.${Object.keys(ENUMS[type])[0]}`;
-  const needed = Object.entries(STRUCTS[type] ?? K8S_FIELDS[type] ?? {}).filter(([, field]) => field.endsWith('!'));
-  const fields = needed.map(([name, field]) => `${name}: ${EXAMPLES[`${type}.${name}`] ?? exampleOf(field.replace('!', ''))}`);
+  const needed = Object.entries(STRUCTS[type] ?? K8S_FIELDS[type] ?? {}).filter(([, field]) =>
+    field.endsWith('!'),
+  );
+  const fields = needed.map(
+    ([name, field]) =>
+      `${name}: ${EXAMPLES[`${type}.${name}`] ?? exampleOf(field.replace('!', ''))}`,
+  );
   if (fields.length > 0) return `{ ${fields.join(', ')} }`;
-  return EXAMPLES[type] ?? { number: '3', boolean: 'true', Size: "'8Gi'", Duration: "'30s'", string: "'...'" }[type] ?? '{}';
+  return (
+    EXAMPLES[type] ??
+    { number: '3', boolean: 'true', Size: "'8Gi'", Duration: "'30s'", string: "'...'" }[type] ??
+    '{}'
+  );
 }

@@ -14,7 +14,12 @@ export interface UserDirectives {
 }
 
 // Directives that may occur several times: the first argument tells what they set.
-const REPEATABLE = new Set(['client-output-buffer-limit', 'loadmodule', 'rename-command', 'sentinel']);
+const REPEATABLE = new Set([
+  'client-output-buffer-limit',
+  'loadmodule',
+  'rename-command',
+  'sentinel',
+]);
 
 // The control characters: all characters below the blank, and DEL.
 const CONTROL = /[^ -~\u0080-\u{10ffff}]/gu;
@@ -48,9 +53,13 @@ export function splitArguments(text: string): string[] | undefined {
   while (rest !== '') {
     let argument = '';
     while (rest !== '' && !/^\s/.test(rest)) {
-      const match = /^"((?:[^"\\]|\\.)*)"(?=\s|$)|^'((?:\\'|\\(?!')|[^'\\])*)'(?=\s|$)|^[^\s"']/su.exec(rest);
+      const match =
+        /^"((?:[^"\\]|\\.)*)"(?=\s|$)|^'((?:\\'|\\(?!')|[^'\\])*)'(?=\s|$)|^[^\s"']/su.exec(rest);
       if (!match) return undefined;
-      if (match[1] !== undefined) argument += match[1].replace(/\\(x[0-9a-fA-F]{2}|.)/gsu, (_, code: string) => decodeEscape(code));
+      if (match[1] !== undefined)
+        argument += match[1].replace(/\\(x[0-9a-fA-F]{2}|.)/gsu, (_, code: string) =>
+          decodeEscape(code),
+        );
       else if (match[2] !== undefined) argument += match[2].replaceAll("\\'", "'");
       else argument += match[0];
       rest = rest.slice(match[0].length);
@@ -74,12 +83,17 @@ function decodeEscape(code: string): string {
  * @throws if the key is not a valid name, or the value has line breaks, control characters, placeholders or unbalanced
  * quotes
  */
-export function parseDirective(prop: string, key: string, value: string): { directive: Directive; args: string[] } {
+export function parseDirective(
+  prop: string,
+  key: string,
+  value: string,
+): { directive: Directive; args: string[] } {
   const path = `${prop}['${key}']`;
   if ((key + value).search(CONTROL) >= 0) {
     refuse({
       prop: path,
-      reason: 'contains a line break or control character, which would begin another directive or end the file',
+      reason:
+        'contains a line break or control character, which would begin another directive or end the file',
       got: value,
       allowed: 'one line of text',
       fix: 'write each directive under its own key, and control characters as escapes in double quotes',
@@ -101,11 +115,13 @@ export function parseDirective(prop: string, key: string, value: string): { dire
       prop: path,
       reason: 'the key is not a valid name of a directive',
       got: key,
-      allowed: 'letters, digits, dots, dashes and underscores, and optionally the first argument after a blank',
+      allowed:
+        'letters, digits, dots, dashes and underscores, and optionally the first argument after a blank',
       fix: "write it like 'slowlog-max-len' or 'client-output-buffer-limit pubsub'",
     });
   }
-  const all = words.length > 0 && value.trim() === '' ? words.join(' ') : [...words, text].join(' ');
+  const all =
+    words.length > 0 && value.trim() === '' ? words.join(' ') : [...words, text].join(' ');
   const args = splitArguments(all);
   if (!args) {
     refuse({

@@ -1,4 +1,12 @@
-export { type Directive, identity, line, modern, parseLine, splitArguments, type UserDirectives } from './directives';
+export {
+  type Directive,
+  identity,
+  line,
+  modern,
+  parseLine,
+  splitArguments,
+  type UserDirectives,
+} from './directives';
 export { dataStored } from './memory';
 export * from './settings';
 export { userRedisDirectives, userSentinelDirectives } from './user-directives';

@@ -54,7 +54,8 @@ const COPIED = 0.25;
  */
 export function planMemory(inputs: MemoryProps): MemorySettings {
   const available = inputs.limit - (inputs.volumeInMemory ?? 0);
-  const given = inputs.maxmemory === undefined ? undefined : parseBytes('maxmemory', inputs.maxmemory);
+  const given =
+    inputs.maxmemory === undefined ? undefined : parseBytes('maxmemory', inputs.maxmemory);
   const smallest = smallestMaxmemory(inputs);
   if (given !== undefined && given < smallest) refuseMaxmemory(given, inputs);
   const minimalPlan = plan(inputs, given ?? smallest);
@@ -78,7 +79,9 @@ function plan({ backlog, replicaBuffer }: Directives, maxmemory: number): Memory
 }
 
 function smallestMaxmemory({ backlog }: Directives): number {
-  return SMALLEST_DATA + SERVER_USE + Math.ceil((backlog ?? defaultBacklog(0)) / MEBIBYTE) * MEBIBYTE;
+  return (
+    SMALLEST_DATA + SERVER_USE + Math.ceil((backlog ?? defaultBacklog(0)) / MEBIBYTE) * MEBIBYTE
+  );
 }
 
 const BACKLOG = "redisConfig['repl-backlog-size']";
@@ -92,17 +95,25 @@ function refuseMaxmemory(given: number, inputs: MemoryProps): never {
     reason: `leaves too little memory for data: ${formatBytes(SERVER_USE)} for the server and ${formatBytes(backlog)} of backlog count as used memory, so the server would reject nearly every write, or evict a key for it`,
     got: isBacklogTooLarge ? exactBytes(backlog) : exactBytes(given),
     allowed: `${isBacklogTooLarge ? 'with this backlog, a maxmemory of ' : ''}at least ${formatBytes(smallestMaxmemory(inputs))}`,
-    fix: isBacklogTooLarge ? 'lower it, or raise maxmemory' : 'raise it, or leave it out to derive it from the memory limit',
+    fix: isBacklogTooLarge
+      ? 'lower it, or raise maxmemory'
+      : 'raise it, or leave it out to derive it from the memory limit',
     minimum: { maxmemory: formatBytes(smallestMaxmemory(inputs)) },
   });
 }
 
-function refuseLimit(minimalPlan: MemorySettings, inputs: MemoryProps, given: number | undefined): never {
+function refuseLimit(
+  minimalPlan: MemorySettings,
+  inputs: MemoryProps,
+  given: number | undefined,
+): never {
   const { limit, volumeInMemory = 0 } = inputs;
   const { server, beyondBacklog, data, copies } = parts(minimalPlan);
   const needs = [
     `${formatBytes(server)} for the server`,
-    ...(beyondBacklog > 0 ? [`${formatBytes(beyondBacklog)} for the output buffer of a replica beyond the backlog`] : []),
+    ...(beyondBacklog > 0
+      ? [`${formatBytes(beyondBacklog)} for the output buffer of a replica beyond the backlog`]
+      : []),
     `${formatBytes(data)} for a maxmemory of ${formatBytes(minimalPlan.maxmemory)} with ${formatBytes(minimalPlan.backlog)} of backlog`,
     `${formatBytes(copies)} for copied pages while the server writes a file`,
     ...(volumeInMemory > 0 ? [`${formatBytes(volumeInMemory)} for the volume in memory`] : []),
@@ -111,12 +122,17 @@ function refuseLimit(minimalPlan: MemorySettings, inputs: MemoryProps, given: nu
     ...propToBlame(inputs, given),
     reason: `the container would exceed its memory limit: ${needs.join(', ')}`,
     allowed: `a memory limit of at least ${formatBytes(memoryNeeded(minimalPlan) + volumeInMemory)} (it is ${exactBytes(limit)})`,
-    minimum: { 'resources.redis.memoryLimit': formatBytes(memoryNeeded(minimalPlan) + volumeInMemory) },
+    minimum: {
+      'resources.redis.memoryLimit': formatBytes(memoryNeeded(minimalPlan) + volumeInMemory),
+    },
   });
 }
 
 /** The prop without which the plan would fit, or else the limit. */
-function propToBlame(inputs: MemoryProps, given: number | undefined): { prop: string; got: unknown; fix: string } {
+function propToBlame(
+  inputs: MemoryProps,
+  given: number | undefined,
+): { prop: string; got: unknown; fix: string } {
   const { limit, volumeInMemory = 0, backlog, replicaBuffer } = inputs;
   const fits = (directives: Directives, maxmemory = smallestMaxmemory(directives)) =>
     memoryNeeded(plan(directives, maxmemory)) + volumeInMemory <= limit;
@@ -126,7 +142,11 @@ function propToBlame(inputs: MemoryProps, given: number | undefined): { prop: st
   if (replicaBuffer !== undefined && fits({ backlog }, given))
     return { prop: REPLICA_BUFFER, got: exactBytes(replicaBuffer), fix: `lower it, or ${fix}` };
   if (given !== undefined && fits({ backlog, replicaBuffer }))
-    return { prop: 'maxmemory', got: exactBytes(given), fix: `${fix}, or leave maxmemory out to derive it from the memory limit` };
+    return {
+      prop: 'maxmemory',
+      got: exactBytes(given),
+      fix: `${fix}, or leave maxmemory out to derive it from the memory limit`,
+    };
   return { prop: 'resources.redis.memoryLimit', got: exactBytes(limit), fix };
 }
 

@@ -1,12 +1,15 @@
 import { refuse } from '../refusal';
 import type { Directive } from './directives';
 
-const IDENTITY = 'a member announces the address of its own Service, which it looks up at its start';
+const IDENTITY =
+  'a member announces the address of its own Service, which it looks up at its start';
 const ROLE = 'the sentinels decide which member is master';
 const PASSWORDS = 'passwords come from a Secret and are never written to a ConfigMap';
-const PLACE = 'the data has fixed names on the volume: with another name, an installed release would start empty';
+const PLACE =
+  'the data has fixed names on the volume: with another name, an installed release would start empty';
 const PROCESS = 'the process runs in the foreground of a container and logs to its standard output';
-const VERSION = 'the value depends on the version: on some versions, it makes Sentinel list replicas that do not exist';
+const VERSION =
+  'the value depends on the version: on some versions, it makes Sentinel list replicas that do not exist';
 const STOP = 'the grace period depends on it, and a server that stops must wait for its replicas';
 
 // Directives of redis.conf that the release sets, each with the reason and the fix.
@@ -20,26 +23,50 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
   ['appendfilename', [PLACE, 'leave it out']],
   ['appenddirname', [PLACE, 'leave it out']],
   ['replicaof', [ROLE, 'leave it out']],
-  ['replica-priority', [`${ROLE}, and the priority is 0 until a replica has been in sync once`, 'leave it out']],
-  ['replica-read-only', ['a write to a replica is lost at its next synchronization', 'write to the master']],
+  [
+    'replica-priority',
+    [`${ROLE}, and the priority is 0 until a replica has been in sync once`, 'leave it out'],
+  ],
+  [
+    'replica-read-only',
+    ['a write to a replica is lost at its next synchronization', 'write to the master'],
+  ],
   ['replica-announce-ip', [IDENTITY, 'leave it out']],
   ['replica-announce-port', [IDENTITY, 'leave it out']],
-  ['replica-announced', ['Sentinel would not see the replica and could not promote it', 'leave it out']],
+  [
+    'replica-announced',
+    ['Sentinel would not see the replica and could not promote it', 'leave it out'],
+  ],
   ['masterauth', [PASSWORDS, 'use the prop auth']],
   ['masteruser', [PASSWORDS, 'use the prop auth']],
   ['requirepass', [PASSWORDS, 'use the prop auth']],
   ['user', [PASSWORDS, 'use the prop auth']],
   ['aclfile', [PASSWORDS, 'use the prop auth']],
-  ['include', ['a change of the included file would not restart the pods', 'write the directives into redisConfig']],
+  [
+    'include',
+    [
+      'a change of the included file would not restart the pods',
+      'write the directives into redisConfig',
+    ],
+  ],
   ['sentinel', ['redis and Sentinel have separate files', 'use the prop sentinelConfig']],
   ['daemonize', [PROCESS, 'leave it out']],
   ['supervised', [PROCESS, 'leave it out']],
   ['pidfile', [PROCESS, 'leave it out']],
   ['logfile', [PROCESS, 'leave it out']],
-  ['maxmemory', ['it depends on the memory limit and on the size of the volume', 'use the prop maxmemory']],
+  [
+    'maxmemory',
+    ['it depends on the memory limit and on the size of the volume', 'use the prop maxmemory'],
+  ],
   ['maxmemory-policy', ['it has a prop of its own', 'use the prop maxmemoryPolicy']],
-  ['min-replicas-to-write', ['it depends on the number of members', 'use the prop failover.minReplicasToWrite']],
-  ['min-replicas-max-lag', ['it must be below down-after', 'use the prop failover.minReplicasMaxLag']],
+  [
+    'min-replicas-to-write',
+    ['it depends on the number of members', 'use the prop failover.minReplicasToWrite'],
+  ],
+  [
+    'min-replicas-max-lag',
+    ['it must be below down-after', 'use the prop failover.minReplicasMaxLag'],
+  ],
   ['shutdown-timeout', [STOP, 'leave it out']],
   ['shutdown-on-sigterm', [STOP, 'leave it out']],
   ['shutdown-on-sigint', [STOP, 'leave it out']],
@@ -47,7 +74,10 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
   ['dual-channel-replication-enabled', [VERSION, 'leave it out']],
   [
     'repl-diskless-load',
-    ['a replica keeps its data until the new copy is complete, and swapdb would need memory for both', 'leave it out'],
+    [
+      'a replica keeps its data until the new copy is complete, and swapdb would need memory for both',
+      'leave it out',
+    ],
   ],
 ]);
 
@@ -55,18 +85,27 @@ const MASTER = 'a release has one master, whose name and quorum are props';
 // Directives of sentinel.conf that the release sets. The directives of redis.conf above are refused there too.
 const SENTINEL = new Map<string, [reason: string, fix: string]>([
   ['monitor', [MASTER, 'use the props masterName and failover.quorum']],
-  ['down-after-milliseconds', ['each member waits a little longer than the previous one', 'use the prop failover.downAfter']],
+  [
+    'down-after-milliseconds',
+    ['each member waits a little longer than the previous one', 'use the prop failover.downAfter'],
+  ],
   ['failover-timeout', ['it must be at least down-after', 'use the prop failover.timeout']],
   ['auth-pass', [PASSWORDS, 'use the prop auth']],
   ['auth-user', [PASSWORDS, 'use the prop auth']],
   ['sentinel-pass', [PASSWORDS, 'use the prop auth']],
   ['sentinel-user', [PASSWORDS, 'use the prop auth']],
-  ['myid', ['all members have the same file, and each sentinel needs an id of its own', 'leave it out']],
+  [
+    'myid',
+    ['all members have the same file, and each sentinel needs an id of its own', 'leave it out'],
+  ],
   ['announce-ip', [IDENTITY, 'leave it out']],
   ['announce-port', [IDENTITY, 'leave it out']],
   ['announce-hostnames', ['with host names, a failover would depend on DNS', 'leave it out']],
   ['resolve-hostnames', ['with host names, a failover would depend on DNS', 'leave it out']],
-  ['deny-scripts-reconfig', ['a client with the password could run programs in the pod', 'leave it out']],
+  [
+    'deny-scripts-reconfig',
+    ['a client with the password could run programs in the pod', 'leave it out'],
+  ],
   ['rename-command', ['redis keeps the names of all commands that Sentinel sends', 'leave it out']],
   ['config-epoch', ['Sentinel counts its elections itself', 'leave it out']],
   ['leader-epoch', ['Sentinel counts its elections itself', 'leave it out']],
@@ -76,7 +115,12 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
 ]);
 
 // Directives about the master that a user may set, as `sentinel <directive>`.
-export const OF_MASTER = ['client-reconfig-script', 'master-reboot-down-after-period', 'notification-script', 'parallel-syncs'];
+export const OF_MASTER = [
+  'client-reconfig-script',
+  'master-reboot-down-after-period',
+  'notification-script',
+  'parallel-syncs',
+];
 
 // The commands that Sentinel, the replicas and lib/runtime send (sentinel.c, replication.c).
 const NEEDED_COMMANDS = [
@@ -104,11 +148,19 @@ const NEEDED_COMMANDS = [
  *
  * @throws with the reason and the prop to use instead
  */
-export function refuseReservedByRedis(key: string, value: string, directive: Directive, args: string[]): void {
+export function refuseReservedByRedis(
+  key: string,
+  value: string,
+  directive: Directive,
+  args: string[],
+): void {
   const path = `redisConfig['${key}']`;
   refuseFamilies(path, value, directive.name);
   refuseIfReserved(path, value, REDIS.get(directive.name));
-  if (directive.name === 'rename-command' && NEEDED_COMMANDS.includes((args[0] ?? '').toLowerCase())) {
+  if (
+    directive.name === 'rename-command' &&
+    NEEDED_COMMANDS.includes((args[0] ?? '').toLowerCase())
+  ) {
     refuse({
       prop: path,
       reason: 'the release needs this command: Sentinel, the replicas or its scripts send it',
@@ -124,11 +176,19 @@ export function refuseReservedByRedis(key: string, value: string, directive: Dir
  *
  * @throws with the reason and the prop to use instead
  */
-export function refuseReservedBySentinel(key: string, value: string, { name, ofMaster }: { name: string; ofMaster: boolean }): void {
+export function refuseReservedBySentinel(
+  key: string,
+  value: string,
+  { name, ofMaster }: { name: string; ofMaster: boolean },
+): void {
   const path = `sentinelConfig['${key}']`;
   if (!ofMaster) refuseFamilies(path, value, name);
   // A server does not start with a directive of Sentinel that lacks the word `sentinel`.
-  refuseIfReserved(path, value, ofMaster ? SENTINEL.get(name) : (REDIS.get(name) ?? SENTINEL.get(name)));
+  refuseIfReserved(
+    path,
+    value,
+    ofMaster ? SENTINEL.get(name) : (REDIS.get(name) ?? SENTINEL.get(name)),
+  );
   if (ofMaster || !OF_MASTER.includes(name)) return;
   refuse({
     prop: path,
@@ -140,11 +200,20 @@ export function refuseReservedBySentinel(key: string, value: string, { name, ofM
 }
 
 function refuseFamilies(path: string, value: string, name: string): void {
-  if (name.startsWith('tls-')) refuseIfReserved(path, value, ['every script and client needs the certificates too', 'use the prop tls']);
-  if (name.startsWith('cluster-')) refuseIfReserved(path, value, ['cluster mode and Sentinel exclude each other', 'leave it out']);
+  if (name.startsWith('tls-'))
+    refuseIfReserved(path, value, [
+      'every script and client needs the certificates too',
+      'use the prop tls',
+    ]);
+  if (name.startsWith('cluster-'))
+    refuseIfReserved(path, value, ['cluster mode and Sentinel exclude each other', 'leave it out']);
 }
 
-function refuseIfReserved(path: string, value: string, reserved: [reason: string, fix: string] | undefined): void {
+function refuseIfReserved(
+  path: string,
+  value: string,
+  reserved: [reason: string, fix: string] | undefined,
+): void {
   if (!reserved) return;
   const [reason, fix] = reserved;
   refuse({

@@ -59,7 +59,9 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
 }
 
 function argumentsOf(directives: Directive[], name: string): string[][] {
-  return directives.filter((directive) => directive.name === name).map((directive) => splitArguments(directive.text) ?? []);
+  return directives
+    .filter((directive) => directive.name === name)
+    .map((directive) => splitArguments(directive.text) ?? []);
 }
 
 function memoryPlan(inputs: ServerProps, directives: Directive[]): MemorySettings {
@@ -77,8 +79,12 @@ function memoryPlan(inputs: ServerProps, directives: Directive[]): MemorySetting
     const rewrites = defaultRewrites(plan);
     const chosen = inputs.maxmemory === undefined ? 'resources.redis.memoryLimit' : 'maxmemory';
     checkVolume(inputs.hasStorageProp ? 'storage' : chosen, inputs.volumeSize, plan, {
-      percentage: percentage ? parsePercentage("redisConfig['auto-aof-rewrite-percentage']", percentage[0] ?? '') : rewrites.percentage,
-      minSize: minSize ? parseRedisSize("redisConfig['auto-aof-rewrite-min-size']", minSize[0] ?? '') : rewrites.minSize,
+      percentage: percentage
+        ? parsePercentage("redisConfig['auto-aof-rewrite-percentage']", percentage[0] ?? '')
+        : rewrites.percentage,
+      minSize: minSize
+        ? parseRedisSize("redisConfig['auto-aof-rewrite-min-size']", minSize[0] ?? '')
+        : rewrites.minSize,
     });
   }
   return plan;

@@ -1,5 +1,12 @@
 import { refuse } from '../refusal';
-import { checkOnce, type Directive, identity, parseDirective, type UserDirectives, written } from './directives';
+import {
+  checkOnce,
+  type Directive,
+  identity,
+  parseDirective,
+  type UserDirectives,
+  written,
+} from './directives';
 import { refuseMisspelled } from './known';
 import { OF_MASTER, refuseReservedByRedis, refuseReservedBySentinel } from './reserved';
 
@@ -31,10 +38,16 @@ export function userSentinelDirectives(props: UserDirectives, masterName = 'redi
     const value = written(given);
     const ofMaster = /^\s*sentinel\s/i.test(key);
     checkKey(key, value);
-    const { directive: parsed } = parseDirective('sentinelConfig', ofMaster ? key.trim().slice('sentinel'.length) : key, value);
+    const { directive: parsed } = parseDirective(
+      'sentinelConfig',
+      ofMaster ? key.trim().slice('sentinel'.length) : key,
+      value,
+    );
     refuseReservedBySentinel(key, value, { name: parsed.name, ofMaster });
     refuseMisspelled(`sentinelConfig['${key}']`, parsed.name, ofMaster ? OF_MASTER : undefined);
-    const directive = ofMaster ? { name: 'sentinel', text: `${parsed.name} ${masterName} ${parsed.text}` } : parsed;
+    const directive = ofMaster
+      ? { name: 'sentinel', text: `${parsed.name} ${masterName} ${parsed.text}` }
+      : parsed;
     return { key, value, directive, setting: identity(directive) };
   });
   checkOnce('sentinelConfig', found);
@@ -47,7 +60,8 @@ function checkKey(key: string, value: string): void {
   if (words[0]?.toLowerCase() === 'sentinel' ? words.length === 2 : words.length === 1) return;
   refuse({
     prop: `sentinelConfig['${key}']`,
-    reason: 'the key must be the name of a directive alone, because the release adds the name of the master',
+    reason:
+      'the key must be the name of a directive alone, because the release adds the name of the master',
     got: value,
     allowed: "'<directive>', or 'sentinel <directive>' for a directive about the master",
     fix: "write it like { loglevel: 'verbose' } or { 'sentinel master-reboot-down-after-period': '0' }",

@@ -35,12 +35,18 @@ export function checkPolicy(policy: string): string {
  */
 export function parseRedisSize(prop: string, text: string): number {
   const match = /^(\d+)(b|k|kb|m|mb|g|gb)?$/i.exec(text);
-  const factor = { b: 1, k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 }[match?.[2]?.toLowerCase() ?? 'b'] ?? 1;
+  const factor =
+    { b: 1, k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 }[
+      match?.[2]?.toLowerCase() ?? 'b'
+    ] ?? 1;
   const bytes = match ? Number(match[1]) * factor : 0;
   if (bytes > 0 && Number.isSafeInteger(bytes)) return bytes;
   return refuse({
     prop,
-    reason: match && bytes === 0 ? 'must be above 0, because the memory plan of the release includes it' : 'not a valid size',
+    reason:
+      match && bytes === 0
+        ? 'must be above 0, because the memory plan of the release includes it'
+        : 'not a valid size',
     got: text,
     allowed: 'a number above 0 with one of the units b, k, kb, m, mb, g, gb',
     fix: "write it like '64mb', or leave it out to use the default",
@@ -64,7 +70,8 @@ export function replicaBufferLimit(limits: string[][]): number | undefined {
         fix: "write it like { 'client-output-buffer-limit pubsub': '64mb 16mb 60' }",
       });
     }
-    if (/^(replica|slave)$/i.test(kind ?? '')) return parseRedisSize("redisConfig['client-output-buffer-limit replica']", hard ?? '');
+    if (/^(replica|slave)$/i.test(kind ?? ''))
+      return parseRedisSize("redisConfig['client-output-buffer-limit replica']", hard ?? '');
   }
   return undefined;
 }

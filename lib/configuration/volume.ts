@@ -27,7 +27,10 @@ export function defaultRewrites(memory: MemorySettings): Rewrites {
  * writes. It grows by the percentage, and stays until the next new file is complete: (1 + percentage + 1) x (data +
  * writes), which is five times maxmemory.
  */
-export function volumeNeeded(memory: Pick<MemorySettings, 'maxmemory'>, { percentage, minSize }: Rewrites): number {
+export function volumeNeeded(
+  memory: Pick<MemorySettings, 'maxmemory'>,
+  { percentage, minSize }: Rewrites,
+): number {
   const newFile = memory.maxmemory + Math.max(memory.maxmemory, LEAST_WRITTEN);
   return Math.ceil(Math.max((1 + percentage / 100) * newFile, minSize) + newFile);
 }
@@ -38,7 +41,12 @@ export function volumeNeeded(memory: Pick<MemorySettings, 'maxmemory'>, { percen
  * @param prop the prop that the user has chosen: the volume, or else what makes the default volume too small
  * @throws if the volume is too small, or the server never rewrites the file
  */
-export function checkVolume(prop: string, size: number, memory: MemorySettings, rewrites: Rewrites): void {
+export function checkVolume(
+  prop: string,
+  size: number,
+  memory: MemorySettings,
+  rewrites: Rewrites,
+): void {
   if (rewrites.percentage === 0) {
     refuse({
       prop: "redisConfig['auto-aof-rewrite-percentage']",
@@ -51,7 +59,8 @@ export function checkVolume(prop: string, size: number, memory: MemorySettings, 
   const needed = volumeNeeded(memory, rewrites);
   if (size >= needed) return;
   const fitting = largestThatFits(size, rewrites);
-  const larger = needed > 1024 * MEBIBYTE ? `${Math.ceil(needed / 1024 / MEBIBYTE)}Gi` : formatBytes(needed);
+  const larger =
+    needed > 1024 * MEBIBYTE ? `${Math.ceil(needed / 1024 / MEBIBYTE)}Gi` : formatBytes(needed);
   refuse({
     prop,
     reason: `the ${prop === 'storage' ? '' : 'default '}volume is too small for the append-only file, its successor during a rewrite, and the writes of that time: redis rejects writes when the volume is full`,
@@ -67,6 +76,12 @@ export function checkVolume(prop: string, size: number, memory: MemorySettings, 
  */
 function largestThatFits(size: number, rewrites: Rewrites): number {
   const newFile = Math.min(size / (2 + rewrites.percentage / 100), size - rewrites.minSize);
-  const estimate = Math.floor((newFile >= 2 * LEAST_WRITTEN ? newFile / 2 : newFile - LEAST_WRITTEN) / MEBIBYTE);
-  return [estimate + 1, estimate].find((each) => volumeNeeded({ maxmemory: each * MEBIBYTE }, rewrites) <= size) ?? estimate - 1;
+  const estimate = Math.floor(
+    (newFile >= 2 * LEAST_WRITTEN ? newFile / 2 : newFile - LEAST_WRITTEN) / MEBIBYTE,
+  );
+  return (
+    [estimate + 1, estimate].find(
+      (each) => volumeNeeded({ maxmemory: each * MEBIBYTE }, rewrites) <= size,
+    ) ?? estimate - 1
+  );
 }

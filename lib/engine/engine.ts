@@ -62,7 +62,11 @@ export class Engine {
    * new Redis(chart, 'redis', { engine: Engine.valkey('9.1') });
    */
   public static valkey(version: string, digest?: string): Engine {
-    return new Engine({ image: officialImage('valkey', version, digest), family: 'valkey', version });
+    return new Engine({
+      image: officialImage('valkey', version, digest),
+      family: 'valkey',
+      version,
+    });
   }
 
   /**
@@ -143,7 +147,9 @@ export class Engine {
     if (fixedIn !== undefined && (patch === undefined || patch >= fixedIn)) return undefined;
     return {
       ...VULNERABILITIES[family],
-      fixed: linesOf(family).flatMap((each) => (each.fixedIn ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [])),
+      fixed: linesOf(family).flatMap((each) =>
+        each.fixedIn ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [],
+      ),
       fixedHere: fixedIn === undefined ? undefined : `${major}.${minor}.${fixedIn}`,
       ended: line.support === 'ended',
     };
@@ -178,7 +184,11 @@ export class Engine {
   }
 
   private has({ family, from, before }: EngineFeature): boolean {
-    return family === this.family && !isOlder(this.parsed, from) && (before === undefined || isOlder(this.parsed, before));
+    return (
+      family === this.family &&
+      !isOlder(this.parsed, from) &&
+      (before === undefined || isOlder(this.parsed, before))
+    );
   }
 
   /**
@@ -189,7 +199,9 @@ export class Engine {
     const { major, minor } = this.parsed;
     const lines = linesOf(this.family);
     const newest = lines[lines.length - 1];
-    const line = [...lines].reverse().find((each) => !isOlder(this.parsed, [each.major, each.minor])) ?? lines[0];
+    const line =
+      [...lines].reverse().find((each) => !isOlder(this.parsed, [each.major, each.minor])) ??
+      lines[0];
     return { line, newer: line === newest && (newest.major !== major || newest.minor !== minor) };
   }
 }
@@ -205,7 +217,10 @@ function linesOf(family: string): EngineLine[] {
   return LINES.filter((each) => each.family === family);
 }
 
-function isOlder({ major, minor }: Version, [thanMajor, thanMinor]: readonly [number, number]): boolean {
+function isOlder(
+  { major, minor }: Version,
+  [thanMajor, thanMinor]: readonly [number, number],
+): boolean {
   return major < thanMajor || (major === thanMajor && minor < thanMinor);
 }
 
@@ -220,9 +235,16 @@ function parseVersion(family: string, version: string): Version {
       fix: 'name the server that the image is compatible with',
     });
   }
-  const match = /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$/.exec(version);
+  const match =
+    /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$/.exec(
+      version,
+    );
   const [, major, minor, patch] = match ?? [];
-  const parsed = { major: Number(major), minor: Number(minor), patch: patch === undefined ? undefined : Number(patch) };
+  const parsed = {
+    major: Number(major),
+    minor: Number(minor),
+    patch: patch === undefined ? undefined : Number(patch),
+  };
   if (match && !isOlder(parsed, oldest.from)) return parsed;
   return refuse({
     prop: 'engine.version',

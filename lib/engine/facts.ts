@@ -26,9 +26,17 @@ export interface EngineLine {
 }
 
 /** The vulnerability of all versions before `fixedIn`. Only servers with TLS are affected. */
-export const VULNERABILITIES: { readonly [family: string]: { readonly name: string; readonly problem: string } } = {
-  redis: { name: 'CVE-2026-81934', problem: 'with TLS, a client that reaches a port may run code in the server' },
-  valkey: { name: 'CVE-2026-56684', problem: 'with TLS, an authenticated client may run code in the server' },
+export const VULNERABILITIES: {
+  readonly [family: string]: { readonly name: string; readonly problem: string };
+} = {
+  redis: {
+    name: 'CVE-2026-81934',
+    problem: 'with TLS, a client that reaches a port may run code in the server',
+  },
+  valkey: {
+    name: 'CVE-2026-56684',
+    problem: 'with TLS, an authenticated client may run code in the server',
+  },
 };
 
 /** The known vulnerability of a version. */

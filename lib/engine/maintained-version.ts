@@ -10,7 +10,10 @@ import { LINES } from './facts';
 export function maintainedVersion(family: string, version: string): string {
   const [major, minor, patch = Number.POSITIVE_INFINITY] = version.split('.').map(Number);
   const line = LINES.find(
-    (each) => each.family === family && each.fixedIn !== undefined && (each.major > major || (each.major === major && each.minor >= minor)),
+    (each) =>
+      each.family === family &&
+      each.fixedIn !== undefined &&
+      (each.major > major || (each.major === major && each.minor >= minor)),
   );
   const isItself = line === undefined || (line.major === major && line.minor === minor);
   return isItself && patch >= (line?.fixedIn ?? 0) ? version : `${line?.major}.${line?.minor}`;

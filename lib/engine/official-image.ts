@@ -3,10 +3,16 @@ import { imageDigest } from '../kubernetes';
 import { refuse } from '../refusal';
 import { type EngineLine, LINES } from './facts';
 
-const REPOSITORIES: { readonly [family: string]: string } = { redis: 'docker.io/library/redis', valkey: 'docker.io/valkey/valkey' };
+const REPOSITORIES: { readonly [family: string]: string } = {
+  redis: 'docker.io/library/redis',
+  valkey: 'docker.io/valkey/valkey',
+};
 
 /** What refusals and warnings propose for each family. */
-export const PROPOSED: { readonly [family: string]: string } = { redis: "Engine.redis('8.6')", valkey: "Engine.valkey('9.1')" };
+export const PROPOSED: { readonly [family: string]: string } = {
+  redis: "Engine.redis('8.6')",
+  valkey: "Engine.valkey('9.1')",
+};
 
 /**
  * The official image of a server.
@@ -26,9 +32,15 @@ export function officialImage(family: string, tag: string, digest: string | unde
 /** Refuses a version that was never released. It is often a version of the other family. */
 function checkReleased(family: string, major: number, minor: number): void {
   const lines = LINES.filter((line) => line.family === family);
-  const isNewer = (line: EngineLine) => line.major > major || (line.major === major && line.minor > minor);
+  const isNewer = (line: EngineLine) =>
+    line.major > major || (line.major === major && line.minor > minor);
   // The engine itself refuses a version that is older than all lines.
-  if (isNewer(lines[0]) || !lines.some(isNewer) || lines.some((line) => line.major === major && line.minor === minor)) return;
+  if (
+    isNewer(lines[0]) ||
+    !lines.some(isNewer) ||
+    lines.some((line) => line.major === major && line.minor === minor)
+  )
+    return;
   refuse({
     prop: 'engine.version',
     reason: `there is no ${family} ${major}.${minor}, and so no image`,

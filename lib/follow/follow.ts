@@ -24,7 +24,11 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
  *
  * @throws if only the source or only the release has TLS, or the source has a username
  */
-export function resolveFollow(release: Release, encryption: EncryptionSettings, { _settings: source }: Source): FollowSettings {
+export function resolveFollow(
+  release: Release,
+  encryption: EncryptionSettings,
+  { _settings: source }: Source,
+): FollowSettings {
   const { tls = false, username } = source;
   if (tls !== encryption.enabled)
     refuse({
@@ -38,7 +42,8 @@ export function resolveFollow(release: Release, encryption: EncryptionSettings, 
   if (username !== undefined)
     refuse({
       prop: 'follow.username',
-      reason: 'the release has no user of this name that may replicate, so the old server could not follow it',
+      reason:
+        'the release has no user of this name that may replicate, so the old server could not follow it',
       got: username,
       allowed: 'no username: the user default',
       fix: 'give the password of the user default, or copy the data: docs/how-to/copy-data.md',
@@ -48,7 +53,14 @@ export function resolveFollow(release: Release, encryption: EncryptionSettings, 
     standby: source.standby ?? false,
     part: {
       volumes: secret && [
-        { name: MOUNT.name, secret: { secretName: secret.name, defaultMode: 0o440, items: [{ key: secret.key, path: 'password' }] } },
+        {
+          name: MOUNT.name,
+          secret: {
+            secretName: secret.name,
+            defaultMode: 0o440,
+            items: [{ key: secret.key, path: 'password' }],
+          },
+        },
       ],
       redisMounts: secret && [MOUNT],
     },
@@ -56,14 +68,19 @@ export function resolveFollow(release: Release, encryption: EncryptionSettings, 
       README: readme(source),
       'source.env': sourceEnv(source, encryption),
       ...Object.fromEntries(
-        [...SCRIPTS, ...(source.standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map((name) => [
-          name,
-          textFile(__dirname, name),
-        ]),
+        [...SCRIPTS, ...(source.standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map(
+          (name) => [name, textFile(__dirname, name)],
+        ),
       ),
     },
     // The proxy of a release in the same cluster has its replicas on a port of their own.
-    ports: [...new Set([source.port, release.redisPort, ...(source.standby ? [release.proxyReplicasPort] : [])])],
+    ports: [
+      ...new Set([
+        source.port,
+        release.redisPort,
+        ...(source.standby ? [release.proxyReplicasPort] : []),
+      ]),
+    ],
   };
 }
 
@@ -72,10 +89,14 @@ export function resolveFollow(release: Release, encryption: EncryptionSettings, 
  * release follows may have Services with the same names, which clients need until the takeover, and alerts of its own.
  */
 export function withholdServices({ node }: Construct, { standby }: FollowSettings): void {
-  for (const id of ['ClientService', ...(standby ? [] : ['HeadlessService', 'MetricsService', 'ServiceMonitor', 'Alerts'])])
+  for (const id of [
+    'ClientService',
+    ...(standby ? [] : ['HeadlessService', 'MetricsService', 'ServiceMonitor', 'Alerts']),
+  ])
     node.tryRemoveChild(id);
   const proxy = node.tryFindChild('Proxy')?.node;
-  for (const { node: each } of proxy?.children ?? []) if (each.id.endsWith('Service')) proxy?.tryRemoveChild(each.id);
+  for (const { node: each } of proxy?.children ?? [])
+    if (each.id.endsWith('Service')) proxy?.tryRemoveChild(each.id);
 }
 
 const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
@@ -83,7 +104,9 @@ const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
 /** The first file of the ConfigMap: what happens in the pods while they follow. It replaces the usual README. */
 function readme({ hosts, masterName, standby }: SourceSettings): string {
   const source =
-    masterName === undefined ? `the server at ${hosts[0]}` : `the master ${masterName} that the sentinels at ${hosts.join(', ')} name`;
+    masterName === undefined
+      ? `the server at ${hosts[0]}`
+      : `the master ${masterName} that the sentinels at ${hosts.join(', ')} name`;
   return `This release follows ${source}, and has no master of its own.
 
 follow-redis.sh     starts each redis as a replica of that server

@@ -69,7 +69,12 @@ export class Source {
   public static redis(props: RedisSourceProps): Source {
     checkType('RedisSourceProps', 'source', props);
     const { host, port = 6379, standby, ...login } = props;
-    return new Source({ ...checked(login), standby, hosts: [hostName('source.host', host)], port: portNumber(port) });
+    return new Source({
+      ...checked(login),
+      standby,
+      hosts: [hostName('source.host', host)],
+      port: portNumber(port),
+    });
   }
 
   /**
@@ -126,7 +131,11 @@ function checked({ username, passwordSecret, tls }: SourceProps): SourceProps {
   if (passwordSecret === undefined) return { username, tls };
   const { name, key } = passwordSecret;
   objectName('source.passwordSecret.name', name);
-  return { username, tls, passwordSecret: { name, key: secretKey('source.passwordSecret.key', key) } };
+  return {
+    username,
+    tls,
+    passwordSecret: { name, key: secretKey('source.passwordSecret.key', key) },
+  };
 }
 
 function hostName(prop: string, host: string): string {
@@ -140,4 +149,5 @@ function hostName(prop: string, host: string): string {
   });
 }
 
-const portNumber = (port: number) => wholeNumber('source.port', port, { minimum: 1, maximum: 65535 });
+const portNumber = (port: number) =>
+  wholeNumber('source.port', port, { minimum: 1, maximum: 65535 });

@@ -9,23 +9,36 @@ import type { BackupProps } from './job-props';
 import { checkUrl } from './store';
 import { rclone, serverAndFile } from './store-job';
 
-const NAMESPACE: k8s.EnvVar = { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } };
+const NAMESPACE: k8s.EnvVar = {
+  name: 'NAMESPACE',
+  valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } },
+};
 
 /**
  * Defines the CronJob that makes backups, its ConfigMap and its NetworkPolicy.
  *
  * @throws if the release has backups already, or a prop is invalid
  */
-export function backupJob(scope: Construct, release: Release, inputs: JobSettings, props: BackupProps): ApiObject {
+export function backupJob(
+  scope: Construct,
+  release: Release,
+  inputs: JobSettings,
+  props: BackupProps,
+): ApiObject {
   checkType('BackupProps', 'backup', props);
   const { schedule, to, keep = 14, pushgateway } = props;
-  if (pushgateway !== undefined) checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
-  if (!/^(\S+ ){4}\S+$/.test(schedule) && !/^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/.test(schedule))
+  if (pushgateway !== undefined)
+    checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
+  if (
+    !/^(\S+ ){4}\S+$/.test(schedule) &&
+    !/^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/.test(schedule)
+  )
     refuse({
       prop: 'backup.schedule',
       reason: 'not a schedule of a CronJob',
       got: schedule,
-      allowed: 'minute, hour, day of the month, month and day of the week, with a blank between them',
+      allowed:
+        'minute, hour, day of the month, month and day of the week, with a blank between them',
       fix: "write it like '0 2 * * *', which is every night at two",
     });
   return jobObjects(scope, release, inputs, {
@@ -38,7 +51,12 @@ export function backupJob(scope: Construct, release: Release, inputs: JobSetting
     spec: { backoffLimit: 2, activeDeadlineSeconds: 6 * 3600 },
     after: [
       rclone(release, inputs, 'upload', to, props.image, [
-        { name: 'KEEP', value: String(wholeNumber('backup.keep', keep, { minimum: 1, below: 'no backup would stay' })) },
+        {
+          name: 'KEEP',
+          value: String(
+            wholeNumber('backup.keep', keep, { minimum: 1, below: 'no backup would stay' }),
+          ),
+        },
         { name: 'RELEASE', value: release.name },
         ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }, NAMESPACE] : []),
       ]),

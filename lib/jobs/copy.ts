@@ -18,7 +18,12 @@ const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source
  * @returns the Job
  * @throws if the release has a copy already, a prop is invalid, or the release has no master yet
  */
-export function copyJob(scope: Construct, release: Release, inputs: JobSettings, props: CopyProps): ApiObject {
+export function copyJob(
+  scope: Construct,
+  release: Release,
+  inputs: JobSettings,
+  props: CopyProps,
+): ApiObject {
   checkType('CopyProps', 'copy', props);
   const source = props.from._settings;
   const { authoritySecret } = props;
@@ -34,13 +39,19 @@ export function copyJob(scope: Construct, release: Release, inputs: JobSettings,
     ...(source.passwordSecret ? [{ ...source.passwordSecret, path: 'password' }] : []),
     ...(authoritySecret ? [{ ...authoritySecret, path: 'ca.crt' }] : []),
   ];
-  const sources = secrets.map(({ name, key, path }) => ({ secret: { name, items: [{ key, path }] } }));
+  const sources = secrets.map(({ name, key, path }) => ({
+    secret: { name, items: [{ key, path }] },
+  }));
   return jobObjects(scope, release, inputs, {
     component: 'copy',
     field: 'copy',
     files: ['copy.sh', 'copy.lua'],
     // After an error or the loss of its node, the next pod goes on. The script ends with exit code 3 if that would not help.
-    spec: { podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }] } },
+    spec: {
+      podFailurePolicy: {
+        rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
+      },
+    },
     env: [
       { name: 'SOURCE_HOSTS', value: source.hosts.join(' ') },
       { name: 'SOURCE_PORT', value: String(source.port) },
@@ -49,17 +60,26 @@ export function copyJob(scope: Construct, release: Release, inputs: JobSettings,
     ],
     // The Job has several copies of a whole key in its memory.
     resources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
-    volumes: secrets.length > 0 ? [{ name: MOUNT.name, projected: { defaultMode: 0o440, sources } }] : [],
+    volumes:
+      secrets.length > 0 ? [{ name: MOUNT.name, projected: { defaultMode: 0o440, sources } }] : [],
     mounts: secrets.length > 0 ? [MOUNT] : [],
     reach: { memberPorts: release.ports, anywhere: true },
   });
 }
 
 /** The options of redis-cli for the source. */
-function options({ username, tls, hosts, masterName }: SourceSettings, hasAuthority: boolean): string[] {
+function options(
+  { username, tls, hosts, masterName }: SourceSettings,
+  hasAuthority: boolean,
+): string[] {
   const user = username === undefined ? [] : ['--user', username];
   if (!tls) return user;
   // Some services find the server by the name in the TLS handshake.
   const named = masterName === undefined && isIP(hosts[0]) === 0 ? ['--sni', hosts[0]] : [];
-  return [...user, '--tls', ...named, ...(hasAuthority ? ['--cacert', `${MOUNT.mountPath}/ca.crt`] : [])];
+  return [
+    ...user,
+    '--tls',
+    ...named,
+    ...(hasAuthority ? ['--cacert', `${MOUNT.mountPath}/ca.crt`] : []),
+  ];
 }

@@ -1,6 +1,12 @@
 export { backupJob } from './backup';
 export { copyJob } from './copy';
-export type { BackupProps, CopyProps, RestoreProps, StoreClientProps, VerificationProps } from './job-props';
+export type {
+  BackupProps,
+  CopyProps,
+  RestoreProps,
+  StoreClientProps,
+  VerificationProps,
+} from './job-props';
 export { restoreJob } from './restore';
 export { type S3Props, Store } from './store';
 export { type VerificationSettings, verificationJob } from './verification';

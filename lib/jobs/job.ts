@@ -68,7 +68,12 @@ export interface JobTemplate {
  * @returns the Job
  * @throws if the release has such a Job already, it has no master yet, or its name is too long for the Job
  */
-export function jobObjects(scope: Construct, release: Release, inputs: JobSettings, plan: JobTemplate): ApiObject {
+export function jobObjects(
+  scope: Construct,
+  release: Release,
+  inputs: JobSettings,
+  plan: JobTemplate,
+): ApiObject {
   const { component } = plan;
   const id = component.replace(/^./, (first) => first.toUpperCase());
   const name = jobName(release, plan);
@@ -83,7 +88,8 @@ export function jobObjects(scope: Construct, release: Release, inputs: JobSettin
   if (inputs.follows)
     refuse({
       prop: plan.field,
-      reason: 'the release follows another server, and has no master and no Services for clients yet',
+      reason:
+        'the release follows another server, and has no master and no Services for clients yet',
       got: `a ${component} with the prop follow`,
       allowed: 'one of them',
       fix: `add the ${component} when the release has taken over, and the prop follow is gone`,
@@ -93,36 +99,71 @@ export function jobObjects(scope: Construct, release: Release, inputs: JobSettin
   const base = release.metadata(name);
   const metadata = { ...base, labels: { ...base.labels, ...label } };
   const objects = new Construct(scope, id);
-  const shared = ['library.sh', 'release.env', ...(plan.memberFiles ?? [])].map((file) => [file, inputs.files[file]]);
-  const data = Object.fromEntries([...shared, ...plan.files.map((file) => [file, textFile(__dirname, file)])]);
+  const shared = ['library.sh', 'release.env', ...(plan.memberFiles ?? [])].map((file) => [
+    file,
+    inputs.files[file],
+  ]);
+  const data = Object.fromEntries([
+    ...shared,
+    ...plan.files.map((file) => [file, textFile(__dirname, file)]),
+  ]);
   new ApiObject(
     objects,
     'ConfigMap',
-    k8s.KubeConfigMap.manifest({ metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } }, data }),
+    k8s.KubeConfigMap.manifest({
+      metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
+      data,
+    }),
   );
   if (inputs.network.enabled) {
     inputs.network.jobs.push(podLabels);
     if (plan.serves) inputs.network.servingJobs.push(podLabels);
-    new ApiObject(objects, 'NetworkPolicy', jobNetworkPolicy(release, metadata, podLabels, plan.reach, plan.serves));
+    new ApiObject(
+      objects,
+      'NetworkPolicy',
+      jobNetworkPolicy(release, metadata, podLabels, plan.reach, plan.serves),
+    );
   }
   const template = {
-    metadata: { labels: { ...metadata.labels, ...inputs.pod.labels }, annotations: unlessEmpty(inputs.pod.annotations) },
+    metadata: {
+      labels: { ...metadata.labels, ...inputs.pod.labels },
+      annotations: unlessEmpty(inputs.pod.annotations),
+    },
     spec: jobPod(release, name, inputs, plan),
   };
   const annotations = unlessEmpty({ ...metadata.annotations, ...plan.annotations });
-  const job = k8s.KubeJob.manifest({ metadata: { ...metadata, annotations }, spec: { ...plan.spec, template } });
+  const job = k8s.KubeJob.manifest({
+    metadata: { ...metadata, annotations },
+    spec: { ...plan.spec, template },
+  });
   if (plan.schedule === undefined) return new ApiObject(objects, 'Job', job);
-  const spec = { schedule: plan.schedule, timeZone: 'Etc/UTC', concurrencyPolicy: 'Forbid', jobTemplate: { spec: job.spec } };
-  return new ApiObject(objects, 'CronJob', { apiVersion: 'batch/v1', kind: 'CronJob', metadata: job.metadata, spec } as ApiObjectProps);
+  const spec = {
+    schedule: plan.schedule,
+    timeZone: 'Etc/UTC',
+    concurrencyPolicy: 'Forbid',
+    jobTemplate: { spec: job.spec },
+  };
+  return new ApiObject(objects, 'CronJob', {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: job.metadata,
+    spec,
+  } as ApiObjectProps);
 }
 
 const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);
 
 const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
 
-function jobPod(release: Release, configMap: string, inputs: JobSettings, plan: JobTemplate): k8s.PodSpec {
+function jobPod(
+  release: Release,
+  configMap: string,
+  inputs: JobSettings,
+  plan: JobTemplate,
+): k8s.PodSpec {
   const { credentials, encryption } = inputs.security;
-  const password = credentials.itself && passwordVolume([{ user: 'default', secret: credentials.itself }]);
+  const password =
+    credentials.itself && passwordVolume([{ user: 'default', secret: credentials.itself }]);
   const script: k8s.Container = {
     name: plan.component,
     image: release.image,
@@ -141,7 +182,10 @@ function jobPod(release: Release, configMap: string, inputs: JobSettings, plan: 
   const { before = [], after = [] } = plan;
   const { nodeSelector, tolerations, priorityClassName } = inputs.placement;
   // `status` reads in the pod why a container has failed.
-  const inOrder = [...before, script, ...after].map((each) => ({ ...each, terminationMessagePolicy: 'FallbackToLogsOnError' }));
+  const inOrder = [...before, script, ...after].map((each) => ({
+    ...each,
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+  }));
   return podSpec(inputs.pod, {
     restartPolicy: 'Never',
     ...{ nodeSelector, tolerations, priorityClassName },
@@ -150,7 +194,10 @@ function jobPod(release: Release, configMap: string, inputs: JobSettings, plan: 
     containers: inOrder.slice(-1),
     volumes: [
       { name: CONFIG_MOUNT.name, configMap: { name: configMap } },
-      { name: RUN_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
+      {
+        name: RUN_MOUNT.name,
+        emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') },
+      },
       ...(password ? [password] : []),
       ...(encryption.part.volumes ?? []),
       ...(plan.volumes ?? []),

@@ -21,17 +21,27 @@ interface Members extends Construct {
  *
  * @throws if the release has a restore already, or a prop is invalid
  */
-export function restoreJob(members: Members, release: Release, inputs: JobSettings, props: RestoreProps): ApiObject {
+export function restoreJob(
+  members: Members,
+  release: Release,
+  inputs: JobSettings,
+  props: RestoreProps,
+): ApiObject {
   checkType('RestoreProps', 'restore', props);
   const { from, backup = 'latest' } = props;
-  const of = props.release === undefined ? release.name : objectName('restore.release', props.release);
+  const of =
+    props.release === undefined ? release.name : objectName('restore.release', props.release);
   const job = jobObjects(members, release, inputs, {
     ...serverAndFile(inputs, from),
     component: 'restore',
     field: 'restore',
     files: ['restore.sh', 'server.sh', 'download.sh'],
     // The scripts end with exit code 3 if another try would not help.
-    spec: { podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }] } },
+    spec: {
+      podFailurePolicy: {
+        rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
+      },
+    },
     before: [
       rclone(release, inputs, 'download', from, props.image, [
         { name: 'BACKUP', value: backup },
@@ -41,7 +51,10 @@ export function restoreJob(members: Members, release: Release, inputs: JobSettin
     serves: true,
   });
   const selector = { ...release.selectorLabels, 'app.kubernetes.io/component': 'restore' };
-  const spec = { selector, ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }] };
+  const spec = {
+    selector,
+    ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
+  };
   const service = new ApiObject(
     job.node.scope as Construct,
     'Service',
@@ -51,11 +64,19 @@ export function restoreJob(members: Members, release: Release, inputs: JobSettin
   const readme = `${inputs.files.README}restore           If no member has data, redis does not start empty: the first one takes the backup from the Job ${job.name}. If that Job has failed or ended, redis is down until you delete it and apply again.\n`;
   members.configMap.addJsonPatch(
     JsonPatch.replace('/data/README', readme),
-    ...['server.sh', 'take-backup.sh'].map((file) => JsonPatch.add(`/data/${file}`, textFile(__dirname, file))),
+    ...['server.sh', 'take-backup.sh'].map((file) =>
+      JsonPatch.add(`/data/${file}`, textFile(__dirname, file)),
+    ),
   );
   members.statefulSet.addJsonPatch(
-    JsonPatch.replace('/spec/template/spec/containers/0/command', ['sh', `${SCRIPTS_PATH}/take-backup.sh`]),
-    JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'RESTORE', value: addressOf(job.name) }),
+    JsonPatch.replace('/spec/template/spec/containers/0/command', [
+      'sh',
+      `${SCRIPTS_PATH}/take-backup.sh`,
+    ]),
+    JsonPatch.add('/spec/template/spec/containers/0/env/-', {
+      name: 'RESTORE',
+      value: addressOf(job.name),
+    }),
   );
   // A container only knows the addresses of Services that are older than it.
   members.statefulSet.addDependency(service);

@@ -38,7 +38,11 @@ export function rclone(
   return {
     name: script,
     image: release.pulled(
-      imageReference(`${script === 'upload' ? 'backup' : 'restore'}.image`, image ?? `docker.io/rclone/${RCLONE}`, RCLONE),
+      imageReference(
+        `${script === 'upload' ? 'backup' : 'restore'}.image`,
+        image ?? `docker.io/rclone/${RCLONE}`,
+        RCLONE,
+      ),
     ),
     imagePullPolicy: inputs.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
@@ -51,7 +55,11 @@ export function rclone(
       ...variables,
       ...env,
     ],
-    resources: requirements(script, { cpuRequest: '50m', memoryRequest: '64Mi', memoryLimit: '256Mi' }, {}),
+    resources: requirements(
+      script,
+      { cpuRequest: '50m', memoryRequest: '64Mi', memoryLimit: '256Mi' },
+      {},
+    ),
     securityContext: containerSecurityContext(),
     terminationMessagePath: `${MOUNT.mountPath}/result`,
     volumeMounts: [CONFIG_MOUNT, MOUNT, ...mounts],

@@ -28,7 +28,11 @@ export interface S3Props {
 }
 
 /** The certificate of the server's authority. */
-const AUTHORITY: k8s.VolumeMount = { name: 'authority', mountPath: '/run/secrets/authority', readOnly: true };
+const AUTHORITY: k8s.VolumeMount = {
+  name: 'authority',
+  mountPath: '/run/secrets/authority',
+  readOnly: true,
+};
 
 /** How the containers with rclone reach a store. */
 export interface StoreSettings {
@@ -47,12 +51,27 @@ export class Store {
   public static s3(props: S3Props): Store {
     checkType('S3Props', 'store', props);
     const { bucket, folder = '', endpoint, region, authoritySecret: authority } = props;
-    check('store.bucket', bucket, /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, '3 to 63 lower-case letters, digits, dots and dashes', 'backups');
-    check('store.folder', folder, /^([\w.-]+(\/[\w.-]+)*)?$/, 'names of letters, digits and . - _, with / between them', 'redis/shop');
+    check(
+      'store.bucket',
+      bucket,
+      /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
+      '3 to 63 lower-case letters, digits, dots and dashes',
+      'backups',
+    );
+    check(
+      'store.folder',
+      folder,
+      /^([\w.-]+(\/[\w.-]+)*)?$/,
+      'names of letters, digits and . - _, with / between them',
+      'redis/shop',
+    );
     if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
     const secret = objectName('store.secret', props.secret);
     // rclone reads the settings of the remote `store` from these variables.
-    const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
+    const variable = (name: string, value: string) => ({
+      name: `RCLONE_CONFIG_STORE_${name}`,
+      value,
+    });
     return new Store({
       env: [
         { name: 'STORE', value: `store:${bucket}${folder && `/${folder}`}` },
@@ -66,7 +85,15 @@ export class Store {
         ...(authority ? [{ name: 'RCLONE_CA_CERT', value: `${AUTHORITY.mountPath}/ca.crt` }] : []),
       ],
       volumes: authority
-        ? [{ name: AUTHORITY.name, secret: { secretName: authority.name, items: [{ key: authority.key, path: 'ca.crt' }] } }]
+        ? [
+            {
+              name: AUTHORITY.name,
+              secret: {
+                secretName: authority.name,
+                items: [{ key: authority.key, path: 'ca.crt' }],
+              },
+            },
+          ]
         : [],
       mounts: authority ? [AUTHORITY] : [],
     });
@@ -83,7 +110,9 @@ export class Store {
   public static volume(claim: string): Store {
     return new Store({
       env: [{ name: 'STORE', value: '/store' }],
-      volumes: [{ name: 'store', persistentVolumeClaim: { claimName: objectName('store.claim', claim) } }],
+      volumes: [
+        { name: 'store', persistentVolumeClaim: { claimName: objectName('store.claim', claim) } },
+      ],
       mounts: [{ name: 'store', mountPath: '/store' }],
     });
   }
@@ -98,10 +127,28 @@ export class Store {
 
 /** Refuses what is not the address of an HTTP server, without a path. */
 export function checkUrl(prop: string, url: string, example: string): void {
-  check(prop, url, /^https?:\/\/[\w.:[\]-]+$/, 'an address with http:// or https://, and no path', example);
+  check(
+    prop,
+    url,
+    /^https?:\/\/[\w.:[\]-]+$/,
+    'an address with http:// or https://, and no path',
+    example,
+  );
 }
 
-function check(prop: string, value: string, pattern: RegExp, allowed: string, example: string): void {
+function check(
+  prop: string,
+  value: string,
+  pattern: RegExp,
+  allowed: string,
+  example: string,
+): void {
   if (pattern.test(value)) return;
-  refuse({ prop, reason: 'the Job would not find it', got: value, allowed, fix: `write it like '${example}'` });
+  refuse({
+    prop,
+    reason: 'the Job would not find it',
+    got: value,
+    allowed,
+    fix: `write it like '${example}'`,
+  });
 }

@@ -21,7 +21,12 @@ export interface VerificationSettings extends JobSettings {
  * @returns the Job
  * @throws if the release has a verification already, or a prop is invalid
  */
-export function verificationJob(scope: Construct, release: Release, inputs: VerificationSettings, props: VerificationProps): ApiObject {
+export function verificationJob(
+  scope: Construct,
+  release: Release,
+  inputs: VerificationSettings,
+  props: VerificationProps,
+): ApiObject {
   checkType('VerificationProps', 'verify', props);
   const { metrics, proxy } = inputs;
   return jobObjects(scope, release, inputs, {
@@ -41,7 +46,11 @@ export function verificationJob(scope: Construct, release: Release, inputs: Veri
 }
 
 /** The addresses of the Services, for the script. The script reads no encrypted metrics: the Debian images have no program for them. */
-function addresses(release: Release, metrics: MetricsSettings, proxy: ProxySettings | undefined): k8s.EnvVar[] {
+function addresses(
+  release: Release,
+  metrics: MetricsSettings,
+  proxy: ProxySettings | undefined,
+): k8s.EnvVar[] {
   const metricsAddresses = [
     ...metrics.ports.map((port) => `${addressOf(release.metricsServiceName)}:${port}`),
     ...(proxy ? [`${addressOf(release.proxyMetricsServiceName)}:${proxy.metricsPort}`] : []),

@@ -31,7 +31,8 @@ export function parseDuration(
   if (duration !== undefined && duration >= (milliseconds(minimum, units) ?? 0)) return duration;
   return refuse({
     prop,
-    reason: duration === undefined ? 'not a valid duration' : (below ?? 'the duration is too short'),
+    reason:
+      duration === undefined ? 'not a valid duration' : (below ?? 'the duration is too short'),
     got: typeof given === 'string' ? given : `${duration}ms`,
     allowed: `a whole number with ${units.slice(0, -1).join(', ')} or ${units[units.length - 1]}, at least ${minimum}`,
     fix: `write it like '${example}'`,
@@ -46,7 +47,8 @@ export const SECONDS: Durations = { units: ['ms', 's', 'm', 'h'], example: '30s'
 export function durationText(given: Duration | string | number): string {
   if (typeof given === 'string') return given;
   const duration = typeof given === 'number' ? given : given.toMilliseconds();
-  const unit = (['h', 'm', 's'] as const).find((each) => duration % MILLISECONDS[each] === 0) ?? 'ms';
+  const unit =
+    (['h', 'm', 's'] as const).find((each) => duration % MILLISECONDS[each] === 0) ?? 'ms';
   return `${duration / MILLISECONDS[unit]}${unit}`;
 }
 

@@ -24,12 +24,16 @@ const DOCKER_HUB = 'docker.io';
  */
 export function imageReference(prop: string, image: string, example = 'redis:8.6.6'): string {
   const [, digest, ...more] = image.split('@');
-  if (digest !== undefined && (more.length > 0 || !WHOLE_DIGEST.test(digest))) return refuseDigest(prop, image);
+  if (digest !== undefined && (more.length > 0 || !WHOLE_DIGEST.test(digest)))
+    return refuseDigest(prop, image);
   const [reference, , , version] = REFERENCE.exec(image) ?? [];
   if (version) return image;
   return refuse({
     prop,
-    reason: reference === undefined ? 'not a valid image reference' : 'no tag and no digest, so a restarted pod could run another version',
+    reason:
+      reference === undefined
+        ? 'not a valid image reference'
+        : 'no tag and no digest, so a restarted pod could run another version',
     got: image,
     allowed: 'a reference with a tag or a sha256 digest',
     fix: `write it like 'registry.example.com/${example}'`,
@@ -56,7 +60,8 @@ export function imageRegistry(prop: string, registry: string): string {
     prop,
     reason: 'not a valid registry, which is a host with an optional path',
     got: registry,
-    allowed: 'a host with a dot or a port, and an optional path in lower case; no scheme, no slash at the end',
+    allowed:
+      'a host with a dot or a port, and an optional path in lower case; no scheme, no slash at the end',
     fix: "write it like 'registry.example.com/mirror'",
   });
 }

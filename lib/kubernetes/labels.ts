@@ -22,7 +22,8 @@ export function userLabels(prop: string, labels: StringMap, reserved: StringMap)
         prop: `${prop}['${key}']`,
         reason: 'not a valid label value',
         got: value,
-        allowed: 'at most 63 letters, digits, dashes, underscores and dots, beginning and ending with a letter or digit',
+        allowed:
+          'at most 63 letters, digits, dashes, underscores and dots, beginning and ending with a letter or digit',
         fix: 'correct it, or use an annotation instead',
       });
     }
@@ -35,7 +36,11 @@ export function userLabels(prop: string, labels: StringMap, reserved: StringMap)
  *
  * @throws if a key is invalid, or the release sets the key
  */
-export function userAnnotations(prop: string, annotations: StringMap, reserved: string[]): StringMap {
+export function userAnnotations(
+  prop: string,
+  annotations: StringMap,
+  reserved: string[],
+): StringMap {
   for (const key of Object.keys(annotations)) {
     checkKey(prop, key);
     refuseReserved(prop, key, reserved);
@@ -51,7 +56,8 @@ function checkKey(prop: string, key: string): void {
     prop: `${prop}['${key}']`,
     reason: 'not a valid key of a label or annotation',
     got: key,
-    allowed: 'an optional DNS prefix and a slash, then at most 63 letters, digits, dashes, underscores and dots',
+    allowed:
+      'an optional DNS prefix and a slash, then at most 63 letters, digits, dashes, underscores and dots',
     fix: "write it like 'team' or 'example.com/team'",
   });
 }

@@ -18,7 +18,8 @@ export function dnsLabel(prop: string, name: string, maximum: number, reason: st
       prop,
       reason: 'not a valid DNS label, and the names of Services and pods begin with it',
       got: name,
-      allowed: 'lower-case letters, digits and dashes, beginning with a letter and ending with a letter or digit',
+      allowed:
+        'lower-case letters, digits and dashes, beginning with a letter and ending with a letter or digit',
       fix: "set a name like 'redis'",
     });
   }
@@ -39,7 +40,9 @@ export function dnsLabel(prop: string, name: string, maximum: number, reason: st
  * lower case.
  */
 export function nameFromId(id: string): string {
-  return /^[A-Z][A-Za-z0-9]*$/.test(id) ? id.replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase() : id;
+  return /^[A-Z][A-Za-z0-9]*$/.test(id)
+    ? id.replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase()
+    : id;
 }
 
 /**
@@ -60,7 +63,8 @@ export function objectName(prop: string, name: string): string {
     prop,
     reason: 'not a valid name of a Kubernetes object',
     got: name,
-    allowed: 'at most 253 lower-case letters, digits, dashes and dots, each part beginning and ending with a letter or digit',
+    allowed:
+      'at most 253 lower-case letters, digits, dashes and dots, each part beginning and ending with a letter or digit',
     fix: 'write the name of the object as kubectl shows it',
   });
 }
@@ -93,7 +97,8 @@ export function namespaceName(prop: string, name: string): string {
     prop,
     reason: 'not a valid name of a namespace',
     got: name,
-    allowed: 'at most 63 lower-case letters, digits and dashes, beginning and ending with a letter or digit',
+    allowed:
+      'at most 63 lower-case letters, digits and dashes, beginning and ending with a letter or digit',
     fix: 'write the name as kubectl get namespaces shows it',
   });
 }
@@ -123,7 +128,11 @@ const LABEL = {
 const KINDS = {
   container: LABEL,
   volume: LABEL,
-  variable: { pattern: /^[ -<>-~]+$/, allowed: 'one or more printable ASCII characters, without =', example: 'LOG_LEVEL' },
+  variable: {
+    pattern: /^[ -<>-~]+$/,
+    allowed: 'one or more printable ASCII characters, without =',
+    example: 'LOG_LEVEL',
+  },
 };
 
 /**
@@ -134,7 +143,12 @@ const KINDS = {
  * @param reserved the names that the release uses itself
  * @throws if a name is invalid, the release uses a name, or a name occurs twice
  */
-export function checkNames(prop: string, kind: keyof typeof KINDS, list: { readonly name: string }[], reserved: readonly string[]): void {
+export function checkNames(
+  prop: string,
+  kind: keyof typeof KINDS,
+  list: { readonly name: string }[],
+  reserved: readonly string[],
+): void {
   const names = list.map(({ name }) => name);
   const { pattern, allowed, example } = KINDS[kind];
   const invalid = names.findIndex((name) => !pattern.test(name));

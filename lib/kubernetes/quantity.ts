@@ -34,7 +34,9 @@ const TOO_MUCH_CPU = 100_000;
 export function parseBytes(prop: string, given: Size | string): number {
   const text = sizeText(given);
   const match = BYTES.exec(text);
-  const bytes = match ? Math.floor(Number(match[1]) * (FACTORS.get(match[2] ?? '') as number)) : Number.NaN;
+  const bytes = match
+    ? Math.floor(Number(match[1]) * (FACTORS.get(match[2] ?? '') as number))
+    : Number.NaN;
   const lacksSuffix = match !== null && match[2] === undefined && bytes > 0 && bytes < MEBIBYTE;
   if (bytes > 0 && Number.isSafeInteger(bytes) && !lacksSuffix) return bytes;
   let reason = 'not a valid size';
@@ -57,14 +59,18 @@ export function parseBytes(prop: string, given: Size | string): number {
 export function parseMillicores(prop: string, text: string): number {
   const match = CPU.exec(text);
   const millicores = match ? Math.round(Number(match[1]) * (match[2] ? 1 : 1000) * 1e6) / 1e6 : 0;
-  if (millicores > 0 && millicores < TOO_MUCH_CPU && Number.isSafeInteger(millicores)) return millicores;
-  let reason = match ? 'must be a whole number of thousandths of a CPU, and at least one' : 'not a valid amount of CPU';
+  if (millicores > 0 && millicores < TOO_MUCH_CPU && Number.isSafeInteger(millicores))
+    return millicores;
+  let reason = match
+    ? 'must be a whole number of thousandths of a CPU, and at least one'
+    : 'not a valid amount of CPU';
   if (millicores >= TOO_MUCH_CPU) reason = 'a number without the suffix m counts whole CPUs';
   return refuse({
     prop,
     reason,
     got: text,
-    allowed: 'CPUs as a whole or decimal number, or thousandths of a CPU with the suffix m, from 1m to less than 100 CPUs',
+    allowed:
+      'CPUs as a whole or decimal number, or thousandths of a CPU with the suffix m, from 1m to less than 100 CPUs',
     fix: "write it like '250m' or '2'",
   });
 }

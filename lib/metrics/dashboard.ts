@@ -28,10 +28,15 @@ interface Model {
 
 /** The ConfigMap `<name>-dashboard`, with the label by which the usual sidecar of Grafana finds dashboards. */
 export function dashboardConfigMap(release: Release, props: DashboardProps): ApiObjectProps {
-  const metadata = monitoringMetadata(release, 'metrics.dashboard', props, '-dashboard', { grafana_dashboard: '1' });
+  const metadata = monitoringMetadata(release, 'metrics.dashboard', props, '-dashboard', {
+    grafana_dashboard: '1',
+  });
   const { namespace, name } = release;
   const subject = namespace === undefined ? name : `${namespace}/${name}`;
-  const selected: { readonly [variable: string]: string | undefined } = { namespace, release: name };
+  const selected: { readonly [variable: string]: string | undefined } = {
+    namespace,
+    release: name,
+  };
   // Made by tools/dashboard.js.
   const model: Model = require('./dashboard.json');
   const list = model.templating.list.map((variable) => {
@@ -44,8 +49,13 @@ export function dashboardConfigMap(release: Release, props: DashboardProps): Api
   return k8s.KubeConfigMap.manifest({
     metadata: {
       ...metadata,
-      annotations: props.folder === undefined ? metadata.annotations : { ...metadata.annotations, grafana_folder: props.folder },
+      annotations:
+        props.folder === undefined
+          ? metadata.annotations
+          : { ...metadata.annotations, grafana_folder: props.folder },
     },
-    data: { [`${namespace === undefined ? '' : `${namespace}-`}${name}.json`]: JSON.stringify(dashboard) },
+    data: {
+      [`${namespace === undefined ? '' : `${namespace}-`}${name}.json`]: JSON.stringify(dashboard),
+    },
   });
 }

@@ -23,7 +23,10 @@ const TO_PROMETHEUS: k8s.EnvVar[] = [
 ];
 
 // Without this, a client could let the exporter send its password to any host, by the endpoint `/scrape`.
-const NO_OTHER_TARGETS: k8s.EnvVar = { name: 'REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT', value: 'true' };
+const NO_OTHER_TARGETS: k8s.EnvVar = {
+  name: 'REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT',
+  value: 'true',
+};
 
 // An exporter has little to do, so one thread at a time and more frequent collections of garbage are enough. Both exporters
 // of a pod take 20 MiB with these settings, and 23 MiB without.
@@ -51,7 +54,11 @@ export function resolveExporters(
   if (!metrics.enabled) return {};
   const scheme = encryption.enabled ? 'rediss' : 'redis';
   const mounts = encryption.mount ? [encryption.mount] : [];
-  const container = ({ name, port, endpoint, memberPort }: Exporter, env: k8s.EnvVar[] = [], extraMounts: k8s.VolumeMount[] = []) => ({
+  const container = (
+    { name, port, endpoint, memberPort }: Exporter,
+    env: k8s.EnvVar[] = [],
+    extraMounts: k8s.VolumeMount[] = [],
+  ) => ({
     imagePullPolicy,
     resources,
     securityContext: containerSecurityContext(),
@@ -71,12 +78,24 @@ export function resolveExporters(
     volumeMounts: mounts.length + extraMounts.length > 0 ? [...mounts, ...extraMounts] : undefined,
     ...exporterProbes(endpoint, metrics.encrypted ? 'HTTPS' : undefined),
   });
-  const ofRedis = { name: 'exporter', port: metrics.port, endpoint: REDIS_ENDPOINT, memberPort: release.redisPort };
+  const ofRedis = {
+    name: 'exporter',
+    port: metrics.port,
+    endpoint: REDIS_ENDPOINT,
+    memberPort: release.redisPort,
+  };
   const args = metrics.args.length > 0 ? metrics.args : undefined;
-  const containers: k8s.Container[] = [{ ...container(ofRedis, metrics.env, metrics.volumeMounts), args }];
+  const containers: k8s.Container[] = [
+    { ...container(ofRedis, metrics.env, metrics.volumeMounts), args },
+  ];
   if (metrics.sentinelPort !== undefined)
     containers.push(
-      container({ name: 'sentinel-exporter', port: metrics.sentinelPort, endpoint: SENTINEL_ENDPOINT, memberPort: release.sentinelPort }),
+      container({
+        name: 'sentinel-exporter',
+        port: metrics.sentinelPort,
+        endpoint: SENTINEL_ENDPOINT,
+        memberPort: release.sentinelPort,
+      }),
     );
   return { containers };
 }

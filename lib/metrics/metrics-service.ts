@@ -19,8 +19,15 @@ export function metricsService(
 ): ApiObjectProps {
   const metadata = release.metadata(release.metricsServiceName);
   const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };
-  const ports = { [REDIS_ENDPOINT]: port, ...(sentinelPort === undefined ? {} : { [SENTINEL_ENDPOINT]: sentinelPort }) };
-  return service({ ...metadata, labels }, metricsSpec(release.selectorLabels, ports, encrypted), settings);
+  const ports = {
+    [REDIS_ENDPOINT]: port,
+    ...(sentinelPort === undefined ? {} : { [SENTINEL_ENDPOINT]: sentinelPort }),
+  };
+  return service(
+    { ...metadata, labels },
+    metricsSpec(release.selectorLabels, ports, encrypted),
+    settings,
+  );
 }
 
 /**
@@ -28,7 +35,11 @@ export function metricsService(
  *
  * @param ports the ports by their names
  */
-export function metricsSpec(selector: StringMap, ports: { readonly [name: string]: number }, encrypted: boolean): k8s.ServiceSpec {
+export function metricsSpec(
+  selector: StringMap,
+  ports: { readonly [name: string]: number },
+  encrypted: boolean,
+): k8s.ServiceSpec {
   return {
     selector,
     publishNotReadyAddresses: true,

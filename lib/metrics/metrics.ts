@@ -1,5 +1,12 @@
 import { ifEnabled } from '../checks';
-import { checkNames, durationText, imageReference, type k8s, parseDuration, SECONDS } from '../kubernetes';
+import {
+  checkNames,
+  durationText,
+  imageReference,
+  type k8s,
+  parseDuration,
+  SECONDS,
+} from '../kubernetes';
 import { checkMounts, RESERVED_VOLUMES } from '../pods';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
@@ -51,7 +58,9 @@ const RESERVED_OPTIONS = [
 
 /** `redis.addr` has the variable REDIS_ADDR, and `config-command` REDIS_EXPORTER_CONFIG_COMMAND. */
 const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
-  `${option.startsWith('redis.') ? '' : 'REDIS_EXPORTER_'}${option}`.toUpperCase().replaceAll(/[-.]/g, '_'),
+  `${option.startsWith('redis.') ? '' : 'REDIS_EXPORTER_'}${option}`
+    .toUpperCase()
+    .replaceAll(/[-.]/g, '_'),
 );
 
 /**
@@ -68,13 +77,23 @@ export function resolveMetrics(
   extraVolumes: k8s.Volume[] = [],
   props: MetricsProps = {},
 ): MetricsSettings {
-  const [serviceMonitor, alerts, dashboard] = [ifEnabled(props.serviceMonitor), ifEnabled(props.alerts), ifEnabled(props.dashboard)];
+  const [serviceMonitor, alerts, dashboard] = [
+    ifEnabled(props.serviceMonitor),
+    ifEnabled(props.alerts),
+    ifEnabled(props.dashboard),
+  ];
   const port = exporterPort(release, 'metrics.port', props.port ?? 9121, []);
   const hasSentinel = props.sentinel ?? (alerts ?? dashboard) !== undefined;
-  const sentinelPort = hasSentinel ? exporterPort(release, 'metrics.sentinelPort', props.sentinelPort ?? 9122, [port]) : undefined;
-  const image = release.pulled(imageReference('metrics.image', props.image ?? `docker.io/oliver006/${EXPORTER}`, EXPORTER));
+  const sentinelPort = hasSentinel
+    ? exporterPort(release, 'metrics.sentinelPort', props.sentinelPort ?? 9122, [port])
+    : undefined;
+  const image = release.pulled(
+    imageReference('metrics.image', props.image ?? `docker.io/oliver006/${EXPORTER}`, EXPORTER),
+  );
   const enabled = props.enabled ?? true;
-  const [dependent] = Object.entries({ serviceMonitor, alerts, dashboard }).flatMap(([name, feature]) => (feature ? [name] : []));
+  const [dependent] = Object.entries({ serviceMonitor, alerts, dashboard }).flatMap(
+    ([name, feature]) => (feature ? [name] : []),
+  );
   if (!enabled && dependent !== undefined) {
     refuse({
       prop: `metrics.${dependent}`,
@@ -112,7 +131,10 @@ export function resolveMetrics(
   const env = props.env ?? [];
   const volumeMounts = props.volumeMounts ?? [];
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
-  checkMounts('metrics.volumeMounts', volumeMounts, [...RESERVED_VOLUMES, ...extraVolumes.map(({ name }) => name)]);
+  checkMounts('metrics.volumeMounts', volumeMounts, [
+    ...RESERVED_VOLUMES,
+    ...extraVolumes.map(({ name }) => name),
+  ]);
   return {
     enabled,
     port,
@@ -122,7 +144,9 @@ export function resolveMetrics(
     env,
     args: checkOptions(props.args ?? []),
     volumeMounts,
-    readableKeys: enabled ? checkPatterns('metrics.readableKeys', props.readableKeys ?? []) : undefined,
+    readableKeys: enabled
+      ? checkPatterns('metrics.readableKeys', props.readableKeys ?? [])
+      : undefined,
     ports: enabled ? [port, ...(sentinelPort === undefined ? [] : [sentinelPort])] : [],
     scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
     serviceMonitor,
@@ -151,7 +175,9 @@ function exporterPort(release: Release, prop: string, given: number, others: num
 
 /** Refuses the options that the release sets, also as `--name=value`, as `-name`, and with the value in the next element. */
 function checkOptions(options: string[]): string[] {
-  const wrong = options.findIndex((option) => RESERVED_OPTIONS.includes(/^--?([^=]+)/.exec(option)?.[1] ?? ''));
+  const wrong = options.findIndex((option) =>
+    RESERVED_OPTIONS.includes(/^--?([^=]+)/.exec(option)?.[1] ?? ''),
+  );
   if (wrong < 0) return options;
   return refuse({
     prop: `metrics.args[${wrong}]`,

@@ -33,13 +33,23 @@ export interface MonitoringObjectProps {
  * @param defaults labels that the user can change
  * @throws if a label or the namespace is invalid, or the namespace of the release is unknown and needed
  */
-export function monitoringMetadata(release: Release, path: string, props: MonitoringObjectProps, suffix = '', defaults: StringMap = {}) {
+export function monitoringMetadata(
+  release: Release,
+  path: string,
+  props: MonitoringObjectProps,
+  suffix = '',
+  defaults: StringMap = {},
+) {
   const labels = userLabels(`${path}.labels`, props.labels ?? {}, release.versionedLabels);
   const metadata = release.metadata(`${release.name}${suffix}`);
   const all = { ...metadata.labels, ...defaults, ...labels };
   if (props.namespace === undefined) return { ...metadata, labels: all };
   const namespace = namespaceName(`${path}.namespace`, props.namespace);
-  const releaseNamespace = knownNamespace(release, `${path}.namespace`, 'an object in another namespace must name it');
+  const releaseNamespace = knownNamespace(
+    release,
+    `${path}.namespace`,
+    'an object in another namespace must name it',
+  );
   if (namespace === releaseNamespace) return { ...metadata, labels: all };
   return { ...metadata, name: `${releaseNamespace}-${metadata.name}`, namespace, labels: all };
 }

@@ -34,9 +34,20 @@ export function metricsObjects(
   const { enabled, serviceMonitor: monitor, alerts, dashboard, scrapeSeconds } = metrics;
   const { encryption } = inputs.security;
   return {
-    metricsService: enabled ? new ApiObject(scope, 'MetricsService', metricsService(release, metrics, service)) : undefined,
-    serviceMonitor: monitor && new ApiObject(scope, 'ServiceMonitor', serviceMonitor(release, monitor, address, metrics, encryption)),
-    alerts: alerts && new ApiObject(scope, 'Alerts', alertsObject(release, alerts, { ...others, scrapeSeconds })),
-    dashboard: dashboard && new ApiObject(scope, 'Dashboard', dashboardConfigMap(release, dashboard)),
+    metricsService: enabled
+      ? new ApiObject(scope, 'MetricsService', metricsService(release, metrics, service))
+      : undefined,
+    serviceMonitor:
+      monitor &&
+      new ApiObject(
+        scope,
+        'ServiceMonitor',
+        serviceMonitor(release, monitor, address, metrics, encryption),
+      ),
+    alerts:
+      alerts &&
+      new ApiObject(scope, 'Alerts', alertsObject(release, alerts, { ...others, scrapeSeconds })),
+    dashboard:
+      dashboard && new ApiObject(scope, 'Dashboard', dashboardConfigMap(release, dashboard)),
   };
 }

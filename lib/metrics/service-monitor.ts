@@ -114,20 +114,29 @@ export function serviceMonitor(
     interval,
     scrapeTimeout,
     // Prometheus connects to the addresses of pods, which are not in the certificate.
-    ...(encrypted && authority ? { scheme: 'https', tlsConfig: { serverName, ca: { secret: authority } } } : {}),
+    ...(encrypted && authority
+      ? { scheme: 'https', tlsConfig: { serverName, ca: { secret: authority } } }
+      : {}),
     honorLabels,
     relabelings,
   };
   return ServiceMonitor.manifest({
     metadata,
     spec: {
-      namespaceSelector: 'namespace' in metadata ? { matchNames: [release.namespace as string] } : undefined,
+      namespaceSelector:
+        'namespace' in metadata ? { matchNames: [release.namespace as string] } : undefined,
       selector: { matchLabels: { [METRICS_LABEL]: release.name } },
       endpoints: [
         { port: REDIS_ENDPOINT, ...endpoint, metricRelabelings },
         ...(sentinelPort === undefined
           ? []
-          : [{ port: SENTINEL_ENDPOINT, ...endpoint, metricRelabelings: [OF_SENTINEL, ...(metricRelabelings ?? [])] }]),
+          : [
+              {
+                port: SENTINEL_ENDPOINT,
+                ...endpoint,
+                metricRelabelings: [OF_SENTINEL, ...(metricRelabelings ?? [])],
+              },
+            ]),
       ],
     },
   });

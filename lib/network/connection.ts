@@ -4,7 +4,12 @@ import { envFromSecret, k8s } from '../kubernetes';
 import { applicationSecurityContext, type UserIds } from '../pods';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
-import { ClientAuthentication, type SecretReference, type SecuritySettings, userNamed } from '../security';
+import {
+  ClientAuthentication,
+  type SecretReference,
+  type SecuritySettings,
+  userNamed,
+} from '../security';
 import { type EnvProps, EnvStyle, type IConnection, type WaitForMasterProps } from './iconnection';
 
 /** What clients need to know of a proxy. */
@@ -39,7 +44,9 @@ export class Connection implements IConnection {
     this.address = release.hostName(release.name);
     this.port = release.redisPort;
     this.sentinelPort = release.sentinelPort;
-    this.sentinels = release.memberNames.map((member) => `${release.hostName(member)}:${release.sentinelPort}`);
+    this.sentinels = release.memberNames.map(
+      (member) => `${release.hostName(member)}:${release.sentinelPort}`,
+    );
     this.masterName = release.masterName;
     const account = this.account();
     this.username = account.username;
@@ -54,17 +61,21 @@ export class Connection implements IConnection {
     checkType('EnvProps', 'env', props);
     const { style = EnvStyle.SENTINEL, user, prefix = '' } = props;
     if (style === EnvStyle.PROXY) return this.proxyEnv(prefix, user);
-    return style === EnvStyle.SPRING ? this.springEnv(prefix, user) : this.sentinelEnv(prefix, user);
+    return style === EnvStyle.SPRING
+      ? this.springEnv(prefix, user)
+      : this.sentinelEnv(prefix, user);
   }
 
   public waitForMaster(props: WaitForMasterProps = {}): k8s.Container {
     checkType('WaitForMasterProps', 'waitForMaster', props);
     const { user, certificate } = props;
-    const required = this.security.encryption.clientAuthentication === ClientAuthentication.REQUIRED;
+    const required =
+      this.security.encryption.clientAuthentication === ClientAuthentication.REQUIRED;
     if (required && certificate === undefined) {
       refuse({
         prop: 'certificate',
-        reason: 'the release requires a certificate of every client, and without one the application would wait forever',
+        reason:
+          'the release requires a certificate of every client, and without one the application would wait forever',
         allowed: 'the mount of a volume with the files tls.crt and tls.key',
         fix: "give the pod a certificate, and pass its mount: { certificate: { name: 'tls', mountPath: '/tls' } }",
       });
@@ -99,7 +110,8 @@ export class Connection implements IConnection {
     if (this.proxy === undefined) {
       refuse({
         prop: 'env.style',
-        reason: 'the release has no proxy, so there is no address for clients that do not speak Sentinel',
+        reason:
+          'the release has no proxy, so there is no address for clients that do not speak Sentinel',
         got: 'EnvStyle.PROXY',
         allowed: 'EnvStyle.PROXY in a release with the prop proxy',
         fix: 'set proxy: {} on the release, or leave the style out for a client that speaks Sentinel',
@@ -116,7 +128,10 @@ export class Connection implements IConnection {
       ...this.accountEnv(user, `${prefix}REDIS_`),
       ...tls,
       // Kubernetes fills in the password, if its variable comes before this one.
-      { name: `${prefix}REDIS_URL`, value: `redis${tls.length > 0 ? 's' : ''}://${login}${this.masterAddress}:${this.port}` },
+      {
+        name: `${prefix}REDIS_URL`,
+        value: `redis${tls.length > 0 ? 's' : ''}://${login}${this.masterAddress}:${this.port}`,
+      },
     ];
   }
 
@@ -131,7 +146,11 @@ export class Connection implements IConnection {
         ? [
             { name: `${spring}SSL_ENABLED`, value: 'true' },
             { name: `${spring}SSL_BUNDLE`, value: 'redis' },
-            envFromSecret(`${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`, authority.name, authority.key),
+            envFromSecret(
+              `${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`,
+              authority.name,
+              authority.key,
+            ),
           ]
         : []),
     ];
@@ -158,7 +177,10 @@ export class Connection implements IConnection {
     const { username, secret } = this.account(user);
     const { users, discovery } = this.security.credentials;
     // A Sentinel that asks for no password refuses one.
-    const withPassword = users.length === 0 && discovery ? prefixes.filter((prefix) => !prefix.endsWith('SENTINEL_')) : prefixes;
+    const withPassword =
+      users.length === 0 && discovery
+        ? prefixes.filter((prefix) => !prefix.endsWith('SENTINEL_'))
+        : prefixes;
     return withPassword.flatMap((prefix) => [
       ...(username === undefined ? [] : [{ name: `${prefix}USERNAME`, value: username }]),
       ...(secret ? [envFromSecret(`${prefix}PASSWORD`, secret.name, secret.key)] : []),

@@ -1,5 +1,11 @@
 export * from './connection';
-export { type ConnectProps, type EnvProps, EnvStyle, type IConnection, type WaitForMasterProps } from './iconnection';
+export {
+  type ConnectProps,
+  type EnvProps,
+  EnvStyle,
+  type IConnection,
+  type WaitForMasterProps,
+} from './iconnection';
 export * from './network-policy';
 export * from './network-policy-props';
 export * from './peer';

@@ -26,13 +26,16 @@ export class Clients {
 
   /** The peers. By default, these are the pods of the namespace, because only they can mount the Secret with the password. */
   public peers({ namespace }: Release): Peer[] {
-    const isElsewhere = ({ metadata }: ApiObject) => metadata.namespace !== undefined && metadata.namespace !== namespace;
+    const isElsewhere = ({ metadata }: ApiObject) =>
+      metadata.namespace !== undefined && metadata.namespace !== namespace;
     const others = this.workloads.filter((each) => this.named !== undefined || isElsewhere(each));
     return [
       ...(this.named ?? [Peer.pods()]),
       ...this.added,
       ...others.map((each) =>
-        isElsewhere(each) ? Peer.podsIn(each.metadata.namespace as string, podLabels(each)) : Peer.pods(podLabels(each)),
+        isElsewhere(each)
+          ? Peer.podsIn(each.metadata.namespace as string, podLabels(each))
+          : Peer.pods(podLabels(each)),
       ),
     ];
   }
@@ -54,9 +57,14 @@ export interface NetworkSettings {
  *
  * @throws if there are peers although the policy is disabled, or peers for metrics although metrics are disabled
  */
-export function resolveNetwork(hasMetrics: boolean, props: NetworkPolicyProps = {}): NetworkSettings {
+export function resolveNetwork(
+  hasMetrics: boolean,
+  props: NetworkPolicyProps = {},
+): NetworkSettings {
   const enabled = props.enabled ?? true;
-  const given = (['allowFrom', 'allowMetricsFrom'] as const).find((name) => props[name] !== undefined);
+  const given = (['allowFrom', 'allowMetricsFrom'] as const).find(
+    (name) => props[name] !== undefined,
+  );
   if (!enabled && given !== undefined) {
     refuse({
       prop: `networkPolicy.${given}`,
@@ -78,7 +86,9 @@ export function resolveNetwork(hasMetrics: boolean, props: NetworkPolicyProps = 
   return {
     enabled,
     clients: new Clients(props.allowFrom),
-    scrapers: props.allowMetricsFrom ?? [Peer.podsAnywhere({ 'app.kubernetes.io/name': 'prometheus' })],
+    scrapers: props.allowMetricsFrom ?? [
+      Peer.podsAnywhere({ 'app.kubernetes.io/name': 'prometheus' }),
+    ],
     jobs: [],
     servingJobs: [],
   };
@@ -112,7 +122,14 @@ export function networkPolicy(
       ...opening(members, release.ports),
       ...opening(network.servingJobs.flatMap(podsWith), [release.redisPort]),
       // The server that the members follow may be anywhere, and may have a name.
-      ...(sourcePorts.length > 0 ? [{ peers: [], ports: [...portRules(sourcePorts), ...portRules([53, 5353], ['UDP', 'TCP'])] }] : []),
+      ...(sourcePorts.length > 0
+        ? [
+            {
+              peers: [],
+              ports: [...portRules(sourcePorts), ...portRules([53, 5353], ['UDP', 'TCP'])],
+            },
+          ]
+        : []),
     ],
   }));
 }
@@ -187,7 +204,10 @@ function policy(
       policyTypes: ['Ingress', 'Egress'],
       ingress: ingress.map(({ peers, ports }) => ({ from: peers, ports })),
       // Without peers, the rule allows every destination.
-      egress: egress.map(({ peers, ports }) => ({ to: peers.length > 0 ? peers : undefined, ports })),
+      egress: egress.map(({ peers, ports }) => ({
+        to: peers.length > 0 ? peers : undefined,
+        ports,
+      })),
     };
   };
   const manifest = k8s.KubeNetworkPolicy.manifest({ metadata });
@@ -207,5 +227,7 @@ function opening(peers: Peer[], ports: number[], protocols: string[] = ['TCP']):
 }
 
 function portRules(ports: number[], protocols: string[] = ['TCP']): k8s.NetworkPolicyPort[] {
-  return ports.flatMap((port) => protocols.map((protocol) => ({ port: k8s.IntOrString.fromNumber(port), protocol })));
+  return ports.flatMap((port) =>
+    protocols.map((protocol) => ({ port: k8s.IntOrString.fromNumber(port), protocol })),
+  );
 }

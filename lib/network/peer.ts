@@ -30,7 +30,10 @@ export class Peer {
    */
   public static podsIn(namespace: string, labels: { [key: string]: string } = {}): Peer {
     checkType('string', 'peer.namespace', namespace);
-    return Peer.podsInNamespaces({ [NAMESPACE_NAME]: namespaceName('peer.namespace', namespace) }, labels);
+    return Peer.podsInNamespaces(
+      { [NAMESPACE_NAME]: namespaceName('peer.namespace', namespace) },
+      labels,
+    );
   }
 
   /**
@@ -42,8 +45,14 @@ export class Peer {
    * @example
    * redis.allowFrom(Peer.podsInNamespaces({ team: 'shop' }));
    */
-  public static podsInNamespaces(namespaceLabels: { [key: string]: string }, labels: { [key: string]: string } = {}): Peer {
-    return new Peer({ namespaceSelector: selector('peer.namespaceLabels', namespaceLabels), podSelector: selector('peer.labels', labels) });
+  public static podsInNamespaces(
+    namespaceLabels: { [key: string]: string },
+    labels: { [key: string]: string } = {},
+  ): Peer {
+    return new Peer({
+      namespaceSelector: selector('peer.namespaceLabels', namespaceLabels),
+      podSelector: selector('peer.labels', labels),
+    });
   }
 
   /**
@@ -81,11 +90,16 @@ export class Peer {
    */
   public static of(peer: k8s.NetworkPolicyPeer): Peer {
     checkType('NetworkPolicyPeer', 'peer', peer);
-    const kinds = [peer.ipBlock, peer.podSelector ?? peer.namespaceSelector].filter((kind) => kind !== undefined).length;
+    const kinds = [peer.ipBlock, peer.podSelector ?? peer.namespaceSelector].filter(
+      (kind) => kind !== undefined,
+    ).length;
     if (kinds === 1) return new Peer(peer);
     return refuse({
       prop: 'peer',
-      reason: kinds === 0 ? 'selects neither pods nor addresses' : 'selects both pods and addresses, which Kubernetes does not accept',
+      reason:
+        kinds === 0
+          ? 'selects neither pods nor addresses'
+          : 'selects both pods and addresses, which Kubernetes does not accept',
       got: Object.keys(peer),
       allowed: 'ipBlock alone, or podSelector, namespaceSelector or both',
       fix: 'write one peer for pods, and another one for addresses',
@@ -119,7 +133,13 @@ export function checkCidr(prop: string, cidr: string): string {
   checkType('string', prop, cidr);
   const [address, prefix, ...rest] = cidr.split('/');
   const maximumPrefix = isIP(address) === 6 ? 128 : 32;
-  if (isIP(address) !== 0 && rest.length === 0 && /^(0|[1-9]\d{0,2})$/.test(prefix ?? '') && Number(prefix) <= maximumPrefix) return cidr;
+  if (
+    isIP(address) !== 0 &&
+    rest.length === 0 &&
+    /^(0|[1-9]\d{0,2})$/.test(prefix ?? '') &&
+    Number(prefix) <= maximumPrefix
+  )
+    return cidr;
   return refuse({
     prop,
     reason: 'not a valid range of addresses',

@@ -1,8 +1,22 @@
-import { durationText, type k8s, parseDuration, SECONDS, type StringMap, userAnnotations, userLabels } from '../kubernetes';
+import {
+  durationText,
+  type k8s,
+  parseDuration,
+  SECONDS,
+  type StringMap,
+  userAnnotations,
+  userLabels,
+} from '../kubernetes';
 import { firstRepeated, refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { checkCidr } from './peer';
-import { IpFamilyPolicy, type ServiceMetadataProps, type ServiceProps, type ServicesProps, ServiceType } from './service-props';
+import {
+  IpFamilyPolicy,
+  type ServiceMetadataProps,
+  type ServiceProps,
+  type ServicesProps,
+  ServiceType,
+} from './service-props';
 
 /** What the user adds to a Service. */
 export interface ServiceSettings {
@@ -87,14 +101,18 @@ function checkNodePorts(props: ServicesProps): void {
  * The families of the Services for clients and metrics, and the one family of the Services by which members know each
  * other: redis and Sentinel name a member by one address.
  */
-function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): { families: k8s.ServiceSpec; oneFamily: k8s.ServiceSpec } {
+function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
+  families: k8s.ServiceSpec;
+  oneFamily: k8s.ServiceSpec;
+} {
   if (ipFamilies === undefined) return { families: { ipFamilyPolicy }, oneFamily: {} };
   const two = ipFamilies.length === 2;
   const repeated = firstRepeated(ipFamilies);
   if (repeated >= 0 || ipFamilies.length === 0)
     refuse({
       prop: 'services.ipFamilies',
-      reason: repeated >= 0 ? 'a family occurs twice' : 'a Service has an address of at least one family',
+      reason:
+        repeated >= 0 ? 'a family occurs twice' : 'a Service has an address of at least one family',
       got: ipFamilies,
       allowed: 'IPv4, IPv6, or both in any order',
       fix: 'write each family once, or leave it out',
@@ -108,13 +126,23 @@ function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): { famil
       fix: 'leave it out, or write one family',
     });
   return {
-    families: { ipFamilies, ipFamilyPolicy: ipFamilyPolicy ?? (two ? IpFamilyPolicy.REQUIRE_DUAL_STACK : undefined) },
+    families: {
+      ipFamilies,
+      ipFamilyPolicy: ipFamilyPolicy ?? (two ? IpFamilyPolicy.REQUIRE_DUAL_STACK : undefined),
+    },
     oneFamily: { ipFamilies: [ipFamilies[0]], ipFamilyPolicy: IpFamilyPolicy.SINGLE_STACK },
   };
 }
 
-function metadata(path: string, reserved: StringMap, { labels = {}, annotations = {} }: ServiceMetadataProps = {}) {
-  return { labels: userLabels(`${path}.labels`, labels, reserved), annotations: userAnnotations(`${path}.annotations`, annotations, []) };
+function metadata(
+  path: string,
+  reserved: StringMap,
+  { labels = {}, annotations = {} }: ServiceMetadataProps = {},
+) {
+  return {
+    labels: userLabels(`${path}.labels`, labels, reserved),
+    annotations: userAnnotations(`${path}.annotations`, annotations, []),
+  };
 }
 
 const OUTSIDE = [ServiceType.NODE_PORT, ServiceType.LOAD_BALANCER];
@@ -126,7 +154,12 @@ const NEEDS = {
   externalTrafficPolicy: OUTSIDE,
 };
 
-function settings(name: string, reserved: StringMap, ports: number, props: ServiceProps): ServiceSettings {
+function settings(
+  name: string,
+  reserved: StringMap,
+  ports: number,
+  props: ServiceProps,
+): ServiceSettings {
   const path = `services.${name}`;
   const type = props.type ?? ServiceType.CLUSTER_IP;
   for (const [field, types] of Object.entries(NEEDS) as [keyof typeof NEEDS, ServiceType[]][]) {
@@ -159,21 +192,34 @@ function settings(name: string, reserved: StringMap, ports: number, props: Servi
       internalTrafficPolicy: props.internalTrafficPolicy,
       ...affinity(name, path, props.sessionAffinity),
     },
-    nodePort: props.nodePort === undefined ? undefined : wholeNumber(`${path}.nodePort`, props.nodePort, { minimum: 1, maximum: 65535 }),
+    nodePort:
+      props.nodePort === undefined
+        ? undefined
+        : wholeNumber(`${path}.nodePort`, props.nodePort, { minimum: 1, maximum: 65535 }),
   };
 }
 
-function affinity(name: string, path: string, time: ServiceProps['sessionAffinity']): k8s.ServiceSpec {
+function affinity(
+  name: string,
+  path: string,
+  time: ServiceProps['sessionAffinity'],
+): k8s.ServiceSpec {
   if (time === undefined) return {};
   if (name === 'master' || name === 'proxy')
     refuse({
       prop: `${path}.sessionAffinity`,
-      reason: 'every proxy leads to the same master, and a client would be sent again to a proxy that is gone',
+      reason:
+        'every proxy leads to the same master, and a client would be sent again to a proxy that is gone',
       got: durationText(time),
       allowed: 'sessionAffinity for client and replicas',
       fix: 'leave it out',
     });
-  const seconds = Math.ceil(parseDuration(`${path}.sessionAffinity`, time, { ...SECONDS, minimum: '1s' }) / 1000);
-  const timeoutSeconds = wholeNumber(`${path}.sessionAffinity`, seconds, { minimum: 1, maximum: 86_400 });
+  const seconds = Math.ceil(
+    parseDuration(`${path}.sessionAffinity`, time, { ...SECONDS, minimum: '1s' }) / 1000,
+  );
+  const timeoutSeconds = wholeNumber(`${path}.sessionAffinity`, seconds, {
+    minimum: 1,
+    maximum: 86_400,
+  });
   return { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIp: { timeoutSeconds } } };
 }

@@ -6,7 +6,13 @@ import type { ServiceSettings, ServicesSettings } from './service-settings';
 /** The Service `<name>-headless`, which the StatefulSet needs for the DNS names of its pods. */
 export function headlessService(release: Release, services: ServicesSettings): ApiObjectProps {
   const spec = { clusterIp: 'None', publishNotReadyAddresses: true };
-  return memberServiceOf(release, release.headlessServiceName, release.selectorLabels, spec, services.headless);
+  return memberServiceOf(
+    release,
+    release.headlessServiceName,
+    release.selectorLabels,
+    spec,
+    services.headless,
+  );
 }
 
 /**
@@ -14,8 +20,18 @@ export function headlessService(release: Release, services: ServicesSettings): A
  * release: redis and Sentinel use addresses only, and the address of a pod changes with each restart. The Service
  * publishes a member before it is ready, because members connect to each other before they are ready.
  */
-export function memberService(release: Release, member: string, services: ServicesSettings): ApiObjectProps {
-  return memberServiceOf(release, member, memberSelector(release, member), { publishNotReadyAddresses: true }, services.members);
+export function memberService(
+  release: Release,
+  member: string,
+  services: ServicesSettings,
+): ApiObjectProps {
+  return memberServiceOf(
+    release,
+    member,
+    memberSelector(release, member),
+    { publishNotReadyAddresses: true },
+    services.members,
+  );
 }
 
 /** The labels that select the pod of one member. */
@@ -35,12 +51,19 @@ function memberServiceOf(
   spec: k8s.ServiceSpec,
   settings: ServiceSettings,
 ): ApiObjectProps {
-  const ports = [clientPort('tcp-redis', release.redisPort), clientPort('tcp-sentinel', release.sentinelPort)];
+  const ports = [
+    clientPort('tcp-redis', release.redisPort),
+    clientPort('tcp-sentinel', release.sentinelPort),
+  ];
   return service(release.metadata(name), { ...spec, selector, ports }, settings);
 }
 
 /** A Service with the labels, annotations and settings that the user adds. */
-export function service(metadata: k8s.ObjectMeta, spec: k8s.ServiceSpec, settings: ServiceSettings): ApiObjectProps {
+export function service(
+  metadata: k8s.ObjectMeta,
+  spec: k8s.ServiceSpec,
+  settings: ServiceSettings,
+): ApiObjectProps {
   const annotations = { ...metadata.annotations, ...settings.annotations };
   return k8s.KubeService.manifest({
     metadata: {
@@ -48,12 +71,22 @@ export function service(metadata: k8s.ObjectMeta, spec: k8s.ServiceSpec, setting
       labels: { ...metadata.labels, ...settings.labels },
       annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
     },
-    spec: { ...spec, ...settings.spec, ports: spec.ports?.map((port) => ({ ...port, nodePort: settings.nodePort })) },
+    spec: {
+      ...spec,
+      ...settings.spec,
+      ports: spec.ports?.map((port) => ({ ...port, nodePort: settings.nodePort })),
+    },
   });
 }
 
 // Service meshes read the protocol from the prefix of the name or from appProtocol. It is `tcp` and not `redis`,
 // because their filters for redis support commands only and would break replication.
 export function clientPort(name: string, port: number, target = name): k8s.ServicePort {
-  return { name, port, targetPort: k8s.IntOrString.fromString(target), protocol: 'TCP', appProtocol: 'tcp' };
+  return {
+    name,
+    port,
+    targetPort: k8s.IntOrString.fromString(target),
+    protocol: 'TCP',
+    appProtocol: 'tcp',
+  };
 }

@@ -32,23 +32,40 @@ export interface Additions {
  * @returns the object of the workload
  * @throws if the construct has no pods, or is the release itself; at synth, if a container has one of the variables
  */
-export function addToPods(workload: IConstruct, release: Release, { env, initContainer }: Additions): ApiObject {
+export function addToPods(
+  workload: IConstruct,
+  release: Release,
+  { env, initContainer }: Additions,
+): ApiObject {
   const object = objectOf(workload);
-  if (object.kind === 'StatefulSet' && object.name === release.name && object.metadata.namespace === release.namespace)
-    refuseWorkload(object.node.path, 'the StatefulSet of the release itself, whose pods would wait forever for a master among them');
+  if (
+    object.kind === 'StatefulSet' &&
+    object.name === release.name &&
+    object.metadata.namespace === release.namespace
+  )
+    refuseWorkload(
+      object.node.path,
+      'the StatefulSet of the release itself, whose pods would wait forever for a master among them',
+    );
   const toJson = object.toJson.bind(object);
   object.toJson = () => {
     const manifest = toJson();
-    const template = podTemplate(manifest) ?? refuseWorkload(object.node.path, `a ${manifest.kind} has no pods`);
+    const template =
+      podTemplate(manifest) ?? refuseWorkload(object.node.path, `a ${manifest.kind} has no pods`);
     const { initContainers = [], containers = [], ...spec } = template.spec ?? {};
     const variables = env.map((each) => k8s.toJson_EnvVar(each) as Named);
     const connected = {
       ...spec,
-      containers: containers.map((container) => ({ ...container, env: [...variables, ...existingEnv(container, env)] })),
+      containers: containers.map((container) => ({
+        ...container,
+        env: [...variables, ...existingEnv(container, env)],
+      })),
       initContainers: [k8s.toJson_Container(initContainer) as Container, ...initContainers],
     };
     // In the order in which cdk8s writes fields.
-    template.spec = Object.fromEntries(Object.entries(connected).sort(([one], [other]) => (one < other ? -1 : 1)));
+    template.spec = Object.fromEntries(
+      Object.entries(connected).sort(([one], [other]) => (one < other ? -1 : 1)),
+    );
     return manifest;
   };
   return object;
@@ -94,7 +111,8 @@ function refuseWorkload(got: unknown, reason: string): never {
     prop: 'connect',
     reason,
     got,
-    allowed: 'the construct of a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod of an application',
+    allowed:
+      'the construct of a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod of an application',
     fix: 'pass the workload of your application, or write connection.env() and connection.waitForMaster() into its pods yourself',
   });
 }

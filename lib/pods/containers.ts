@@ -11,7 +11,11 @@ import { DATA_VOLUME } from './storage';
 export const SCRIPTS_PATH = '/etc/redis';
 
 /** The mount of the ConfigMap. */
-export const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: SCRIPTS_PATH, readOnly: true };
+export const CONFIG_MOUNT: k8s.VolumeMount = {
+  name: 'config',
+  mountPath: SCRIPTS_PATH,
+  readOnly: true,
+};
 
 /** The data volume, which also holds the state of Sentinel. */
 const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
@@ -23,7 +27,10 @@ export function addressOf(service: string): string {
 
 /** What the scripts need to know about the pod. */
 export function identity({ memberNames }: Release): k8s.EnvVar[] {
-  return [envFromField('POD_NAME', 'metadata.name'), { name: 'MEMBERS', value: memberNames.map(addressOf).join(' ') }];
+  return [
+    envFromField('POD_NAME', 'metadata.name'),
+    { name: 'MEMBERS', value: memberNames.map(addressOf).join(' ') },
+  ];
 }
 
 /** The inputs of both containers, besides the release. */
@@ -38,19 +45,28 @@ export interface MemberSettings {
 }
 
 /** The container `redis` with the data. */
-export function redisContainer(release: Release, { parts, resources, encryption, pod, follows }: MemberSettings): k8s.Container {
+export function redisContainer(
+  release: Release,
+  { parts, resources, encryption, pod, follows }: MemberSettings,
+): k8s.Container {
   return {
     ...member(release, parts, pod, 'redis', follows ? 'follow-redis.sh' : 'init.sh'),
     ports: [{ name: 'tcp-redis', containerPort: release.redisPort }],
     env: [...identity(release), ...parts.flatMap((part) => part.redisEnv ?? [])],
     resources: resources.redis,
-    volumeMounts: [...memberMounts(parts, 'redis'), ...parts.flatMap((part) => part.redisMounts ?? [])],
+    volumeMounts: [
+      ...memberMounts(parts, 'redis'),
+      ...parts.flatMap((part) => part.redisMounts ?? []),
+    ],
     ...redisProbes(release, encryption),
   };
 }
 
 /** The container `sentinel`, which monitors the master and has one vote in every election. */
-export function sentinelContainer(release: Release, { parts, resources, encryption, pod, follows }: MemberSettings): k8s.Container {
+export function sentinelContainer(
+  release: Release,
+  { parts, resources, encryption, pod, follows }: MemberSettings,
+): k8s.Container {
   return {
     ...member(release, parts, pod, 'sentinel', follows ? 'follow-sentinel.sh' : 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
@@ -62,7 +78,13 @@ export function sentinelContainer(release: Release, { parts, resources, encrypti
 
 // The command replaces the entrypoint of the image, because the entrypoint of Redis 8 adds modules to the command line,
 // and Sentinel then writes them into its conf file (redis#14178).
-function member(release: Release, parts: PodPart[], { imagePullPolicy }: PodSettings, name: string, script: string): k8s.Container {
+function member(
+  release: Release,
+  parts: PodPart[],
+  { imagePullPolicy }: PodSettings,
+  name: string,
+  script: string,
+): k8s.Container {
   return {
     name,
     image: release.image,

@@ -33,7 +33,10 @@ export function resolveExtras(props: PodProps = {}, ports: number[] = []): PodPa
   const userContainers = { sidecars: containers, initContainers };
   checkPortNumbers(userContainers);
   checkPorts(userContainers, ports);
-  checkMounts('pod.volumeMounts', mounts, [...RESERVED_VOLUMES, ...volumes.map(({ name }) => name)]);
+  checkMounts('pod.volumeMounts', mounts, [
+    ...RESERVED_VOLUMES,
+    ...volumes.map(({ name }) => name),
+  ]);
   return { redisEnv: props.env, redisMounts: mounts, volumes, initContainers, containers };
 }
 
@@ -42,7 +45,9 @@ function secured(container: k8s.Container): k8s.Container {
 }
 
 function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Container[]): void {
-  const repeated = sidecars.findIndex(({ name }) => initContainers.some((other) => other.name === name));
+  const repeated = sidecars.findIndex(({ name }) =>
+    initContainers.some((other) => other.name === name),
+  );
   if (repeated < 0) return;
   refuse({
     prop: `pod.sidecars[${repeated}].name`,
@@ -54,11 +59,14 @@ function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Contai
 }
 
 function checkClientEnv(variables: k8s.EnvVar[]): void {
-  const wrong = variables.findIndex(({ name }) => CLIENT_ENV.some((prefix) => name.startsWith(prefix)));
+  const wrong = variables.findIndex(({ name }) =>
+    CLIENT_ENV.some((prefix) => name.startsWith(prefix)),
+  );
   if (wrong < 0) return;
   refuse({
     prop: `pod.env[${wrong}].name`,
-    reason: "the release's scripts call the command-line client, which would read this variable and fail to log in",
+    reason:
+      "the release's scripts call the command-line client, which would read this variable and fail to log in",
     got: variables[wrong].name,
     allowed: `every name that does not begin with ${CLIENT_ENV.join(' or ')}`,
     fix: 'leave it out, and ask with the right password by kubectl exec POD -c redis -- sh /etc/redis/cli.sh COMMAND',
@@ -74,7 +82,10 @@ interface UserContainers {
 function portsOf({ sidecars, initContainers }: UserContainers) {
   const containers = [
     ...sidecars.map((container, index) => ({ path: `pod.sidecars[${index}]`, container })),
-    ...initContainers.map((container, index) => ({ path: `pod.initContainers[${index}]`, container })),
+    ...initContainers.map((container, index) => ({
+      path: `pod.initContainers[${index}]`,
+      container,
+    })),
   ];
   return containers.flatMap(({ path, container }) =>
     (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }, at) => ({
@@ -86,7 +97,9 @@ function portsOf({ sidecars, initContainers }: UserContainers) {
 }
 
 function checkPortNumbers(containers: UserContainers): void {
-  const wrong = portsOf(containers).find(({ containerPort }) => containerPort < 1 || containerPort > 65535);
+  const wrong = portsOf(containers).find(
+    ({ containerPort }) => containerPort < 1 || containerPort > 65535,
+  );
   if (wrong === undefined) return;
   refuse({
     prop: wrong.path,
@@ -101,15 +114,21 @@ function checkPortNumbers(containers: UserContainers): void {
 function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[]): void {
   const given = portsOf({
     sidecars,
-    initContainers: initContainers.map((each) => (each.restartPolicy === 'Always' ? each : { name: '' })),
+    initContainers: initContainers.map((each) =>
+      each.restartPolicy === 'Always' ? each : { name: '' },
+    ),
   });
-  const all = [...ports.map((port) => `${port} (TCP)`), ...given.map(({ containerPort, protocol }) => `${containerPort} (${protocol})`)];
+  const all = [
+    ...ports.map((port) => `${port} (TCP)`),
+    ...given.map(({ containerPort, protocol }) => `${containerPort} (${protocol})`),
+  ];
   const repeated = firstRepeated(all);
   if (repeated < 0) return;
   const { path, containerPort } = given[repeated - ports.length];
   refuse({
     prop: path,
-    reason: 'another container of the pod listens on this port, and all containers of a pod share one address',
+    reason:
+      'another container of the pod listens on this port, and all containers of a pod share one address',
     got: containerPort,
     allowed: `every port but ${all.slice(0, repeated).join(', ')}`,
     fix: 'let the container listen on another port',

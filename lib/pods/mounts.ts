@@ -14,7 +14,9 @@ const RESERVED_PATHS = ['/', '/data', '/etc/redis', '/run/redis', '/run/secrets/
  */
 export function checkMounts(prop: string, mounts: k8s.VolumeMount[], volumes: string[]): void {
   const paths = mounts.map((mount) => posix.join('/', mount.mountPath).replace(/\/$/, '') || '/');
-  const taken = paths.findIndex((path) => RESERVED_PATHS.includes(path) || path.startsWith('/etc/redis/'));
+  const taken = paths.findIndex(
+    (path) => RESERVED_PATHS.includes(path) || path.startsWith('/etc/redis/'),
+  );
   if (taken >= 0) {
     refuse({
       prop: `${prop}[${taken}].mountPath`,

@@ -111,7 +111,11 @@ export interface PodGroup {
  *
  * @throws if two constraints are the same, or a label or name is invalid
  */
-export function resolvePlacement(release: Release, props: PlacementProps = {}, development = false): PlacementSettings {
+export function resolvePlacement(
+  release: Release,
+  props: PlacementProps = {},
+  development = false,
+): PlacementSettings {
   const { selectorLabels, members } = release;
   const antiAffinity = development ? AntiAffinity.PREFERRED : AntiAffinity.REQUIRED;
   return placementOf({ path: 'placement', selectorLabels, size: members, antiAffinity }, props);
@@ -130,7 +134,10 @@ export function placementOf(group: PodGroup, props: PlacementProps): PlacementSe
     topologySpreadConstraints: spread(group, props),
     nodeSelector: props.nodeSelector && userLabels(`${path}.nodeSelector`, props.nodeSelector, {}),
     tolerations: props.tolerations,
-    priorityClassName: props.priorityClassName === undefined ? undefined : objectName(`${path}.priorityClassName`, props.priorityClassName),
+    priorityClassName:
+      props.priorityClassName === undefined
+        ? undefined
+        : objectName(`${path}.priorityClassName`, props.priorityClassName),
   };
 }
 
@@ -141,7 +148,8 @@ function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefi
       prop: `${group.path}.affinity.podAntiAffinity`,
       reason: 'the release sets podAntiAffinity itself, by the prop antiAffinity',
       got: 'podAntiAffinity',
-      allowed: 'podAntiAffinity with antiAffinity: AntiAffinity.NONE, nodeAffinity and podAffinity always',
+      allowed:
+        'podAntiAffinity with antiAffinity: AntiAffinity.NONE, nodeAffinity and podAffinity always',
       fix: 'set antiAffinity to AntiAffinity.NONE, or leave podAntiAffinity out',
     });
   }
@@ -150,11 +158,16 @@ function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefi
   const podAntiAffinity =
     rule === AntiAffinity.REQUIRED
       ? { requiredDuringSchedulingIgnoredDuringExecution: [term] }
-      : { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }] };
+      : {
+          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
+        };
   return { ...props.affinity, podAntiAffinity };
 }
 
-function spread(group: PodGroup, props: PlacementProps): k8s.TopologySpreadConstraint[] | undefined {
+function spread(
+  group: PodGroup,
+  props: PlacementProps,
+): k8s.TopologySpreadConstraint[] | undefined {
   const labelSelector = { matchLabels: group.selectorLabels };
   const rule = props.zoneSpread ?? ZoneSpread.PREFERRED;
   const whenUnsatisfiable = rule === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway';
@@ -167,16 +180,23 @@ function spread(group: PodGroup, props: PlacementProps): k8s.TopologySpreadConst
     ...zones,
     ...(props.topologySpreadConstraints ?? []).map((constraint, index) => ({
       ...constraint,
-      maxSkew: wholeNumber(`${group.path}.topologySpreadConstraints[${index}].maxSkew`, constraint.maxSkew, { minimum: 1, fix: 'write 1' }),
+      maxSkew: wholeNumber(
+        `${group.path}.topologySpreadConstraints[${index}].maxSkew`,
+        constraint.maxSkew,
+        { minimum: 1, fix: 'write 1' },
+      ),
       labelSelector: constraint.labelSelector ?? labelSelector,
     })),
   ];
-  const pairs = all.map((constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`);
+  const pairs = all.map(
+    (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
+  );
   const repeated = firstRepeated(pairs);
   if (repeated >= 0) {
     refuse({
       prop: `${group.path}.topologySpreadConstraints[${repeated - zones.length}]`,
-      reason: 'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes does not accept',
+      reason:
+        'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes does not accept',
       got: pairs[repeated],
       allowed: 'every pair of topologyKey and whenUnsatisfiable once',
       fix: 'remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the constraint of the release',
@@ -186,11 +206,14 @@ function spread(group: PodGroup, props: PlacementProps): k8s.TopologySpreadConst
 }
 
 function checkTolerations(path: string, tolerations: k8s.Toleration[] = []): void {
-  const index = tolerations.findIndex(({ key = '', operator }) => key === '' && operator !== 'Exists');
+  const index = tolerations.findIndex(
+    ({ key = '', operator }) => key === '' && operator !== 'Exists',
+  );
   if (index < 0) return;
   refuse({
     prop: `${path}[${index}]`,
-    reason: 'has neither the key of a taint nor the operator Exists, which Kubernetes does not accept',
+    reason:
+      'has neither the key of a taint nor the operator Exists, which Kubernetes does not accept',
     got: tolerations[index],
     allowed: "a key, or { operator: 'Exists' } for all taints",
     fix: 'add the key of the taint',

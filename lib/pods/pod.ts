@@ -1,5 +1,13 @@
 import { checkType } from '../checks';
-import { type k8s, objectName, parseDuration, SECONDS, type StringMap, userAnnotations, userLabels } from '../kubernetes';
+import {
+  type k8s,
+  objectName,
+  parseDuration,
+  SECONDS,
+  type StringMap,
+  userAnnotations,
+  userLabels,
+} from '../kubernetes';
 import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
 import type { PodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
@@ -21,18 +29,28 @@ export interface PodSettings {
  * @throws if a label or annotation is invalid or the release sets it, or another value is invalid
  */
 export function resolvePod(release: Release, props: PodProps = {}): PodSettings {
-  const gracePeriod = parseDuration('pod.terminationGracePeriod', props.terminationGracePeriod ?? '60s', {
-    ...SECONDS,
-    minimum: '60s',
-    example: '90s',
-    below: 'the pod would be killed before its replicas have everything, and acknowledged writes would be lost',
-  });
-  if (props.imagePullPolicy !== undefined) checkType("'Always' | 'IfNotPresent' | 'Never'", 'pod.imagePullPolicy', props.imagePullPolicy);
+  const gracePeriod = parseDuration(
+    'pod.terminationGracePeriod',
+    props.terminationGracePeriod ?? '60s',
+    {
+      ...SECONDS,
+      minimum: '60s',
+      example: '90s',
+      below:
+        'the pod would be killed before its replicas have everything, and acknowledged writes would be lost',
+    },
+  );
+  if (props.imagePullPolicy !== undefined)
+    checkType("'Always' | 'IfNotPresent' | 'Never'", 'pod.imagePullPolicy', props.imagePullPolicy);
   return {
     labels: userLabels('pod.labels', props.labels ?? {}, release.versionedLabels),
-    annotations: userAnnotations('pod.annotations', props.annotations ?? {}, [DEFAULT_CONTAINER_ANNOTATION]),
+    annotations: userAnnotations('pod.annotations', props.annotations ?? {}, [
+      DEFAULT_CONTAINER_ANNOTATION,
+    ]),
     imagePullPolicy: props.imagePullPolicy,
-    imagePullSecrets: (props.imagePullSecrets ?? []).map((name, index) => objectName(`pod.imagePullSecrets[${index}]`, name)),
+    imagePullSecrets: (props.imagePullSecrets ?? []).map((name, index) =>
+      objectName(`pod.imagePullSecrets[${index}]`, name),
+    ),
     ids: resolveUserIds('pod.securityContext', props.securityContext),
     terminationGracePeriodSeconds: Math.ceil(gracePeriod / 1000),
   };
@@ -45,7 +63,8 @@ export function podSpec({ ids, imagePullSecrets }: PodSettings, spec: k8s.PodSpe
     // Gives each container the variables with the addresses of the Services.
     enableServiceLinks: true,
     securityContext: podSecurityContext(ids),
-    imagePullSecrets: imagePullSecrets.length > 0 ? imagePullSecrets.map((name) => ({ name })) : undefined,
+    imagePullSecrets:
+      imagePullSecrets.length > 0 ? imagePullSecrets.map((name) => ({ name })) : undefined,
     ...spec,
   };
 }

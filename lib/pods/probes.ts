@@ -18,9 +18,18 @@ export interface Probes {
  */
 export function redisProbes(release: Release, encryption: EncryptionSettings): Probes {
   return {
-    startupProbe: probe(['sh', '/etc/redis/ready.sh'], { periodSeconds: 1, failureThreshold: 86_400 }),
-    livenessProbe: ping(release, encryption, release.redisPort, { periodSeconds: 30, failureThreshold: livenessFailures(release) }),
-    readinessProbe: probe(['sh', '/etc/redis/ready.sh'], { periodSeconds: 20, failureThreshold: 2 }),
+    startupProbe: probe(['sh', '/etc/redis/ready.sh'], {
+      periodSeconds: 1,
+      failureThreshold: 86_400,
+    }),
+    livenessProbe: ping(release, encryption, release.redisPort, {
+      periodSeconds: 30,
+      failureThreshold: livenessFailures(release),
+    }),
+    readinessProbe: probe(['sh', '/etc/redis/ready.sh'], {
+      periodSeconds: 20,
+      failureThreshold: 2,
+    }),
   };
 }
 
@@ -58,7 +67,12 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
 const TIMEOUT = 5;
 
 /** A probe that succeeds with any answer, even an error. It accepts an expired certificate, which is no reason to kill a server. */
-function ping({ engine }: Release, encryption: EncryptionSettings, port: number, timing: k8s.Probe): k8s.Probe {
+function ping(
+  { engine }: Release,
+  encryption: EncryptionSettings,
+  port: number,
+  timing: k8s.Probe,
+): k8s.Probe {
   return probe([engine.cli, ...cliOptions(encryption, false), '-p', String(port), 'PING'], timing);
 }
 

@@ -104,8 +104,16 @@ export interface ResourceDefaults {
 
 const REDIS: ResourceDefaults = { cpuRequest: '100m', memoryLimit: '1Gi' };
 const REDIS_IN_DEVELOPMENT: ResourceDefaults = { cpuRequest: '50m', memoryLimit: '256Mi' };
-const SENTINEL: ResourceDefaults = { cpuRequest: '100m', memoryRequest: '32Mi', memoryLimit: '128Mi' };
-const EXPORTER: ResourceDefaults = { cpuRequest: '10m', memoryRequest: '16Mi', memoryLimit: '64Mi' };
+const SENTINEL: ResourceDefaults = {
+  cpuRequest: '100m',
+  memoryRequest: '32Mi',
+  memoryLimit: '128Mi',
+};
+const EXPORTER: ResourceDefaults = {
+  cpuRequest: '10m',
+  memoryRequest: '16Mi',
+  memoryLimit: '64Mi',
+};
 const SMALLEST_LIMIT = '16Mi';
 
 /**
@@ -113,7 +121,10 @@ const SMALLEST_LIMIT = '16Mi';
  *
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
-export function resolveResources(props: ResourcesProps = {}, development = false): ResourceSettings {
+export function resolveResources(
+  props: ResourcesProps = {},
+  development = false,
+): ResourceSettings {
   const defaults = development ? REDIS_IN_DEVELOPMENT : REDIS;
   const { memoryLimit = defaults.memoryLimit, ephemeralStorageLimit } = props.redis ?? {};
   return {
@@ -122,7 +133,9 @@ export function resolveResources(props: ResourcesProps = {}, development = false
     exporter: requirements('resources.exporter', EXPORTER, props.exporter ?? {}),
     memoryLimit: parseBytes('resources.redis.memoryLimit', memoryLimit),
     ephemeralStorageLimit:
-      ephemeralStorageLimit === undefined ? undefined : parseBytes('resources.redis.ephemeralStorageLimit', ephemeralStorageLimit),
+      ephemeralStorageLimit === undefined
+        ? undefined
+        : parseBytes('resources.redis.ephemeralStorageLimit', ephemeralStorageLimit),
   };
 }
 
@@ -131,7 +144,11 @@ export function resolveResources(props: ResourcesProps = {}, development = false
  *
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
-export function requirements(path: string, defaults: ResourceDefaults, given: ContainerResources): k8s.ResourceRequirements {
+export function requirements(
+  path: string,
+  defaults: ResourceDefaults,
+  given: ContainerResources,
+): k8s.ResourceRequirements {
   const memoryLimit = sizeText(given.memoryLimit ?? defaults.memoryLimit);
   const limitPath = `${path}.memoryLimit`;
   if (parseBytes(limitPath, memoryLimit) < parseBytes(path, SMALLEST_LIMIT)) {
@@ -144,18 +161,47 @@ export function requirements(path: string, defaults: ResourceDefaults, given: Co
       minimum: { [limitPath]: SMALLEST_LIMIT },
     });
   }
-  const memoryRequest = request(`${path}.memory`, parseBytes, given.memoryRequest, memoryLimit, defaults.memoryRequest ?? memoryLimit);
-  const cpuRequest = request(`${path}.cpu`, parseMillicores, given.cpuRequest, given.cpuLimit, defaults.cpuRequest);
-  const diskRequest = request(`${path}.ephemeralStorage`, parseBytes, given.ephemeralStorageRequest, given.ephemeralStorageLimit);
+  const memoryRequest = request(
+    `${path}.memory`,
+    parseBytes,
+    given.memoryRequest,
+    memoryLimit,
+    defaults.memoryRequest ?? memoryLimit,
+  );
+  const cpuRequest = request(
+    `${path}.cpu`,
+    parseMillicores,
+    given.cpuRequest,
+    given.cpuLimit,
+    defaults.cpuRequest,
+  );
+  const diskRequest = request(
+    `${path}.ephemeralStorage`,
+    parseBytes,
+    given.ephemeralStorageRequest,
+    given.ephemeralStorageLimit,
+  );
   return {
-    requests: quantities({ cpu: cpuRequest, memory: memoryRequest, 'ephemeral-storage': diskRequest }),
-    limits: quantities({ memory: memoryLimit, cpu: given.cpuLimit, 'ephemeral-storage': given.ephemeralStorageLimit }),
+    requests: quantities({
+      cpu: cpuRequest,
+      memory: memoryRequest,
+      'ephemeral-storage': diskRequest,
+    }),
+    limits: quantities({
+      memory: memoryLimit,
+      cpu: given.cpuLimit,
+      'ephemeral-storage': given.ephemeralStorageLimit,
+    }),
   };
 }
 
 /** The quantities that are defined. */
-function quantities(given: { readonly [resource: string]: Size | string | undefined }): { [resource: string]: k8s.Quantity } {
-  const entries = Object.entries(given).flatMap(([name, size]) => (size === undefined ? [] : [[name, sizeText(size)] as const]));
+function quantities(given: { readonly [resource: string]: Size | string | undefined }): {
+  [resource: string]: k8s.Quantity;
+} {
+  const entries = Object.entries(given).flatMap(([name, size]) =>
+    size === undefined ? [] : [[name, sizeText(size)] as const],
+  );
   return Object.fromEntries(entries.map(([name, text]) => [name, k8s.Quantity.fromString(text)]));
 }
 

@@ -72,8 +72,17 @@ export function restrictedContext(): k8s.SecurityContext {
  * The security context of a container that runs in a pod of an application: it repeats what the pod itself may leave
  * out.
  */
-export function applicationSecurityContext({ runAsUser, runAsGroup }: UserIds): k8s.SecurityContext {
-  return { ...containerSecurityContext(), runAsUser, runAsGroup, runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };
+export function applicationSecurityContext({
+  runAsUser,
+  runAsGroup,
+}: UserIds): k8s.SecurityContext {
+  return {
+    ...containerSecurityContext(),
+    runAsUser,
+    runAsGroup,
+    runAsNonRoot: true,
+    seccompProfile: { type: 'RuntimeDefault' },
+  };
 }
 
 /**

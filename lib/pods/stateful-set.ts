@@ -50,7 +50,9 @@ export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiO
   });
   // With `apiVersion` and `kind`: the schema of a template omits them, but the API server adds them, and Argo CD would
   // always show a difference.
-  const claims = storage.claimTemplate && [k8s.KubePersistentVolumeClaim.manifest(storage.claimTemplate)];
+  const claims = storage.claimTemplate && [
+    k8s.KubePersistentVolumeClaim.manifest(storage.claimTemplate),
+  ];
   return { ...manifest, spec: { ...manifest.spec, volumeClaimTemplates: claims } };
 }
 
@@ -61,7 +63,11 @@ function memberPod(release: Release, inputs: StatefulSetSettings): k8s.PodSpec {
     ...inputs.placement,
     terminationGracePeriodSeconds: pod.terminationGracePeriodSeconds,
     initContainers: initContainers.length > 0 ? initContainers : undefined,
-    containers: [redisContainer(release, inputs), sentinelContainer(release, inputs), ...parts.flatMap((part) => part.containers ?? [])],
+    containers: [
+      redisContainer(release, inputs),
+      sentinelContainer(release, inputs),
+      ...parts.flatMap((part) => part.containers ?? []),
+    ],
     volumes: [
       { name: 'config', configMap: { name: inputs.configMapName } },
       // In memory, because it holds the passwords.

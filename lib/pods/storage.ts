@@ -162,18 +162,26 @@ export class Storage {
     if (inMemory && props.sizeLimit === undefined) {
       refuse({
         prop: 'storage.sizeLimit',
-        reason: 'a volume in memory counts against the memory limit of the container, so it needs a size limit',
+        reason:
+          'a volume in memory counts against the memory limit of the container, so it needs a size limit',
         got: props.sizeLimit,
         allowed: 'a size of at least 5 x maxmemory, and at least 2.5 x maxmemory + 160Mi',
         fix: "set a sizeLimit like '1Gi', or use EmptyDirMedium.DISK",
       });
     }
-    const size = props.sizeLimit === undefined ? undefined : parseBytes('storage.sizeLimit', props.sizeLimit);
-    const sizeLimit = props.sizeLimit === undefined ? undefined : k8s.Quantity.fromString(sizeText(props.sizeLimit));
+    const size =
+      props.sizeLimit === undefined ? undefined : parseBytes('storage.sizeLimit', props.sizeLimit);
+    const sizeLimit =
+      props.sizeLimit === undefined
+        ? undefined
+        : k8s.Quantity.fromString(sizeText(props.sizeLimit));
     return new Storage({
       size,
       inMemory,
-      podVolume: { name: DATA_VOLUME, emptyDir: { medium: inMemory ? medium : undefined, sizeLimit } },
+      podVolume: {
+        name: DATA_VOLUME,
+        emptyDir: { medium: inMemory ? medium : undefined, sizeLimit },
+      },
     });
   }
 
@@ -205,14 +213,20 @@ export interface StorageSettings {
 
 /** Resolves the prop `storage`. */
 export function resolveStorage(storage?: Storage, development = false): StorageSettings {
-  return (storage ?? Storage.persistentVolumeClaim({ size: development ? '1Gi' : '8Gi' }))._volume();
+  return (
+    storage ?? Storage.persistentVolumeClaim({ size: development ? '1Gi' : '8Gi' })
+  )._volume();
 }
 
 /**
  * The largest size of the files on the volume, in bytes; undefined without a limit. An emptyDir volume on disk counts
  * as ephemeral storage, so the limit for ephemeral storage applies to it too.
  */
-export function usableBytes(volume: StorageSettings, ephemeralStorageLimit: number | undefined): number | undefined {
-  if (volume.inMemory || volume.claimTemplate !== undefined || ephemeralStorageLimit === undefined) return volume.size;
+export function usableBytes(
+  volume: StorageSettings,
+  ephemeralStorageLimit: number | undefined,
+): number | undefined {
+  if (volume.inMemory || volume.claimTemplate !== undefined || ephemeralStorageLimit === undefined)
+    return volume.size;
   return Math.min(volume.size ?? ephemeralStorageLimit, ephemeralStorageLimit);
 }

@@ -26,7 +26,11 @@ const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, r
  * The Deployment `<name>-proxy`. A rollout starts all new proxies at once, and an old one ends some time after it has
  * left the Services. So each client reconnects at most once, if the new proxies become ready within that time.
  */
-export function proxyDeployment(release: Release, proxy: ProxySettings, inputs: DeploymentSettings): ApiObjectProps {
+export function proxyDeployment(
+  release: Release,
+  proxy: ProxySettings,
+  inputs: DeploymentSettings,
+): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyName);
   return k8s.KubeDeployment.manifest({
     metadata,
@@ -34,7 +38,10 @@ export function proxyDeployment(release: Release, proxy: ProxySettings, inputs: 
       replicas: proxy.replicas,
       selector: { matchLabels: release.proxyLabels },
       strategy: {
-        rollingUpdate: { maxSurge: k8s.IntOrString.fromString('100%'), maxUnavailable: k8s.IntOrString.fromNumber(0) },
+        rollingUpdate: {
+          maxSurge: k8s.IntOrString.fromString('100%'),
+          maxUnavailable: k8s.IntOrString.fromNumber(0),
+        },
         type: 'RollingUpdate',
       },
       // A new proxy that ends soon after its start does not replace an old one.
@@ -53,7 +60,10 @@ export function proxyDeployment(release: Release, proxy: ProxySettings, inputs: 
           ...proxy.placement,
           terminationGracePeriodSeconds: GRACE_SECONDS + 10,
           containers: [haproxy(proxy, inputs)],
-          volumes: [{ name: 'config', configMap: { name: inputs.configMapName } }, ...(inputs.security.encryption.part.volumes ?? [])],
+          volumes: [
+            { name: 'config', configMap: { name: inputs.configMapName } },
+            ...(inputs.security.encryption.part.volumes ?? []),
+          ],
         }),
       },
     },
@@ -63,13 +73,18 @@ export function proxyDeployment(release: Release, proxy: ProxySettings, inputs: 
 function haproxy(proxy: ProxySettings, { security, pod }: DeploymentSettings): k8s.Container {
   const { credentials, encryption } = security;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
-  const ask = (path: string) => ({ httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme }, timeoutSeconds: 5 });
+  const ask = (path: string) => ({
+    httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme },
+    timeoutSeconds: 5,
+  });
   return {
     name: 'haproxy',
     image: proxy.image,
     imagePullPolicy: pod.imagePullPolicy,
     command: ['haproxy', '-f', `${PROXY_PATH}/haproxy.cfg`],
-    env: credentials.proxy && [envFromSecret('REDIS_PASSWORD', credentials.proxy.secret.name, credentials.proxy.secret.key)],
+    env: credentials.proxy && [
+      envFromSecret('REDIS_PASSWORD', credentials.proxy.secret.name, credentials.proxy.secret.key),
+    ],
     ports: [
       { name: 'tcp-master', containerPort: proxy.masterPort },
       { name: 'tcp-replicas', containerPort: proxy.replicasPort },

@@ -12,13 +12,21 @@ export const PROXY_PATH = '/etc/haproxy';
  * HAProxy asks the master every 200 ms whether it still is the master, and the others every 50 ms, to find the next one soon. That takes 0.017 of a
  * core in each proxy, and 0.006 in each replica. With TLS each question is a full handshake, so it asks all of them every 200 ms, which takes 0.03.
  */
-export function haproxyCfg(release: Release, proxy: ProxySettings, ipFamilies: string[] = []): string {
+export function haproxyCfg(
+  release: Release,
+  proxy: ProxySettings,
+  ipFamilies: string[] = [],
+): string {
   // Some nodes have no IPv6 at all.
-  const bind = (port: number) => (ipFamilies.join() === 'IPv4' ? `bind :${port}` : `bind :::${port} v4v6`);
+  const bind = (port: number) =>
+    ipFamilies.join() === 'IPv4' ? `bind :${port}` : `bind :::${port} v4v6`;
   const { redisPort, memberNames } = release;
   const { minReplicasToWrite, downAfterMilliseconds } = release.failover;
   const servers = memberNames
-    .map((member) => `  server ${member} "\${${member.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST-no-Service}:${redisPort}"\n`)
+    .map(
+      (member) =>
+        `  server ${member} "\${${member.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST-no-Service}:${redisPort}"\n`,
+    )
     .join('');
   const ask = `${login(proxy)}  tcp-check send "INFO replication\\r\\nQUIT\\r\\n"`;
   // The server says how many replicas follow it only if it needs some for writes.
@@ -83,6 +91,7 @@ function login({ user }: ProxySettings): string {
 /** With TLS, the checks are encrypted, and with ProxyTls.ORIGINATE also what clients send. */
 function encryption({ membersUseTls, originatesTls, clientAuthentication }: ProxySettings): string {
   if (!membersUseTls) return '';
-  const certificate = clientAuthentication === ClientAuthentication.NONE ? '' : ' crt /run/tls/tls.crt';
+  const certificate =
+    clientAuthentication === ClientAuthentication.NONE ? '' : ' crt /run/tls/tls.crt';
   return ` ${originatesTls ? 'ssl' : 'check-ssl'} verify required ca-file /run/tls/ca.crt${certificate}`;
 }

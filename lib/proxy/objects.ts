@@ -51,20 +51,42 @@ export interface ProxyObjectSettings {
 }
 
 /** Defines the objects of the proxy. */
-export function proxyObjects(scope: Construct, release: Release, proxy: ProxySettings, inputs: ProxyObjectSettings): ProxyObjects {
+export function proxyObjects(
+  scope: Construct,
+  release: Release,
+  proxy: ProxySettings,
+  inputs: ProxyObjectSettings,
+): ProxyObjects {
   const proxies = new Construct(scope, 'Proxy');
-  const files = { 'haproxy.cfg': haproxyCfg(release, proxy, inputs.services.metrics.spec?.ipFamilies) };
-  const configMap = versionedConfigMap(proxies, 'ConfigMap', release.proxyMetadata(release.proxyName), files);
+  const files = {
+    'haproxy.cfg': haproxyCfg(release, proxy, inputs.services.metrics.spec?.ipFamilies),
+  };
+  const configMap = versionedConfigMap(
+    proxies,
+    'ConfigMap',
+    release.proxyMetadata(release.proxyName),
+    files,
+  );
   const { network, services } = inputs;
   const clientPorts = [proxy.masterPort, proxy.replicasPort];
   return {
     configMap: configMap.object,
     masterService: new ApiObject(proxies, 'MasterService', masterService(release, services)),
     replicasService: new ApiObject(proxies, 'ReplicasService', replicasService(release, services)),
-    service: proxy.singleService ? new ApiObject(proxies, 'Service', proxyService(release, proxy, services)) : undefined,
-    metricsService: new ApiObject(proxies, 'MetricsService', proxyMetricsService(release, proxy, services.metrics)),
+    service: proxy.singleService
+      ? new ApiObject(proxies, 'Service', proxyService(release, proxy, services))
+      : undefined,
+    metricsService: new ApiObject(
+      proxies,
+      'MetricsService',
+      proxyMetricsService(release, proxy, services.metrics),
+    ),
     networkPolicy: network.enabled
-      ? new ApiObject(proxies, 'NetworkPolicy', proxyNetworkPolicy(release, network, clientPorts, [proxy.metricsPort]))
+      ? new ApiObject(
+          proxies,
+          'NetworkPolicy',
+          proxyNetworkPolicy(release, network, clientPorts, [proxy.metricsPort]),
+        )
       : undefined,
     podDisruptionBudget:
       proxy.replicas > 1
@@ -72,9 +94,15 @@ export function proxyObjects(scope: Construct, release: Release, proxy: ProxySet
             proxies,
             'PodDisruptionBudget',
             // A proxy has no data, so one that is not ready blocks no drain.
-            disruptionBudget(release.proxyMetadata(release.proxyName), release.proxyLabels, { unhealthyPodEvictionPolicy: 'AlwaysAllow' }),
+            disruptionBudget(release.proxyMetadata(release.proxyName), release.proxyLabels, {
+              unhealthyPodEvictionPolicy: 'AlwaysAllow',
+            }),
           )
         : undefined,
-    deployment: new ApiObject(proxies, 'Deployment', proxyDeployment(release, proxy, { ...inputs, configMapName: configMap.name })),
+    deployment: new ApiObject(
+      proxies,
+      'Deployment',
+      proxyDeployment(release, proxy, { ...inputs, configMapName: configMap.name }),
+    ),
   };
 }

@@ -1,5 +1,19 @@
-import { formatBytes, imageReference, type k8s, MEBIBYTE, parseBytes, serviceName, sizeText } from '../kubernetes';
-import { AntiAffinity, type PlacementSettings, placementOf, type ResourceDefaults, requirements } from '../pods';
+import {
+  formatBytes,
+  imageReference,
+  type k8s,
+  MEBIBYTE,
+  parseBytes,
+  serviceName,
+  sizeText,
+} from '../kubernetes';
+import {
+  AntiAffinity,
+  type PlacementSettings,
+  placementOf,
+  type ResourceDefaults,
+  requirements,
+} from '../pods';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import type { ClientAuthentication, SecuritySettings } from '../security';
@@ -32,7 +46,11 @@ export interface ProxySettings {
 }
 
 const HAPROXY = 'haproxy:3.2';
-const RESOURCES: ResourceDefaults = { cpuRequest: '50m', memoryRequest: '64Mi', memoryLimit: '128Mi' };
+const RESOURCES: ResourceDefaults = {
+  cpuRequest: '50m',
+  memoryRequest: '64Mi',
+  memoryLimit: '128Mi',
+};
 /** The memory of HAProxy without clients. */
 const BASE_BYTES = 48 * MEBIBYTE;
 /** A connection of a client: a stream, and a buffer of 16 KiB for each direction. TLS takes about as much again. */
@@ -72,7 +90,9 @@ export function resolveProxy(
   const memoryLimit = props.resources?.memoryLimit ?? RESOURCES.memoryLimit;
   // A connection on each of the ports for writes and reads.
   const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
-  const maxConnections = Math.floor((parseBytes('proxy.resources.memoryLimit', memoryLimit) - BASE_BYTES) / eachBytes);
+  const maxConnections = Math.floor(
+    (parseBytes('proxy.resources.memoryLimit', memoryLimit) - BASE_BYTES) / eachBytes,
+  );
   if (maxConnections < 10)
     refuse({
       prop: 'proxy.resources.memoryLimit',
@@ -86,7 +106,8 @@ export function resolveProxy(
   if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)
     refuse({
       prop: 'proxy.placement.antiAffinity',
-      reason: 'a rollout starts all new proxies before the old ones end, and would wait for free nodes for ever',
+      reason:
+        'a rollout starts all new proxies before the old ones end, and would wait for free nodes for ever',
       got: 'AntiAffinity.REQUIRED',
       allowed: 'AntiAffinity.PREFERRED or AntiAffinity.NONE',
       fix: 'leave it out: each proxy runs on another node if possible',

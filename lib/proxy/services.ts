@@ -18,19 +18,39 @@ export function replicasService(release: Release, services: ServicesSettings): A
 }
 
 /** The Service `<name>-proxy` with both ports. */
-export function proxyService(release: Release, proxy: ProxySettings, services: ServicesSettings): ApiObjectProps {
-  const ports = [clientPort('tcp-master', proxy.masterPort), clientPort('tcp-replicas', proxy.replicasPort)];
+export function proxyService(
+  release: Release,
+  proxy: ProxySettings,
+  services: ServicesSettings,
+): ApiObjectProps {
+  const ports = [
+    clientPort('tcp-master', proxy.masterPort),
+    clientPort('tcp-replicas', proxy.replicasPort),
+  ];
   return proxyServiceOf(release, release.proxyName, ports, services.proxy);
 }
 
-function proxyServiceOf(release: Release, name: string, ports: k8s.ServicePort[], settings: ServiceSettings): ApiObjectProps {
+function proxyServiceOf(
+  release: Release,
+  name: string,
+  ports: k8s.ServicePort[],
+  settings: ServiceSettings,
+): ApiObjectProps {
   return service(release.proxyMetadata(name), { selector: release.proxyLabels, ports }, settings);
 }
 
 /** The Service `<name>-proxy-metrics` of all proxies. The ServiceMonitor of the release selects it too. */
-export function proxyMetricsService(release: Release, proxy: ProxySettings, settings: ServiceSettings): ApiObjectProps {
+export function proxyMetricsService(
+  release: Release,
+  proxy: ProxySettings,
+  settings: ServiceSettings,
+): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyMetricsServiceName);
   const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };
-  const spec = metricsSpec(release.proxyLabels, { [REDIS_ENDPOINT]: proxy.metricsPort }, proxy.metricsUseTls);
+  const spec = metricsSpec(
+    release.proxyLabels,
+    { [REDIS_ENDPOINT]: proxy.metricsPort },
+    proxy.metricsUseTls,
+  );
   return service({ ...metadata, labels }, spec, settings);
 }

@@ -11,13 +11,18 @@ export function checkNamespace(namespace: unknown): string {
 }
 
 export function checkMembers(members: number): number {
-  if (Number.isInteger(members) && members >= 1 && members <= 9 && members % 2 === 1) return members;
+  if (Number.isInteger(members) && members >= 1 && members <= 9 && members % 2 === 1)
+    return members;
   let reason = 'must be a whole number';
   if (Number.isInteger(members)) {
     if (members < 1) reason = 'a release has at least one member';
-    else if (members > 9) reason = 'more than nine sentinels slow elections down and make no release safer';
-    else if (members === 2) reason = 'the loss of one of two members leaves no majority, so the other could not become master';
-    else reason = `${members} members survive no more losses than ${members - 1}: a majority is ${members / 2 + 1}`;
+    else if (members > 9)
+      reason = 'more than nine sentinels slow elections down and make no release safer';
+    else if (members === 2)
+      reason =
+        'the loss of one of two members leaves no majority, so the other could not become master';
+    else
+      reason = `${members} members survive no more losses than ${members - 1}: a majority is ${members / 2 + 1}`;
   }
   return refuse({
     prop: 'members',

@@ -21,38 +21,59 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
   const quorum = wholeNumber('failover.quorum', props.quorum ?? majority, {
     minimum: majority,
     maximum: members,
-    below: 'a minority of the sentinels could declare a master down that the majority still reaches',
+    below:
+      'a minority of the sentinels could declare a master down that the majority still reaches',
     above: 'there are not that many sentinels, so no master would ever be declared down',
   });
   const downAfterMilliseconds = parseDuration('failover.downAfter', props.downAfter ?? '4s', {
     ...SECONDS,
     minimum: '4s',
-    below: 'a second failover could begin while the failover that a stopping master has requested still runs',
+    below:
+      'a second failover could begin while the failover that a stopping master has requested still runs',
   });
-  const timeoutMilliseconds = parseDuration('failover.timeout', props.timeout ?? durationText(Math.max(5000, downAfterMilliseconds)), {
-    ...SECONDS,
-    minimum: durationText(downAfterMilliseconds),
-    below: 'a failover would time out before the master counts as down',
-  });
+  const timeoutMilliseconds = parseDuration(
+    'failover.timeout',
+    props.timeout ?? durationText(Math.max(5000, downAfterMilliseconds)),
+    {
+      ...SECONDS,
+      minimum: durationText(downAfterMilliseconds),
+      below: 'a failover would time out before the master counts as down',
+    },
+  );
   const minReplicasToWrite = checkReplicasToWrite(members, props);
-  const lag = parseDuration('failover.minReplicasMaxLag', props.minReplicasMaxLag ?? defaultLag(downAfterMilliseconds), {
-    ...SECONDS,
-    minimum: '1s',
-  });
+  const lag = parseDuration(
+    'failover.minReplicasMaxLag',
+    props.minReplicasMaxLag ?? defaultLag(downAfterMilliseconds),
+    {
+      ...SECONDS,
+      minimum: '1s',
+    },
+  );
   if (minReplicasToWrite > 0) checkLag(lag, downAfterMilliseconds, props);
-  return { quorum, downAfterMilliseconds, timeoutMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds: Math.floor(lag / 1000) };
+  return {
+    quorum,
+    downAfterMilliseconds,
+    timeoutMilliseconds,
+    minReplicasToWrite,
+    minReplicasMaxLagSeconds: Math.floor(lag / 1000),
+  };
 }
 
 const defaultLag = (downAfter: number) => `${Math.max(2, Math.floor(downAfter / 1000) - 1)}s`;
 
 /** With the default, a master and the replicas that answered lately are a majority, so no other member can be elected while the master accepts writes. */
-function checkReplicasToWrite(members: number, { minReplicasToWrite, allowMinorityWrites }: FailoverProps): number {
+function checkReplicasToWrite(
+  members: number,
+  { minReplicasToWrite, allowMinorityWrites }: FailoverProps,
+): number {
   const majorityWithoutMaster = Math.floor(members / 2);
   return wholeNumber('failover.minReplicasToWrite', minReplicasToWrite ?? majorityWithoutMaster, {
     minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
     maximum: members - 1,
-    below: 'a master that is isolated with a minority of the members would still accept writes, and all of them would be lost',
-    above: 'the master would never accept a write: it has one replica less than the release has members',
+    below:
+      'a master that is isolated with a minority of the members would still accept writes, and all of them would be lost',
+    above:
+      'the master would never accept a write: it has one replica less than the release has members',
     fix: allowMinorityWrites
       ? undefined
       : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept that writes are lost',
@@ -65,8 +86,10 @@ function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
   if (lag < downAfter) return;
   const minimum = durationText(lag + 1000);
   refuse({
-    prop: props.minReplicasMaxLag === undefined ? 'failover.downAfter' : 'failover.minReplicasMaxLag',
-    reason: 'an isolated master would still accept writes after the election of its successor, and those writes would be lost',
+    prop:
+      props.minReplicasMaxLag === undefined ? 'failover.downAfter' : 'failover.minReplicasMaxLag',
+    reason:
+      'an isolated master would still accept writes after the election of its successor, and those writes would be lost',
     got: durationText(props.minReplicasMaxLag === undefined ? downAfter : lag),
     allowed: `minReplicasMaxLag (${durationText(lag)}) below downAfter (${durationText(downAfter)})`,
     fix: `raise downAfter to ${minimum} or more, or lower minReplicasMaxLag`,

@@ -1,5 +1,13 @@
 import { Engine } from '../engine';
-import { dnsLabel, imageRegistry, mirrored, nameFromId, type StringMap, userAnnotations, userLabels } from '../kubernetes';
+import {
+  dnsLabel,
+  imageRegistry,
+  mirrored,
+  nameFromId,
+  type StringMap,
+  userAnnotations,
+  userLabels,
+} from '../kubernetes';
 import { checkMasterName, checkMembers, checkNamespace } from './checks';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { ReleaseProps } from './release-props';
@@ -60,10 +68,18 @@ export class Release {
   public constructor(id: string, namespace: string | undefined, props: ReleaseProps) {
     // 52: the label controller-revision-hash of a StatefulSet is the name, a dash and ten characters, and a label has
     // at most 63 characters.
-    this.name = dnsLabel('name', props.name ?? nameFromId(id), 52, 'the labels that Kubernetes derives from it');
+    this.name = dnsLabel(
+      'name',
+      props.name ?? nameFromId(id),
+      52,
+      'the labels that Kubernetes derives from it',
+    );
     this.namespace = namespace === undefined ? undefined : checkNamespace(namespace);
     this.engine = props.engine ?? Engine.redis('8.6');
-    this.registry = props.imageRegistry === undefined ? undefined : imageRegistry('imageRegistry', props.imageRegistry);
+    this.registry =
+      props.imageRegistry === undefined
+        ? undefined
+        : imageRegistry('imageRegistry', props.imageRegistry);
     this.image = this.pulled(this.engine.image);
     this.members = checkMembers(props.members ?? 3);
     this.masterName = checkMasterName(props.masterName ?? this.name);
@@ -76,10 +92,18 @@ export class Release {
       'app.kubernetes.io/part-of': 'redis-sentinel',
     };
     this.proxyLabels = { ...this.selectorLabels, 'app.kubernetes.io/component': 'proxy' };
-    this.versionedLabels = { ...this.selectorLabels, 'app.kubernetes.io/version': this.engine.version };
+    this.versionedLabels = {
+      ...this.selectorLabels,
+      'app.kubernetes.io/version': this.engine.version,
+    };
     this.reservedLabels = { ...this.versionedLabels, [METRICS_LABEL]: this.name };
-    this.labels = { ...userLabels('labels', props.labels ?? {}, this.reservedLabels), ...this.versionedLabels };
-    this.annotations = userAnnotations('annotations', props.annotations ?? {}, [DEFAULT_CONTAINER_ANNOTATION]);
+    this.labels = {
+      ...userLabels('labels', props.labels ?? {}, this.reservedLabels),
+      ...this.versionedLabels,
+    };
+    this.annotations = userAnnotations('annotations', props.annotations ?? {}, [
+      DEFAULT_CONTAINER_ANNOTATION,
+    ]);
   }
 
   /** The names of the members in ordinal order, which are the names of their pods and Services. */
@@ -125,7 +149,12 @@ export class Release {
 
   /** The names of the Services that lead to the proxy. */
   public get proxyServiceNames(): string[] {
-    return [this.masterServiceName, this.replicasServiceName, this.proxyName, this.proxyMetricsServiceName];
+    return [
+      this.masterServiceName,
+      this.replicasServiceName,
+      this.proxyName,
+      this.proxyMetricsServiceName,
+    ];
   }
 
   /** An image of the release, from the mirror if there is one. */
@@ -135,7 +164,11 @@ export class Release {
 
   /** The metadata of an object of this release. */
   public metadata(name: string): ObjectMetadata {
-    return { name, labels: this.labels, annotations: Object.keys(this.annotations).length > 0 ? this.annotations : undefined };
+    return {
+      name,
+      labels: this.labels,
+      annotations: Object.keys(this.annotations).length > 0 ? this.annotations : undefined,
+    };
   }
 
   /** The metadata of an object of the proxy. */

@@ -18,9 +18,17 @@ export interface VersionedConfigMap {
  * the pods that run keep their files, a bad change stops at the first pod, and `kubectl rollout undo` brings back the
  * files too.
  */
-export function versionedConfigMap(scope: Construct, id: string, metadata: k8s.ObjectMeta, files: StringMap): VersionedConfigMap {
-  const named = (data: unknown) => `${metadata.name}-${createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 8)}`;
-  const sorted = Object.fromEntries(Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1)));
+export function versionedConfigMap(
+  scope: Construct,
+  id: string,
+  metadata: k8s.ObjectMeta,
+  files: StringMap,
+): VersionedConfigMap {
+  const named = (data: unknown) =>
+    `${metadata.name}-${createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 8)}`;
+  const sorted = Object.fromEntries(
+    Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1)),
+  );
   const annotations = { ...metadata.annotations, ...UNCHANGED_BY_FLUX };
   const manifest = k8s.KubeConfigMap.manifest({
     metadata: { ...metadata, name: named(sorted), annotations },

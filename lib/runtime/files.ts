@@ -14,10 +14,21 @@ export interface RuntimeSettings {
   readonly persistent: boolean;
 }
 
-const SCRIPTS = ['library.sh', 'init.sh', 'sentinel.sh', 'pre-stop-redis.sh', 'pre-stop-sentinel.sh', 'ready.sh', 'cli.sh'];
+const SCRIPTS = [
+  'library.sh',
+  'init.sh',
+  'sentinel.sh',
+  'pre-stop-redis.sh',
+  'pre-stop-sentinel.sh',
+  'ready.sh',
+  'cli.sh',
+];
 
 /** The files of the members, by their keys in the ConfigMap: all that runs in a pod besides the servers. */
-export function memberFiles(release: Release, { settings, security, persistent }: RuntimeSettings): StringMap {
+export function memberFiles(
+  release: Release,
+  { settings, security, persistent }: RuntimeSettings,
+): StringMap {
   const { credentials, encryption } = security;
   const text = (name: string) => textFile(__dirname, name);
   return {
@@ -51,16 +62,24 @@ function redisConf(
     'rewrite-percentage': rewrites.percentage,
     'rewrite-min-size': size(rewrites.minSize),
     'min-replicas-to-write': failover.minReplicasToWrite || undefined,
-    'min-replicas-max-lag': failover.minReplicasToWrite > 0 ? failover.minReplicasMaxLagSeconds : undefined,
+    'min-replicas-max-lag':
+      failover.minReplicasToWrite > 0 ? failover.minReplicasMaxLagSeconds : undefined,
     backlog: members > 1 ? size(memory.backlog) : undefined,
     'replica-buffer': members > 1 ? size(buffer) : undefined,
     'delete-copies': appendOnly ? undefined : 'yes',
     'replica-buffer-soft': size(Math.floor(buffer / 2 / MEBIBYTE) * MEBIBYTE),
   };
-  return fillTemplate(textFile(__dirname, 'redis.conf'), values, { knows: (name) => release.engine._knows(name), added: redis });
+  return fillTemplate(textFile(__dirname, 'redis.conf'), values, {
+    knows: (name) => release.engine._knows(name),
+    added: redis,
+  });
 }
 
-function sentinelConf(release: Release, { sentinel }: ServerSettings, { credentials, encryption }: SecuritySettings): string {
+function sentinelConf(
+  release: Release,
+  { sentinel }: ServerSettings,
+  { credentials, encryption }: SecuritySettings,
+): string {
   const values = {
     listen: listen(release.sentinelPort, encryption),
     'sentinel-user': credentials.discovery ? 'members' : undefined,
@@ -86,10 +105,19 @@ tls-auth-clients ${clientAuthentication}`;
 }
 
 /** The file `release.env`: what the scripts need to know of the release, as shell variables. */
-function releaseEnv(release: Release, settings: ServerSettings, { credentials, encryption }: SecuritySettings): string {
+function releaseEnv(
+  release: Release,
+  settings: ServerSettings,
+  { credentials, encryption }: SecuritySettings,
+): string {
   const { engine } = release;
-  const [used, unused] = settings.appendOnly ? ['appendonlydir', 'dump.rdb'] : ['dump.rdb', 'appendonlydir'];
-  const options = [...(credentials.discovery ? ['--user', 'members'] : []), ...cliOptions(encryption)].join(' ');
+  const [used, unused] = settings.appendOnly
+    ? ['appendonlydir', 'dump.rdb']
+    : ['dump.rdb', 'appendonlydir'];
+  const options = [
+    ...(credentials.discovery ? ['--user', 'members'] : []),
+    ...cliOptions(encryption),
+  ].join(' ');
   return `MASTER_NAME=${release.masterName}
 SERVER=${engine.server}
 CLI=${engine.cli}

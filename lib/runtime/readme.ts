@@ -15,14 +15,22 @@ export interface ReadmeSettings {
 /** The first file of the ConfigMap: a dozen lines that say what happens in the pods in each event. */
 export function readme(release: Release, settings: ReadmeSettings): string {
   const { password, tls } = settings;
-  const events = release.members === 1 ? eventsOfOneMember(settings) : eventsOfSeveralMembers(release, settings);
+  const events =
+    release.members === 1 ? eventsOfOneMember(settings) : eventsOfSeveralMembers(release, settings);
   if (password !== undefined)
     events.push([
       'new password',
       `1. Add the new one to the Secret as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end. If it was simply overwritten, delete all pods at once.`,
     ]);
-  const login = password === undefined ? '' : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
-  if (tls) events.push(['new certificate', 'redis reads it within two minutes. Sentinel starts again for it, which no client notices.']);
+  const login =
+    password === undefined
+      ? ''
+      : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
+  if (tls)
+    events.push([
+      'new certificate',
+      'redis reads it within two minutes. Sentinel starts again for it, which no client notices.',
+    ]);
   return `Made by cdk8s-redis-ha: use it to change settings, back up and restore. The scripts start and stop the servers.${election(release)}
 Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}${login}
 
@@ -42,7 +50,10 @@ function membersForWrites({ failover: { minReplicasToWrite } }: Release): string
   return ` The master refuses writes unless ${minReplicasToWrite === 1 ? 'a replica is' : `${minReplicasToWrite} replicas are`} connected.`;
 }
 
-function eventsOfSeveralMembers(release: Release, { persistent, appendOnly }: ReadmeSettings): Event[] {
+function eventsOfSeveralMembers(
+  release: Release,
+  { persistent, appendOnly }: ReadmeSettings,
+): Event[] {
   const { downAfterMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds } = release.failover;
   const seconds = Math.round(downAfterMilliseconds / 1000) + 2;
   const cutOff =
@@ -50,7 +61,10 @@ function eventsOfSeveralMembers(release: Release, { persistent, appendOnly }: Re
       ? 'takes writes until it is back, and loses them'
       : `refuses writes within ${minReplicasMaxLagSeconds + 2} seconds, and loses those that it took meanwhile`;
   return [
-    ['first boot', 'The first member becomes the master when all members are there and none has data. The others copy from it.'],
+    [
+      'first boot',
+      'The first member becomes the master when all members are there and none has data. The others copy from it.',
+    ],
     [
       'pod stops',
       'A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.',
@@ -115,6 +129,11 @@ const RESTARTED_EMPTY: Event[] = [
 function eventsOfOneMember({ persistent }: ReadmeSettings): Event[] {
   return [
     ['pod stops', 'redis is down until the pod is back.'],
-    ['pod is back', persistent ? 'redis starts with the data on its disk.' : 'redis starts empty: no volume keeps its data.'],
+    [
+      'pod is back',
+      persistent
+        ? 'redis starts with the data on its disk.'
+        : 'redis starts empty: no volume keeps its data.',
+    ],
   ];
 }

@@ -15,7 +15,10 @@ export interface TemplateValues {
 export function fillTemplate(
   template: string,
   values: TemplateValues,
-  { knows = () => true, added = [] }: { knows?: (directive: string) => boolean; added?: Directive[] } = {},
+  {
+    knows = () => true,
+    added = [],
+  }: { knows?: (directive: string) => boolean; added?: Directive[] } = {},
 ): string {
   const unused = new Map(added.map((directive) => [identity(directive), directive]));
   const filled = (text: string): string[] => {
@@ -23,17 +26,21 @@ export function fillTemplate(
     if (missing || !knows(text.split(' ')[0])) return [];
     const directive = parseLine(text);
     const replacement = directive && unused.get(identity(directive));
-    if (replacement === undefined) return [text.replaceAll(PLACEHOLDER, (_, name) => String(values[name]))];
+    if (replacement === undefined)
+      return [text.replaceAll(PLACEHOLDER, (_, name) => String(values[name]))];
     unused.delete(identity(replacement));
     return [line(replacement)];
   };
   const blocks = template
     .trimEnd()
     .split('\n\n')
-    .map((block) => block.split('\n').flatMap((text) => (text.startsWith('#') ? [text] : filled(text))))
+    .map((block) =>
+      block.split('\n').flatMap((text) => (text.startsWith('#') ? [text] : filled(text))),
+    )
     .filter((block) => block.some((text) => !text.startsWith('#')));
   const rest = [...unused.values()].map(line);
-  const all = rest.length > 0 ? [...blocks, ['# Added by the settings of this release.', ...rest]] : blocks;
+  const all =
+    rest.length > 0 ? [...blocks, ['# Added by the settings of this release.', ...rest]] : blocks;
   return `${all.map((block) => block.join('\n')).join('\n\n')}\n`;
 }
 

@@ -4,7 +4,13 @@ import { refuse } from '../refusal';
 const RULE = /^[+-](@[a-z]+|[a-z][a-z0-9_.-]*(\|[a-z][a-z0-9_.-]*)?)$/;
 
 /** The commands that change functions and scripts for all users, regardless of the keys of their user. */
-const SHARED_CODE = ['-function|load', '-function|delete', '-function|flush', '-function|restore', '-script|flush'];
+const SHARED_CODE = [
+  '-function|load',
+  '-function|delete',
+  '-function|flush',
+  '-function|restore',
+  '-script|flush',
+];
 
 /**
  * Commands that the servers call dangerous and common frameworks need: BullMQ and its dashboards list their workers, and
@@ -54,7 +60,16 @@ export class AclAccess {
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'reports', keys: ['*'], access: AclAccess.readOnly() }] }) });
    */
   public static readOnly(): AclAccess {
-    const rules = ['-@all', '+@read', '+@transaction', '+subscribe', '+psubscribe', '+unsubscribe', '+punsubscribe', '-@dangerous'];
+    const rules = [
+      '-@all',
+      '+@read',
+      '+@transaction',
+      '+subscribe',
+      '+psubscribe',
+      '+unsubscribe',
+      '+punsubscribe',
+      '-@dangerous',
+    ];
     return new AclAccess({ rules, readsOnly: true });
   }
 
@@ -79,7 +94,8 @@ export class AclAccess {
         prop: `access.rules[${wrong}]`,
         reason: 'not a valid ACL rule for commands, so the server would not start',
         got: rules[wrong],
-        allowed: 'plus or minus, then a command, a command|subcommand, or @ and a category, in lower case',
+        allowed:
+          'plus or minus, then a command, a command|subcommand, or @ and a category, in lower case',
         fix: "write it like '+get', '+@hash' or '+script|load', and keys and channels in the props of the user",
       });
     }
@@ -110,7 +126,14 @@ export class AclAccess {
   private readonly rights: AclRights;
 
   private constructor(rights: Partial<AclRights> & Pick<AclRights, 'rules'>) {
-    this.rights = { readsOnly: false, onRedis: true, unlimited: false, rulesForAllKeys: [], rulesForSomeKeys: [], ...rights };
+    this.rights = {
+      readsOnly: false,
+      onRedis: true,
+      unlimited: false,
+      rulesForAllKeys: [],
+      rulesForSomeKeys: [],
+      ...rights,
+    };
   }
 
   /**

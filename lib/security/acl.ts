@@ -31,7 +31,9 @@ const CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
  * unsafe
  */
 export function applicationUsers(props: AclProps, own: SecretReference): ApplicationUser[] {
-  const users = props.users ?? [{ name: 'app', key: 'redis-password', keys: ['*'], channels: ['*'] }];
+  const users = props.users ?? [
+    { name: 'app', key: 'redis-password', keys: ['*'], channels: ['*'] },
+  ];
   checkRepeated(users.map(({ name }) => name));
   const resolved = users.map((user, index) => {
     const path = `auth.users[${index}]`;
@@ -45,7 +47,10 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
       },
       onRedis: rights.onRedis,
       reach: reach(path, user, rights),
-      commands: [...rights.rules, ...(writesAllKeys(user) ? rights.rulesForAllKeys : rights.rulesForSomeKeys)],
+      commands: [
+        ...rights.rules,
+        ...(writesAllKeys(user) ? rights.rulesForAllKeys : rights.rulesForSomeKeys),
+      ],
     };
   });
   checkKeys(
@@ -61,14 +66,19 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
  * @param prop the prop that names the user
  * @throws if there is no user of that name
  */
-export function userNamed(prop: string, users: ApplicationUser[], wanted: string | undefined): ApplicationUser | undefined {
+export function userNamed(
+  prop: string,
+  users: ApplicationUser[],
+  wanted: string | undefined,
+): ApplicationUser | undefined {
   const user = wanted === undefined ? users[0] : users.find(({ name }) => name === wanted);
   if (user !== undefined || wanted === undefined) return user;
   return refuse({
     prop,
     reason: 'the release has no user of this name',
     got: wanted,
-    allowed: users.map(({ name }) => name).join(', ') || 'none: without Auth.acl() there are no users',
+    allowed:
+      users.map(({ name }) => name).join(', ') || 'none: without Auth.acl() there are no users',
     fix: 'name a user of auth, or leave it out',
   });
 }
@@ -77,13 +87,17 @@ export function userNamed(prop: string, users: ApplicationUser[], wanted: string
 // password for the user of `<key>`, so it must not be the password of another user. Two users may have the same key:
 // they are two names for one application.
 function checkKeys(own: SecretReference, users: SecretReference[]): void {
-  const isIn = (taken: SecretReference, { name, key }: SecretReference) => name === taken.name && key === taken.key;
+  const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
+    name === taken.name && key === taken.key;
   const other = ({ name, key }: SecretReference) => ({ name, key: `${key}-other` });
-  const internal = users.findIndex((user) => [own, other(own)].some((taken) => isIn(taken, user)) || isIn(other(user), own));
+  const internal = users.findIndex(
+    (user) => [own, other(own)].some((taken) => isIn(taken, user)) || isIn(other(user), own),
+  );
   if (internal >= 0) {
     refuse({
       prop: `auth.users[${internal}].key`,
-      reason: 'this is the password of the release itself, so the application could send every command',
+      reason:
+        'this is the password of the release itself, so the application could send every command',
       got: users[internal].key,
       allowed: `in the same Secret, every key but ${own.key}, ${own.key}-other, and a key with ${own.key} as its -other key`,
       fix: "give the user a key of its own, like '<name>-password', or a Secret of its own",
@@ -93,7 +107,8 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   if (second < 0) return;
   refuse({
     prop: `auth.users[${second}].key`,
-    reason: 'this is the key of the second password of another user, so one password would be valid for both users',
+    reason:
+      'this is the key of the second password of another user, so one password would be valid for both users',
     got: users[second].key,
     allowed: 'in the same Secret, every key but the -other key of another user',
     fix: "give the user a key of its own, like '<name>-password', or a Secret of its own",
@@ -153,13 +168,17 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
 export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
   for (const { name, onRedis, reach } of users) {
     if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
-    console.warn(`[WARNING] ${release}: the user ${name} has no keys, so it reads and writes nothing; list them, or write keys: ['*']`);
+    console.warn(
+      `[WARNING] ${release}: the user ${name} has no keys, so it reads and writes nothing; list them, or write keys: ['*']`,
+    );
   }
 }
 
 /** The props for keys and channels would have no effect: the user has all of them, or none. */
 function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights): void {
-  const given = (['keys', 'readableKeys', 'channels'] as const).find((name) => user[name] !== undefined);
+  const given = (['keys', 'readableKeys', 'channels'] as const).find(
+    (name) => user[name] !== undefined,
+  );
   if (given === undefined) return;
   refuse({
     prop: `${path}.${given}`,

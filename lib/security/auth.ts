@@ -48,7 +48,11 @@ export class Auth {
    * @example
    * new Redis(chart, 'redis', { auth: Auth.fromSecret('redis', 'redis-password') });
    */
-  public static fromSecret(name?: string, key: string = 'redis-password', props: AuthProps = {}): Auth {
+  public static fromSecret(
+    name?: string,
+    key: string = 'redis-password',
+    props: AuthProps = {},
+  ): Auth {
     if (name !== undefined) {
       checkType('string', 'auth.name', name);
       objectName('auth.name', name);
@@ -110,11 +114,19 @@ export class Auth {
     const discovery = this.discovery ?? false;
     const rules = { ...others, discovery };
     if (this.key === undefined)
-      return { users: [], discovery: false, passwords: [], usersFile: userRules(release, { ...rules, passwords: false }), part: {} };
+      return {
+        users: [],
+        discovery: false,
+        passwords: [],
+        usersFile: userRules(release, { ...rules, passwords: false }),
+        part: {},
+      };
     const secret = { name: this.name ?? release.name, key: this.key };
     const applications = this.acl && applicationUsers(this.acl, secret);
     const login = (user: string): Login =>
-      applications ? { user, secret: { name: secret.name, key: `${user}-password` } } : { user: discovery ? 'members' : 'default', secret };
+      applications
+        ? { user, secret: { name: secret.name, key: `${user}-password` } }
+        : { user: discovery ? 'members' : 'default', secret };
     const exporter = others.exporterKeys && login('exporter');
     const proxy = others.proxy ? login('proxy') : undefined;
     const passwords = [
@@ -167,11 +179,19 @@ export interface CredentialSettings {
  *
  * @param others what besides members and applications logs in
  */
-export function resolveCredentials(release: Release, auth: Auth = Auth.fromSecret(), others: OtherUsers = {}): CredentialSettings {
+export function resolveCredentials(
+  release: Release,
+  auth: Auth = Auth.fromSecret(),
+  others: OtherUsers = {},
+): CredentialSettings {
   const credentials = auth._credentials(release, others);
   warnOfIdleUsers(release.name, credentials.users);
   return credentials;
 }
 
 // Files, because `kubectl describe`, /proc and crash reports show environment variables.
-export const PASSWORD_MOUNT: k8s.VolumeMount = { name: 'auth', mountPath: '/run/secrets/redis', readOnly: true };
+export const PASSWORD_MOUNT: k8s.VolumeMount = {
+  name: 'auth',
+  mountPath: '/run/secrets/redis',
+  readOnly: true,
+};

@@ -105,10 +105,16 @@ export function checkCertificate(props: CertManagerProps): void {
   objectName('tls.issuerRef.name', props.issuerRef.name);
   checkKind(props.issuerRef.kind ?? 'Issuer');
   const duration = props.duration ?? DURATION;
-  const valid = parseDuration('tls.duration', duration, { ...CERT_MANAGER_DURATION, minimum: '1h' });
+  const valid = parseDuration('tls.duration', duration, {
+    ...CERT_MANAGER_DURATION,
+    minimum: '1h',
+  });
   if (
     props.renewBefore !== undefined &&
-    parseDuration('tls.renewBefore', props.renewBefore, { ...CERT_MANAGER_DURATION, minimum: '5m' }) >= valid
+    parseDuration('tls.renewBefore', props.renewBefore, {
+      ...CERT_MANAGER_DURATION,
+      minimum: '5m',
+    }) >= valid
   ) {
     refuse({
       prop: 'tls.renewBefore',
@@ -162,7 +168,12 @@ function checkKind(kind: string): void {
 }
 
 /** The Certificate `<name>-tls`. cert-manager creates the Secret of the same name. */
-export function certificate(release: Release, props: CertManagerProps, services: string[], hosts: string[]): ApiObjectProps {
+export function certificate(
+  release: Release,
+  props: CertManagerProps,
+  services: string[],
+  hosts: string[],
+): ApiObjectProps {
   const name = release.certificateName;
   return Certificate.manifest({
     metadata: release.metadata(name),
@@ -186,7 +197,13 @@ export function certificate(release: Release, props: CertManagerProps, services:
           ...(props.dnsNames ?? []),
         ]),
       ],
-      ipAddresses: [...new Set(['127.0.0.1', ...hosts.filter((host) => isIP(host) !== 0), ...(props.ipAddresses ?? [])])],
+      ipAddresses: [
+        ...new Set([
+          '127.0.0.1',
+          ...hosts.filter((host) => isIP(host) !== 0),
+          ...(props.ipAddresses ?? []),
+        ]),
+      ],
     },
   });
 }
@@ -194,7 +211,13 @@ export function certificate(release: Release, props: CertManagerProps, services:
 /** The DNS names of the Services, of the pods behind the headless Service, and localhost. */
 function namesOf(release: Release, domain: string, others: string[]): string[] {
   const { memberNames, headlessServiceName } = release;
-  const services = [release.name, ...memberNames, headlessServiceName, release.metricsServiceName, ...others];
+  const services = [
+    release.name,
+    ...memberNames,
+    headlessServiceName,
+    release.metricsServiceName,
+    ...others,
+  ];
   const pods = memberNames.map((pod) => `${pod}.${headlessServiceName}`);
   const forms = (name: string) => {
     if (release.namespace === undefined) return [name];

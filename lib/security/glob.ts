@@ -6,14 +6,21 @@ export function globMatches(pattern: string, text: string): boolean {
   const [first, ...rest] = pattern;
   if (first === undefined) return text === '';
   const tail = rest.join('');
-  if (first === '*') return globMatches(tail.replace(/^\*+/, ''), text) || (text !== '' && globMatches(pattern, text.slice(1)));
+  if (first === '*')
+    return (
+      globMatches(tail.replace(/^\*+/, ''), text) ||
+      (text !== '' && globMatches(pattern, text.slice(1)))
+    );
   if (text === '') return false;
   if (first === '[') {
     const { holds, after } = readClass(tail, text.charCodeAt(0));
     return holds && globMatches(after, text.slice(1));
   }
   const literal = first === '\\' && tail !== '' ? 1 : 0;
-  return (pattern[literal] === text[0] || (first === '?' && literal === 0)) && globMatches(pattern.slice(literal + 1), text.slice(1));
+  return (
+    (pattern[literal] === text[0] || (first === '?' && literal === 0)) &&
+    globMatches(pattern.slice(literal + 1), text.slice(1))
+  );
 }
 
 /**

@@ -2,7 +2,17 @@ import type { Release } from '../release';
 import type { ApplicationUser } from './acl';
 
 /** The commands with which clients connect and find out whether a server is a master. */
-const CONNECT = ['ping', 'echo', 'select', 'info', 'role', 'command', 'client|setname', 'client|getname', 'client|id'];
+const CONNECT = [
+  'ping',
+  'echo',
+  'select',
+  'info',
+  'role',
+  'command',
+  'client|setname',
+  'client|getname',
+  'client|id',
+];
 
 const sentinel = (...questions: string[]) => questions.map((question) => `sentinel|${question}`);
 const SUBSCRIBE = ['subscribe', 'psubscribe', 'unsubscribe', 'punsubscribe'];
@@ -14,7 +24,15 @@ const DISCOVER = [
 ];
 
 /** The commands that clients send to Sentinel. They read and subscribe, and change nothing. */
-const ASK_SENTINEL = [...DISCOVER, 'role', 'info', 'command', 'client|getname', 'client|id', ...sentinel('myid', 'ckquorum')];
+const ASK_SENTINEL = [
+  ...DISCOVER,
+  'role',
+  'info',
+  'command',
+  'client|getname',
+  'client|id',
+  ...sentinel('myid', 'ckquorum'),
+];
 
 const EVERYTHING = '~* &* +@all';
 
@@ -40,7 +58,10 @@ export interface OwnUsers extends OtherUsers {
  * The file `users.acl`: on each line the server, a user, and its rights in the syntax of the servers. The scripts add the
  * passwords.
  */
-export function userRules(release: Release, { passwords, discovery, applications, exporterKeys, proxy }: OwnUsers): string {
+export function userRules(
+  release: Release,
+  { passwords, discovery, applications, exporterKeys, proxy }: OwnUsers,
+): string {
   const setInfo = release.engine._knowsClientSetInfo ? ['client|setinfo'] : [];
   const itself = passwords ? EVERYTHING : `nopass ${EVERYTHING}`;
   const members = discovery ? `members ${EVERYTHING}` : undefined;
@@ -49,20 +70,33 @@ export function userRules(release: Release, { passwords, discovery, applications
   const lines = [
     ['redis', `default ${itself}`],
     ['redis', members],
-    ['redis', exporter && `exporter ${[...exporter.map((keys) => `%R~${keys}`), allowed(exporterCommands(exporter))].join(' ')}`],
+    [
+      'redis',
+      exporter &&
+        `exporter ${[...exporter.map((keys) => `%R~${keys}`), allowed(exporterCommands(exporter))].join(' ')}`,
+    ],
     ['redis', applications && proxy ? `proxy ${allowed(['info'])}` : undefined],
     ...(applications ?? [])
       .filter(({ onRedis }) => onRedis)
-      .map(({ name, reach, commands }) => ['redis', [name, ...reach, ...commands, allowed([...CONNECT, ...setInfo])].join(' ')]),
+      .map(({ name, reach, commands }) => [
+        'redis',
+        [name, ...reach, ...commands, allowed([...CONNECT, ...setInfo])].join(' '),
+      ]),
     ['sentinel', discovery ? anybody : `default ${itself}`],
     ['sentinel', members],
     [
       'sentinel',
-      exporter && `exporter ${allowed(['ping', 'info', 'client|setname', ...sentinel('masters', 'ckquorum', 'sentinels', 'slaves')])}`,
+      exporter &&
+        `exporter ${allowed(['ping', 'info', 'client|setname', ...sentinel('masters', 'ckquorum', 'sentinels', 'slaves')])}`,
     ],
-    ...(applications ?? []).map(({ name }) => ['sentinel', `${name} &* ${allowed([...ASK_SENTINEL, ...setInfo])}`]),
+    ...(applications ?? []).map(({ name }) => [
+      'sentinel',
+      `${name} &* ${allowed([...ASK_SENTINEL, ...setInfo])}`,
+    ]),
   ];
-  const text = lines.map(([server, user]) => (user === undefined ? '' : `${server?.padEnd(8)} ${user}\n`)).join('');
+  const text = lines
+    .map(([server, user]) => (user === undefined ? '' : `${server?.padEnd(8)} ${user}\n`))
+    .join('');
   return `# Server, user, rights. ${applications ? 'Members' : 'Members and clients'} log in as default.\n${text}`;
 }
 
@@ -70,7 +104,13 @@ export function userRules(release: Release, { passwords, discovery, applications
 // if it has patterns. Patterns do not limit KEYS, which returns the names of all keys and blocks the server meanwhile,
 // so dangerous commands are denied.
 function exporterCommands(keys: string[]): string[] {
-  const statistics = ['slowlog|get', 'slowlog|len', 'latency|latest', 'latency|histogram', 'client|list'];
+  const statistics = [
+    'slowlog|get',
+    'slowlog|len',
+    'latency|latest',
+    'latency|histogram',
+    'client|list',
+  ];
   const names = ['ping', 'info', 'select', 'client|setname', ...statistics];
   return keys.length > 0 ? ['@read', '-@dangerous', ...names] : names;
 }

@@ -112,7 +112,8 @@ export class Tls {
     const { keys, props } = this;
     const clientAuthentication = props.clientAuthentication ?? ClientAuthentication.NONE;
     const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
-    if (!keys) return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, part: {} };
+    if (!keys)
+      return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, part: {} };
     const secretName = this.name ?? release.certificateName;
     const [certificateKey, privateKeyKey, authorityKey] = keys;
     const items = [
@@ -171,9 +172,15 @@ export function resolveEncryption(
  *
  * @param verifies whether it verifies the certificate of the member
  */
-export function cliOptions({ enabled, clientAuthentication }: EncryptionSettings, verifies = true): string[] {
+export function cliOptions(
+  { enabled, clientAuthentication }: EncryptionSettings,
+  verifies = true,
+): string[] {
   if (!enabled) return [];
-  const own = clientAuthentication === ClientAuthentication.NONE ? [] : ['--cert', '/run/tls/tls.crt', '--key', '/run/tls/tls.key'];
+  const own =
+    clientAuthentication === ClientAuthentication.NONE
+      ? []
+      : ['--cert', '/run/tls/tls.crt', '--key', '/run/tls/tls.key'];
   return ['--tls', ...(verifies ? ['--cacert', '/run/tls/ca.crt'] : ['--insecure']), ...own];
 }
 

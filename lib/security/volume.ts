@@ -23,7 +23,9 @@ export function passwordVolume(passwords: Password[]): k8s.Volume {
       defaultMode: 0o440,
       sources: [
         ...secrets.map((name) => ({ secret: { name, items: items(name) } })),
-        ...secrets.map((name) => ({ secret: { name, items: items(name, '-other', '.other'), optional: true } })),
+        ...secrets.map((name) => ({
+          secret: { name, items: items(name, '-other', '.other'), optional: true },
+        })),
       ],
     },
   };

@@ -33,12 +33,19 @@ export function scrape({ name, namespace, members }: Named, state: State, number
   const answers = runs.filter((ordinal) => !silent.includes(ordinal));
   const samples: Samples = {};
   const set = (metric: string, value: number, labels: Readonly<Record<string, string>>) => {
-    const text = Object.entries({ namespace, ...labels }).map(([label, text]) => `${label}="${text}"`);
+    const text = Object.entries({ namespace, ...labels }).map(
+      ([label, text]) => `${label}="${text}"`,
+    );
     samples[`${metric}{${text.join(',')}}`] = value;
   };
   for (const ordinal of runs) {
     const pod = `${name}-${ordinal}`;
-    const of = (endpoint: string, port: number) => ({ job: `${name}-metrics`, endpoint, pod, instance: `10.1.0.${ordinal}:${port}` });
+    const of = (endpoint: string, port: number) => ({
+      job: `${name}-metrics`,
+      endpoint,
+      pod,
+      instance: `10.1.0.${ordinal}:${port}`,
+    });
     const redis = of('http-metrics', 9121);
     const sentinel = of('http-sentinel', 9122);
     const seen = !unseen.includes(ordinal);
@@ -54,30 +61,50 @@ export function scrape({ name, namespace, members }: Named, state: State, number
       if (role === 'slave') set('redis_master_link_up', 1, { ...redis, master_host: master });
       else
         for (const other of replicas)
-          set('redis_connected_slave_lag_seconds', 1, { ...redis, slave_ip: `10.0.0.${other}`, slave_state: 'online' });
-      for (const status of ['redis_aof_last_write_status', 'redis_aof_last_bgrewrite_status', 'redis_rdb_last_bgsave_status'])
+          set('redis_connected_slave_lag_seconds', 1, {
+            ...redis,
+            slave_ip: `10.0.0.${other}`,
+            slave_state: 'online',
+          });
+      for (const status of [
+        'redis_aof_last_write_status',
+        'redis_aof_last_bgrewrite_status',
+        'redis_rdb_last_bgsave_status',
+      ])
         set(status, 1, redis);
       set('redis_master_repl_offset', 1000 * number, redis);
       if (role === 'slave')
-        set('redis_connected_slave_offset_bytes', 1000 * number - 100, { ...redis, slave_ip: 'redis-0.standby.invalid' });
+        set('redis_connected_slave_offset_bytes', 1000 * number - 100, {
+          ...redis,
+          slave_ip: 'redis-0.standby.invalid',
+        });
       set('redis_memory_used_bytes', 4e8, redis);
       set('redis_memory_max_bytes', 5e8, redis);
       set('redis_db_keys', 1000, { ...redis, db: 'db0' });
-      for (const counter of ['redis_rejected_connections_total', 'redis_evicted_keys_total', 'redis_replica_resyncs_full'])
+      for (const counter of [
+        'redis_rejected_connections_total',
+        'redis_evicted_keys_total',
+        'redis_replica_resyncs_full',
+      ])
         set(counter, 0, redis);
       set('redis_acl_access_denied_auth_total', 0, redis);
       set('redis_connected_clients', 40, redis);
       set('redis_max_clients', 10_000, redis);
-      for (const err of ['ERR', 'OOM', 'NOREPLICAS']) set('redis_errors_total', 0, { ...redis, err });
+      for (const err of ['ERR', 'OOM', 'NOREPLICAS'])
+        set('redis_errors_total', 0, { ...redis, err });
     }
     const named = { ...sentinel, master_name: name, master_address: `${master}:6379` };
-    if (masters.length > 0) set('redis_sentinel_master_status', 1, { ...named, master_status: 'ok' });
+    if (masters.length > 0)
+      set('redis_sentinel_master_status', 1, { ...named, master_status: 'ok' });
     set('redis_sentinel_master_config_epoch', epoch, named);
     set('redis_sentinel_master_sentinels', members, named);
     set('redis_sentinel_master_ok_sentinels', runs.length, named);
     set('redis_sentinel_master_slaves', members - 1, named);
     set('redis_sentinel_master_ok_slaves', Math.max(0, answers.length - 1), named);
-    set('redis_sentinel_master_ckquorum_status', runs.length > members / 2 ? 1 : 0, { ...sentinel, message: `${runs.length} usable` });
+    set('redis_sentinel_master_ckquorum_status', runs.length > members / 2 ? 1 : 0, {
+      ...sentinel,
+      message: `${runs.length} usable`,
+    });
     set('redis_sentinel_tilt', 0, sentinel);
     set('redis_acl_access_denied_auth_total', 0, sentinel);
   }
@@ -87,8 +114,16 @@ export function scrape({ name, namespace, members }: Named, state: State, number
     set('kubelet_volume_stats_capacity_bytes', 8e9, claim);
   }
   for (const pod of ['a', 'b'])
-    set('haproxy_backend_active_servers', masters.length, { job: `${name}-proxy-metrics`, endpoint: 'http-metrics', pod, proxy: 'master' });
-  set('certmanager_certificate_renewal_timestamp_seconds', 1e6, { name: `${name}-tls`, job: 'cert-manager' });
+    set('haproxy_backend_active_servers', masters.length, {
+      job: `${name}-proxy-metrics`,
+      endpoint: 'http-metrics',
+      pod,
+      proxy: 'master',
+    });
+  set('certmanager_certificate_renewal_timestamp_seconds', 1e6, {
+    name: `${name}-tls`,
+    job: 'cert-manager',
+  });
   for (const [event, time] of Object.entries({
     created: 1,
     status_last_schedule_time: 2,
@@ -103,7 +138,8 @@ export function scrape({ name, namespace, members }: Named, state: State, number
   for (const [beginning, value] of Object.entries(state.differ ?? {})) {
     const series = Object.keys(samples).filter((each) => each.startsWith(beginning));
     if (series.length === 0) throw new Error(`no series begins with ${beginning}`);
-    for (const each of series) samples[each] = /_total\b|resyncs_full/.test(each) ? value * number : value;
+    for (const each of series)
+      samples[each] = /_total\b|resyncs_full/.test(each) ? value * number : value;
   }
   return samples;
 }
@@ -112,7 +148,10 @@ export function scrape({ name, namespace, members }: Named, state: State, number
 export type Stretch = readonly [scrapes: number, state: State];
 
 /** The values of all series over the time, as promtool reads them. A series that ends is marked, as Prometheus does. */
-export function timeline(release: Named, ...stretches: readonly Stretch[]): { series: string; values: string }[] {
+export function timeline(
+  release: Named,
+  ...stretches: readonly Stretch[]
+): { series: string; values: string }[] {
   const scrapes = stretches
     .flatMap(([count, state]) => Array.from({ length: count }, () => state))
     .map((state, number) => scrape(release, state, number));

@@ -11,7 +11,11 @@ export function promtool(files: Readonly<Record<string, string>>, ...words: stri
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
     return execFileSync('promtool', words, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
   } catch (error) {
-    const { stdout, stderr, message } = error as { stdout?: string; stderr?: string; message: string };
+    const { stdout, stderr, message } = error as {
+      stdout?: string;
+      stderr?: string;
+      message: string;
+    };
     throw new Error(`${message}\n${stdout}${stderr}`);
   } finally {
     rmSync(folder, { recursive: true });
@@ -25,7 +29,12 @@ export interface Series {
 }
 
 /** Plays series against rules, and expects exactly these alerts to fire at some moment. */
-export function expectAlerts(rules: string, scrapeSeconds: number, series: readonly Series[], alerts: readonly string[]): void {
+export function expectAlerts(
+  rules: string,
+  scrapeSeconds: number,
+  series: readonly Series[],
+  alerts: readonly string[],
+): void {
   const scrapes = Math.max(...series.map(({ values }) => values.split(' ').length));
   const test = {
     interval: `${scrapeSeconds}s`,
@@ -34,14 +43,21 @@ export function expectAlerts(rules: string, scrapeSeconds: number, series: reado
       {
         expr: 'sgn(count by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1d])))',
         eval_time: `${scrapes * scrapeSeconds}s`,
-        exp_samples: alerts.map((alertname) => ({ labels: `{alertname="${alertname}"}`, value: 1 })),
+        exp_samples: alerts.map((alertname) => ({
+          labels: `{alertname="${alertname}"}`,
+          value: 1,
+        })),
       },
     ],
   };
   promtool(
     {
       'rules.yaml': rules,
-      'test.yaml': stringify({ rule_files: ['rules.yaml'], evaluation_interval: `${2 * scrapeSeconds}s`, tests: [test] }),
+      'test.yaml': stringify({
+        rule_files: ['rules.yaml'],
+        evaluation_interval: `${2 * scrapeSeconds}s`,
+        tests: [test],
+      }),
     },
     'test',
     'rules',

@@ -6,14 +6,54 @@ import { type Json, refusal, refusalForm, render } from '../support';
 
 test.each<[string, (props: Json) => unknown, Json, string]>([
   ['metrics', render, { metrics: { enabeld: false } }, 'metrics.enabeld.*; write enabled'],
-  ['resources', render, { resources: { reds: { memoryLimit: '2Gi' } } }, 'resources.reds.*; write redis'],
-  ['a container', render, { resources: { redis: { memory: '2Gi' } } }, 'resources.redis.memory.*; write memoryLimit'],
-  ['no container', render, { resources: { limits: { memory: '2Gi' } } }, 'resources.limits.*; write redis'],
-  ['placement', render, { placement: { affinities: {} } }, 'placement.affinities.*; correct the name'],
-  ['a claim', Storage.persistentVolumeClaim, { size: '8Gi', storageClass: 'x' }, 'storage.storageClass.*; write storageClassName'],
-  ['a user in snake case', Auth.acl, { users: [{ name: 'shop', readable_keys: ['x*'] }] }, 'readable_keys.*; write readableKeys'],
-  ['a Secret of TLS', (props) => Tls.fromSecret('tls', props), { certKey: 'x' }, 'tls.certKey.*; correct the name'],
-  ['an engine', Engine.of, { image: 'redis:8.6', family: 'redis', version: '8.6', digest: 'x' }, 'engine.digest.*; correct the name'],
+  [
+    'resources',
+    render,
+    { resources: { reds: { memoryLimit: '2Gi' } } },
+    'resources.reds.*; write redis',
+  ],
+  [
+    'a container',
+    render,
+    { resources: { redis: { memory: '2Gi' } } },
+    'resources.redis.memory.*; write memoryLimit',
+  ],
+  [
+    'no container',
+    render,
+    { resources: { limits: { memory: '2Gi' } } },
+    'resources.limits.*; write redis',
+  ],
+  [
+    'placement',
+    render,
+    { placement: { affinities: {} } },
+    'placement.affinities.*; correct the name',
+  ],
+  [
+    'a claim',
+    Storage.persistentVolumeClaim,
+    { size: '8Gi', storageClass: 'x' },
+    'storage.storageClass.*; write storageClassName',
+  ],
+  [
+    'a user in snake case',
+    Auth.acl,
+    { users: [{ name: 'shop', readable_keys: ['x*'] }] },
+    'readable_keys.*; write readableKeys',
+  ],
+  [
+    'a Secret of TLS',
+    (props) => Tls.fromSecret('tls', props),
+    { certKey: 'x' },
+    'tls.certKey.*; correct the name',
+  ],
+  [
+    'an engine',
+    Engine.of,
+    { image: 'redis:8.6', family: 'redis', version: '8.6', digest: 'x' },
+    'engine.digest.*; correct the name',
+  ],
   [
     'a release of another app',
     (props) => Redis.fromReleaseAttributes(Testing.chart(), 'redis', props),
@@ -21,11 +61,23 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     'namespac.*; write namespace',
   ],
   ['a release', render, { storge: Storage.emptyDir() }, 'storge.*; write storage'],
-  ['a release by the name that charts use', render, { replicaCount: 3 }, 'replicaCount.*; write members: 3'],
-  ['a struct of Kubernetes', render, { pod: { sidecars: [{ name: 'a', imag: 'a:1' }] } }, 'pod.sidecars\\[0\\].imag.*; write image'],
+  [
+    'a release by the name that charts use',
+    render,
+    { replicaCount: 3 },
+    'replicaCount.*; write members: 3',
+  ],
+  [
+    'a struct of Kubernetes',
+    render,
+    { pod: { sidecars: [{ name: 'a', imag: 'a:1' }] } },
+    'pod.sidecars\\[0\\].imag.*; write image',
+  ],
 ])('fails for an unknown field of %s, and names the known ones', (_, use, props, message) => {
   const text = refusal(() => use(props));
-  expect(text).toMatch(new RegExp(`^[a-zA-Z0-9.[\\]]*${message.replace('.*', ': unknown field.*allowed: [a-z].*')}`));
+  expect(text).toMatch(
+    new RegExp(`^[a-zA-Z0-9.[\\]]*${message.replace('.*', ': unknown field.*allowed: [a-z].*')}`),
+  );
   expect(text).toMatch(refusalForm);
 });
 
@@ -39,18 +91,46 @@ test.each<[string, () => unknown, RegExp]>([
     () => Peer.pods(new Map([['app', 'shop']]) as Json),
     /^peer.labels: must be an object /,
   ],
-  ['a value that is known only at synth', () => render({ labels: Lazy.any({ produce: () => ({}) }) as Json }), /^labels\[/],
+  [
+    'a value that is known only at synth',
+    () => render({ labels: Lazy.any({ produce: () => ({}) }) as Json }),
+    /^labels\[/,
+  ],
   [
     'a text as a class',
     () => render({ storage: '8Gi' } as Json),
     /^storage: must be a value of the class Storage .* write it like Storage\./,
   ],
-  ['a password as text', () => render({ auth: 'secret' } as Json), /^auth: .*a value that is not shown/],
-  ['a member of an enum in small letters', () => render({ placement: { antiAffinity: 'None' } } as Json), /; write AntiAffinity.NONE$/],
-  ['a size without its unit', () => Storage.persistentVolumeClaim({ size: 8 as Json }), /with its unit, like '8Gi' or '512Mi'$/],
-  ['a duration without its unit', () => render({ failover: { downAfter: 5 } } as Json), /with its unit, like '30s' or '24h'$/],
-  ['a missing field', () => Tls.certManager({} as Json), /^tls.issuerRef: a required field is missing /],
-  ['a list that is none', () => render({ pod: { imagePullSecrets: 'a' } } as Json), /; write it like \['a'\]$/],
+  [
+    'a password as text',
+    () => render({ auth: 'secret' } as Json),
+    /^auth: .*a value that is not shown/,
+  ],
+  [
+    'a member of an enum in small letters',
+    () => render({ placement: { antiAffinity: 'None' } } as Json),
+    /; write AntiAffinity.NONE$/,
+  ],
+  [
+    'a size without its unit',
+    () => Storage.persistentVolumeClaim({ size: 8 as Json }),
+    /with its unit, like '8Gi' or '512Mi'$/,
+  ],
+  [
+    'a duration without its unit',
+    () => render({ failover: { downAfter: 5 } } as Json),
+    /with its unit, like '30s' or '24h'$/,
+  ],
+  [
+    'a missing field',
+    () => Tls.certManager({} as Json),
+    /^tls.issuerRef: a required field is missing /,
+  ],
+  [
+    'a list that is none',
+    () => render({ pod: { imagePullSecrets: 'a' } } as Json),
+    /; write it like \['a'\]$/,
+  ],
   ['a number as text', () => render({ members: '3' } as Json), /^members: must be a number /],
 ])('fails for %s', (_, use, message) => {
   const text = refusal(use);
@@ -60,7 +140,8 @@ test.each<[string, () => unknown, RegExp]>([
 
 test('a Size of cdk8s is written as Kubernetes has it', () => {
   const size = (given: Size) =>
-    render({ storage: Storage.persistentVolumeClaim({ size: given }) }).statefulSet.volumeClaimTemplates[0].spec;
+    render({ storage: Storage.persistentVolumeClaim({ size: given }) }).statefulSet
+      .volumeClaimTemplates[0].spec;
   expect(size(Size.gibibytes(20)).resources.requests.storage).toBe('20Gi');
   expect(size(Size.mebibytes(10_000)).resources.requests.storage).toBe('10000Mi');
 });

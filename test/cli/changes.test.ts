@@ -26,8 +26,13 @@ test('a setting of the server replaces the pods, and the changed file is the rea
 });
 
 test('the files of earlier versions, which stay on the cluster, count for nothing', () => {
-  const [first, second, third] = [10, 20, 30].map((hz) => render({ redisConfig: { hz } }, 'redis', 'shop'));
-  const { pods, left, others } = changesOf([first.configMap, ...second.objects, third.configMap], second.objects);
+  const [first, second, third] = [10, 20, 30].map((hz) =>
+    render({ redisConfig: { hz } }, 'redis', 'shop'),
+  );
+  const { pods, left, others } = changesOf(
+    [first.configMap, ...second.objects, third.configMap],
+    second.objects,
+  );
   expect([pods, left, others]).toEqual([[], [], []]);
 });
 
@@ -51,15 +56,26 @@ test('a release that no longer follows another server has to have taken over bef
 
 test('an object of a chart with the same name is named, because a plain apply would keep its selector', () => {
   const after = render({}, 'redis', 'shop').objects;
-  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'redis', namespace: 'shop', labels: { chart: 'redis-ha' } } };
+  const service = {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'redis', namespace: 'shop', labels: { chart: 'redis-ha' } },
+  };
   const { others } = changesOf([service], after);
-  expect(others[0]).toEqual({ what: 'taken from another owner: Service redis', advice: expect.stringContaining('--server-side') });
+  expect(others[0]).toEqual({
+    what: 'taken from another owner: Service redis',
+    advice: expect.stringContaining('--server-side'),
+  });
   expect(others[1].what).not.toContain('Service redis,');
 });
 
 test('a single member has nobody to hand over to', () => {
-  const advice = (storage: Storage) => changes({ members: 1, storage }, { members: 1, storage, redisConfig: { hz: 20 } }).pods[0].advice;
-  expect(advice(Storage.persistentVolumeClaim({ size: '8Gi' }))).toBe('clients wait until the pod is back');
+  const advice = (storage: Storage) =>
+    changes({ members: 1, storage }, { members: 1, storage, redisConfig: { hz: 20 } }).pods[0]
+      .advice;
+  expect(advice(Storage.persistentVolumeClaim({ size: '8Gi' }))).toBe(
+    'clients wait until the pod is back',
+  );
   expect(advice(Storage.emptyDir())).toMatch(/^the data is lost: /);
 });
 
@@ -74,12 +90,18 @@ test('Kubernetes refuses another size of the claims, and the how-to has the way'
 });
 
 test.each<[string, RedisProps]>([
-  ['another storage class', { storage: Storage.persistentVolumeClaim({ size: '8Gi', storageClassName: 'fast' }) }],
+  [
+    'another storage class',
+    { storage: Storage.persistentVolumeClaim({ size: '8Gi', storageClassName: 'fast' }) },
+  ],
   ['a smaller volume', { storage: Storage.persistentVolumeClaim({ size: '5Gi' }) }],
   ['no claims', { storage: Storage.emptyDir() }],
 ])('Kubernetes refuses %s', (_, props) => {
   expect(changes({}, props).impossible).toEqual([
-    { what: expect.stringContaining('volumeClaimTemplates'), advice: expect.stringMatching(/^keep the old value/) },
+    {
+      what: expect.stringContaining('volumeClaimTemplates'),
+      advice: expect.stringMatching(/^keep the old value/),
+    },
   ]);
 });
 
@@ -88,7 +110,9 @@ test.each(['selector', 'serviceName', 'podManagementPolicy'])(
   (field) => {
     const { objects } = render();
     const changed = objects.map((object) =>
-      object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, [field]: 'other' } } : object,
+      object.kind === 'StatefulSet'
+        ? { ...object, spec: { ...object.spec, [field]: 'other' } }
+        : object,
     );
     expect(changesOf(objects, changed).impossible).toEqual([
       expect.objectContaining({ what: expect.stringMatching(`^StatefulSet redis: ${field}`) }),
@@ -114,14 +138,20 @@ test('Kubernetes refuses another pod of a Job, and the way around it is to delet
   // As the API server shows the Job.
   const job = before.find(({ kind }) => kind === 'Job');
   const { template, ...spec } = job.spec;
-  const labels = { ...template.metadata.labels, 'batch.kubernetes.io/job-name': 'redis-verification' };
+  const labels = {
+    ...template.metadata.labels,
+    'batch.kubernetes.io/job-name': 'redis-verification',
+  };
   const shown = {
     ...job,
     spec: {
       ...spec,
       completions: 1,
       selector: { matchLabels: {} },
-      template: { metadata: { ...template.metadata, labels }, spec: { ...template.spec, dnsPolicy: 'ClusterFirst' } },
+      template: {
+        metadata: { ...template.metadata, labels },
+        spec: { ...template.spec, dnsPolicy: 'ClusterFirst' },
+      },
     },
   };
   expect(changesOf([shown], [job]).impossible).toEqual([]);
@@ -144,7 +174,9 @@ describe('another engine', () => {
   test('that writes a newer format has no way back', () => {
     const { impossible, pods } = engines(Engine.redis('8.2'), Engine.redis('8.6'));
     expect(impossible).toEqual([]);
-    expect(pods[0].what).toContain('image: docker.io/library/redis:8.2 -> docker.io/library/redis:8.6');
+    expect(pods[0].what).toContain(
+      'image: docker.io/library/redis:8.2 -> docker.io/library/redis:8.6',
+    );
     expect(pods[1].what).toMatch(/^redis: there is no way back, /);
   });
 
@@ -155,12 +187,20 @@ describe('another engine', () => {
 
 test('fewer members leave Services and claims behind', () => {
   const { pods, left } = changes({ members: 5 }, {});
-  expect(pods).toContainEqual({ what: 'redis-4 and redis-3 are removed', advice: expect.stringContaining('then reset the sentinels') });
+  expect(pods).toContainEqual({
+    what: 'redis-4 and redis-3 are removed',
+    advice: expect.stringContaining('then reset the sentinels'),
+  });
   expect(left).toEqual([
-    { what: 'Service redis-3, Service redis-4', advice: 'kubectl -n shop delete service/redis-3 service/redis-4' },
+    {
+      what: 'Service redis-3, Service redis-4',
+      advice: 'kubectl -n shop delete service/redis-3 service/redis-4',
+    },
     {
       what: 'the data of the removed members',
-      advice: expect.stringContaining('kubectl -n shop delete persistentvolumeclaim/data-redis-3 persistentvolumeclaim/data-redis-4'),
+      advice: expect.stringContaining(
+        'kubectl -n shop delete persistentvolumeclaim/data-redis-3 persistentvolumeclaim/data-redis-4',
+      ),
     },
   ]);
 });
@@ -178,6 +218,9 @@ test('a proxy that is switched off stays on the cluster', () => {
 
 test('changed settings of the proxy replace its pods', () => {
   expect(changes({ proxy: {} }, { proxy: { image: 'haproxy:3.4' } }).pods).toEqual([
-    { what: expect.stringMatching(/^the pods of Deployment redis-proxy are replaced \(/), advice: 'their clients connect again' },
+    {
+      what: expect.stringMatching(/^the pods of Deployment redis-proxy are replaced \(/),
+      advice: 'their clients connect again',
+    },
   ]);
 });

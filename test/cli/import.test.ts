@@ -25,7 +25,9 @@ test('the release is the standard output, the report the standard error output, 
 
 test('release and report go to files, the release as an app in TypeScript', () => {
   const [app, report] = [join(folder, 'main.ts'), join(folder, 'report.txt')];
-  expect(run(['import', values, '--as', 'typescript', '--output', app, '--report', report])).toEqual({ output: '', stderr: '', code: 2 });
+  expect(
+    run(['import', values, '--as', 'typescript', '--output', app, '--report', report]),
+  ).toEqual({ output: '', stderr: '', code: 2 });
   expect(readFileSync(app, 'utf8')).toContain("masterName: 'shop'");
   expect(readFileSync(report, 'utf8')).toContain('Taken over');
 });
@@ -46,7 +48,11 @@ test.each<[string, string[], RegExp]>([
   ['a file that is not there', [join(folder, 'none.yaml')], /no such file or directory/],
   ['another form', [values, '--as', 'json'], /--as is file or typescript, not json/],
   ['values that are no YAML', [file('broken.yaml', 'a: b: c')], /^broken.yaml:1:4: /],
-  ['values of another chart', [file('web.yaml', 'posts: 3')], /chart: these values have no key of a chart that the import knows/],
+  [
+    'values of another chart',
+    [file('web.yaml', 'posts: 3')],
+    /chart: these values have no key of a chart that the import knows/,
+  ],
 ])('fails for %s', (_, words, message) => {
   const { output, stderr, code } = run(['import', ...words]);
   expect([output, code]).toEqual([undefined, 1]);

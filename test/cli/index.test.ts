@@ -19,7 +19,11 @@ test('fails without a command, with the help', () => {
 
 test.each<[string, string[], RegExp]>([
   ['a misspelled command', ['synht'], /^cdk8s-redis-ha: there is no command synht; write synth\n$/],
-  ['an unknown command', ['deploy'], /^cdk8s-redis-ha: there is no command deploy; cdk8s-redis-ha --help lists all\n$/],
+  [
+    'an unknown command',
+    ['deploy'],
+    /^cdk8s-redis-ha: there is no command deploy; cdk8s-redis-ha --help lists all\n$/,
+  ],
   ['an unknown option', ['synth', '--outptu', 'x'], /^cdk8s-redis-ha: Unknown option '--outptu'/],
   ['an option of another command', ['--output', 'x'], /^cdk8s-redis-ha: Unknown option '--output'/],
 ])('fails with %s', (_, words, message) => {

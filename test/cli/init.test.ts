@@ -15,7 +15,10 @@ test('writes a file that is a release, and in which the lines after # are the de
   const { output } = run(['synth', file]);
   const text = readFileSync(file, 'utf8');
   const whole = join(project, 'whole.yaml');
-  writeFileSync(whole, text.replace('# namespace', '## namespace').replaceAll(/^# (?=[a-z]+: )/gm, ''));
+  writeFileSync(
+    whole,
+    text.replace('# namespace', '## namespace').replaceAll(/^# (?=[a-z]+: )/gm, ''),
+  );
   expect(readFileSync(whole, 'utf8')).toContain('\nmembers: 3\n');
   expect(run(['synth', whole]).output).toBe(output);
 });
@@ -25,17 +28,24 @@ test('the first line leads editors to the schema of the installed package', () =
   mkdirSync(folder, { recursive: true });
   const file = join(folder, 'redis.yaml');
   run(['init', file]);
-  const line = '# yaml-language-server: $schema=../../node_modules/cdk8s-redis-ha/release.schema.json\n';
+  const line =
+    '# yaml-language-server: $schema=../../node_modules/cdk8s-redis-ha/release.schema.json\n';
   expect(readFileSync(file, 'utf8').slice(0, line.length)).toBe(line);
 });
 
 test('fails for a file that exists, and leaves it as it is', () => {
   const file = join(project, 'mine.yaml');
   writeFileSync(file, 'name: mine');
-  expect(run(['init', file])).toMatchObject({ stderr: expect.stringMatching(/EEXIST: file already exists, .*mine.yaml/), code: 1 });
+  expect(run(['init', file])).toMatchObject({
+    stderr: expect.stringMatching(/EEXIST: file already exists, .*mine.yaml/),
+    code: 1,
+  });
   expect(readFileSync(file, 'utf8')).toBe('name: mine');
 });
 
 test('fails for two files', () => {
-  expect(run(['init', 'one.yaml', 'other.yaml'])).toMatchObject({ stderr: 'cdk8s-redis-ha: init writes one file\n', code: 1 });
+  expect(run(['init', 'one.yaml', 'other.yaml'])).toMatchObject({
+    stderr: 'cdk8s-redis-ha: init writes one file\n',
+    code: 1,
+  });
 });

@@ -27,7 +27,14 @@ test('each document is a release, with its namespace', () => {
     'name: orders\nnamespace: shop\nmembers: 5\n---\n# with all defaults\nname: sessions\n---\n',
     'release.yaml',
   );
-  expect(releases.map(({ namespace, props, redis }) => [namespace, props, redis.name, redis.statefulSet.metadata.namespace])).toEqual([
+  expect(
+    releases.map(({ namespace, props, redis }) => [
+      namespace,
+      props,
+      redis.name,
+      redis.statefulSet.metadata.namespace,
+    ]),
+  ).toEqual([
     ['shop', { name: 'orders', members: 5 }, 'orders', 'shop'],
     [undefined, { name: 'sessions' }, 'sessions', undefined],
   ]);
@@ -44,11 +51,16 @@ test('two releases may have one name in two namespaces', () => {
 test('the releases of several files are in one app, which refuses a repeated name', () => {
   const app = new App();
   readReleases('name: orders', 'one.yaml', app);
-  expect(() => readReleases('name: orders', 'other.yaml', app)).toThrow(/^other.yaml:1:1: name: another release of this namespace /);
+  expect(() => readReleases('name: orders', 'other.yaml', app)).toThrow(
+    /^other.yaml:1:1: name: another release of this namespace /,
+  );
 });
 
 test.each<[string, RedisProps]>([
-  ['storage: { persistentVolumeClaim: { size: 8Gi } }', { storage: Storage.persistentVolumeClaim({ size: '8Gi' }) }],
+  [
+    'storage: { persistentVolumeClaim: { size: 8Gi } }',
+    { storage: Storage.persistentVolumeClaim({ size: '8Gi' }) },
+  ],
   ['storage: { emptyDir: {} }', { storage: Storage.emptyDir() }],
   ['storage: { emptyDir: }', { storage: Storage.emptyDir() }],
   ["engine: { valkey: '9.1' }", { engine: Engine.valkey('9.1') }],
@@ -59,12 +71,30 @@ test.each<[string, RedisProps]>([
   ['auth: { none: {} }', { auth: Auth.none() }],
   ['auth: { fromSecret: shop }', { auth: Auth.fromSecret('shop') }],
   ['auth: { fromSecret: { key: password } }', { auth: Auth.fromSecret(undefined, 'password') }],
-  ['networkPolicy: { allowFrom: [{ pods: { app: shop } }] }', { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
-  ['networkPolicy: { allowFrom: [{ pods: { labels: { app: shop } } }] }', { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
-  ['networkPolicy: { allowFrom: [{ pods: { labels: shop } }] }', { networkPolicy: { allowFrom: [Peer.pods({ labels: 'shop' })] } }],
-  ['networkPolicy: { allowFrom: [{ podsIn: shop }] }', { networkPolicy: { allowFrom: [Peer.podsIn('shop')] } }],
-  ['placement: { antiAffinity: PREFERRED }', { placement: { antiAffinity: AntiAffinity.PREFERRED } }],
-  ['redisConfig: { hz: 20, activerehashing: false, save: 900 1 }', { redisConfig: { hz: 20, activerehashing: false, save: '900 1' } }],
+  [
+    'networkPolicy: { allowFrom: [{ pods: { app: shop } }] }',
+    { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } },
+  ],
+  [
+    'networkPolicy: { allowFrom: [{ pods: { labels: { app: shop } } }] }',
+    { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } },
+  ],
+  [
+    'networkPolicy: { allowFrom: [{ pods: { labels: shop } }] }',
+    { networkPolicy: { allowFrom: [Peer.pods({ labels: 'shop' })] } },
+  ],
+  [
+    'networkPolicy: { allowFrom: [{ podsIn: shop }] }',
+    { networkPolicy: { allowFrom: [Peer.podsIn('shop')] } },
+  ],
+  [
+    'placement: { antiAffinity: PREFERRED }',
+    { placement: { antiAffinity: AntiAffinity.PREFERRED } },
+  ],
+  [
+    'redisConfig: { hz: 20, activerehashing: false, save: 900 1 }',
+    { redisConfig: { hz: 20, activerehashing: false, save: '900 1' } },
+  ],
 ])('%s', (text, expected) => {
   expect(props(text)).toEqual(expected);
   expect(inSchema(parse(text))).toBe(true);
@@ -87,7 +117,9 @@ describe('release.schema.json, for editors', () => {
 
   test('has what a prop is, its default and its limits', () => {
     const { description, default: otherwise } = schema.properties.members;
-    expect(description).toMatch(/^The number of members\..*\n\nDefault: `3`\n\nAllowed: 1, 3, 5, 7 or 9$/s);
+    expect(description).toMatch(
+      /^The number of members\..*\n\nDefault: `3`\n\nAllowed: 1, 3, 5, 7 or 9$/s,
+    );
     expect(otherwise).toBe(3);
     expect(schema.properties.storage.default).toEqual({ persistentVolumeClaim: { size: '8Gi' } });
   });
@@ -113,8 +145,11 @@ pod:
 });
 
 test('anchors, merges, Windows line ends and a byte order mark work', () => {
-  const text = '\uFEFFresources:\r\n  redis: &one { memoryLimit: 2Gi }\r\n  sentinel: { <<: *one, memoryLimit: 128Mi }\r\n';
-  expect(props(text)).toEqual({ resources: { redis: { memoryLimit: '2Gi' }, sentinel: { memoryLimit: '128Mi' } } });
+  const text =
+    '\uFEFFresources:\r\n  redis: &one { memoryLimit: 2Gi }\r\n  sentinel: { <<: *one, memoryLimit: 128Mi }\r\n';
+  expect(props(text)).toEqual({
+    resources: { redis: { memoryLimit: '2Gi' }, sentinel: { memoryLimit: '128Mi' } },
+  });
 });
 
 test('fails with each wrong field, in every document, as TypeScript does', () => {
@@ -126,49 +161,101 @@ test('fails with each wrong field, in every document, as TypeScript does', () =>
 });
 
 describe.each<[string, string, RegExp]>([
-  ['a version without quotes', 'engine: { valkey: 9.10 }', /:1:1: engine.version: must be a string \(got 9.1, .*write it in quotes/],
-  ['an instance as text', 'storage: 8Gi', /:1:1: storage: .*; write it like { persistentVolumeClaim: { size: '8Gi' } }$/],
+  [
+    'a version without quotes',
+    'engine: { valkey: 9.10 }',
+    /:1:1: engine.version: must be a string \(got 9.1, .*write it in quotes/,
+  ],
+  [
+    'an instance as text',
+    'storage: 8Gi',
+    /:1:1: storage: .*; write it like { persistentVolumeClaim: { size: '8Gi' } }$/,
+  ],
   [
     'a claim as text',
     'storage:\n  persistentVolumeClaim: 20Gi',
     /:2:3: storage.persistentVolumeClaim: must be an object .*; write it like { size: '8Gi' }$/,
   ],
-  ['a misspelled factory', 'storage: { emptydir: {} }', /:1:12: storage.emptydir: unknown field .*; write emptyDir$/],
-  ['a misspelled parameter', 'auth: { fromSecret: { nam: shop } }', /:1:23: auth.fromSecret.nam: unknown field .*; write name$/],
-  ['a value that a factory refuses', 'storage:\n  emptyDir:\n    sizeLimit: big', /:3:5: storage.sizeLimit: not a valid size /],
+  [
+    'a misspelled factory',
+    'storage: { emptydir: {} }',
+    /:1:12: storage.emptydir: unknown field .*; write emptyDir$/,
+  ],
+  [
+    'a misspelled parameter',
+    'auth: { fromSecret: { nam: shop } }',
+    /:1:23: auth.fromSecret.nam: unknown field .*; write name$/,
+  ],
+  [
+    'a value that a factory refuses',
+    'storage:\n  emptyDir:\n    sizeLimit: big',
+    /:3:5: storage.sizeLimit: not a valid size /,
+  ],
   [
     'an element that a factory refuses',
     'networkPolicy:\n  allowFrom:\n    - pods: {}\n    - addresses: here',
     /:4:7: networkPolicy.allowFrom\[1\].cidr: /,
   ],
-  ['a field of a user', 'auth: { acl: { users: [{ name: a }, { name: b, keys: x }] } }', /:1:48: auth.users\[1\].keys: must be a list/],
+  [
+    'a field of a user',
+    'auth: { acl: { users: [{ name: a }, { name: b, keys: x }] } }',
+    /:1:48: auth.users\[1\].keys: must be a list/,
+  ],
   [
     'a string that is not a member of the enum',
     'placement: { antiAffinity: soft }',
     /allowed: REQUIRED, PREFERRED, NONE\); use one of these, or leave it out$/,
   ],
   ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members$/],
-  ['a field that a subclass might have', 'team: shop', /:1:1: team: unknown field .*; correct the name, or leave the field out$/],
+  [
+    'a field that a subclass might have',
+    'team: shop',
+    /:1:1: team: unknown field .*; correct the name, or leave the field out$/,
+  ],
   [
     'a wrong quantity',
     'pod: { sidecars: [{ name: a, resources: { limits: { memory: [1] } } }] }',
     /memory'\]: must be a k8s.Quantity .*; write it like '1Gi'$/,
   ],
-  ['an invalid namespace', 'namespace: My Shop', /:1:1: namespace: not a valid name of a namespace/],
+  [
+    'an invalid namespace',
+    'namespace: My Shop',
+    /:1:1: namespace: not a valid name of a namespace/,
+  ],
   ['an empty name', "name: ''", /:1:1: name: not a valid DNS label/],
   ['a list', '- name: redis', /:1:1: props: must be an object/],
-  ['an object of Kubernetes', 'apiVersion: v1\nkind: Secret', /:2:1: kind: an object of Kubernetes, and not a release/],
-  ['a repeated name', 'name: a\n---\n\nname: a', /:4:1: name: another release of this namespace has this name/],
+  [
+    'an object of Kubernetes',
+    'apiVersion: v1\nkind: Secret',
+    /:2:1: kind: an object of Kubernetes, and not a release/,
+  ],
+  [
+    'a repeated name',
+    'name: a\n---\n\nname: a',
+    /:4:1: name: another release of this namespace has this name/,
+  ],
   ['an empty file', '', /:1:1: the file has no release/],
   ['a file with comments only', '# name: redis\n', /:1:1: the file has no release/],
-  ['a repeated key', 'name: a\nmembers: 3\nname: b', /:3:1: the key name is here a second time; keep one of them$/],
+  [
+    'a repeated key',
+    'name: a\nmembers: 3\nname: b',
+    /:3:1: the key name is here a second time; keep one of them$/,
+  ],
   ['a tab', 'metrics:\n\tenabled: false', /:2:1: Tabs are not allowed as indentation$/],
   ['a template as a value', 'name: {{ .Values.name }}', /:1:8: a release file has no templates: /],
-  ['a template around lines', '{{- if .Values.redis }}\nname: redis\n{{- end }}', /:1:3: .*; a release file has no templates: /],
+  [
+    'a template around lines',
+    '{{- if .Values.redis }}\nname: redis\n{{- end }}',
+    /:1:3: .*; a release file has no templates: /,
+  ],
   ['an unknown tag', 'name: !vault redis', /:1:7: Unresolved tag: !vault$/],
   ['an alias without an anchor', 'labels: *common', /:1:\d: Unresolved alias .*common$/],
   ['thousands of levels', '['.repeat(20_000), /:1:1: the YAML is nested too deeply$/],
-  ['10 MB', `name: ${'x'.repeat(10_000_000)}`, /:1:1: a release file has at most 1000000 characters, and this one 10000006$/],
+  [
+    '10 MB',
+    `name: ${'x'.repeat(10_000_000)}`,
+    /:1:1: a release file has at most 1000000 characters, and this one 10000006$/,
+  ],
 ])('%s', (_, text, message) => {
   test('fails with the position and the fix', () => {
     expect(problems(text)).toEqual([expect.stringMatching(message)]);
@@ -176,6 +263,11 @@ describe.each<[string, string, RegExp]>([
 });
 
 test('fails for copies of copies that would fill the memory', () => {
-  const levels = Array.from({ length: 9 }, (_, level) => `l${level + 1}: &l${level + 1} [${`*l${level},`.repeat(9)}]`);
-  expect(problems(`l0: &l0 [x]\n${levels.join('\n')}`)).toEqual([expect.stringContaining('Excessive alias count')]);
+  const levels = Array.from(
+    { length: 9 },
+    (_, level) => `l${level + 1}: &l${level + 1} [${`*l${level},`.repeat(9)}]`,
+  );
+  expect(problems(`l0: &l0 [x]\n${levels.join('\n')}`)).toEqual([
+    expect.stringContaining('Excessive alias count'),
+  ]);
 });

@@ -10,7 +10,10 @@ import type { Json } from '../support';
 const childProcess = jest.requireActual<typeof import('node:child_process')>('node:child_process');
 afterEach(() => jest.restoreAllMocks());
 
-const labels = { 'app.kubernetes.io/part-of': 'redis-sentinel', 'app.kubernetes.io/instance': 'redis' };
+const labels = {
+  'app.kubernetes.io/part-of': 'redis-sentinel',
+  'app.kubernetes.io/instance': 'redis',
+};
 const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 
 interface Cluster {
@@ -47,8 +50,19 @@ function answer(ordinal: number, { master = 0, link = 'up', used = 10, keys = 7 
 === quorum\nOK 3 usable Sentinels\n=== volume\n/dev/sda 1000 100 900 10% /data\n=== certificate\n`;
 }
 
-function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, job, nodeIsLost }: Cluster = {}): void {
-  const ofJob = { name: 'job', labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' } };
+function kubectl({
+  pods = {},
+  answers = {},
+  nodes,
+  statefulSets,
+  backups,
+  job,
+  nodeIsLost,
+}: Cluster = {}): void {
+  const ofJob = {
+    name: 'job',
+    labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' },
+  };
   const set = { metadata: { name: 'redis', namespace: 'shop', labels }, spec: { replicas: 3 } };
   const pod = (ordinal: number) => ({
     metadata: { name: `redis-${ordinal}` },
@@ -64,13 +78,25 @@ function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, job, n
     const [verb, what] = words;
     const given = {
       'statefulsets.apps': () => statefulSets ?? [set],
-      pods: () => [...[0, 1, 2].map(pod), ...(job?.pod ? [{ metadata: ofJob, status: job.pod }] : [])],
+      pods: () => [
+        ...[0, 1, 2].map(pod),
+        ...(job?.pod ? [{ metadata: ofJob, status: job.pod }] : []),
+      ],
       nodes: () => {
         if (nodes) throw nodes;
         const status = { conditions: [{ type: 'Ready', status: nodeIsLost ? 'Unknown' : 'True' }] };
-        return [{ metadata: { name: 'node-0', labels: { 'topology.kubernetes.io/zone': 'north' } }, status }];
+        return [
+          {
+            metadata: { name: 'node-0', labels: { 'topology.kubernetes.io/zone': 'north' } },
+            status,
+          },
+        ];
       },
-      services: () => addresses.map((clusterIP, ordinal) => ({ metadata: { name: `redis-${ordinal}` }, spec: { clusterIP } })),
+      services: () =>
+        addresses.map((clusterIP, ordinal) => ({
+          metadata: { name: `redis-${ordinal}` },
+          spec: { clusterIP },
+        })),
       'deployments.apps': () => [],
       'cronjobs.batch': () => (backups ? [{ spec: {}, status: backups }] : []),
       'jobs.batch': () => (job ? [{ metadata: ofJob, status: job.status }] : []),
@@ -85,7 +111,9 @@ function kubectl({ pods = {}, answers = {}, nodes, statefulSets, backups, job, n
 
 const failed = (stderr: string) => Object.assign(new Error('Command failed'), { stderr });
 
-const ended = (exitCode: number, message: string) => [{ state: { terminated: { exitCode, message } } }];
+const ended = (exitCode: number, message: string) => [
+  { state: { terminated: { exitCode, message } } },
+];
 const failedJob = (component: string) => ({
   component,
   status: { conditions: [{ type: 'Failed', status: 'True' }] },
@@ -97,7 +125,9 @@ test('all is well', () => {
   const { output, code } = run(['status']);
   expect(code).toBe(0);
   expect(output).toMatch(/^master +redis-0, for 2 hours or longer$/m);
-  expect(output).toMatch(/^redis-1 +replica +10 B +7 +10 B of 100 B +100 KiB of 1000 KiB +5 +1 +node-1$/m);
+  expect(output).toMatch(
+    /^redis-1 +replica +10 B +7 +10 B of 100 B +100 KiB of 1000 KiB +5 +1 +node-1$/m,
+  );
   expect(output).toMatch(/\nAll is well\.\n$/);
 });
 
@@ -112,13 +142,22 @@ test('a restore says what it has brought, and there is no master before', () => 
   expect(run(['status']).output).toMatch(/^restore +complete: 7 keys from dump\.rdb$/m);
   const waiting = `${answer(0).replace('role:master', '')}=== restore\nwaits\n`;
   kubectl({ answers: [waiting], job: { component: 'restore', status: { active: 1 } } });
-  expect(run(['status']).output).toMatch(/^master +none: redis-0 starts when it has the backup\nrestore +under way$/m);
+  expect(run(['status']).output).toMatch(
+    /^master +none: redis-0 starts when it has the backup\nrestore +under way$/m,
+  );
 });
 
 test.each<[string, Cluster, RegExp]>([
   [
     'a pod that finds no node',
-    { pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', message: '0/3 nodes are free' }] } } },
+    {
+      pods: {
+        2: {
+          phase: 'Pending',
+          conditions: [{ type: 'PodScheduled', status: 'False', message: '0/3 nodes are free' }],
+        },
+      },
+    },
     /redis-2 does not run: 0\/3 nodes are free .*#redisdown/,
   ],
   [
@@ -126,34 +165,78 @@ test.each<[string, Cluster, RegExp]>([
     { pods: { 1: { conditions: [{ type: 'Ready', status: 'False' }] } } },
     /redis-1 is not ready yet, and gets no clients/,
   ],
-  ['a restore under way', { job: { component: 'restore', status: { active: 1 } } }, /the restore has not ended yet: its Job runs/],
+  [
+    'a restore under way',
+    { job: { component: 'restore', status: { active: 1 } } },
+    /the restore has not ended yet: its Job runs/,
+  ],
   [
     'a first member that waits for a restore which has ended',
-    { answers: [`${answer(0)}=== restore\nwaits\n`], job: { component: 'restore', status: { succeeded: 1 } } },
+    {
+      answers: [`${answer(0)}=== restore\nwaits\n`],
+      job: { component: 'restore', status: { succeeded: 1 } },
+    },
     /Problems:\n +redis waits for a backup, and no Job brings one/,
   ],
-  ['a restore that failed', { job: failedJob('restore') }, /the restore failed: the reason .*#restore/],
-  ['a backup that failed', { backups: {}, job: failedJob('backup') }, /the last backup failed: the reason .*#redisbackupfails/],
+  [
+    'a restore that failed',
+    { job: failedJob('restore') },
+    /the restore failed: the reason .*#restore/,
+  ],
+  [
+    'a backup that failed',
+    { backups: {}, job: failedJob('backup') },
+    /the last backup failed: the reason .*#redisbackupfails/,
+  ],
   [
     'a restore without its Secret',
-    { job: { component: 'restore', status: {}, pod: { initContainerStatuses: [{ state: { waiting: { message: 'no secret' } } }] } } },
+    {
+      job: {
+        component: 'restore',
+        status: {},
+        pod: { initContainerStatuses: [{ state: { waiting: { message: 'no secret' } } }] },
+      },
+    },
     /the restore has not ended yet: no secret/,
   ],
-  ['a Service with a new address', { answers: { 1: answer(1).replace('10.0.0.1 ', '10.0.0.9 ') } }, /the Service redis-0 no longer has/],
+  [
+    'a Service with a new address',
+    { answers: { 1: answer(1).replace('10.0.0.1 ', '10.0.0.9 ') } },
+    /the Service redis-0 no longer has/,
+  ],
   [
     'a server without room for a client',
-    { answers: [answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, 'AUTH failed: ERR max number of clients reached\nError: closed\n')] },
+    {
+      answers: [
+        answer(0).replace(
+          /# Server[\s\S]*(?==== sentinel)/,
+          'AUTH failed: ERR max number of clients reached\nError: closed\n',
+        ),
+      ],
+    },
     /redis-0 says ERR max number of clients reached .*#redisconnectionsrejected/,
   ],
   ['a lost node', { nodeIsLost: true }, /redis-0 does not run: its node node-0 does not answer/],
-  ['a release without pods', { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] }, /is scaled to 0/],
+  [
+    'a release without pods',
+    { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] },
+    /is scaled to 0/,
+  ],
   [
     'a replica that lost its master',
     { answers: { 1: answer(1, { link: 'down' }) } },
     /redis-1 is not connected to the master .*#redisreplicadisconnected/,
   ],
-  ['sentinels that disagree', { answers: { 2: answer(2, { master: 2 }) } }, /redis-0 and redis-2 are masters .*#redisseveralmasters/],
-  ['a full memory', { answers: { 0: answer(0, { used: 99 }) } }, /the memory of redis-0 is nearly full/],
+  [
+    'sentinels that disagree',
+    { answers: { 2: answer(2, { master: 2 }) } },
+    /redis-0 and redis-2 are masters .*#redisseveralmasters/,
+  ],
+  [
+    'a full memory',
+    { answers: { 0: answer(0, { used: 99 }) } },
+    /the memory of redis-0 is nearly full/,
+  ],
 ])('%s is a problem, with the page that helps', (_, cluster, expected) => {
   kubectl(cluster);
   const { output, code } = run(['status', 'redis', '--namespace', 'shop']);
@@ -172,32 +255,65 @@ test('a standby says what it follows, and is well without a master', () => {
       )
       .concat('=== source\nmaster_repl_offset:170\r\n');
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
-  expect(run(['status'])).toEqual({ output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 seconds ago$/m), code: 0 });
+  expect(run(['status'])).toEqual({
+    output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 seconds ago$/m),
+    code: 0,
+  });
   expect(run(['status']).output).toMatch(/^redis-1 +replica +70 B/m);
-  expect(run(['switchover', '--yes']).stderr).toContain('this release follows redis.example.com:6379');
+  expect(run(['switchover', '--yes']).stderr).toContain(
+    'this release follows redis.example.com:6379',
+  );
 
-  kubectl({ answers: [0, 1, 2].map((ordinal) => replica(ordinal).replace('link_status:up', 'link_status:down')) });
-  expect(run(['status'])).toEqual({ output: expect.stringMatching(/would overwrite this copy .*keep-a-standby/), code: 2 });
+  kubectl({
+    answers: [0, 1, 2].map((ordinal) =>
+      replica(ordinal).replace('link_status:up', 'link_status:down'),
+    ),
+  });
+  expect(run(['status'])).toEqual({
+    output: expect.stringMatching(/would overwrite this copy .*keep-a-standby/),
+    code: 2,
+  });
 });
 
 test('a release says how far its standby is behind the master', () => {
-  kubectl({ answers: { 1: answer(1).replace('# Server', 'slave9:ip=redis-0.standby.invalid,port=6379,state=online,offset=70,lag=0') } });
-  expect(run(['status']).output).toMatch(/^standby +1 of its members connected, at most 40 B behind the master$/m);
+  kubectl({
+    answers: {
+      1: answer(1).replace(
+        '# Server',
+        'slave9:ip=redis-0.standby.invalid,port=6379,state=online,offset=70,lag=0',
+      ),
+    },
+  });
+  expect(run(['status']).output).toMatch(
+    /^standby +1 of its members connected, at most 40 B behind the master$/m,
+  );
 });
 
 test('a backup that is under way is shown, and is no problem', () => {
   kubectl({ backups: {}, job: { component: 'backup', status: { active: 1 } } });
-  expect(run(['status'])).toEqual({ output: expect.stringMatching(/^backup .*a new one is under way$/m), code: 0 });
+  expect(run(['status'])).toEqual({
+    output: expect.stringMatching(/^backup .*a new one is under way$/m),
+    code: 0,
+  });
 });
 
 test('tells the last backup, and that a release without keys has one', () => {
-  const pod = { phase: 'Succeeded', containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}') };
-  kubectl({ backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' }, job: { component: 'backup', status: { succeeded: 1 }, pod } });
+  const pod = {
+    phase: 'Succeeded',
+    containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}'),
+  };
+  kubectl({
+    backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' },
+    job: { component: 'backup', status: { succeeded: 1 }, pod },
+  });
   const line = /^backup +loaded and stored on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
   expect(run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
   const empty = { 0: answer(0, { keys: 0 }), 1: answer(1, { keys: 0 }), 2: answer(2, { keys: 0 }) };
   kubectl({ answers: empty, backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
-  expect(run(['status'])).toEqual({ output: expect.stringContaining('the release has no keys, and there are backups'), code: 2 });
+  expect(run(['status'])).toEqual({
+    output: expect.stringContaining('the release has no keys, and there are backups'),
+    code: 2,
+  });
 });
 
 test('says what the rights of the user do not show', () => {
@@ -218,7 +334,9 @@ test('calls nothing wrong that it may not see, and nothing well', () => {
 });
 
 test('a full cache is well', () => {
-  kubectl({ answers: [answer(0, { used: 99 }).replace('# Server', 'maxmemory_policy:allkeys-lru')] });
+  kubectl({
+    answers: [answer(0, { used: 99 }).replace('# Server', 'maxmemory_policy:allkeys-lru')],
+  });
   expect(run(['status']).code).toBe(0);
 });
 
@@ -229,19 +347,26 @@ test('an authority that ends before its certificate is a problem, and another au
   rmSync(folder, { recursive: true });
   kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}`] });
   expect(run(['status']).code).toBe(0);
-  kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`] });
+  kubectl({
+    answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`],
+  });
   expect(run(['status']).output).toContain('the certificate or its authority ends on');
 });
 
 test('fails for a switchover to a replica whose copy is not on its disk yet', () => {
   kubectl({ answers: { 1: answer(1).replace('# Server', 'slave_priority:0') } });
-  expect(run(['switchover', '--to', 'redis-1', '--yes']).stderr).toContain("redis-1 can't be the next master; it can be redis-2");
+  expect(run(['switchover', '--to', 'redis-1', '--yes']).stderr).toContain(
+    "redis-1 can't be the next master; it can be redis-2",
+  );
 });
 
 test('fails for a release of a chart, and says where it can go', () => {
   const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
   kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
-  expect(run(['status'])).toEqual({ stderr: expect.stringMatching(/cache-node was made by something else.*import/), code: 1 });
+  expect(run(['status'])).toEqual({
+    stderr: expect.stringMatching(/cache-node was made by something else.*import/),
+    code: 1,
+  });
 });
 
 test.each([
@@ -250,5 +375,8 @@ test.each([
   [[], 'there is no terminal to ask on: write --yes'],
 ])('fails for switchover %j', (words, message) => {
   kubectl();
-  expect(run(['switchover', ...words])).toEqual({ stderr: `cdk8s-redis-ha: ${message}\n`, code: 1 });
+  expect(run(['switchover', ...words])).toEqual({
+    stderr: `cdk8s-redis-ha: ${message}\n`,
+    code: 1,
+  });
 });

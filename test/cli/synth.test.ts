@@ -18,7 +18,10 @@ function file(name: string, text: string): string {
 const kinds = (output = '') => [...output.matchAll(/^kind: (.*)$/gm)].map(([, kind]) => kind);
 
 test('writes the manifests of all releases of all files', () => {
-  const one = file('one.yaml', 'name: orders\nnamespace: shop\n---\nname: sessions\nnamespace: shop\n');
+  const one = file(
+    'one.yaml',
+    'name: orders\nnamespace: shop\n---\nname: sessions\nnamespace: shop\n',
+  );
   const other = file('other.yaml', 'name: cache\n');
   const { output, stderr, code } = run(['synth', one, other]);
   expect(stderr ?? '').toBe('');
@@ -44,7 +47,11 @@ test('writes the manifests to a file', () => {
 
 test('fails with the problems of all files, and writes nothing', () => {
   const output = join(folder, 'none.k8s.yaml');
-  const [one, right, other] = [file('one.yaml', 'members: 2'), file('right.yaml', 'name: a'), file('other.yaml', 'memers: 3')];
+  const [one, right, other] = [
+    file('one.yaml', 'members: 2'),
+    file('right.yaml', 'name: a'),
+    file('other.yaml', 'memers: 3'),
+  ];
   const { stderr, code } = run(['synth', one, right, other, '-o', output]);
   expect(stderr?.trimEnd().split('\n')).toEqual([
     expect.stringMatching(/one.yaml:1:1: members: the loss of one of two/),
@@ -57,8 +64,16 @@ test('fails with the problems of all files, and writes nothing', () => {
 test.each<[string, string[], RegExp]>([
   ['no file', [], /^cdk8s-redis-ha: synth needs a release file; npx cdk8s-redis-ha init /],
   ['a missing file', ['nowhere.yaml'], /^cdk8s-redis-ha: ENOENT: no such file .*nowhere.yaml/],
-  ['a folder without a release file', [join(__dirname, '..', '..', 'dist')], /dist has no release file: no file that ends with .yaml/],
-  ['an output that is a folder', [file('release.yaml', 'name: a'), '--output', folder], /^cdk8s-redis-ha: EISDIR: /],
+  [
+    'a folder without a release file',
+    [join(__dirname, '..', '..', 'dist')],
+    /dist has no release file: no file that ends with .yaml/,
+  ],
+  [
+    'an output that is a folder',
+    [file('release.yaml', 'name: a'), '--output', folder],
+    /^cdk8s-redis-ha: EISDIR: /,
+  ],
 ])('fails with %s', (_, words, message) => {
   expect(run(['synth', ...words])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
 });

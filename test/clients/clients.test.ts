@@ -24,7 +24,11 @@ const settings: RedisProps = {
 const names = ['internal', 'exporter', 'proxy', ...PROGRAMS.map(({ name }) => name)];
 // In a URL, a password has letters and digits only.
 const inUrl = new Set(PROGRAMS.flatMap(({ name, proxy }) => (proxy ? [name] : [])));
-const secrets = { redis: Object.fromEntries(names.map((name) => [`${name}-password`, inUrl.has(name) ? `${name}1` : `${name}: /+@#%`])) };
+const secrets = {
+  redis: Object.fromEntries(
+    names.map((name) => [`${name}-password`, inUrl.has(name) ? `${name}1` : `${name}: /+@#%`]),
+  ),
+};
 
 type Fault = 'stop' | 'crash' | 'node';
 
@@ -74,9 +78,11 @@ class Running {
   async writes(seconds = 60): Promise<void> {
     const before = this.wrote.length;
     const more = async () => this.wrote.length > before + 20;
-    await until(`${this.program.name} writes`, seconds, more, () => this.errors.slice(-2000)).catch((error) => {
-      this.failure ??= error;
-    });
+    await until(`${this.program.name} writes`, seconds, more, () => this.errors.slice(-2000)).catch(
+      (error) => {
+        this.failure ??= error;
+      },
+    );
   }
 
   end(): void {
@@ -91,16 +97,25 @@ class Running {
 const clients = join(folder, 'clients');
 const engine = installedEngine('redis-8.6');
 const haproxy = process.env.TEST_HAPROXY;
-const missing = [...missingTools(), ...(engine ? [] : ['redis 8.6']), ...(haproxy ? [] : ['haproxy, by TEST_HAPROXY'])];
+const missing = [
+  ...missingTools(),
+  ...(engine ? [] : ['redis 8.6']),
+  ...(haproxy ? [] : ['haproxy, by TEST_HAPROXY']),
+];
 
-if (engine === undefined || haproxy === undefined || missing.length > 0) notRun(`the clients of frameworks: install ${missing.join(', ')}`);
+if (engine === undefined || haproxy === undefined || missing.length > 0)
+  notRun(`the clients of frameworks: install ${missing.join(', ')}`);
 else {
   let release: LocalRelease;
   let running: Running[];
   const longest = new Map<string, Record<Fault, number>>();
 
   /** The variables of `connection.env()`, with addresses of this machine. */
-  function environment({ name, proxy, spring }: ClientProgram, of = release, redis = settings): Record<string, string> {
+  function environment(
+    { name, proxy, spring }: ClientProgram,
+    of = release,
+    redis = settings,
+  ): Record<string, string> {
     const style = proxy ? EnvStyle.PROXY : spring ? EnvStyle.SPRING : EnvStyle.SENTINEL;
     const chart = new Chart(new App(), 'test', { namespace: 'shop' });
     const env = new Redis(chart, 'redis', redis).connection.env({ user: name, style });
@@ -113,7 +128,12 @@ else {
       text
         .replaceAll('redis-master.shop.svc', of.proxyAddress)
         .replaceAll(/redis-(\d)\.shop\.svc/g, (_, ordinal) => of.network.address(Number(ordinal)));
-    return Object.fromEntries(Object.entries(variables('app', { env } as never, given)).map(([key, value]) => [key, address(value)]));
+    return Object.fromEntries(
+      Object.entries(variables('app', { env } as never, given)).map(([key, value]) => [
+        key,
+        address(value),
+      ]),
+    );
   }
 
   /** What the users may not do, and have tried. A server that ends forgets it. */
@@ -121,7 +141,9 @@ else {
   async function noteDenials(): Promise<void> {
     for (const ordinal of [0, 1, 2])
       for (const port of [6379, 26379]) {
-        const log = await release.askAt(release.network.address(ordinal), port, (redis) => redis.call('ACL', 'LOG'));
+        const log = await release.askAt(release.network.address(ordinal), port, (redis) =>
+          redis.call('ACL', 'LOG'),
+        );
         for (const entry of log as string[][]) {
           const field = (name: string) => entry[entry.indexOf(name) + 1];
           denials.add(`${field('username')}: ${field('reason')} ${field('object')}`);
@@ -137,7 +159,8 @@ else {
     await Promise.all(running.map((each) => each.writes()));
     await release.settled();
     await noteDenials();
-    for (const { program, longest: pause } of running) longest.set(program.name, { ...longest.get(program.name), [what]: pause } as never);
+    for (const { program, longest: pause } of running)
+      longest.set(program.name, { ...longest.get(program.name), [what]: pause } as never);
   }
 
   beforeAll(async () => {
@@ -162,32 +185,42 @@ else {
     await release?.close();
   });
 
-  describe.each(PROGRAMS.map((program, index) => ({ name: program.name, program, index })))('$name', ({ program, index }) => {
-    test('writes again soon after a planned stop', () => {
-      if (running[index].failure) throw running[index].failure;
-      expect(longest.get(program.name)?.stop).toBeLessThan(5000);
-    });
+  describe.each(PROGRAMS.map((program, index) => ({ name: program.name, program, index })))(
+    '$name',
+    ({ program, index }) => {
+      test('writes again soon after a planned stop', () => {
+        if (running[index].failure) throw running[index].failure;
+        expect(longest.get(program.name)?.stop).toBeLessThan(5000);
+      });
 
-    if (!program.key && !program.work) return; // its sessions and messages don't last
+      if (!program.key && !program.work) return; // its sessions and messages don't last
 
-    test('loses nothing', async () => {
-      const { wrote, did } = running[index];
-      const key = program.key;
-      if (key) {
-        const found = await release.ask(await release.settled(), (redis) => Promise.all(wrote.map((n) => redis.exists(key(n)))));
-        expect(wrote.filter((_, at) => found[at] === 0)).toEqual([]);
-      } else {
-        const missing = () => wrote.filter((n) => !did.has(n));
-        await until('all jobs are done', 30, async () => missing().length === 0).catch(() => undefined);
-        if (program.waiting === undefined) return expect(missing()).toEqual([]);
-        const { list, hash } = program.waiting;
-        const late = missing().length;
-        const inRedis = await release.ask(await release.settled(), async (redis) => (await redis.llen(list)) + (await redis.hlen(hash)));
-        // One job can be lost between redis and the worker: see docs/how-to/connect-an-app.md.
-        expect(late).toBeLessThanOrEqual(inRedis + 1);
-      }
-    }, 60_000);
-  });
+      test('loses nothing', async () => {
+        const { wrote, did } = running[index];
+        const key = program.key;
+        if (key) {
+          const found = await release.ask(await release.settled(), (redis) =>
+            Promise.all(wrote.map((n) => redis.exists(key(n)))),
+          );
+          expect(wrote.filter((_, at) => found[at] === 0)).toEqual([]);
+        } else {
+          const missing = () => wrote.filter((n) => !did.has(n));
+          await until('all jobs are done', 30, async () => missing().length === 0).catch(
+            () => undefined,
+          );
+          if (program.waiting === undefined) return expect(missing()).toEqual([]);
+          const { list, hash } = program.waiting;
+          const late = missing().length;
+          const inRedis = await release.ask(
+            await release.settled(),
+            async (redis) => (await redis.llen(list)) + (await redis.hlen(hash)),
+          );
+          // One job can be lost between redis and the worker: see docs/how-to/connect-an-app.md.
+          expect(late).toBeLessThanOrEqual(inRedis + 1);
+        }
+      }, 60_000);
+    },
+  );
 
   const named = (name: string) => running[PROGRAMS.findIndex((program) => program.name === name)];
 
@@ -212,12 +245,16 @@ else {
       password: secrets.redis['internal-password'],
       tls: { ca: tls['ca.crt'], servername: 'redis.shop.svc' },
     };
-    await withRelease('valkey-9.1', { redis, client, secrets: { ...secrets, 'redis-tls': { ...tls } } }, async (encrypted) => {
-      const each = new Running(program, environment(program, encrypted, redis));
-      await each.writes();
-      each.end();
-      if (each.failure) throw each.failure;
-    });
+    await withRelease(
+      'valkey-9.1',
+      { redis, client, secrets: { ...secrets, 'redis-tls': { ...tls } } },
+      async (encrypted) => {
+        const each = new Running(program, environment(program, encrypted, redis));
+        await each.writes();
+        each.end();
+        if (each.failure) throw each.failure;
+      },
+    );
   }, 120_000);
 
   test('no user lacks a right', () => {

@@ -27,25 +27,70 @@ const python = join('venv', 'bin', 'python');
 const java = ['java', '-classpath', 'java/target/classes:java/target/libraries/*'];
 
 export const PROGRAMS: readonly ClientProgram[] = [
-  { name: 'ioredis', user: { keys: ['ioredis:*'] }, write: ['node', 'ioredis.mjs'], key: (n) => `ioredis:${n}` },
-  { name: 'node-redis', user: { keys: ['node-redis:*'] }, write: ['node', 'node-redis.mjs'], key: (n) => `node-redis:${n}` },
+  {
+    name: 'ioredis',
+    user: { keys: ['ioredis:*'] },
+    write: ['node', 'ioredis.mjs'],
+    key: (n) => `ioredis:${n}`,
+  },
+  {
+    name: 'node-redis',
+    user: { keys: ['node-redis:*'] },
+    write: ['node', 'node-redis.mjs'],
+    key: (n) => `node-redis:${n}`,
+  },
   { name: 'bullmq', user: { keys: ['bullmq:*'] }, write: ['node', 'bullmq.mjs'], work: [] },
-  { name: 'redis-py', user: { keys: ['redis-py:*'] }, write: [python, 'redis_py.py'], key: (n) => `redis-py:${n}` },
+  {
+    name: 'redis-py',
+    user: { keys: ['redis-py:*'] },
+    write: [python, 'redis_py.py'],
+    key: (n) => `redis-py:${n}`,
+  },
   {
     name: 'celery',
-    user: { keys: ['celery:*'], channels: ['celery:/0.celery.pidbox', 'celery:/0.celeryev/worker.*', 'celery:celery-task-meta-*'] },
+    user: {
+      keys: ['celery:*'],
+      channels: [
+        'celery:/0.celery.pidbox',
+        'celery:/0.celeryev/worker.*',
+        'celery:celery-task-meta-*',
+      ],
+    },
     write: [python, 'celery_app.py'],
     // After a failover, a worker of Celery sometimes connects again and takes no jobs. They wait in redis.
     waiting: { list: 'celery:celery', hash: 'celery:unacked' },
     work: [python, '-m', 'celery', '--app', 'celery_app', 'worker', '--concurrency', '1'],
   },
-  { name: 'django', proxy: true, user: { keys: ['django:*'] }, write: [python, 'django_cache.py'], key: (n) => `django:1:${n}` },
-  { name: 'go-redis', user: { keys: ['go-redis:*'] }, write: ['go-redis/example'], key: (n) => `go-redis:${n}` },
-  { name: 'jedis', user: { keys: ['jedis:*'] }, write: [...java, 'JedisExample'], key: (n) => `jedis:${n}` },
+  {
+    name: 'django',
+    proxy: true,
+    user: { keys: ['django:*'] },
+    write: [python, 'django_cache.py'],
+    key: (n) => `django:1:${n}`,
+  },
+  {
+    name: 'go-redis',
+    user: { keys: ['go-redis:*'] },
+    write: ['go-redis/example'],
+    key: (n) => `go-redis:${n}`,
+  },
+  {
+    name: 'jedis',
+    user: { keys: ['jedis:*'] },
+    write: [...java, 'JedisExample'],
+    key: (n) => `jedis:${n}`,
+  },
   {
     name: 'spring',
     spring: true,
-    user: { keys: ['spring:session:*'], channels: ['spring:session:event:0:created:*', '__keyevent@0__:del', '__keyevent@0__:expired'] },
+    user: {
+      keys: ['spring:session:*'],
+      channels: [
+        'spring:session:event:0:created:*',
+        '__keyevent@0__:del',
+        '__keyevent@0__:expired',
+      ],
+    },
     write: [...java, 'example.SpringExample'],
   },
   {
@@ -54,14 +99,26 @@ export const PROGRAMS: readonly ClientProgram[] = [
     write: ['ruby', 'sidekiq.rb'],
     work: ['sidekiq', '--concurrency', '1', '--require', './sidekiq.rb'],
   },
-  { name: 'rails', proxy: true, user: { keys: ['rails:*'] }, write: ['ruby', 'rails_cache.rb'], key: (n) => `rails:${n}` },
+  {
+    name: 'rails',
+    proxy: true,
+    user: { keys: ['rails:*'] },
+    write: ['ruby', 'rails_cache.rb'],
+    key: (n) => `rails:${n}`,
+  },
   {
     name: 'cable',
     proxy: true,
     user: { keys: [], channels: ['cable:*', '_action_cable_internal'] },
     write: ['sh', '-c', 'for start in $(seq 100); do ruby action_cable.rb; done'], // as Kubernetes restarts a container
   },
-  { name: 'laravel', proxy: true, user: { keys: ['laravel:*'] }, write: ['php', 'laravel.php'], key: (n) => `laravel:${n}` },
+  {
+    name: 'laravel',
+    proxy: true,
+    user: { keys: ['laravel:*'] },
+    write: ['php', 'laravel.php'],
+    key: (n) => `laravel:${n}`,
+  },
 ];
 
 /** Installs the programs of examples/clients, as their users do. Those of Ruby and PHP come with packages of Debian. */
@@ -78,6 +135,15 @@ export function install(folder: string): void {
 
 /** The tools that are not on this machine. */
 export function missingTools(): string[] {
-  const tools = { npm: '--version', python3: '--version', go: 'version', mvn: '--version', sidekiq: '--version', php: '--version' };
-  return Object.entries(tools).flatMap(([tool, version]) => (spawnSync(tool, [version], { stdio: 'ignore' }).status === 0 ? [] : [tool]));
+  const tools = {
+    npm: '--version',
+    python3: '--version',
+    go: 'version',
+    mvn: '--version',
+    sidekiq: '--version',
+    php: '--version',
+  };
+  return Object.entries(tools).flatMap(([tool, version]) =>
+    spawnSync(tool, [version], { stdio: 'ignore' }).status === 0 ? [] : [tool],
+  );
 }

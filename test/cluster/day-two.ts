@@ -17,34 +17,52 @@ const command = ({ namespace }: ClusterRelease, ...words: string[]) =>
 
 /** The commands for an installed release. */
 export function commands({ release, scenario }: ReturnType<typeof stage>): void {
-  scenario('`status` says that all is well, and `switchover` leads to the member that one names', async () => {
-    const old = await release.settled();
-    const next = old === 'redis-2' ? 'redis-1' : 'redis-2';
-    const report = await release.underLoad('switchover', async () => {
-      expect(await command(release, 'switchover', '--to', next, '--yes')).toMatch(
-        new RegExp(`^${next} is the master now. Writes stopped for \\d+ ms`),
-      );
-    });
-    expect(report.lost).toBe(0);
-    expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
-    expect(await release.settled()).toBe(next);
-    await release.rolledOut();
-    const state = JSON.parse(await command(release, 'status', '--output', 'json'));
-    expect(state).toMatchObject({ master: next, sentinels: { agree: 3, canFailOver: 3 }, problems: [], unseen: [] });
-  });
+  scenario(
+    '`status` says that all is well, and `switchover` leads to the member that one names',
+    async () => {
+      const old = await release.settled();
+      const next = old === 'redis-2' ? 'redis-1' : 'redis-2';
+      const report = await release.underLoad('switchover', async () => {
+        expect(await command(release, 'switchover', '--to', next, '--yes')).toMatch(
+          new RegExp(`^${next} is the master now. Writes stopped for \\d+ ms`),
+        );
+      });
+      expect(report.lost).toBe(0);
+      expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
+      expect(await release.settled()).toBe(next);
+      await release.rolledOut();
+      const state = JSON.parse(await command(release, 'status', '--output', 'json'));
+      expect(state).toMatchObject({
+        master: next,
+        sentinels: { agree: 3, canFailOver: 3 },
+        problems: [],
+        unseen: [],
+      });
+    },
+  );
 
-  scenario('a release that its code scales to nothing comes back with all data and the same master', async () => {
-    const master = await release.settled();
-    const load = await release.load();
-    await load.steady();
-    await release.apply({}, ({ statefulSet }) => statefulSet.addJsonPatch(JsonPatch.replace('/spec/replicas', 0)));
-    await release.kubectl('wait --for=delete pod -l app.kubernetes.io/component=database --timeout=90s');
-    await load.stop();
-    await release.apply({});
-    await release.rolledOut();
-    expect(await release.settled()).toBe(master);
-    expect((await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost).toBe(0);
-  });
+  scenario(
+    'a release that its code scales to nothing comes back with all data and the same master',
+    async () => {
+      const master = await release.settled();
+      const load = await release.load();
+      await load.steady();
+      await release.apply({}, ({ statefulSet }) =>
+        statefulSet.addJsonPatch(JsonPatch.replace('/spec/replicas', 0)),
+      );
+      await release.kubectl(
+        'wait --for=delete pod -l app.kubernetes.io/component=database --timeout=90s',
+      );
+      await load.stop();
+      await release.apply({});
+      await release.rolledOut();
+      expect(await release.settled()).toBe(master);
+      expect(
+        (await readBack(load.ledger, await findMaster(release.connection), release.connection))
+          .lost,
+      ).toBe(0);
+    },
+  );
 }
 
 export function backups({ release, scenario }: ReturnType<typeof stage>): void {
@@ -52,9 +70,17 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     const props = { resources: { redis: { memoryLimit: '2560Mi' } } };
     await release.remove(); // sooner than a rolling update
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-    await release.kubectl('create -f -', { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec });
+    await release.kubectl('create -f -', {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'backups' },
+      spec,
+    });
     const store = Store.volume('backups');
-    await release.apply(props, (redis) => void redis.addBackup({ schedule: '0 2 29 2 *', to: store }));
+    await release.apply(
+      props,
+      (redis) => void redis.addBackup({ schedule: '0 2 29 2 *', to: store }),
+    );
     const onMaster = async <T>(question: Parameters<typeof asking<T>>[2]) =>
       asking(await findMaster(release.connection), release.connection, question);
     await release.settled();
@@ -71,10 +97,16 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
       await release.kubectl('create job --from=cronjob/redis-backup now');
       await release.kubectl('wait --for=condition=Complete job/now --timeout=240s');
       const events = (await onMaster((redis) => redis.latency('LATEST'))) as unknown[][];
-      process.stderr.write(`figure: the master's own pauses: ${events.map(([name, , , longest]) => `${name} ${longest} ms`).join(', ')}\n`);
+      process.stderr.write(
+        `figure: the master's own pauses: ${events.map(([name, , , longest]) => `${name} ${longest} ms`).join(', ')}\n`,
+      );
     });
     for (const sentinel of release.connection.sentinels)
-      expect(await asking(sentinel, release.connection, (redis) => redis.call('SENTINEL', 'REPLICAS', 'redis'))).toHaveLength(2);
+      expect(
+        await asking(sentinel, release.connection, (redis) =>
+          redis.call('SENTINEL', 'REPLICAS', 'redis'),
+        ),
+      ).toHaveLength(2);
     expect(report.lost).toBe(0);
     expect(report.longestStallMs).toBeLessThan(1000);
     const { result } = JSON.parse(await command(release, 'status', '--output', 'json')).backups;
@@ -88,7 +120,9 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     await release.settled(240);
     await release.rolledOut();
     const seconds = Math.round((Date.now() - began) / 1000);
-    process.stderr.write(`figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, new release and restore ${seconds} s\n`);
+    process.stderr.write(
+      `figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, new release and restore ${seconds} s\n`,
+    );
     expect(await onMaster(picture)).toMatchObject(before);
     const { restore } = JSON.parse(await command(release, 'status', '--output', 'json'));
     expect(restore.result).toBe(`${result.keys} keys from ${result.file}`);
@@ -99,8 +133,11 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
 /** Waits until the members have rewritten their append-only files, which is no part of a backup. */
 async function rewritten({ connection }: ClusterRelease): Promise<void> {
   for (const { host } of connection.sentinels) {
-    const info = () => asking({ host, port: 6379 }, connection, (redis) => redis.info('persistence'));
-    await until('the end of the rewrite', 120, async () => (await info()).includes('aof_rewrite_in_progress:0'));
+    const info = () =>
+      asking({ host, port: 6379 }, connection, (redis) => redis.info('persistence'));
+    await until('the end of the rewrite', 120, async () =>
+      (await info()).includes('aof_rewrite_in_progress:0'),
+    );
   }
 }
 
@@ -108,12 +145,16 @@ async function rewritten({ connection }: ClusterRelease): Promise<void> {
 class Gigabyte {
   private readonly noise = randomBytes(110_000);
   private readonly soon = Math.round(Date.now() / 1000) + 3600;
-  private readonly parts = Array.from({ length: 200 }, (_, part) => Array.from({ length: 500 }, (_, index) => part * 500 + index));
+  private readonly parts = Array.from({ length: 200 }, (_, part) =>
+    Array.from({ length: 500 }, (_, index) => part * 500 + index),
+  );
 
   async write(redis: Redis): Promise<void> {
     await redis.select(1);
     for (const keys of this.parts) {
-      await Promise.all(keys.map((key) => redis.set(`${key}`, this.value(key), 'EXAT', this.soon + key)));
+      await Promise.all(
+        keys.map((key) => redis.set(`${key}`, this.value(key), 'EXAT', this.soon + key)),
+      );
       await redis.wait(2, 5000);
     }
   }
@@ -122,9 +163,11 @@ class Gigabyte {
   async missing(redis: Redis): Promise<number> {
     await redis.select(1);
     const isThere = async (key: number) =>
-      (await redis.getBuffer(`${key}`))?.equals(this.value(key)) && (await redis.expiretime(`${key}`)) === this.soon + key;
+      (await redis.getBuffer(`${key}`))?.equals(this.value(key)) &&
+      (await redis.expiretime(`${key}`)) === this.soon + key;
     let count = 0;
-    for (const keys of this.parts) count += (await Promise.all(keys.map(isThere))).filter((there) => !there).length;
+    for (const keys of this.parts)
+      count += (await Promise.all(keys.map(isThere))).filter((there) => !there).length;
     return count;
   }
 

@@ -46,7 +46,8 @@ export const FAULTS = {
   },
   hangs: {
     event: 'the master hangs for 12 s',
-    play: (release, master) => release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
+    play: (release, master) =>
+      release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
     lost: 1,
     limit: 10_000,
   },
@@ -78,7 +79,8 @@ export const FAULTS = {
 /** Kubernetes can't unplug a node. These variables have the commands that do it on this cluster; the name of the node follows. */
 async function plug(variable: string, node: string): Promise<void> {
   const command = process.env[variable];
-  if (command === undefined) throw new Error(`${variable} is not set: the command that cuts a node off, or joins it again`);
+  if (command === undefined)
+    throw new Error(`${variable} is not set: the command that cuts a node off, or joins it again`);
   await run('sh', ['-c', `${command} ${node}`]);
 }
 

@@ -7,8 +7,18 @@ export class Outside {
 
   async install(image: string): Promise<void> {
     const labels = { app: 'outside' };
-    const container = { name: 'shell', image, command: ['sleep', 'infinity'], securityContext: { runAsUser: 0 } };
-    const spec = { hostPID: true, terminationGracePeriodSeconds: 0, tolerations: [{ operator: 'Exists' }], containers: [container] };
+    const container = {
+      name: 'shell',
+      image,
+      command: ['sleep', 'infinity'],
+      securityContext: { runAsUser: 0 },
+    };
+    const spec = {
+      hostPID: true,
+      terminationGracePeriodSeconds: 0,
+      tolerations: [{ operator: 'Exists' }],
+      containers: [container],
+    };
     await kubectl(`apply -n ${this.namespace} -f -`, {
       apiVersion: 'apps/v1',
       kind: 'DaemonSet',

@@ -16,7 +16,9 @@ const { release, scenario, survives } = played;
 
 /** The setting that a member runs with. */
 const setting = async (pod: string) =>
-  (await release.kubectl(`exec ${pod} -c redis -- sh /etc/redis/cli.sh CONFIG GET slowlog-max-len`)).trim().split('\n')[1];
+  (await release.kubectl(`exec ${pod} -c redis -- sh /etc/redis/cli.sh CONFIG GET slowlog-max-len`))
+    .trim()
+    .split('\n')[1];
 
 scenario('a Job verifies every address of the release', async () => {
   await release.apply(settings, (redis) => void redis.addVerification());
@@ -25,9 +27,14 @@ scenario('a Job verifies every address of the release', async () => {
 
 scenario('a pod in another namespace cannot connect', async () => {
   const connects = (host: string, port: number) =>
-    release.outside.run(`timeout 3 bash -c '< /dev/tcp/${host}/${port}' 2> /dev/null && echo yes || echo no`);
+    release.outside.run(
+      `timeout 3 bash -c '< /dev/tcp/${host}/${port}' 2> /dev/null && echo yes || echo no`,
+    );
   expect(await connects('$KUBERNETES_SERVICE_HOST', 443)).toBe('yes\n'); // its network works
-  const members = release.connection.sentinels.flatMap(({ host }) => [connects(host, 6379), connects(host, 26379)]);
+  const members = release.connection.sentinels.flatMap(({ host }) => [
+    connects(host, 6379),
+    connects(host, 26379),
+  ]);
   expect(new Set(await Promise.all(members))).toEqual(new Set(['no\n']));
 });
 
@@ -35,74 +42,108 @@ survives('deleted');
 survives('killed');
 survives('forced');
 if (process.env.CLUSTER_CUT_NODE) survives('unplugged');
-else notRun("a node that is cut off: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are the commands for it, which the node's name follows");
+else
+  notRun(
+    "a node that is cut off: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are the commands for it, which the node's name follows",
+  );
 
-scenario('a planned stop leads clients of the proxy to the new master, and loses nothing', async () => {
-  const { event, play, limit } = FAULTS.proxy;
-  const report = await release.underLoad(event, (master) => play(release, master), await throughProxy(release));
-  expect(report.lost).toBe(0);
-  expect(report.longestStallMs).toBeLessThan(limit);
-});
-
-scenario('a changed setting reaches one pod after the other, and old ConfigMaps can be deleted meanwhile', async () => {
-  const files = () => release.kubectl('exec redis-0 -c redis -- sha256sum /etc/redis/redis.conf');
-  const before = await files();
-  const unused = {
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name: 'redis-config-00000000', labels: { 'app.kubernetes.io/instance': 'redis' } },
-  };
-  await release.kubectl('create -f -', unused);
-  const report = await release.underLoad('changed setting', async () => {
-    settings = { ...settings, redisConfig: { 'slowlog-max-len': 256 } };
-    await release.apply(settings);
-    await until(
-      'the first pod with the change',
-      60,
-      async () => (await release.field('statefulset/redis', '.status.updatedReplicas')) === '1',
+scenario(
+  'a planned stop leads clients of the proxy to the new master, and loses nothing',
+  async () => {
+    const { event, play, limit } = FAULTS.proxy;
+    const report = await release.underLoad(
+      event,
+      (master) => play(release, master),
+      await throughProxy(release),
     );
-    expect(await files()).toBe(before);
-    await deleteOldConfigMaps();
-    await release.rolledOut();
-  });
-  expect(report.lost).toBe(0);
-  expect(report.longestStallMs).toBeLessThan(FAULTS.rollout.limit);
-  expect(await Promise.all(['redis-0', 'redis-1', 'redis-2'].map(setting))).toEqual(['256', '256', '256']);
-  expect(await release.kubectl('get configmaps -o name')).not.toContain('redis-config-00000000');
-});
+    expect(report.lost).toBe(0);
+    expect(report.longestStallMs).toBeLessThan(limit);
+  },
+);
+
+scenario(
+  'a changed setting reaches one pod after the other, and old ConfigMaps can be deleted meanwhile',
+  async () => {
+    const files = () => release.kubectl('exec redis-0 -c redis -- sha256sum /etc/redis/redis.conf');
+    const before = await files();
+    const unused = {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: {
+        name: 'redis-config-00000000',
+        labels: { 'app.kubernetes.io/instance': 'redis' },
+      },
+    };
+    await release.kubectl('create -f -', unused);
+    const report = await release.underLoad('changed setting', async () => {
+      settings = { ...settings, redisConfig: { 'slowlog-max-len': 256 } };
+      await release.apply(settings);
+      await until(
+        'the first pod with the change',
+        60,
+        async () => (await release.field('statefulset/redis', '.status.updatedReplicas')) === '1',
+      );
+      expect(await files()).toBe(before);
+      await deleteOldConfigMaps();
+      await release.rolledOut();
+    });
+    expect(report.lost).toBe(0);
+    expect(report.longestStallMs).toBeLessThan(FAULTS.rollout.limit);
+    expect(await Promise.all(['redis-0', 'redis-1', 'redis-2'].map(setting))).toEqual([
+      '256',
+      '256',
+      '256',
+    ]);
+    expect(await release.kubectl('get configmaps -o name')).not.toContain('redis-config-00000000');
+  },
+);
 
 /** The command of the docs, in the namespace of this test. */
 async function deleteOldConfigMaps(): Promise<void> {
   const page = readFileSync(join(__dirname, '../../docs/how-to/gitops.md'), 'utf8');
-  const command = /```sh\n(needed=[\s\S]*?)```/.exec(page)?.[1].replaceAll('-n shop', `-n ${release.namespace}`);
+  const command = /```sh\n(needed=[\s\S]*?)```/
+    .exec(page)?.[1]
+    .replaceAll('-n shop', `-n ${release.namespace}`);
   await run('sh', ['-ec', command ?? 'the command is not there']);
 }
 
-scenario('a change that does not work stops at the first pod, and `kubectl rollout undo` takes it back', async () => {
-  const report = await release.underLoad('bad change, and undo', async () => {
-    await release.apply({ ...settings, redisConfig: { 'slowlog-max-len': 'many' } });
-    const state = '.status.containerStatuses[?(@.name=="redis")].state.waiting.reason';
-    await until('redis refuses to start', 90, async () => (await release.field('pod/redis-2', state)) === 'CrashLoopBackOff');
-    expect(await Promise.all(['redis-0', 'redis-1'].map(setting))).toEqual(['256', '256']);
-    await release.kubectl('rollout undo statefulset/redis');
-    await release.rolledOut();
-  });
-  expect(report.lost).toBe(0);
-  expect(await setting('redis-2')).toBe('256');
-});
+scenario(
+  'a change that does not work stops at the first pod, and `kubectl rollout undo` takes it back',
+  async () => {
+    const report = await release.underLoad('bad change, and undo', async () => {
+      await release.apply({ ...settings, redisConfig: { 'slowlog-max-len': 'many' } });
+      const state = '.status.containerStatuses[?(@.name=="redis")].state.waiting.reason';
+      await until(
+        'redis refuses to start',
+        90,
+        async () => (await release.field('pod/redis-2', state)) === 'CrashLoopBackOff',
+      );
+      expect(await Promise.all(['redis-0', 'redis-1'].map(setting))).toEqual(['256', '256']);
+      await release.kubectl('rollout undo statefulset/redis');
+      await release.rolledOut();
+    });
+    expect(report.lost).toBe(0);
+    expect(await setting('redis-2')).toBe('256');
+  },
+);
 
 survives('all');
 
-scenario('a release that was deleted and is applied again has new addresses and all data', async () => {
-  const { sentinels } = release.connection;
-  const load = await release.load();
-  await load.steady();
-  await release.remove();
-  await load.stop();
-  await release.apply(settings);
-  expect(release.connection.sentinels).not.toEqual(sentinels);
-  await release.settled();
-  expect((await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost).toBe(0);
-});
+scenario(
+  'a release that was deleted and is applied again has new addresses and all data',
+  async () => {
+    const { sentinels } = release.connection;
+    const load = await release.load();
+    await load.steady();
+    await release.remove();
+    await load.stop();
+    await release.apply(settings);
+    expect(release.connection.sentinels).not.toEqual(sentinels);
+    await release.settled();
+    expect(
+      (await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost,
+    ).toBe(0);
+  },
+);
 
 backups(played);

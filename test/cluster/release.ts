@@ -1,7 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { App, Chart } from 'cdk8s';
 import { type Engine, Redis, type RedisProps } from '../../lib';
-import { type ConnectionOptions, describeReport, Load, type LoadOptions, type LoadReport, settled } from '../load';
+import {
+  type ConnectionOptions,
+  describeReport,
+  Load,
+  type LoadOptions,
+  type LoadReport,
+  settled,
+} from '../load';
 import { kubectl } from './command';
 import { admitThisMachine, Outside } from './outside';
 
@@ -13,7 +20,12 @@ export class ClusterRelease {
   readonly namespace = `redis-test-${randomBytes(3).toString('hex')}`;
   readonly outside = new Outside(`${this.namespace}-outside`);
   /** The addresses of the members' Services, and how to log in. */
-  connection: ConnectionOptions = { sentinels: [], masterName: 'redis', password: PASSWORD, sentinelPassword: PASSWORD };
+  connection: ConnectionOptions = {
+    sentinels: [],
+    masterName: 'redis',
+    password: PASSWORD,
+    sentinelPassword: PASSWORD,
+  };
   private objects: object[] = [];
   private readonly loads: Load[] = [];
 
@@ -27,11 +39,24 @@ export class ClusterRelease {
       kind: 'Namespace',
       metadata: {
         name,
-        labels: { 'redis-test': this.engine.server, 'pod-security.kubernetes.io/enforce': level, 'pod-security.kubernetes.io/warn': level },
+        labels: {
+          'redis-test': this.engine.server,
+          'pod-security.kubernetes.io/enforce': level,
+          'pod-security.kubernetes.io/warn': level,
+        },
       },
     });
-    await kubectl('create -f -', namespace(this.namespace, 'restricted'), namespace(this.outside.namespace, 'privileged'));
-    const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' }, stringData: { 'redis-password': `${PASSWORD}\n` } };
+    await kubectl(
+      'create -f -',
+      namespace(this.namespace, 'restricted'),
+      namespace(this.outside.namespace, 'privileged'),
+    );
+    const secret = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'redis' },
+      stringData: { 'redis-password': `${PASSWORD}\n` },
+    };
     await this.kubectl('create -f -', secret);
     await admitThisMachine(this.namespace);
     await this.apply(props);
@@ -45,18 +70,25 @@ export class ClusterRelease {
     more(new Redis(chart, 'redis', { engine: this.engine, ...props }));
     this.objects = chart.toJson();
     await this.kubectl('apply --warnings-as-errors --validate=strict -f -', ...this.objects);
-    const sentinels = await Promise.all(MEMBERS.map(async (member) => ({ host: await this.address(member), port: 26379 })));
+    const sentinels = await Promise.all(
+      MEMBERS.map(async (member) => ({ host: await this.address(member), port: 26379 })),
+    );
     this.connection = { ...this.connection, sentinels };
   }
 
   /** Deletes all objects of the release. The volumes stay. */
   async remove(): Promise<void> {
     await this.kubectl('delete -f -', ...this.objects);
-    await this.kubectl('wait --for=delete pod -l app.kubernetes.io/component=database --timeout=90s');
+    await this.kubectl(
+      'wait --for=delete pod -l app.kubernetes.io/component=database --timeout=90s',
+    );
   }
 
   kubectl(words: string | readonly string[], ...objects: object[]): Promise<string> {
-    return kubectl(['-n', this.namespace, ...(typeof words === 'string' ? words.split(' ') : words)], ...objects);
+    return kubectl(
+      ['-n', this.namespace, ...(typeof words === 'string' ? words.split(' ') : words)],
+      ...objects,
+    );
   }
 
   /** A field of an object, by its path: `field('pod/redis-0', '.spec.nodeName')`. */
@@ -89,9 +121,14 @@ export class ClusterRelease {
 
   /** Sends a signal to the redis process of a pod, from outside of its container: from inside, its first process ignores SIGKILL. */
   async signal(pod: string, ...signals: string[]): Promise<void> {
-    const id = (await this.field(`pod/${pod}`, '.status.containerStatuses[?(@.name=="redis")].containerID')).replace(/.*\//, '');
+    const id = (
+      await this.field(`pod/${pod}`, '.status.containerStatuses[?(@.name=="redis")].containerID')
+    ).replace(/.*\//, '');
     const find = `for process in $(grep -l ${id} /proc/[0-9]*/cgroup); do grep -q -e -server "\${process%cgroup}comm" && pid=\${process//[^0-9]/}; done`;
-    await this.outside.run([find, ...signals].join('\n'), await this.field(`pod/${pod}`, '.spec.nodeName'));
+    await this.outside.run(
+      [find, ...signals].join('\n'),
+      await this.field(`pod/${pod}`, '.spec.nodeName'),
+    );
   }
 
   /** Clients that write, by Sentinel or as the options say. */
@@ -102,7 +139,11 @@ export class ClusterRelease {
   }
 
   /** Breaks something while clients write, and returns what they saw once all is well again. */
-  async underLoad(name: string, fault: (master: string) => Promise<unknown>, options: Partial<LoadOptions> = {}): Promise<LoadReport> {
+  async underLoad(
+    name: string,
+    fault: (master: string) => Promise<unknown>,
+    options: Partial<LoadOptions> = {},
+  ): Promise<LoadReport> {
     const master = await this.settled();
     const load = await this.load(options);
     await load.steady();
@@ -127,7 +168,9 @@ export class ClusterRelease {
         this.kubectl(`logs ${pod} --all-containers --prefix --timestamps --tail=50 --previous`),
       ]),
     ]);
-    return parts.flatMap((part) => (part.status === 'fulfilled' ? [part.value] : [])).join('\n---\n');
+    return parts
+      .flatMap((part) => (part.status === 'fulfilled' ? [part.value] : []))
+      .join('\n---\n');
   }
 
   async delete(): Promise<void> {

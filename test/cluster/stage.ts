@@ -23,13 +23,19 @@ export function stage(engine: Engine, props: RedisProps) {
   /** The promises about an event. */
   function survives(name: keyof typeof FAULTS): void {
     const fault = FAULTS[name];
-    const promise = fault.lost === 0 ? 'nothing is lost' : 'each connection loses at most the write under way';
-    scenario(`${fault.event}: ${promise}, and writes go on within ${fault.limit / 1000} s`, async () => {
-      const report = await release.underLoad(fault.event, (master) => fault.play(release, master));
-      expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(fault.lost);
-      expect(report.replicas.map(({ lost }) => lost)).toEqual([report.lost, report.lost]);
-      expect(report.longestStallMs).toBeLessThan(fault.limit);
-    });
+    const promise =
+      fault.lost === 0 ? 'nothing is lost' : 'each connection loses at most the write under way';
+    scenario(
+      `${fault.event}: ${promise}, and writes go on within ${fault.limit / 1000} s`,
+      async () => {
+        const report = await release.underLoad(fault.event, (master) =>
+          fault.play(release, master),
+        );
+        expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(fault.lost);
+        expect(report.replicas.map(({ lost }) => lost)).toEqual([report.lost, report.lost]);
+        expect(report.longestStallMs).toBeLessThan(fault.limit);
+      },
+    );
   }
 
   beforeAll(async () => {

@@ -7,34 +7,60 @@ describe('memory and storage', () => {
   });
 
   it('follow the memory limit', () => {
-    const props = { resources: { redis: { memoryLimit: '4Gi' } }, storage: Storage.persistentVolumeClaim({ size: '13Gi' }) };
+    const props = {
+      resources: { redis: { memoryLimit: '4Gi' } },
+      storage: Storage.persistentVolumeClaim({ size: '13Gi' }),
+    };
     const lines = render(props).directives('redis.conf');
     expect(lines).toEqual(
-      expect.arrayContaining(['maxmemory 2560mb', 'repl-backlog-size 128mb', 'client-output-buffer-limit replica 640mb 320mb 60']),
+      expect.arrayContaining([
+        'maxmemory 2560mb',
+        'repl-backlog-size 128mb',
+        'client-output-buffer-limit replica 640mb 320mb 60',
+      ]),
     );
   });
 
   it('count a volume in memory, and an emptyDir without limit not', () => {
     const memory = Storage.emptyDir({ medium: EmptyDirMedium.MEMORY, sizeLimit: '3Gi' });
     const resources = { redis: { memoryLimit: '4Gi' } };
-    expect(render({ storage: memory, resources }).directives('redis.conf')).toContain('maxmemory 535mb');
-    expect(render({ storage: Storage.emptyDir(), resources }).directives('redis.conf')).toContain('maxmemory 2560mb');
-    expect(render({ storage: Storage.emptyDir({ sizeLimit: '13Gi' }), resources }).directives('redis.conf')).toContain('maxmemory 2560mb');
+    expect(render({ storage: memory, resources }).directives('redis.conf')).toContain(
+      'maxmemory 535mb',
+    );
+    expect(render({ storage: Storage.emptyDir(), resources }).directives('redis.conf')).toContain(
+      'maxmemory 2560mb',
+    );
+    expect(
+      render({ storage: Storage.emptyDir({ sizeLimit: '13Gi' }), resources }).directives(
+        'redis.conf',
+      ),
+    ).toContain('maxmemory 2560mb');
   });
 
   it.each([
     ['a claim', Storage.persistentVolumeClaim({ size: '2674Mi' })],
     ['an emptyDir', Storage.emptyDir({ sizeLimit: '2674Mi' })],
   ])('fails for %s that is smaller than five times the data', (_, storage) => {
-    expect(refusal(() => render({ storage }))).toMatch(/^storage: .*\(got "2674Mi", allowed: at least 2675Mi/);
+    expect(refusal(() => render({ storage }))).toMatch(
+      /^storage: .*\(got "2674Mi", allowed: at least 2675Mi/,
+    );
     expect(() => render({ storage, maxmemory: '534Mi' })).not.toThrow();
   });
 
   it("fails for a limit on the node's disk in which the volume of the pod does not fit", () => {
     const resources = { redis: { ephemeralStorageLimit: '1Gi' } };
-    expect(refusal(() => render({ storage: Storage.emptyDir(), resources }))).toMatch(/^storage: .*\(got "1Gi"/);
-    expect(refusal(() => render({ storage: Storage.emptyDir({ sizeLimit: '8Gi' }), resources }))).toMatch(/^storage: .*\(got "1Gi"/);
-    expect(() => render({ storage: Storage.emptyDir(), resources: { redis: { ephemeralStorageLimit: '3Gi' } } })).not.toThrow();
+    expect(refusal(() => render({ storage: Storage.emptyDir(), resources }))).toMatch(
+      /^storage: .*\(got "1Gi"/,
+    );
+    expect(
+      refusal(() => render({ storage: Storage.emptyDir({ sizeLimit: '8Gi' }), resources })),
+    ).toMatch(/^storage: .*\(got "1Gi"/);
+    expect(() =>
+      render({
+        storage: Storage.emptyDir(),
+        resources: { redis: { ephemeralStorageLimit: '3Gi' } },
+      }),
+    ).not.toThrow();
     expect(() => render({ resources })).not.toThrow();
   });
 
@@ -45,6 +71,8 @@ describe('memory and storage', () => {
       ['auto-aof-rewrite-percentage', '100'],
       ['auto-aof-rewrite-min-size', '8gb'],
     ])
-      expect(refusal(() => render({ storage, redisConfig: { [directive]: value } }))).toMatch(/^storage: /);
+      expect(refusal(() => render({ storage, redisConfig: { [directive]: value } }))).toMatch(
+        /^storage: /,
+      );
   });
 });

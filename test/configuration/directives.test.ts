@@ -1,5 +1,13 @@
 import fc from 'fast-check';
-import { type Directive, identity, line, modern, parseDirective, parseLine, splitArguments } from '../../lib/configuration/directives';
+import {
+  type Directive,
+  identity,
+  line,
+  modern,
+  parseDirective,
+  parseLine,
+  splitArguments,
+} from '../../lib/configuration/directives';
 import { refusal, refusalForm } from '../support';
 
 describe('splitArguments', () => {
@@ -21,9 +29,12 @@ describe('splitArguments', () => {
     expect(splitArguments(text)).toEqual(args);
   });
 
-  it.each(['"a', "'a", '"a"b', "'a'b", '"a\\"', '"a""b"', "'\\\\'"])('%p are not valid arguments', (text) => {
-    expect(splitArguments(text)).toBeUndefined();
-  });
+  it.each(['"a', "'a", '"a"b', "'a'b", '"a\\"', '"a""b"', "'\\\\'"])(
+    '%p are not valid arguments',
+    (text) => {
+      expect(splitArguments(text)).toBeUndefined();
+    },
+  );
 });
 
 describe('identity', () => {
@@ -58,7 +69,11 @@ describe('parseDirective', () => {
     ['slowlog-max-len', '256', 'slowlog-max-len 256'],
     ['notify-keyspace-events', '', 'notify-keyspace-events ""'],
     ['notify-keyspace-events', '  ', 'notify-keyspace-events ""'],
-    ['client-output-buffer-limit pubsub', '64mb 16mb 60', 'client-output-buffer-limit pubsub 64mb 16mb 60'],
+    [
+      'client-output-buffer-limit pubsub',
+      '64mb 16mb 60',
+      'client-output-buffer-limit pubsub 64mb 16mb 60',
+    ],
     ['rename-command FLUSHALL', '""', 'rename-command FLUSHALL ""'],
     ['loadmodule /modules/x.so', '', 'loadmodule /modules/x.so'],
     ['proc-title-template', '"{title} {role}"', 'proc-title-template "{title} {role}"'],
@@ -74,7 +89,12 @@ describe('parseDirective', () => {
     ['a carriage return', 'save', '60 1\r', /a line break or control character/],
     ['a tab', 'save', '60\t1', /a line break or control character/],
     ['a NUL', 'save', 'a\0b', /a line break or control character/],
-    ['a placeholder', 'proc-title-template', '@MASTER@', /contains a placeholder that the scripts replace/],
+    [
+      'a placeholder',
+      'proc-title-template',
+      '@MASTER@',
+      /contains a placeholder that the scripts replace/,
+    ],
     ['no name', '', 'x', /the key is not a valid name of a directive/],
     ['a comment', '# save', 'x', /the key is not a valid name of a directive/],
     ['a quoted name', '"save"', 'x', /the key is not a valid name of a directive/],

@@ -17,14 +17,18 @@ describe('planMemory', () => {
     [2048, 1259, 62, 314, 1195],
     [4096, 2560, 128, 640, 2430],
     [16_384, 10_358, 512, 2589, 9844],
-  ])('divides %d MiB: maxmemory %d, of it backlog %d, buffer %d, and %d for data', (limit, maxmemory, backlog, replicaBuffer, data) => {
-    const memory = plan(limit);
-    expect(Object.values(memory).map(Mi)).toEqual([maxmemory, backlog, replicaBuffer]);
-    expect(Mi(dataStored(memory))).toBe(data);
-  });
+  ])(
+    'divides %d MiB: maxmemory %d, of it backlog %d, buffer %d, and %d for data',
+    (limit, maxmemory, backlog, replicaBuffer, data) => {
+      const memory = plan(limit);
+      expect(Object.values(memory).map(Mi)).toEqual([maxmemory, backlog, replicaBuffer]);
+      expect(Mi(dataStored(memory))).toBe(data);
+    },
+  );
 
   it('stores data with every plan that it accepts, within the limit, for any values of the user', () => {
-    const size = (most: number) => fc.option(fc.integer({ min: 1, max: most * MEBIBYTE }), { nil: undefined });
+    const size = (most: number) =>
+      fc.option(fc.integer({ min: 1, max: most * MEBIBYTE }), { nil: undefined });
     const inputs = fc.record({
       limit: fc.integer({ min: MEBIBYTE, max: 4096 * MEBIBYTE }),
       volumeInMemory: size(1024),
@@ -48,7 +52,8 @@ describe('planMemory', () => {
         expect(dataStored(memory)).toBeGreaterThanOrEqual(10 * MEBIBYTE);
         expect(memory.backlog + dataStored(memory)).toBeLessThan(memory.maxmemory);
         expect(memoryNeeded(memory)).toBeLessThanOrEqual(given.limit - (given.volumeInMemory ?? 0));
-        if (given.maxmemory !== undefined) expect(`${Mi(memory.maxmemory)}Mi`).toBe(given.maxmemory);
+        if (given.maxmemory !== undefined)
+          expect(`${Mi(memory.maxmemory)}Mi`).toBe(given.maxmemory);
       }),
       { numRuns: 1000 },
     );
@@ -68,10 +73,14 @@ describe('planMemory', () => {
   it('stores more data with more memory, without a jump', () => {
     const data = (limit: number) => Mi(dataStored(plan(limit)));
     fc.assert(
-      fc.property(fc.integer({ min: least, max: 1e6 }), fc.integer({ min: 0, max: 1e5 }), (limit, more) => {
-        expect(data(limit + more)).toBeGreaterThanOrEqual(data(limit));
-        expect(data(limit + 1) - data(limit)).toBeLessThanOrEqual(2);
-      }),
+      fc.property(
+        fc.integer({ min: least, max: 1e6 }),
+        fc.integer({ min: 0, max: 1e5 }),
+        (limit, more) => {
+          expect(data(limit + more)).toBeGreaterThanOrEqual(data(limit));
+          expect(data(limit + 1) - data(limit)).toBeLessThanOrEqual(2);
+        },
+      ),
     );
   });
 
@@ -94,7 +103,11 @@ describe('planMemory', () => {
   });
 
   it('counts a backlog and a buffer of the user', () => {
-    const inputs = { limit: 1024 * MEBIBYTE, backlog: 100 * MEBIBYTE, replicaBuffer: 50 * MEBIBYTE };
+    const inputs = {
+      limit: 1024 * MEBIBYTE,
+      backlog: 100 * MEBIBYTE,
+      replicaBuffer: 50 * MEBIBYTE,
+    };
     const memory = planMemory(inputs);
     expect(memory).toMatchObject({ backlog: inputs.backlog, replicaBuffer: inputs.replicaBuffer });
     // the server raises the buffer to the backlog, which counts as data: 1024 - 64 = 960 = 1.375 x 698.2
@@ -103,7 +116,9 @@ describe('planMemory', () => {
   });
 
   it('subtracts a volume in memory from the limit', () => {
-    expect(planMemory({ limit: 3072 * MEBIBYTE, volumeInMemory: 2048 * MEBIBYTE })).toEqual(plan(1024));
+    expect(planMemory({ limit: 3072 * MEBIBYTE, volumeInMemory: 2048 * MEBIBYTE })).toEqual(
+      plan(1024),
+    );
   });
 
   it('fails for a limit that is too small, and says the least that works', () => {
@@ -116,7 +131,9 @@ describe('planMemory', () => {
   });
 
   it('fails for a limit that a volume in memory uses up', () => {
-    const text = refusal(() => planMemory({ limit: 1024 * MEBIBYTE, volumeInMemory: 1024 * MEBIBYTE }));
+    const text = refusal(() =>
+      planMemory({ limit: 1024 * MEBIBYTE, volumeInMemory: 1024 * MEBIBYTE }),
+    );
     expect(text).toMatch(/1Gi for the volume in memory .*at least 1085Mi/);
   });
 
@@ -130,25 +147,35 @@ describe('planMemory', () => {
 
   it('blames the limit, and not maxmemory, if it is too small for any maxmemory', () => {
     const text = refusal(() => planMemory({ limit: 32 * MEBIBYTE, maxmemory: '36Mi' }));
-    expect(text).toMatch(/^resources.redis.memoryLimit: .*\(got "32Mi", allowed: a memory limit of at least 129Mi/);
+    expect(text).toMatch(
+      /^resources.redis.memoryLimit: .*\(got "32Mi", allowed: a memory limit of at least 129Mi/,
+    );
   });
 
   it('fails for a maxmemory that leaves almost no room for data', () => {
-    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '13Mi' }))).toMatch(/^maxmemory: .*at least 14Mi/);
+    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '13Mi' }))).toMatch(
+      /^maxmemory: .*at least 14Mi/,
+    );
     const backlog = 100 * MEBIBYTE;
-    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '111Mi', backlog }))).toMatch(
+    expect(
+      refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '111Mi', backlog })),
+    ).toMatch(
       /^redisConfig\['repl-backlog-size'\]: leaves too little memory for data: .*100Mi of backlog.* \(got "100Mi", allowed: with this backlog, a maxmemory of at least 112Mi\)/,
     );
   });
 
   it('fails for the limit, where it is too small also without the directives of the user', () => {
     const limit = 61 * MEBIBYTE - 1;
-    expect(refusal(() => planMemory({ limit, backlog: 3 * MEBIBYTE, replicaBuffer: 30 * MEBIBYTE }))).toMatch(
+    expect(
+      refusal(() => planMemory({ limit, backlog: 3 * MEBIBYTE, replicaBuffer: 30 * MEBIBYTE })),
+    ).toMatch(
       /^resources.redis.memoryLimit: .*\(got "63963135 bytes", allowed: .* \(it is 63963135 bytes\)\)/,
     );
   });
 
   it('fails for a maxmemory that is invalid', () => {
-    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '100mb' }))).toMatch(/^maxmemory: not a valid size/);
+    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '100mb' }))).toMatch(
+      /^maxmemory: not a valid size/,
+    );
   });
 });

@@ -38,10 +38,14 @@ describe('replicaBufferLimit', () => {
   });
 
   it('fails for a limit without bound', () => {
-    expect(refusal(() => replicaBufferLimit([['replica', '0', '0', '0']]))).toMatch(/client-output-buffer-limit replica'\]: .*\(got "0"/);
+    expect(refusal(() => replicaBufferLimit([['replica', '0', '0', '0']]))).toMatch(
+      /client-output-buffer-limit replica'\]: .*\(got "0"/,
+    );
   });
 
   it('fails for several kinds in one directive: the second could hide', () => {
-    expect(refusal(() => replicaBufferLimit([['pubsub', '0', '0', '0', 'replica', '0', '0', '0']]))).toMatch(/one class of clients/);
+    expect(
+      refusal(() => replicaBufferLimit([['pubsub', '0', '0', '0', 'replica', '0', '0', '0']])),
+    ).toMatch(/one class of clients/);
   });
 });

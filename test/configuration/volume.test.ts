@@ -21,8 +21,12 @@ describe('the volume', () => {
 
   it('is larger when the file may grow for longer before it is rewritten', () => {
     const memory = plan(1024);
-    expect(volumeNeeded(memory, { ...defaultRewrites(memory), percentage: 100 }) / MEBIBYTE).toBe(6144);
-    expect(volumeNeeded(memory, { percentage: 50, minSize: 8192 * MEBIBYTE }) / MEBIBYTE).toBe(10_240);
+    expect(volumeNeeded(memory, { ...defaultRewrites(memory), percentage: 100 }) / MEBIBYTE).toBe(
+      6144,
+    );
+    expect(volumeNeeded(memory, { percentage: 50, minSize: 8192 * MEBIBYTE }) / MEBIBYTE).toBe(
+      10_240,
+    );
   });
 
   it('limits a small file, which is rewritten before it has grown to many times the data', () => {
@@ -32,12 +36,18 @@ describe('the volume', () => {
 
   it('has room for the maxmemory that a refusal advises, and for no more', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 250, max: 1e6 }), fc.integer({ min: 1, max: 300 }), (size, percentage) => {
-        const advised = Number(/at most (\d+)Mi$/.exec(refusal(() => check(size, plan(1e6), percentage)))?.[1] ?? 0);
-        if (advised < 14) return;
-        expect(() => check(size, plan(advised), percentage)).not.toThrow();
-        expect(() => check(size, plan(advised + 1), percentage)).toThrow();
-      }),
+      fc.property(
+        fc.integer({ min: 250, max: 1e6 }),
+        fc.integer({ min: 1, max: 300 }),
+        (size, percentage) => {
+          const advised = Number(
+            /at most (\d+)Mi$/.exec(refusal(() => check(size, plan(1e6), percentage)))?.[1] ?? 0,
+          );
+          if (advised < 14) return;
+          expect(() => check(size, plan(advised), percentage)).not.toThrow();
+          expect(() => check(size, plan(advised + 1), percentage)).toThrow();
+        },
+      ),
       { examples: [[999992, 45]] },
     );
   });

@@ -6,7 +6,12 @@ const image = 'registry.example.com/redis:8';
 describe('Engine', () => {
   it.each([
     [Engine.redis('8.0'), 'docker.io/library/redis:8.0', 'redis-server', 'redis-cli'],
-    [Engine.redis('7.2.4-alpine'), 'docker.io/library/redis:7.2.4-alpine', 'redis-server', 'redis-cli'],
+    [
+      Engine.redis('7.2.4-alpine'),
+      'docker.io/library/redis:7.2.4-alpine',
+      'redis-server',
+      'redis-cli',
+    ],
     [Engine.valkey('9.1'), 'docker.io/valkey/valkey:9.1', 'valkey-server', 'valkey-cli'],
     [Engine.of({ image, family: 'valkey', version: '8.1' }), image, 'valkey-server', 'valkey-cli'],
   ])('knows image and programs', (engine, expected, server, cli) => {
@@ -40,7 +45,11 @@ describe('Engine', () => {
     ['redis', '8.1-alpine', "8.0, 8.2, .*use Engine.redis\\('8.6'\\)"],
   ] as const)('fails for %s %s, which was never released', (family, version, allowed) => {
     const message = refusal(() => Engine[family](version));
-    expect(message).toMatch(new RegExp(`^engine.version: there is no ${family} \\d\\.\\d, and so no image .*allowed: .*${allowed}$`));
+    expect(message).toMatch(
+      new RegExp(
+        `^engine.version: there is no ${family} \\d\\.\\d, and so no image .*allowed: .*${allowed}$`,
+      ),
+    );
     expect(message).toMatch(refusalForm);
   });
 
@@ -48,13 +57,22 @@ describe('Engine', () => {
     const warn = jest.spyOn(console, 'warn').mockImplementation();
     render({ engine: Engine.redis('9.1') });
     render({ engine: Engine.redis('8.6') });
-    expect(warn.mock.calls).toEqual([[expect.stringMatching(/^\[WARNING\] redis: redis 9\.1 is newer than redis 8\.\d+, the newest/)]]);
+    expect(warn.mock.calls).toEqual([
+      [
+        expect.stringMatching(
+          /^\[WARNING\] redis: redis 9\.1 is newer than redis 8\.\d+, the newest/,
+        ),
+      ],
+    ]);
     warn.mockRestore();
   });
 
   it('pins an official image by its digest, and keeps the tag for people', () => {
     const digest = `sha256:${'0'.repeat(64)}`;
-    expect(Engine.redis('8.0.2', digest)).toMatchObject({ image: `docker.io/library/redis:8.0.2@${digest}`, version: '8.0.2' });
+    expect(Engine.redis('8.0.2', digest)).toMatchObject({
+      image: `docker.io/library/redis:8.0.2@${digest}`,
+      version: '8.0.2',
+    });
     expect(Engine.valkey('8.1.1', digest).image).toBe(`docker.io/valkey/valkey:8.1.1@${digest}`);
   });
 });

@@ -35,8 +35,11 @@ const AT_ONCE = ['rest', 'forced', 'hangs'];
 
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
-  const git = (...words: string[]) => execFileSync('git', [...words, '--', 'lib/runtime'], { cwd: ROOT, encoding: 'utf8' }).trim();
-  return git('log', '-1', '--format=%h') + (git('status', '--porcelain') === '' ? '' : ' with changes');
+  const git = (...words: string[]) =>
+    execFileSync('git', [...words, '--', 'lib/runtime'], { cwd: ROOT, encoding: 'utf8' }).trim();
+  return (
+    git('log', '-1', '--format=%h') + (git('status', '--porcelain') === '' ? '' : ' with changes')
+  );
 }
 
 function results(): Run[] {
@@ -65,25 +68,43 @@ async function main(): Promise<void> {
   mkdirSync(dirname(RESULTS), { recursive: true });
   const measureMissing = async (engine: string, names: readonly string[], note?: string) => {
     const missing = (fault: string) => {
-      const wanted = fault === 'rest' ? MEMBERS.length : Number(values.runs) / (fault.startsWith('all') ? 2 : 1);
-      return wanted - results().filter((run) => run.engine === engine && run.fault === fault).length;
+      const wanted =
+        fault === 'rest' ? MEMBERS.length : Number(values.runs) / (fault.startsWith('all') ? 2 : 1);
+      return (
+        wanted - results().filter((run) => run.engine === engine && run.fault === fault).length
+      );
     };
     const notes = [note, values.note].filter(Boolean).join('; ') || undefined;
-    const add = (run: Figures) => appendFileSync(RESULTS, `${JSON.stringify({ version, note: notes, ...run })}\n`);
+    const add = (run: Figures) =>
+      appendFileSync(RESULTS, `${JSON.stringify({ version, note: notes, ...run })}\n`);
     const faults = names.filter((fault) => only.includes(fault) && missing(fault) > 0);
     if (faults.length > 0) await measure(engine, faults, missing, add);
   };
   const engines = values.page ? [] : values.engine.split(',');
   const alone = NAMES.filter((name) => !AT_ONCE.includes(name));
   for (const engine of engines) await measureMissing(engine, alone);
-  await Promise.all(engines.map((engine) => measureMissing(engine, AT_ONCE, engines.length > 1 ? 'all engines at once' : undefined)));
-  writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.md'), measurements(results(), await conditions()));
+  await Promise.all(
+    engines.map((engine) =>
+      measureMissing(engine, AT_ONCE, engines.length > 1 ? 'all engines at once' : undefined),
+    ),
+  );
+  writeFileSync(
+    join(ROOT, 'docs', 'explanation', 'measurements.md'),
+    measurements(results(), await conditions()),
+  );
 }
 
 /** Plays faults with one release, until none is missing. */
-async function measure(engine: string, faults: readonly string[], missing: (fault: string) => number, add: (run: Figures) => void) {
+async function measure(
+  engine: string,
+  faults: readonly string[],
+  missing: (fault: string) => number,
+  add: (run: Figures) => void,
+) {
   const [family, version] = engine.split('-');
-  const release = new ClusterRelease(family === 'valkey' ? Engine.valkey(version) : Engine.redis(version));
+  const release = new ClusterRelease(
+    family === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
+  );
   process.once('SIGINT', () => release.delete().finally(() => process.exit(130)));
   try {
     await release.install();
@@ -91,7 +112,9 @@ async function measure(engine: string, faults: readonly string[], missing: (faul
       if (fault.startsWith('all')) await fill(release);
       if (fault === 'proxy') await release.apply({ proxy: {} });
       while (missing(fault) > 0)
-        for (const figures of fault === 'rest' ? await atRest(release) : [await play(release, fault as keyof typeof FAULTS)])
+        for (const figures of fault === 'rest'
+          ? await atRest(release)
+          : [await play(release, fault as keyof typeof FAULTS)])
           add({ engine, fault, ...figures });
     }
   } catch (error) {
@@ -114,15 +137,22 @@ async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
   const report = await release.underLoad(fault.event, play, { pauseMilliseconds: 0, ...clients });
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod begins anew.
   if (name === 'killed') await release.deletePods([broken]);
-  return { stall: report.longestStallMs, lost: report.lost, lostByOne: Math.max(...report.lostPerWriter) };
+  return {
+    stall: report.longestStallMs,
+    lost: report.lost,
+    lostByOne: Math.max(...report.lostPerWriter),
+  };
 }
 
 /** Once the old master is a replica, runs the probes, for which each run would otherwise wait up to 20 seconds. */
 async function probeSooner(release: ClusterRelease, old: string): Promise<void> {
   const address = { host: await release.address(old), port: 6379 };
   const info = () => asking(address, release.connection, (redis) => redis.info('replication'));
-  const probe = (pod: string) => release.kubectl(`exec ${pod} -c redis -- sh /etc/redis/ready.sh`).then(() => true);
-  await until('the old master is a replica', 90, async () => (await info()).includes('master_link_status:up'));
+  const probe = (pod: string) =>
+    release.kubectl(`exec ${pod} -c redis -- sh /etc/redis/ready.sh`).then(() => true);
+  await until('the old master is a replica', 90, async () =>
+    (await info()).includes('master_link_status:up'),
+  );
   await until('it is ready', 90, () => probe(old));
   await release.settled();
   await Promise.all(MEMBERS.map(probe));
@@ -131,12 +161,16 @@ async function probeSooner(release: ClusterRelease, old: string): Promise<void> 
 /** Data besides that of the clients, to load and to copy. */
 async function fill(release: ClusterRelease): Promise<void> {
   const script = `for key = 1, ${KEYS} do redis.call('SET', 'key:' .. key, string.rep('x', 100)) end`;
-  await asking(await findMaster(release.connection), release.connection, (redis) => redis.eval(script, 0));
+  await asking(await findMaster(release.connection), release.connection, (redis) =>
+    redis.eval(script, 0),
+  );
 }
 
 async function conditions(): Promise<string> {
   const { serverVersion } = JSON.parse(await kubectl('version -o json'));
-  const nodes = (await kubectl('get nodes -l !node-role.kubernetes.io/control-plane -o name')).trim().split('\n').length;
+  const nodes = (await kubectl('get nodes -l !node-role.kubernetes.io/control-plane -o name'))
+    .trim()
+    .split('\n').length;
   const machine = `${nodes} nodes that share ${cpus().length} cores (${cpus()[0].model.trim()})`;
   return `Kubernetes ${serverVersion.gitVersion}, ${machine}, default settings. Four clients (ioredis, by Sentinel) write without a pause, and ask again every 100 ms when they find no master.
 When all pods were deleted, the release had ${KEYS.toLocaleString('en')} keys, and those of the clients.`;

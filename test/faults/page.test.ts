@@ -16,13 +16,25 @@ test('the table has the stalls and the lost writes of each event, side by side',
     run('redis-8.6', 'killed', 1250),
     run('valkey-9.1', 'killed', 1100),
   ];
-  const rest = { version: 'abc', engine: 'redis-8.6', fault: 'rest', millicores: 12.04, processes: 1.5 };
+  const rest = {
+    version: 'abc',
+    engine: 'redis-8.6',
+    fault: 'rest',
+    millicores: 12.04,
+    processes: 1.5,
+  };
   const page = measurements([...runs, rest], 'a slow machine');
-  expect(page).toContain("| the master's redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / 1100 | 1 | 0 |");
+  expect(page).toContain(
+    "| the master's redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / 1100 | 1 | 0 |",
+  );
   expect(page).toContain("| the master's pod is deleted | not measured |");
-  expect(page).toContain('a pod of redis 8.6 takes 12.0 thousandths of a core and starts 1.5 processes a second');
+  expect(page).toContain(
+    'a pod of redis 8.6 takes 12.0 thousandths of a core and starts 1.5 processes a second',
+  );
 });
 
 test('fails when the results are of another version of lib/runtime', () => {
-  expect(() => demandVersion([run('redis-8.6', 'killed', 1200)], 'def')).toThrow('at abc, which is now at def: delete the file');
+  expect(() => demandVersion([run('redis-8.6', 'killed', 1200)], 'def')).toThrow(
+    'at abc, which is now at def: delete the file',
+  );
 });

@@ -41,19 +41,29 @@ export function measurements(runs: readonly Run[], conditions: string): string {
     if (found.length === 0) return ['not measured', '', ''];
     const all = found.reduce((sum, { lost = 0 }) => sum + lost, 0);
     const most = Math.max(...found.map(({ lostByOne = 0 }) => lostByOne));
-    return [summarize(found.map(({ stall = 0 }) => stall)), found.length, all === 0 ? 0 : `${all} (${most})`];
+    return [
+      summarize(found.map(({ stall = 0 }) => stall)),
+      found.length,
+      all === 0 ? 0 : `${all} (${most})`,
+    ];
   };
   const rest = engines.flatMap((engine) => {
     const pods = runs.filter((run) => run.engine === engine && run.fault === 'rest');
-    const [millicores, processes] = [median(pods.map((pod) => pod.millicores ?? 0)), median(pods.map((pod) => pod.processes ?? 0))];
+    const [millicores, processes] = [
+      median(pods.map((pod) => pod.millicores ?? 0)),
+      median(pods.map((pod) => pod.processes ?? 0)),
+    ];
     return pods.length === 0
       ? []
       : [
           `\nAt rest, a pod of ${nameOf(engine)} takes ${millicores} thousandths of a core and starts ${processes} processes a second, probes included.\n`,
         ];
   });
-  const notes = Object.entries({ ...FAULTS, rest: { event: 'at rest' } }).flatMap(([fault, { event }]) =>
-    [...new Set(runs.flatMap((run) => (run.fault === fault && run.note) || []))].map((note) => `\n- ${event}: ${note}`),
+  const notes = Object.entries({ ...FAULTS, rest: { event: 'at rest' } }).flatMap(
+    ([fault, { event }]) =>
+      [...new Set(runs.flatMap((run) => (run.fault === fault && run.note) || []))].map(
+        (note) => `\n- ${event}: ${note}`,
+      ),
   );
   return `# Measurements
 

@@ -10,7 +10,9 @@ interface Sample {
 }
 
 /** What each pod takes in a minute without clients: thousandths of a core, and processes started a second. */
-export async function atRest(release: ClusterRelease): Promise<{ millicores: number; processes: number }[]> {
+export async function atRest(
+  release: ClusterRelease,
+): Promise<{ millicores: number; processes: number }[]> {
   await sleep(30_000); // after an install
   const before = await samples(release);
   await sleep(60_000);
@@ -25,15 +27,22 @@ function samples(release: ClusterRelease): Promise<Sample[]> {
   return Promise.all(
     MEMBERS.map(async (name) => {
       const node = await release.field(`pod/${name}`, '.spec.nodeName');
-      const { pods } = JSON.parse(await kubectl(`get --raw /api/v1/nodes/${node}/proxy/stats/summary`));
+      const { pods } = JSON.parse(
+        await kubectl(`get --raw /api/v1/nodes/${node}/proxy/stats/summary`),
+      );
       const isThis = ({ podRef }: { podRef: { name: string; namespace: string } }) =>
         podRef.name === name && podRef.namespace === release.namespace;
       const { cpu } = pods.find(isThis);
       // The last word of this file is the number of the newest process of the container.
       const newest = await Promise.all(
-        ['redis', 'sentinel'].map((each) => release.kubectl(`exec ${name} -c ${each} -- cat /proc/loadavg`)),
+        ['redis', 'sentinel'].map((each) =>
+          release.kubectl(`exec ${name} -c ${each} -- cat /proc/loadavg`),
+        ),
       );
-      const processes = newest.reduce((sum, text) => sum + Number(text.trim().split(' ').at(-1)), 0);
+      const processes = newest.reduce(
+        (sum, text) => sum + Number(text.trim().split(' ').at(-1)),
+        0,
+      );
       return { time: Date.parse(cpu.time), nanoseconds: cpu.usageCoreNanoSeconds, processes };
     }),
   );

@@ -12,21 +12,32 @@ it('has files for it only while it follows another server', () => {
 
 it('mounts the password of the source into the container redis only', () => {
   const { pod } = following();
-  const mounts = (name: string) => pod.containers.find((each: Json) => each.name === name).volumeMounts.map((each: Json) => each.name);
+  const mounts = (name: string) =>
+    pod.containers
+      .find((each: Json) => each.name === name)
+      .volumeMounts.map((each: Json) => each.name);
   expect(mounts('redis')).toContain('source');
   expect(mounts('sentinel')).not.toContain('source');
   expect(pod.volumes).toContainEqual({
     name: 'source',
-    secret: { secretName: 'old', defaultMode: 0o440, items: [{ key: 'redis-password', path: 'password' }] },
+    secret: {
+      secretName: 'old',
+      defaultMode: 0o440,
+      items: [{ key: 'redis-password', path: 'password' }],
+    },
   });
 });
 
 it('has no Services for clients, whose names the old release may have, and no alerts', () => {
   const names = (props: RedisProps) =>
-    render({ proxy: {}, metrics: { alerts: {}, serviceMonitor: {} }, ...props }, 'redis', 'shop').objects.map(
-      ({ kind, metadata }) => `${kind} ${metadata.name}`,
-    );
-  const withheld = names({}).filter((name) => !name.startsWith('ConfigMap') && !names({ follow: from }).includes(name));
+    render(
+      { proxy: {}, metrics: { alerts: {}, serviceMonitor: {} }, ...props },
+      'redis',
+      'shop',
+    ).objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+  const withheld = names({}).filter(
+    (name) => !name.startsWith('ConfigMap') && !names({ follow: from }).includes(name),
+  );
   expect(withheld).toEqual([
     'Service redis-headless',
     'Service redis',
@@ -40,10 +51,15 @@ it('has no Services for clients, whose names the old release may have, and no al
 });
 
 it('has metrics and alerts as a standby of another cluster, but not those that need a master', () => {
-  const props = { metrics: { alerts: {} }, follow: Source.redis({ host: 'redis.example.com', standby: true }) };
+  const props = {
+    metrics: { alerts: {} },
+    follow: Source.redis({ host: 'redis.example.com', standby: true }),
+  };
   const standby = render(props, 'redis', 'shop');
   expect(standby.object('Service', 'redis-metrics')).toBeDefined();
-  expect(standby.objects.some(({ kind, metadata }) => kind === 'Service' && metadata.name === 'redis')).toBe(false);
+  expect(
+    standby.objects.some(({ kind, metadata }) => kind === 'Service' && metadata.name === 'redis'),
+  ).toBe(false);
   const alerts = JSON.stringify(standby.object('PrometheusRule', 'redis').spec);
   expect(alerts).toContain('RedisReplicaDisconnected');
   expect(alerts).not.toContain('RedisNoMaster');
@@ -54,13 +70,23 @@ it('has metrics and alerts as a standby of another cluster, but not those that n
 it('lets the members connect to the ports of the source, anywhere', () => {
   const { ports, to } = following().object('NetworkPolicy', 'redis').spec.egress.at(-1);
   expect(to).toBeUndefined();
-  expect(ports).toEqual(expect.arrayContaining([26379, 6379].map((port) => ({ port, protocol: 'TCP' }))));
+  expect(ports).toEqual(
+    expect.arrayContaining([26379, 6379].map((port) => ({ port, protocol: 'TCP' }))),
+  );
 });
 
 const tls = Tls.fromSecret('tls', { acceptRemoteCodeExecution: true });
 it.each([
-  ['a source that has TLS, and a release without', { follow: Source.redis({ host: 'old', tls: true }) }, /^follow.tls: both need TLS/],
-  ['a release that has TLS, and a source without', { follow: from, tls }, /^follow.tls: both need TLS/],
+  [
+    'a source that has TLS, and a release without',
+    { follow: Source.redis({ host: 'old', tls: true }) },
+    /^follow.tls: both need TLS/,
+  ],
+  [
+    'a release that has TLS, and a source without',
+    { follow: from, tls },
+    /^follow.tls: both need TLS/,
+  ],
   [
     'a user of the source',
     { follow: Source.redis({ host: 'old', username: 'shop' }) },
@@ -74,8 +100,16 @@ it.each([
   ['a host with a port', () => Source.redis({ host: 'old:6379' }), /^source.host: not a host name/],
   ['a port that does not exist', () => Source.redis({ host: 'old', port: 0 }), /^source.port: /],
   ['no sentinels', () => Source.sentinel({ hosts: [] }), /^source.hosts: without a sentinel/],
-  ['a master name with a blank', () => Source.sentinel({ hosts: ['old'], masterName: 'my master' }), /^source.masterName: /],
-  ['a user name with a blank', () => Source.redis({ host: 'old', username: 'a b' }), /^source.username: /],
+  [
+    'a master name with a blank',
+    () => Source.sentinel({ hosts: ['old'], masterName: 'my master' }),
+    /^source.masterName: /,
+  ],
+  [
+    'a user name with a blank',
+    () => Source.redis({ host: 'old', username: 'a b' }),
+    /^source.username: /,
+  ],
 ])('fails with %s', (_, make, message) => {
   expect(make).toThrow(message);
 });

@@ -9,8 +9,15 @@ function objects(add: (redis: Redis) => unknown): Json[] {
   return Testing.synth(Chart.of(redis));
 }
 
-const find = (all: Json[], kind: string, name: string): Json => all.find((each) => each.kind === kind && each.metadata.name === name);
-const to = Store.s3({ bucket: 'backups', folder: 'shop', endpoint: 'https://minio.example.com', region: 'eu', secret: 'store' });
+const find = (all: Json[], kind: string, name: string): Json =>
+  all.find((each) => each.kind === kind && each.metadata.name === name);
+const to = Store.s3({
+  bucket: 'backups',
+  folder: 'shop',
+  endpoint: 'https://minio.example.com',
+  region: 'eu',
+  secret: 'store',
+});
 
 const backup = () =>
   find(
@@ -29,16 +36,27 @@ test('a backup is saved and loaded by a server with the memory of a member, and 
   const { schedule, concurrencyPolicy, jobTemplate } = backup();
   expect([schedule, concurrencyPolicy]).toEqual(['0 2 * * *', 'Forbid']);
   const { initContainers, containers } = jobTemplate.spec.template.spec;
-  expect([initContainers, containers].map((list) => list.map(({ name }: Json) => name))).toEqual([['backup'], ['upload']]);
+  expect([initContainers, containers].map((list) => list.map(({ name }: Json) => name))).toEqual([
+    ['backup'],
+    ['upload'],
+  ]);
   expect(initContainers[0].resources.limits.memory).toBe('2048Mi');
   expect(containers[0].resources.limits).toEqual({ memory: '256Mi' });
 });
 
 test('a Job runs on the nodes of the release, with the image of rclone that it is given', () => {
-  const placement = { nodeSelector: { pool: 'data' }, tolerations: [{ key: 'data', operator: 'Exists' }] };
+  const placement = {
+    nodeSelector: { pool: 'data' },
+    tolerations: [{ key: 'data', operator: 'Exists' }],
+  };
   const { redis } = render({ placement }, 'redis', 'shop');
-  redis.addBackup({ schedule: '0 2 * * *', to, image: `registry.example.com/rclone@sha256:${'a'.repeat(64)}` });
-  const { spec } = find(Testing.synth(Chart.of(redis)), 'CronJob', 'redis-backup').spec.jobTemplate.spec.template;
+  redis.addBackup({
+    schedule: '0 2 * * *',
+    to,
+    image: `registry.example.com/rclone@sha256:${'a'.repeat(64)}`,
+  });
+  const { spec } = find(Testing.synth(Chart.of(redis)), 'CronJob', 'redis-backup').spec.jobTemplate
+    .spec.template;
   expect(spec).toMatchObject(placement);
   expect(spec.affinity).toBeUndefined();
   expect(spec.containers[0].image).toContain('registry.example.com/rclone@sha256:');
@@ -60,12 +78,20 @@ test('the members reach the Job of a restore, whose Service is older than their 
   expect(find(all, 'Job', 'redis-restore').spec.template.metadata.labels).toMatchObject(selector);
   const ports = [{ port: 6379, protocol: 'TCP' }];
   const members = find(all, 'NetworkPolicy', 'redis').spec;
-  expect(members.egress).toContainEqual({ to: [{ podSelector: { matchLabels: selector } }], ports });
-  expect(find(all, 'NetworkPolicy', 'redis-restore').spec.ingress).toEqual([{ from: [{ podSelector: members.podSelector }], ports }]);
+  expect(members.egress).toContainEqual({
+    to: [{ podSelector: { matchLabels: selector } }],
+    ports,
+  });
+  expect(find(all, 'NetworkPolicy', 'redis-restore').spec.ingress).toEqual([
+    { from: [{ podSelector: members.podSelector }], ports },
+  ]);
 });
 
 test('the container that knows the store has no password of redis, and the other way round', () => {
-  for (const { initContainers, containers } of [backup().jobTemplate.spec.template.spec, restore().template.spec]) {
+  for (const { initContainers, containers } of [
+    backup().jobTemplate.spec.template.spec,
+    restore().template.spec,
+  ]) {
     for (const container of [...initContainers, ...containers]) {
       const knowsStore = JSON.stringify(container.env).includes('"store"');
       const knowsRedis = JSON.stringify(container.volumeMounts).includes('/run/secrets/redis');
@@ -75,9 +101,15 @@ test('the container that knows the store has no password of redis, and the other
 });
 
 test('a volume is mounted only where the file is stored', () => {
-  const all = objects((redis) => redis.addBackup({ schedule: '@daily', to: Store.volume('backups') }));
-  const { initContainers, containers, volumes } = find(all, 'CronJob', 'redis-backup').spec.jobTemplate.spec.template.spec;
-  expect(volumes).toContainEqual({ name: 'store', persistentVolumeClaim: { claimName: 'backups' } });
+  const all = objects((redis) =>
+    redis.addBackup({ schedule: '@daily', to: Store.volume('backups') }),
+  );
+  const { initContainers, containers, volumes } = find(all, 'CronJob', 'redis-backup').spec
+    .jobTemplate.spec.template.spec;
+  expect(volumes).toContainEqual({
+    name: 'store',
+    persistentVolumeClaim: { claimName: 'backups' },
+  });
   const mounts = [...initContainers, ...containers].map(({ volumeMounts }: Json) =>
     volumeMounts.map(({ name }: Json) => name).includes('store'),
   );
@@ -85,14 +117,24 @@ test('a volume is mounted only where the file is stored', () => {
 });
 
 test('a release file can have both', () => {
-  const text = 'backup: { schedule: 0 2 * * *, to: { s3: { bucket: backups, secret: store } } }\nrestore: { from: { volume: backups } }\n';
+  const text =
+    'backup: { schedule: 0 2 * * *, to: { s3: { bucket: backups, secret: store } } }\nrestore: { from: { volume: backups } }\n';
   const [{ redis }] = readReleases(text, 'release.yaml');
-  const names = Testing.synth(Chart.of(redis)).map(({ kind, metadata }) => `${kind} ${metadata.name}`);
-  expect(names).toEqual(expect.arrayContaining(['CronJob redis-backup', 'Job redis-restore', 'NetworkPolicy redis-backup']));
+  const names = Testing.synth(Chart.of(redis)).map(
+    ({ kind, metadata }) => `${kind} ${metadata.name}`,
+  );
+  expect(names).toEqual(
+    expect.arrayContaining([
+      'CronJob redis-backup',
+      'Job redis-restore',
+      'NetworkPolicy redis-backup',
+    ]),
+  );
 });
 
 test('fails for a name that is too long for a CronJob', () => {
-  const add = (length: number) => () => render({ name: 'a'.repeat(length) }).redis.addBackup({ schedule: '@daily', to });
+  const add = (length: number) => () =>
+    render({ name: 'a'.repeat(length) }).redis.addBackup({ schedule: '@daily', to });
   expect(add(45)).not.toThrow();
   expect(add(46)).toThrow('at most 45 characters with a backup');
 });

@@ -15,19 +15,35 @@ function copied(copy: CopyProps = { from }, props: RedisProps = {}): Json[] {
 
 const pod = (objects: Json[]) => objects.find(({ kind }) => kind === 'Job').spec.template.spec;
 const variables = (copy: CopyProps) =>
-  Object.fromEntries(pod(copied(copy)).containers[0].env.map(({ name, value }: Json) => [name, value]));
+  Object.fromEntries(
+    pod(copied(copy)).containers[0].env.map(({ name, value }: Json) => [name, value]),
+  );
 
 test('a copy changes no object of the release but the NetworkPolicy, so no pod restarts', () => {
   const before = new Set(render({}, 'redis', 'shop').objects.map((each) => JSON.stringify(each)));
   const other = copied().filter((each) => !before.has(JSON.stringify(each)));
   expect(other.map(({ kind, metadata }) => `${kind} ${metadata.name}`).sort()).toEqual([
-    ...['ConfigMap redis-copy', 'Job redis-copy', 'NetworkPolicy redis', 'NetworkPolicy redis-copy'],
+    ...[
+      'ConfigMap redis-copy',
+      'Job redis-copy',
+      'NetworkPolicy redis',
+      'NetworkPolicy redis-copy',
+    ],
   ]);
 });
 
 test('the script gets the address of the source, and the password as a file', () => {
-  const source = Source.redis({ host: 'redis-old', port: 6380, username: 'reader', passwordSecret });
-  expect(variables({ from: source })).toMatchObject({ SOURCE_HOSTS: 'redis-old', SOURCE_PORT: '6380', SOURCE_OPTIONS: '--user reader' });
+  const source = Source.redis({
+    host: 'redis-old',
+    port: 6380,
+    username: 'reader',
+    passwordSecret,
+  });
+  expect(variables({ from: source })).toMatchObject({
+    SOURCE_HOSTS: 'redis-old',
+    SOURCE_PORT: '6380',
+    SOURCE_OPTIONS: '--user reader',
+  });
   const { volumes } = pod(copied({ from: source }));
   expect(volumes.find(({ name }: Json) => name === 'source').projected.sources).toEqual([
     { secret: { name: 'old', items: [{ key: 'password', path: 'password' }] } },
@@ -35,27 +51,40 @@ test('the script gets the address of the source, and the password as a file', ()
 });
 
 test('sentinels can name the source', () => {
-  expect(variables({ from: Source.sentinel({ hosts: ['a', 'b'], masterName: 'main' }) })).toMatchObject({
+  expect(
+    variables({ from: Source.sentinel({ hosts: ['a', 'b'], masterName: 'main' }) }),
+  ).toMatchObject({
     ...{ SOURCE_HOSTS: 'a b', SOURCE_PORT: '26379', SOURCE_MASTER_NAME: 'main' },
   });
 });
 
 test('a source with TLS is found by its name, and checked by its own authority', () => {
   const service = Source.redis({ host: 'cache.example.com', tls: true });
-  expect(variables({ from: service })).toHaveProperty('SOURCE_OPTIONS', '--tls --sni cache.example.com');
-  const authoritySecret = { name: 'old-ca', key: 'ca.pem' };
-  expect(variables({ from: Source.redis({ host: '10.0.0.1', tls: true }), authoritySecret })).toHaveProperty(
-    ...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt'],
+  expect(variables({ from: service })).toHaveProperty(
+    'SOURCE_OPTIONS',
+    '--tls --sni cache.example.com',
   );
+  const authoritySecret = { name: 'old-ca', key: 'ca.pem' };
+  expect(
+    variables({ from: Source.redis({ host: '10.0.0.1', tls: true }), authoritySecret }),
+  ).toHaveProperty(...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt']);
 });
 
 test('a release file has the same Job', () => {
-  const [{ redis }] = readReleases('namespace: shop\ncopy: { from: { redis: { host: redis-old } } }', 'release.yaml');
+  const [{ redis }] = readReleases(
+    'namespace: shop\ncopy: { from: { redis: { host: redis-old } } }',
+    'release.yaml',
+  );
   expect(Testing.synth(Chart.of(redis))).toEqual(copied());
 });
 
 test.each<[string, Partial<CopyProps>, RedisProps, string]>([
-  ['a certificate without TLS', { authoritySecret: { name: 'ca', key: 'ca.crt' } }, { tls: Tls.none() }, 'copy.authoritySecret'],
+  [
+    'a certificate without TLS',
+    { authoritySecret: { name: 'ca', key: 'ca.crt' } },
+    { tls: Tls.none() },
+    'copy.authoritySecret',
+  ],
   ['a release that follows another server', {}, { follow: from }, 'copy'],
   ['no source', { from: undefined }, {}, 'copy.from'],
 ])('fails with %s', (_, copy, props, prop) => {

@@ -18,11 +18,14 @@ describe('imageReference', () => {
     expect(imageReference('p', image)).toBe(image);
   });
 
-  it.each(['redis', 'localhost:5000/redis', 'redis:8/x'])('fails for %p, which has no tag', (image) => {
-    const message = refusal(() => imageReference('p', image));
-    expect(message).toMatch(refusalForm);
-    expect(message).toMatch(/^p: no tag and no digest/);
-  });
+  it.each(['redis', 'localhost:5000/redis', 'redis:8/x'])(
+    'fails for %p, which has no tag',
+    (image) => {
+      const message = refusal(() => imageReference('p', image));
+      expect(message).toMatch(refusalForm);
+      expect(message).toMatch(/^p: no tag and no digest/);
+    },
+  );
 
   it.each([
     '',
@@ -66,12 +69,15 @@ describe('imageDigest', () => {
 });
 
 describe('imageRegistry', () => {
-  it.each(['registry.example.com', 'registry.example.com/mirror', 'localhost', 'localhost:5000', 'registry:443/a/b-c'])(
-    'takes %p',
-    (registry) => {
-      expect(imageRegistry('p', registry)).toBe(registry);
-    },
-  );
+  it.each([
+    'registry.example.com',
+    'registry.example.com/mirror',
+    'localhost',
+    'localhost:5000',
+    'registry:443/a/b-c',
+  ])('takes %p', (registry) => {
+    expect(imageRegistry('p', registry)).toBe(registry);
+  });
 
   it.each([
     '',
@@ -95,16 +101,21 @@ describe('mirrored', () => {
     ['docker.io/redis:8.0', 'a.b/mirror/library/redis:8.0'],
     ['valkey/valkey:8.1', 'a.b/mirror/valkey/valkey:8.1'],
     [`docker.io/valkey/valkey:8.1@${digest}`, `a.b/mirror/valkey/valkey:8.1@${digest}`],
-    [`docker.io/oliver006/redis_exporter@${digest}`, `a.b/mirror/oliver006/redis_exporter@${digest}`],
+    [
+      `docker.io/oliver006/redis_exporter@${digest}`,
+      `a.b/mirror/oliver006/redis_exporter@${digest}`,
+    ],
   ])('pulls %s from the mirror', (image, expected) => {
     expect(mirrored('a.b/mirror', image)).toBe(expected);
     expect(mirrored(undefined, image)).toBe(image);
   });
 
-  it.each(['registry.example.com/redis:8.0', 'localhost/redis:8', 'quay.io/oliver006/redis_exporter:v1', 'registry:5000/library/redis:8'])(
-    'leaves %s where it is',
-    (image) => {
-      expect(mirrored('a.b/mirror', image)).toBe(image);
-    },
-  );
+  it.each([
+    'registry.example.com/redis:8.0',
+    'localhost/redis:8',
+    'quay.io/oliver006/redis_exporter:v1',
+    'registry:5000/library/redis:8',
+  ])('leaves %s where it is', (image) => {
+    expect(mirrored('a.b/mirror', image)).toBe(image);
+  });
 });

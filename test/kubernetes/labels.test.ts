@@ -11,7 +11,17 @@ describe('userLabels', () => {
     expect(userLabels('labels', { [key]: value }, {})).toEqual({ [key]: value });
   });
 
-  it.each(['', '/', 'a/b/c', 'Example.com/a', '-a', 'a-', 'a b', 'x'.repeat(64), `${'x'.repeat(254)}/a`])('fails for the key %p', (key) => {
+  it.each([
+    '',
+    '/',
+    'a/b/c',
+    'Example.com/a',
+    '-a',
+    'a-',
+    'a b',
+    'x'.repeat(64),
+    `${'x'.repeat(254)}/a`,
+  ])('fails for the key %p', (key) => {
     const message = refusal(() => userLabels('labels', { [key]: 'x' }, {}));
     expect(message).toMatch(refusalForm);
     const shown = key.length > 101 ? `${key.slice(0, 100)}...` : key;
@@ -19,13 +29,15 @@ describe('userLabels', () => {
   });
 
   it.each(['a b', '-a', 'a-', 'ä', 'x'.repeat(64), 'a\n'])('fails for the value %p', (value) => {
-    expect(refusal(() => userLabels('labels', { team: value }, {}))).toMatch(/^labels\['team'\]: not a valid label value/);
+    expect(refusal(() => userLabels('labels', { team: value }, {}))).toMatch(
+      /^labels\['team'\]: not a valid label value/,
+    );
   });
 
   it('fails for a key that the release sets, with any value', () => {
-    expect(refusal(() => userLabels('podLabels', { reserved: 'same' }, { reserved: 'same' }))).toMatch(
-      /^podLabels\['.*'\]: the release sets this key itself/,
-    );
+    expect(
+      refusal(() => userLabels('podLabels', { reserved: 'same' }, { reserved: 'same' })),
+    ).toMatch(/^podLabels\['.*'\]: the release sets this key itself/);
   });
 });
 
@@ -36,12 +48,14 @@ describe('userAnnotations', () => {
   });
 
   it('fails for an invalid key', () => {
-    expect(refusal(() => userAnnotations('annotations', { 'a b': '' }, []))).toMatch(/^annotations\['a b'\]: not a valid key/);
+    expect(refusal(() => userAnnotations('annotations', { 'a b': '' }, []))).toMatch(
+      /^annotations\['a b'\]: not a valid key/,
+    );
   });
 
   it('fails for a key that the release sets', () => {
-    expect(refusal(() => userAnnotations('annotations', { 'checksum/config': '' }, ['checksum/config']))).toMatch(
-      /allowed: every key but checksum\/config/,
-    );
+    expect(
+      refusal(() => userAnnotations('annotations', { 'checksum/config': '' }, ['checksum/config'])),
+    ).toMatch(/allowed: every key but checksum\/config/);
   });
 });

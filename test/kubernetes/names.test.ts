@@ -1,4 +1,11 @@
-import { checkNames, dnsLabel, isDnsName, namespaceName, objectName, secretKey } from '../../lib/kubernetes';
+import {
+  checkNames,
+  dnsLabel,
+  isDnsName,
+  namespaceName,
+  objectName,
+  secretKey,
+} from '../../lib/kubernetes';
 import { refusal, refusalForm } from '../support';
 
 describe('dnsLabel', () => {
@@ -6,11 +13,14 @@ describe('dnsLabel', () => {
     expect(dnsLabel('name', name, 52, 'labels')).toBe(name);
   });
 
-  it.each(['', 'Redis', '0redis', 'redis-', '-redis', 're.dis', 're_dis', 'redis\n', 'rédis'])('fails for %p', (name) => {
-    const message = refusal(() => dnsLabel('name', name, 52, 'labels'));
-    expect(message).toMatch(refusalForm);
-    expect(message).toContain('name: not a valid DNS label');
-  });
+  it.each(['', 'Redis', '0redis', 'redis-', '-redis', 're.dis', 're_dis', 'redis\n', 'rédis'])(
+    'fails for %p',
+    (name) => {
+      const message = refusal(() => dnsLabel('name', name, 52, 'labels'));
+      expect(message).toMatch(refusalForm);
+      expect(message).toContain('name: not a valid DNS label');
+    },
+  );
 
   it('fails for a name that is too long, and says by how much', () => {
     expect(refusal(() => dnsLabel('name', 'x'.repeat(53), 52, 'labels'))).toMatch(
@@ -25,7 +35,9 @@ describe('objectName', () => {
   });
 
   it.each(['', 'A', 'a..b', '.a', 'a.', 'a_b', 'x'.repeat(254), 'a\n'])('fails for %p', (name) => {
-    expect(refusal(() => objectName('p', name))).toMatch(/^p: not a valid name of a Kubernetes object/);
+    expect(refusal(() => objectName('p', name))).toMatch(
+      /^p: not a valid name of a Kubernetes object/,
+    );
   });
 });
 
@@ -54,9 +66,12 @@ describe('isDnsName', () => {
     expect(isDnsName(name)).toBe(true);
   });
 
-  it.each(['', '*.local', '.local', 'local.', 'a_b', 'A', 'a b', 'x'.repeat(254), 'a\n'])('is false for %p', (name) => {
-    expect(isDnsName(name)).toBe(false);
-  });
+  it.each(['', '*.local', '.local', 'local.', 'a_b', 'A', 'a b', 'x'.repeat(254), 'a\n'])(
+    'is false for %p',
+    (name) => {
+      expect(isDnsName(name)).toBe(false);
+    },
+  );
 });
 
 describe('checkNames', () => {

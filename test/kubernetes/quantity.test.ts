@@ -1,5 +1,11 @@
 import fc from 'fast-check';
-import { exactBytes, formatBytes, MEBIBYTE, parseBytes, parseMillicores } from '../../lib/kubernetes';
+import {
+  exactBytes,
+  formatBytes,
+  MEBIBYTE,
+  parseBytes,
+  parseMillicores,
+} from '../../lib/kubernetes';
 import { refusal, refusalForm } from '../support';
 
 describe('parseBytes', () => {
@@ -27,14 +33,25 @@ describe('parseBytes', () => {
     expect(refusal(() => parseBytes('p', text))).toContain(`p: ${problem} (got "${text}"`);
   });
 
-  it.each(['', 'x', '512mi', '512MB', '512 Mi', ' 512Mi', '512Mi\n', '-1Gi', '1e3', '100m', '1Gi1', '.5Gi', 'NaN'])(
-    'fails for %p',
-    (text) => {
-      const message = refusal(() => parseBytes('storage.size', text));
-      expect(message).toMatch(refusalForm);
-      expect(message).toContain(`storage.size: not a valid size (got ${JSON.stringify(text)}`);
-    },
-  );
+  it.each([
+    '',
+    'x',
+    '512mi',
+    '512MB',
+    '512 Mi',
+    ' 512Mi',
+    '512Mi\n',
+    '-1Gi',
+    '1e3',
+    '100m',
+    '1Gi1',
+    '.5Gi',
+    'NaN',
+  ])('fails for %p', (text) => {
+    const message = refusal(() => parseBytes('storage.size', text));
+    expect(message).toMatch(refusalForm);
+    expect(message).toContain(`storage.size: not a valid size (got ${JSON.stringify(text)}`);
+  });
 
   it.each([
     [512 * MEBIBYTE, '512Mi'],
@@ -56,7 +73,14 @@ describe('parseBytes', () => {
   });
 
   it('is the number times the factor, for every suffix', () => {
-    const suffixes = fc.constantFrom(['Ki', 2 ** 10], ['Mi', 2 ** 20], ['Gi', 2 ** 30], ['k', 1e3], ['M', 1e6], ['G', 1e9]);
+    const suffixes = fc.constantFrom(
+      ['Ki', 2 ** 10],
+      ['Mi', 2 ** 20],
+      ['Gi', 2 ** 30],
+      ['k', 1e3],
+      ['M', 1e6],
+      ['G', 1e9],
+    );
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1e6 }), suffixes, (number, [suffix, factor]) => {
         expect(parseBytes('p', `${number}${suffix}`)).toBe(number * (factor as number));
@@ -78,18 +102,25 @@ describe('parseMillicores', () => {
   });
 
   it.each(['', 'x', '1 ', '-1', '1c', '1M'])('fails for %p', (text) => {
-    expect(refusal(() => parseMillicores('p', text))).toMatch(/^p: not a valid amount of CPU \(got /);
+    expect(refusal(() => parseMillicores('p', text))).toMatch(
+      /^p: not a valid amount of CPU \(got /,
+    );
   });
 
   it('fails for 500, which would be whole CPUs', () => {
-    expect(refusal(() => parseMillicores('p', '500'))).toMatch(/^p: a number without the suffix m counts whole CPUs \(got "500", /);
-  });
-
-  it.each(['0', '0m', '0.0001', '1.5m'])('fails for %p, which is not a whole number of thousandths', (text) => {
-    expect(refusal(() => parseMillicores('p', text))).toMatch(
-      /^p: must be a whole number of thousandths of a CPU, and at least one \(got /,
+    expect(refusal(() => parseMillicores('p', '500'))).toMatch(
+      /^p: a number without the suffix m counts whole CPUs \(got "500", /,
     );
   });
+
+  it.each(['0', '0m', '0.0001', '1.5m'])(
+    'fails for %p, which is not a whole number of thousandths',
+    (text) => {
+      expect(refusal(() => parseMillicores('p', text))).toMatch(
+        /^p: must be a whole number of thousandths of a CPU, and at least one \(got /,
+      );
+    },
+  );
 });
 
 describe('formatBytes', () => {

@@ -17,7 +17,11 @@ language('Java', there('mvn', '--version'), () => {
       'dependency:build-classpath',
       `-Dmdep.outputFile=${join(cwd, 'classpath')}`,
     );
-    const classpath = [readFileSync(join(cwd, 'classpath'), 'utf8'), join(library, 'target', 'classes'), cwd].join(':');
+    const classpath = [
+      readFileSync(join(cwd, 'classpath'), 'utf8'),
+      join(library, 'target', 'classes'),
+      cwd,
+    ].join(':');
     run(cwd, { CLASSPATH: classpath }, 'javac', '-d', '.', join(__dirname, 'java', 'Main.java'));
     run(cwd, { CLASSPATH: classpath }, 'java', 'Main');
     expect(yaml(cwd, 'redis.k8s.yaml')).toBe(expected('minimal', 'redis.k8s.yaml'));

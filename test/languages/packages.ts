@@ -16,9 +16,19 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const settings = { npm_config_ignore_scripts: 'true' };
 
 /** Runs a program, and throws its output if it fails. */
-export function run(cwd: string, environment: NodeJS.ProcessEnv, program: string, ...args: string[]): string {
+export function run(
+  cwd: string,
+  environment: NodeJS.ProcessEnv,
+  program: string,
+  ...args: string[]
+): string {
   try {
-    return execFileSync(program, args, { cwd, env: { ...process.env, ...settings, ...environment }, encoding: 'utf8', stdio: 'pipe' });
+    return execFileSync(program, args, {
+      cwd,
+      env: { ...process.env, ...settings, ...environment },
+      encoding: 'utf8',
+      stdio: 'pipe',
+    });
   } catch (error) {
     const { stdout, stderr } = error as { stdout: string; stderr: string };
     throw new Error(`${program} ${args.join(' ')}\n${stdout}${stderr}`);
@@ -26,7 +36,10 @@ export function run(cwd: string, environment: NodeJS.ProcessEnv, program: string
 }
 
 /** Makes the package of a language, of this library or of another one. */
-export function pacmak(target: string, { outdir = packages, codeOnly = true, of = root } = {}): void {
+export function pacmak(
+  target: string,
+  { outdir = packages, codeOnly = true, of = root } = {},
+): void {
   const args = ['--targets', target, '--outdir', outdir, ...(codeOnly ? ['--code-only'] : []), of];
   run(root, {}, join(root, 'node_modules', '.bin', 'jsii-pacmak'), ...args);
 }
@@ -39,8 +52,10 @@ export function home(name: string): string {
 }
 
 export const yaml = (cwd: string, file: string) => readFileSync(join(cwd, 'dist', file), 'utf8');
-export const expected = (example: string, file: string) => synthesize(example, join('examples', example, 'main')).files.get(file);
-export const there = (program: string, ...args: string[]) => spawnSync(program, args, { stdio: 'ignore' }).status === 0;
+export const expected = (example: string, file: string) =>
+  synthesize(example, join('examples', example, 'main')).files.get(file);
+export const there = (program: string, ...args: string[]) =>
+  spawnSync(program, args, { stdio: 'ignore' }).status === 0;
 
 export function language(name: string, available: boolean, tests: () => void): void {
   if (available) describe(name, tests);

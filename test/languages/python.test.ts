@@ -11,7 +11,9 @@ language('Python', there('python3', '-m', 'venv', '--help'), () => {
     home('python');
     pacmak('python', { codeOnly: false });
     run(cwd, {}, 'python3', '-m', 'venv', 'environment');
-    const [wheel] = execFileSync('find', [packages, '-name', '*.whl'], { encoding: 'utf8' }).trim().split('\n');
+    const [wheel] = execFileSync('find', [packages, '-name', '*.whl'], { encoding: 'utf8' })
+      .trim()
+      .split('\n');
     run(cwd, {}, python, '-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', wheel);
   }, 600_000);
 
@@ -25,11 +27,14 @@ language('Python', there('python3', '-m', 'venv', '--help'), () => {
 
   test('the package has the command for release files', () => {
     const command = join(cwd, 'environment', 'bin', 'cdk8s-redis-ha');
-    expect(run(cwd, {}, command, 'synth', join(root, 'examples', 'minimal', 'release.yaml'))).toBe(expected('minimal', 'redis.k8s.yaml'));
+    expect(run(cwd, {}, command, 'synth', join(root, 'examples', 'minimal', 'release.yaml'))).toBe(
+      expected('minimal', 'redis.k8s.yaml'),
+    );
   });
 
   test('a refusal arrives with its whole text', () => {
-    const program = 'from cdk8s import App, Chart; from cdk8s_redis_ha import Redis; Redis(Chart(App(), "redis"), "redis", members=2)';
+    const program =
+      'from cdk8s import App, Chart; from cdk8s_redis_ha import Redis; Redis(Chart(App(), "redis"), "redis", members=2)';
     expect(() => run(cwd, {}, python, '-c', program)).toThrow(
       'members: the loss of one of two members leaves no majority, so the other could not become master (got 2, allowed: 1 (development), 3, 5, 7 or 9); use 3, or 5 to survive the loss of two',
     );

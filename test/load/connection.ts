@@ -74,7 +74,11 @@ export function openWriter(options: ConnectionOptions): Writer {
     password: options.password,
     sentinelUsername: options.sentinelUsername,
     sentinelPassword: options.sentinelPassword,
-    ...(options.tls && { tls: options.tls, sentinelTLS: options.tls, enableTLSForSentinelMode: true }),
+    ...(options.tls && {
+      tls: options.tls,
+      sentinelTLS: options.tls,
+      enableTLSForSentinelMode: true,
+    }),
     failoverDetector: false,
     sentinelCommandTimeout: 1000,
     sentinelRetryStrategy: retryAfter,

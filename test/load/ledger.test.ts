@@ -1,7 +1,10 @@
 import { Ledger } from './ledger';
 
 /** A run of two writers that starts at 0; each pair is writer and time of an acknowledgement. */
-function ledgerOf(acknowledgements: readonly (readonly [number, number])[], stopped?: number): Ledger {
+function ledgerOf(
+  acknowledgements: readonly (readonly [number, number])[],
+  stopped?: number,
+): Ledger {
   const ledger = new Ledger('load:test', 2, 0);
   const next = [0, 0];
   for (const [writer, time] of acknowledgements) ledger.acknowledge(writer, next[writer]++, time);
@@ -11,7 +14,9 @@ function ledgerOf(acknowledgements: readonly (readonly [number, number])[], stop
 
 test('gives every write a different key', () => {
   const ledger = new Ledger('load:x', 3);
-  const keys = [0, 1, 2].flatMap((writer) => [0, 1, 11].map((sequence) => ledger.key(writer, sequence)));
+  const keys = [0, 1, 2].flatMap((writer) =>
+    [0, 1, 11].map((sequence) => ledger.key(writer, sequence)),
+  );
   expect(new Set(keys).size).toBe(keys.length);
   expect(keys[0]).toBe('load:x:0:0');
 });
@@ -25,12 +30,20 @@ test('counts acknowledged writes and failures separately', () => {
   ledger.recordError(new Error('READONLY You can not write'));
   ledger.recordError(new Error('NOREPLICAS Not enough good replicas'));
   ledger.recordError(new Error('READONLY You can not write'));
-  ledger.recordError(Object.assign(new Error('connect ECONNREFUSED 1.2.3.4:6379'), { code: 'ECONNREFUSED' }));
+  ledger.recordError(
+    Object.assign(new Error('connect ECONNREFUSED 1.2.3.4:6379'), { code: 'ECONNREFUSED' }),
+  );
   ledger.recordError(new Error('Connection is closed.'));
   ledger.recordError('odd');
   expect(ledger.acknowledged).toBe(3);
   expect(ledger.errors).toBe(6);
-  expect(ledger.errorKinds).toEqual({ READONLY: 2, NOREPLICAS: 1, ECONNREFUSED: 1, 'Connection is closed.': 1, odd: 1 });
+  expect(ledger.errorKinds).toEqual({
+    READONLY: 2,
+    NOREPLICAS: 1,
+    ECONNREFUSED: 1,
+    'Connection is closed.': 1,
+    odd: 1,
+  });
   expect([...ledger.writes()]).toEqual([
     { writer: 0, sequence: 0, time: 10 },
     { writer: 0, sequence: 1, time: 12 },
@@ -41,7 +54,9 @@ test('counts acknowledged writes and failures separately', () => {
 test('fails when a writer acknowledges the same write twice', () => {
   const ledger = new Ledger('load:x', 1, 0);
   ledger.acknowledge(0, 7, 1);
-  expect(() => ledger.acknowledge(0, 7, 2)).toThrow('write 7 of writer 0 was acknowledged after write 7');
+  expect(() => ledger.acknowledge(0, 7, 2)).toThrow(
+    'write 7 of writer 0 was acknowledged after write 7',
+  );
 });
 
 test('a stall runs from the last acknowledgement before to the first after, over all writers', () => {
@@ -87,7 +102,9 @@ test('an open stall at the end counts up to the stop', () => {
 });
 
 test('a run without any acknowledgement is one open stall from its start', () => {
-  expect(ledgerOf([], 3000).stalls(200)).toEqual([{ from: 0, to: 3000, milliseconds: 3000, open: true }]);
+  expect(ledgerOf([], 3000).stalls(200)).toEqual([
+    { from: 0, to: 3000, milliseconds: 3000, open: true },
+  ]);
 });
 
 test('an acknowledgement that arrives after the stop leaves no stall behind it', () => {

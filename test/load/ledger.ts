@@ -87,14 +87,19 @@ export class Ledger {
 
   lastAcknowledgement(writer?: number): number | undefined {
     const timesByWriter = writer === undefined ? this.times : [this.times[writer]];
-    const last = timesByWriter.map((times) => times[times.length - 1]).filter((time) => time !== undefined);
+    const last = timesByWriter
+      .map((times) => times[times.length - 1])
+      .filter((time) => time !== undefined);
     return last.length === 0 ? undefined : Math.max(...last);
   }
 
   /** The number of acknowledgements at or after a moment, of one writer or of all. */
   acknowledgedSince(time: number, writer?: number): number {
     const timesByWriter = writer === undefined ? this.times : [this.times[writer]];
-    return timesByWriter.reduce((sum, times) => sum + (times.length - firstNotBefore(times, time)), 0);
+    return timesByWriter.reduce(
+      (sum, times) => sum + (times.length - firstNotBefore(times, time)),
+      0,
+    );
   }
 
   *writes(): Generator<Acknowledged> {
@@ -116,13 +121,20 @@ export class Ledger {
       if (to - from >= atLeastMilliseconds) found.push({ from, to, milliseconds: to - from, open });
     };
     for (let index = 1; index < times.length; index++) add(times[index - 1], times[index], false);
-    add(times.length === 0 ? this.startedAt : times[times.length - 1], this.stoppedAt ?? now(), true);
+    add(
+      times.length === 0 ? this.startedAt : times[times.length - 1],
+      this.stoppedAt ?? now(),
+      true,
+    );
     return found;
   }
 
   longestStall(writer?: number): Stall {
     const none: Stall = { from: this.startedAt, to: this.startedAt, milliseconds: 0, open: false };
-    return this.stalls(0, writer).reduce((longest, stall) => (stall.milliseconds > longest.milliseconds ? stall : longest), none);
+    return this.stalls(0, writer).reduce(
+      (longest, stall) => (stall.milliseconds > longest.milliseconds ? stall : longest),
+      none,
+    );
   }
 }
 

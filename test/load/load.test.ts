@@ -47,7 +47,9 @@ test('acknowledges exactly the writes that the server stored, and never writes a
     await sleep(30);
   }
   await load.stop();
-  const acknowledged = [...load.ledger.writes()].map(({ writer, sequence }) => load.ledger.key(writer, sequence));
+  const acknowledged = [...load.ledger.writes()].map(({ writer, sequence }) =>
+    load.ledger.key(writer, sequence),
+  );
   expect(acknowledged.sort()).toEqual([...server.stored.keys()].sort());
   expect(new Set(server.asked).size).toBe(server.asked.length);
   expect(load.ledger.errorKinds.READONLY).toBe(server.asked.length - server.stored.size);
@@ -79,9 +81,9 @@ test('steady waits for acknowledgements on every connection, and fails at its de
   const load = await Load.start(options(server));
   await load.steady({ acknowledgements: 5, quietMilliseconds: 30 });
   server.answer = 'silence';
-  await expect(load.steady({ acknowledgements: 5, quietMilliseconds: 30, deadlineMilliseconds: 200 })).rejects.toThrow(
-    'no steady load within 200 ms: 0 of 4 connections write',
-  );
+  await expect(
+    load.steady({ acknowledgements: 5, quietMilliseconds: 30, deadlineMilliseconds: 200 }),
+  ).rejects.toThrow('no steady load within 200 ms: 0 of 4 connections write');
   server.answer = 'ok';
   await load.steady({ acknowledgements: 5, quietMilliseconds: 30 });
   await load.stop();

@@ -30,7 +30,10 @@ const errorPause = 5; // a writer whose writes are refused must not use the whol
 export class Load {
   static async start(options: LoadOptions): Promise<Load> {
     const load = new Load(options);
-    const begun = await load.until(() => load.writersSince(0) === load.ledger.writers, options.startMilliseconds ?? 30_000);
+    const begun = await load.until(
+      () => load.writersSince(0) === load.ledger.writers,
+      options.startMilliseconds ?? 30_000,
+    );
     if (!begun) {
       await load.stop();
       throw new Error(
@@ -65,13 +68,26 @@ export class Load {
    * Waits until every connection has had `acknowledgements` after this call, without a gap of `quietMilliseconds` between them.
    * Fails at the deadline.
    */
-  async steady(options: { acknowledgements?: number; quietMilliseconds?: number; deadlineMilliseconds?: number } = {}): Promise<void> {
-    const { acknowledgements = 20, quietMilliseconds = 1000, deadlineMilliseconds = 60_000 } = options;
+  async steady(
+    options: {
+      acknowledgements?: number;
+      quietMilliseconds?: number;
+      deadlineMilliseconds?: number;
+    } = {},
+  ): Promise<void> {
+    const {
+      acknowledgements = 20,
+      quietMilliseconds = 1000,
+      deadlineMilliseconds = 60_000,
+    } = options;
     let since = now();
     const calm = await this.until(() => {
       const last = this.ledger.lastAcknowledgement() ?? 0;
       if (now() - last > quietMilliseconds) since = now();
-      return now() - since >= quietMilliseconds && this.writersSince(since, acknowledgements) === this.ledger.writers;
+      return (
+        now() - since >= quietMilliseconds &&
+        this.writersSince(since, acknowledgements) === this.ledger.writers
+      );
     }, deadlineMilliseconds);
     if (!calm) {
       throw new Error(
@@ -98,7 +114,9 @@ export class Load {
     const synced = replicas === 0 ? [] : await inSync(this.options, replicas, deadline);
     const address = await findMaster(this.options, deadline);
     const master = await readBack(this.ledger, address, this.options);
-    const copies = await Promise.all(synced.map((replica) => readBack(this.ledger, replica, this.options)));
+    const copies = await Promise.all(
+      synced.map((replica) => readBack(this.ledger, replica, this.options)),
+    );
     await removeKeys(this.ledger, this.attempted, address, this.options);
     const writers = Array.from({ length: this.ledger.writers }, (_, writer) => writer);
     return {
@@ -112,7 +130,9 @@ export class Load {
       errorKinds: this.ledger.errorKinds,
       stalls: this.ledger.stalls(200),
       longestStallMs: this.ledger.longestStall().milliseconds,
-      longestWriterStallMs: Math.max(...writers.map((writer) => this.ledger.longestStall(writer).milliseconds)),
+      longestWriterStallMs: Math.max(
+        ...writers.map((writer) => this.ledger.longestStall(writer).milliseconds),
+      ),
       longestClientPauseMs: this.delays.max / 1e6,
       seconds: ((this.ledger.stopped ?? now()) - this.ledger.started) / 1000,
     };
@@ -129,7 +149,8 @@ export class Load {
       );
       if (error === undefined) this.ledger.acknowledge(writer, sequence);
       else this.ledger.recordError(error);
-      if (error !== undefined || pause > 0) await sleep(error === undefined ? pause : Math.max(pause, errorPause));
+      if (error !== undefined || pause > 0)
+        await sleep(error === undefined ? pause : Math.max(pause, errorPause));
     }
   }
 

@@ -19,13 +19,17 @@ const batch = 500;
 const sampleSize = 20;
 
 /** Reads every acknowledged write, whose value is its key, and counts keys that are missing or hold another value. */
-export async function compare(ledger: Ledger, read: ReadMany): Promise<Omit<CopyReport, 'address'>> {
+export async function compare(
+  ledger: Ledger,
+  read: ReadMany,
+): Promise<Omit<CopyReport, 'address'>> {
   const lostPerWriter = new Array<number>(ledger.writers).fill(0);
   const sample: { key: string; time: number }[] = [];
   const check = async (writes: readonly Acknowledged[]) => {
     const keys = writes.map(({ writer, sequence }) => ledger.key(writer, sequence));
     const values = await read(keys);
-    if (values.length !== keys.length) throw new Error(`${values.length} answers for ${keys.length} keys`);
+    if (values.length !== keys.length)
+      throw new Error(`${values.length} answers for ${keys.length} keys`);
     values.forEach((value, index) => {
       if (value === keys[index]) return;
       lostPerWriter[writes[index].writer] += 1;
@@ -44,17 +48,30 @@ export async function compare(ledger: Ledger, read: ReadMany): Promise<Omit<Copy
 }
 
 /** `compare` against one server. */
-export async function readBack(ledger: Ledger, address: Address, options: ConnectionOptions): Promise<CopyReport> {
-  const result = await askingAgain(address, options, (redis) => compare(ledger, (keys) => redis.mget([...keys])));
+export async function readBack(
+  ledger: Ledger,
+  address: Address,
+  options: ConnectionOptions,
+): Promise<CopyReport> {
+  const result = await askingAgain(address, options, (redis) =>
+    compare(ledger, (keys) => redis.mget([...keys])),
+  );
   return { address, ...result };
 }
 
 /** Deletes the keys of a run, so that many runs fit into one small server. */
-export async function removeKeys(ledger: Ledger, attempted: number, master: Address, options: ConnectionOptions): Promise<void> {
+export async function removeKeys(
+  ledger: Ledger,
+  attempted: number,
+  master: Address,
+  options: ConnectionOptions,
+): Promise<void> {
   await askingAgain(master, options, async (redis) => {
     for (let writer = 0; writer < ledger.writers; writer++) {
       for (let first = 0; first < attempted; first += batch) {
-        const keys = Array.from({ length: Math.min(batch, attempted - first) }, (_, index) => ledger.key(writer, first + index));
+        const keys = Array.from({ length: Math.min(batch, attempted - first) }, (_, index) =>
+          ledger.key(writer, first + index),
+        );
         await redis.unlink(...keys);
       }
     }

@@ -25,7 +25,9 @@ export interface LoadReport {
 /** One line with the figures of a run. */
 export function describeReport(name: string, report: LoadReport): string {
   const stalls =
-    report.stalls.map((stall) => `${Math.round(stall.milliseconds)}${stall.open ? ' (still open)' : ''}`).join(' + ') || 'none';
+    report.stalls
+      .map((stall) => `${Math.round(stall.milliseconds)}${stall.open ? ' (still open)' : ''}`)
+      .join(' + ') || 'none';
   const onReplicas = report.replicas.map((replica) => replica.lost).join(' + ') || 'none read';
   const errors = Object.entries(report.errorKinds)
     .map(([kind, count]) => `${kind} ${count}`)
@@ -43,6 +45,9 @@ export function summarize(figures: readonly number[]): string {
   if (figures.length === 0) return 'no runs';
   const sorted = [...figures].sort((a, b) => a - b);
   const middle = sorted.length >> 1;
-  const median = sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-  return [sorted[0], median, sorted[sorted.length - 1]].map((figure) => Math.round(figure)).join(' / ');
+  const median =
+    sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+  return [sorted[0], median, sorted[sorted.length - 1]]
+    .map((figure) => Math.round(figure))
+    .join(' / ');
 }

@@ -6,12 +6,18 @@ import { asking, field, findMaster } from './topology';
  * Waits until a release could lose its master now: one master, all replicas in sync, and all sentinels know that they may promote them.
  * Returns the address of the master.
  */
-export async function settled(options: ConnectionOptions, deadlineMilliseconds = 90_000): Promise<Address> {
+export async function settled(
+  options: ConnectionOptions,
+  deadlineMilliseconds = 90_000,
+): Promise<Address> {
   const end = Date.now() + deadlineMilliseconds;
   for (;;) {
     const looked = await look(options).catch((error: Error) => error);
     if (!(looked instanceof Error)) return looked;
-    if (Date.now() > end) throw new Error(`the release is not well after ${deadlineMilliseconds / 1000} s: ${looked.message}`);
+    if (Date.now() > end)
+      throw new Error(
+        `the release is not well after ${deadlineMilliseconds / 1000} s: ${looked.message}`,
+      );
     await sleep(250);
   }
 }
@@ -25,21 +31,37 @@ async function look(options: ConnectionOptions): Promise<Address> {
     const wanted: Record<string, string> =
       host === master.host
         ? { role: 'master', connected_slaves: `${replicas}` }
-        : { role: 'slave', master_host: master.host, master_link_status: 'up', slave_priority: '100' };
+        : {
+            role: 'slave',
+            master_host: master.host,
+            master_link_status: 'up',
+            slave_priority: '100',
+          };
     for (const [name, value] of Object.entries(wanted))
-      if (field(info, name) !== value) throw new Error(`${host} has ${name}:${field(info, name)}, not ${value}`);
+      if (field(info, name) !== value)
+        throw new Error(`${host} has ${name}:${field(info, name)}, not ${value}`);
   }
   for (const sentinel of options.sentinels) {
     const known = (await asking(sentinel, sentinelLogin(options), (redis) =>
       redis.call('SENTINEL', 'REPLICAS', options.masterName),
     )) as string[][];
-    const ready = known.filter((fields) => fieldOf(fields, 'flags') === 'slave' && fieldOf(fields, 'slave-priority') === '100').length;
-    if (ready !== replicas) throw new Error(`the sentinel ${sentinel.host} could promote ${ready} of ${replicas} replicas`);
+    const ready = known.filter(
+      (fields) =>
+        fieldOf(fields, 'flags') === 'slave' && fieldOf(fields, 'slave-priority') === '100',
+    ).length;
+    if (ready !== replicas)
+      throw new Error(
+        `the sentinel ${sentinel.host} could promote ${ready} of ${replicas} replicas`,
+      );
   }
   return master;
 }
 
-function sentinelLogin({ sentinelUsername, sentinelPassword, tls }: ConnectionOptions): Credentials {
+function sentinelLogin({
+  sentinelUsername,
+  sentinelPassword,
+  tls,
+}: ConnectionOptions): Credentials {
   return { username: sentinelUsername, password: sentinelPassword, tls };
 }
 

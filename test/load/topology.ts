@@ -7,7 +7,11 @@ export interface Replica extends Address {
 }
 
 /** Opens a connection to one server, runs queries on it, and closes it. */
-export async function asking<T>(address: Address, credentials: Credentials, ask: (redis: Redis) => Promise<T>): Promise<T> {
+export async function asking<T>(
+  address: Address,
+  credentials: Credentials,
+  ask: (redis: Redis) => Promise<T>,
+): Promise<T> {
   const redis = openMember(address, credentials);
   try {
     return await ask(redis);
@@ -20,7 +24,11 @@ export async function asking<T>(address: Address, credentials: Credentials, ask:
  * The same when no fault is under way: a connection that is refused or breaks is opened anew for some seconds. After a pod was replaced, a node may
  * learn the new target of a Service later than the members.
  */
-export async function askingAgain<T>(address: Address, credentials: Credentials, ask: (redis: Redis) => Promise<T>): Promise<T> {
+export async function askingAgain<T>(
+  address: Address,
+  credentials: Credentials,
+  ask: (redis: Redis) => Promise<T>,
+): Promise<T> {
   for (let left = 10; ; left--) {
     try {
       return await asking(address, credentials, ask);
@@ -38,32 +46,48 @@ export function field(info: string, name: string): string | undefined {
 
 /** The replicas a master's `INFO replication` lists, under the addresses they announce. */
 export function replicasOf(info: string): Replica[] {
-  return [...info.matchAll(/^slave\d+:ip=([^,]+),port=(\d+),state=([^,]+)/gm)].map(([, host, port, state]) => ({
-    host,
-    port: Number(port),
-    online: state === 'online',
-  }));
+  return [...info.matchAll(/^slave\d+:ip=([^,]+),port=(\d+),state=([^,]+)/gm)].map(
+    ([, host, port, state]) => ({
+      host,
+      port: Number(port),
+      online: state === 'online',
+    }),
+  );
 }
 
 /** The address that more than half of the sentinels name, once the server there reports that it is master. */
-export async function findMaster(options: ConnectionOptions, deadlineMilliseconds = 30_000): Promise<Address> {
-  const credentials = { username: options.sentinelUsername, password: options.sentinelPassword, tls: options.tls };
+export async function findMaster(
+  options: ConnectionOptions,
+  deadlineMilliseconds = 30_000,
+): Promise<Address> {
+  const credentials = {
+    username: options.sentinelUsername,
+    password: options.sentinelPassword,
+    tls: options.tls,
+  };
   const end = Date.now() + deadlineMilliseconds;
   let seen = 'nothing';
   do {
     const named = await Promise.all(
       options.sentinels.map((sentinel) =>
-        asking(sentinel, credentials, (redis) => redis.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', options.masterName))
+        asking(sentinel, credentials, (redis) =>
+          redis.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', options.masterName),
+        )
           .then((answer) => (Array.isArray(answer) ? answer.join(':') : 'no such master'))
           .catch((error: Error) => error.message),
       ),
     );
     seen = named.join(', ');
-    const majority = named.find((name) => 2 * named.filter((other) => other === name).length > named.length && /:\d+$/.test(name));
+    const majority = named.find(
+      (name) =>
+        2 * named.filter((other) => other === name).length > named.length && /:\d+$/.test(name),
+    );
     if (majority !== undefined) {
       const at = majority.lastIndexOf(':');
       const master = { host: majority.slice(0, at), port: Number(majority.slice(at + 1)) };
-      const role = await asking(master, options, (redis) => redis.role()).catch((error: Error) => [error.message]);
+      const role = await asking(master, options, (redis) => redis.role()).catch((error: Error) => [
+        error.message,
+      ]);
       if (role[0] === 'master') return master;
       seen += `; role there: ${role[0]}`;
     }
@@ -73,11 +97,21 @@ export async function findMaster(options: ConnectionOptions, deadlineMillisecond
 }
 
 /** Waits until so many replicas hold everything that the master had when this was called, and returns their addresses. */
-export async function inSync(options: ConnectionOptions, replicas: number, deadlineMilliseconds = 60_000): Promise<Address[]> {
+export async function inSync(
+  options: ConnectionOptions,
+  replicas: number,
+  deadlineMilliseconds = 60_000,
+): Promise<Address[]> {
   const end = Date.now() + deadlineMilliseconds;
   const master = await findMaster(options, deadlineMilliseconds);
-  const replication = (address: Address) => asking(address, options, (redis) => redis.info('replication'));
-  const wanted = Number(field(await askingAgain(master, options, (redis) => redis.info('replication')), 'master_repl_offset'));
+  const replication = (address: Address) =>
+    asking(address, options, (redis) => redis.info('replication'));
+  const wanted = Number(
+    field(
+      await askingAgain(master, options, (redis) => redis.info('replication')),
+      'master_repl_offset',
+    ),
+  );
   let seen = '';
   do {
     const info = await replication(master).catch(() => '');
@@ -91,8 +125,15 @@ export async function inSync(options: ConnectionOptions, replicas: number, deadl
     );
     const caughtUp = states.filter(({ up, offset }) => up && offset >= wanted);
     if (caughtUp.length >= replicas) return caughtUp.map(({ replica }) => replica);
-    seen = states.map(({ replica, up, offset }) => `${replica.host}:${replica.port} ${up ? 'up' : 'down'} at ${offset}`).join(', ');
+    seen = states
+      .map(
+        ({ replica, up, offset }) =>
+          `${replica.host}:${replica.port} ${up ? 'up' : 'down'} at ${offset}`,
+      )
+      .join(', ');
     await sleep(200);
   } while (Date.now() < end);
-  throw new Error(`${replicas} replicas not in sync within ${deadlineMilliseconds} ms; offset ${wanted} wanted, seen: ${seen || 'none'}`);
+  throw new Error(
+    `${replicas} replicas not in sync within ${deadlineMilliseconds} ms; offset ${wanted} wanted, seen: ${seen || 'none'}`,
+  );
 }

@@ -22,9 +22,13 @@ export function complaints(files: ReadonlyMap<string, string>): string[] {
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
     const tsc = join(root, 'node_modules', 'typescript7', 'bin', 'tsc');
-    const { stdout, status } = spawnSync(process.execPath, [tsc, '-p', '.', '--pretty', 'false'], { cwd: folder, encoding: 'utf8' });
+    const { stdout, status } = spawnSync(process.execPath, [tsc, '-p', '.', '--pretty', 'false'], {
+      cwd: folder,
+      encoding: 'utf8',
+    });
     const lines = stdout.split('\n').filter((line) => line !== '');
-    if (status !== 0 && lines.length === 0) throw new Error(`the compiler ended with ${status}, and said nothing`);
+    if (status !== 0 && lines.length === 0)
+      throw new Error(`the compiler ended with ${status}, and said nothing`);
     return lines;
   } finally {
     rmSync(folder, { recursive: true });

@@ -32,11 +32,13 @@ const sources = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf
 /** The examples in the docstrings of a source. */
 function examplesOf(page: string): Block[] {
   const text = readFileSync(join(root, page), 'utf8');
-  return [...text.matchAll(/^ *\* @example\n((?: *\* (?!@).*\n)+)/gm)].map(({ index, 1: lines }) => ({
-    page,
-    line: text.slice(0, index).split('\n').length + 1,
-    code: lines.replaceAll(/^ *\* /gm, ''),
-  }));
+  return [...text.matchAll(/^ *\* @example\n((?: *\* (?!@).*\n)+)/gm)].map(
+    ({ index, 1: lines }) => ({
+      page,
+      line: text.slice(0, index).split('\n').length + 1,
+      code: lines.replaceAll(/^ *\* /gm, ''),
+    }),
+  );
 }
 
 /** Variables that the blocks of a page use without a declaration. */
@@ -48,8 +50,12 @@ const variables: Readonly<Record<string, string>> = {
 };
 
 /** The names of a reader's settings where a block makes a client. */
-const settings = ['name', 'username', 'password', 'sentinelUsername', 'sentinelPassword'].map((name) => `declare const ${name}: string;`);
-const addresses = ['sentinels', 'sentinelRootNodes'].map((name) => `declare const ${name}: { host: string; port: number }[];`);
+const settings = ['name', 'username', 'password', 'sentinelUsername', 'sentinelPassword'].map(
+  (name) => `declare const ${name}: string;`,
+);
+const addresses = ['sentinels', 'sentinelRootNodes'].map(
+  (name) => `declare const ${name}: { host: string; port: number }[];`,
+);
 /** Classes of cdk8s-plus that a reader imports. */
 const plus = ['Deployment'];
 
@@ -63,18 +69,24 @@ function preamble({ code }: Block): string {
   const client = clients[code.slice(0, code.indexOf('\n'))];
   if (client !== undefined) return [client, ...settings, ...addresses].join(' ');
   const imported = new Set(
-    [...code.matchAll(/^import \{(.*?)\}/gm)].flatMap(([, names]) => names.split(',').map((name) => name.trim().replace(/^type /, ''))),
+    [...code.matchAll(/^import \{(.*?)\}/gm)].flatMap(([, names]) =>
+      names.split(',').map((name) => name.trim().replace(/^type /, '')),
+    ),
   );
   const from = (module: string, names: readonly string[]) =>
     `import { ${names.filter((name) => !imported.has(name)).join(', ')} } from '${module}';`;
-  const declared = Object.entries(variables).filter(([name]) => !new RegExp(`\\bconst ${name}\\b`).test(code));
+  const declared = Object.entries(variables).filter(
+    ([name]) => !new RegExp(`\\bconst ${name}\\b`).test(code),
+  );
   return [
     from('cdk8s', ['App', 'Chart']),
     // The objects of applications are not in this library; cdk8s-plus has all of them.
     ...(/\bk8s\.KubeDeployment\b/.test(code) ? [from('cdk8s-plus-27', ['k8s'])] : []),
     from(
       'cdk8s-redis-ha',
-      Object.keys(library).filter((name) => name !== 'k8s' || !/\bk8s\.KubeDeployment\b/.test(code)),
+      Object.keys(library).filter(
+        (name) => name !== 'k8s' || !/\bk8s\.KubeDeployment\b/.test(code),
+      ),
     ),
     from(
       'cdk8s-plus-27',
@@ -87,9 +99,13 @@ function preamble({ code }: Block): string {
 test('the class Redis and every factory have an example', () => {
   const without = sources.flatMap((file) => {
     const text = readFileSync(join(root, file), 'utf8');
-    const members = [...text.matchAll(/ \*\/\n(?: {2}public static ([a-z]\w*)\(|export class (Redis) )/g)];
+    const members = [
+      ...text.matchAll(/ \*\/\n(?: {2}public static ([a-z]\w*)\(|export class (Redis) )/g),
+    ];
     return members
-      .filter(({ index }) => !text.slice(text.lastIndexOf('/**', index), index).includes('@example'))
+      .filter(
+        ({ index }) => !text.slice(text.lastIndexOf('/**', index), index).includes('@example'),
+      )
       .map(([, factory, name]) => `${file} ${factory ?? name}`);
   });
   expect(without).toEqual([]);
@@ -104,6 +120,9 @@ test('the TypeScript in the documentation, in the docstrings and of imports comp
     `${block.page}.${block.line}.ts`,
     `${preamble(block)}${'\n'.repeat(block.line - 1)}${block.code}`,
   ]);
-  const apps = imported().map(({ file, release }): [string, string] => [`${file}.0.ts`, typescriptApp(release)]);
+  const apps = imported().map(({ file, release }): [string, string] => [
+    `${file}.0.ts`,
+    typescriptApp(release),
+  ]);
   expect(complaints(new Map([...files, ...apps]))).toEqual([]);
 }, 120_000);

@@ -27,29 +27,45 @@ function anchors(file: string): Set<string> {
       .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
       .replaceAll(' ', '-'),
   );
-  return new Set([...headings, ...[...page.matchAll(/\b(?:id|name)="([^"]*)"/g)].map(([, name]) => name)]);
+  return new Set([
+    ...headings,
+    ...[...page.matchAll(/\b(?:id|name)="([^"]*)"/g)].map(([, name]) => name),
+  ]);
 }
 
 test.each(markdown)('%s: every link to a heading has one', (file) => {
-  const links = [...text(file).matchAll(/\]\((?!https?:)([^)#]*)#([^)]*)\)/g)].map(([, target, anchor]) => ({ target, anchor }));
+  const links = [...text(file).matchAll(/\]\((?!https?:)([^)#]*)#([^)]*)\)/g)].map(
+    ([, target, anchor]) => ({ target, anchor }),
+  );
   const page = (target: string) => (target === '' ? file : join(dirname(file), target));
-  expect(links.filter(({ target, anchor }) => page(target).endsWith('.md') && !anchors(page(target)).has(anchor))).toEqual([]);
+  expect(
+    links.filter(
+      ({ target, anchor }) => page(target).endsWith('.md') && !anchors(page(target)).has(anchor),
+    ),
+  ).toEqual([]);
 });
 
-const workflows = readdirSync(join(root, '.github/workflows')).map((file) => join('.github/workflows', file));
+const workflows = readdirSync(join(root, '.github/workflows')).map((file) =>
+  join('.github/workflows', file),
+);
 
 test.each([...markdown, ...workflows])('%s: every npm script that it names exists', (file) => {
   const named = [...text(file).matchAll(/npm run ([a-z:]+)/g)].map(([, name]) => name);
   expect(named.filter((name) => !(name in scripts))).toEqual([]);
 });
 
-test.each(workflows)('%s: every file of the repository that it runs or reads exists, and every action has a version', (file) => {
-  const workflow = text(file);
-  const named = [...workflow.matchAll(/(?<![\w/])((?:tools|test|\.ci)\/[\w./-]+)/g)].map(([, path]) => path);
-  expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([]);
-  const actions = [...workflow.matchAll(/uses: (.*)/g)].map(([, action]) => action);
-  expect(actions.filter((action) => !/^[\w-]+\/[\w-]+@v\d+$/.test(action))).toEqual([]);
-});
+test.each(workflows)(
+  '%s: every file of the repository that it runs or reads exists, and every action has a version',
+  (file) => {
+    const workflow = text(file);
+    const named = [...workflow.matchAll(/(?<![\w/])((?:tools|test|\.ci)\/[\w./-]+)/g)].map(
+      ([, path]) => path,
+    );
+    expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+    const actions = [...workflow.matchAll(/uses: (.*)/g)].map(([, action]) => action);
+    expect(actions.filter((action) => !/^[\w-]+\/[\w-]+@v\d+$/.test(action))).toEqual([]);
+  },
+);
 
 test('every alert has a runbook, and every runbook an alert', () => {
   const metrics = { alerts: {} };
@@ -58,18 +74,32 @@ test('every alert has a runbook, and every runbook an alert', () => {
     render({ metrics, maxmemoryPolicy: 'allkeys-lru' }, 'redis', 'shop'),
   ];
   const alerts = all.flatMap((each) =>
-    [...JSON.stringify(each.object('PrometheusRule')).matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name),
+    [...JSON.stringify(each.object('PrometheusRule')).matchAll(/"alert":"(\w+)"/g)].map(
+      ([, name]) => name,
+    ),
   );
-  const runbooks = [...text('docs/runbooks/alerts.md').matchAll(/^## (\w+)$/gm)].map(([, name]) => name);
+  const runbooks = [...text('docs/runbooks/alerts.md').matchAll(/^## (\w+)$/gm)].map(
+    ([, name]) => name,
+  );
   expect(runbooks).toEqual([...new Set(alerts)].sort());
   const index = text('docs/runbooks/README.md');
-  expect(runbooks.filter((name) => !index.includes(`(alerts.md#${name.toLowerCase()})`))).toEqual([]);
+  expect(runbooks.filter((name) => !index.includes(`(alerts.md#${name.toLowerCase()})`))).toEqual(
+    [],
+  );
 });
 
-test.each(PROGRAMS)('the table of frameworks has the address and the user with which $name is tested', ({ user, proxy }) => {
-  const rights = Object.entries(user).map(([prop, list]) => `${prop}: ${JSON.stringify(list).replaceAll('"', "'").replaceAll(',', ', ')}`);
-  expect(text('docs/how-to/connect-an-app.md')).toContain(`| ${proxy ? 'proxy' : 'Sentinel'} | \`${rights.join(', ')}\``);
-});
+test.each(PROGRAMS)(
+  'the table of frameworks has the address and the user with which $name is tested',
+  ({ user, proxy }) => {
+    const rights = Object.entries(user).map(
+      ([prop, list]) =>
+        `${prop}: ${JSON.stringify(list).replaceAll('"', "'").replaceAll(',', ', ')}`,
+    );
+    expect(text('docs/how-to/connect-an-app.md')).toContain(
+      `| ${proxy ? 'proxy' : 'Sentinel'} | \`${rights.join(', ')}\``,
+    );
+  },
+);
 
 test('the README is short', () => {
   expect(text('README.md').split('\n').length).toBeLessThanOrEqual(120);
@@ -80,7 +110,10 @@ describe('docs/reference/objects-and-names.md', () => {
   const { objects } = read('main', join(root, 'dist'));
 
   // The page has an example for the hash at the end of a ConfigMap's name.
-  const named = objects.map(({ kind, metadata }) => [kind, metadata.name.replace(/-[0-9a-f]{8}$/, '-1a2b3c4d')]);
+  const named = objects.map(({ kind, metadata }) => [
+    kind,
+    metadata.name.replace(/-[0-9a-f]{8}$/, '-1a2b3c4d'),
+  ]);
 
   test.each(named)('has the %s %s', (kind, name) => {
     expect(page).toMatch(new RegExp(`^\\| ${kind}.*\\\`${name}\\\``, 'm'));

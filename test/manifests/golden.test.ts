@@ -10,10 +10,14 @@ test('dist/ is byte for byte the output of main.ts, so a change of output is a d
 });
 
 test('two runs make the same bytes', () => {
-  const [one, other] = [1, 2].map(() => synthesize('production', join('examples', 'production', 'main')));
+  const [one, other] = [1, 2].map(() =>
+    synthesize('production', join('examples', 'production', 'main')),
+  );
   expect(one.files).toEqual(other.files);
 });
 
 test.each(examples)('examples/README.md has a line for %s', (name) => {
-  expect(readFileSync(join(root, 'examples', 'README.md'), 'utf8')).toContain(`- [${name}](${name}/main.ts): `);
+  expect(readFileSync(join(root, 'examples', 'README.md'), 'utf8')).toContain(
+    `- [${name}](${name}/main.ts): `,
+  );
 });

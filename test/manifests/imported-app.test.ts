@@ -16,8 +16,14 @@ function run(app: string): string {
   const { CDK8S_OUTDIR } = process.env;
   try {
     process.env.CDK8S_OUTDIR = outdir;
-    const { code } = transformSync(app, { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' }, module: { type: 'commonjs' } });
-    new Function('require', 'exports', code)((name: string) => (name === 'cdk8s-redis-ha' ? library : require(name)), {});
+    const { code } = transformSync(app, {
+      jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+      module: { type: 'commonjs' },
+    });
+    new Function('require', 'exports', code)(
+      (name: string) => (name === 'cdk8s-redis-ha' ? library : require(name)),
+      {},
+    );
     return readdirSync(outdir)
       .map((file) => readFileSync(join(outdir, file), 'utf8'))
       .join('---\n');
@@ -28,10 +34,13 @@ function run(app: string): string {
   }
 }
 
-test.each(imported())('the app from $file writes what its release file does', ({ file, release }) => {
-  const app = new App();
-  readReleases(releaseFile(release), file, app);
-  const yaml = app.synthYaml();
-  expect(yaml).toContain('kind: StatefulSet');
-  expect(run(typescriptApp(release))).toBe(yaml);
-});
+test.each(imported())(
+  'the app from $file writes what its release file does',
+  ({ file, release }) => {
+    const app = new App();
+    readReleases(releaseFile(release), file, app);
+    const yaml = app.synthYaml();
+    expect(yaml).toContain('kind: StatefulSet');
+    expect(run(typescriptApp(release))).toBe(yaml);
+  },
+);

@@ -16,14 +16,18 @@ function pods(workload: Manifest, prefix: string): Place[] {
   return Array.from({ length: replicas }, (_, ordinal) => ({
     name: `${prefix}${workload.metadata.name}-${ordinal}`,
     namespace: workload.metadata.namespace ?? HOME,
-    labels: { ...template.metadata.labels, 'statefulset.kubernetes.io/pod-name': `${workload.metadata.name}-${ordinal}` },
+    labels: {
+      ...template.metadata.labels,
+      'statefulset.kubernetes.io/pod-name': `${workload.metadata.name}-${ordinal}`,
+    },
     address: `10.244.0.${10 + ordinal}`,
     ports: Object.fromEntries(ports.map(({ name, containerPort }: Json) => [name, containerPort])),
   }));
 }
 
 /** Whether an object belongs to the release, and not to an application. */
-const isOwn = ({ metadata }: Manifest) => metadata.labels?.['app.kubernetes.io/part-of'] === 'redis-sentinel';
+const isOwn = ({ metadata }: Manifest) =>
+  metadata.labels?.['app.kubernetes.io/part-of'] === 'redis-sentinel';
 
 /** The parts of a synthesized app that decide about connections. */
 function scene(app: Synthesized) {
@@ -33,7 +37,8 @@ function scene(app: Synthesized) {
   const members = pods(set, '');
   const [member] = members;
   const ports = Object.entries(member.ports as Record<string, number>);
-  const numbers = (areMetrics: boolean) => ports.filter(([name]) => name.startsWith('http-') === areMetrics).map(([, port]) => port);
+  const numbers = (areMetrics: boolean) =>
+    ports.filter(([name]) => name.startsWith('http-') === areMetrics).map(([, port]) => port);
   return {
     set,
     home,
@@ -47,7 +52,9 @@ function scene(app: Synthesized) {
     users: ofKind('Deployment')
       .filter((deployment) => !isOwn(deployment))
       .flatMap((deployment) => pods(deployment, 'app ')),
-    policies: ofKind('NetworkPolicy').map((policy): Manifest => ({ ...policy, metadata: { ...policy.metadata, namespace: home } })),
+    policies: ofKind('NetworkPolicy').map(
+      (policy): Manifest => ({ ...policy, metadata: { ...policy.metadata, namespace: home } }),
+    ),
   };
 }
 
@@ -55,24 +62,54 @@ function scene(app: Synthesized) {
 function others(home: string, member: Place): Record<string, Place> {
   const instance = { ...member.labels, 'app.kubernetes.io/instance': 'another' };
   return {
-    neighbour: { name: 'a pod of the namespace', namespace: home, labels: { app: 'neighbour' }, address: '10.244.1.1' },
-    sibling: { name: "another release's member", namespace: home, labels: instance, address: '10.244.1.2' },
+    neighbour: {
+      name: 'a pod of the namespace',
+      namespace: home,
+      labels: { app: 'neighbour' },
+      address: '10.244.1.1',
+    },
+    sibling: {
+      name: "another release's member",
+      namespace: home,
+      labels: instance,
+      address: '10.244.1.2',
+    },
     client: {
       name: 'a pod of the namespace with a label',
       namespace: home,
       labels: { 'orders.example.org/redis-client': 'yes' },
       address: '10.244.1.7',
     },
-    reports: { name: 'a pod of the namespace reports', namespace: 'reports', labels: { app: 'nightly' }, address: '10.244.1.8' },
-    stranger: { name: 'a pod of another namespace', namespace: 'elsewhere', labels: { app: 'neighbour' }, address: '10.244.1.3' },
-    namesake: { name: "a namesake's member", namespace: 'elsewhere', labels: member.labels, address: '10.244.1.4' },
+    reports: {
+      name: 'a pod of the namespace reports',
+      namespace: 'reports',
+      labels: { app: 'nightly' },
+      address: '10.244.1.8',
+    },
+    stranger: {
+      name: 'a pod of another namespace',
+      namespace: 'elsewhere',
+      labels: { app: 'neighbour' },
+      address: '10.244.1.3',
+    },
+    namesake: {
+      name: "a namesake's member",
+      namespace: 'elsewhere',
+      labels: member.labels,
+      address: '10.244.1.4',
+    },
     prometheus: {
       name: 'Prometheus',
       namespace: 'monitoring',
       labels: { 'app.kubernetes.io/name': 'prometheus' },
       address: '10.244.1.5',
     },
-    coreDns: { name: 'CoreDNS', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' }, address: '10.244.1.6' },
+    coreDns: {
+      name: 'CoreDNS',
+      namespace: 'kube-system',
+      labels: { 'k8s-app': 'kube-dns' },
+      address: '10.244.1.6',
+    },
     nodeDns: { name: "the node's DNS cache", address: '169.254.20.10' },
     cloudDns: { name: "the cloud's resolver", address: '10.0.0.2' },
     apiServer: { name: 'the API server', address: '10.96.0.1' },
@@ -86,10 +123,16 @@ function others(home: string, member: Place): Record<string, Place> {
 const protocols = ['TCP', 'UDP'];
 
 /** Each possible connection from or to a pod of the release, as `FROM -> TO PROTOCOL/PORT`. */
-function connections({ policies, members, proxies, jobs, servicePorts, metrics }: ReturnType<typeof scene>, everybody: Place[]): string[] {
+function connections(
+  { policies, members, proxies, jobs, servicePorts, metrics }: ReturnType<typeof scene>,
+  everybody: Place[],
+): string[] {
   const ports = [53, 80, 443, 5353, 6380, 6443, 8080, 8405, 16379, ...servicePorts, ...metrics];
   const pairs = everybody.flatMap((other) =>
-    [...members, ...proxies, ...jobs].flatMap((member) => [[member, other] as const, [other, member] as const]),
+    [...members, ...proxies, ...jobs].flatMap((member) => [
+      [member, other] as const,
+      [other, member] as const,
+    ]),
   );
   return [...new Set(pairs)].flatMap(([from, to]) =>
     from === to
@@ -120,7 +163,11 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
 
   test('every release has its policy', () => {
     const release = stage.set.metadata.name;
-    const names = [release, ...(proxies.length > 0 ? [`${release}-proxy`] : []), ...(jobs.length > 0 ? [`${release}-verification`] : [])];
+    const names = [
+      release,
+      ...(proxies.length > 0 ? [`${release}-proxy`] : []),
+      ...(jobs.length > 0 ? [`${release}-verification`] : []),
+    ];
     expect(policies.map((policy) => policy.metadata.name)).toEqual(names);
   });
 
@@ -128,7 +175,11 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
     const lines = (from: Place[], to: Place[], ports: number[], spoken = ['TCP']) =>
       from.flatMap((one) =>
         to.flatMap((other) =>
-          one === other ? [] : spoken.flatMap((protocol) => ports.map((port) => `${one.name} -> ${other.name} ${protocol}/${port}`)),
+          one === other
+            ? []
+            : spoken.flatMap((protocol) =>
+                ports.map((port) => `${one.name} -> ${other.name} ${protocol}/${port}`),
+              ),
         ),
       );
     const needs = [
@@ -141,15 +192,24 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       ...lines(jobs, members, [...servicePorts, ...metrics]),
       ...lines(jobs, proxies, [6379, 6380, 8405]),
     ];
-    expect(sorted(connections(stage, [...members, ...proxies, ...jobs, ...users, ...Object.values(places)]))).toEqual(sorted(needs));
+    expect(
+      sorted(
+        connections(stage, [...members, ...proxies, ...jobs, ...users, ...Object.values(places)]),
+      ),
+    ).toEqual(sorted(needs));
   });
 
   test('the port of every Service is open to some client', () => {
     for (const service of app.objects.filter(({ kind }) => kind === 'Service')) {
       for (const { targetPort } of service.spec.ports) {
-        const target = service.spec.selector['app.kubernetes.io/component'] === 'proxy' ? proxies[0] : members[0];
+        const target =
+          service.spec.selector['app.kubernetes.io/component'] === 'proxy'
+            ? proxies[0]
+            : members[0];
         const port = target.ports?.[targetPort] as number;
-        expect([...clients, prometheus, user].some((client) => reaches(policies, client, target, port))).toBe(true);
+        expect(
+          [...clients, prometheus, user].some((client) => reaches(policies, client, target, port)),
+        ).toBe(true);
       }
     }
   });
@@ -159,7 +219,10 @@ test('the check itself fails when a policy is too narrow, or too wide', () => {
   const stage = scene(apps[0]);
   const [policy] = stage.policies;
   const count = (spec: object) =>
-    connections({ ...stage, policies: [{ ...policy, spec: { ...policy.spec, ...spec } }] }, stage.members).length;
+    connections(
+      { ...stage, policies: [{ ...policy, spec: { ...policy.spec, ...spec } }] },
+      stage.members,
+    ).length;
   const right = count({});
   expect(right).toBeGreaterThan(0);
   expect(count({ ingress: policy.spec.ingress.slice(1) })).toBe(right); // pods of the namespace: members are among them

@@ -7,13 +7,16 @@ import { all, titled } from './releases';
 type Json = any;
 
 const objects = titled(all());
-const isOwn = (object: Json) => object.metadata.labels?.['app.kubernetes.io/part-of'] === 'redis-sentinel';
+const isOwn = (object: Json) =>
+  object.metadata.labels?.['app.kubernetes.io/part-of'] === 'redis-sentinel';
 const isApplication = (object: Json) => object.kind === 'Deployment' && !isOwn(object);
 const pods = objects.flatMap(([title, object]): [string, Json][] => {
   const pod = podOf(object);
   return pod && isOwn(object) ? [[title, pod]] : [];
 });
-const applications = objects.flatMap(([title, object]): [string, Json][] => (isApplication(object) ? [[title, podOf(object)]] : []));
+const applications = objects.flatMap(([title, object]): [string, Json][] =>
+  isApplication(object) ? [[title, podOf(object)]] : [],
+);
 const guests = objects.flatMap(([title, object]): [string, Json][] =>
   containersOf(podOf(object) ?? {})
     .filter(({ name }) => /^wait-for-/.test(name))
@@ -26,10 +29,14 @@ describe('the pods of a release', () => {
   });
 
   test.each(pods)('%s: a read-only root file system, no token', (_, pod) => {
-    const writable = containersOf(pod).filter(({ securityContext }) => securityContext?.readOnlyRootFilesystem !== true);
+    const writable = containersOf(pod).filter(
+      ({ securityContext }) => securityContext?.readOnlyRootFilesystem !== true,
+    );
     expect(writable.map(({ name }) => name)).toEqual([]);
     expect(pod.automountServiceAccountToken).toBe(false);
-    const projected = (pod.volumes ?? []).flatMap((volume: Json) => volume.projected?.sources ?? []);
+    const projected = (pod.volumes ?? []).flatMap(
+      (volume: Json) => volume.projected?.sources ?? [],
+    );
     expect(projected.filter((source: object) => 'serviceAccountToken' in source)).toEqual([]);
   });
 });
@@ -42,7 +49,10 @@ describe('the applications in the examples, which people copy', () => {
       expect(container).toMatchObject({
         livenessProbe: expect.anything(),
         readinessProbe: expect.anything(),
-        resources: { requests: { cpu: expect.anything(), memory: expect.anything() }, limits: { memory: expect.anything() } },
+        resources: {
+          requests: { cpu: expect.anything(), memory: expect.anything() },
+          limits: { memory: expect.anything() },
+        },
         securityContext: { readOnlyRootFilesystem: true },
       });
   });

@@ -2,7 +2,13 @@
 type Json = any;
 
 /** The pod of a workload, or of a Pod itself; undefined for other kinds. */
-export function podOf({ kind, spec }: { readonly kind: string; readonly spec?: Json }): Json | undefined {
+export function podOf({
+  kind,
+  spec,
+}: {
+  readonly kind: string;
+  readonly spec?: Json;
+}): Json | undefined {
   switch (kind) {
     case 'Pod':
       return spec;
@@ -20,19 +26,34 @@ export function podOf({ kind, spec }: { readonly kind: string; readonly spec?: J
 }
 
 export function containersOf(pod: Json): Json[] {
-  return [...(pod.initContainers ?? []), ...(pod.containers ?? []), ...(pod.ephemeralContainers ?? [])];
+  return [
+    ...(pod.initContainers ?? []),
+    ...(pod.containers ?? []),
+    ...(pod.ephemeralContainers ?? []),
+  ];
 }
 
 /** The security contexts of a pod and of its containers, each with its name. */
 function contexts(pod: Json): [string, Json][] {
   return [
     ['pod', pod.securityContext ?? {}],
-    ...containersOf(pod).map(({ name, securityContext }): [string, Json] => [name, securityContext ?? {}]),
+    ...containersOf(pod).map(({ name, securityContext }): [string, Json] => [
+      name,
+      securityContext ?? {},
+    ]),
   ];
 }
 
-const volumeTypes = 'configMap csi downwardAPI emptyDir ephemeral persistentVolumeClaim projected secret'.split(' ');
-const seLinuxTypes = [undefined, '', 'container_t', 'container_init_t', 'container_kvm_t', 'container_engine_t'];
+const volumeTypes =
+  'configMap csi downwardAPI emptyDir ephemeral persistentVolumeClaim projected secret'.split(' ');
+const seLinuxTypes = [
+  undefined,
+  '',
+  'container_t',
+  'container_init_t',
+  'container_kvm_t',
+  'container_engine_t',
+];
 const safeSysctls = [
   'kernel.shm_rmid_forced',
   'net.ipv4.ip_local_port_range',
@@ -49,7 +70,8 @@ const safeSysctls = [
 ];
 
 const names = (found: [string, Json][]) => found.map(([name]) => name);
-const within = (pod: Json, wrong: (context: Json) => boolean) => names(contexts(pod).filter(([, context]) => wrong(context)));
+const within = (pod: Json, wrong: (context: Json) => boolean) =>
+  names(contexts(pod).filter(([, context]) => wrong(context)));
 const containers = (pod: Json, wrong: (container: Json) => boolean) =>
   containersOf(pod)
     .filter(wrong)
@@ -65,25 +87,38 @@ function inherited(pod: Json, right: (context: Json) => boolean): string[] {
 const controls: Record<string, (pod: Json) => string[]> = {
   'host namespaces': (pod) => ['hostNetwork', 'hostPID', 'hostIPC'].filter((field) => pod[field]),
   'host process': (pod) => within(pod, (context) => context.windowsOptions?.hostProcess),
-  'host ports': (pod) => containers(pod, ({ ports = [] }) => ports.some(({ hostPort }: Json) => hostPort)),
+  'host ports': (pod) =>
+    containers(pod, ({ ports = [] }) => ports.some(({ hostPort }: Json) => hostPort)),
   'host probes': (pod) =>
     containers(pod, ({ lifecycle = {}, ...container }) =>
-      [container.startupProbe, container.livenessProbe, container.readinessProbe, lifecycle.postStart, lifecycle.preStop].some(
-        (handler) => handler?.httpGet?.host || handler?.tcpSocket?.host,
-      ),
+      [
+        container.startupProbe,
+        container.livenessProbe,
+        container.readinessProbe,
+        lifecycle.postStart,
+        lifecycle.preStop,
+      ].some((handler) => handler?.httpGet?.host || handler?.tcpSocket?.host),
     ),
   'volume types': (pod) =>
     (pod.volumes ?? [])
-      .filter((volume: object) => !Object.keys(volume).every((key) => key === 'name' || volumeTypes.includes(key)))
+      .filter(
+        (volume: object) =>
+          !Object.keys(volume).every((key) => key === 'name' || volumeTypes.includes(key)),
+      )
       .map(({ name }: Json) => name),
   sysctls: (pod) =>
-    (pod.securityContext?.sysctls ?? []).map(({ name }: Json) => name).filter((name: string) => !safeSysctls.includes(name)),
+    (pod.securityContext?.sysctls ?? [])
+      .map(({ name }: Json) => name)
+      .filter((name: string) => !safeSysctls.includes(name)),
   privileged: (pod) => within(pod, ({ privileged }) => privileged),
-  'privilege escalation': (pod) => containers(pod, ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false),
+  'privilege escalation': (pod) =>
+    containers(pod, ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false),
   capabilities: (pod) =>
     containers(pod, ({ securityContext }) => {
       const { drop = [], add = [] } = securityContext?.capabilities ?? {};
-      return !drop.includes('ALL') || add.some((capability: string) => capability !== 'NET_BIND_SERVICE');
+      return (
+        !drop.includes('ALL') || add.some((capability: string) => capability !== 'NET_BIND_SERVICE')
+      );
     }),
   'not root': (pod) => [
     ...containers(pod, ({ securityContext }) => securityContext?.runAsNonRoot === false),
@@ -92,14 +127,23 @@ const controls: Record<string, (pod: Json) => string[]> = {
   'user id': (pod) => within(pod, ({ runAsUser }) => runAsUser === 0),
   seccomp: (pod) => [
     ...within(pod, ({ seccompProfile }) => seccompProfile?.type === 'Unconfined'),
-    ...inherited(pod, ({ seccompProfile }) => ['RuntimeDefault', 'Localhost'].includes(seccompProfile?.type)),
+    ...inherited(pod, ({ seccompProfile }) =>
+      ['RuntimeDefault', 'Localhost'].includes(seccompProfile?.type),
+    ),
   ],
   'proc mount': (pod) => within(pod, ({ procMount = 'Default' }) => procMount !== 'Default'),
   AppArmor: (pod) => within(pod, ({ appArmorProfile }) => appArmorProfile?.type === 'Unconfined'),
-  SELinux: (pod) => within(pod, ({ seLinuxOptions: { type, user, role } = {} as Json }) => !seLinuxTypes.includes(type) || user || role),
+  SELinux: (pod) =>
+    within(
+      pod,
+      ({ seLinuxOptions: { type, user, role } = {} as Json }) =>
+        !seLinuxTypes.includes(type) || user || role,
+    ),
 };
 
 /** The violations of Pod Security `restricted` in a pod, as `CONTROL: CONTAINER`; empty if the pod is admitted. */
 export function violations(pod: Json): string[] {
-  return Object.entries(controls).flatMap(([control, offenders]) => [...new Set(offenders(pod))].map((who) => `${control}: ${who}`));
+  return Object.entries(controls).flatMap(([control, offenders]) =>
+    [...new Set(offenders(pod))].map((who) => `${control}: ${who}`),
+  );
 }

@@ -39,21 +39,35 @@ interface Port {
 
 interface Selector {
   readonly matchLabels?: Labels;
-  readonly matchExpressions?: readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] }[];
+  readonly matchExpressions?: readonly {
+    readonly key: string;
+    readonly operator: string;
+    readonly values?: readonly string[];
+  }[];
 }
 
 /** Whether a connection from one place to another is possible. */
-export function reaches(policies: readonly Manifest[], from: Place, to: Place, port: number, protocol = 'TCP'): boolean {
+export function reaches(
+  policies: readonly Manifest[],
+  from: Place,
+  to: Place,
+  port: number,
+  protocol = 'TCP',
+): boolean {
   if (from === to) return true;
   const passes = (guarded: Place, direction: 'Ingress' | 'Egress', other: Place) => {
-    const selecting = policies.filter((policy) => selects(policy, guarded) && policyTypes(policy).includes(direction));
+    const selecting = policies.filter(
+      (policy) => selects(policy, guarded) && policyTypes(policy).includes(direction),
+    );
     if (selecting.length === 0) return true;
     return selecting.some((policy) => {
-      const rules: readonly Rule[] = (direction === 'Ingress' ? policy.spec.ingress : policy.spec.egress) ?? [];
+      const rules: readonly Rule[] =
+        (direction === 'Ingress' ? policy.spec.ingress : policy.spec.egress) ?? [];
       return rules.some((rule) => {
         const peers = (direction === 'Ingress' ? rule.from : rule.to) ?? [];
         return (
-          (peers.length === 0 || peers.some((peer) => isPeer(peer, other, namespaceOf(policy)))) && hasPort(rule.ports, to, port, protocol)
+          (peers.length === 0 || peers.some((peer) => isPeer(peer, other, namespaceOf(policy)))) &&
+          hasPort(rule.ports, to, port, protocol)
         );
       });
     });
@@ -68,21 +82,37 @@ function namespaceOf(policy: Manifest): string {
 }
 
 function selects(policy: Manifest, place: Place): boolean {
-  return place.namespace === namespaceOf(policy) && matches(policy.spec.podSelector, place.labels ?? {});
+  return (
+    place.namespace === namespaceOf(policy) && matches(policy.spec.podSelector, place.labels ?? {})
+  );
 }
 
 function policyTypes(policy: Manifest): readonly string[] {
   return policy.spec.policyTypes ?? ['Ingress', ...(policy.spec.egress ? ['Egress'] : [])];
 }
 
-function isPeer({ ipBlock, podSelector, namespaceSelector }: Peer, place: Place, policyNamespace: string): boolean {
+function isPeer(
+  { ipBlock, podSelector, namespaceSelector }: Peer,
+  place: Place,
+  policyNamespace: string,
+): boolean {
   if (ipBlock !== undefined) {
     const { address } = place;
-    return address !== undefined && within(address, ipBlock.cidr) && !(ipBlock.except ?? []).some((cidr) => within(address, cidr));
+    return (
+      address !== undefined &&
+      within(address, ipBlock.cidr) &&
+      !(ipBlock.except ?? []).some((cidr) => within(address, cidr))
+    );
   }
   if (place.namespace === undefined) return false;
-  const namespaceLabels = { ...place.namespaceLabels, 'kubernetes.io/metadata.name': place.namespace };
-  const inNamespace = namespaceSelector === undefined ? place.namespace === policyNamespace : matches(namespaceSelector, namespaceLabels);
+  const namespaceLabels = {
+    ...place.namespaceLabels,
+    'kubernetes.io/metadata.name': place.namespace,
+  };
+  const inNamespace =
+    namespaceSelector === undefined
+      ? place.namespace === policyNamespace
+      : matches(namespaceSelector, namespaceLabels);
   return inNamespace && matches(podSelector ?? {}, place.labels ?? {});
 }
 
@@ -96,7 +126,12 @@ function within(address: string, cidr: string): boolean {
 }
 
 /** Ports are those of the receiver, in both directions. */
-function hasPort(ports: readonly Port[] = [], to: Place, wanted: number, protocol: string): boolean {
+function hasPort(
+  ports: readonly Port[] = [],
+  to: Place,
+  wanted: number,
+  protocol: string,
+): boolean {
   if (ports.length === 0) return true;
   return ports.some(({ port, endPort, protocol: ruleProtocol = 'TCP' }) => {
     if (ruleProtocol !== protocol) return false;

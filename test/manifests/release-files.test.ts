@@ -33,7 +33,9 @@ test.each(examples)('%s: release.schema.json has all of the release file', (name
 });
 
 test.each(examples)('%s: examples/README.md names the release file', (name) => {
-  expect(readFileSync(join(root, 'examples', 'README.md'), 'utf8')).toContain(`](${name}/release.yaml)`);
+  expect(readFileSync(join(root, 'examples', 'README.md'), 'utf8')).toContain(
+    `](${name}/release.yaml)`,
+  );
 });
 
 const page = readFileSync(join(root, 'docs', 'how-to', 'write-a-release-file.md'), 'utf8');
@@ -45,9 +47,12 @@ test('the release file in the how-to is a release', () => {
 });
 
 test('the refusals in the how-to are real ones, shortened', () => {
-  const shown = [...page.matchAll(/^release.yaml:\d+:\d+: (.*)$/gm)].map(([, message]) => message.split('...'));
+  const shown = [...page.matchAll(/^release.yaml:\d+:\d+: (.*)$/gm)].map(([, message]) =>
+    message.split('...'),
+  );
   const text = 'memers: 3\nstorage: { persistentVolumeClaim: { size: 8GB } }';
   const said = refusal(() => readReleases(text, 'release.yaml')).split('\n');
   expect(shown).toHaveLength(said.length);
-  for (const [index, parts] of shown.entries()) for (const part of parts) expect(said[index]).toContain(part);
+  for (const [index, parts] of shown.entries())
+    for (const part of parts) expect(said[index]).toContain(part);
 });

@@ -11,7 +11,11 @@ export const root = join(__dirname, '..', '..');
 export interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly labels?: Record<string, string> };
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace?: string;
+    readonly labels?: Record<string, string>;
+  };
   // biome-ignore lint/suspicious/noExplicitAny: a manifest of any kind; the schema test checks the fields
   [field: string]: any;
 }
@@ -24,7 +28,9 @@ export interface Synthesized {
 }
 
 /** The names of the examples. */
-export const examples = readdirSync(join(root, 'examples')).filter((name) => existsSync(join(root, 'examples', name, 'main.ts')));
+export const examples = readdirSync(join(root, 'examples')).filter((name) =>
+  existsSync(join(root, 'examples', name, 'main.ts')),
+);
 
 /** Runs a compiled app in a separate process, as users do. `main` is its path without `.js`. */
 export function synthesize(name: string, main: string): Synthesized {
@@ -39,13 +45,20 @@ for (const [at, main] of process.argv.slice(1).entries()) {
   runMain();
 }`;
 
-function synthesizeAll(apps: readonly (readonly [name: string, main: string])[], environment: NodeJS.ProcessEnv = {}): Synthesized[] {
+function synthesizeAll(
+  apps: readonly (readonly [name: string, main: string])[],
+  environment: NodeJS.ProcessEnv = {},
+): Synthesized[] {
   const cwd = mkdtempSync(join(tmpdir(), 'synth-'));
   try {
-    execFileSync(process.execPath, ['-e', PROGRAM, ...apps.map(([, main]) => join(root, `${main}.js`))], {
-      cwd,
-      env: { ...process.env, ...environment },
-    });
+    execFileSync(
+      process.execPath,
+      ['-e', PROGRAM, ...apps.map(([, main]) => join(root, `${main}.js`))],
+      {
+        cwd,
+        env: { ...process.env, ...environment },
+      },
+    );
     return apps.map(([name], at) => read(name, join(cwd, String(at))));
   } finally {
     rmSync(cwd, { recursive: true });
@@ -54,25 +67,41 @@ function synthesizeAll(apps: readonly (readonly [name: string, main: string])[],
 
 /** A folder of YAML files. */
 export function read(name: string, folder: string): Synthesized {
-  const files = new Map(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
-  const objects = [...files.values()].flatMap((text) => parseAllDocuments(text).map((document) => document.toJS() as Manifest));
+  const files = new Map(
+    readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
+  );
+  const objects = [...files.values()].flatMap((text) =>
+    parseAllDocuments(text).map((document) => document.toJS() as Manifest),
+  );
   return { name, files, objects };
 }
 
 /** The app of the repository and every example. */
 export function all(environment?: NodeJS.ProcessEnv): Synthesized[] {
-  return synthesizeAll([['main', 'main'], ...examples.map((name) => [name, join('examples', name, 'main')] as const)], environment);
+  return synthesizeAll(
+    [['main', 'main'], ...examples.map((name) => [name, join('examples', name, 'main')] as const)],
+    environment,
+  );
 }
 
 /** Every object of every app with a title for the test's name. */
 export function titled(apps: readonly Synthesized[]): [string, Manifest][] {
   return apps.flatMap((app) =>
-    app.objects.map((object): [string, Manifest] => [`${app.name}: ${object.kind} ${object.metadata.name}`, object]),
+    app.objects.map((object): [string, Manifest] => [
+      `${app.name}: ${object.kind} ${object.metadata.name}`,
+      object,
+    ]),
   );
 }
 
 /** Every page of the documentation, by its path in the repository. */
-export const markdown = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'examples/README.md'].concat(
+export const markdown = [
+  'README.md',
+  'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
+  'examples/README.md',
+].concat(
   readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.md'))
     .map((file) => join('docs', file)),
@@ -84,4 +113,7 @@ const fixtures = join(root, 'test', 'cli', 'import', 'fixtures');
 export const imported = () =>
   readdirSync(fixtures)
     .filter((file) => file.endsWith('.yaml'))
-    .map((file) => ({ file, release: importValues([{ name: file, text: readFileSync(join(fixtures, file), 'utf8') }]) }));
+    .map((file) => ({
+      file,
+      release: importValues([{ name: file, text: readFileSync(join(fixtures, file), 'utf8') }]),
+    }));

@@ -16,19 +16,27 @@ describe('the check itself', () => {
   };
 
   test('fails on an unknown field', () => {
-    expect(changed((copy) => (copy.spec.template.spec.containers[0].securityContex = {}))).toContain('securityContex');
+    expect(
+      changed((copy) => (copy.spec.template.spec.containers[0].securityContex = {})),
+    ).toContain('securityContex');
   });
 
   test('fails on a wrong type', () => {
-    expect(changed((copy) => (copy.spec.replicas = '3'))).toContain('/spec/replicas must be integer');
+    expect(changed((copy) => (copy.spec.replicas = '3'))).toContain(
+      '/spec/replicas must be integer',
+    );
   });
 
   test('fails on a missing required field', () => {
-    expect(changed((copy) => delete copy.spec.selector)).toContain("must have required property 'selector'");
+    expect(changed((copy) => delete copy.spec.selector)).toContain(
+      "must have required property 'selector'",
+    );
   });
 
   test('fails on null where a quantity belongs', () => {
-    expect(changed((copy) => (copy.spec.template.spec.containers[0].resources.limits.memory = null))).toContain('/limits/memory must be');
+    expect(
+      changed((copy) => (copy.spec.template.spec.containers[0].resources.limits.memory = null)),
+    ).toContain('/limits/memory must be');
   });
 
   test('fails on a field that only a server writes', () => {

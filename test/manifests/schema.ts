@@ -5,12 +5,16 @@ import { parseAllDocuments } from 'yaml';
 import { type Manifest, root } from './releases';
 
 // Made by tools/schema.js from a real API server. Unknown fields are refused everywhere.
-const { kinds, definitions } = JSON.parse(readFileSync(join(__dirname, 'schema', 'kubernetes.json'), 'utf8'));
+const { kinds, definitions } = JSON.parse(
+  readFileSync(join(__dirname, 'schema', 'kubernetes.json'), 'utf8'),
+);
 const ajv = new Ajv({ strict: false, allErrors: true });
 
 // Custom resources, from the files that their types are generated from.
 const files = readdirSync(join(root, 'imports')).filter((each) => each.endsWith('.crd.yaml'));
-for (const document of files.flatMap((file) => parseAllDocuments(readFileSync(join(root, 'imports', file), 'utf8')))) {
+for (const document of files.flatMap((file) =>
+  parseAllDocuments(readFileSync(join(root, 'imports', file), 'utf8')),
+)) {
   const { spec } = document.toJS();
   for (const { name, schema } of spec.versions) {
     const id = `${spec.group}/${name} ${spec.names.kind}`;
@@ -26,16 +30,25 @@ ajv.addSchema({ $id: 'kubernetes', definitions });
 function closed(schema: any): any {
   if (Array.isArray(schema)) return schema.map(closed);
   if (schema === null || typeof schema !== 'object') return schema;
-  const copy = Object.fromEntries(Object.entries(schema).map(([name, value]) => [name, closed(value)]));
-  return schema.type === 'object' && schema.properties ? { additionalProperties: false, ...copy } : copy;
+  const copy = Object.fromEntries(
+    Object.entries(schema).map(([name, value]) => [name, closed(value)]),
+  );
+  return schema.type === 'object' && schema.properties
+    ? { additionalProperties: false, ...copy }
+    : copy;
 }
 
 /** The violations of the schema in an object. */
 export function faults(object: Manifest): string[] {
   const name = kinds[`${object.apiVersion} ${object.kind}`];
-  if (name === undefined) return [`no schema for ${object.apiVersion} ${object.kind}: add it to tools/schema.js`];
-  const validate = ajv.getSchema(`kubernetes#/definitions/${encodeURIComponent(name.replaceAll('/', '~1'))}`);
+  if (name === undefined)
+    return [`no schema for ${object.apiVersion} ${object.kind}: add it to tools/schema.js`];
+  const validate = ajv.getSchema(
+    `kubernetes#/definitions/${encodeURIComponent(name.replaceAll('/', '~1'))}`,
+  );
   if (validate === undefined) return [`no definition ${name}`];
   validate(object);
-  return (validate.errors ?? []).map((error) => `${error.instancePath} ${error.message} ${JSON.stringify(error.params)}`);
+  return (validate.errors ?? []).map(
+    (error) => `${error.instancePath} ${error.message} ${JSON.stringify(error.params)}`,
+  );
 }

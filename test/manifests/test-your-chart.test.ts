@@ -11,7 +11,10 @@ for (const { 1: code, index } of page.matchAll(/^```ts\n(.*?)^```$/gms)) {
   describe(`line ${page.slice(0, index).split('\n').length + 1}`, () => {
     // A snapshot here would only repeat what other tests compare: eleven objects are enough.
     const own = code.replace('.toMatchSnapshot()', '.toHaveLength(11)');
-    const compiled = transformSync(own, { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' }, module: { type: 'commonjs' } });
+    const compiled = transformSync(own, {
+      jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+      module: { type: 'commonjs' },
+    });
     new Function('require', 'exports', 'jest', compiled.code)(require, {}, jest);
   });
 }

@@ -1,7 +1,8 @@
 import type { DashboardProps } from '../../lib';
 import { render } from '../support';
 
-const rendered = (dashboard: DashboardProps = {}, namespace?: string, id = 'redis') => render({ metrics: { dashboard } }, id, namespace);
+const rendered = (dashboard: DashboardProps = {}, namespace?: string, id = 'redis') =>
+  render({ metrics: { dashboard } }, id, namespace);
 
 it('is there only when asked for', () => {
   expect(render().redis.dashboard).toBeUndefined();
@@ -12,7 +13,12 @@ it('begins with the release, and has an id of its own for each', () => {
     const { data } = rendered({}, 'shop', name).object('ConfigMap', `${name}-dashboard`);
     return JSON.parse(data[`shop-${name}.json`]);
   });
-  const current = Object.fromEntries(one.templating.list.map(({ name, current }: { name: string; current?: object }) => [name, current]));
+  const current = Object.fromEntries(
+    one.templating.list.map(({ name, current }: { name: string; current?: object }) => [
+      name,
+      current,
+    ]),
+  );
   expect(current).toMatchObject({ namespace: { value: 'shop' }, release: { value: 'redis' } });
   expect(one.title).toBe('Redis shop/redis');
   expect(one.uid).toMatch(/^[0-9a-f]{32}$/);
@@ -27,9 +33,15 @@ it('renders every prop', () => {
     folder: 'Databases',
   };
   const { metadata } = rendered(allProps, 'shop').object('ConfigMap', 'shop-redis-dashboard');
-  expect(metadata).toMatchObject({ namespace: 'grafana', labels: allProps.labels, annotations: { grafana_folder: 'Databases' } });
+  expect(metadata).toMatchObject({
+    namespace: 'grafana',
+    labels: allProps.labels,
+    annotations: { grafana_folder: 'Databases' },
+  });
 });
 
 it('has the label that the sidecar of Grafana looks for', () => {
-  expect(rendered().object('ConfigMap', 'redis-dashboard').metadata.labels).toMatchObject({ grafana_dashboard: '1' });
+  expect(rendered().object('ConfigMap', 'redis-dashboard').metadata.labels).toMatchObject({
+    grafana_dashboard: '1',
+  });
 });

@@ -6,18 +6,26 @@ describe('the exporter', () => {
     render({ auth, metrics: { sentinel: true } })
       .container(name)
       .env.filter((each: { name: string }) => /USER|PASSWORD/.test(each.name));
-  const password = (key: string) => ({ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: { name: 'redis', key } } });
+  const password = (key: string) => ({
+    name: 'REDIS_PASSWORD',
+    valueFrom: { secretKeyRef: { name: 'redis', key } },
+  });
 
   it('logs in with the password of the release, or as a user of its own', () => {
     expect(login()).toEqual([password('redis-password')]);
-    expect(login(Auth.acl())).toEqual([{ name: 'REDIS_USER', value: 'exporter' }, password('exporter-password')]);
+    expect(login(Auth.acl())).toEqual([
+      { name: 'REDIS_USER', value: 'exporter' },
+      password('exporter-password'),
+    ]);
     expect(login(Auth.none())).toEqual([]);
   });
 
   it('has one beside it that asks Sentinel, with alerts or when asked for', () => {
-    const names = (metrics: MetricsProps) => render({ metrics }, 'redis', 'shop').pod.containers.map(({ name }: { name: string }) => name);
+    const names = (metrics: MetricsProps) =>
+      render({ metrics }, 'redis', 'shop').pod.containers.map(({ name }: { name: string }) => name);
     expect(names({})).toEqual(['redis', 'sentinel', 'exporter']);
-    for (const metrics of [{ sentinel: true }, { alerts: {} }]) expect(names(metrics)).toContain('sentinel-exporter');
+    for (const metrics of [{ sentinel: true }, { alerts: {} }])
+      expect(names(metrics)).toContain('sentinel-exporter');
     expect(login(Auth.acl(), 'sentinel-exporter')).toEqual(login(Auth.acl()));
   });
 
@@ -39,7 +47,12 @@ describe('the exporter', () => {
     };
     const extraVolumes = [{ name: 'lua', configMap: { name: 'lua' } }];
     const rendered = render(
-      { metrics: allProps, pod: { volumes: extraVolumes }, tls: Tls.fromSecret('redis-tls'), auth: Auth.acl() },
+      {
+        metrics: allProps,
+        pod: { volumes: extraVolumes },
+        tls: Tls.fromSecret('redis-tls'),
+        auth: Auth.acl(),
+      },
       'redis',
       'shop',
     );
@@ -47,13 +60,24 @@ describe('the exporter', () => {
     expect(exporter.args).toEqual(allProps.args);
     expect(exporter.volumeMounts.at(-1)).toEqual(allProps.volumeMounts[0]);
     expect(exporter.livenessProbe.httpGet.scheme).toBeUndefined();
-    expect(rendered.container('sentinel-exporter')).toMatchObject({ image: allProps.image, ports: [{ containerPort: 9998 }] });
+    expect(rendered.container('sentinel-exporter')).toMatchObject({
+      image: allProps.image,
+      ports: [{ containerPort: 9998 }],
+    });
     expect(rendered.names()).toContain('ConfigMap redis-alerts');
     expect(exporter).toMatchObject({ image: allProps.image, ports: [{ containerPort: 9999 }] });
-    expect(exporter.env).toContainEqual({ name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS', value: ':9999' });
+    expect(exporter.env).toContainEqual({
+      name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS',
+      value: ':9999',
+    });
     expect(exporter.env.at(-1)).toEqual(allProps.env[0]);
-    expect(rendered.object('Service', 'redis-metrics').spec.ports).toMatchObject([{ port: 9999 }, { port: 9998 }]);
-    expect(rendered.files['users.acl']).toMatch(/^redis +exporter %R~orders:\* \+@read -@dangerous \+ping /m);
+    expect(rendered.object('Service', 'redis-metrics').spec.ports).toMatchObject([
+      { port: 9999 },
+      { port: 9998 },
+    ]);
+    expect(rendered.files['users.acl']).toMatch(
+      /^redis +exporter %R~orders:\* \+@read -@dangerous \+ping /m,
+    );
     expect(rendered.object('ServiceMonitor').spec.endpoints[0].interval).toBe('45s');
   });
 

@@ -10,28 +10,33 @@ it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone c
       selector: { matchLabels: { 'redis-sentinel/metrics-of': 'redis' } },
       endpoints: [
         { port: 'http-metrics', interval: '30s', scrapeTimeout: '10s' },
-        { port: 'http-sentinel', metricRelabelings: [{ sourceLabels: ['__name__'], action: 'keep' }] },
+        {
+          port: 'http-sentinel',
+          metricRelabelings: [{ sourceLabels: ['__name__'], action: 'keep' }],
+        },
       ],
     },
   });
   expect(rendered.object('ServiceMonitor').metadata.namespace).toBeUndefined();
   const [{ regex }] = rendered.object('ServiceMonitor').spec.endpoints[1].metricRelabelings;
   const keeps = (name: string) => new RegExp(`^(?:${regex})$`).test(name);
-  expect(['redis_up', 'redis_sentinel_master_status', 'redis_connected_clients', 'redis_db_keys'].map(keeps)).toEqual([
-    true,
-    true,
-    false,
-    false,
-  ]);
+  expect(
+    ['redis_up', 'redis_sentinel_master_status', 'redis_connected_clients', 'redis_db_keys'].map(
+      keeps,
+    ),
+  ).toEqual([true, true, false, false]);
 });
 
 it('selects the metrics Service and no other, also when Argo CD has written its Application into a label of every object', () => {
   for (const tracked of [{}, { 'app.kubernetes.io/instance': 'shop-cache' }]) {
     const { objects } = render({ metrics: { serviceMonitor: {} }, labels: { team: 'shop' } });
     for (const { metadata } of objects) metadata.labels = { ...metadata.labels, ...tracked };
-    const wanted = Object.entries(objects.find(({ kind }) => kind === 'ServiceMonitor').spec.selector.matchLabels);
+    const wanted = Object.entries(
+      objects.find(({ kind }) => kind === 'ServiceMonitor').spec.selector.matchLabels,
+    );
     const selected = objects.filter(
-      ({ kind, metadata }) => kind === 'Service' && wanted.every(([key, value]) => metadata.labels[key] === value),
+      ({ kind, metadata }) =>
+        kind === 'Service' && wanted.every(([key, value]) => metadata.labels[key] === value),
     );
     expect(selected.map(({ metadata }) => metadata.name)).toEqual(['redis-metrics']);
   }
@@ -57,20 +62,44 @@ it('renders every prop', () => {
     relabelings: [relabeling],
     metricRelabelings: [{ regex: 'os', action: 'labeldrop' }],
   };
-  const monitor = render({ metrics: { sentinel: true, serviceMonitor: allProps } }, 'redis', 'shop').object('ServiceMonitor', 'shop-redis');
+  const monitor = render(
+    { metrics: { sentinel: true, serviceMonitor: allProps } },
+    'redis',
+    'shop',
+  ).object('ServiceMonitor', 'shop-redis');
   const { honorLabels, interval, scrapeTimeout, relabelings } = allProps;
   expect(monitor.spec.endpoints).toMatchObject([
-    { port: 'http-metrics', interval, scrapeTimeout, honorLabels, relabelings, metricRelabelings: allProps.metricRelabelings },
-    { port: 'http-sentinel', interval, scrapeTimeout, honorLabels, relabelings, metricRelabelings: [{}, ...allProps.metricRelabelings] },
+    {
+      port: 'http-metrics',
+      interval,
+      scrapeTimeout,
+      honorLabels,
+      relabelings,
+      metricRelabelings: allProps.metricRelabelings,
+    },
+    {
+      port: 'http-sentinel',
+      interval,
+      scrapeTimeout,
+      honorLabels,
+      relabelings,
+      metricRelabelings: [{}, ...allProps.metricRelabelings],
+    },
   ]);
   expect(monitor.metadata.namespace).toBe('monitoring');
   expect(monitor.spec.namespaceSelector).toEqual({ matchNames: ['shop'] });
-  expect(monitor.metadata.labels).toMatchObject({ release: 'prometheus', 'app.kubernetes.io/instance': 'redis' });
+  expect(monitor.metadata.labels).toMatchObject({
+    release: 'prometheus',
+    'app.kubernetes.io/instance': 'redis',
+  });
 });
 
 it('takes its own labels rather than those of all objects', () => {
   const serviceMonitor = { labels: { release: 'prometheus' } };
-  const monitor = render({ labels: { release: 'shop', team: 'shop' }, metrics: { serviceMonitor } }).object('ServiceMonitor');
+  const monitor = render({
+    labels: { release: 'shop', team: 'shop' },
+    metrics: { serviceMonitor },
+  }).object('ServiceMonitor');
   expect(monitor.metadata.labels).toMatchObject({ release: 'prometheus', team: 'shop' });
 });
 

@@ -19,7 +19,9 @@ it('is written in an app that has another copy of cdk8s than the library', () =>
     const chart = new other.Chart(new other.App(), 'test');
     const redis = new Redis(chart, 'redis');
     redis.allowFrom(shop);
-    const written = other.Testing.synth(chart).find((object: Json) => object.kind === 'NetworkPolicy');
+    const written = other.Testing.synth(chart).find(
+      (object: Json) => object.kind === 'NetworkPolicy',
+    );
     expect(written.spec).toEqual(policy({ networkPolicy: { allowFrom: [Peer.pods(), shop] } }));
   });
 });
@@ -65,7 +67,11 @@ describe('allowFrom', () => {
   it('lets in more clients, besides those of the namespace', () => {
     const { redis } = render();
     redis.allowFrom(Peer.podsIn('billing'), Peer.addresses('192.0.2.7/32'));
-    expect(clients(redis)).toEqual([{ podSelector: {} }, Peer.podsIn('billing')._toKube(), { ipBlock: { cidr: '192.0.2.7/32' } }]);
+    expect(clients(redis)).toEqual([
+      { podSelector: {} },
+      Peer.podsIn('billing')._toKube(),
+      { ipBlock: { cidr: '192.0.2.7/32' } },
+    ]);
   });
 
   it('adds to those of the prop, and leaves the list of the prop alone', () => {

@@ -3,7 +3,11 @@ import { Peer } from '../../lib';
 describe('Peer', () => {
   it.each([
     ['every pod of the namespace', Peer.pods(), { podSelector: {} }],
-    ['pods by their labels', Peer.pods({ app: 'shop' }), { podSelector: { matchLabels: { app: 'shop' } } }],
+    [
+      'pods by their labels',
+      Peer.pods({ app: 'shop' }),
+      { podSelector: { matchLabels: { app: 'shop' } } },
+    ],
     [
       'pods of another namespace',
       Peer.podsIn('billing', { app: 'invoices' }),
@@ -17,20 +21,31 @@ describe('Peer', () => {
       Peer.podsInNamespaces({ team: 'orders' }),
       { namespaceSelector: { matchLabels: { team: 'orders' } }, podSelector: {} },
     ],
-    ['pods of any namespace', Peer.podsAnywhere({ app: 'shop' }), { namespaceSelector: {}, podSelector: { matchLabels: { app: 'shop' } } }],
+    [
+      'pods of any namespace',
+      Peer.podsAnywhere({ app: 'shop' }),
+      { namespaceSelector: {}, podSelector: { matchLabels: { app: 'shop' } } },
+    ],
     ['addresses', Peer.addresses('192.0.2.0/24'), { ipBlock: { cidr: '192.0.2.0/24' } }],
   ])('is %s', (_, peer, rule) => {
     expect(peer._toKube()).toEqual(rule);
   });
 
-  it.each(['0.0.0.0/0', '192.0.2.7/32', '::/0', '2001:db8::/32', '::1/128'])('takes the range %s', (cidr) => {
-    expect(Peer.addresses(cidr)._toKube()).toEqual({ ipBlock: { cidr } });
-  });
+  it.each(['0.0.0.0/0', '192.0.2.7/32', '::/0', '2001:db8::/32', '::1/128'])(
+    'takes the range %s',
+    (cidr) => {
+      expect(Peer.addresses(cidr)._toKube()).toEqual({ ipBlock: { cidr } });
+    },
+  );
 
   it('is a peer as Kubernetes defines it', () => {
     for (const rule of [
       { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } },
-      { podSelector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['shop', 'cart'] }] } },
+      {
+        podSelector: {
+          matchExpressions: [{ key: 'app', operator: 'In', values: ['shop', 'cart'] }],
+        },
+      },
       { namespaceSelector: {} },
       { namespaceSelector: {}, podSelector: {} },
     ]) {

@@ -1,17 +1,41 @@
-import { IpFamily, IpFamilyPolicy, type RedisProps, type ServiceProps, type ServicesProps, ServiceType, TrafficPolicy } from '../../lib';
+import {
+  IpFamily,
+  IpFamilyPolicy,
+  type RedisProps,
+  type ServiceProps,
+  type ServicesProps,
+  ServiceType,
+  TrafficPolicy,
+} from '../../lib';
 import { render } from '../support';
 
-const service = (name: string, services: ServicesProps, props: RedisProps = {}) => render({ ...props, services }).object('Service', name);
+const service = (name: string, services: ServicesProps, props: RedisProps = {}) =>
+  render({ ...props, services }).object('Service', name);
 
 describe('services', () => {
   it('take labels and annotations of their own', () => {
     const own = { labels: { team: 'data' }, annotations: { 'example.com/zone': 'a' } };
-    const services: ServicesProps = { headless: own, members: own, client: own, metrics: own, master: own, replicas: own, proxy: own };
-    const rendered = render({ services, proxy: { singleService: true }, annotations: { everywhere: 'yes' } });
+    const services: ServicesProps = {
+      headless: own,
+      members: own,
+      client: own,
+      metrics: own,
+      master: own,
+      replicas: own,
+      proxy: own,
+    };
+    const rendered = render({
+      services,
+      proxy: { singleService: true },
+      annotations: { everywhere: 'yes' },
+    });
     const all = rendered.objects.filter(({ kind }) => kind === 'Service');
     expect(all).toHaveLength(10);
     for (const { metadata } of all)
-      expect(metadata).toMatchObject({ labels: own.labels, annotations: { ...own.annotations, everywhere: 'yes' } });
+      expect(metadata).toMatchObject({
+        labels: own.labels,
+        annotations: { ...own.annotations, everywhere: 'yes' },
+      });
     expect(rendered.configMap.metadata.labels).not.toHaveProperty('team');
   });
 
@@ -48,15 +72,25 @@ describe('services', () => {
   ])('have both families for clients, and one for members: %s', (_, ipFamilies) => {
     const rendered = render({ services: { ipFamilies }, proxy: {} });
     for (const name of ['redis', 'redis-metrics', 'redis-master', 'redis-replicas'])
-      expect(rendered.object('Service', name).spec).toMatchObject({ ipFamilies, ipFamilyPolicy: 'RequireDualStack' });
+      expect(rendered.object('Service', name).spec).toMatchObject({
+        ipFamilies,
+        ipFamilyPolicy: 'RequireDualStack',
+      });
     for (const name of ['redis-0', 'redis-headless'])
-      expect(rendered.object('Service', name).spec).toMatchObject({ ipFamilies: [ipFamilies[0]], ipFamilyPolicy: 'SingleStack' });
+      expect(rendered.object('Service', name).spec).toMatchObject({
+        ipFamilies: [ipFamilies[0]],
+        ipFamilyPolicy: 'SingleStack',
+      });
   });
 
   it('have one family, or both where the cluster has them', () => {
-    expect(service('redis', { ipFamilies: [IpFamily.IPV6] }).spec).toMatchObject({ ipFamilies: ['IPv6'] });
+    expect(service('redis', { ipFamilies: [IpFamily.IPV6] }).spec).toMatchObject({
+      ipFamilies: ['IPv6'],
+    });
     const { spec } = service('redis', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK });
     expect([spec.ipFamilies, spec.ipFamilyPolicy]).toEqual([undefined, 'PreferDualStack']);
-    expect(service('redis-0', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK }).spec.ipFamilyPolicy).toBeUndefined();
+    expect(
+      service('redis-0', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK }).spec.ipFamilyPolicy,
+    ).toBeUndefined();
   });
 });

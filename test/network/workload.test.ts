@@ -4,7 +4,9 @@ import { type Json, refusal, refusalForm } from '../support';
 
 const newChart = (namespace?: string) => new Chart(Testing.app(), 'test', { namespace });
 const find = (chart: Chart, kind: string, name: string): Json =>
-  Testing.synth(chart).find((object: Json) => object.kind === kind && object.metadata.name === name);
+  Testing.synth(chart).find(
+    (object: Json) => object.kind === kind && object.metadata.name === name,
+  );
 const names = (list: { readonly name: string }[]) => list.map(({ name }) => name);
 
 describe('connect', () => {
@@ -34,24 +36,38 @@ describe('connect', () => {
     expect(written.metadata.labels).toEqual({ patched: 'yes' });
   });
 
-  const manifest = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'app' }, spec: { template } };
+  const manifest = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'app' },
+    spec: { template },
+  };
 
   test('to several releases, each with a prefix', () => {
     const chart = newChart('shop');
     const app = new ApiObject(chart, 'app', manifest);
     new Redis(chart, 'redis').connect(app);
-    Redis.fromReleaseAttributes(chart, 'cache', { name: 'cache' }).connect(app, { prefix: 'CACHE_' });
+    Redis.fromReleaseAttributes(chart, 'cache', { name: 'cache' }).connect(app, {
+      prefix: 'CACHE_',
+    });
     const { initContainers, containers } = find(chart, 'Deployment', 'app').spec.template.spec;
     expect(names(initContainers)).toEqual(['wait-for-cache', 'wait-for-redis']);
-    expect(names(containers[0].env)).toEqual(expect.arrayContaining(['REDIS_PASSWORD', 'CACHE_REDIS_PASSWORD']));
+    expect(names(containers[0].env)).toEqual(
+      expect.arrayContaining(['REDIS_PASSWORD', 'CACHE_REDIS_PASSWORD']),
+    );
   });
 
   test('from another namespace lets the pods in from there', () => {
     const chart = newChart('shop');
     const redis = new Redis(chart, 'redis');
-    redis.connect(new ApiObject(chart, 'app', { ...manifest, metadata: { name: 'app', namespace: 'billing' } }));
+    redis.connect(
+      new ApiObject(chart, 'app', { ...manifest, metadata: { name: 'app', namespace: 'billing' } }),
+    );
     const peer = Peer.podsIn('billing', { app: 'a' })._toKube();
-    expect(find(chart, 'NetworkPolicy', 'redis').spec.ingress[1].from).toEqual([{ podSelector: {} }, peer]);
+    expect(find(chart, 'NetworkPolicy', 'redis').spec.ingress[1].from).toEqual([
+      { podSelector: {} },
+      peer,
+    ]);
   });
 
   test.each<[string, (chart: Chart, redis: Redis) => unknown, RegExp]>([
@@ -65,7 +81,11 @@ describe('connect', () => {
       },
       /^connect: the container a has the variable REDIS_SENTINELS already/,
     ],
-    ['with the release itself', (_, redis) => redis.connect(redis.statefulSet), /^connect: the StatefulSet of the release itself/],
+    [
+      'with the release itself',
+      (_, redis) => redis.connect(redis.statefulSet),
+      /^connect: the StatefulSet of the release itself/,
+    ],
     [
       'for an object without pods',
       (chart, redis) => {
@@ -74,7 +94,11 @@ describe('connect', () => {
       },
       /^connect: a ConfigMap has no pods/,
     ],
-    ['for a chart', (chart, redis) => redis.connect(chart), /^connect: the construct is not one object/],
+    [
+      'for a chart',
+      (chart, redis) => redis.connect(chart),
+      /^connect: the construct is not one object/,
+    ],
   ])('fails %s', (_, use, message) => {
     const chart = newChart('shop');
     const text = refusal(() => use(chart, new Redis(chart, 'redis')));

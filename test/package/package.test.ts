@@ -21,25 +21,36 @@ function run(cwd: string, program: string, ...args: string[]): string {
   }
 }
 
-const [packed] = JSON.parse(run(root, 'npm', 'pack', '--json', '--ignore-scripts', '--pack-destination', folder)) as [
-  { filename: string; files: { path: string }[]; unpackedSize: number },
-];
-const expected = synthesize('minimal', join('examples', 'minimal', 'main')).files.get('redis.k8s.yaml');
+const [packed] = JSON.parse(
+  run(root, 'npm', 'pack', '--json', '--ignore-scripts', '--pack-destination', folder),
+) as [{ filename: string; files: { path: string }[]; unpackedSize: number }];
+const expected = synthesize('minimal', join('examples', 'minimal', 'main')).files.get(
+  'redis.k8s.yaml',
+);
 
 beforeAll(() => {
   mkdirSync(app);
   const dependencies = { ...peerDependencies, [name]: `file:../${packed.filename}` };
-  writeFileSync(join(app, 'package.json'), JSON.stringify({ name: 'app', private: true, dependencies }));
+  writeFileSync(
+    join(app, 'package.json'),
+    JSON.stringify({ name: 'app', private: true, dependencies }),
+  );
   run(app, 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--ignore-scripts');
 }, 180_000);
 
 test('the tarball has every module, every file that pods get and the docs, and nothing else', () => {
   const sources = ['lib', 'cli', 'imports'].flatMap((from) =>
-    readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map((file) => `${from}/${file}`),
+    readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map(
+      (file) => `${from}/${file}`,
+    ),
   );
   const modules = sources
     .filter((file) => /(?<!\.d)\.ts$/.test(file))
-    .flatMap((file) => (file.startsWith('cli/') ? ['.js'] : ['.js', '.d.ts']).map((end) => file.replace(/\.ts$/, end)));
+    .flatMap((file) =>
+      (file.startsWith('cli/') ? ['.js'] : ['.js', '.d.ts']).map((end) =>
+        file.replace(/\.ts$/, end),
+      ),
+    );
   const files = sources.filter((file) => /\.(sh|conf|lua|json)$/.test(file));
   const pages = ['docs', 'examples'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, withFileTypes: true })
@@ -58,7 +69,9 @@ test('the tarball has every module, every file that pods get and the docs, and n
     '.jsii',
     '.jsii.gz',
   ];
-  expect(packed.files.map(({ path }) => path).sort()).toEqual([...modules, ...files, ...others].sort());
+  expect(packed.files.map(({ path }) => path).sort()).toEqual(
+    [...modules, ...files, ...others].sort(),
+  );
   expect(packed.unpackedSize).toBeLessThan(5_000_000);
 });
 
@@ -71,7 +84,14 @@ test('it brings no other package than its peers', () => {
 describe.each(['commonjs', 'module'])('a ten-line app of the type %s', (type) => {
   test('compiles, and writes the YAML that the repository writes', () => {
     const home = join(app, type);
-    const compilerOptions = { target: 'ES2022', lib: ['ES2022', 'DOM'], module: 'node16', strict: true, skipLibCheck: true, types: [] };
+    const compilerOptions = {
+      target: 'ES2022',
+      lib: ['ES2022', 'DOM'],
+      module: 'node16',
+      strict: true,
+      skipLibCheck: true,
+      types: [],
+    };
     const program = `
 import { App, Chart } from 'cdk8s';
 import { Redis } from 'cdk8s-redis-ha';
@@ -83,7 +103,10 @@ app.synth();
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), JSON.stringify({ type }));
     writeFileSync(join(home, 'main.ts'), program);
-    writeFileSync(join(home, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['main.ts'] }));
+    writeFileSync(
+      join(home, 'tsconfig.json'),
+      JSON.stringify({ compilerOptions, files: ['main.ts'] }),
+    );
     run(home, process.execPath, join(root, 'node_modules', 'typescript', 'bin', 'tsc'));
     run(home, process.execPath, 'main.js');
     expect(readFileSync(join(home, 'out', 'redis.k8s.yaml'), 'utf8')).toBe(expected);
@@ -94,5 +117,7 @@ test('its command writes the same YAML of a release file, and can end early', ()
   writeFileSync(join(app, 'release.yaml'), 'name: redis\n');
   const command = join(app, 'node_modules', '.bin', name);
   expect(run(app, command, 'synth', 'release.yaml')).toBe(expected);
-  expect(run(app, 'sh', '-c', `${command} synth release.yaml | head -n 1`)).toBe('apiVersion: v1\n');
+  expect(run(app, 'sh', '-c', `${command} synth release.yaml | head -n 1`)).toBe(
+    'apiVersion: v1\n',
+  );
 });

@@ -28,7 +28,9 @@ describe('additions of users', () => {
 
   it('can mount a volume of the release at another path', () => {
     const own = { name: 'data', mountPath: '/backup', subPath: 'backup' };
-    expect(render({ pod: { volumeMounts: [own] } }).container('redis').volumeMounts).toContainEqual(own);
+    expect(render({ pod: { volumeMounts: [own] } }).container('redis').volumeMounts).toContainEqual(
+      own,
+    );
   });
 
   it('has a security context unless it sets one', () => {
@@ -36,25 +38,45 @@ describe('additions of users', () => {
     const own = { readOnlyRootFilesystem: true };
     const rendered = render({
       pod: {
-        sidecars: [{ name: 'a', securityContext: undefined }, { name: 'b' }, { name: 'c', securityContext: own }],
+        sidecars: [
+          { name: 'a', securityContext: undefined },
+          { name: 'b' },
+          { name: 'c', securityContext: own },
+        ],
         initContainers: [{ name: 'prepare', securityContext: undefined }],
       },
     });
-    for (const name of ['prepare', 'a', 'b']) expect(rendered.container(name).securityContext).toEqual(restricted);
+    for (const name of ['prepare', 'a', 'b'])
+      expect(rendered.container(name).securityContext).toEqual(restricted);
     expect(rendered.container('c').securityContext).toEqual(own);
   });
 
   it.each<[string, RedisProps]>([
     [
       'one port by TCP and by UDP',
-      { pod: { sidecars: [{ name: 'a', ports: [{ containerPort: 8125, protocol: 'UDP' }, { containerPort: 8125 }] }] } },
+      {
+        pod: {
+          sidecars: [
+            {
+              name: 'a',
+              ports: [{ containerPort: 8125, protocol: 'UDP' }, { containerPort: 8125 }],
+            },
+          ],
+        },
+      },
     ],
-    ['the port of redis by UDP', { pod: { sidecars: [{ name: 'a', ports: [{ containerPort: 6379, protocol: 'UDP' }] }] } }],
+    [
+      'the port of redis by UDP',
+      { pod: { sidecars: [{ name: 'a', ports: [{ containerPort: 6379, protocol: 'UDP' }] }] } },
+    ],
     [
       'the port of redis in an init container, which ends before',
       { pod: { initContainers: [{ name: 'a', ports: [{ containerPort: 6379 }] }] } },
     ],
-    ['a volume without a source, which is an empty directory', { pod: { volumes: [{ name: 'a', configMap: undefined }] } }],
+    [
+      'a volume without a source, which is an empty directory',
+      { pod: { volumes: [{ name: 'a', configMap: undefined }] } },
+    ],
   ])('takes %s', (_, props) => {
     expect(() => render(props)).not.toThrow();
   });

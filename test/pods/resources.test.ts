@@ -2,7 +2,8 @@ import type { ContainerResources, ResourcesProps } from '../../lib';
 import { resolveResources } from '../../lib/pods';
 import { render } from '../support';
 
-const rendered = (resources: ResourcesProps, container: string) => render({ resources }).container(container).resources;
+const rendered = (resources: ResourcesProps, container: string) =>
+  render({ resources }).container(container).resources;
 
 describe('defaults', () => {
   it.each([
@@ -35,15 +36,20 @@ describe('every prop is rendered', () => {
     ephemeralStorageLimit: '2Gi',
   };
 
-  it.each(['redis', 'sentinel', 'exporter'] as (keyof Required<ResourcesProps>)[])('of %s', (container) => {
-    expect(rendered({ [container]: allProps }, container)).toEqual({
-      requests: { cpu: '333m', memory: '555Mi', 'ephemeral-storage': '1Gi' },
-      limits: { cpu: '3', memory: '777Mi', 'ephemeral-storage': '2Gi' },
-    });
-  });
+  it.each(['redis', 'sentinel', 'exporter'] as (keyof Required<ResourcesProps>)[])(
+    'of %s',
+    (container) => {
+      expect(rendered({ [container]: allProps }, container)).toEqual({
+        requests: { cpu: '333m', memory: '555Mi', 'ephemeral-storage': '1Gi' },
+        limits: { cpu: '3', memory: '777Mi', 'ephemeral-storage': '2Gi' },
+      });
+    },
+  );
 });
 
 it('passes the memory of the container redis to the configuration', () => {
   expect(resolveResources({})).toMatchObject({ memoryLimit: 2 ** 30 });
-  expect(resolveResources({ redis: { memoryLimit: '2Gi', cpuLimit: '1500m' } })).toMatchObject({ memoryLimit: 2 ** 31 });
+  expect(resolveResources({ redis: { memoryLimit: '2Gi', cpuLimit: '1500m' } })).toMatchObject({
+    memoryLimit: 2 ** 31,
+  });
 });

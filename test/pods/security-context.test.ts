@@ -4,8 +4,17 @@ const restricted = { allowPrivilegeEscalation: false, capabilities: { drop: ['AL
 
 describe('the security context', () => {
   it("of users' containers: the settings that Pod Security requires, unless a container has its own", () => {
-    const own = { readOnlyRootFilesystem: false, allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
-    const rendered = render({ pod: { initContainers: [{ name: 'c' }], sidecars: [{ name: 'a' }, { name: 'b', securityContext: own }] } });
+    const own = {
+      readOnlyRootFilesystem: false,
+      allowPrivilegeEscalation: false,
+      capabilities: { drop: ['ALL'] },
+    };
+    const rendered = render({
+      pod: {
+        initContainers: [{ name: 'c' }],
+        sidecars: [{ name: 'a' }, { name: 'b', securityContext: own }],
+      },
+    });
     expect(rendered.container('a').securityContext).toEqual(restricted);
     expect(rendered.container('b').securityContext).toEqual(own);
     expect(rendered.container('c').securityContext).toEqual(restricted);
@@ -18,7 +27,9 @@ describe('the security context', () => {
       runAsGroup: 5678,
       fsGroup: 5678,
     });
-    expect(render({ pod: { securityContext: { runAsUser: 1234 } } }).pod.securityContext).toMatchObject({
+    expect(
+      render({ pod: { securityContext: { runAsUser: 1234 } } }).pod.securityContext,
+    ).toMatchObject({
       runAsUser: 1234,
       runAsGroup: 1234,
       fsGroup: 1234,
@@ -26,7 +37,9 @@ describe('the security context', () => {
   });
 
   it('leaves all ids to the platform, and nothing else', () => {
-    const { securityContext } = render({ pod: { securityContext: { assignedByPlatform: true } } }).pod;
+    const { securityContext } = render({
+      pod: { securityContext: { assignedByPlatform: true } },
+    }).pod;
     expect(securityContext).toEqual({
       runAsNonRoot: true,
       fsGroupChangePolicy: 'OnRootMismatch',

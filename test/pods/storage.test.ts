@@ -1,11 +1,21 @@
-import { AccessMode, ClaimRetention, EmptyDirMedium, type EmptyDirProps, type PersistentVolumeClaimProps, Storage } from '../../lib';
+import {
+  AccessMode,
+  ClaimRetention,
+  EmptyDirMedium,
+  type EmptyDirProps,
+  type PersistentVolumeClaimProps,
+  Storage,
+} from '../../lib';
 import { render } from '../support';
 
-const dataVolume = (storage: Storage) => render({ storage }).pod.volumes.find((volume: { name: string }) => volume.name === 'data');
+const dataVolume = (storage: Storage) =>
+  render({ storage }).pod.volumes.find((volume: { name: string }) => volume.name === 'data');
 
 describe('a claim per member', () => {
   it('has no class with the empty name, which turns dynamic provisioning off', () => {
-    const { statefulSet } = render({ storage: Storage.persistentVolumeClaim({ size: '8Gi', storageClassName: '' }) });
+    const { statefulSet } = render({
+      storage: Storage.persistentVolumeClaim({ size: '8Gi', storageClassName: '' }),
+    });
     expect(statefulSet.volumeClaimTemplates[0].spec.storageClassName).toBe('');
   });
 
@@ -24,7 +34,10 @@ describe('a claim per member', () => {
       volumeMode: 'Filesystem',
       resources: { requests: { storage: '12Gi' } },
     });
-    expect(statefulSet.persistentVolumeClaimRetentionPolicy).toEqual({ whenDeleted: 'Delete', whenScaled: 'Delete' });
+    expect(statefulSet.persistentVolumeClaimRetentionPolicy).toEqual({
+      whenDeleted: 'Delete',
+      whenScaled: 'Delete',
+    });
   });
 });
 
@@ -39,10 +52,15 @@ describe('a volume in the pod', () => {
   it('renders every prop', () => {
     const allProps: Required<EmptyDirProps> = { sizeLimit: '500Mi', medium: EmptyDirMedium.MEMORY };
     const volume = render({ storage: Storage.emptyDir(allProps), maxmemory: '100Mi' }).pod.volumes;
-    expect(volume).toContainEqual({ name: 'data', emptyDir: { medium: 'Memory', sizeLimit: '500Mi' } });
-    expect(dataVolume(Storage.emptyDir({ sizeLimit: '9Gi', medium: EmptyDirMedium.DISK }))).toEqual({
+    expect(volume).toContainEqual({
       name: 'data',
-      emptyDir: { sizeLimit: '9Gi' },
+      emptyDir: { medium: 'Memory', sizeLimit: '500Mi' },
     });
+    expect(dataVolume(Storage.emptyDir({ sizeLimit: '9Gi', medium: EmptyDirMedium.DISK }))).toEqual(
+      {
+        name: 'data',
+        emptyDir: { sizeLimit: '9Gi' },
+      },
+    );
   });
 });

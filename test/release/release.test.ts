@@ -33,17 +33,23 @@ describe('derived values', () => {
     expect(facts({ members })).toMatchObject({ members, failover: { quorum, minReplicasToWrite } });
   });
 
-  it.each([3, 5, 7, 9])('of %d members, a master and the replicas that it needs are always a majority', (members) => {
-    const { minReplicasToWrite, quorum } = facts({ members }).failover;
-    expect(1 + minReplicasToWrite).toBe(quorum);
-  });
+  it.each([3, 5, 7, 9])(
+    'of %d members, a master and the replicas that it needs are always a majority',
+    (members) => {
+      const { minReplicasToWrite, quorum } = facts({ members }).failover;
+      expect(1 + minReplicasToWrite).toBe(quorum);
+    },
+  );
 
   it.each([
     [4999, 3],
     [5000, 4],
     [10_000, 9],
   ])('for down-after %d: a lag of %d, always below it', (downAfterMilliseconds, lag) => {
-    expect(facts({ failover: { downAfter: `${downAfterMilliseconds}ms` } }).failover.minReplicasMaxLagSeconds).toBe(lag);
+    expect(
+      facts({ failover: { downAfter: `${downAfterMilliseconds}ms` } }).failover
+        .minReplicasMaxLagSeconds,
+    ).toBe(lag);
     expect(lag * 1000).toBeLessThan(downAfterMilliseconds);
   });
 
@@ -52,27 +58,38 @@ describe('derived values', () => {
   });
 
   it('names, from the name or else the id', () => {
-    expect(new Release('cache', undefined, {}).memberNames).toEqual(['cache-0', 'cache-1', 'cache-2']);
-    const named = new Release('Any Id', undefined, { name: 'sessions', members: 1 });
-    expect([named.memberNames, named.configMapName, named.headlessServiceName, named.metricsServiceName]).toEqual([
-      ['sessions-0'],
-      'sessions-config',
-      'sessions-headless',
-      'sessions-metrics',
+    expect(new Release('cache', undefined, {}).memberNames).toEqual([
+      'cache-0',
+      'cache-1',
+      'cache-2',
     ]);
+    const named = new Release('Any Id', undefined, { name: 'sessions', members: 1 });
+    expect([
+      named.memberNames,
+      named.configMapName,
+      named.headlessServiceName,
+      named.metricsServiceName,
+    ]).toEqual([['sessions-0'], 'sessions-config', 'sessions-headless', 'sessions-metrics']);
     expect(named.masterName).toBe('sessions');
   });
 
   it('labels: selectors never have the version', () => {
     const release = facts({ engine: Engine.valkey('8.1'), labels: { team: 'shop' } });
-    expect(release.labels).toEqual({ ...release.selectorLabels, 'app.kubernetes.io/version': '8.1', team: 'shop' });
+    expect(release.labels).toEqual({
+      ...release.selectorLabels,
+      'app.kubernetes.io/version': '8.1',
+      team: 'shop',
+    });
     expect(facts({ engine: Engine.redis('7.0') }).selectorLabels).toEqual(release.selectorLabels);
     expect(Object.keys(release.selectorLabels)).not.toContain('team');
   });
 
   it('metadata, without empty annotations', () => {
     expect(facts().metadata('x').annotations).toBeUndefined();
-    expect(facts({ annotations: { note: 'a b' } }).metadata('x')).toMatchObject({ name: 'x', annotations: { note: 'a b' } });
+    expect(facts({ annotations: { note: 'a b' } }).metadata('x')).toMatchObject({
+      name: 'x',
+      annotations: { note: 'a b' },
+    });
   });
 });
 
@@ -91,13 +108,16 @@ describe('explicit values replace derived ones', () => {
 
 describe('allowMinorityWrites', () => {
   it('gets the same defaults', () => {
-    expect(facts({ members: 5, failover: { allowMinorityWrites: true } })).toEqual(facts({ members: 5 }));
+    expect(facts({ members: 5, failover: { allowMinorityWrites: true } })).toEqual(
+      facts({ members: 5 }),
+    );
   });
 
   it.each([0, 1, 4])('may ask for %d replicas of five members', (minReplicasToWrite) => {
-    expect(facts({ members: 5, failover: { allowMinorityWrites: true, minReplicasToWrite } }).failover.minReplicasToWrite).toBe(
-      minReplicasToWrite,
-    );
+    expect(
+      facts({ members: 5, failover: { allowMinorityWrites: true, minReplicasToWrite } }).failover
+        .minReplicasToWrite,
+    ).toBe(minReplicasToWrite);
   });
 });
 
@@ -114,7 +134,11 @@ describe('images', () => {
   });
 
   it('of another registry, and of the user, stay unchanged', () => {
-    const engine = Engine.of({ image: 'registry.example.com/redis:8.0', family: 'redis', version: '8.6' });
+    const engine = Engine.of({
+      image: 'registry.example.com/redis:8.0',
+      family: 'redis',
+      version: '8.6',
+    });
     const sidecars = [{ name: 'helper', image: 'busybox:1.36' }];
     const rendered = render({ imageRegistry: 'mirror.example.com', engine, pod: { sidecars } });
     expect(rendered.container('redis').image).toBe('registry.example.com/redis:8.0');

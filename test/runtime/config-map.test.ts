@@ -16,15 +16,18 @@ const named = (props: RedisProps = {}) => nameIn(render(props));
 it('is immutable, and has the same name for the same files', () => {
   expect(named()).toMatch(/^redis-config-[0-9a-f]{8}$/);
   expect(named()).toBe(named());
-  expect(named({ labels: { team: 'shop' }, resources: { redis: { cpuRequest: '200m' } } })).toBe(named());
+  expect(named({ labels: { team: 'shop' }, resources: { redis: { cpuRequest: '200m' } } })).toBe(
+    named(),
+  );
 });
 
-it.each<RedisProps>([{ maxmemory: '100Mi' }, { redisConfig: { 'slowlog-max-len': 5 } }, { sentinelConfig: { loglevel: 'verbose' } }])(
-  'has another name with another file, so that the pods are replaced: %j',
-  (props) => {
-    expect(named(props)).not.toBe(named());
-  },
-);
+it.each<RedisProps>([
+  { maxmemory: '100Mi' },
+  { redisConfig: { 'slowlog-max-len': 5 } },
+  { sentinelConfig: { loglevel: 'verbose' } },
+])('has another name with another file, so that the pods are replaced: %j', (props) => {
+  expect(named(props)).not.toBe(named());
+});
 
 it('has another name after a JSON patch, too', () => {
   const { redis } = render();

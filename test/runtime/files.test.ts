@@ -13,7 +13,9 @@ it('are readable in YAML: whole lines, without carriage returns and blanks at th
 
 it('have no placeholder that no script replaces', () => {
   const { files } = render({ auth: Auth.acl(), follow: Source.redis({ host: 'old' }) });
-  const found = Object.keys(files).flatMap((name) => (name.endsWith('.sh') ? [] : [...files[name].matchAll(/@[A-Z_]+@|\{\{.*?\}\}/g)]));
+  const found = Object.keys(files).flatMap((name) =>
+    name.endsWith('.sh') ? [] : [...files[name].matchAll(/@[A-Z_]+@|\{\{.*?\}\}/g)],
+  );
   expect([...new Set(found.map(String))].sort()).toEqual(['@DOWN_AFTER@', '@MASTER@', '@SELF@']);
 });
 
@@ -23,12 +25,22 @@ it('have every directive once', () => {
 });
 
 it('follow the facts of the release', () => {
-  expect(redis()).toEqual(expect.arrayContaining(['maxmemory 535mb', 'min-replicas-to-write 1', 'min-replicas-max-lag 3']));
+  expect(redis()).toEqual(
+    expect.arrayContaining([
+      'maxmemory 535mb',
+      'min-replicas-to-write 1',
+      'min-replicas-max-lag 3',
+    ]),
+  );
   expect(redis({ maxmemory: '100M', maxmemoryPolicy: 'allkeys-lru' })).toEqual(
     expect.arrayContaining(['maxmemory 100000000', 'maxmemory-policy allkeys-lru']),
   );
-  expect(redis({ members: 1 }).join('\n')).not.toMatch(/^(min-replicas|repl-backlog|client-output)/m);
-  expect(sentinel({ members: 5, masterName: 'orders', failover: { timeout: '9s', quorum: 4 } })).toEqual(
+  expect(redis({ members: 1 }).join('\n')).not.toMatch(
+    /^(min-replicas|repl-backlog|client-output)/m,
+  );
+  expect(
+    sentinel({ members: 5, masterName: 'orders', failover: { timeout: '9s', quorum: 4 } }),
+  ).toEqual(
     expect.arrayContaining([
       'sentinel monitor orders @MASTER@ 6379 4',
       'sentinel failover-timeout orders 9000',
@@ -47,16 +59,35 @@ it.each([
 });
 
 it('take the directives of the user, also under an old spelling', () => {
-  const lines = redis({ redisConfig: { 'repl-ping-slave-period': '3', 'client-output-buffer-limit slave': '300mb 100mb 30' } });
-  expect(lines).toEqual(expect.arrayContaining(['repl-ping-replica-period 3', 'client-output-buffer-limit slave 300mb 100mb 30']));
+  const lines = redis({
+    redisConfig: {
+      'repl-ping-slave-period': '3',
+      'client-output-buffer-limit slave': '300mb 100mb 30',
+    },
+  });
+  expect(lines).toEqual(
+    expect.arrayContaining([
+      'repl-ping-replica-period 3',
+      'client-output-buffer-limit slave 300mb 100mb 30',
+    ]),
+  );
   expect(lines).toHaveLength(redis().length);
-  expect(sentinel({ sentinelConfig: { 'sentinel master-reboot-down-after-period': 1000, loglevel: 'verbose' } })).toEqual(
-    expect.arrayContaining(['sentinel master-reboot-down-after-period redis 1000', 'loglevel verbose']),
+  expect(
+    sentinel({
+      sentinelConfig: { 'sentinel master-reboot-down-after-period': 1000, loglevel: 'verbose' },
+    }),
+  ).toEqual(
+    expect.arrayContaining([
+      'sentinel master-reboot-down-after-period redis 1000',
+      'loglevel verbose',
+    ]),
   );
 });
 
 it('tell the scripts which data files the release has', () => {
   expect(render().files['release.env']).toMatch(/^DATA_FILES=appendonlydir$/m);
   const storage = Storage.persistentVolumeClaim({ size: '8Gi' });
-  expect(render({ storage, redisConfig: { appendonly: false, save: '60 1' } }).files['release.env']).toMatch(/^DATA_FILES=dump.rdb$/m);
+  expect(
+    render({ storage, redisConfig: { appendonly: false, save: '60 1' } }).files['release.env'],
+  ).toMatch(/^DATA_FILES=dump.rdb$/m);
 });

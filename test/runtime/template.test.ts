@@ -12,16 +12,22 @@ save ""
 `;
 
 it('fills in values, and leaves what only the pod knows', () => {
-  expect(fillTemplate(template, { port: 6379, backlog: '1mb' })).toBe(template.replace('{{port}}', '6379').replace('{{backlog}}', '1mb'));
+  expect(fillTemplate(template, { port: 6379, backlog: '1mb' })).toBe(
+    template.replace('{{port}}', '6379').replace('{{backlog}}', '1mb'),
+  );
 });
 
 it('leaves out lines without a value, and comments without a line', () => {
-  expect(fillTemplate(template, { port: 6379 })).toBe('# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave ""\n');
+  expect(fillTemplate(template, { port: 6379 })).toBe(
+    '# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave ""\n',
+  );
   expect(fillTemplate(template, {})).toBe('# One comment.\nreplicaof @MASTER@ 6379\n\nsave ""\n');
 });
 
 it('leaves out directives that the server does not know', () => {
-  expect(fillTemplate(template, { port: 6379, backlog: 1 }, { knows: (name) => name !== 'backlog' })).not.toContain('replicas.');
+  expect(
+    fillTemplate(template, { port: 6379, backlog: 1 }, { knows: (name) => name !== 'backlog' }),
+  ).not.toContain('replicas.');
 });
 
 it('puts the directives of the user in place of its own, and the others at the end', () => {

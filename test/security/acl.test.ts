@@ -3,9 +3,16 @@ import { AclAccess, type AclProps, type AclUserProps, Auth, Engine } from '../..
 import { refusal, render } from '../support';
 
 /** The rights of a user in `users.acl`. */
-function rights(server: 'redis' | 'sentinel', user: string, props?: AclProps, engine?: Engine): string | undefined {
+function rights(
+  server: 'redis' | 'sentinel',
+  user: string,
+  props?: AclProps,
+  engine?: Engine,
+): string | undefined {
   const lines = render({ auth: Auth.acl(props), engine, proxy: {} }).files['users.acl'].split('\n');
-  const found = lines.map((line) => line.split(/ +/)).find(([one, name]) => one === server && name === user);
+  const found = lines
+    .map((line) => line.split(/ +/))
+    .find(([one, name]) => one === server && name === user);
   return found?.slice(2).join(' ');
 }
 
@@ -15,16 +22,22 @@ const shop = (props: Omit<AclUserProps, 'name'>, server: 'redis' | 'sentinel' = 
 describe('the release itself', () => {
   it('is the user default, with a password that no application has', () => {
     expect(rights('redis', 'default')).toBe('~* &* +@all');
-    expect(render({ auth: Auth.acl() }).redis.connection.passwordSecret).toEqual({ name: 'redis', key: 'redis-password' });
+    expect(render({ auth: Auth.acl() }).redis.connection.passwordSecret).toEqual({
+      name: 'redis',
+      key: 'redis-password',
+    });
   });
 
   it('lets exporter and proxy see no key, and no password by CONFIG', () => {
-    for (const user of ['exporter', 'proxy']) expect(rights('redis', user)).not.toMatch(/[~%]|@|config/);
+    for (const user of ['exporter', 'proxy'])
+      expect(rights('redis', user)).not.toMatch(/[~%]|@|config/);
   });
 
   it('has a file for each password, and an optional one for the second', () => {
     const users = [{ name: 'shop' }, { name: 'reports', secret: 'others', key: 'R' }];
-    const { volumes } = render({ auth: Auth.acl({ secret: 'mine', internalKey: 'own', users }) }).pod;
+    const { volumes } = render({
+      auth: Auth.acl({ secret: 'mine', internalKey: 'own', users }),
+    }).pod;
     const { sources } = volumes.find(({ name }: { name: string }) => name === 'auth').projected;
     const own = { own: 'default', 'exporter-password': 'exporter', 'shop-password': 'shop' };
     const items = (files: Record<string, string>, key = '', path = '') =>
@@ -33,7 +46,13 @@ describe('the release itself', () => {
       { secret: { name: 'mine', items: items(own) } },
       { secret: { name: 'others', items: items({ R: 'reports' }) } },
       { secret: { name: 'mine', items: items(own, '-other', '.other'), optional: true } },
-      { secret: { name: 'others', items: items({ R: 'reports' }, '-other', '.other'), optional: true } },
+      {
+        secret: {
+          name: 'others',
+          items: items({ R: 'reports' }, '-other', '.other'),
+          optional: true,
+        },
+      },
     ]);
   });
 });
@@ -46,17 +65,20 @@ describe('an application', () => {
   });
 
   it('reaches its keys and channels', () => {
-    expect(shop({ keys: ['shop:*', 'cart:*'], readableKeys: ['prices:*'], channels: ['shop:*'] })).toMatch(
-      /^~shop:\* ~cart:\* %R~prices:\* &shop:\* \+@all /,
-    );
+    expect(
+      shop({ keys: ['shop:*', 'cart:*'], readableKeys: ['prices:*'], channels: ['shop:*'] }),
+    ).toMatch(/^~shop:\* ~cart:\* %R~prices:\* &shop:\* \+@all /);
     expect(shop({ readableKeys: ['prices:*'] })).toMatch(/^%R~prices:\* \+@all /);
-    expect(shop({ keys: ['*'], channels: ['*'] })).toMatch(/^~\* &\[\^_\]\* &_\[\^_\]\* &__\[\^s\]\* \+@all /);
+    expect(shop({ keys: ['*'], channels: ['*'] })).toMatch(
+      /^~\* &\[\^_\]\* &_\[\^_\]\* &__\[\^s\]\* \+@all /,
+    );
   });
 
   it('changes no shared code unless it writes all keys, or its commands are listed', () => {
     const codes =
       / -@dangerous \+client\|list \+sort \+sort_ro -function\|load -function\|delete -function\|flush -function\|restore -script\|flush \+ping /;
-    for (const limited of [{ keys: ['shop:*'] }, { keys: [] }, { readableKeys: ['*'] }]) expect(shop(limited)).toMatch(codes);
+    for (const limited of [{ keys: ['shop:*'] }, { keys: [] }, { readableKeys: ['*'] }])
+      expect(shop(limited)).toMatch(codes);
     for (const all of [{ keys: ['*'] }, { keys: ['shop:*', '**'] }])
       expect(shop(all)).toMatch(/ -@dangerous \+client\|list \+sort \+sort_ro \+flushdb \+ping /);
     const access = AclAccess.commands(['+function', '+script|flush']);
@@ -64,11 +86,17 @@ describe('an application', () => {
   });
 
   it('may only read, send certain commands, do everything, or ask only Sentinel', () => {
-    expect(shop({ access: AclAccess.readOnly(), keys: ['*'] })).toMatch(/^%R~\* -@all \+@read .*-@dangerous \+ping /);
-    expect(shop({ access: AclAccess.commands(['+get', '+@hash', '-hgetall']) })).toMatch(/^-@all \+get \+@hash -hgetall \+ping /);
+    expect(shop({ access: AclAccess.readOnly(), keys: ['*'] })).toMatch(
+      /^%R~\* -@all \+@read .*-@dangerous \+ping /,
+    );
+    expect(shop({ access: AclAccess.commands(['+get', '+@hash', '-hgetall']) })).toMatch(
+      /^-@all \+get \+@hash -hgetall \+ping /,
+    );
     expect(shop({ access: AclAccess.everything() })).toMatch(/^~\* &\* \+@all /);
     expect(shop({ access: AclAccess.sentinelOnly() })).toBeUndefined();
-    expect(shop({ access: AclAccess.sentinelOnly() }, 'sentinel')).toMatch(/^&\* \+ping .*\+sentinel\|get-master-addr-by-name/);
+    expect(shop({ access: AclAccess.sentinelOnly() }, 'sentinel')).toMatch(
+      /^&\* \+ping .*\+sentinel\|get-master-addr-by-name/,
+    );
   });
 
   it('may send CLIENT SETINFO where the server knows it', () => {
@@ -81,11 +109,16 @@ describe('an application', () => {
 test('a user without keys reads and writes nothing, and a warning says so', () => {
   const warn = jest.spyOn(console, 'warn').mockImplementationOnce(() => undefined);
   expect(shop({})).toMatch(/^\+@all /);
-  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/^\[WARNING\] redis: the user shop has no keys, .* write keys: \['\*'\]$/));
+  expect(warn).toHaveBeenCalledWith(
+    expect.stringMatching(
+      /^\[WARNING\] redis: the user shop has no keys, .* write keys: \['\*'\]$/,
+    ),
+  );
 });
 
 describe('the channel that sentinels trust', () => {
-  const channels = (pattern: string) => Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] });
+  const channels = (pattern: string) =>
+    Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] });
 
   it('is out of reach by any pattern', () => {
     fc.assert(
@@ -114,7 +147,9 @@ describe('the channel that sentinels trust', () => {
     '[z-_]_sentinel__:hello',
     '\\__sentinel__:hell?',
   ])('fails for %p, which is one way to write it', (pattern) => {
-    expect(refusal(() => channels(pattern))).toMatch(/^auth.users\[0\].channels\[0\]: the pattern matches/);
+    expect(refusal(() => channels(pattern))).toMatch(
+      /^auth.users\[0\].channels\[0\]: the pattern matches/,
+    );
   });
 });
 
@@ -122,10 +157,14 @@ describe('the channel that sentinels trust', () => {
 function stringMatch(pattern: string, text: string): boolean {
   if (pattern === '') return text === '';
   const [first] = pattern;
-  if (first === '*') return stringMatch(pattern.slice(1), text) || (text !== '' && stringMatch(pattern, text.slice(1)));
+  if (first === '*')
+    return (
+      stringMatch(pattern.slice(1), text) || (text !== '' && stringMatch(pattern, text.slice(1)))
+    );
   if (text === '') return false;
   if (first === '?') return stringMatch(pattern.slice(1), text.slice(1));
-  if (first === '\\' && pattern.length > 1) return pattern[1] === text[0] && stringMatch(pattern.slice(2), text.slice(1));
+  if (first === '\\' && pattern.length > 1)
+    return pattern[1] === text[0] && stringMatch(pattern.slice(2), text.slice(1));
   if (first !== '[') return first === text[0] && stringMatch(pattern.slice(1), text.slice(1));
   let rest = pattern.slice(1);
   const not = rest.startsWith('^');

@@ -6,7 +6,11 @@ const volume = (pod: Json) => pod.volumes.find(({ name }: { name: string }) => n
 describe('certificates from a Secret', () => {
   it('are files with fixed names in every container that connects or listens', () => {
     const { pod, container } = render({
-      tls: Tls.fromSecret('certificates', { certificateKey: 'crt', privateKeyKey: 'key', authorityKey: 'ca' }),
+      tls: Tls.fromSecret('certificates', {
+        certificateKey: 'crt',
+        privateKeyKey: 'key',
+        authorityKey: 'ca',
+      }),
     });
     expect(volume(pod)).toEqual({
       name: 'tls',
@@ -32,7 +36,12 @@ describe('certificates from a Secret', () => {
       ['sentinel.conf', 26379],
     ] as const) {
       expect(rendered.directives(file)).toEqual(
-        expect.arrayContaining(['port 0', `tls-port ${port}`, 'tls-replication yes', 'tls-auth-clients no']),
+        expect.arrayContaining([
+          'port 0',
+          `tls-port ${port}`,
+          'tls-replication yes',
+          'tls-auth-clients no',
+        ]),
       );
     }
     expect(rendered.files['release.env']).toContain("CLI_OPTIONS='--tls --cacert /run/tls/ca.crt'");
@@ -44,19 +53,30 @@ describe('certificates from a Secret', () => {
     [ClientAuthentication.REQUIRED, 'yes'],
   ])('ask clients for a certificate: %s', (clientAuthentication, word) => {
     const rendered = render({ tls: Tls.fromSecret('certificates', { clientAuthentication }) });
-    for (const file of ['redis.conf', 'sentinel.conf']) expect(rendered.directives(file)).toContain(`tls-auth-clients ${word}`);
+    for (const file of ['redis.conf', 'sentinel.conf'])
+      expect(rendered.directives(file)).toContain(`tls-auth-clients ${word}`);
   });
 
   it('are used for the metrics too', () => {
-    const rendered = render({ tls: Tls.fromSecret('certificates'), metrics: { serviceMonitor: {} } }, 'redis', 'shop');
+    const rendered = render(
+      { tls: Tls.fromSecret('certificates'), metrics: { serviceMonitor: {} } },
+      'redis',
+      'shop',
+    );
     const exporter = rendered.container('exporter');
     expect(exporter.env).toContainEqual({ name: 'REDIS_ADDR', value: 'rediss://127.0.0.1:6379' });
-    expect(exporter.env).toContainEqual({ name: 'REDIS_EXPORTER_TLS_SERVER_CERT_FILE', value: '/run/tls/tls.crt' });
+    expect(exporter.env).toContainEqual({
+      name: 'REDIS_EXPORTER_TLS_SERVER_CERT_FILE',
+      value: '/run/tls/tls.crt',
+    });
     expect(exporter.livenessProbe.httpGet.scheme).toBe('HTTPS');
     expect(rendered.object('Service', 'redis-metrics').spec.ports[0].appProtocol).toBe('https');
     expect(rendered.object('ServiceMonitor').spec.endpoints[0]).toMatchObject({
       scheme: 'https',
-      tlsConfig: { serverName: 'redis.shop.svc', ca: { secret: { name: 'certificates', key: 'ca.crt' } } },
+      tlsConfig: {
+        serverName: 'redis.shop.svc',
+        ca: { secret: { name: 'certificates', key: 'ca.crt' } },
+      },
     });
   });
 
@@ -71,28 +91,52 @@ describe('certificates from a Secret', () => {
 });
 
 describe('certificates by cert-manager', () => {
-  const certificate = (namespace?: string, props: Partial<Parameters<typeof Tls.certManager>[0]> = {}) =>
-    render({ tls: Tls.certManager({ issuerRef: { name: 'redis-ca' }, ...props }) }, 'redis', namespace).object('Certificate', 'redis-tls')
-      .spec;
+  const certificate = (
+    namespace?: string,
+    props: Partial<Parameters<typeof Tls.certManager>[0]> = {},
+  ) =>
+    render(
+      { tls: Tls.certManager({ issuerRef: { name: 'redis-ca' }, ...props }) },
+      'redis',
+      namespace,
+    ).object('Certificate', 'redis-tls').spec;
 
   it('have every name that clients use', () => {
     const { dnsNames, ipAddresses, secretName, usages, issuerRef, duration } = certificate('shop');
     const services = ['redis', 'redis-0', 'redis-1', 'redis-2', 'redis-headless', 'redis-metrics'];
     const pods = ['redis-0.redis-headless', 'redis-1.redis-headless', 'redis-2.redis-headless'];
     for (const service of [...services, ...pods]) {
-      for (const name of [service, `${service}.shop`, `${service}.shop.svc`, `${service}.shop.svc.cluster.local`])
+      for (const name of [
+        service,
+        `${service}.shop`,
+        `${service}.shop.svc`,
+        `${service}.shop.svc.cluster.local`,
+      ])
         expect(dnsNames).toContain(name);
     }
-    expect([dnsNames.at(-1), ipAddresses, secretName, duration]).toEqual(['localhost', ['127.0.0.1'], 'redis-tls', '2160h']);
+    expect([dnsNames.at(-1), ipAddresses, secretName, duration]).toEqual([
+      'localhost',
+      ['127.0.0.1'],
+      'redis-tls',
+      '2160h',
+    ]);
     expect(usages).toEqual(expect.arrayContaining(['server auth', 'client auth']));
     expect(issuerRef).toEqual({ name: 'redis-ca', kind: 'Issuer', group: 'cert-manager.io' });
   });
 
   it('cover every host name that `connection` returns, with and without a namespace', () => {
     for (const namespace of [undefined, 'shop']) {
-      const { connection } = render({ tls: Tls.certManager({ issuerRef: { name: 'ca' } }) }, 'redis', namespace).redis;
+      const { connection } = render(
+        { tls: Tls.certManager({ issuerRef: { name: 'ca' } }) },
+        'redis',
+        namespace,
+      ).redis;
       const { dnsNames } = certificate(namespace);
-      const hosts = [connection.address, connection.tlsServerName, ...connection.sentinels.map((at) => at.split(':')[0])];
+      const hosts = [
+        connection.address,
+        connection.tlsServerName,
+        ...connection.sentinels.map((at) => at.split(':')[0]),
+      ];
       for (const host of hosts) expect(dnsNames).toContain(host);
     }
   });
@@ -106,16 +150,27 @@ describe('certificates by cert-manager', () => {
       dnsNames: ['redis.example.com', '*.redis.example.com', 'redis'],
       ipAddresses: ['10.96.0.7', 'fd00::7'],
     });
-    expect(spec).toMatchObject({ duration: '48h', renewBefore: '12h', issuerRef: { kind: 'ClusterIssuer', group: 'issuers.example.com' } });
-    expect(spec.dnsNames).toEqual(expect.arrayContaining(['redis.shop.svc.example.internal', '*.redis.example.com']));
+    expect(spec).toMatchObject({
+      duration: '48h',
+      renewBefore: '12h',
+      issuerRef: { kind: 'ClusterIssuer', group: 'issuers.example.com' },
+    });
+    expect(spec.dnsNames).toEqual(
+      expect.arrayContaining(['redis.shop.svc.example.internal', '*.redis.example.com']),
+    );
     expect(spec.dnsNames.filter((name: string) => name === 'redis')).toHaveLength(1);
     expect(spec.ipAddresses).toEqual(['127.0.0.1', '10.96.0.7', 'fd00::7']);
   });
 
   it('are an object of the release, beside the others', () => {
-    const rendered = render({ tls: Tls.certManager({ issuerRef: { name: 'ca' } }), labels: { team: 'shop' } });
+    const rendered = render({
+      tls: Tls.certManager({ issuerRef: { name: 'ca' } }),
+      labels: { team: 'shop' },
+    });
     expect(rendered.redis.certificate?.name).toBe('redis-tls');
-    expect(rendered.object('Certificate', 'redis-tls').metadata.labels).toMatchObject({ team: 'shop' });
+    expect(rendered.object('Certificate', 'redis-tls').metadata.labels).toMatchObject({
+      team: 'shop',
+    });
     expect(volume(rendered.pod).secret.secretName).toBe('redis-tls');
   });
 });

@@ -29,17 +29,50 @@ export class Authority {
     this.folder = join(folder, name);
     mkdirSync(this.folder);
     this.key('ca.key');
-    this.certificate = this.openssl('req', '-x509', '-new', '-key', 'ca.key', '-days', '2', '-subj', `/CN=${name}`);
+    this.certificate = this.openssl(
+      'req',
+      '-x509',
+      '-new',
+      '-key',
+      'ca.key',
+      '-days',
+      '2',
+      '-subj',
+      `/CN=${name}`,
+    );
     writeFileSync(join(this.folder, 'ca.crt'), this.certificate);
   }
 
   sign({ name, serial, days = 1 }: CertificateProps): CertificateFiles {
-    const names = [`${isIP(name) ? 'IP' : 'DNS'}:${name}`, 'DNS:localhost', 'IP:127.0.0.1'].join(',');
-    writeFileSync(join(this.folder, 'extensions'), `subjectAltName=${names}\nextendedKeyUsage=serverAuth,clientAuth\n`);
+    const names = [`${isIP(name) ? 'IP' : 'DNS'}:${name}`, 'DNS:localhost', 'IP:127.0.0.1'].join(
+      ',',
+    );
+    writeFileSync(
+      join(this.folder, 'extensions'),
+      `subjectAltName=${names}\nextendedKeyUsage=serverAuth,clientAuth\n`,
+    );
     const key = this.key('tls.key');
-    writeFileSync(join(this.folder, 'request'), this.openssl('req', '-new', '-key', 'tls.key', '-subj', `/CN=${name}`));
-    const signing = ['-CA', 'ca.crt', '-CAkey', 'ca.key', '-set_serial', String(serial), '-days', String(days), '-extfile', 'extensions'];
-    return { 'tls.crt': this.openssl('x509', '-req', '-in', 'request', ...signing), 'tls.key': key, 'ca.crt': this.certificate };
+    writeFileSync(
+      join(this.folder, 'request'),
+      this.openssl('req', '-new', '-key', 'tls.key', '-subj', `/CN=${name}`),
+    );
+    const signing = [
+      '-CA',
+      'ca.crt',
+      '-CAkey',
+      'ca.key',
+      '-set_serial',
+      String(serial),
+      '-days',
+      String(days),
+      '-extfile',
+      'extensions',
+    ];
+    return {
+      'tls.crt': this.openssl('x509', '-req', '-in', 'request', ...signing),
+      'tls.key': key,
+      'ca.crt': this.certificate,
+    };
   }
 
   /** The TLS options of a client of the release, which has a certificate and verifies the name. */
@@ -55,6 +88,10 @@ export class Authority {
   }
 
   private openssl(...words: string[]): string {
-    return execFileSync('openssl', words, { cwd: this.folder, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+    return execFileSync('openssl', words, {
+      cwd: this.folder,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
   }
 }

@@ -16,9 +16,19 @@ export async function fill(client: Redis, hasFieldTimes: boolean): Promise<void>
   await client.sadd('numbers', 1, 2, 3);
   await client.hset('hash', ...many.flatMap((each) => [each, `${each} `]), everyByte, everyByte);
   if (hasFieldTimes) await client.call('HPEXPIREAT', 'hash', soon, 'FIELDS', 2, '7', everyByte);
-  await client.zadd('sorted', ...many.flatMap((each) => [Number(each) / 7, each]), '-inf', everyByte, 'inf', 'most', 1e300, 'large');
+  await client.zadd(
+    'sorted',
+    ...many.flatMap((each) => [Number(each) / 7, each]),
+    '-inf',
+    everyByte,
+    'inf',
+    'most',
+    1e300,
+    'large',
+  );
   await client.pexpireat('sorted', soon);
-  for (const id of many.slice(0, 300)) await client.xadd('stream', `${id}-1`, 'field', everyByte, 'field', '');
+  for (const id of many.slice(0, 300))
+    await client.xadd('stream', `${id}-1`, 'field', everyByte, 'field', '');
   await client.xgroup('CREATE', 'stream', 'workers', '0');
   await client.xreadgroup('GROUP', 'workers', 'ann', 'COUNT', 250, 'STREAMS', 'stream', '>');
   await client.xreadgroup('GROUP', 'workers', 'bob', 'COUNT', 3, 'STREAMS', 'stream', '>');
@@ -50,18 +60,29 @@ export async function picture(client: Redis): Promise<Record<string, unknown>> {
 }
 
 const text = (values: unknown): unknown =>
-  Buffer.isBuffer(values) ? values.toString('latin1') : Array.isArray(values) ? values.map(text) : values;
-const pairs = (values: Buffer[]) => values.flatMap((value, index) => (index % 2 ? [] : [`${text(value)} ${text(values[index + 1])}`]));
+  Buffer.isBuffer(values)
+    ? values.toString('latin1')
+    : Array.isArray(values)
+      ? values.map(text)
+      : values;
+const pairs = (values: Buffer[]) =>
+  values.flatMap((value, index) =>
+    index % 2 ? [] : [`${text(value)} ${text(values[index + 1])}`],
+  );
 
 const contents: Record<string, (client: Redis, key: Buffer) => Promise<unknown>> = {
   string: async (client, key) => text(await client.getBuffer(key)),
   list: async (client, key) => text(await client.lrangeBuffer(key, 0, -1)),
   set: async (client, key) => (text(await client.smembersBuffer(key)) as string[]).sort(),
   zset: async (client, key) =>
-    (await client.zrangeBuffer(key, 0, -1, 'WITHSCORES')).map((each, index) => (index % 2 ? Number(each) : text(each))),
+    (await client.zrangeBuffer(key, 0, -1, 'WITHSCORES')).map((each, index) =>
+      index % 2 ? Number(each) : text(each),
+    ),
   hash: async (client, key) => [
     pairs((await client.callBuffer('HGETALL', key)) as Buffer[]).sort(),
-    await client.call('HPEXPIRETIME', key, 'FIELDS', 3, '7', '8', everyByte).catch(() => [-1, -1, -1]),
+    await client
+      .call('HPEXPIRETIME', key, 'FIELDS', 3, '7', '8', everyByte)
+      .catch(() => [-1, -1, -1]),
   ],
   stream: async (client, key) => {
     const state = (await client.xinfo('STREAM', key)) as unknown[];
@@ -71,8 +92,8 @@ const contents: Record<string, (client: Redis, key: Buffer) => Promise<unknown>>
     ]);
     // A deleted entry may still be pending, and is not worth a copy.
     const pending = groups.map(async ([group]) =>
-      ((await client.xpending(key, group, '-', '+', 1000)) as unknown[][]).flatMap(([id, name, , times]) =>
-        id === '6-1' ? [] : [[id, name, times]],
+      ((await client.xpending(key, group, '-', '+', 1000)) as unknown[][]).flatMap(
+        ([id, name, , times]) => (id === '6-1' ? [] : [[id, name, times]]),
       ),
     );
     return [

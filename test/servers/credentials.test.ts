@@ -39,7 +39,9 @@ test('a password changes while clients write, by restarts alone', async () => {
 
 test('a renewed certificate is used without a restart of redis', async () => {
   const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
-  const certificate = (serial: number) => ({ ...authority.sign({ name: 'redis.shop.svc', serial }) });
+  const certificate = (serial: number) => ({
+    ...authority.sign({ name: 'redis.shop.svc', serial }),
+  });
   const props = {
     redis: { tls: Tls.fromSecret('redis-tls') },
     secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': certificate(1) },
@@ -47,10 +49,13 @@ test('a renewed certificate is used without a restart of redis', async () => {
   };
   const serial = (release: LocalRelease, port: number) =>
     new Promise<string>((resolve, reject) => {
-      const socket = connect({ host: release.network.address(1), port, ...props.client.tls }, () => {
-        resolve(socket.getPeerCertificate().serialNumber);
-        socket.destroy();
-      });
+      const socket = connect(
+        { host: release.network.address(1), port, ...props.client.tls },
+        () => {
+          resolve(socket.getPeerCertificate().serialNumber);
+          socket.destroy();
+        },
+      );
       socket.on('error', reject);
     });
   await withRelease('valkey-9.1', props, async (release) => {
@@ -75,7 +80,9 @@ test('a renewed certificate is used without a restart of redis', async () => {
 
 test('an authority changes its key while clients write, in the three steps of the docs', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'authority-'));
-  const [old, next] = ['old', 'next'].map((name) => ({ ...new Authority(folder, name).sign({ name: 'redis.shop.svc', serial: 1 }) }));
+  const [old, next] = ['old', 'next'].map((name) => ({
+    ...new Authority(folder, name).sign({ name: 'redis.shop.svc', serial: 1 }),
+  }));
   const both = old['ca.crt'] + next['ca.crt'];
   const tls = { ca: both, servername: 'redis.shop.svc' };
   const secrets = { redis: { 'redis-password': PASSWORD }, 'redis-tls': old };
@@ -94,7 +101,9 @@ test('an authority changes its key while clients write, in the three steps of th
       const report = await load.finish();
       process.stderr.write(`figure: ${describeReport('another authority', report)}\n`);
       expect(report.lost).toBe(0);
-      expect(await release.ask(0, (redis) => redis.ping(), { tls: { ...tls, ca: next['ca.crt'] } })).toBe('PONG');
+      expect(
+        await release.ask(0, (redis) => redis.ping(), { tls: { ...tls, ca: next['ca.crt'] } }),
+      ).toBe('PONG');
     },
   );
 }, 240_000);

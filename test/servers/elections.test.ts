@@ -26,7 +26,10 @@ test('a master that stops while no replica has all data loses nothing', async ()
   await withRelease('redis-8.6', {}, async (release) => {
     const master = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
-    await release.pod(master).container('redis').exec(script("for i = 1, 80000 do redis.call('SET', 'key' .. i, i) end"));
+    await release
+      .pod(master)
+      .container('redis')
+      .exec(script("for i = 1, 80000 do redis.call('SET', 'key' .. i, i) end"));
     await release.settled();
     await copySlowly(release, master);
     // Both replicas lose their connection before they get these writes, which are more than the master keeps for them.
@@ -51,7 +54,11 @@ test('a master that stops is not replaced by a replica that has lost its connect
     const master = await release.settled();
     const [behind, inSync] = [(master + 1) % 3, (master + 2) % 3];
     await release.ask(behind, (redis) =>
-      redis.multi().config('SET', 'masterauth', 'wrong').call('CLIENT', 'KILL', 'TYPE', 'master').exec(),
+      redis
+        .multi()
+        .config('SET', 'masterauth', 'wrong')
+        .call('CLIENT', 'KILL', 'TYPE', 'master')
+        .exec(),
     );
     // As while it writes its first copy to the disk
     await release.pod(inSync).container('redis').exec(['touch', '/run/redis/fixed-priority']);
@@ -60,7 +67,9 @@ test('a master that stops is not replaced by a replica that has lost its connect
     await release.restart(master);
     await release.ask(behind, (redis) => redis.config('SET', 'masterauth', PASSWORD));
     await release.pod(inSync).container('redis').exec(['rm', '/run/redis/fixed-priority']);
-    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe('hello');
+    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
+      'hello',
+    );
   });
 }, 120_000);
 
@@ -85,7 +94,8 @@ test('the sentinels agree on the new master, if the old one wakes up and probes 
   await withRelease('valkey-9.1', {}, async (release) => {
     const old = await release.settled();
     const redis = release.pod(old).container('redis');
-    const leads = async (ordinal: number) => String(await release.askSentinel(ordinal, 'MASTER', 'redis')).includes('reconf_slaves');
+    const leads = async (ordinal: number) =>
+      String(await release.askSentinel(ordinal, 'MASTER', 'redis')).includes('reconf_slaves');
     redis.signal('STOP');
     const leader = await until('the promotion', 30, async () => {
       const ordinal = (await Promise.all([0, 1, 2].map(leads))).indexOf(true);
@@ -100,19 +110,29 @@ test('a master that comes back from a cut does not win with its old data', async
   await withRelease('redis-8.6', {}, async (release) => {
     const old = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
-    await release.pod(old).container('redis').exec(script("for i = 1, 40000 do redis.call('SET', 'key' .. i, i) end"));
+    await release
+      .pod(old)
+      .container('redis')
+      .exec(script("for i = 1, 40000 do redis.call('SET', 'key' .. i, i) end"));
     await release.settled();
     for (const other of [0, 1, 2, 253]) if (other !== old) release.network.cut(old, [other]);
     // Its offset is the highest from now on.
-    await release.pod(old).container('redis').exec(script("for i = 1, 200 do redis.call('SET', 'cut off', string.rep('x', 100000)) end"));
+    await release
+      .pod(old)
+      .container('redis')
+      .exec(script("for i = 1, 200 do redis.call('SET', 'cut off', string.rep('x', 100000)) end"));
     const others = [0, 1, 2].filter((ordinal) => ordinal !== old);
-    const master = await until('another master', 20, async () => (await release.masters()).find((ordinal) => others.includes(ordinal)));
+    const master = await until('another master', 20, async () =>
+      (await release.masters()).find((ordinal) => others.includes(ordinal)),
+    );
     await copySlowly(release, master);
     const load = await release.load();
     await load.steady();
     release.network.heal();
     await until('the old master copies the new one', 30, async () =>
-      (await release.ask(old, (redis) => redis.info('replication'))).includes('master_sync_in_progress:1'),
+      (await release.ask(old, (redis) => redis.info('replication'))).includes(
+        'master_sync_in_progress:1',
+      ),
     );
     release.pod(master).container('redis').signal('KILL');
     await load.steady({ deadlineMilliseconds: 90_000 });

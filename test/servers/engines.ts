@@ -20,7 +20,11 @@ export function installedEngine(name: string): InstalledEngine | undefined {
   const programs = namedFolders().get(name) ?? folderInPath(name);
   if (programs === undefined) return undefined;
   const [family, version] = split(name);
-  return { name, programs, engine: family === 'valkey' ? Engine.valkey(version) : Engine.redis(version) };
+  return {
+    name,
+    programs,
+    engine: family === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
+  };
 }
 
 function split(name: string): [string, string] {
@@ -29,12 +33,16 @@ function split(name: string): [string, string] {
 }
 
 function namedFolders(): Map<string, string> {
-  const entries = (process.env.TEST_ENGINES ?? '').split(',').filter((entry) => entry.trim() !== '');
+  const entries = (process.env.TEST_ENGINES ?? '')
+    .split(',')
+    .filter((entry) => entry.trim() !== '');
   return new Map(
     entries.map((entry) => {
       const [name, folder] = entry.split('=').map((part) => part.trim());
       if (!/^(redis|valkey)-\d+\.\d+$/.test(name) || folder === undefined) {
-        throw new Error(`TEST_ENGINES: '${entry}' is not of the form redis-8.0=/folder or valkey-8.1=/folder`);
+        throw new Error(
+          `TEST_ENGINES: '${entry}' is not of the form redis-8.0=/folder or valkey-8.1=/folder`,
+        );
       }
       const program = join(folder, `${split(name)[0]}-server`);
       accessSync(program, constants.X_OK);

@@ -9,7 +9,10 @@ describe.each(['redis-8.6', 'valkey-9.1'])('%s', (engineName) => {
   let release: LocalRelease;
   beforeAll(async () => {
     const engine = installedEngine(engineName);
-    if (engine === undefined) throw new Error(`${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`);
+    if (engine === undefined)
+      throw new Error(
+        `${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`,
+      );
     release = new LocalRelease({ engine });
     release.start();
     await release.settled();
@@ -17,7 +20,10 @@ describe.each(['redis-8.6', 'valkey-9.1'])('%s', (engineName) => {
   afterAll(() => release?.close());
 
   /** Breaks something while clients write, and returns what they saw when all is well again. */
-  async function underLoad(name: string, fault: (master: number, load: Load) => Promise<void>): Promise<LoadReport> {
+  async function underLoad(
+    name: string,
+    fault: (master: number, load: Load) => Promise<void>,
+  ): Promise<LoadReport> {
     const master = await release.settled();
     const load = await release.load();
     try {
@@ -42,7 +48,9 @@ describe.each(['redis-8.6', 'valkey-9.1'])('%s', (engineName) => {
   }, 120_000);
 
   test('a crash of redis loses at most the write that each connection has under way', async () => {
-    const report = await underLoad('redis killed', async (master) => release.pod(master).container('redis').signal('KILL'));
+    const report = await underLoad('redis killed', async (master) =>
+      release.pod(master).container('redis').signal('KILL'),
+    );
     expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
     expect(report.longestStallMs).toBeLessThan(4000);
   }, 120_000);

@@ -26,12 +26,19 @@ export class SourceServers {
     const server = `${programs}/${name.split('-')[0]}-server`;
     const container = (kind: string, conf: string, option = '') => ({
       name: kind,
-      command: ['sh', '-c', `printf %s "$CONF" > /run/server.conf; exec ${server} /run/server.conf ${option}`],
-      env: [{ name: 'CONF', value: `requirepass ${password}\nprotected-mode no\ndir /run\n${conf}` }],
+      command: [
+        'sh',
+        '-c',
+        `printf %s "$CONF" > /run/server.conf; exec ${server} /run/server.conf ${option}`,
+      ],
+      env: [
+        { name: 'CONF', value: `requirepass ${password}\nprotected-mode no\ndir /run\n${conf}` },
+      ],
     });
     this.pods = this.hosts.map((host, index) => {
       const containers = [container('redis', redisConf(index === 0 ? undefined : master))];
-      if (withSentinels) containers.push(container('sentinel', sentinelConf(host, master), '--sentinel'));
+      if (withSentinels)
+        containers.push(container('sentinel', sentinelConf(host, master), '--sentinel'));
       return release.run(`source-${index}`, numbers[index], { containers, volumes: [] });
     });
   }

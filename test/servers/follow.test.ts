@@ -8,10 +8,16 @@ let release: LocalRelease;
 let servers: SourceServers;
 
 /** Starts servers, and a release that follows them. */
-async function start(engineOfRelease: string, engineOfSource: string, withSentinels: boolean, standby = false): Promise<void> {
+async function start(
+  engineOfRelease: string,
+  engineOfSource: string,
+  withSentinels: boolean,
+  standby = false,
+): Promise<void> {
   const [engine, other] = [engineOfRelease, engineOfSource].map((name) => {
     const found = installedEngine(name);
-    if (found === undefined) throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+    if (found === undefined)
+      throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
     return found;
   });
   release = new LocalRelease({ engine });
@@ -39,8 +45,13 @@ async function run(script: string): Promise<string> {
 
 /** All servers that say they are master: those of the source by address, members by number. */
 async function masters(): Promise<(string | number)[]> {
-  const roles = await Promise.all(servers.hosts.map((host) => release.askAt(host, 6379, (redis) => redis.role())));
-  return [...servers.hosts.filter((_, index) => roles[index][0] === 'master'), ...(await release.masters())];
+  const roles = await Promise.all(
+    servers.hosts.map((host) => release.askAt(host, 6379, (redis) => redis.role())),
+  );
+  return [
+    ...servers.hosts.filter((_, index) => roles[index][0] === 'master'),
+    ...(await release.masters()),
+  ];
 }
 
 /** All writes are there, on the replicas too, and clients waited for less than `seconds`. */
@@ -59,27 +70,41 @@ describe('redis 8.6 follows a master with three sentinels', () => {
 
   const sentinels = () => servers.hosts.map((host) => ({ host, port: 26379 }));
   /** Clients of a Service that leads to the sentinels of the source, and later to those of the release. */
-  const clients = () => release.load({ sentinels: [...sentinels(), ...release.connection.sentinels] });
+  const clients = () =>
+    release.load({ sentinels: [...sentinels(), ...release.connection.sentinels] });
   const askSentinel = async (host: string, ...question: string[]) =>
     String(await release.askAt(host, 26379, (sentinel) => sentinel.call('SENTINEL', question)));
   /** The three sentinels of a group, and no others, would replace a master that fails. */
   const canFailOver = (host: string) =>
-    until(`three sentinels at ${host}`, 10, async () => (await askSentinel(host, 'CKQUORUM', 'redis')).startsWith('OK 3 usable'));
+    until(`three sentinels at ${host}`, 10, async () =>
+      (await askSentinel(host, 'CKQUORUM', 'redis')).startsWith('OK 3 usable'),
+    );
 
   test('follows the next master too', async () => {
     const [first, second] = servers.hosts;
     // By default, sentinels look for new replicas every ten seconds.
     const lookEvery = (milliseconds: number) =>
-      Promise.all(servers.hosts.map((host) => askSentinel(host, 'DEBUG', 'info-period', String(milliseconds))));
+      Promise.all(
+        servers.hosts.map((host) =>
+          askSentinel(host, 'DEBUG', 'info-period', String(milliseconds)),
+        ),
+      );
     await lookEvery(500);
-    await until('five replicas', 10, async () => (await askSentinel(second, 'MASTER', 'redis')).includes('num-slaves,5'));
+    await until('five replicas', 10, async () =>
+      (await askSentinel(second, 'MASTER', 'redis')).includes('num-slaves,5'),
+    );
     await until('a failover', 10, () => askSentinel(second, 'FAILOVER', 'redis'));
-    const followed = () => Promise.all([0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.role())));
-    await until('another master', 20, async () => (await followed()).every(([, host, , state]) => host !== first && state === 'connected'));
+    const followed = () =>
+      Promise.all([0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.role())));
+    await until('another master', 20, async () =>
+      (await followed()).every(([, host, , state]) => host !== first && state === 'connected'),
+    );
     await lookEvery(10_000);
     // What Sentinel does some ten seconds later.
     const [, host, port] = (await followed())[0];
-    await release.askAt(first, 6379, (redis) => redis.call('REPLICAOF', String(host), Number(port)));
+    await release.askAt(first, 6379, (redis) =>
+      redis.call('REPLICAOF', String(host), Number(port)),
+    );
     expect(await masters()).toHaveLength(1);
   }, 30_000);
 
@@ -90,7 +115,8 @@ describe('redis 8.6 follows a master with three sentinels', () => {
     expect(await run('take-over.sh')).toContain('nothing has changed');
     release.pod(2).container('redis').signal('CONT');
     // The old master stops taking writes, and then cannot log in here.
-    const logInAs = (user: string) => release.askAt(String(master), 6379, (redis) => redis.config('SET', 'masteruser', user));
+    const logInAs = (user: string) =>
+      release.askAt(String(master), 6379, (redis) => redis.config('SET', 'masteruser', user));
     await logInAs('nobody');
     expect(await run('take-over.sh')).toContain('nothing has changed');
     await logInAs('');
@@ -133,7 +159,9 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
 
   /** A client of a Service whose pods change: after an error it tries the other address. */
   function connect(options: LoadOptions): Writer {
-    const writers = [servers.hosts[0], release.network.address(0)].map((host) => openPlainWriter({ host, port: 6379 }, options));
+    const writers = [servers.hosts[0], release.network.address(0)].map((host) =>
+      openPlainWriter({ host, port: 6379 }, options),
+    );
     const write = (key: string, value: string) =>
       writers[0].write(key, value).catch((error) => {
         writers.reverse();
@@ -173,21 +201,30 @@ describe('valkey 9.1 as a standby of another cluster', () => {
 
     // The sentinels there don't see the standby. Each looks for replicas every ten seconds, and can promote only those that it knows.
     for (const host of servers.hosts) {
-      const known = () => release.askAt(host, 26379, (redis) => redis.call('SENTINEL', 'MASTER', 'redis'));
-      await until(`two replicas at ${host}`, 15, async () => String(await known()).includes('num-slaves,2,num-other-sentinels,2,'));
+      const known = () =>
+        release.askAt(host, 26379, (redis) => redis.call('SENTINEL', 'MASTER', 'redis'));
+      await until(`two replicas at ${host}`, 15, async () =>
+        String(await known()).includes('num-slaves,2,num-other-sentinels,2,'),
+      );
     }
     await servers.crash(0);
     const rest = servers.hosts.slice(1);
-    const sizes = () => Promise.all(rest.map((host) => release.askAt(host, 6379, (redis) => redis.dbsize())));
+    const sizes = () =>
+      Promise.all(rest.map((host) => release.askAt(host, 6379, (redis) => redis.dbsize())));
     await load.steady({ deadlineMilliseconds: 20_000 });
     await load.stop();
     const keys = Math.max(...(await sizes()));
     await until('all members have all keys', 20, async () =>
-      (await Promise.all([0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.dbsize())))).every((size) => size === keys),
+      (
+        await Promise.all(
+          [0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.dbsize())),
+        )
+      ).every((size) => size === keys),
     );
     await servers.close();
     // As if the other side had another password than the standby
-    for (const ordinal of [0, 1, 2]) await release.ask(ordinal, (redis) => redis.config('SET', 'masterauth', 'another'));
+    for (const ordinal of [0, 1, 2])
+      await release.ask(ordinal, (redis) => redis.config('SET', 'masterauth', 'another'));
     await until('the promotion', 30, async () => (await run('promote.sh')).includes('is master'));
     const master = await release.settled();
     expect(await run('promote.sh')).toContain('nothing has changed'); // a second time

@@ -25,7 +25,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const authority = new Authority(folder);
 const tls = Tls.fromSecret('redis-tls', { acceptRemoteCodeExecution: true });
 const secrets = {
-  redis: { 'redis-password': `${PASSWORD}\n`, 'internal-password': PASSWORD, 'exporter-password': 'exporter' },
+  redis: {
+    'redis-password': `${PASSWORD}\n`,
+    'internal-password': PASSWORD,
+    'exporter-password': 'exporter',
+  },
   'redis-tls': { ...authority.sign({ name: 'redis', serial: 1 }) },
   old: { password: `${PASSWORD}\n`, 'ca.pem': authority.certificate },
 };
@@ -46,14 +50,24 @@ const cases: Case[] = [
     release: 'valkey-9.1',
     source: 'redis-8.6',
     sentinel: true,
-    props: { redis: { auth: Auth.acl(), tls }, client: { ...client, password: PASSWORD }, programs: busybox },
+    props: {
+      redis: { auth: Auth.acl(), tls },
+      client: { ...client, password: PASSWORD },
+      programs: busybox,
+    },
   },
-  { release: 'redis-8.0', source: 'redis-8.0', sourceTls: true, props: { redis: { auth: Auth.none(), tls }, client } },
+  {
+    release: 'redis-8.0',
+    source: 'redis-8.0',
+    sourceTls: true,
+    props: { redis: { auth: Auth.none(), tls }, client },
+  },
 ];
 
 function engine(name: string): InstalledEngine {
   const found = installedEngine(name);
-  if (found === undefined) throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+  if (found === undefined)
+    throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
   return found;
 }
 
@@ -63,17 +77,25 @@ const SOURCE = 100;
 function startSource(release: LocalRelease, { source, sourceTls }: Case): Pod {
   const container = (name: string, conf: string, option = '') => ({
     name,
-    command: ['sh', '-c', `printf %s "$CONF" > /run/conf; exec ${engine(source).programs}/redis-server /run/conf ${option}`],
+    command: [
+      'sh',
+      '-c',
+      `printf %s "$CONF" > /run/conf; exec ${engine(source).programs}/redis-server /run/conf ${option}`,
+    ],
     env: [{ name: 'CONF', value: `protected-mode no\ndir /run\n${conf}` }],
     volumeMounts: [{ name: 'tls', mountPath: '/run/tls' }],
   });
   const password = JSON.stringify(PASSWORD);
-  const files = 'tls-cert-file /run/tls/tls.crt\ntls-key-file /run/tls/tls.key\ntls-ca-cert-file /run/tls/ca.crt\n';
+  const files =
+    'tls-cert-file /run/tls/tls.crt\ntls-key-file /run/tls/tls.key\ntls-ca-cert-file /run/tls/ca.crt\n';
   const port = sourceTls ? `port 0\ntls-port 6379\ntls-auth-clients no\n${files}` : '';
   const monitor = `sentinel monitor mymaster ${release.network.address(SOURCE)} 6379 1\nsentinel auth-pass mymaster ${password}\n`;
   const items = ['tls.crt', 'tls.key', 'ca.crt'].map((key) => ({ key, path: key }));
   return release.run('source', SOURCE, {
-    containers: [container('redis', `requirepass ${password}\nsave ""\n${port}`), container('sentinel', monitor, '--sentinel')],
+    containers: [
+      container('redis', `requirepass ${password}\nsave ""\n${port}`),
+      container('sentinel', monitor, '--sentinel'),
+    ],
     volumes: [{ name: 'tls', secret: { secretName: 'redis-tls', items } }],
   });
 }
@@ -92,12 +114,20 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       jobs: (redis, network) => {
         const host = network.address(SOURCE);
         const login = { passwordSecret: { name: 'old', key: 'password' }, tls: sourceTls };
-        const from = sentinel ? Source.sentinel({ hosts: ['127.0.0.1', host], ...login }) : Source.redis({ host, ...login });
+        const from = sentinel
+          ? Source.sentinel({ hosts: ['127.0.0.1', host], ...login })
+          : Source.redis({ host, ...login });
         redis.addVerification();
-        redis.addCopy({ from, authoritySecret: sourceTls ? { name: 'old', key: 'ca.pem' } : undefined });
+        redis.addCopy({
+          from,
+          authoritySecret: sourceTls ? { name: 'old', key: 'ca.pem' } : undefined,
+        });
       },
     });
-    metrics = createServer((_, answer) => answer.end('redis_up 1\n')).listen(9121, release.network.address(253));
+    metrics = createServer((_, answer) => answer.end('redis_up 1\n')).listen(
+      9121,
+      release.network.address(253),
+    );
     source = startSource(release, each);
     release.start();
   });
@@ -111,7 +141,9 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
   /** Starts a Job, which runs once. */
   function start(job: string) {
     const spec = structuredClone(release.manifest('Job', `redis-${job}`).spec.template.spec);
-    const wait = spec.containers[0].env.find(({ name }: { name: string }) => name === 'WAIT_SECONDS');
+    const wait = spec.containers[0].env.find(
+      ({ name }: { name: string }) => name === 'WAIT_SECONDS',
+    );
     if (wait && release.pods.includes(undefined)) wait.value = '1';
     const pod = release.run(`redis-${job}-x7k2p`, 10, spec);
     const container = pod.container(job);
@@ -129,12 +161,17 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
 
   /** Asks the source. */
   const asked = <T>(question: (client: Client) => Promise<T>) =>
-    release.askAt(release.network.address(SOURCE), 6379, question, { password: PASSWORD, tls: each.sourceTls ? client.tls : undefined });
+    release.askAt(release.network.address(SOURCE), 6379, question, {
+      password: PASSWORD,
+      tls: each.sourceTls ? client.tls : undefined,
+    });
 
   /** Empties the release, as docs/how-to/copy-data.md says it. */
   async function empty(): Promise<void> {
     const command = '. /etc/redis/library.sh; ask_redis "$(find_master)" FLUSHALL';
-    expect((await release.pod(1).container('redis').exec(['sh', '-c', command])).output).toBe('OK\n');
+    expect((await release.pod(1).container('redis').exec(['sh', '-c', command])).output).toBe(
+      'OK\n',
+    );
   }
 
   const succeeded = expect.stringMatching(/ended with 0 at/);
@@ -169,11 +206,17 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
 
   describe('with thousands of keys', () => {
     const size = () => release.ask(0, (client) => client.dbsize());
-    const arrives = (count: number) => until(`${count} keys arrive`, 20, async () => (await size()) > count, undefined, 10);
+    const arrives = (count: number) =>
+      until(`${count} keys arrive`, 20, async () => (await size()) > count, undefined, 10);
 
     beforeAll(async () => {
       await asked((client) => client.flushall());
-      await asked((client) => client.eval("for i = 1, 2000 do redis.call('SET', 'key:' .. i, string.rep('x', 5000), 'EX', 900) end", 0));
+      await asked((client) =>
+        client.eval(
+          "for i = 1, 2000 do redis.call('SET', 'key:' .. i, string.rep('x', 5000), 'EX', 900) end",
+          0,
+        ),
+      );
     });
     beforeEach(empty);
 
@@ -181,7 +224,9 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       const { end } = start('copy');
       await arrives(500);
       const [one, other] = await release.ask(0, (client) => client.keys('key:*'));
-      await release.ask(0, (client) => client.pipeline().setrange(one, 7, 'y').persist(other).set('mine', 1).exec());
+      await release.ask(0, (client) =>
+        client.pipeline().setrange(one, 7, 'y').persist(other).set('mine', 1).exec(),
+      );
       const log = await end();
       expect(log).toContain(`"${one}" (value)`);
       expect(log).toContain(`"${other}" (time of expiry)`);
@@ -197,7 +242,9 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       expect(await start('copy').end()).toEqual(succeeded);
       expect(await size()).toBe(2000);
       // Each key is read once for the copy, and once for the comparison.
-      const reads = /cmdstat_get:calls=(\d+)/.exec(await asked((client) => client.info('commandstats')))?.[1];
+      const reads = /cmdstat_get:calls=(\d+)/.exec(
+        await asked((client) => client.info('commandstats')),
+      )?.[1];
       expect(Number(reads)).toBeLessThan(4500);
     });
   });

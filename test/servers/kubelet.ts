@@ -1,5 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { appendFileSync, closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  closeSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Namespace } from './network';
@@ -67,7 +74,11 @@ export class Pod {
       this.containers.map(async (container) => {
         container.shouldRestart = false;
         const hook = container.manifest.lifecycle?.preStop.exec.command;
-        if (hook) await Promise.race([container.exec(hook), sleep(end - Date.now(), undefined, { ref: false })]);
+        if (hook)
+          await Promise.race([
+            container.exec(hook),
+            sleep(end - Date.now(), undefined, { ref: false }),
+          ]);
         container.signal('TERM');
         while (container.isUp && Date.now() < end) await sleep(10);
         container.signal('KILL');
@@ -90,8 +101,10 @@ export class Pod {
   private async runProbes(container: Container): Promise<void> {
     const { startupProbe, readinessProbe } = container.manifest;
     for (let second = 0; startupProbe?.exec !== undefined && !this.stopping; second++) {
-      if (container.isUp && !container.started) container.started = (await container.exec(startupProbe.exec.command)).code === 0;
-      else if (container.isUp && second % 10 === 0) await container.exec(readinessProbe?.exec?.command ?? ['true']);
+      if (container.isUp && !container.started)
+        container.started = (await container.exec(startupProbe.exec.command)).code === 0;
+      else if (container.isUp && second % 10 === 0)
+        await container.exec(readinessProbe?.exec?.command ?? ['true']);
       await sleep(1000, undefined, { ref: false });
     }
   }
@@ -120,7 +133,11 @@ export class Container {
     private readonly context: PodContext,
   ) {
     this.logFile = join(context.folder, `${manifest.name}.log`);
-    this.environment = { PATH: process.env.PATH, ...context.environment, ...variables(pod, manifest, context.environment) };
+    this.environment = {
+      PATH: process.env.PATH,
+      ...context.environment,
+      ...variables(pod, manifest, context.environment),
+    };
   }
 
   get name(): string {
@@ -147,15 +164,22 @@ export class Container {
     const script = [MOUNTING, 'mount -t tmpfs none /run', ...mounts, 'exec "$@"'].join('\n');
     const log = openSync(this.logFile, 'a');
     this.started = false;
-    this.main = spawn('setpriv', [...enter, ...apart, 'sh', '-c', script, 'container', ...this.command(this.manifest.command)], {
-      stdio: ['ignore', log, log],
-      env: this.environment,
-      cwd: '/',
-    });
+    this.main = spawn(
+      'setpriv',
+      [...enter, ...apart, 'sh', '-c', script, 'container', ...this.command(this.manifest.command)],
+      {
+        stdio: ['ignore', log, log],
+        env: this.environment,
+        cwd: '/',
+      },
+    );
     closeSync(log);
     this.main.once('exit', (code, signal) => {
       this.main = undefined;
-      appendFileSync(this.logFile, `## ${this.pod} ${this.name} ended with ${signal ?? code} at ${new Date().toISOString()}\n`);
+      appendFileSync(
+        this.logFile,
+        `## ${this.pod} ${this.name} ended with ${signal ?? code} at ${new Date().toISOString()}\n`,
+      );
       const pause = BACK_OFF[Math.min(this.restarts, BACK_OFF.length - 1)];
       const again = setTimeout(() => {
         if (this.shouldRestart) this.run();
@@ -178,12 +202,17 @@ export class Container {
   async exec(command: readonly string[]): Promise<{ code: number | null; output: string }> {
     const id = this.mainProcessId();
     if (id === undefined) return { code: null, output: 'the container does not run' };
-    const child = spawn('nsenter', ['--target', id, '--net', '--mount', '--pid', ...this.command(command)], {
-      env: this.environment,
-      timeout: 60_000,
-    });
+    const child = spawn(
+      'nsenter',
+      ['--target', id, '--net', '--mount', '--pid', ...this.command(command)],
+      {
+        env: this.environment,
+        timeout: 60_000,
+      },
+    );
     let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += data));
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (data) => (output += data));
     const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
     return { code, output };
   }
@@ -216,10 +245,13 @@ export function variables(
 ): Record<string, string> {
   const known: Record<string, string> = { ...given };
   for (const { name, value, valueFrom } of env) {
-    if (value !== undefined) known[name] = value.replaceAll(/\$\((\w+)\)/g, (text, other) => known[other] ?? text);
+    if (value !== undefined)
+      known[name] = value.replaceAll(/\$\((\w+)\)/g, (text, other) => known[other] ?? text);
     else if (valueFrom?.fieldRef?.fieldPath === 'metadata.name') known[name] = pod;
     else if (valueFrom?.fieldRef?.fieldPath === 'metadata.namespace') known[name] = 'shop';
-    else if (valueFrom?.secretKeyRef) known[name] = given[`SECRET ${valueFrom.secretKeyRef.name} ${valueFrom.secretKeyRef.key}`] ?? '';
+    else if (valueFrom?.secretKeyRef)
+      known[name] =
+        given[`SECRET ${valueFrom.secretKeyRef.name} ${valueFrom.secretKeyRef.key}`] ?? '';
   }
   return known;
 }

@@ -18,7 +18,18 @@ export class Network {
       this.prefix = `198.${18 + Math.floor(number / 256)}.${number % 256}.`;
       this.link = `redis-${number}`;
       try {
-        ip('link', 'add', this.link, 'type', 'veth', 'peer', 'name', 'outside', 'netns', this.router.pid);
+        ip(
+          'link',
+          'add',
+          this.link,
+          'type',
+          'veth',
+          'peer',
+          'name',
+          'outside',
+          'netns',
+          this.router.pid,
+        );
         break;
       } catch (error) {
         if (attempt === 20) throw error;
@@ -26,7 +37,18 @@ export class Network {
     }
     ip('address', 'add', `${this.prefix}254/32`, 'dev', this.link);
     ip('link', 'set', this.link, 'up');
-    ip('route', 'add', `${this.prefix}0/24`, 'via', GATEWAY, 'dev', this.link, 'onlink', 'src', `${this.prefix}254`);
+    ip(
+      'route',
+      'add',
+      `${this.prefix}0/24`,
+      'via',
+      GATEWAY,
+      'dev',
+      this.link,
+      'onlink',
+      'src',
+      `${this.prefix}254`,
+    );
     inside(this.router.pid, 'sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward');
     this.connect(this.router.pid, 'outside', `${this.prefix}254`);
   }
@@ -102,7 +124,11 @@ export interface Namespace {
 
 function namespace(): Namespace {
   // It ends with this process, however that ends.
-  const holder: ChildProcess = spawn('setpriv', ['--pdeathsig', 'KILL', 'unshare', '--net', 'sleep', 'infinity'], { stdio: 'ignore' });
+  const holder: ChildProcess = spawn(
+    'setpriv',
+    ['--pdeathsig', 'KILL', 'unshare', '--net', 'sleep', 'infinity'],
+    { stdio: 'ignore' },
+  );
   const pid = String(holder.pid);
   while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep')); // `unshare` has done its part then
   return { pid, end: () => void holder.kill('SIGKILL') };
@@ -110,11 +136,16 @@ function namespace(): Namespace {
 
 /** Commands of `ip` in one process: each new process stops the clients of the test for a moment. */
 function batch(pid: string, ...commands: string[]): void {
-  execFileSync('nsenter', ['--target', pid, '--net', 'ip', '-batch', '-'], { input: `${commands.join('\n')}\n`, stdio: 'pipe' });
+  execFileSync('nsenter', ['--target', pid, '--net', 'ip', '-batch', '-'], {
+    input: `${commands.join('\n')}\n`,
+    stdio: 'pipe',
+  });
 }
 
 function inside(pid: string, ...command: string[]): void {
-  execFileSync('nsenter', ['--target', pid, '--net', ...command], { stdio: ['ignore', 'ignore', 'pipe'] });
+  execFileSync('nsenter', ['--target', pid, '--net', ...command], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
 }
 
 function ip(...words: string[]): void {

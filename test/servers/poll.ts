@@ -21,5 +21,7 @@ export async function until<T>(
     await sleep(pauseMilliseconds);
   } while (Date.now() < end);
   const seen = describe === undefined ? '' : await describe();
-  throw new Error(`not within ${seconds} s: ${what}${failure === '' ? '' : `; last error: ${failure}`}${seen === '' ? '' : `\n${seen}`}`);
+  throw new Error(
+    `not within ${seconds} s: ${what}${failure === '' ? '' : `; last error: ${failure}`}${seen === '' ? '' : `\n${seen}`}`,
+  );
 }

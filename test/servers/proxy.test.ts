@@ -26,7 +26,11 @@ const certificate = authority.sign({ name: serverName, serial: 1 });
 const tls = authority.client(serverName);
 
 const VARIANTS: Variant[] = [
-  { name: 'with one password, which has a line break at its end', engine: 'redis-8.6', redis: { proxy: {} } },
+  {
+    name: 'with one password, which has a line break at its end',
+    engine: 'redis-8.6',
+    redis: { proxy: {} },
+  },
   {
     name: 'with users, and TLS from the client to the member',
     engine: 'valkey-9.1',
@@ -36,7 +40,12 @@ const VARIANTS: Variant[] = [
       tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
     },
     secrets: {
-      redis: { 'internal-password': `${PASSWORD}1`, 'proxy-password': `${PASSWORD}2`, 'exporter-password': '3', 'shop-password': PASSWORD },
+      redis: {
+        'internal-password': `${PASSWORD}1`,
+        'proxy-password': `${PASSWORD}2`,
+        'exporter-password': '3',
+        'shop-password': PASSWORD,
+      },
       'redis-tls': { ...certificate },
     },
     client: { username: 'shop', password: PASSWORD, tls },
@@ -45,14 +54,21 @@ const VARIANTS: Variant[] = [
   {
     name: 'without a password, and TLS from the proxy to the member',
     engine: 'valkey-9.1',
-    redis: { proxy: { tls: ProxyTls.ORIGINATE }, auth: Auth.none(), tls: Tls.fromSecret('redis-tls') },
+    redis: {
+      proxy: { tls: ProxyTls.ORIGINATE },
+      auth: Auth.none(),
+      tls: Tls.fromSecret('redis-tls'),
+    },
     secrets: { 'redis-tls': { ...certificate } },
     client: { tls },
   },
 ];
 
-const programs = process.env.TEST_HAPROXY ? dirname(process.env.TEST_HAPROXY) : programFolder('haproxy');
-if (programs === undefined) notRun('the proxy: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy');
+const programs = process.env.TEST_HAPROXY
+  ? dirname(process.env.TEST_HAPROXY)
+  : programFolder('haproxy');
+if (programs === undefined)
+  notRun('the proxy: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy');
 else {
   test.each(VARIANTS)(
     'clients of the proxy lose nothing when the master stops, and wait no longer than others: $engine $name',
@@ -63,22 +79,34 @@ else {
       try {
         release.start();
         const master = await release.settled();
-        await until('the proxy is ready', 10, async () => (await status(host, '/ready', props.client?.tls)) === 200);
+        await until(
+          'the proxy is ready',
+          10,
+          async () => (await status(host, '/ready', props.client?.tls)) === 200,
+        );
         expect(await status(host, '/alive', props.client?.tls)).toBe(200);
-        const connect = () => openPlainWriter({ host, port: 6379 }, { ...release.connection, tls: clientTls });
-        const loads = [await release.load({ writers: 2, connect }), await release.load({ writers: 2 })];
+        const connect = () =>
+          openPlainWriter({ host, port: 6379 }, { ...release.connection, tls: clientTls });
+        const loads = [
+          await release.load({ writers: 2, connect }),
+          await release.load({ writers: 2 }),
+        ];
         for (const load of loads) await load.steady();
         await release.restart(master);
         for (const load of loads) await load.steady();
         const [role] = await release.askAt(host, 6380, (redis) => redis.role(), { tls: clientTls });
         expect(role).toBe('slave');
         const [plain, sentinel] = [await loads[0].finish(), await loads[1].finish()];
-        process.stderr.write(`figure: ${engine}: ${describeReport(`the master stops, clients of the proxy ${name}`, plain)}\n`);
+        process.stderr.write(
+          `figure: ${engine}: ${describeReport(`the master stops, clients of the proxy ${name}`, plain)}\n`,
+        );
         expect(plain.lost).toBe(0);
         expect(plain.errorKinds).not.toHaveProperty('READONLY'); // no client was led to a replica
         expect(plain.longestStallMs).toBeLessThan(sentinel.longestStallMs + 1000);
       } catch (error) {
-        process.stderr.write(`${engine} ${name} failed: ${error}\n${proxy.container('haproxy').log}\n${release.logs()}\n`);
+        process.stderr.write(
+          `${engine} ${name} failed: ${error}\n${proxy.container('haproxy').log}\n${release.logs()}\n`,
+        );
         throw error;
       } finally {
         await release.close();
@@ -88,12 +116,15 @@ else {
   );
 
   test('the liveness probe of the proxy fails before its certificate ends, so that it reads the next one', async () => {
-    const secrets = { 'redis-tls': { ...authority.sign({ name: serverName, serial: 2, days: 0 }) } };
+    const secrets = {
+      'redis-tls': { ...authority.sign({ name: serverName, serial: 2, days: 0 }) },
+    };
     const redis = { proxy: {}, auth: Auth.none(), tls: Tls.fromSecret('redis-tls') };
     const release = new LocalRelease({ engine: installed('valkey-9.1'), programs, redis, secrets });
     release.runProxy();
     try {
-      const asked = () => status(release.proxyAddress, '/alive', { ...tls, rejectUnauthorized: false });
+      const asked = () =>
+        status(release.proxyAddress, '/alive', { ...tls, rejectUnauthorized: false });
       expect(await until('an answer', 10, asked)).toBe(503);
     } finally {
       await release.close();
@@ -103,12 +134,17 @@ else {
 
 function installed(name: string): InstalledEngine {
   const engine = installedEngine(name);
-  if (engine === undefined) throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+  if (engine === undefined)
+    throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
   return engine;
 }
 
 /** What a probe gets, with the port for metrics encrypted or not. */
-function status(host: string, path: string, tls?: TlsOptions & { rejectUnauthorized?: boolean }): Promise<number | undefined> {
+function status(
+  host: string,
+  path: string,
+  tls?: TlsOptions & { rejectUnauthorized?: boolean },
+): Promise<number | undefined> {
   const options = { host, port: 8405, path };
   return new Promise((resolve, reject) => {
     const request = tls ? encryptedRequest({ ...options, ...tls }) : plainRequest(options);

@@ -13,10 +13,15 @@ const engineName = process.env.RANDOM_ENGINE ?? 'valkey-9.1';
 const seed = Number(process.env.RANDOM_SEED ?? Math.floor(Math.random() * 2 ** 31));
 
 /** What happens to one member. Each ends by itself, and leaves a member that runs. */
-const FAULTS: Record<string, (release: LocalRelease, ordinal: number, random: () => number) => Promise<void>> = {
+const FAULTS: Record<
+  string,
+  (release: LocalRelease, ordinal: number, random: () => number) => Promise<void>
+> = {
   'is stopped': (release, ordinal) => release.restart(ordinal),
-  'loses its redis': async (release, ordinal) => release.pod(ordinal).container('redis').signal('KILL'),
-  'loses its Sentinel': async (release, ordinal) => release.pod(ordinal).container('sentinel').signal('KILL'),
+  'loses its redis': async (release, ordinal) =>
+    release.pod(ordinal).container('redis').signal('KILL'),
+  'loses its Sentinel': async (release, ordinal) =>
+    release.pod(ordinal).container('sentinel').signal('KILL'),
   'is killed': async (release, ordinal, random) => {
     await release.crash(ordinal);
     await sleep(random() * 8000);
@@ -44,7 +49,9 @@ const FAULTS: Record<string, (release: LocalRelease, ordinal: number, random: ()
     // The file can have a gap now, as docs/runbooks/README.md and the README in the pod say, with what to do.
     await release.pod(ordinal).container('redis').exec(['sh', '/etc/redis/cli.sh', 'BGREWRITEAOF']);
     await until('the file is written anew', 30, async () =>
-      (await release.ask(ordinal, (redis) => redis.info('persistence'))).includes('aof_rewrite_in_progress:0'),
+      (await release.ask(ordinal, (redis) => redis.info('persistence'))).includes(
+        'aof_rewrite_in_progress:0',
+      ),
     );
   },
 };
@@ -60,7 +67,10 @@ test(
   `${minutes} minutes of random faults lose nothing on ${engineName} (seed ${seed})`,
   async () => {
     const engine = installedEngine(engineName);
-    if (engine === undefined) throw new Error(`${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`);
+    if (engine === undefined)
+      throw new Error(
+        `${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`,
+      );
     const random = randomNumbers(seed);
     const release = new LocalRelease({ engine, volumeMegabytes: 256 });
     const story: string[] = [];
@@ -73,7 +83,9 @@ test(
         const load = await release.load();
         await load.steady();
         const plan = pick(random);
-        story.push(`${new Date().toISOString()} round ${round}: ${plan.map(({ ordinal, name }) => `redis-${ordinal} ${name}`).join(', ')}`);
+        story.push(
+          `${new Date().toISOString()} round ${round}: ${plan.map(({ ordinal, name }) => `redis-${ordinal} ${name}`).join(', ')}`,
+        );
         process.stderr.write(`${story.at(-1)}\n`);
         await Promise.all(
           plan.map(async ({ ordinal, name, delay }) => {
@@ -90,9 +102,12 @@ test(
         // has a full volume. If that one is back in this moment, it takes writes for up to five seconds, and loses them. The same happens if both
         // others are away, and the master ends before they are back.
         const comesBack = plan.some(
-          ({ ordinal, name }) => ordinal === before && ['hangs', 'is cut off', 'has a full volume'].includes(name),
+          ({ ordinal, name }) =>
+            ordinal === before && ['hangs', 'is cut off', 'has a full volume'].includes(name),
         );
-        const away = plan.filter(({ ordinal, name }) => ordinal !== before && ['hangs', 'is cut off'].includes(name)).length;
+        const away = plan.filter(
+          ({ ordinal, name }) => ordinal !== before && ['hangs', 'is cut off'].includes(name),
+        ).length;
         // A replica that missed the failover follows the old master until Sentinel corrects it: a second to see that it is back, five of
         // failover.timeout, and a second until the next look.
         const seconds = comesBack && away > 0 ? 7 : comesBack || away === 2 ? 5 : 0;
@@ -100,7 +115,9 @@ test(
           expect(lost).toBeLessThanOrEqual(plan.length + mostWritesWithin(seconds, load, writer));
       }
     } catch (error) {
-      process.stderr.write(`seed ${seed} failed: ${error}\n${story.slice(-3).join('\n')}\n${release.logs(200)}\n`);
+      process.stderr.write(
+        `seed ${seed} failed: ${error}\n${story.slice(-3).join('\n')}\n${release.logs(200)}\n`,
+      );
       throw error;
     } finally {
       await release.close();
@@ -111,8 +128,16 @@ test(
 
 /** The most writes of a connection within so many seconds. An average would also count the time in which nobody could write. */
 function mostWritesWithin(seconds: number, { ledger }: Load, writer: number): number {
-  const times = [...ledger.writes()].flatMap((write) => (write.writer === writer ? [write.time] : []));
-  return Math.max(...times.map((time) => ledger.acknowledgedSince(time, writer) - ledger.acknowledgedSince(time + seconds * 1000, writer)));
+  const times = [...ledger.writes()].flatMap((write) =>
+    write.writer === writer ? [write.time] : [],
+  );
+  return Math.max(
+    ...times.map(
+      (time) =>
+        ledger.acknowledgedSince(time, writer) -
+        ledger.acknowledgedSince(time + seconds * 1000, writer),
+    ),
+  );
 }
 
 interface Planned {
@@ -129,10 +154,16 @@ function pick(random: () => number): Planned[] {
   const count = [1, 1, 2, 2, 3][Math.floor(random() * 5)];
   const plan = members
     .slice(0, count)
-    .map((ordinal) => ({ ordinal, name: names[Math.floor(random() * names.length)], delay: random() * 5000 }));
+    .map((ordinal) => ({
+      ordinal,
+      name: names[Math.floor(random() * names.length)],
+      delay: random() * 5000,
+    }));
   // Not promised: two members end together, and the third one, which was behind, is all that is left.
   const behind = plan.filter(({ name }) => name === 'hangs' || name === 'is cut off').length;
-  const ended = plan.filter(({ name }) => ['is stopped', 'is killed', 'loses its redis'].includes(name)).length;
+  const ended = plan.filter(({ name }) =>
+    ['is stopped', 'is killed', 'loses its redis'].includes(name),
+  ).length;
   return behind > 0 && ended > 1 ? pick(random) : plan;
 }
 

@@ -8,13 +8,15 @@ import { withRelease } from './with-release';
 
 // All pods have ended, and the release starts from what is on its volumes.
 
-const stopAll = (release: LocalRelease) => Promise.all(release.pods.map((_, ordinal) => release.stop(ordinal)));
+const stopAll = (release: LocalRelease) =>
+  Promise.all(release.pods.map((_, ordinal) => release.stop(ordinal)));
 
 test.each([
   ['is gone', (release: LocalRelease, master: number) => release.loseVolume(master)],
   [
     'is older than a copy that it did not get whole',
-    async (release: LocalRelease, master: number) => writeFileSync(join(release.folder, `data-${master}`, 'dump.rdb'), ''),
+    async (release: LocalRelease, master: number) =>
+      writeFileSync(join(release.folder, `data-${master}`, 'dump.rdb'), ''),
   ],
 ])(
   'when the data of the last master %s, the release waits until a person chooses a copy',
@@ -65,7 +67,9 @@ test('a release starts with the volumes of version 0.1, whose Sentinel has not n
     await stopAll(old);
     execSync("sed -i '/^# members/d' data-*/sentinel/sentinel.conf", { cwd: old.folder });
     await withRelease('redis-8.6', { volumes: old.folder }, async (release) => {
-      expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe('hello');
+      expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
+        'hello',
+      );
     });
   });
 }, 120_000);
@@ -83,7 +87,9 @@ test('a changed kind of data files never makes a release start empty or old', as
     await stopAll(release);
     release.apply({});
     release.start();
-    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe('hello');
+    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
+      'hello',
+    );
   });
 }, 120_000);
 
@@ -93,10 +99,14 @@ test('a copy that BGSAVE made does not keep the release from starting', async ()
     await release.ask(master, (redis) => redis.set('greeting', 'hello'));
     await sleep(1500); // the file of the copy is newer than the append-only one
     await release.ask(master, (redis) => redis.bgsave());
-    await until('the copy', 10, async () => (await release.ask(master, (redis) => redis.info())).includes('rdb_bgsave_in_progress:0'));
+    await until('the copy', 10, async () =>
+      (await release.ask(master, (redis) => redis.info())).includes('rdb_bgsave_in_progress:0'),
+    );
     await release.probe(master);
     await stopAll(release);
     release.start();
-    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe('hello');
+    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
+      'hello',
+    );
   });
 }, 120_000);

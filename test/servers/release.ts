@@ -86,7 +86,9 @@ export class LocalRelease {
   run(name: string, address: number, spec: PodSpec, claims: Record<string, string> = {}): Pod {
     const folder = join(this.folder, `${name}.${this.number++}`);
     mkdirSync(folder);
-    const volumes = Object.fromEntries(spec.volumes.map((volume) => [volume.name, this.volume(volume, join(folder, volume.name))]));
+    const volumes = Object.fromEntries(
+      spec.volumes.map((volume) => [volume.name, this.volume(volume, join(folder, volume.name))]),
+    );
     for (const claim of Object.values(claims)) this.makeVolume(claim);
     return new Pod(
       name,
@@ -96,7 +98,9 @@ export class LocalRelease {
         folder,
         volumes: { ...claims, ...volumes },
         environment: this.services(),
-        path: [this.props.programs, this.props.engine.programs, '/usr/sbin:/usr/bin:/sbin:/bin'].filter(Boolean).join(':'),
+        path: [this.props.programs, this.props.engine.programs, '/usr/sbin:/usr/bin:/sbin:/bin']
+          .filter(Boolean)
+          .join(':'),
         graceSeconds: spec.terminationGracePeriodSeconds ?? 30,
       },
     );
@@ -104,7 +108,11 @@ export class LocalRelease {
 
   /** Starts one proxy. Its program is HAProxy, from `props.programs`. */
   runProxy(): Pod {
-    this.proxy = this.run('redis-proxy', PROXY, this.manifest('Deployment', 'redis-proxy').spec.template.spec);
+    this.proxy = this.run(
+      'redis-proxy',
+      PROXY,
+      this.manifest('Deployment', 'redis-proxy').spec.template.spec,
+    );
     return this.proxy;
   }
 
@@ -191,11 +199,20 @@ export class LocalRelease {
   }
 
   /** Asks the redis of a member, as its clients do. */
-  ask<T>(ordinal: number, question: (client: Client) => Promise<T>, options: RedisOptions = {}): Promise<T> {
+  ask<T>(
+    ordinal: number,
+    question: (client: Client) => Promise<T>,
+    options: RedisOptions = {},
+  ): Promise<T> {
     return this.askAt(this.network.address(ordinal), 6379, question, options);
   }
 
-  async askAt<T>(host: string, port: number, question: (client: Client) => Promise<T>, options: RedisOptions = {}): Promise<T> {
+  async askAt<T>(
+    host: string,
+    port: number,
+    question: (client: Client) => Promise<T>,
+    options: RedisOptions = {},
+  ): Promise<T> {
     const client = new Client({
       host,
       port,
@@ -216,17 +233,23 @@ export class LocalRelease {
 
   /** The ordinal of the master that a sentinel names. */
   async named(ordinal: number): Promise<number> {
-    return this.ordinalOf(((await this.askSentinel(ordinal, 'GET-MASTER-ADDR-BY-NAME', 'redis')) as string[])[0]);
+    return this.ordinalOf(
+      ((await this.askSentinel(ordinal, 'GET-MASTER-ADDR-BY-NAME', 'redis')) as string[])[0],
+    );
   }
 
   askSentinel(ordinal: number, ...question: string[]): Promise<unknown> {
-    return this.askAt(this.network.address(ordinal), 26379, (sentinel) => sentinel.call('SENTINEL', ...question));
+    return this.askAt(this.network.address(ordinal), 26379, (sentinel) =>
+      sentinel.call('SENTINEL', ...question),
+    );
   }
 
   /** The members whose redis says that it is master. */
   async masters(): Promise<number[]> {
     const roles = await Promise.all(
-      this.pods.map((pod, ordinal) => pod && this.ask(ordinal, (redis) => redis.role()).catch(() => undefined)),
+      this.pods.map(
+        (pod, ordinal) => pod && this.ask(ordinal, (redis) => redis.role()).catch(() => undefined),
+      ),
     );
     return roles.flatMap((role, ordinal) => (role?.[0] === 'master' ? [ordinal] : []));
   }
@@ -241,21 +264,34 @@ export class LocalRelease {
       seen.push(`the sentinels name ${named}`);
       const [master] = named;
       if (named.some((other) => other !== master)) return undefined;
-      const infos = await Promise.all(up.map((ordinal) => this.ask(ordinal, (redis) => redis.info())));
+      const infos = await Promise.all(
+        up.map((ordinal) => this.ask(ordinal, (redis) => redis.info())),
+      );
       for (const [index, info] of infos.entries()) {
-        const follows = info.includes(`master_host:${this.network.address(master)}\r`) && info.includes('master_link_status:up');
+        const follows =
+          info.includes(`master_host:${this.network.address(master)}\r`) &&
+          info.includes('master_link_status:up');
         const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]); // a server that the release has replaced is one more
         // After a short cut, TCP sends the replicas' reports again only seconds later. Until they come, the master may still begin to refuse writes.
         const reporting = !/,lag=([2-9]|\d\d)/.test(info);
-        const fine = up[index] === master ? info.includes('role:master') && replicas >= up.length - 1 && reporting : follows;
+        const fine =
+          up[index] === master
+            ? info.includes('role:master') && replicas >= up.length - 1 && reporting
+            : follows;
         if (info.includes('slave_priority:0')) await this.probe(up[index]); // as the kubelet does, but sooner
         if (!fine || !info.includes('slave_priority:100') === (up[index] !== master))
           seen.push(`redis-${up[index]}: ${/role:[\s\S]*?slave_priority.*/.exec(info)?.[0]}`);
       }
       if (seen.length > 1) return undefined;
       // All sentinels, because any of them may lead the next failover.
-      const replicas = await Promise.all(up.map((ordinal) => this.askSentinel(ordinal, 'REPLICAS', 'redis')));
-      const ready = replicas.map((list) => (list as string[][]).filter((fields) => fieldOf(fields, 'slave-priority') === '100').length);
+      const replicas = await Promise.all(
+        up.map((ordinal) => this.askSentinel(ordinal, 'REPLICAS', 'redis')),
+      );
+      const ready = replicas.map(
+        (list) =>
+          (list as string[][]).filter((fields) => fieldOf(fields, 'slave-priority') === '100')
+            .length,
+      );
       seen.push(`the sentinels could promote ${ready}`);
       return ready.every((count) => count === up.length - 1) ? { master } : undefined;
     };
@@ -269,7 +305,10 @@ export class LocalRelease {
   get connection(): ConnectionOptions {
     const { username, password, tls } = this.client;
     return {
-      sentinels: Array.from({ length: this.members }, (_, ordinal) => ({ host: this.network.address(ordinal), port: 26379 })),
+      sentinels: Array.from({ length: this.members }, (_, ordinal) => ({
+        host: this.network.address(ordinal),
+        port: 26379,
+      })),
       masterName: 'redis',
       ...{ username, password, tls, sentinelUsername: username, sentinelPassword: password },
     };
@@ -286,7 +325,10 @@ export class LocalRelease {
     return this.pods
       .flatMap((pod) =>
         pod
-          ? ['redis', 'sentinel'].map((name) => `--- ${pod.name} ${name}\n${pod.container(name).log.split('\n').slice(-lines).join('\n')}`)
+          ? ['redis', 'sentinel'].map(
+              (name) =>
+                `--- ${pod.name} ${name}\n${pod.container(name).log.split('\n').slice(-lines).join('\n')}`,
+            )
           : [],
       )
       .join('\n');
@@ -301,7 +343,9 @@ export class LocalRelease {
   }
 
   manifest(kind: string, name: string): Manifest {
-    const found = this.manifests.find((manifest) => manifest.kind === kind && manifest.metadata.name === name);
+    const found = this.manifests.find(
+      (manifest) => manifest.kind === kind && manifest.metadata.name === name,
+    );
     if (found === undefined) throw new Error(`the release has no ${kind} ${name}`);
     return found;
   }
@@ -311,7 +355,9 @@ export class LocalRelease {
   }
 
   private ordinalOf(address: string): number {
-    return Array.from({ length: this.members }, (_, ordinal) => this.network.address(ordinal)).indexOf(address);
+    return Array.from({ length: this.members }, (_, ordinal) =>
+      this.network.address(ordinal),
+    ).indexOf(address);
   }
 
   /** The variables that Kubernetes sets for the Services of the members, and values of Secrets under names that no program reads. */
@@ -319,7 +365,10 @@ export class LocalRelease {
     const secrets = Object.entries(this.secrets).flatMap(([name, keys]) =>
       Object.entries(keys).map(([key, value]) => [`SECRET ${name} ${key}`, value]),
     );
-    const members = Array.from({ length: this.members }, (_, ordinal) => [`REDIS_${ordinal}_SERVICE_HOST`, this.network.address(ordinal)]);
+    const members = Array.from({ length: this.members }, (_, ordinal) => [
+      `REDIS_${ordinal}_SERVICE_HOST`,
+      this.network.address(ordinal),
+    ]);
     const others = [
       ['REDIS_SERVICE_HOST', this.network.address(0)],
       ['REDIS_RESTORE_SERVICE_HOST', this.network.address(JOB)],
@@ -334,14 +383,18 @@ export class LocalRelease {
       if (items === undefined) return secret;
       return Object.fromEntries(
         items.flatMap(({ key, path }) => {
-          if (secret[key] === undefined && !optional) throw new Error(`the Secret ${name} has no key ${key}`);
+          if (secret[key] === undefined && !optional)
+            throw new Error(`the Secret ${name} has no key ${key}`);
           return secret[key] === undefined ? [] : [[path, secret[key]]];
         }),
       );
     };
-    if (volume.configMap) return writeFiles(folder, this.manifest('ConfigMap', volume.configMap.name).data);
-    if (volume.secret) return writeFiles(folder, files(volume.secret.secretName, volume.secret.items));
-    for (const { secret } of volume.projected?.sources ?? []) writeFiles(folder, files(secret.name, secret.items, secret.optional));
+    if (volume.configMap)
+      return writeFiles(folder, this.manifest('ConfigMap', volume.configMap.name).data);
+    if (volume.secret)
+      return writeFiles(folder, files(volume.secret.secretName, volume.secret.items));
+    for (const { secret } of volume.projected?.sources ?? [])
+      writeFiles(folder, files(secret.name, secret.items, secret.optional));
     return writeFiles(folder, {});
   }
 }

@@ -24,15 +24,22 @@ const authority = new Authority(folder);
 
 function engineOf(name: string) {
   const engine = installedEngine(name);
-  if (engine === undefined) throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+  if (engine === undefined)
+    throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
   return engine;
 }
 
 /** A folder with the dump.rdb of a server, and the keys in it. */
-async function backupOf(name: string, write: (client: Client) => Promise<unknown> = (client) => fill(client, false)) {
+async function backupOf(
+  name: string,
+  write: (client: Client) => Promise<unknown> = (client) => fill(client, false),
+) {
   const { engine, programs } = engineOf(name);
   const files = mkdtempSync(join(folder, 'backup-'));
-  const server = spawn(join(programs, engine.server), ['--port', '0', '--unixsocket', 'socket'], { cwd: files, stdio: 'ignore' });
+  const server = spawn(join(programs, engine.server), ['--port', '0', '--unixsocket', 'socket'], {
+    cwd: files,
+    stdio: 'ignore',
+  });
   const client = new Client({ path: join(files, 'socket') }).on('error', () => undefined);
   try {
     await write(client);
@@ -44,8 +51,13 @@ async function backupOf(name: string, write: (client: Client) => Promise<unknown
   }
 }
 
-async function withNewRelease(name: string, props: Partial<LocalReleaseProps>, play: (release: LocalRelease) => Promise<void>) {
-  const jobs: LocalReleaseProps['jobs'] = (redis) => void redis.addRestore({ from: Store.volume('backups') });
+async function withNewRelease(
+  name: string,
+  props: Partial<LocalReleaseProps>,
+  play: (release: LocalRelease) => Promise<void>,
+) {
+  const jobs: LocalReleaseProps['jobs'] = (redis) =>
+    void redis.addRestore({ from: Store.volume('backups') });
   await withStartingRelease(name, { jobs, ...props }, play);
 }
 
@@ -67,16 +79,33 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
     'redis-8.0',
     'users and TLS',
     {
-      redis: { auth: Auth.acl(), tls: Tls.fromSecret('redis-tls', { acceptRemoteCodeExecution: true }) },
+      redis: {
+        auth: Auth.acl(),
+        tls: Tls.fromSecret('redis-tls', { acceptRemoteCodeExecution: true }),
+      },
       secrets: {
-        redis: { 'internal-password': PASSWORD, 'exporter-password': 'exporter', 'redis-password': 'of clients' },
+        redis: {
+          'internal-password': PASSWORD,
+          'exporter-password': 'exporter',
+          'redis-password': 'of clients',
+        },
         'redis-tls': { ...authority.sign({ name: 'redis', serial: 1 }) },
       },
       client: { password: PASSWORD, tls: authority.client('redis') },
     },
   ],
-  ['redis-8.2', 'snapshots only, and busybox', { redis: { redisConfig: { appendonly: false, save: '3600 1' } }, programs: busybox }],
-  ['valkey-8.1', 'an open Sentinel', { redis: { auth: Auth.fromSecret('redis', 'redis-password', { passwordlessDiscovery: true }) } }],
+  [
+    'redis-8.2',
+    'snapshots only, and busybox',
+    { redis: { redisConfig: { appendonly: false, save: '3600 1' } }, programs: busybox },
+  ],
+  [
+    'valkey-8.1',
+    'an open Sentinel',
+    {
+      redis: { auth: Auth.fromSecret('redis', 'redis-password', { passwordlessDiscovery: true }) },
+    },
+  ],
 ])('%s with %s starts with every key of the backup', async (engine, _, props) => {
   const { files, keys } = await backupOf('redis-7.0');
   await withNewRelease(engine, props, async (release) => {
@@ -87,12 +116,20 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
 });
 
 test('nothing starts with a file that is cut short or of another engine, and the next try brings the data', async () => {
-  const [short, foreign, good] = await Promise.all([backupOf('valkey-9.1'), backupOf('redis-8.6'), backupOf('valkey-9.1')]);
+  const [short, foreign, good] = await Promise.all([
+    backupOf('valkey-9.1'),
+    backupOf('redis-8.6'),
+    backupOf('valkey-9.1'),
+  ]);
   const file = join(short.files, 'dump.rdb');
   truncateSync(file, statSync(file).size - 100);
   await withNewRelease('valkey-9.1', {}, async (release) => {
-    expect(await restore(release, short.files)).toMatch(/can't read, and nothing was changed: .+\n.*ended with 3/);
-    expect(await restore(release, foreign.files)).toMatch(/can't read, and nothing was changed: .*version.*\n.*ended with 3/);
+    expect(await restore(release, short.files)).toMatch(
+      /can't read, and nothing was changed: .+\n.*ended with 3/,
+    );
+    expect(await restore(release, foreign.files)).toMatch(
+      /can't read, and nothing was changed: .*version.*\n.*ended with 3/,
+    );
     await sleep(4000); // a release without a restore has a master by now
     expect(await release.masters()).toEqual([]);
     expect(await restore(release, good.files)).toContain('ended with 0');
@@ -103,16 +140,26 @@ test('nothing starts with a file that is cut short or of another engine, and the
 test('a restore has functions and the types of modules, and never replaces newer data', async () => {
   const { files } = await backupOf('redis-8.6', async (client) => {
     await client.call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
-    await client.call('FUNCTION', 'LOAD', "#!lua name=shop\nredis.register_function('answer', function() return 42 end)");
+    await client.call(
+      'FUNCTION',
+      'LOAD',
+      "#!lua name=shop\nredis.register_function('answer', function() return 42 end)",
+    );
   });
   await withNewRelease('redis-8.6', {}, async (release) => {
     expect(await restore(release, files)).toContain('ended with 0');
     const master = await release.settled();
-    expect(await release.ask(master, (redis) => redis.multi().call('VCARD', 'vectors').fcall('answer', 0).exec())).toEqual([
+    expect(
+      await release.ask(master, (redis) =>
+        redis.multi().call('VCARD', 'vectors').fcall('answer', 0).exec(),
+      ),
+    ).toEqual([
       [null, 1],
       [null, 42],
     ]);
-    await release.ask(master, (redis) => redis.set('greeting', 'newer').then(() => redis.wait(2, 2000)));
+    await release.ask(master, (redis) =>
+      redis.set('greeting', 'newer').then(() => redis.wait(2, 2000)),
+    );
 
     await release.crash(0);
     await release.loseVolume(0);
@@ -134,7 +181,11 @@ test('a release that loses its volumes one after the other starts with the backu
     await Promise.all([0, 1, 2].map((ordinal) => release.crash(ordinal)));
     await release.loseVolume(master);
     release.start(...others);
-    await until('the sentinels of the others', 10, async () => (await Promise.all(others.map((each) => release.named(each)))).length > 0);
+    await until(
+      'the sentinels of the others',
+      10,
+      async () => (await Promise.all(others.map((each) => release.named(each)))).length > 0,
+    );
     release.start(master);
     for (const ordinal of others) {
       await sleep(3000); // the master has seen that this one has data

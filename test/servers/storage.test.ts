@@ -8,7 +8,10 @@ import { withRelease } from './with-release';
 
 // Storage that misbehaves while clients write.
 
-async function underLoad(name: string, play: (release: LocalRelease, master: number) => Promise<void>) {
+async function underLoad(
+  name: string,
+  play: (release: LocalRelease, master: number) => Promise<void>,
+) {
   const result: { lost: number; stall: number } = { lost: 0, stall: 0 };
   await withRelease('redis-8.6', { volumeMegabytes: 256 }, async (release) => {
     const master = await release.settled();
@@ -20,7 +23,10 @@ async function underLoad(name: string, play: (release: LocalRelease, master: num
     const report = await load.finish();
     process.stderr.write(`figure: ${describeReport(name, report)}\n`);
     expect(await release.masters()).toHaveLength(1);
-    Object.assign(result, { lost: Math.max(...report.lostPerWriter), stall: report.longestStallMs });
+    Object.assign(result, {
+      lost: Math.max(...report.lostPerWriter),
+      stall: report.longestStallMs,
+    });
   });
   return result;
 }
@@ -35,7 +41,9 @@ async function hangs(release: LocalRelease, ordinals: number[]): Promise<void> {
 }
 
 test('a volume that hangs for ten seconds costs its member the lead, and no write', async () => {
-  const { lost, stall } = await underLoad('volume of the master hangs', (release, master) => hangs(release, [master]));
+  const { lost, stall } = await underLoad('volume of the master hangs', (release, master) =>
+    hangs(release, [master]),
+  );
   expect(lost).toBeLessThanOrEqual(1);
   expect(stall).toBeLessThan(10_000);
 }, 120_000);
@@ -48,9 +56,17 @@ test('when all volumes hang for ten seconds, writes wait and nothing is lost', a
 test('a volume that becomes read-only costs its member the lead, and a new volume brings the member back', async () => {
   const { lost } = await underLoad('volume of the master is read-only', async (release, master) => {
     release.breakVolume(master);
-    await until('another master', 30, async () => (await release.named((master + 1) % 3)) !== master);
+    await until(
+      'another master',
+      30,
+      async () => (await release.named((master + 1) % 3)) !== master,
+    );
     await release.restart(master);
-    await until('redis refuses to run on it', 30, () => release.pod(master).container('redis').restarts > 0);
+    await until(
+      'redis refuses to run on it',
+      30,
+      () => release.pod(master).container('redis').restarts > 0,
+    );
     // As docs/runbooks says: the member gets a new volume.
     await release.crash(master);
     await release.loseVolume(master);
@@ -87,13 +103,17 @@ test.each([
 );
 
 async function repair(release: LocalRelease): Promise<void> {
-  await until('a server refuses its file', 30, () => release.pods.some((pod) => pod?.container('redis').restarts));
+  await until('a server refuses its file', 30, () =>
+    release.pods.some((pod) => pod?.container('redis').restarts),
+  );
   const page = readFileSync(join(__dirname, '../../docs/runbooks/README.md'), 'utf8');
   const command = /-c sentinel -- sh -c '(.*check-aof.*)'/.exec(page)?.[1];
   // As in the images, the program is a link to the server.
   const script = `ln -s "$(command -v valkey-server)" /run/redis/valkey-check-aof; PATH=$PATH:/run/redis; ${command}`;
   for (const ordinal of [0, 1, 2])
-    expect(await release.pod(ordinal).container('sentinel').exec(['sh', '-c', script])).toMatchObject({
+    expect(
+      await release.pod(ordinal).container('sentinel').exec(['sh', '-c', script]),
+    ).toMatchObject({
       output: expect.stringContaining('Successfully truncated'),
     });
 }

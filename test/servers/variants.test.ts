@@ -38,7 +38,12 @@ const VARIANTS: Variant[] = [
     redis: { redisConfig: { appendonly: false, save: '3600 1' } },
     programs: busybox(),
   },
-  { name: 'with the data in the pod', engine: 'redis-8.6', redis: { storage: Storage.emptyDir({ sizeLimit: '8Gi' }) }, persistent: false },
+  {
+    name: 'with the data in the pod',
+    engine: 'redis-8.6',
+    redis: { storage: Storage.emptyDir({ sizeLimit: '8Gi' }) },
+    persistent: false,
+  },
   {
     name: 'with questions to Sentinel without a password',
     engine: 'valkey-8.1',
@@ -47,41 +52,47 @@ const VARIANTS: Variant[] = [
   { name: 'with the defaults', engine: 'valkey-9.1' },
 ];
 
-describe.each(VARIANTS)('$engine $name', ({ name, engine: engineName, persistent = true, ...props }) => {
-  test('survives a stop and a crash of the master, and of all pods', async () => {
-    const engine = installedEngine(engineName);
-    if (engine === undefined) throw new Error(`${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`);
-    const release = new LocalRelease({ engine, ...props });
-    try {
-      release.start();
-      const first = await release.settled();
-      const load = await release.load();
-      await load.steady();
-      await release.restart(first);
-      await load.steady();
-      const second = await release.settled();
-      expect(second).not.toBe(first);
-      release.pod(second).container('redis').signal('KILL');
-      await load.steady();
-      const third = await release.settled();
-      if (persistent) {
-        const all = release.pods.map((_, ordinal) => ordinal);
-        await Promise.all(all.map((ordinal) => release.stop(ordinal)));
+describe.each(VARIANTS)(
+  '$engine $name',
+  ({ name, engine: engineName, persistent = true, ...props }) => {
+    test('survives a stop and a crash of the master, and of all pods', async () => {
+      const engine = installedEngine(engineName);
+      if (engine === undefined)
+        throw new Error(
+          `${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`,
+        );
+      const release = new LocalRelease({ engine, ...props });
+      try {
         release.start();
+        const first = await release.settled();
+        const load = await release.load();
         await load.steady();
-        expect(await release.settled()).toBe(third); // Sentinel remembers it
+        await release.restart(first);
+        await load.steady();
+        const second = await release.settled();
+        expect(second).not.toBe(first);
+        release.pod(second).container('redis').signal('KILL');
+        await load.steady();
+        const third = await release.settled();
+        if (persistent) {
+          const all = release.pods.map((_, ordinal) => ordinal);
+          await Promise.all(all.map((ordinal) => release.stop(ordinal)));
+          release.start();
+          await load.steady();
+          expect(await release.settled()).toBe(third); // Sentinel remembers it
+        }
+        const report = await load.finish();
+        process.stderr.write(`figure: ${engineName}: ${describeReport(name, report)}\n`);
+        expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
+      } catch (error) {
+        process.stderr.write(`${engineName} ${name} failed: ${error}\n${release.logs()}\n`);
+        throw error;
+      } finally {
+        await release.close();
       }
-      const report = await load.finish();
-      process.stderr.write(`figure: ${engineName}: ${describeReport(name, report)}\n`);
-      expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
-    } catch (error) {
-      process.stderr.write(`${engineName} ${name} failed: ${error}\n${release.logs()}\n`);
-      throw error;
-    } finally {
-      await release.close();
-    }
-  }, 180_000);
-});
+    }, 180_000);
+  },
+);
 
 test('one member comes back with its data', async () => {
   const engine = installedEngine('redis-8.6');
@@ -105,11 +116,18 @@ function busybox(): string {
   return folder;
 }
 
-function withCertificates(client: { username: string; password: string }): Pick<Variant, 'secrets' | 'client'> {
+function withCertificates(client: {
+  username: string;
+  password: string;
+}): Pick<Variant, 'secrets' | 'client'> {
   const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
   return {
     secrets: {
-      redis: { 'internal-password': 'of the release itself', 'exporter-password': 'of the exporter', 'shop-password': client.password },
+      redis: {
+        'internal-password': 'of the release itself',
+        'exporter-password': 'of the exporter',
+        'shop-password': client.password,
+      },
       'redis-tls': { ...authority.sign({ name: 'redis.shop.svc', serial: 1 }) },
     },
     client: { ...client, tls: authority.client('redis.shop.svc') },

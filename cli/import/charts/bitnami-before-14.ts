@@ -1,7 +1,18 @@
 import { POD } from './bitnami-pod';
 import { SHARED_KEYS } from './bitnami-shared';
 import * as reasons from './reasons';
-import { dangerous, impossible, ineffective, type Keys, number, sameRule, stringMap, text, underKey, unneeded } from './rule';
+import {
+  dangerous,
+  impossible,
+  ineffective,
+  type Keys,
+  number,
+  sameRule,
+  stringMap,
+  text,
+  underKey,
+  unneeded,
+} from './rule';
 
 /** What a pod with a server has, in today's and in older keys. */
 export const POD_BEFORE_14: Keys = {
@@ -10,8 +21,14 @@ export const POD_BEFORE_14: Keys = {
   configmap: 'memberConf',
   port: 'port',
   spreadConstraints: 'spread',
-  ...sameRule('persistence.matchLabels persistence.matchExpressions persistence.volumes', impossible(reasons.patch('statefulSet'))),
-  ...sameRule('statefulset.updateStrategy statefulset.rollingUpdatePartition', unneeded(reasons.FIXED)),
+  ...sameRule(
+    'persistence.matchLabels persistence.matchExpressions persistence.volumes',
+    impossible(reasons.patch('statefulSet')),
+  ),
+  ...sameRule(
+    'statefulset.updateStrategy statefulset.rollingUpdatePartition',
+    unneeded(reasons.FIXED),
+  ),
   statefulset: impossible(reasons.LABELS),
 };
 
@@ -31,10 +48,15 @@ export const BEFORE_14: Keys = {
   configmap: 'redisConf',
   'cluster.enabled': 'architecture',
   'cluster.slaveCount': 'members',
-  master: ineffective('since 11.0, the chart starts all pods by the keys under slave; before, these were for the first master only'),
+  master: ineffective(
+    'since 11.0, the chart starts all pods by the keys under slave; before, these were for the first master only',
+  ),
   'securityContext.enabled': 'securityContext',
   'securityContext.fsGroup': number('pod.securityContext.runAsGroup'),
-  ...sameRule('securityContext.runAsUser containerSecurityContext.runAsUser', number('pod.securityContext.runAsUser')),
+  ...sameRule(
+    'securityContext.runAsUser containerSecurityContext.runAsUser',
+    number('pod.securityContext.runAsUser'),
+  ),
   'containerSecurityContext.enabled': 'securityContext',
   securityContext: unneeded(reasons.RESTRICTED),
   containerSecurityContext: unneeded(reasons.RESTRICTED),
@@ -45,7 +67,10 @@ export const BEFORE_14: Keys = {
     configmap: 'sentinelConf',
     initialCheckTimeout: unneeded(reasons.SCRIPTS),
     ...sameRule('service.sentinelPort service.redisPort', 'port'),
-    ...sameRule('service.sentinelNodePort service.redisNodePort', impossible(reasons.patch('clientService'))),
+    ...sameRule(
+      'service.sentinelNodePort service.redisNodePort',
+      impossible(reasons.patch('clientService')),
+    ),
     'service.labels': stringMap('services.client.labels'),
   }),
   'metrics.priorityClassName': unneeded('the exporters run in the pods of the members'),

@@ -22,7 +22,9 @@ export const ALERTS: Keys = {
   namespace: text('metrics.alerts.namespace'),
   additionalLabels: stringMap('metrics.alerts.labels'),
   interval: unneeded('Prometheus decides how often it evaluates the alerts'),
-  rules: impossible('the release has alerts of its own, in metrics.alerts; keep these in a PrometheusRule of your own'),
+  rules: impossible(
+    'the release has alerts of its own, in metrics.alerts; keep these in a PrometheusRule of your own',
+  ),
 };
 
 const MONITOR: Keys = {
@@ -37,8 +39,13 @@ const MONITOR: Keys = {
   ...sameRule('relabelings relabellings', list('metrics.serviceMonitor.relabelings')),
   metricRelabelings: list('metrics.serviceMonitor.metricRelabelings'),
   port: unneeded(reasons.MONITOR),
-  additionalEndpoints: unneeded('every Sentinel has an exporter too, which the ServiceMonitor finds'),
-  ...sameRule('podTargetLabels tlsConfig sampleLimit targetLimit', impossible(reasons.patch('serviceMonitor'))),
+  additionalEndpoints: unneeded(
+    'every Sentinel has an exporter too, which the ServiceMonitor finds',
+  ),
+  ...sameRule(
+    'podTargetLabels tlsConfig sampleLimit targetLimit',
+    impossible(reasons.patch('serviceMonitor')),
+  ),
 };
 
 /** The keys under `metrics` of bitnami, and most of those of CloudPirates. */
@@ -52,7 +59,9 @@ export const METRICS: Keys = {
   'service.annotations': stringMap('services.metrics.annotations'),
   service: unneeded('the Service of the metrics has the port of the exporter'),
   ...underKey('resources', resources('resources.exporter')),
-  resourcesPreset: unneeded('the release knows what its exporters need: for more, set resources.exporter'),
+  resourcesPreset: unneeded(
+    'the release knows what its exporters need: for more, set resources.exporter',
+  ),
   podLabels: stringMap('pod.labels'),
   podAnnotations: stringMap('pod.annotations'),
   extraEnvVars: 'exporterEnv',

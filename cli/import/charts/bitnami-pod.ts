@@ -32,9 +32,18 @@ export const POD: Keys = {
   'persistence.accessModes': enumValues('storage.persistentVolumeClaim.accessModes'),
   'persistence.medium': enumValue('storage.emptyDir.medium'),
   'persistence.sizeLimit': text('storage.emptyDir.sizeLimit'),
-  ...sameRule('persistence.path persistence.subPath persistence.subPathExpr', unneeded(reasons.PLACE)),
-  ...sameRule('persistence.annotations persistence.selector', impossible(reasons.patch('statefulSet'))),
-  ...sameRule('persistence.labels persistence.dataSource', ineffective('with Sentinel, the chart leaves this out of the claims')),
+  ...sameRule(
+    'persistence.path persistence.subPath persistence.subPathExpr',
+    unneeded(reasons.PLACE),
+  ),
+  ...sameRule(
+    'persistence.annotations persistence.selector',
+    impossible(reasons.patch('statefulSet')),
+  ),
+  ...sameRule(
+    'persistence.labels persistence.dataSource',
+    ineffective('with Sentinel, the chart leaves this out of the claims'),
+  ),
   'persistence.existingClaim': dangerous(
     'the chart mounts this one claim into every pod; the release gives each member a claim of its own, and starts without the data of this one',
   ),
@@ -60,9 +69,15 @@ export const POD: Keys = {
   tolerations: list('placement.tolerations'),
   affinity: 'affinity',
   podAntiAffinityPreset: 'antiAffinity',
-  ...sameRule('podAffinityPreset nodeAffinityPreset', impossible('write the rule into placement.affinity')),
+  ...sameRule(
+    'podAffinityPreset nodeAffinityPreset',
+    impossible('write the rule into placement.affinity'),
+  ),
   topologySpreadConstraints: 'spread',
-  ...sameRule('schedulerName hostAliases dnsPolicy dnsConfig', impossible(reasons.patch('statefulSet'))),
+  ...sameRule(
+    'schedulerName hostAliases dnsPolicy dnsConfig',
+    impossible(reasons.patch('statefulSet')),
+  ),
   podLabels: stringMap('pod.labels'),
   podAnnotations: stringMap('pod.annotations'),
   ...sameRule(
@@ -74,7 +89,9 @@ export const POD: Keys = {
   extraVolumeMounts: list('pod.volumeMounts'),
   sidecars: list('pod.sidecars'),
   initContainers: list('pod.initContainers'),
-  autoscaling: impossible('the number of members is fixed: a majority of the sentinels must know each other'),
+  autoscaling: impossible(
+    'the number of members is fixed: a majority of the sentinels must know each other',
+  ),
   'pdb.create': 'budget',
   pdb: unneeded(reasons.BUDGET),
 };

@@ -12,7 +12,12 @@ import { impossible, ineffective, type Keys, sameRule, seconds, underKey, unneed
  * @param replica the section of the replicas
  * @param pod the keys of both
  */
-export function addKeysWithoutSentinel(master: string, replica: string, range: VersionRange, pod = POD): VersionRange {
+export function addKeysWithoutSentinel(
+  master: string,
+  replica: string,
+  range: VersionRange,
+  pod = POD,
+): VersionRange {
   const { keys, defaults } = range;
   const isOther = (key: string) => ![master, replica, 'sentinel'].includes(key.split('.')[0]);
   const withoutSentinel: VersionRange['withoutSentinel'] = () => ({
@@ -24,10 +29,14 @@ export function addKeysWithoutSentinel(master: string, replica: string, range: V
       ...Object.fromEntries(Object.entries(keys).filter(([key]) => isOther(key))),
       'sentinel.enabled': 'sentinel',
       sentinel: ineffective('the chart has no Sentinel, because sentinel.enabled is not true'),
-      ...(Object.hasOwn(keys, 'cluster.slaveCount') ? { 'cluster.slaveCount': 'replicas' as const } : {}),
+      ...(Object.hasOwn(keys, 'cluster.slaveCount')
+        ? { 'cluster.slaveCount': 'replicas' as const }
+        : {}),
     },
     defaults: {
-      ...Object.fromEntries(Object.entries(defaults).filter(([key]) => !key.startsWith('sentinel.'))),
+      ...Object.fromEntries(
+        Object.entries(defaults).filter(([key]) => !key.startsWith('sentinel.')),
+      ),
       [`${master}.service.enabled`]: true,
     },
     renamed: [

@@ -87,10 +87,15 @@ export const SENTINEL: Keys = {
   persistence: unneeded('the state of Sentinel lies on the volume of its member'),
   ...RETENTION,
   ...underKey('resources', resources('resources.sentinel')),
-  resourcesPreset: unneeded('the release knows what Sentinel needs: for more, set resources.sentinel'),
+  resourcesPreset: unneeded(
+    'the release knows what Sentinel needs: for more, set resources.sentinel',
+  ),
   ...sameRule('podSecurityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
   extraEnvVars: 'sentinelEnv',
-  ...sameRule('extraEnvVarsCM extraEnvVarsSecret extraVolumeMounts', impossible(reasons.patch('statefulSet'))),
+  ...sameRule(
+    'extraEnvVarsCM extraEnvVarsSecret extraVolumeMounts',
+    impossible(reasons.patch('statefulSet')),
+  ),
   extraVolumes: list('pod.volumes'),
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
   ...sameRule('enableServiceLinks annotations', unneeded(reasons.FIXED)),

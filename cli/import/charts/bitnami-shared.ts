@@ -31,14 +31,19 @@ const POLICY: Keys = {
   ingressNSPodMatchLabels: 'clientPods',
   extraIngress: 'ingress',
   ...sameRule('allowExternalEgress extraEgress', unneeded(reasons.EGRESS)),
-  metrics: unneeded('a Prometheus that the Prometheus Operator runs may connect: for another one set networkPolicy.allowMetricsFrom'),
+  metrics: unneeded(
+    'a Prometheus that the Prometheus Operator runs may connect: for another one set networkPolicy.allowMetricsFrom',
+  ),
 };
 
 /** The keys that all versions have. */
 export const SHARED_KEYS: Keys = {
   'global.imageRegistry': text('imageRegistry'),
   'global.imagePullSecrets': 'pullSecrets',
-  ...sameRule('kubeVersion global.security', unneeded('the release has official images and plain YAML')),
+  ...sameRule(
+    'kubeVersion global.security',
+    unneeded('the release has official images and plain YAML'),
+  ),
   nameOverride: 'nameOverride',
   fullnameOverride: 'name',
   clusterDomain: unneeded('the members know each other by addresses'),

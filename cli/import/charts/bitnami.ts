@@ -4,7 +4,17 @@ import { addKeysWithoutSentinel } from './bitnami-roles';
 import { SHARED_KEYS } from './bitnami-shared';
 import type { Chart } from './chart';
 import * as reasons from './reasons';
-import { dangerous, impossible, ineffective, type Keys, sameRule, stringMap, text, underKey, unneeded } from './rule';
+import {
+  dangerous,
+  impossible,
+  ineffective,
+  type Keys,
+  sameRule,
+  stringMap,
+  text,
+  underKey,
+  unneeded,
+} from './rule';
 
 const ROLE = ineffective('with Sentinel, the chart starts all pods by the keys under replica');
 
@@ -22,14 +32,22 @@ const SINCE_14: Keys = {
   'global.storageClass': 'storageClass',
   ...underKey('replica', { ...POD, ...NOT_WITH_SENTINEL, replicaCount: 'members' }),
   ...SHARED_KEYS,
-  'global.compatibility.openshift.adaptSecurityContext': unneeded('on OpenShift, set pod.securityContext.assignedByPlatform: true'),
+  'global.compatibility.openshift.adaptSecurityContext': unneeded(
+    'on OpenShift, set pod.securityContext.assignedByPlatform: true',
+  ),
   namespaceOverride: text('namespace'),
   commonLabels: stringMap('labels'),
   commonAnnotations: stringMap('annotations'),
   secretAnnotations: impossible('the release does not make the Secret: annotate your own'),
   extraDeploy: impossible(reasons.OTHER_OBJECTS),
-  ...sameRule('useHostnames nameResolutionThreshold nameResolutionTimeout', unneeded(reasons.ADDRESSES)),
-  ...sameRule('configmapChecksumAnnotations secretChecksumAnnotations', unneeded('the pods restart when their configuration changes')),
+  ...sameRule(
+    'useHostnames nameResolutionThreshold nameResolutionTimeout',
+    unneeded(reasons.ADDRESSES),
+  ),
+  ...sameRule(
+    'configmapChecksumAnnotations secretChecksumAnnotations',
+    unneeded('the pods restart when their configuration changes'),
+  ),
   diagnosticMode: unneeded('the pods log what they wait for'),
   architecture: 'architecture',
   'auth.enabled': 'auth',
@@ -99,14 +117,24 @@ export const BITNAMI_REDIS: Chart = {
   chart: 'redis',
   secretKey: 'redis-password',
   hasCustomImages: true,
-  distinctiveKeys: [...DISTINCTIVE_KEYS, 'master', 'sentinel.masterSet', 'slave', 'cluster.slaveCount'],
+  distinctiveKeys: [
+    ...DISTINCTIVE_KEYS,
+    'master',
+    'sentinel.masterSet',
+    'slave',
+    'cluster.slaveCount',
+  ],
   ranges: [
     addKeysWithoutSentinel('master', 'replica', {
       name: '19 or newer',
       since: 19,
       server: 7.2,
       keys: REDIS_SINCE_14,
-      defaults: { ...DEFAULTS_SINCE_14, 'sentinel.masterSet': 'mymaster', 'replica.resourcesPreset': 'nano' },
+      defaults: {
+        ...DEFAULTS_SINCE_14,
+        'sentinel.masterSet': 'mymaster',
+        'replica.resourcesPreset': 'nano',
+      },
     }),
     addKeysWithoutSentinel('master', 'replica', {
       name: '14 to 18',
@@ -140,7 +168,13 @@ export const BITNAMI_VALKEY: Chart = {
   chart: 'valkey',
   secretKey: 'valkey-password',
   hasCustomImages: true,
-  distinctiveKeys: [...DISTINCTIVE_KEYS, 'primary', 'sentinel.primarySet', 'sentinel.service.createPrimary', 'sentinel.primaryService'],
+  distinctiveKeys: [
+    ...DISTINCTIVE_KEYS,
+    'primary',
+    'sentinel.primarySet',
+    'sentinel.service.createPrimary',
+    'sentinel.primaryService',
+  ],
   ranges: [
     addKeysWithoutSentinel('primary', 'replica', {
       name: 'every version',
@@ -150,7 +184,10 @@ export const BITNAMI_VALKEY: Chart = {
         ...SINCE_14,
         // The chart says primary where that of Redis says master.
         ...Object.fromEntries(
-          Object.entries(SINCE_14).map(([key, rule]) => [key.replace('Master', 'Primary').replace('master', 'primary'), rule]),
+          Object.entries(SINCE_14).map(([key, rule]) => [
+            key.replace('Master', 'Primary').replace('master', 'primary'),
+            rule,
+          ]),
         ),
         primary: ROLE,
         'sentinel.masterSet': ineffective('the chart reads sentinel.primarySet'),

@@ -7,4 +7,10 @@ export type { Chart, VersionRange } from './chart';
 export type { Copied, Directive, InputName, Keys, Omitted, Rule, Switch } from './rule';
 
 /** The charts whose values the import knows. */
-export const CHARTS: readonly Chart[] = [BITNAMI_REDIS, BITNAMI_VALKEY, REDIS_HA, CLOUDPIRATES_REDIS, CLOUDPIRATES_VALKEY];
+export const CHARTS: readonly Chart[] = [
+  BITNAMI_REDIS,
+  BITNAMI_VALKEY,
+  REDIS_HA,
+  CLOUDPIRATES_REDIS,
+  CLOUDPIRATES_VALKEY,
+];

@@ -1,18 +1,24 @@
 /** The reasons that several keys of several charts share. */
 
 export const START = 'the release starts and stops its servers with its own scripts';
-export const NO_COPY = 'the release copies another server only if you set the prop `follow`; otherwise it starts without data';
+export const NO_COPY =
+  'the release copies another server only if you set the prop `follow`; otherwise it starts without data';
 export const EGRESS = 'the members connect to each other and to DNS only';
-export const OWN_CLAIMS = 'the release gives each member a claim of its own, and starts without the data of this one';
-export const UNSEEN = 'the import does not see the settings in this ConfigMap: write them into redisConfig';
+export const OWN_CLAIMS =
+  'the release gives each member a claim of its own, and starts without the data of this one';
+export const UNSEEN =
+  'the import does not see the settings in this ConfigMap: write them into redisConfig';
 export const ADDRESSES = 'Sentinel announces IP addresses, which never change';
 export const MONITOR = 'the ServiceMonitor finds the ports of the exporters';
 export const ENV_FROM = 'list the variables in pod.env, each with valueFrom';
 export const LABELS = 'the labels of a release are for every object: set `labels`';
-export const ONE_SERVICE = 'with Sentinel, the chart has one Service for all pods, by sentinel.service';
-export const PROBES = 'the release has its own probes, which let a server load its data for as long as it takes';
+export const ONE_SERVICE =
+  'with Sentinel, the chart has one Service for all pods, by sentinel.service';
+export const PROBES =
+  'the release has its own probes, which let a server load its data for as long as it takes';
 export const NO_API = 'no pod of the release uses the Kubernetes API';
-export const RESTRICTED = 'every container passes Pod Security restricted, with a read-only file system';
+export const RESTRICTED =
+  'every container passes Pod Security restricted, with a read-only file system';
 export const ONE_IMAGE = 'Sentinel runs from the image of the server';
 export const NO_HELPER = 'the release has no such container';
 export const FIXED = 'the release sets this itself: its start and its stop depend on it';
@@ -21,8 +27,10 @@ export const FILES = 'passwords are always mounted as files';
 export const SCRIPTS = 'the scripts of the release do this themselves';
 export const PLACE = 'the data has a fixed place on the volume of its member';
 export const NO_PERMISSIONS = 'Kubernetes gives the volume to the group of the processes (fsGroup)';
-export const SYSCTL = 'a privileged container violates Pod Security restricted; set the kernel parameters on the nodes';
-export const OTHER_OBJECTS = 'a release file holds the release only; keep these objects in a file of their own';
+export const SYSCTL =
+  'a privileged container violates Pod Security restricted; set the kernel parameters on the nodes';
+export const OTHER_OBJECTS =
+  'a release file holds the release only; keep these objects in a file of their own';
 export const EXTERNAL =
   'clients outside of the cluster connect through the proxy: set proxy, and services.master.type (docs/how-to/reach-from-outside.md)';
 export const OUTSIDE_SENTINEL = `Sentinel tells addresses inside of the cluster, which clients outside do not reach; ${EXTERNAL}`;
@@ -31,4 +39,5 @@ export const OUTSIDE_SENTINEL = `Sentinel tells addresses inside of the cluster,
 export const patch = (object: string): string =>
   `a release file has no prop for it; import with --as typescript and add a JSON patch on redis.${object}`;
 
-export const EXPORTER = 'the release has an exporter image of its own; for another registry set metrics.image';
+export const EXPORTER =
+  'the release has an exporter image of its own; for another registry set metrics.image';

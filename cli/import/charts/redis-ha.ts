@@ -38,14 +38,30 @@ const HAPROXY: Keys = {
   priorityClassName: text('proxy.placement.priorityClassName'),
   nodeSelector: stringMap('proxy.placement.nodeSelector'),
   tolerations: list('proxy.placement.tolerations'),
-  hardAntiAffinity: unneeded('the proxies run on different nodes if possible: set proxy.placement.antiAffinity to force it'),
-  ...sameRule('affinity additionalAffinities', impossible('write the rule into proxy.placement.affinity')),
+  hardAntiAffinity: unneeded(
+    'the proxies run on different nodes if possible: set proxy.placement.antiAffinity to force it',
+  ),
+  ...sameRule(
+    'affinity additionalAffinities',
+    impossible('write the rule into proxy.placement.affinity'),
+  ),
   'networkPolicy.ingressRules': 'ingress',
   'networkPolicy.enabled': unneeded('the NetworkPolicy of the release covers the proxy too'),
   networkPolicy: unneeded('the NetworkPolicy of the release covers the proxy too'),
-  ...sameRule('image imagePullSecrets', unneeded('the release has a proxy image of its own; for another registry set proxy.image')),
-  ...sameRule('tls', impossible('the proxy passes TLS on to the members, or ends it for clients without TLS: set proxy.tls')),
-  ...sameRule('customConfig extraConfig', impossible('the release writes haproxy.cfg, because its checks depend on it')),
+  ...sameRule(
+    'image imagePullSecrets',
+    unneeded('the release has a proxy image of its own; for another registry set proxy.image'),
+  ),
+  ...sameRule(
+    'tls',
+    impossible(
+      'the proxy passes TLS on to the members, or ends it for clients without TLS: set proxy.tls',
+    ),
+  ),
+  ...sameRule(
+    'customConfig extraConfig',
+    impossible('the release writes haproxy.cfg, because its checks depend on it'),
+  ),
   ...sameRule(
     'timeout checkInterval checkFall stickyBalancing lifecycle init tests emptyDir deploymentStrategy podDisruptionBudget IPv6 labels annotations podAnnotations',
     unneeded('the release chooses this setting of the proxy'),
@@ -81,7 +97,10 @@ const SENTINEL: Keys = {
   config: 'sentinelConf',
   customConfig: 'sentinelConf',
   auth: 'sentinelAuth',
-  ...sameRule('password existingSecret', impossible('Sentinel has the password of redis: applications send the same one to both')),
+  ...sameRule(
+    'password existingSecret',
+    impossible('Sentinel has the password of redis: applications send the same one to both'),
+  ),
   authKey: unneeded('Sentinel has the password of redis'),
   ...underKey('resources', resources('resources.sentinel')),
   authClients: 'tlsClients',
@@ -104,12 +123,20 @@ const EXPORTER: Keys = {
   'serviceMonitor.labels': stringMap('metrics.serviceMonitor.labels'),
   'serviceMonitor.namespace': text('metrics.serviceMonitor.namespace'),
   'serviceMonitor.telemetryPath': unneeded(reasons.MONITOR),
-  'serviceMonitor.endpointAdditionalProperties.honorLabels': flag('metrics.serviceMonitor.honorLabels'),
-  'serviceMonitor.endpointAdditionalProperties.relabelings': list('metrics.serviceMonitor.relabelings'),
-  'serviceMonitor.endpointAdditionalProperties.metricRelabelings': list('metrics.serviceMonitor.metricRelabelings'),
+  'serviceMonitor.endpointAdditionalProperties.honorLabels': flag(
+    'metrics.serviceMonitor.honorLabels',
+  ),
+  'serviceMonitor.endpointAdditionalProperties.relabelings': list(
+    'metrics.serviceMonitor.relabelings',
+  ),
+  'serviceMonitor.endpointAdditionalProperties.metricRelabelings': list(
+    'metrics.serviceMonitor.metricRelabelings',
+  ),
   serviceMonitor: impossible(reasons.patch('serviceMonitor')),
   extraArgs: 'exporterArguments',
-  script: impossible('put the script into a ConfigMap, mount it by metrics.volumeMounts, and name it in metrics.args: --script='),
+  script: impossible(
+    'put the script into a ConfigMap, mount it by metrics.volumeMounts, and name it in metrics.args: --script=',
+  ),
   ...sameRule(
     'pullPolicy portName scrapePath address sslEnabled livenessProbe readinessProbe',
     unneeded('the release chooses this setting of the exporter'),
@@ -137,10 +164,15 @@ const KEYS: Keys = {
   'persistentVolume.size': text('storage.persistentVolumeClaim.size'),
   'persistentVolume.storageClass': 'storageClass',
   'persistentVolume.accessModes': enumValues('storage.persistentVolumeClaim.accessModes'),
-  ...sameRule('persistentVolume.annotations persistentVolume.labels', impossible(reasons.patch('statefulSet'))),
+  ...sameRule(
+    'persistentVolume.annotations persistentVolume.labels',
+    impossible(reasons.patch('statefulSet')),
+  ),
   'emptyDir.medium': enumValue('storage.emptyDir.medium'),
   'emptyDir.sizeLimit': text('storage.emptyDir.sizeLimit'),
-  'hostPath.path': dangerous('the release does not use folders of nodes: it starts without the data there'),
+  'hostPath.path': dangerous(
+    'the release does not use folders of nodes: it starts without the data there',
+  ),
   'hostPath.chown': unneeded(reasons.NO_PERMISSIONS),
   'tls.secretName': text('tls.fromSecret.name'),
   'tls.certFile': text('tls.fromSecret.props.certificateKey'),
@@ -158,7 +190,10 @@ const KEYS: Keys = {
   extraLabels: stringMap('labels'),
   ...sameRule('serviceLabels configmap.labels', impossible(reasons.LABELS)),
   'securityContext.runAsUser': number('pod.securityContext.runAsUser'),
-  ...sameRule('securityContext.runAsGroup securityContext.fsGroup', number('pod.securityContext.runAsGroup')),
+  ...sameRule(
+    'securityContext.runAsGroup securityContext.fsGroup',
+    number('pod.securityContext.runAsGroup'),
+  ),
   'securityContext.sysctls': impossible(reasons.patch('statefulSet')),
   ...sameRule('securityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
   'networkPolicy.enabled': 'policy',

@@ -9,7 +9,16 @@ export interface Copied {
    * The type of the prop, because values files often have numbers and `true` in quotes. `enumValue` is a
    * value of an enum: Kubernetes writes `LoadBalancer`, a release file `LOAD_BALANCER`. `enumValues` is a list of them.
    */
-  readonly type: 'text' | 'number' | 'milliseconds' | 'seconds' | 'flag' | 'stringMap' | 'list' | 'enumValue' | 'enumValues';
+  readonly type:
+    | 'text'
+    | 'number'
+    | 'milliseconds'
+    | 'seconds'
+    | 'flag'
+    | 'stringMap'
+    | 'list'
+    | 'enumValue'
+    | 'enumValues';
   /** What a reader must know besides. */
   readonly note?: string;
 }

@@ -7,19 +7,28 @@ export function auth(translation: Translation): void {
   const enabled = translation.one('auth');
   const sentinel = translation.one('sentinelAuth');
   const passwords = translation.all('password');
-  const users = (['acl', 'aclUsers', 'aclSecret'] as const).flatMap((input) => translation.all(input));
+  const users = (['acl', 'aclUsers', 'aclSecret'] as const).flatMap((input) =>
+    translation.all(input),
+  );
   if (enabled && !isOn(enabled.value)) {
     const why = `the chart has no passwords, because ${enabled.key} is not true`;
     translation.drop('auth', { outcome: 'without effect', why });
     translation.set('auth.none', {}, enabled);
     translation.addEntries(sentinel, { outcome: 'default' });
-    for (const each of [...passwords, ...users]) translation.addEntries(each, { outcome: 'without effect', why });
+    for (const each of [...passwords, ...users])
+      translation.addEntries(each, { outcome: 'without effect', why });
     return;
   }
   const details: EntryDetails =
     translation.get('auth.fromSecret.name') === undefined
-      ? { outcome: 'not possible', why: 'no password is copied from your file: it belongs into the Secret, by the commands above' }
-      : { outcome: 'without effect', why: 'the chart reads the password from the Secret that the values name' };
+      ? {
+          outcome: 'not possible',
+          why: 'no password is copied from your file: it belongs into the Secret, by the commands above',
+        }
+      : {
+          outcome: 'without effect',
+          why: 'the chart reads the password from the Secret that the values name',
+        };
   for (const password of passwords) translation.addEntries(password, details);
   translation.addEntries(enabled, { outcome: 'default' });
   const acl = translation.one('acl');
@@ -35,14 +44,19 @@ export function auth(translation: Translation): void {
 function aclUsers(translation: Translation, acl: ChartValue): void {
   const [secret, ...others] = translation.all('aclSecret');
   const users = translation.one('aclUsers');
-  const list = Array.isArray(users?.value) ? users.value.filter(isTree).filter((user) => !isOff(user.enabled)) : [];
+  const list = Array.isArray(users?.value)
+    ? users.value.filter(isTree).filter((user) => !isOff(user.enabled))
+    : [];
   if (list.length === 0) {
-    const why = 'the import reads users only from a list: write them into auth.acl.users, or they cannot log in';
+    const why =
+      'the import reads users only from a list: write them into auth.acl.users, or they cannot log in';
     translation.addEntries(acl, { outcome: 'dangerous', why });
-    for (const each of [secret, ...others, users]) translation.addEntries(each, { outcome: 'not possible', why });
+    for (const each of [secret, ...others, users])
+      translation.addEntries(each, { outcome: 'not possible', why });
     return;
   }
-  const why = 'the user default is disabled: an application that sends no user name cannot log in, so give it a user in auth.acl.users';
+  const why =
+    'the user default is disabled: an application that sends no user name cannot log in, so give it a user in auth.acl.users';
   translation.drop('auth', { outcome: 'not needed', why: 'every user has a password of its own' });
   const made = list.map((user) => ({
     name: text(user.username),
@@ -61,12 +75,20 @@ function rights({ commands, keys, channels }: Tree): Tree {
       .filter((word) => word !== '');
   const patterns = (value: unknown, prefix: string) =>
     words(value).flatMap((word) => (word.startsWith(prefix) ? [word.slice(prefix.length)] : []));
-  const [rules, writable, readable, heard] = [words(commands), patterns(keys, '~'), patterns(keys, '%R~'), patterns(channels, '&')];
-  if (rules.join() === '+@all' && writable.includes('*') && heard.includes('*')) return { access: { everything: {} } };
+  const [rules, writable, readable, heard] = [
+    words(commands),
+    patterns(keys, '~'),
+    patterns(keys, '%R~'),
+    patterns(channels, '&'),
+  ];
+  if (rules.join() === '+@all' && writable.includes('*') && heard.includes('*'))
+    return { access: { everything: {} } };
   return {
     ...(rules.length > 0 ? { access: { commands: rules } } : {}),
     // The chart gives a user without rules all keys and channels.
-    ...(writable.length > 0 || readable.length === 0 ? { keys: writable.length > 0 ? writable : ['*'] } : {}),
+    ...(writable.length > 0 || readable.length === 0
+      ? { keys: writable.length > 0 ? writable : ['*'] }
+      : {}),
     ...(readable.length > 0 ? { readableKeys: readable } : {}),
     channels: heard.length > 0 ? heard : ['*'],
   };

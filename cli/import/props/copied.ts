@@ -8,22 +8,42 @@ export function copied(translation: Translation, keys: Keys): void {
   for (const chartValue of translation.chartValues) {
     if (!isCopied(chartValue.rule)) continue;
     const { prop } = chartValue.rule;
-    const off = isEmpty(chartValue.value) ? undefined : switchedOff(translation, keys, chartValue.key, prop);
+    const off = isEmpty(chartValue.value)
+      ? undefined
+      : switchedOff(translation, keys, chartValue.key, prop);
     if (off === undefined) byProp.set(prop, [...(byProp.get(prop) ?? []), chartValue]);
-    else translation.addEntries(chartValue, { outcome: 'without effect', why: `${off} is not true` });
+    else
+      translation.addEntries(chartValue, { outcome: 'without effect', why: `${off} is not true` });
   }
   for (const [prop, all] of byProp) {
     const kept = translation
       .nonEmpty(all)
-      .filter((each) => !isDefault(each.rule, each.value) || translation.addEntries(each, { outcome: 'default' }));
+      .filter(
+        (each) =>
+          !isDefault(each.rule, each.value) || translation.addEntries(each, { outcome: 'default' }),
+      );
     const { type, note } = all[0].rule as Copied;
-    const counts = type === 'stringMap' || type === 'list' ? kept : [translation.first(kept)].filter((each) => each !== undefined);
+    const counts =
+      type === 'stringMap' || type === 'list'
+        ? kept
+        : [translation.first(kept)].filter((each) => each !== undefined);
     if (counts.length === 0) continue;
     const values = counts.map((each) => typed(type, each.value));
-    translation.set(prop, type === 'stringMap' ? Object.assign({}, ...values) : type === 'list' ? joined(values) : values[0]);
+    translation.set(
+      prop,
+      type === 'stringMap'
+        ? Object.assign({}, ...values)
+        : type === 'list'
+          ? joined(values)
+          : values[0],
+    );
     for (const { leaves, isChartDefault } of counts)
       for (const { key, below } of leaves)
-        translation.addEntry(key, { outcome: 'taken over', prop: [...prop.split('.'), ...below], why: note }, isChartDefault);
+        translation.addEntry(
+          key,
+          { outcome: 'taken over', prop: [...prop.split('.'), ...below], why: note },
+          isChartDefault,
+        );
   }
 }
 
@@ -31,10 +51,16 @@ export function copied(translation: Translation, keys: Keys): void {
  * The switch of the section that a key is in, if it is off: `metrics.enabled` of `metrics.podLabels`, which are labels of
  * the whole pod. `switches` removes the props of the section itself.
  */
-function switchedOff({ chartValues }: Translation, keys: Keys, key: string, prop: string): string | undefined {
+function switchedOff(
+  { chartValues }: Translation,
+  keys: Keys,
+  key: string,
+  prop: string,
+): string | undefined {
   const above = `${key.split('.')[0]}.enabled`;
   const rule = keys[above];
-  if (typeof rule !== 'object' || !('switches' in rule) || prop.startsWith(rule.switches[0])) return undefined;
+  if (typeof rule !== 'object' || !('switches' in rule) || prop.startsWith(rule.switches[0]))
+    return undefined;
   return chartValues.some((each) => each.key === above && isOn(each.value)) ? undefined : above;
 }
 
@@ -47,7 +73,11 @@ function joined(lists: readonly unknown[]): unknown {
 
 /** Whether a value is a flag that is off, or a Service's default type or traffic policy. */
 function isDefault(rule: Rule, value: unknown): boolean {
-  return value === 'ClusterIP' || value === 'Cluster' || ((rule as Copied).type === 'flag' && !isOn(value));
+  return (
+    value === 'ClusterIP' ||
+    value === 'Cluster' ||
+    ((rule as Copied).type === 'flag' && !isOn(value))
+  );
 }
 
 function isCopied(rule: Rule): rule is Copied {
@@ -56,12 +86,19 @@ function isCopied(rule: Rule): rule is Copied {
 
 /** The value as the prop wants it. What does not fit stays as it is: the library refuses it, with the reason. */
 function typed(type: Copied['type'], value: unknown): unknown {
-  if (type === 'number') return typeof value === 'string' && value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : value;
+  if (type === 'number')
+    return typeof value === 'string' && value.trim() !== '' && Number.isFinite(Number(value))
+      ? Number(value)
+      : value;
   if (type === 'milliseconds') return durationOf(Number(value));
   if (type === 'seconds') return durationOf(Number(value) * 1000);
   if (type === 'flag') return isOn(value);
   if (type === 'stringMap')
-    return isTree(value) ? Object.fromEntries(Object.entries(value).map(([key, fieldValue]) => [key, text(fieldValue)])) : {};
+    return isTree(value)
+      ? Object.fromEntries(
+          Object.entries(value).map(([key, fieldValue]) => [key, text(fieldValue)]),
+        )
+      : {};
   if (type === 'enumValue') return enumName(value);
   if (type === 'enumValues') return [value].flat().map(enumName);
   return type === 'text' ? text(value) : value;
@@ -91,5 +128,9 @@ export function isOff(value: unknown): boolean {
 
 /** Whether a value switches something on: `true`, also in quotes, or a number other than 0. */
 export function isOn(value: unknown): boolean {
-  return value === true || (typeof value === 'number' && value !== 0) || (typeof value === 'string' && /^(true|yes|on)$/i.test(value));
+  return (
+    value === true ||
+    (typeof value === 'number' && value !== 0) ||
+    (typeof value === 'string' && /^(true|yes|on)$/i.test(value))
+  );
 }

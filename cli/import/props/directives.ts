@@ -34,8 +34,10 @@ export function directives(translation: Translation): void {
     ...translation.all('flags').flatMap(flagsOf),
     ...translation.all('disabledCommands').flatMap(disabled),
   ];
-  for (const line of joinedSaves(redis)) if (!hasNoEffect(line, redis)) redisDirective(translation, line);
-  for (const line of translation.all('sentinelConf').flatMap(linesOf)) sentinelDirective(translation, line);
+  for (const line of joinedSaves(redis))
+    if (!hasNoEffect(line, redis)) redisDirective(translation, line);
+  for (const line of translation.all('sentinelConf').flatMap(linesOf))
+    sentinelDirective(translation, line);
 }
 
 /**
@@ -63,23 +65,36 @@ function hasNoEffect(line: Line, lines: readonly Line[]): boolean {
 }
 
 function argumentsOf(translation: Translation): Line[] {
-  const chartValues = translation.nonEmpty(translation.chartValues.filter(({ rule }) => typeof rule === 'object' && 'directive' in rule));
-  return chartValues.map((each) => ({ chartValue: each, name: (each.rule as Directive).directive, args: String(each.value) }));
+  const chartValues = translation.nonEmpty(
+    translation.chartValues.filter(({ rule }) => typeof rule === 'object' && 'directive' in rule),
+  );
+  return chartValues.map((each) => ({
+    chartValue: each,
+    name: (each.rule as Directive).directive,
+    args: String(each.value),
+  }));
 }
 
 function disabled(chartValue: ChartValue): Line[] {
   const commands = Array.isArray(chartValue.value) ? chartValue.value : [];
-  return commands.map((command) => ({ chartValue, part: String(command), name: 'rename-command', args: `${command} ""` }));
+  return commands.map((command) => ({
+    chartValue,
+    part: String(command),
+    name: 'rename-command',
+    args: `${command} ""`,
+  }));
 }
 
 function redisDirective(translation: Translation, line: Line): void {
   const { chartValue, name, args } = line;
   if (/[`$]|{{/.test(args)) {
-    const why = 'the value is computed by a shell or a template: write the result into the release file';
+    const why =
+      'the value is computed by a shell or a template: write the result into the release file';
     translation.addEntries(chartValue, { part: line.part, outcome: 'not possible', why });
   } else if (name === 'loadmodule') loadModule(translation, line);
   else if (name === 'maxmemory') maxmemory(translation, line);
-  else if (PROPS[name]) put(translation, line, PROPS[name], `${args.replaceAll(/["']/g, '')}${UNITS[name] ?? ''}`);
+  else if (PROPS[name])
+    put(translation, line, PROPS[name], `${args.replaceAll(/["']/g, '')}${UNITS[name] ?? ''}`);
   else directive(translation, line, 'redisConfig');
 }
 
@@ -95,7 +110,9 @@ function loadModule(translation: Translation, { chartValue, part, args }: Line):
   const module = MODULES[/(\w+)\.so/.exec(args)?.[1] ?? ''];
   const { redis = '8.6', ...others } = (translation.get('engine') ?? {}) as { redis?: unknown };
   if (module && Object.keys(others).length === 0 && Number.parseInt(String(redis), 10) >= 8) {
-    translation.set('modules', [...new Set([...((translation.get('modules') as string[] | undefined) ?? []), module])]);
+    translation.set('modules', [
+      ...new Set([...((translation.get('modules') as string[] | undefined) ?? []), module]),
+    ]);
     translation.addEntries(chartValue, { part, outcome: 'taken over', prop: 'modules' });
     return;
   }
@@ -110,8 +127,14 @@ function maxmemory(translation: Translation, line: Line): void {
     put(translation, line, 'maxmemory', size);
     return;
   }
-  const why = 'without a limit, the kernel would kill the server: the release derives one from the memory limit';
-  translation.addEntries(line.chartValue, { part: line.part, outcome: 'changed', prop: 'maxmemory', why });
+  const why =
+    'without a limit, the kernel would kill the server: the release derives one from the memory limit';
+  translation.addEntries(line.chartValue, {
+    part: line.part,
+    outcome: 'changed',
+    prop: 'maxmemory',
+    why,
+  });
 }
 
 /**
@@ -124,28 +147,52 @@ function quantity(size: string): string | undefined {
   const suffix = { kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }[unit.toLowerCase()] ?? '';
   if (Number(digits) === 0) return undefined;
   if (suffix !== '') return `${digits}${suffix}`;
-  return Number(digits) % 1e6 === 0 ? `${Number(digits) / 1e6}M` : `${Math.floor(Number(digits) / 2 ** 20)}Mi`;
+  return Number(digits) % 1e6 === 0
+    ? `${Number(digits) / 1e6}M`
+    : `${Math.floor(Number(digits) / 2 ** 20)}Mi`;
 }
 
 /** `sentinel down-after-milliseconds mymaster 5000`, or the same without the first word and the name of the master. */
 function sentinelDirective(translation: Translation, line: Line): void {
   const [first, , ...others] = line.args.split(/\s+/);
-  const normalized = line.name === 'sentinel' && first ? { ...line, part: first, name: first, args: others.join(' ') } : line;
+  const normalized =
+    line.name === 'sentinel' && first
+      ? { ...line, part: first, name: first, args: others.join(' ') }
+      : line;
   const { name, args } = normalized;
   if (PROPS[name]) put(translation, normalized, PROPS[name], `${args}${UNITS[name] ?? ''}`);
-  else directive(translation, { ...normalized, name: OF_PROCESS.test(name) ? name : `sentinel ${name}` }, 'sentinelConfig');
+  else
+    directive(
+      translation,
+      { ...normalized, name: OF_PROCESS.test(name) ? name : `sentinel ${name}` },
+      'sentinelConfig',
+    );
 }
 
 /** A directive of its own name. If the library refuses it, `repair` takes it out again, with the reason. */
 function directive(translation: Translation, line: Line, prop: string): void {
   const [, first, rest] = /^(\S+)\s+(.*)$/.exec(line.args) ?? [];
-  const isRepeatable = ['rename-command', 'client-output-buffer-limit'].includes(line.name) && first !== undefined;
-  put(translation, line, [prop, isRepeatable ? `${line.name} ${first}` : line.name], isRepeatable ? rest : line.args);
+  const isRepeatable =
+    ['rename-command', 'client-output-buffer-limit'].includes(line.name) && first !== undefined;
+  put(
+    translation,
+    line,
+    [prop, isRepeatable ? `${line.name} ${first}` : line.name],
+    isRepeatable ? rest : line.args,
+  );
 }
 
-function put(translation: Translation, { chartValue, part, fault }: Line, prop: PropPath, args: string): void {
-  const value = { yes: true, no: false }[args] ?? (/^\d{1,15}$/.test(args) && prop !== 'maxmemory' ? Number(args) : args);
+function put(
+  translation: Translation,
+  { chartValue, part, fault }: Line,
+  prop: PropPath,
+  args: string,
+): void {
+  const value =
+    { yes: true, no: false }[args] ??
+    (/^\d{1,15}$/.test(args) && prop !== 'maxmemory' ? Number(args) : args);
   translation.set(prop, value);
-  const details: EntryDetails = fault === undefined ? { outcome: 'taken over' } : { outcome: 'changed', why: fault };
+  const details: EntryDetails =
+    fault === undefined ? { outcome: 'taken over' } : { outcome: 'changed', why: fault };
   translation.addEntries(chartValue, { part, prop, ...details });
 }

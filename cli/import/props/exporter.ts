@@ -18,31 +18,49 @@ function image(translation: Translation): void {
   const repository = translation.one('exporterRepository');
   const tag = translation.one('exporterTag');
   const { major = 0, minor = 0 } = versionOf(String(tag?.value ?? '')) ?? {};
-  const isKnown = /(^|\/)redis_exporter$/.test(String(repository?.value)) && (major > 1 || (major === 1 && minor > 80));
+  const isKnown =
+    /(^|\/)redis_exporter$/.test(String(repository?.value)) &&
+    (major > 1 || (major === 1 && minor > 80));
   const path = [registry, repository].flatMap((each) => (each ? [each.value] : [])).join('/');
   if (isKnown) translation.set('metrics.image', `${path}:${tag?.value}`, registry, repository, tag);
-  else for (const each of [registry, repository, tag]) translation.addEntries(each, { outcome: 'not needed', why: EXPORTER });
+  else
+    for (const each of [registry, repository, tag])
+      translation.addEntries(each, { outcome: 'not needed', why: EXPORTER });
 }
 
 /** The options: a map, as bitnami and redis-ha have it, or a list. */
 function options(translation: Translation): void {
   const all = translation
     .all('exporterArguments')
-    .flatMap((chartValue) => (isTree(chartValue.value) ? linesOf(chartValue) : flagsOf(chartValue)));
+    .flatMap((chartValue) =>
+      isTree(chartValue.value) ? linesOf(chartValue) : flagsOf(chartValue),
+    );
   const taken: string[] = [];
   for (const { chartValue, part, name, args } of all) {
     const [option] = name.split('=');
     const written = `--${name}${args === '' ? '' : `=${args}`}`;
     const refusal = synthesize({ metrics: { args: [written] } });
     if (typeof refusal !== 'string') {
-      translation.addEntries(chartValue, { part: part && option, outcome: 'not needed', why: refusal.reason });
+      translation.addEntries(chartValue, {
+        part: part && option,
+        outcome: 'not needed',
+        why: refusal.reason,
+      });
     } else if (isSecret(option)) {
-      const why = 'the import copies no password: put it into a Secret, and the variable of this option into metrics.env';
+      const why =
+        'the import copies no password: put it into a Secret, and the variable of this option into metrics.env';
       translation.addEntries(chartValue, { part: part && option, outcome: 'not possible', why });
     } else {
       taken.push(written);
-      const why = name.startsWith('check-') ? 'the exporter may only read the keys in metrics.readableKeys: list them there' : undefined;
-      translation.addEntries(chartValue, { part: part && option, outcome: 'taken over', prop: 'metrics.args', why });
+      const why = name.startsWith('check-')
+        ? 'the exporter may only read the keys in metrics.readableKeys: list them there'
+        : undefined;
+      translation.addEntries(chartValue, {
+        part: part && option,
+        outcome: 'taken over',
+        prop: 'metrics.args',
+        why,
+      });
     }
   }
   if (taken.length > 0) translation.set('metrics.args', taken);

@@ -23,7 +23,13 @@ export type { Names } from './name';
  *
  * @returns the name that the chart's objects begin with
  */
-export function props(translation: Translation, chart: Chart, range: VersionRange, names: Names, keepNames: boolean): string {
+export function props(
+  translation: Translation,
+  chart: Chart,
+  range: VersionRange,
+  names: Names,
+  keepNames: boolean,
+): string {
   omitted(translation);
   copied(translation, range.keys);
   const old = name(translation, chart, names, keepNames);

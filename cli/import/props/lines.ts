@@ -14,14 +14,17 @@ export interface Line {
   readonly fault?: string;
 }
 
-const COMMENT = 'the comment after the directive is left out, because a server does not start with one';
+const COMMENT =
+  'the comment after the directive is left out, because a server does not start with one';
 
 /** The directives of a text in the syntax of redis.conf, or of a map. */
 export function linesOf(chartValue: ChartValue): Line[] {
   const { value } = chartValue;
   if (isTree(value)) {
     return Object.entries(value).map(([name, args]) => {
-      const leaves = chartValue.isChartDefault ? chartValue.leaves : chartValue.leaves.filter(({ below }) => below[0] === name);
+      const leaves = chartValue.isChartDefault
+        ? chartValue.leaves
+        : chartValue.leaves.filter(({ below }) => below[0] === name);
       return { ...line({ ...chartValue, leaves }, `${name} ${args ?? ''}`), part: undefined };
     });
   }
@@ -37,7 +40,9 @@ export function linesOf(chartValue: ChartValue): Line[] {
 
 /** The directives of arguments for the server: `--maxmemory 400mb`, in one element of a list or in several. */
 export function flagsOf(chartValue: ChartValue): Line[] {
-  const words = (Array.isArray(chartValue.value) ? chartValue.value : [chartValue.value]).map(String).join(' ');
+  const words = (Array.isArray(chartValue.value) ? chartValue.value : [chartValue.value])
+    .map(String)
+    .join(' ');
   return words
     .split(/(?:^|\s)--(?=[a-z])/)
     .filter((each) => each.trim() !== '')
@@ -58,6 +63,9 @@ export function joinedSaves(lines: readonly Line[]): Line[] {
   if (saves.length < 2) return [...lines];
   const isNone = ({ args }: Line) => /^(""|'')?$/.test(args);
   const counted = saves.slice(saves.map(isNone).lastIndexOf(true) + 1);
-  const args = counted.length === 0 ? '""' : counted.map((each) => each.args.replaceAll(/^["']|["']$/g, '')).join(' ');
+  const args =
+    counted.length === 0
+      ? '""'
+      : counted.map((each) => each.args.replaceAll(/^["']|["']$/g, '')).join(' ');
   return [...lines.filter(({ name }) => name !== 'save'), { ...saves[saves.length - 1], args }];
 }

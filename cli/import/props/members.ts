@@ -28,12 +28,19 @@ export function members(translation: Translation): void {
   const preset = translation.one('preset');
   const limit = PRESETS[String(preset?.value)];
   if (translation.get('resources.redis') !== undefined) {
-    translation.addEntries(preset, { outcome: 'without effect', why: 'the chart ignores the preset where resources are given' });
+    translation.addEntries(preset, {
+      outcome: 'without effect',
+      why: 'the chart ignores the preset where resources are given',
+    });
   } else if (limit === undefined) translation.addEntries(preset, { outcome: 'default' });
   else translation.set('resources.redis.memoryLimit', limit, preset);
   for (const each of [translation.one('architecture'), translation.one('sentinel')]) {
     const isOther = each && !isOn(each.value) && each.value !== 'replication';
     if (!isOther) translation.addEntries(each, { outcome: 'default' });
-    else translation.addEntries(each, { outcome: 'changed', why: 'every release has Sentinel, and members that replace each other' });
+    else
+      translation.addEntries(each, {
+        outcome: 'changed',
+        why: 'every release has Sentinel, and members that replace each other',
+      });
   }
 }

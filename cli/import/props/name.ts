@@ -17,7 +17,12 @@ export interface Names {
  * @param keep whether the release has the names of the chart's objects, so that applications find them
  * @returns the name that the chart's objects begin with
  */
-export function name(translation: Translation, { chart }: Chart, { release, namespace, section }: Names, keep: boolean): string {
+export function name(
+  translation: Translation,
+  { chart }: Chart,
+  { release, namespace, section }: Names,
+  keep: boolean,
+): string {
   const full = translation.one('name');
   const override = translation.one('nameOverride');
   const part = String(override?.value ?? (/values/i.test(section ?? 'values') ? chart : section));
@@ -25,7 +30,8 @@ export function name(translation: Translation, { chart }: Chart, { release, name
   const whole = String(full?.value ?? (helm.includes(part) ? helm : `${helm}-${part}`));
   const old = whole.slice(0, 63).replace(/-$/, '');
   translation.set('name', keep ? old : renamed(old), full, override);
-  if (namespace !== undefined && translation.get('namespace') === undefined) translation.set('namespace', namespace);
+  if (namespace !== undefined && translation.get('namespace') === undefined)
+    translation.set('namespace', namespace);
   if (keep && full === undefined && release === undefined) {
     translation.steps.push(
       `The values do not tell the name of the objects. \`kubectl get services\` does: correct \`name\` if it is not ${old}.`,
@@ -36,7 +42,10 @@ export function name(translation: Translation, { chart }: Chart, { release, name
   const why = 'with --names new, clients ask for the name of the release';
   translation.drop('masterName', { outcome: 'not needed', why });
   if (translation.get('auth.fromSecret.name') === undefined)
-    translation.drop('auth.fromSecret.key', { outcome: 'not needed', why: 'the Secret is a new one' });
+    translation.drop('auth.fromSecret.key', {
+      outcome: 'not needed',
+      why: 'the Secret is a new one',
+    });
   return old;
 }
 

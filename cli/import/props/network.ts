@@ -14,23 +14,44 @@ export function network(translation: Translation, name: string): void {
   const all = [open, namespaces, pods, ...ingress];
   if (enabled && !isOn(enabled.value)) {
     translation.set('networkPolicy.enabled', false, enabled);
-    for (const each of all) translation.addEntries(each, { outcome: 'without effect', why: `${enabled.key} is ${enabled.value}` });
+    for (const each of all)
+      translation.addEntries(each, {
+        outcome: 'without effect',
+        why: `${enabled.key} is ${enabled.value}`,
+      });
     return;
   }
   translation.addEntries(enabled, { outcome: 'default' });
-  const rules = ingress.flatMap(({ value }) => (Array.isArray(value) ? value : [])).flatMap(peersOf);
+  const rules = ingress
+    .flatMap(({ value }) => (Array.isArray(value) ? value : []))
+    .flatMap(peersOf);
   const isOpen = open !== undefined && isOn(open.value);
   const allowFrom = isOpen
-    ? [{ podsAnywhere: {} }, ...(isReachedFromOutside(translation) ? [{ addresses: '0.0.0.0/0' }] : [])]
+    ? [
+        { podsAnywhere: {} },
+        ...(isReachedFromOutside(translation) ? [{ addresses: '0.0.0.0/0' }] : []),
+      ]
     : [
         ...(open ? [{ pods: { [`${name}-client`]: 'true' } }] : []),
-        ...(namespaces ? [{ podsInNamespaces: { namespaceLabels: namespaces.value, ...(pods ? { labels: pods.value } : {}) } }] : []),
+        ...(namespaces
+          ? [
+              {
+                podsInNamespaces: {
+                  namespaceLabels: namespaces.value,
+                  ...(pods ? { labels: pods.value } : {}),
+                },
+              },
+            ]
+          : []),
         ...rules.map((peer) => ({ of: peer })),
       ];
   if (isOpen) {
     translation.set('networkPolicy.allowFrom', allowFrom, open);
     for (const each of [namespaces, pods, ...ingress])
-      translation.addEntries(each, { outcome: 'without effect', why: `${open.key} lets every pod in` });
+      translation.addEntries(each, {
+        outcome: 'without effect',
+        why: `${open.key} lets every pod in`,
+      });
   } else if (allowFrom.length > 0) translation.set('networkPolicy.allowFrom', allowFrom, ...all);
   else for (const each of all) translation.addEntries(each, { outcome: 'default' });
 }
@@ -45,7 +66,9 @@ function isReachedFromOutside(translation: Translation): boolean {
 /** The peers of a rule of a NetworkPolicy, or of redis-ha's `selectors`. Rules for certain ports are for all ports here. */
 function peersOf(rule: unknown): Tree[] {
   if (!isTree(rule)) return [];
-  return [rule.from, rule.selectors].flatMap((each) => (Array.isArray(each) ? each.filter(isTree) : []));
+  return [rule.from, rule.selectors].flatMap((each) =>
+    Array.isArray(each) ? each.filter(isTree) : [],
+  );
 }
 
 /** Ports: clients find redis and Sentinel at the usual ones. */
@@ -69,6 +92,7 @@ function numbersIn(value: unknown): number[] {
 /** `ClientIP` keeps a client at its pod for three hours. */
 export function sessionAffinity(translation: Translation): void {
   const affinity = translation.one('sessionAffinity');
-  if (affinity?.value === 'ClientIP') translation.set('services.client.sessionAffinity', '3h', affinity);
+  if (affinity?.value === 'ClientIP')
+    translation.set('services.client.sessionAffinity', '3h', affinity);
   else translation.addEntries(affinity, { outcome: 'default' });
 }

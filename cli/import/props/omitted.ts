@@ -13,7 +13,9 @@ export function omitted(translation: Translation): void {
     for (const { key, below } of chartValue.leaves)
       translation.addEntry(
         key,
-        isWholeValueEmpty || isNothing(valueAt(chartValue.value, below)) ? { outcome: 'default' } : { outcome, why },
+        isWholeValueEmpty || isNothing(valueAt(chartValue.value, below))
+          ? { outcome: 'default' }
+          : { outcome, why },
       );
   }
 }
@@ -24,6 +26,12 @@ function isOmitted(rule: Rule): rule is Omitted {
 
 /** Whether a value asks for nothing: it is empty or switched off. */
 function isEmptyOrOff(value: unknown): boolean {
-  if (isTree(value)) return isEmpty(value) || isOff(value.enabled) || isOff(value.create) || Object.values(value).every(isEmptyOrOff);
+  if (isTree(value))
+    return (
+      isEmpty(value) ||
+      isOff(value.enabled) ||
+      isOff(value.create) ||
+      Object.values(value).every(isEmptyOrOff)
+    );
   return isEmpty(value) || isOff(value) || value === 'None' || value === 'auto';
 }

@@ -13,7 +13,10 @@ export function placement(translation: Translation): void {
   const preset = translation.one('antiAffinity');
   if (affinity) {
     rules(translation, affinity);
-    translation.addEntries(preset, { outcome: 'without effect', why: `${affinity.key} takes precedence` });
+    translation.addEntries(preset, {
+      outcome: 'without effect',
+      why: `${affinity.key} takes precedence`,
+    });
   } else if (preset) {
     const isHard = preset.value === 'hard' || isOn(preset.value);
     translation.set('placement.antiAffinity', isHard ? 'REQUIRED' : 'PREFERRED', preset);
@@ -27,7 +30,10 @@ export function placement(translation: Translation): void {
  */
 function rules(translation: Translation, affinity: ChartValue): void {
   if (!isTree(affinity.value)) {
-    translation.addEntries(affinity, { outcome: 'not possible', why: 'a template of Helm: write the rule into placement.affinity' });
+    translation.addEntries(affinity, {
+      outcome: 'not possible',
+      why: 'a template of Helm: write the rule into placement.affinity',
+    });
     return;
   }
   const { podAntiAffinity, ...others } = affinity.value;
@@ -35,22 +41,33 @@ function rules(translation: Translation, affinity: ChartValue): void {
   translation.set('placement.antiAffinity', required.includes(HOST) ? 'REQUIRED' : 'PREFERRED');
   if (required.some(isZone)) translation.set('placement.zoneSpread', 'REQUIRED');
   if (!isEmpty(others)) translation.set('placement.affinity', others);
-  for (const { key, below } of affinity.leaves) translation.addEntry(key, ruleDetails(below, podAntiAffinity));
-  if (podAntiAffinity === undefined) translation.addEntry(affinity.key, { outcome: 'taken over', prop: 'placement.antiAffinity' }, true);
+  for (const { key, below } of affinity.leaves)
+    translation.addEntry(key, ruleDetails(below, podAntiAffinity));
+  if (podAntiAffinity === undefined)
+    translation.addEntry(
+      affinity.key,
+      { outcome: 'taken over', prop: 'placement.antiAffinity' },
+      true,
+    );
 }
 
 const WHEN = 'DuringSchedulingIgnoredDuringExecution';
 
 /** What becomes of a rule: the members keep apart by nodes and by zones, not by anything else. */
 function ruleDetails([kind, when]: Path, podAntiAffinity: unknown): EntryDetails {
-  if (kind !== 'podAntiAffinity') return { outcome: 'taken over', prop: ['placement', 'affinity', kind] };
+  if (kind !== 'podAntiAffinity')
+    return { outcome: 'taken over', prop: ['placement', 'affinity', kind] };
   const all = topologies(podAntiAffinity, when);
   const unknown = all.filter((each) => each !== HOST && !isZone(each));
   if (unknown.length > 0) {
     const why = `the members keep apart by nodes and zones: for ${unknown.join(', ')} set placement.topologySpreadConstraints`;
     return { outcome: 'not possible', why };
   }
-  return { outcome: 'taken over', prop: all.includes(HOST) || all.length === 0 ? 'placement.antiAffinity' : 'placement.zoneSpread' };
+  return {
+    outcome: 'taken over',
+    prop:
+      all.includes(HOST) || all.length === 0 ? 'placement.antiAffinity' : 'placement.zoneSpread',
+  };
 }
 
 function topologies(podAntiAffinity: unknown, when: string): string[] {
@@ -74,12 +91,20 @@ function spread(translation: Translation, chartValue: ChartValue): void {
   const [whole, broken] = [all.filter(isWhole), all.filter((each) => !isWhole(each))];
   const zone = whole.find((each) => isZone(each.topologyKey) && each.maxSkew === 1);
   const others = whole.filter((each) => each !== zone).map(({ labelSelector, ...each }) => each);
-  if (zone) translation.set('placement.zoneSpread', zone.whenUnsatisfiable === 'DoNotSchedule' ? 'REQUIRED' : 'PREFERRED');
+  if (zone)
+    translation.set(
+      'placement.zoneSpread',
+      zone.whenUnsatisfiable === 'DoNotSchedule' ? 'REQUIRED' : 'PREFERRED',
+    );
   if (others.length > 0) translation.set('placement.topologySpreadConstraints', others);
   if (whole.length > 0)
-    translation.addEntries(chartValue, { outcome: 'taken over', prop: zone && others.length === 0 ? 'placement.zoneSpread' : 'placement' });
+    translation.addEntries(chartValue, {
+      outcome: 'taken over',
+      prop: zone && others.length === 0 ? 'placement.zoneSpread' : 'placement',
+    });
   if (broken.length > 0) {
-    const why = 'a constraint needs maxSkew, topologyKey and whenUnsatisfiable: Kubernetes refuses this one';
+    const why =
+      'a constraint needs maxSkew, topologyKey and whenUnsatisfiable: Kubernetes refuses this one';
     translation.addEntries(chartValue, { outcome: 'not possible', why });
   }
 }
@@ -89,7 +114,13 @@ function constraintsOf(value: unknown): Tree[] {
   if (Array.isArray(value)) return value.filter(isTree);
   if (!isTree(value) || !isOn(value.enabled)) return [];
   const { maxSkew, topologyKey, whenUnsatisfiable } = value;
-  return [{ maxSkew: Number(maxSkew || 1), topologyKey: topologyKey || ZONE, whenUnsatisfiable: whenUnsatisfiable || 'ScheduleAnyway' }];
+  return [
+    {
+      maxSkew: Number(maxSkew || 1),
+      topologyKey: topologyKey || ZONE,
+      whenUnsatisfiable: whenUnsatisfiable || 'ScheduleAnyway',
+    },
+  ];
 }
 
 function isWhole({ maxSkew, topologyKey, whenUnsatisfiable }: Tree): boolean {

@@ -9,7 +9,9 @@ export function pods(translation: Translation): void {
   securityContext(translation);
   for (const each of translation.all('budget')) budget(translation, each);
   const secrets = translation.all('pullSecrets');
-  const names = secrets.flatMap(({ value }) => (Array.isArray(value) ? value : [])).map((each) => (isTree(each) ? each.name : each));
+  const names = secrets
+    .flatMap(({ value }) => (Array.isArray(value) ? value : []))
+    .map((each) => (isTree(each) ? each.name : each));
   if (secrets.length > 0) translation.set('pod.imagePullSecrets', [...new Set(names)], ...secrets);
   env(translation, translation.all('env'), 'pod.env');
   env(translation, translation.all('exporterEnv'), 'metrics.env');
@@ -19,16 +21,23 @@ export function pods(translation: Translation): void {
 /** A chart without a security context leaves the ids to the platform, as OpenShift wants it. */
 function securityContext(translation: Translation): void {
   const chartValues = translation.all('securityContext');
-  const off = chartValues.filter(({ value }) => !isOn(value) && value !== 'auto' && value !== 'disabled');
-  for (const each of chartValues) if (!off.includes(each)) translation.addEntries(each, { outcome: 'default' });
+  const off = chartValues.filter(
+    ({ value }) => !isOn(value) && value !== 'auto' && value !== 'disabled',
+  );
+  for (const each of chartValues)
+    if (!off.includes(each)) translation.addEntries(each, { outcome: 'default' });
   if (off.length === 0) return;
-  translation.drop('pod.securityContext', { outcome: 'without effect', why: `${off[0].key} is ${off[0].value}` });
+  translation.drop('pod.securityContext', {
+    outcome: 'without effect',
+    why: `${off[0].key} is ${off[0].value}`,
+  });
   translation.set('pod.securityContext.assignedByPlatform', true, ...off);
 }
 
 /** Who switches the chart's PodDisruptionBudget off often has another one. */
 function budget(translation: Translation, chartValue: ChartValue): void {
-  if (!isOff(chartValue.value)) translation.addEntries(chartValue, { outcome: 'not needed', why: BUDGET });
+  if (!isOff(chartValue.value))
+    translation.addEntries(chartValue, { outcome: 'not needed', why: BUDGET });
   else {
     const why = `${BUDGET}: if you have a PodDisruptionBudget of your own for these pods, delete it, because Kubernetes evicts no pod that two of them select`;
     translation.addEntries(chartValue, { outcome: 'not possible', why });
@@ -38,17 +47,31 @@ function budget(translation: Translation, chartValue: ChartValue): void {
 /** Environment variables. Passwords stay where they are, and what only the scripts of the chart read is left out. */
 function env(translation: Translation, all: readonly ChartValue[], prop?: string): void {
   for (const chartValue of all) {
-    const variables: Tree[] = Array.isArray(chartValue.value) ? chartValue.value.filter(isTree) : [];
+    const variables: Tree[] = Array.isArray(chartValue.value)
+      ? chartValue.value.filter(isTree)
+      : [];
     const taken: Tree[] = [];
     for (const each of variables) {
       const name = String(each.name);
       if (each.value !== undefined && isSecret(name)) {
-        const why = 'the import copies no password: put it into a Secret, and the variable into the release with valueFrom';
+        const why =
+          'the import copies no password: put it into a Secret, and the variable into the release with valueFrom';
         translation.addEntries(chartValue, { part: name, outcome: 'not possible', why });
-      } else if (/^(REDIS|VALKEY|BITNAMI|ALLOW_EMPTY)_/.test(name) && !name.startsWith('REDIS_EXPORTER_')) {
-        translation.addEntries(chartValue, { part: name, outcome: 'not needed', why: 'only the images of the chart read this variable' });
+      } else if (
+        /^(REDIS|VALKEY|BITNAMI|ALLOW_EMPTY)_/.test(name) &&
+        !name.startsWith('REDIS_EXPORTER_')
+      ) {
+        translation.addEntries(chartValue, {
+          part: name,
+          outcome: 'not needed',
+          why: 'only the images of the chart read this variable',
+        });
       } else if (prop === undefined) {
-        translation.addEntries(chartValue, { part: name, outcome: 'not possible', why: patch('statefulSet') });
+        translation.addEntries(chartValue, {
+          part: name,
+          outcome: 'not possible',
+          why: patch('statefulSet'),
+        });
       } else {
         taken.push(each.value === undefined ? each : { ...each, value: text(each.value) });
         translation.addEntries(chartValue, { part: name, outcome: 'taken over', prop });

@@ -9,9 +9,14 @@ export function storage(translation: Translation): void {
   const storageClass = translation.one('storageClass');
   // With `-`, a chart writes the empty class.
   if (storageClass)
-    translation.set(`${CLAIM}.storageClassName`, storageClass.value === '-' ? '' : String(storageClass.value), storageClass);
+    translation.set(
+      `${CLAIM}.storageClassName`,
+      storageClass.value === '-' ? '' : String(storageClass.value),
+      storageClass,
+    );
   const retention = translation.one('retention');
-  if (retention && isOn(retention.value)) translation.addEntries(retention, { outcome: 'taken over', prop: CLAIM });
+  if (retention && isOn(retention.value))
+    translation.addEntries(retention, { outcome: 'taken over', prop: CLAIM });
   else {
     translation.addEntries(retention, { outcome: 'default' });
     const why = 'the chart keeps the claims without persistentVolumeClaimRetentionPolicy.enabled';
@@ -19,11 +24,17 @@ export function storage(translation: Translation): void {
       translation.drop(`${CLAIM}.${prop}`, { outcome: 'without effect', why });
   }
   if (enabled && !isOn(enabled.value)) {
-    translation.drop(CLAIM, { outcome: 'without effect', why: `${enabled.key} is ${enabled.value}` });
+    translation.drop(CLAIM, {
+      outcome: 'without effect',
+      why: `${enabled.key} is ${enabled.value}`,
+    });
     if (translation.get('storage.emptyDir') === undefined) translation.set('storage.emptyDir', {});
     translation.addEntries(enabled, { outcome: 'taken over', prop: 'storage.emptyDir' });
     return;
   }
   translation.addEntries(enabled, { outcome: 'default' });
-  translation.drop('storage.emptyDir', { outcome: 'without effect', why: 'the data is on PersistentVolumeClaims' });
+  translation.drop('storage.emptyDir', {
+    outcome: 'without effect',
+    why: 'the data is on PersistentVolumeClaims',
+  });
 }

@@ -7,21 +7,30 @@ const ON_BY_DEFAULT = ['metrics'];
 
 /** The props that a chart switches on and off, with everything below them. */
 export function switches(translation: Translation, keys: Keys): void {
-  const rules = Object.entries(keys).filter((entry): entry is [string, Switch] => isSwitch(entry[1]));
+  const rules = Object.entries(keys).filter((entry): entry is [string, Switch] =>
+    isSwitch(entry[1]),
+  );
   for (const prop of new Set(rules.map(([, rule]) => rule.switches[0]))) {
     const rulesOfProp = rules.filter(([, rule]) => rule.switches[0] === prop);
-    const chartValues = translation.chartValues.filter(({ key }) => rulesOfProp.some(([each]) => each === key));
+    const chartValues = translation.chartValues.filter(({ key }) =>
+      rulesOfProp.some(([each]) => each === key),
+    );
     const on = chartValues.find(({ value }) => isOn(value));
     if (on && translation.get(prop) === undefined) translation.set(prop, {});
     const isOff = !on && ON_BY_DEFAULT.includes(prop);
     for (const each of isOff ? [] : chartValues)
-      translation.addEntries(each, isOn(each.value) ? { outcome: 'taken over', prop } : { outcome: 'default' });
+      translation.addEntries(
+        each,
+        isOn(each.value) ? { outcome: 'taken over', prop } : { outcome: 'default' },
+      );
     if (on) continue;
     const [[key, { switches: all }]] = rulesOfProp;
-    for (const each of all) translation.drop(each, { outcome: 'without effect', why: `${key} is not true` });
+    for (const each of all)
+      translation.drop(each, { outcome: 'without effect', why: `${key} is not true` });
     if (!isOff) continue;
     translation.set(`${prop}.enabled`, false, ...chartValues);
-    if (chartValues.length === 0) translation.addEntry(key, { outcome: 'taken over', prop: `${prop}.enabled` }, true);
+    if (chartValues.length === 0)
+      translation.addEntry(key, { outcome: 'taken over', prop: `${prop}.enabled` }, true);
   }
 }
 

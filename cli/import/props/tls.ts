@@ -6,17 +6,31 @@ export function tls(translation: Translation, name: string): void {
   const port = translation.one('tlsPort');
   const clients = translation.one('tlsClients');
   const generated = translation.one('tlsGenerated');
-  if (port && !isOn(port.value)) translation.drop('tls', { outcome: 'without effect', why: `${port.key} is not set` });
+  if (port && !isOn(port.value))
+    translation.drop('tls', { outcome: 'without effect', why: `${port.key} is not set` });
   if (translation.get('tls') === undefined) {
-    for (const each of [port, clients, generated]) translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no TLS' });
+    for (const each of [port, clients, generated])
+      translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no TLS' });
     return;
   }
   const isUsual = Number(port?.value) === 6379;
-  const why = isUsual ? undefined : `clients find redis at 6379 with TLS too: change ${port?.value} in the applications`;
+  const why = isUsual
+    ? undefined
+    : `clients find redis at 6379 with TLS too: change ${port?.value} in the applications`;
   translation.addEntries(port, { outcome: 'taken over', prop: 'tls', why });
-  if (clients) translation.set('tls.fromSecret.props.clientAuthentication', isOn(clients.value) ? 'REQUIRED' : 'NONE', clients);
+  if (clients)
+    translation.set(
+      'tls.fromSecret.props.clientAuthentication',
+      isOn(clients.value) ? 'REQUIRED' : 'NONE',
+      clients,
+    );
   if (translation.get('tls.fromSecret.name') !== undefined) {
-    translation.addEntries(generated, isOn(generated?.value) ? { outcome: 'without effect', why: SECRET_FIRST } : { outcome: 'default' });
+    translation.addEntries(
+      generated,
+      isOn(generated?.value)
+        ? { outcome: 'without effect', why: SECRET_FIRST }
+        : { outcome: 'default' },
+    );
     return;
   }
   translation.set('tls.fromSecret.name', `${name}-crt`);

@@ -15,7 +15,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       expression: `absent(${series.redis('redis_up')} == 1)`,
       seconds: election + twoScrapes,
       summary: 'no redis answers',
-      description: 'Reads and writes fail, or Prometheus does not reach the exporters. See whether the pods run.',
+      description:
+        'Reads and writes fail, or Prometheus does not reach the exporters. See whether the pods run.',
     },
     {
       name: 'RedisNoMaster',
@@ -36,7 +37,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       expression: `${masters} > 1`,
       seconds: Math.ceil(release.failover.downAfterMilliseconds / 1000) + twoScrapes,
       summary: '{{ $value }} members say that they are master',
-      description: 'Clients of one of them may write data that is lost when it becomes a replica again.',
+      description:
+        'Clients of one of them may write data that is lost when it becomes a replica again.',
     },
     {
       name: 'RedisSentinelsDisagree',
@@ -60,7 +62,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       expression: `min(${series.sentinel('redis_sentinel_master_ok_sentinels')}) < ${members}`,
       seconds: 600,
       summary: `a sentinel counts only {{ $value }} of ${members} sentinels`,
-      description: 'The release tolerates fewer failures. See whether a pod is missing, or cut off from the others.',
+      description:
+        'The release tolerates fewer failures. See whether a pod is missing, or cut off from the others.',
     },
     {
       name: 'RedisGhostSentinel',
@@ -68,7 +71,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       expression: `max(${series.sentinel('redis_sentinel_master_sentinels')}) > ${members}`,
       seconds: 600,
       summary: `a sentinel counts {{ $value }} sentinels, and there are ${members}`,
-      description: 'Sentinels that are gone count for the majority, so a failover may find no majority.',
+      description:
+        'Sentinels that are gone count for the majority, so a failover may find no majority.',
     },
     {
       name: 'RedisGhostReplica',
@@ -85,7 +89,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       expression: `changes(max(${series.sentinel('redis_sentinel_master_config_epoch')})[1h:${scrapeSeconds}s]) > 4`,
       seconds: 0,
       summary: 'the master changed {{ $value }} times within an hour',
-      description: 'Each change interrupts writes for a moment. See why the masters fail: memory, nodes, long scripts.',
+      description:
+        'Each change interrupts writes for a moment. See why the masters fail: memory, nodes, long scripts.',
     },
     {
       name: 'RedisSentinelTilt',
@@ -94,7 +99,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       // Sentinel leaves the state after 30 seconds, if the reason is gone.
       seconds: 60 + twoScrapes,
       summary: 'a sentinel does not trust its clock',
-      description: 'It takes part in no failover meanwhile. Its node has too little CPU, or its clock jumps.',
+      description:
+        'It takes part in no failover meanwhile. Its node has too little CPU, or its clock jumps.',
     },
   ];
 }

@@ -1,5 +1,8 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
-import { PrometheusRule, type PrometheusRuleSpecGroups } from '../../../imports/monitoring.coreos.com';
+import {
+  PrometheusRule,
+  type PrometheusRuleSpecGroups,
+} from '../../../imports/monitoring.coreos.com';
 import { k8s, type StringMap } from '../../kubernetes';
 import { refuse } from '../../refusal';
 import type { Release } from '../../release';
@@ -15,18 +18,26 @@ import { serverAlerts } from './server';
 
 /** The inputs of the alerts, besides the release. */
 export interface AlertObjectSettings
-  extends Pick<AlertSettings, 'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims' | 'hasProxy' | 'follows'> {
+  extends Pick<
+    AlertSettings,
+    'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims' | 'hasProxy' | 'follows'
+  > {
   readonly security: SecuritySettings;
 }
 
-const REASON = 'without it the alerts would also fire for the releases of this name in other namespaces';
+const REASON =
+  'without it the alerts would also fire for the releases of this name in other namespaces';
 
 /**
  * The PrometheusRule `<name>`, or the ConfigMap `<name>-alerts` with the same rules as a file.
  *
  * @throws if the name of a label is invalid or taken, or the namespace of the release is unknown
  */
-export function alertsObject(release: Release, props: AlertsProps, { security, ...others }: AlertObjectSettings): ApiObjectProps {
+export function alertsObject(
+  release: Release,
+  props: AlertsProps,
+  { security, ...others }: AlertObjectSettings,
+): ApiObjectProps {
   const path = 'metrics.alerts';
   const releaseLabels = { namespace: knownNamespace(release, path, REASON), release: release.name };
   const { credentials, encryption } = security;
@@ -34,20 +45,33 @@ export function alertsObject(release: Release, props: AlertsProps, { security, .
     ...others,
     release,
     hasPasswords: credentials.itself !== undefined,
-    certificate: encryption.authority && { secret: encryption.authority.name, managed: encryption.certificate !== undefined },
+    certificate: encryption.authority && {
+      secret: encryption.authority.name,
+      managed: encryption.certificate !== undefined,
+    },
   };
-  const labels = { ...alertLabels(`${path}.alertLabels`, props.alertLabels ?? {}), ...releaseLabels };
+  const labels = {
+    ...alertLabels(`${path}.alertLabels`, props.alertLabels ?? {}),
+    ...releaseLabels,
+  };
   const subject = `${releaseLabels.namespace}/${releaseLabels.release}`;
-  const applies = ({ name }: Alert) => !(others.follows && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
+  const applies = ({ name }: Alert) =>
+    !(others.follows && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
   const group = (name: string, alerts: Alert[]): PrometheusRuleSpecGroups => ({
     name: `${subject} ${name}`,
-    rules: alerts.filter(applies).map(({ name, severity, expression, seconds, summary, description }) => ({
-      alert: name,
-      expr: expression,
-      for: seconds === 0 ? undefined : `${seconds}s`,
-      labels: { severity, ...labels },
-      annotations: { summary: `${subject}: ${summary}`, description, runbook_url: runbookOf(name, props.runbooks) },
-    })),
+    rules: alerts
+      .filter(applies)
+      .map(({ name, severity, expression, seconds, summary, description }) => ({
+        alert: name,
+        expr: expression,
+        for: seconds === 0 ? undefined : `${seconds}s`,
+        labels: { severity, ...labels },
+        annotations: {
+          summary: `${subject}: ${summary}`,
+          description,
+          runbook_url: runbookOf(name, props.runbooks),
+        },
+      })),
   });
   const groups = [
     group('failover', failoverAlerts(settings)),
@@ -56,20 +80,31 @@ export function alertsObject(release: Release, props: AlertsProps, { security, .
     group('reach', proxyAndExporterAlerts(settings)),
   ].filter(({ rules }) => rules.length > 0);
   if (props.format !== AlertFormat.CONFIG_MAP)
-    return PrometheusRule.manifest({ metadata: monitoringMetadata(release, path, props), spec: { groups } });
+    return PrometheusRule.manifest({
+      metadata: monitoringMetadata(release, path, props),
+      spec: { groups },
+    });
   return k8s.KubeConfigMap.manifest({
     metadata: monitoringMetadata(release, path, props, '-alerts'),
-    data: { [`${releaseLabels.namespace}-${releaseLabels.release}.rules.yaml`]: Yaml.stringify(JSON.parse(JSON.stringify({ groups }))) },
+    data: {
+      [`${releaseLabels.namespace}-${releaseLabels.release}.rules.yaml`]: Yaml.stringify(
+        JSON.parse(JSON.stringify({ groups })),
+      ),
+    },
   });
 }
 
 function alertLabels(path: string, labels: StringMap): StringMap {
   const taken = ['alertname', 'namespace', 'release', 'severity'];
-  const wrong = Object.keys(labels).find((name) => !/^[a-zA-Z_]\w*$/.test(name) || name.startsWith('__') || taken.includes(name));
+  const wrong = Object.keys(labels).find(
+    (name) => !/^[a-zA-Z_]\w*$/.test(name) || name.startsWith('__') || taken.includes(name),
+  );
   if (wrong === undefined) return labels;
   return refuse({
     prop: `${path}['${wrong}']`,
-    reason: taken.includes(wrong) ? 'the release sets this label itself' : 'not a valid name of a label in Prometheus',
+    reason: taken.includes(wrong)
+      ? 'the release sets this label itself'
+      : 'not a valid name of a label in Prometheus',
     got: wrong,
     allowed: `letters, digits and underscores, not beginning with a digit or __, and not ${taken.join(', ')}`,
     fix: "use another name, like 'team'",

@@ -1,7 +1,11 @@
 import { type Alert, type AlertSettings, electionSeconds, Series } from './alert';
 
 /** The alerts about exporters and proxies. */
-export function proxyAndExporterAlerts({ release, scrapeSeconds, hasProxy }: AlertSettings): Alert[] {
+export function proxyAndExporterAlerts({
+  release,
+  scrapeSeconds,
+  hasProxy,
+}: AlertSettings): Alert[] {
   const series = new Series(release);
   const proxy: Alert = {
     name: 'RedisProxyWithoutMaster',
@@ -19,7 +23,8 @@ export function proxyAndExporterAlerts({ release, scrapeSeconds, hasProxy }: Ale
       expression: `${series.member('up')} == 0`,
       seconds: 600,
       summary: 'Prometheus gets no metrics of {{ $labels.pod }} from {{ $labels.instance }}',
-      description: 'The other alerts do not see this member. If the pod runs, see the logs of its exporters, and the NetworkPolicy.',
+      description:
+        'The other alerts do not see this member. If the pod runs, see the logs of its exporters, and the NetworkPolicy.',
     },
   ];
 }

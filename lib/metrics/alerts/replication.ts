@@ -9,7 +9,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
   const series = new Series(release);
   const { members } = release;
   const { minReplicasToWrite, minReplicasMaxLagSeconds: lag } = release.failover;
-  const lags = (...matchers: string[]) => series.redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
+  const lags = (...matchers: string[]) =>
+    series.redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
   const blocked: Alert = {
     name: 'RedisWritesBlocked',
     severity: 'critical',
@@ -19,7 +20,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       ` and count(${series.redis('redis_instance_info', 'role="master"')})`,
     seconds: lag + 2 * scrapeSeconds,
     summary: `the master has {{ $value }} replicas in time, and needs ${minReplicasToWrite} to accept writes`,
-    description: 'Writes fail with NOREPLICAS. Bring the other members back; the master accepts writes again by itself.',
+    description:
+      'Writes fail with NOREPLICAS. Bring the other members back; the master accepts writes again by itself.',
   };
   return [
     ...(minReplicasToWrite > 0 ? [blocked] : []),
@@ -37,7 +39,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       expression: `${series.redis('redis_master_link_up')} == 0`,
       seconds: 600,
       summary: '{{ $labels.pod }} is not connected to the master',
-      description: 'Its data gets older, and it cannot become master. Its log says what the master answers.',
+      description:
+        'Its data gets older, and it cannot become master. Its log says what the master answers.',
     },
     {
       name: 'RedisReplicaLags',
@@ -45,7 +48,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       expression: `max by (slave_ip) (${lags()}) > ${lag}`,
       seconds: 300,
       summary: 'the replica {{ $labels.slave_ip }} is {{ $value }} s behind',
-      description: 'It does not count for writes, and a hand-over leaves it behind. See the CPU, the disk and the network of its node.',
+      description:
+        'It does not count for writes, and a hand-over leaves it behind. See the CPU, the disk and the network of its node.',
     },
     {
       name: 'RedisStandbyLags',
@@ -53,7 +57,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       expression: `max(${series.redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < max(${series.redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
       seconds: 600,
       summary: 'the standby is more than a minute behind',
-      description: 'If it is promoted now, these writes are lost. The line between the clusters is too slow for the writes.',
+      description:
+        'If it is promoted now, these writes are lost. The line between the clusters is too slow for the writes.',
     },
     {
       name: 'RedisFullSyncLoop',
@@ -62,7 +67,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       expression: `sum(increase(${series.redis('redis_replica_resyncs_full')}[1h])) > ${3 * members}`,
       seconds: 0,
       summary: 'replicas copied all data {{ printf "%.0f" $value }} times within an hour',
-      description: 'A copy does not succeed, and starts again. The log of the master says why it closes the connection.',
+      description:
+        'A copy does not succeed, and starts again. The log of the master says why it closes the connection.',
     },
   ];
 }

@@ -11,7 +11,11 @@ interface Package {
  *
  * @param template an address with `{alert}` in place of the name
  */
-export function runbookOf(alert: string, template?: string, { version, repository }: Package = require('../../../package.json')): string {
+export function runbookOf(
+  alert: string,
+  template?: string,
+  { version, repository }: Package = require('../../../package.json'),
+): string {
   if (template !== undefined) return template.replaceAll('{alert}', alert);
   const [, address] = /^git\+(https:\/\/.+)\.git$/.exec(repository.url) ?? [];
   return `${address === undefined ? '' : `${address}/blob/v${version}/`}docs/runbooks/alerts.md#${alert.toLowerCase()}`;

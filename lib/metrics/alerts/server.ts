@@ -21,12 +21,17 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
     {
       name: 'RedisPersistenceFails',
       severity: 'critical',
-      expression: ['redis_aof_last_write_status', 'redis_aof_last_bgrewrite_status', 'redis_rdb_last_bgsave_status']
+      expression: [
+        'redis_aof_last_write_status',
+        'redis_aof_last_bgrewrite_status',
+        'redis_rdb_last_bgsave_status',
+      ]
         .map((metric) => `${series.redis(metric)} == 0`)
         .join(' or '),
       seconds: 300,
       summary: '{{ $labels.pod }} cannot write its data to the disk',
-      description: 'After a crash, the data since then would be missing there. The usual reason is a full volume.',
+      description:
+        'After a crash, the data since then would be missing there. The usual reason is a full volume.',
     },
     ...memoryAlerts(settings, series),
     {
@@ -39,7 +44,8 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
       ].join(' or '),
       seconds: 0,
       summary: '{{ $labels.pod }} has as many clients as maxclients allows, or nearly',
-      description: 'It refuses more. See which application opens connections and does not close them.',
+      description:
+        'It refuses more. See which application opens connections and does not close them.',
     },
     ...(settings.hasClaims ? [volumeAlert(settings)] : []),
     ...(settings.hasPasswords ? [passwordAlert(series)] : []),
@@ -56,7 +62,8 @@ function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert
     expression: `max(${series.redis('redis_memory_used_bytes')} / ${series.redis('redis_memory_max_bytes')}) > 0.9`,
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory are in use',
-    description: 'At 100 % writes fail with OOM. Stop the client that fills it, delete data, or raise maxmemory.',
+    description:
+      'At 100 % writes fail with OOM. Stop the client that fills it, delete data, or raise maxmemory.',
   };
   const evicts: Alert = {
     name: 'RedisEvictsKeys',
@@ -64,9 +71,13 @@ function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert
     expression: `sum(increase(${series.redis('redis_evicted_keys_total')}[1h])) > max(sum by (pod) (${series.redis('redis_db_keys')}))`,
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than there are',
-    description: 'The memory is too small for the data that applications use, so most of it is evicted before it is read again.',
+    description:
+      'The memory is too small for the data that applications use, so most of it is evicted before it is read again.',
   };
-  return [...(maxmemoryPolicy.startsWith('allkeys-') ? [] : [full]), ...(maxmemoryPolicy === 'noeviction' ? [] : [evicts])];
+  return [
+    ...(maxmemoryPolicy.startsWith('allkeys-') ? [] : [full]),
+    ...(maxmemoryPolicy === 'noeviction' ? [] : [evicts]),
+  ];
 }
 
 function volumeAlert({ release }: AlertSettings): Alert {
@@ -76,14 +87,16 @@ function volumeAlert({ release }: AlertSettings): Alert {
     severity: 'warning',
     expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.1`,
     seconds: 900,
-    summary: 'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',
+    summary:
+      'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',
     description: 'A master whose volume is full refuses writes. Grow the claims.',
   };
 }
 
 /** By kube-state-metrics. They never fire in a release without backups. */
 function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] {
-  const cronJob = (metric: string) => `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
+  const cronJob = (metric: string) =>
+    `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
   const jobs = `namespace="${namespace}",job_name=~"${name}-backup-[0-9]+"`;
   const success = `(${cronJob('status_last_successful_time')} or ${cronJob('created')})`;
   return [
@@ -93,7 +106,8 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
       expression: `max(kube_job_status_start_time{${jobs}} and on (job_name) kube_job_failed{${jobs},condition="true"} == 1) > ${success}`,
       seconds: 0,
       summary: 'the backup of {{ $value | humanizeTimestamp }} has failed',
-      description: 'It could not be made, loaded or stored. Older backups are still there. The log of the Job has the reason.',
+      description:
+        'It could not be made, loaded or stored. Older backups are still there. The log of the Job has the reason.',
     },
     {
       name: 'RedisBackupTooOld',

@@ -8,7 +8,12 @@ describe('the values of a chart are found', () => {
 
   test.each<[string, string, string | undefined, string | undefined]>([
     ['in a file of their own', values, 'redis', undefined],
-    ['in an umbrella chart, also by an alias', `cache:\n${inside(2)}\nweb: { replicas: 2 }`, 'cache', undefined],
+    [
+      'in an umbrella chart, also by an alias',
+      `cache:\n${inside(2)}\nweb: { replicas: 2 }`,
+      'cache',
+      undefined,
+    ],
     ['two levels deep', `platform:\n  cache:\n${inside(4)}`, 'cache', undefined],
     [
       'in a HelmRelease of Flux',
@@ -28,7 +33,12 @@ describe('the values of a chart are found', () => {
       'redis',
       undefined,
     ],
-    ['in a HelmChart of k3s', `kind: HelmChart\nmetadata: { name: redis }\nspec:\n  valuesContent: |\n${inside(4)}`, 'redis', undefined],
+    [
+      'in a HelmChart of k3s',
+      `kind: HelmChart\nmetadata: { name: redis }\nspec:\n  valuesContent: |\n${inside(4)}`,
+      'redis',
+      undefined,
+    ],
     [
       'in helmCharts of kustomize',
       `helmCharts:\n  - name: redis\n    releaseName: redis\n    valuesInline:\n${inside(6)}`,
@@ -42,19 +52,36 @@ describe('the values of a chart are found', () => {
       undefined,
     ],
   ])('%s', (_, text, name, namespace) => {
-    expect(imported(text).release).toMatchObject({ name, members: 5, masterName: 'shop', ...(namespace ? { namespace } : {}) });
+    expect(imported(text).release).toMatchObject({
+      name,
+      members: 5,
+      masterName: 'shop',
+      ...(namespace ? { namespace } : {}),
+    });
   });
 
   test('in parameters of Argo CD, which come after the values', () => {
-    const parameters = '[{ name: replica.replicaCount, value: "5" }, { name: replica.podAnnotations.a\\.b/c, value: d }]';
+    const parameters =
+      '[{ name: replica.replicaCount, value: "5" }, { name: replica.podAnnotations.a\\.b/c, value: d }]';
     const text = `kind: Application\nspec:\n  source:\n    helm:\n      parameters: ${parameters}\n      values: |\n${inside(8).replace('5', '3')}`;
-    expect(imported(text).release).toMatchObject({ members: 5, pod: { annotations: { 'a.b/c': 'd' } } });
+    expect(imported(text).release).toMatchObject({
+      members: 5,
+      pod: { annotations: { 'a.b/c': 'd' } },
+    });
   });
 
   test('in several files, of which a later one counts, and null brings the default of the chart back', () => {
-    const { release } = imported([`${bitnami}replica: { replicaCount: 5, persistence: { size: 20Gi } }`, 'replica: { replicaCount: 7 }']);
-    expect(release).toMatchObject({ members: 7, storage: { persistentVolumeClaim: { size: '20Gi' } } });
-    expect(imported([`${bitnami}auth: { enabled: false }`, 'auth: { enabled: null }']).release.auth).toBeUndefined();
+    const { release } = imported([
+      `${bitnami}replica: { replicaCount: 5, persistence: { size: 20Gi } }`,
+      'replica: { replicaCount: 7 }',
+    ]);
+    expect(release).toMatchObject({
+      members: 7,
+      storage: { persistentVolumeClaim: { size: '20Gi' } },
+    });
+    expect(
+      imported([`${bitnami}auth: { enabled: false }`, 'auth: { enabled: null }']).release.auth,
+    ).toBeUndefined();
   });
 
   test('in the section that is called like the chart, beside those of other charts', () => {
@@ -65,20 +92,35 @@ postgresql: { auth: { existingSecret: a }, primary: { persistence: { size: 9Gi }
   });
 
   test('with the global values of an umbrella chart, which are for all charts in it', () => {
-    const found = imported(`global: { storageClass: fast, domain: example.com }\nredis:\n  ${bitnami}`);
-    expect(found.release).toMatchObject({ storage: { persistentVolumeClaim: { storageClassName: 'fast' } } });
-    expect([outcomesOf(found, 'global.storageClass'), outcomesOf(found, 'global.domain')]).toEqual([['taken over'], ['not a value']]);
+    const found = imported(
+      `global: { storageClass: fast, domain: example.com }\nredis:\n  ${bitnami}`,
+    );
+    expect(found.release).toMatchObject({
+      storage: { persistentVolumeClaim: { storageClassName: 'fast' } },
+    });
+    expect([outcomesOf(found, 'global.storageClass'), outcomesOf(found, 'global.domain')]).toEqual([
+      ['taken over'],
+      ['not a value'],
+    ]);
   });
 
   test('beside others that the import does not see, which the report says', () => {
-    const found = imported(`kind: HelmRelease\nspec: { valuesFrom: [{ kind: ConfigMap, name: shop }], values: { ${bitnami.trim()} } }`);
-    expect([outcomesOf(found, 'spec.valuesFrom'), outcomesOf(found, 'kind')]).toEqual([['not possible'], ['not a value']]);
+    const found = imported(
+      `kind: HelmRelease\nspec: { valuesFrom: [{ kind: ConfigMap, name: shop }], values: { ${bitnami.trim()} } }`,
+    );
+    expect([outcomesOf(found, 'spec.valuesFrom'), outcomesOf(found, 'kind')]).toEqual([
+      ['not possible'],
+      ['not a value'],
+    ]);
   });
 
   test('with anchors, merged keys, line ends of Windows and a byte order mark', () => {
     const text = `\ufeff${bitnami}master: &role { persistence: { size: 20Gi } }\nreplica: { <<: *role, replicaCount: 5 }\n`;
     const { release } = imported(text.replaceAll('\n', '\r\n'));
-    expect(release).toMatchObject({ members: 5, storage: { persistentVolumeClaim: { size: '20Gi' } } });
+    expect(release).toMatchObject({
+      members: 5,
+      storage: { persistentVolumeClaim: { size: '20Gi' } },
+    });
   });
 });
 
@@ -115,7 +157,11 @@ test.each<[string, string | readonly string[], RegExp]>([
   ],
   ['no YAML', 'a: b: c', /^0.yaml:1:\d+: /],
   ['tabs', 'replica:\n\treplicaCount: 3', /^0.yaml:2:1: Tabs are not allowed/],
-  ['a template', 'replicas: {{ .Values.replicas }}', /^0.yaml:1:\d+: .*a file with values has no templates/],
+  [
+    'a template',
+    'replicas: {{ .Values.replicas }}',
+    /^0.yaml:1:\d+: .*a file with values has no templates/,
+  ],
   ['an empty file', '# nothing\n', /^0.yaml:1:1: the file has no values$/],
   ['a list', '- redis', /^0.yaml:1:1: values are a map of keys/],
   ['a key that occurs twice', 'replica: {}\nreplica: {}', /^0.yaml:2:1: /],
@@ -130,7 +176,11 @@ test.each<[string, string | readonly string[], RegExp]>([
     `cache:\n  ${bitnami}queue:\n  ${bitnami}`,
     /^values: the file has the values of several releases \(got \["cache", "queue"\]/,
   ],
-  ['a file without values', 'apiVersion: v1\nkind: ConfigMap', /^values: the file has no values of a chart/],
+  [
+    'a file without values',
+    'apiVersion: v1\nkind: ConfigMap',
+    /^values: the file has no values of a chart/,
+  ],
 ])('fails for %s', (_, text, message) => {
   expect(refusal(() => imported(text))).toMatch(message);
 });
@@ -145,7 +195,11 @@ describe('the chart and its version range', () => {
   test.each<[string, string, string]>([
     ['image: { tag: 7.0.9-debian-11-r1 }', 'bitnami/redis', '14 to 18'],
     ['global: { security: { allowInsecureImages: true } }', 'bitnami/redis', '19 or newer'],
-    ['slave: { persistence: { size: 20Gi } }\ncluster: { slaveCount: 3 }', 'bitnami/redis', 'older than 14'],
+    [
+      'slave: { persistence: { size: 20Gi } }\ncluster: { slaveCount: 3 }',
+      'bitnami/redis',
+      'older than 14',
+    ],
   ])('%s', (text, chart, range) => {
     const found = imported(bitnami + text);
     expect([found.chart.name, found.range.name]).toEqual([chart, range]);
@@ -153,17 +207,26 @@ describe('the chart and its version range', () => {
 
   test('the version of the chart tells the version range before the keys do, but not that of an umbrella chart', () => {
     const release = (chart: string, values: string) =>
-      imported(`kind: HelmRelease\nspec:\n  chart: { spec: { chart: ${chart}, version: 18.4.0 } }\n  values: ${values}`).range.name;
+      imported(
+        `kind: HelmRelease\nspec:\n  chart: { spec: { chart: ${chart}, version: 18.4.0 } }\n  values: ${values}`,
+      ).range.name;
     expect(release('redis', '{ sentinel: { masterSet: shop } }')).toBe('14 to 18');
     expect(release('shop', '{ redis: { sentinel: { masterSet: shop } } }')).toBe('19 or newer');
   });
 
   test('without Sentinel, the chart has a master with keys and a Service of its own', () => {
-    const found = imported('master: { persistence: { size: 20Gi } }\nreplica: { replicaCount: 4, persistence: { size: 10Gi } }', {
-      chart: 'bitnami/redis',
-    });
+    const found = imported(
+      'master: { persistence: { size: 20Gi } }\nreplica: { replicaCount: 4, persistence: { size: 10Gi } }',
+      {
+        chart: 'bitnami/redis',
+      },
+    );
     expect(found.range.name).toBe('19 or newer, without Sentinel');
-    expect(found.release).toMatchObject({ members: 5, proxy: {}, storage: { persistentVolumeClaim: { size: '20Gi' } } });
+    expect(found.release).toMatchObject({
+      members: 5,
+      proxy: {},
+      storage: { persistentVolumeClaim: { size: '20Gi' } },
+    });
     expect(found.release).not.toHaveProperty('failover');
     expect(outcomesOf(found, 'replica.persistence.size')).toEqual(['not possible']);
     expect(reportOf(found)).toContain('redis-replicas-N -> redis-N');
@@ -180,12 +243,19 @@ describe('the chart and its version range', () => {
 
   test('--chart decides where the keys do not', () => {
     const text = 'sentinel: { enabled: true }\nreplica: { replicaCount: 3 }';
-    expect(imported(text, { chart: 'bitnami/valkey' }).release).toMatchObject({ engine: { valkey: '9.1' }, masterName: 'myprimary' });
-    expect(imported(text, { chart: 'bitnami/redis' }).release).toMatchObject({ masterName: 'mymaster' });
+    expect(imported(text, { chart: 'bitnami/valkey' }).release).toMatchObject({
+      engine: { valkey: '9.1' },
+      masterName: 'myprimary',
+    });
+    expect(imported(text, { chart: 'bitnami/redis' }).release).toMatchObject({
+      masterName: 'mymaster',
+    });
   });
 
   test('keys of another version range have no effect, and the report says so', () => {
-    const found = imported(`${bitnami}configmap: maxmemory 300000000\nauth: { enabled: true }\nreplica: { replicaCount: 3 }`);
+    const found = imported(
+      `${bitnami}configmap: maxmemory 300000000\nauth: { enabled: true }\nreplica: { replicaCount: 3 }`,
+    );
     expect(outcomesOf(found, 'configmap')).toEqual(['without effect']);
     expect(reportOf(found)).toContain("only the chart's versions older than 14 read this key");
   });

@@ -18,9 +18,17 @@ const imported = new Map(
   files.map((file) => {
     const begin = performance.now();
     try {
-      return [file, { ...importValues([{ name: file, text: read(file) }]), milliseconds: performance.now() - begin }];
+      return [
+        file,
+        {
+          ...importValues([{ name: file, text: read(file) }]),
+          milliseconds: performance.now() - begin,
+        },
+      ];
     } catch (error) {
-      expect((error as Error).message).toMatch(/ fit several charts .*; say which chart it is: --chart /);
+      expect((error as Error).message).toMatch(
+        / fit several charts .*; say which chart it is: --chart /,
+      );
       return [file, undefined];
     }
   }),
@@ -29,7 +37,13 @@ const known = [...imported].flatMap(([file, found]) => (found ? [{ file, found }
 
 /** The keys that lead to a scalar, a list or an empty map: counted here without the code that is tested. */
 function leaves(value: unknown, above: string[] = []): string[] {
-  if (typeof value !== 'object' || value === null || Array.isArray(value) || Object.keys(value).length === 0) return [above.join('.')];
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    Array.isArray(value) ||
+    Object.keys(value).length === 0
+  )
+    return [above.join('.')];
   return Object.entries(value).flatMap(([key, below]) => leaves(below, [...above, key]));
 }
 
@@ -43,7 +57,8 @@ test('an import takes less than a second', () => {
 });
 
 test('the report in the documentation is that of the values above it', () => {
-  const [, text, report] = /```yaml\n(.*?)```.*?\n```\n(.*?)```/s.exec(readFileSync(guide, 'utf8')) ?? [];
+  const [, text, report] =
+    /```yaml\n(.*?)```.*?\n```\n(.*?)```/s.exec(readFileSync(guide, 'utf8')) ?? [];
   expect(reportOf(importValues([{ name: 'values.yaml', text }]))).toContain(`\n${report}`);
 });
 
@@ -60,14 +75,20 @@ describe.each(known)('$file', ({ file, found }) => {
 
   test('the report names every key', () => {
     const report = reportOf(found);
-    const reported = new Set(found.entries.filter(({ isChartDefault }) => !isChartDefault).map(({ key }) => key));
-    const keys = parseAllDocuments(read(file), { merge: true }).flatMap((document) => leaves(document.toJS()));
+    const reported = new Set(
+      found.entries.filter(({ isChartDefault }) => !isChartDefault).map(({ key }) => key),
+    );
+    const keys = parseAllDocuments(read(file), { merge: true }).flatMap((document) =>
+      leaves(document.toJS()),
+    );
     expect(keys.length).toBeGreaterThan(0);
     expect(keys.filter((key) => !reported.has(key) || !report.includes(key))).toEqual([]);
   });
 
   test('no password of the file is in the release or the report', () => {
-    const passwords = [...read(file).matchAll(/password: ["']?([^\s"'{}[\],]{6,})/gi)].map(([, password]) => password);
+    const passwords = [...read(file).matchAll(/password: ["']?([^\s"'{}[\],]{6,})/gi)].map(
+      ([, password]) => password,
+    );
     const texts = releaseFile(found) + reportOf(found);
     expect(passwords.filter((password) => texts.includes(password))).toEqual([]);
   });
