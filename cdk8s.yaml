@@ -1,3 +1,3 @@
 language: typescript
-app: node main.js
+app: node build/main.js
 output: dist

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { PACKAGE } from '../imports/files';
 import { meant } from '../lib';
 import { type Command, CommandError, type CommandResult } from './command';
 import { diff } from './commands/diff';
@@ -60,7 +61,7 @@ function resultOf([name, ...args]: readonly string[]): CommandResult {
 }
 
 function version(): string {
-  return (require('../package.json') as { version: string }).version;
+  return PACKAGE.version;
 }
 
 function help(): string {

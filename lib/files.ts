@@ -1,11 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { FILES } from '../imports/files';
 
 /**
- * The text of a file of this package: a script or a template, exactly as it is in the repository.
+ * The text of a script or a template, exactly as it is in the repository. The build embeds these
+ * files, so that the library needs no file system and can be bundled.
  *
- * @param folder the folder of the file: `__dirname` in a module of the same folder
+ * @param folder its folder in `lib/`, for example `runtime`
  */
 export function textFile(folder: string, name: string): string {
-  return readFileSync(join(folder, name), 'utf8');
+  const text = FILES[`${folder}/${name}`];
+  if (text === undefined) throw new Error(`lib/${folder}/${name} is not part of this build`);
+  return text;
 }

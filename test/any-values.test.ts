@@ -5,7 +5,7 @@ import { Engine, type k8s, Redis, type RedisProps } from '../lib';
 import { faults } from './manifests/schema';
 import { refusal, render } from './support';
 
-// Values of the wrong shape, from JavaScript, `any`, or YAML that is read at run time. docs/reference/errors.md shows the refusals.
+// Values of the wrong shape, from JavaScript, `any`, or YAML that is read at run time. refused.txt shows the refusals.
 
 // biome-ignore lint/suspicious/noExplicitAny: values that types cannot stop
 type Anything = any;

@@ -1,9 +1,10 @@
 // One jest project per tier, so that each can run alone: `jest --selectProjects unit`.
-// The TypeScript sources are tested, not the compiled files beside them: `ts` comes first.
 
 const path = require('node:path');
 
 const rootDir = path.dirname(__dirname);
+
+require('../tools/embed')();
 
 /** Folders of test/ that are tiers of their own; everything else under test/ mirrors lib/ and is the unit tier. */
 const tiers = ['manifests', 'alerts', 'package', 'languages', 'servers', 'cluster', 'clients'];
@@ -12,7 +13,7 @@ const common = {
   rootDir,
   testEnvironment: 'node',
   moduleFileExtensions: ['ts', 'js', 'json', 'node'],
-  modulePathIgnorePatterns: ['<rootDir>/dist/'],
+  modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/'],
   moduleNameMapper: { '^cdk8s-redis-ha$': '<rootDir>/lib' },
   transform: {
     '\\.ts$': /** @type {[string, any]} */ ([

@@ -1,5 +1,5 @@
 // Makes lib/metrics/dashboard.json, the dashboard of a release for Grafana, with the builders of grafana-foundation-sdk: types check the names of
-// all fields. `npm run docs` writes the file, and `node tools/docs.js --check` says whether it is outdated.
+// all fields. `npm run generate` writes the file, and `node tools/docs.js --check` says whether it is outdated.
 
 const path = require('node:path');
 const common = require('@grafana/grafana-foundation-sdk/common');
@@ -8,7 +8,7 @@ const prometheus = require('@grafana/grafana-foundation-sdk/prometheus');
 const stat = require('@grafana/grafana-foundation-sdk/stat');
 const statetimeline = require('@grafana/grafana-foundation-sdk/statetimeline');
 const timeseries = require('@grafana/grafana-foundation-sdk/timeseries');
-const { REDIS_ENDPOINT, SENTINEL_ENDPOINT } = require('../lib/metrics/metrics-service');
+const { REDIS_ENDPOINT, SENTINEL_ENDPOINT } = require('../build/lib/metrics/metrics-service');
 
 const file = path.join(path.dirname(__dirname), 'lib', 'metrics', 'dashboard.json');
 

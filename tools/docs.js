@@ -1,5 +1,5 @@
-// Writes what is made from the sources: docs/reference/props.md, errors.md and engines.md, the dashboard for Grafana, and what release files need
-// to know of the props: see errors.js, engines.js, dashboard.js, props-types.js and release-schema.js.
+// Writes what is made from the sources: docs/reference/props.md and engines.md, the dashboard for Grafana, and what release files need
+// to know of the props: see engines.js, dashboard.js, props-types.js and release-schema.js.
 //
 //   node tools/docs.js            writes the pages
 //   node tools/docs.js --check    fails if a page is outdated
@@ -10,11 +10,10 @@
 
 const fs = require('node:fs');
 const path = require('node:path');
-const { JOBS } = require('../cli/release-file/jobs');
+const { JOBS } = require('../build/cli/release-file/jobs');
 const dashboard = require('./dashboard');
 const { inSourceOrder, library, propsOf, types } = require('./assembly');
 const engines = require('./engines');
-const errors = require('./errors');
 const propsTypes = require('./props-types');
 const releaseSchema = require('./release-schema');
 
@@ -107,7 +106,7 @@ function section(fqn) {
 function reference() {
   const parts = [
     '# Props',
-    "Made from the sources by `npm run docs`. A value that can't work is refused at synth, with the reason and the fix: [errors](errors.md).",
+    "Made from the sources by `npm run generate`. A value that can't work is refused at synth, with the reason and the fix.",
   ];
   // A section may add more types to the set during the iteration.
   for (const fqn of sections) parts.push(section(fqn));
@@ -124,7 +123,7 @@ function settle(file, fresh) {
   const name = path.relative(root, file);
   if (fs.existsSync(file) && fs.readFileSync(file, 'utf8') === fresh) return;
   if (process.argv.includes('--check')) {
-    console.error(`${name} is not what the sources say; 'npm run docs' makes it anew`);
+    console.error(`${name} is not what the sources say; 'npm run generate' makes it anew`);
     process.exitCode = 1;
   } else {
     fs.writeFileSync(file, fresh);
@@ -136,5 +135,4 @@ settle(path.join(root, 'docs', 'reference', 'props.md'), reference());
 settle(dashboard.file, dashboard.page());
 settle(propsTypes.file, propsTypes.text());
 settle(releaseSchema.file, releaseSchema.text());
-settle(errors.file, errors.page());
 settle(engines.file, engines.page());

@@ -2,14 +2,14 @@
 // uses.
 
 const path = require('node:path');
-const { VULNERABILITIES, LINES } = require('../lib/engine/facts');
-const { Engine } = require('../lib');
+const { VULNERABILITIES, LINES } = require('../build/lib/engine/facts');
+const { Engine } = require('../build/lib');
 
 const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'engines.md');
 
 const INTRODUCTION = `# Engines
 
-The facts about each line of server versions that the library uses. \`npm run docs\` generates this page from
+The facts about each line of server versions that the library uses. \`npm run generate\` generates this page from
 [\`lib/engine/facts.ts\`](../../lib/engine/facts.ts), which lists the sources. A fact that no public source states is left out.
 
 - **reads the data of** says which engines this one can replace: [Change the engine](../how-to/operate.md#change-the-engine).

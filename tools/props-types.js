@@ -1,11 +1,9 @@
 // Generates imports/props.ts: the types of the props, by which the library checks JavaScript and YAML, and the command line makes props from YAML.
-// The interfaces in lib/ are the only place where a prop is declared. `npm run build` runs this.
+// The interfaces in lib/ are the only place where a prop is declared. `npm run generate` runs this.
 
-const fs = require('node:fs');
 const path = require('node:path');
-const { transpileModule, ModuleKind, ScriptTarget } = require('typescript');
-const { K8S_FIELDS } = require('../imports/k8s-fields');
-const { JOBS } = require('../cli/release-file/jobs');
+const { K8S_FIELDS } = require('../build/imports/k8s-fields');
+const { JOBS } = require('../build/cli/release-file/jobs');
 const { compactType, factoriesOf, propsOf, typeNamed } = require('./assembly');
 
 /** @typedef {import('./assembly').Item} Item */
@@ -62,7 +60,7 @@ function text() {
   /** @type {{ [name: string]: any }[]} */
   const [structs, classes, enums, examples] = [{}, {}, {}, {}];
   /** @type {{ [name: string]: any }} */
-  const compiled = require('../lib');
+  const compiled = require('../build/lib');
   const names = new Set(STRUCTS);
   // The iteration reaches the names that it adds.
   for (const name of names) {
@@ -112,17 +110,4 @@ ${lines(Object.fromEntries(spellings))}
 `;
 }
 
-/** Writes the file, and compiles it: a build has compiled the old one. */
-function main() {
-  const fresh = text();
-  if (fs.readFileSync(file, 'utf8') === fresh) return;
-  fs.writeFileSync(file, fresh);
-  const { outputText } = transpileModule(fresh, {
-    compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
-  });
-  fs.writeFileSync(file.replace(/ts$/, 'js'), outputText);
-  console.log(`${path.basename(file)} is new`);
-}
-
 module.exports = { file, text };
-if (require.main === module) main();

@@ -3,9 +3,9 @@
 
 const path = require('node:path');
 const { parse } = require('yaml');
-const { K8S_FIELDS } = require('../imports/k8s-fields');
-const { JOBS } = require('../cli/release-file/jobs');
-const { inYaml } = require('../cli/release-file/notation');
+const { K8S_FIELDS } = require('../build/imports/k8s-fields');
+const { JOBS } = require('../build/cli/release-file/jobs');
+const { inYaml } = require('../build/cli/release-file/notation');
 const { compactType, factoriesOf, library, propsOf, typeNamed } = require('./assembly');
 
 /** @typedef {import('./assembly').Item} Item */

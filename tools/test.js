@@ -130,7 +130,8 @@ const tiers =
     : [TIERS[/** @type {keyof typeof TIERS} */ (values.only)]];
 if (tiers[0] === undefined)
   throw new Error(`--only takes ${Object.keys(TIERS).join(', ')}; got ${values.only}`);
-if (values.built || check('npm', 'run', '--silent', 'build')) for (const tier of tiers) tier();
+const build = values.only === 'languages' ? 'build:jsii' : 'build';
+if (values.built || check('npm', 'run', '--silent', build)) for (const tier of tiers) tier();
 
 if (sum.missing.length > 0) console.log(['\nNot run:', ...sum.missing].join('\n  - '));
 if (process.env.CI === 'true') sum.failed += sum.missing.length;

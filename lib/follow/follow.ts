@@ -69,7 +69,7 @@ export function resolveFollow(
       'source.env': sourceEnv(source, encryption),
       ...Object.fromEntries(
         [...SCRIPTS, ...(source.standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map(
-          (name) => [name, textFile(__dirname, name)],
+          (name) => [name, textFile('follow', name)],
         ),
       ),
     },

@@ -105,7 +105,7 @@ export function jobObjects(
   ]);
   const data = Object.fromEntries([
     ...shared,
-    ...plan.files.map((file) => [file, textFile(__dirname, file)]),
+    ...plan.files.map((file) => [file, textFile('jobs', file)]),
   ]);
   new ApiObject(
     objects,

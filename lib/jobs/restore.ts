@@ -65,7 +65,7 @@ export function restoreJob(
   members.configMap.addJsonPatch(
     JsonPatch.replace('/data/README', readme),
     ...['server.sh', 'take-backup.sh'].map((file) =>
-      JsonPatch.add(`/data/${file}`, textFile(__dirname, file)),
+      JsonPatch.add(`/data/${file}`, textFile('jobs', file)),
     ),
   );
   members.statefulSet.addJsonPatch(

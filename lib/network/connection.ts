@@ -84,7 +84,7 @@ export class Connection implements IConnection {
     return {
       name: `wait-for-${this.release.name}`,
       image: this.release.image,
-      command: ['sh', '-c', textFile(__dirname, 'wait-for-master.sh')],
+      command: ['sh', '-c', textFile('network', 'wait-for-master.sh')],
       env: [...this.env({ user }), ...(directory ? [directory] : [])],
       volumeMounts: certificate && [certificate],
       resources: {

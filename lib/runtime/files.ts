@@ -30,7 +30,7 @@ export function memberFiles(
   { settings, security, persistent }: RuntimeSettings,
 ): StringMap {
   const { credentials, encryption } = security;
-  const text = (name: string) => textFile(__dirname, name);
+  const text = (name: string) => textFile('runtime', name);
   return {
     README: readme(release, {
       persistent: persistent && (settings.appendOnly || settings.snapshots),
@@ -69,7 +69,7 @@ function redisConf(
     'delete-copies': appendOnly ? undefined : 'yes',
     'replica-buffer-soft': size(Math.floor(buffer / 2 / MEBIBYTE) * MEBIBYTE),
   };
-  return fillTemplate(textFile(__dirname, 'redis.conf'), values, {
+  return fillTemplate(textFile('runtime', 'redis.conf'), values, {
     knows: (name) => release.engine._knows(name),
     added: redis,
   });
@@ -89,7 +89,7 @@ function sentinelConf(
     // A replica follows the new master while it still serves its old data, so all of them may do so at once.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
-  return fillTemplate(textFile(__dirname, 'sentinel.conf'), values, { added: sentinel });
+  return fillTemplate(textFile('runtime', 'sentinel.conf'), values, { added: sentinel });
 }
 
 /** The port of a server. With TLS, no port accepts plain text, and members encrypt what they send each other. */

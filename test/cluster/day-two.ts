@@ -13,7 +13,7 @@ import type { ClusterRelease } from './release';
 import type { stage } from './stage';
 
 const command = ({ namespace }: ClusterRelease, ...words: string[]) =>
-  run('node', [join(__dirname, '../../cli/main.js'), ...words, '--namespace', namespace]);
+  run('node', [join(__dirname, '../../build/cli/main.js'), ...words, '--namespace', namespace]);
 
 /** The commands for an installed release. */
 export function commands({ release, scenario }: ReturnType<typeof stage>): void {

@@ -38,7 +38,7 @@ beforeAll(() => {
   run(app, 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--ignore-scripts');
 }, 180_000);
 
-test('the tarball has every module, every file that pods get and the docs, and nothing else', () => {
+test('the tarball has every module, the docs, and nothing else', () => {
   const sources = ['lib', 'cli', 'imports'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map(
       (file) => `${from}/${file}`,
@@ -47,14 +47,14 @@ test('the tarball has every module, every file that pods get and the docs, and n
   const modules = sources
     .filter((file) => /(?<!\.d)\.ts$/.test(file))
     .flatMap((file) =>
-      (file.startsWith('cli/') ? ['.js'] : ['.js', '.d.ts']).map((end) =>
-        file.replace(/\.ts$/, end),
+      (file.startsWith('cli/') ? ['.js'] : ['.js', '.d.ts']).map(
+        (end) => `build/${file.replace(/\.ts$/, end)}`,
       ),
     );
-  const files = sources.filter((file) => /\.(sh|conf|lua|json)$/.test(file));
+  const files = sources.filter((file) => file.endsWith('.json')).map((file) => `build/${file}`);
   const pages = ['docs', 'examples'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile() && !/\.(js|d\.ts)$/.test(entry.name))
+      .filter((entry) => entry.isFile())
       .map((entry) => relative(root, join(entry.parentPath, entry.name))),
   );
   const others = [
@@ -66,12 +66,10 @@ test('the tarball has every module, every file that pods get and the docs, and n
     'README.md',
     'package.json',
     'release.schema.json',
-    '.jsii',
-    '.jsii.gz',
   ];
-  expect(packed.files.map(({ path }) => path).sort()).toEqual(
-    [...modules, ...files, ...others].sort(),
-  );
+  // The assembly is there after `npm run build:jsii`, which `npm pack` runs and this test skips.
+  const paths = packed.files.map(({ path }) => path).filter((path) => !path.startsWith('.jsii'));
+  expect(paths.sort()).toEqual([...modules, ...files, ...others].sort());
   expect(packed.unpackedSize).toBeLessThan(5_000_000);
 });
 

@@ -152,13 +152,11 @@ function pick(random: () => number): Planned[] {
   if (random() < 0.1) return [{ ordinal: members[0], name: 'loses its volume', delay: 0 }];
   const names = Object.keys(FAULTS);
   const count = [1, 1, 2, 2, 3][Math.floor(random() * 5)];
-  const plan = members
-    .slice(0, count)
-    .map((ordinal) => ({
-      ordinal,
-      name: names[Math.floor(random() * names.length)],
-      delay: random() * 5000,
-    }));
+  const plan = members.slice(0, count).map((ordinal) => ({
+    ordinal,
+    name: names[Math.floor(random() * names.length)],
+    delay: random() * 5000,
+  }));
   // Not promised: two members end together, and the third one, which was behind, is all that is left.
   const behind = plan.filter(({ name }) => name === 'hangs' || name === 'is cut off').length;
   const ended = plan.filter(({ name }) =>

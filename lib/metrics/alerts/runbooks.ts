@@ -1,3 +1,5 @@
+import { PACKAGE } from '../../../imports/files';
+
 /** The fields of package.json that say where the sources of this version are. */
 interface Package {
   readonly version: string;
@@ -14,7 +16,7 @@ interface Package {
 export function runbookOf(
   alert: string,
   template?: string,
-  { version, repository }: Package = require('../../../package.json'),
+  { version, repository }: Package = PACKAGE,
 ): string {
   if (template !== undefined) return template.replaceAll('{alert}', alert);
   const [, address] = /^git\+(https:\/\/.+)\.git$/.exec(repository.url) ?? [];

@@ -1,0 +1,19 @@
+// `npm run build`: compiles the library, the command line and the app into build/.
+
+const { execFileSync } = require('node:child_process');
+const fs = require('node:fs');
+const path = require('node:path');
+const embed = require('./embed');
+
+const root = path.dirname(__dirname);
+const compiler = path.join(root, 'node_modules', 'typescript7', 'bin', 'tsc');
+
+// A file whose source is gone would be published with the package.
+fs.rmSync(path.join(root, 'build'), { recursive: true, force: true });
+embed();
+try {
+  execFileSync(process.execPath, [compiler], { cwd: root, stdio: 'inherit' });
+} catch {
+  process.exit(1); // the compiler has printed the errors
+}
+fs.chmodSync(path.join(root, 'build', 'cli', 'main.js'), 0o755);
