@@ -1,13 +1,13 @@
 import { App, Chart } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { Redis, Storage } from './lib';
+import { Redis, RedisStorage } from './lib';
 
 /** The release `redis`. You choose the namespace when you apply it: `kubectl apply --namespace shop --filename dist/redis.k8s.yaml` */
 export class MyChart extends Chart {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new Redis(this, 'redis', {
-      storage: Storage.persistentVolumeClaim({ size: '8Gi' }),
+      storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }),
     });
   }
 }

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { PACKAGE } from '../imports/files';
-import { meant } from '../lib';
+import { meant } from '../lib/internal';
 import { type Command, CommandError, type CommandResult } from './command';
 import { diff } from './commands/diff';
 import { importCommand } from './commands/import';

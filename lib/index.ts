@@ -1,7 +1,6 @@
 export * as k8s from '../imports/k8s';
-// Functions for programs that make releases, such as the command line. Only in TypeScript and JavaScript.
-export { checkType, meant } from './checks';
-export { Engine, type EngineProps, maintainedVersion, RedisModule } from './engine';
+export { MaxmemoryPolicy } from './configuration';
+export { Engine, EngineFamily, type EngineProps, RedisModule } from './engine';
 export type { IRedis, RedisAttributes } from './existing-release';
 export {
   type RedisSourceProps,
@@ -25,7 +24,6 @@ export {
   type MetricsProps,
   type MonitoringObjectProps,
   type RelabelingProps,
-  runbookOf,
   type ServiceMonitorProps,
 } from './metrics';
 export {
@@ -35,12 +33,12 @@ export {
   type IConnection,
   IpFamily,
   IpFamilyPolicy,
-  type NetworkPolicyProps,
   Peer,
+  type RedisNetworkPolicyProps,
+  type RedisServiceProps,
+  RedisServiceType,
   type ServiceMetadataProps,
-  type ServiceProps,
   type ServicesProps,
-  ServiceType,
   TrafficPolicy,
   type WaitForMasterProps,
 } from './network';
@@ -48,21 +46,21 @@ export {
   AccessMode,
   AntiAffinity,
   ClaimRetention,
-  type ContainerResources,
-  EmptyDirMedium,
   type EmptyDirProps,
-  type PersistentVolumeClaimProps,
   type PlacementProps,
-  type PodProps,
+  PullPolicy,
+  type RedisContainerResources,
+  type RedisPodProps,
+  RedisStorage,
   type ResourcesProps,
   type SecurityContextProps,
-  Storage,
+  StorageMedium,
+  type VolumeClaimProps,
   ZoneSpread,
 } from './pods';
 export { type ProxyObjects, type ProxyProps, ProxyTls } from './proxy';
 export { Redis } from './redis';
 export type { RedisProps } from './redis-props';
-export { type Refusal, refusalOf, refuse } from './refusal';
 export type { FailoverProps, ReleaseProps } from './release';
 export {
   AclAccess,
@@ -75,6 +73,6 @@ export {
   type IssuerReference,
   type SecretReference,
   Tls,
+  type TlsFromSecretProps,
   type TlsProps,
-  type TlsSecretProps,
 } from './security';

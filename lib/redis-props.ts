@@ -1,9 +1,10 @@
 import type { Size } from 'cdk8s';
+import type { MaxmemoryPolicy } from './configuration';
 import type { RedisModule } from './engine';
 import type { Source } from './follow';
 import type { MetricsProps } from './metrics';
-import type { NetworkPolicyProps, ServicesProps } from './network';
-import type { PlacementProps, PodProps, ResourcesProps, Storage } from './pods';
+import type { RedisNetworkPolicyProps, ServicesProps } from './network';
+import type { PlacementProps, RedisPodProps, RedisStorage, ResourcesProps } from './pods';
 import type { ProxyProps } from './proxy';
 import type { ReleaseProps } from './release';
 import type { Auth, Tls } from './security';
@@ -21,10 +22,10 @@ export interface RedisProps extends ReleaseProps {
   /**
    * The volume of each member's data.
    *
-   * @default Storage.persistentVolumeClaim({ size: '8Gi' })
+   * @default RedisStorage.persistentVolumeClaim({ size: '8Gi' })
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    */
-  readonly storage?: Storage;
+  readonly storage?: RedisStorage;
 
   /**
    * The requests and limits of the containers.
@@ -48,12 +49,10 @@ export interface RedisProps extends ReleaseProps {
   /**
    * The eviction policy: what the server does with writes when the data reaches `maxmemory`.
    *
-   * @default 'noeviction'
-   * @constraint noeviction, allkeys-lru, allkeys-lfu, allkeys-random, volatile-lru, volatile-lfu, volatile-random or
-   * volatile-ttl
+   * @default MaxmemoryPolicy.NOEVICTION
    * @see https://redis.io/docs/latest/develop/reference/eviction/
    */
-  readonly maxmemoryPolicy?: string;
+  readonly maxmemoryPolicy?: MaxmemoryPolicy;
 
   /**
    * Directives to add to redis.conf or to override in it. The key is the name of the directive. For a directive that
@@ -115,7 +114,7 @@ export interface RedisProps extends ReleaseProps {
    *
    * @default - nothing; user and group 999
    */
-  readonly pod?: PodProps;
+  readonly pod?: RedisPodProps;
 
   /**
    * The metrics for Prometheus, the alerts, and what scrapes them.
@@ -131,7 +130,7 @@ export interface RedisProps extends ReleaseProps {
    * to the members
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
-  readonly networkPolicy?: NetworkPolicyProps;
+  readonly networkPolicy?: RedisNetworkPolicyProps;
 
   /**
    * A proxy for clients that do not speak Sentinel, with a Service for writes and a Service for reads.

@@ -44,7 +44,7 @@ import { versionedConfigMap } from './runtime';
  * @example
  * const chart = new Chart(app, 'redis', { namespace: 'shop' });
  * const redis = new Redis(chart, 'redis', {
- *   storage: Storage.persistentVolumeClaim({ size: '8Gi' }),
+ *   storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }),
  *   auth: Auth.fromSecret('redis'),
  * });
  * redis.connect(deployment);

@@ -1,5 +1,5 @@
 import { ifEnabled } from './checks';
-import { resolveSettings } from './configuration';
+import { checkPolicy, resolveSettings } from './configuration';
 import { moduleFiles } from './engine';
 import { resolveFollow } from './follow';
 import { resolveExporters, resolveMetrics } from './metrics';
@@ -67,7 +67,7 @@ export function resolveProps(release: Release, props: RedisProps) {
     volumeInMemory: storage.inMemory,
     hasStorageProp: props.storage !== undefined,
     maxmemory: props.maxmemory,
-    maxmemoryPolicy: props.maxmemoryPolicy,
+    maxmemoryPolicy: checkPolicy(release.engine, props.maxmemoryPolicy),
     modules: moduleFiles(release.engine, props.modules),
     redisConfig: props.redisConfig,
     sentinelConfig: props.sentinelConfig,

@@ -1,5 +1,17 @@
 import { Yaml } from 'cdk8s';
-import { Auth, Engine, Peer, RedisModule, type RedisProps, Source, Storage, Tls } from '../lib';
+import {
+  Auth,
+  Engine,
+  EngineFamily,
+  MaxmemoryPolicy,
+  Peer,
+  PullPolicy,
+  RedisModule,
+  type RedisProps,
+  RedisStorage,
+  Source,
+  Tls,
+} from '../lib';
 import { render } from './support';
 
 // Each prop has a value that no other prop and no default has. A new prop breaks the types of both tables.
@@ -7,9 +19,9 @@ const allProps: Required<RedisProps> = {
   name: 'sessions',
   development: true,
   members: 5,
-  engine: Engine.of({
+  engine: Engine.fromImage({
     image: 'registry.example.com/redis:8.6.6',
-    family: 'redis',
+    family: EngineFamily.REDIS,
     version: '8.6.6',
   }),
   imageRegistry: 'mirror.example.com/hub',
@@ -25,7 +37,7 @@ const allProps: Required<RedisProps> = {
   pod: {
     labels: { podded: 'pod-label' },
     annotations: { podded: 'pod-annotation' },
-    imagePullPolicy: 'Never',
+    imagePullPolicy: PullPolicy.NEVER,
     imagePullSecrets: ['registry-credentials'],
     securityContext: { runAsUser: 4321 },
     terminationGracePeriod: '111s',
@@ -39,10 +51,10 @@ const allProps: Required<RedisProps> = {
   annotations: { annotated: 'annotation-value' },
   auth: Auth.fromSecret('passwords', 'the-key'),
   tls: Tls.fromSecret('certificates'),
-  storage: Storage.persistentVolumeClaim({ size: '77Gi' }),
+  storage: RedisStorage.persistentVolumeClaim({ size: '77Gi' }),
   resources: { redis: { memoryLimit: '1234Mi' } },
   maxmemory: '222Mi',
-  maxmemoryPolicy: 'allkeys-lfu',
+  maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LFU,
   redisConfig: { 'slowlog-max-len': '555' },
   modules: [RedisModule.JSON],
   sentinelConfig: { loglevel: 'verbose' },

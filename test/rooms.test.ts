@@ -51,10 +51,13 @@ test('no arrow between rooms runs in a circle', () => {
   expect(circles(['lib/index'])).toEqual([]);
 });
 
-test('the command line uses what lib/index.ts exports, and the generated tables', () => {
+test('the command line uses lib/index.ts, lib/internal.ts and the generated tables', () => {
   const outside = arrows('cli').filter(
     ({ to }) =>
-      !to.startsWith('cli/') && !to.startsWith('imports/') && to !== 'lib' && to !== 'cli',
+      !to.startsWith('cli/') &&
+      !to.startsWith('imports/') &&
+      !['lib', 'lib/internal'].includes(to) &&
+      to !== 'cli',
   );
   expect(outside).toEqual([]);
   expect(statSync(join(root, 'cli')).isDirectory()).toBe(true);

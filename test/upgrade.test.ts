@@ -1,4 +1,4 @@
-import { type RedisProps, Storage } from '../lib';
+import { type RedisProps, RedisStorage } from '../lib';
 import { render } from './support';
 
 /**
@@ -28,7 +28,7 @@ it('the selector', () => {
         'app.kubernetes.io/component': 'database',
         'app.kubernetes.io/instance': 'redis',
         'app.kubernetes.io/name': 'redis',
-        'app.kubernetes.io/part-of': 'redis-sentinel',
+        'redis-sentinel/release': 'redis',
       },
     },
   );
@@ -73,7 +73,7 @@ it.each<RedisProps>([
 ])('no such value depends on props that users may change: %p', (props) => {
   const other = render({
     ...props,
-    storage: Storage.persistentVolumeClaim({ size: '8Gi' }),
+    storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }),
   }).statefulSet;
   for (const field of ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates']) {
     pinned(

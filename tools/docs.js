@@ -5,7 +5,7 @@
 //   node tools/docs.js --check    fails if a page is outdated
 //
 // The assembly contains the types and the docstrings of the library. Each prop of RedisProps is one row of a table. A
-// struct that a prop or a factory takes gets a separate table, a class with factories (Storage, Engine) a list of its
+// struct that a prop or a factory takes gets a separate table, a class with factories (RedisStorage, Engine) a list of its
 // factories, and an enum a list of its members. Tags: @default, @constraint, @see.
 
 const fs = require('node:fs');

@@ -1,4 +1,5 @@
-import { type Manifest, PART_OF, pairsOf, withImmutableFields, without } from '../diff';
+import { RELEASE_LABEL } from '../../lib/internal';
+import { type Manifest, pairsOf, withImmutableFields, without } from '../diff';
 import { kubectl } from '../kubectl';
 
 /** The kinds of the objects of a release. A cluster without Prometheus or cert-manager lacks the last two. */
@@ -51,10 +52,8 @@ function installed(manifests: readonly Manifest[]): Manifest[] {
     '\n',
   );
   const kinds = KINDS.filter((kind) => known.includes(kind)).join(',');
-  const names = new Set(
-    manifests.map(({ metadata }) => metadata.labels?.['app.kubernetes.io/instance']),
-  );
-  const selector = `${PART_OF},app.kubernetes.io/instance in (${[...names].join(',')})`;
+  const names = new Set(manifests.map(({ metadata }) => metadata.labels?.[RELEASE_LABEL]));
+  const selector = `${RELEASE_LABEL} in (${[...names].join(',')})`;
   const namespaces = new Set(manifests.map(({ metadata }) => metadata.namespace));
   const ofReleases = [...namespaces].flatMap((each) => {
     const namespace = each === undefined ? [] : [`--namespace=${each}`];

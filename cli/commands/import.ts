@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { refusalOf } from '../../lib';
+import { refusalOf } from '../../lib/internal';
 import { type Command, CommandError, type Options } from '../command';
 import { CHARTS, importValues, releaseFile, reportOf, typescriptApp } from '../import';
 

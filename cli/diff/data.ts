@@ -1,4 +1,4 @@
-import { Engine } from '../../lib';
+import { Engine, type EngineFamily } from '../../lib';
 import type { Consequence } from './consequence';
 import { type Manifest, type Pair, releaseOf } from './manifest';
 
@@ -34,5 +34,5 @@ function engineOf({ data, metadata }: Manifest): Engine | undefined {
   const version = metadata.labels?.['app.kubernetes.io/version'];
   return family === undefined || version === undefined
     ? undefined
-    : Engine.of({ image: `${family}:${version}`, family, version });
+    : Engine.fromImage({ image: `${family}:${version}`, family: family as EngineFamily, version });
 }

@@ -16,7 +16,7 @@ import { immutableChanges, immutableFields } from './refusals';
 import { foreignObjects, notTakenOver } from './takeover';
 
 export type { Consequence } from './consequence';
-export { isOfRelease, type Manifest, PART_OF, pairsOf, without } from './manifest';
+export { isOfRelease, type Manifest, pairsOf, without } from './manifest';
 export { withImmutableFields } from './refusals';
 
 /** What an apply of changed manifests does to installed releases. */

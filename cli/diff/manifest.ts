@@ -1,3 +1,4 @@
+import { RELEASE_LABEL } from '../../lib/internal';
 /** An object of Kubernetes as YAML has it, with the fields that a comparison reads. */
 export interface Manifest {
   readonly apiVersion: string;
@@ -22,13 +23,9 @@ export interface Spec {
   readonly [field: string]: unknown;
 }
 
-/** The label of every object that this library makes. */
-export const PART_OF = 'app.kubernetes.io/part-of=redis-sentinel';
-
 /** Whether an object belongs to a release of this library. */
 export function isOfRelease(object: Manifest | null): boolean {
-  const [key, value] = PART_OF.split('=');
-  return object?.metadata?.labels?.[key] === value;
+  return object?.metadata?.labels?.[RELEASE_LABEL] !== undefined;
 }
 
 /** `StatefulSet redis` */

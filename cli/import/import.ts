@@ -1,4 +1,4 @@
-import { refuse } from '../../lib';
+import { refuse } from '../../lib/internal';
 import { documentsOf, YamlFileError } from '../release-file';
 import type { Chart, VersionRange } from './charts';
 import { removeDefaults } from './defaults';

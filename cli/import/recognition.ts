@@ -1,4 +1,4 @@
-import { refuse } from '../../lib';
+import { refuse } from '../../lib/internal';
 import { CHARTS, type Chart, type VersionRange } from './charts';
 import { isOn } from './props/copied';
 import { allMerged, isTree, leavesOf, type Path, type Tree, valueAt } from './tree';

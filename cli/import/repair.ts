@@ -1,4 +1,4 @@
-import type { Refusal } from '../../lib';
+import type { Refusal } from '../../lib/internal';
 import { stepsOf } from '../release-file';
 import { synthesize } from './synthesis';
 import type { Translation } from './translation';

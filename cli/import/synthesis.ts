@@ -1,5 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import { Redis, type RedisProps, type Refusal, refusalOf } from '../../lib';
+import { Redis, type RedisProps } from '../../lib';
+import { type Refusal, refusalOf } from '../../lib/internal';
 import { propValue } from '../release-file';
 import type { Tree } from './tree';
 

@@ -1,4 +1,4 @@
-import { meant } from '../../lib';
+import { meant } from '../../lib/internal';
 import type { Chart, VersionRange } from './charts';
 import type { EntryDetails } from './translation';
 import type { Path } from './tree';

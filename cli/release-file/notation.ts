@@ -1,6 +1,6 @@
 /**
  * A refusal with the examples as a release file has them. The library writes them in TypeScript:
- * `Storage.persistentVolumeClaim({ size: '8Gi' })` is `{ persistentVolumeClaim: { size: '8Gi' } }` in a file, and
+ * `RedisStorage.persistentVolumeClaim({ size: '8Gi' })` is `{ persistentVolumeClaim: { size: '8Gi' } }` in a file, and
  * `AntiAffinity.REQUIRED` is `REQUIRED`.
  */
 export function inYaml(refusal: string): string {

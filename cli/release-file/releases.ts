@@ -3,14 +3,12 @@ import { STRUCTS } from '../../imports/props';
 import {
   type BackupProps,
   type CopyProps,
-  checkType,
   Redis,
   type RedisProps,
   type RestoreProps,
-  refusalOf,
-  refuse,
   type VerificationProps,
 } from '../../lib';
+import { checkType, refusalOf, refuse } from '../../lib/internal';
 import { documentsOf, type Fault } from './documents';
 import { JOBS } from './jobs';
 import { inYaml } from './notation';

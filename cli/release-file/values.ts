@@ -1,7 +1,7 @@
 import { K8S_FIELDS } from '../../imports/k8s-fields';
 import { CLASSES, ENUMS, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
 import * as library from '../../lib';
-import { meant, refusalOf, refuse } from '../../lib';
+import { meant, refusalOf, refuse } from '../../lib/internal';
 
 /** The classes of the library by their names. */
 const named = library as unknown as {

@@ -1,5 +1,5 @@
+import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../command';
-import { PART_OF } from '../diff';
 import { kubectl } from '../kubectl';
 import { type Answers, answersIn, QUESTIONS, replicasIn } from './answers';
 import { backupState, conditionOf, isLost, type Json, jobState, podState } from './objects';
@@ -28,7 +28,7 @@ export function look(name: string | undefined, namespace: string | undefined): R
     }
   };
 
-  const ofRelease = `${PART_OF},app.kubernetes.io/instance=${release}`;
+  const ofRelease = `${RELEASE_LABEL}=${release}`;
   const pods = get('pods', '--selector', ofRelease);
   const nodes = attempt(NODES, () => get('nodes')) ?? [];
   const proxy = attempt('the proxies', () => get('deployments.apps', '--selector', ofRelease))?.[0];
@@ -119,9 +119,7 @@ export function look(name: string | undefined, namespace: string | undefined): R
 
 /** The StatefulSet of the release. */
 function chosen(sets: readonly Json[], name: string | undefined): Json {
-  const ours = sets.filter(({ metadata }) =>
-    PART_OF.endsWith(`=${metadata.labels?.['app.kubernetes.io/part-of']}`),
-  );
+  const ours = sets.filter(({ metadata }) => metadata.labels?.[RELEASE_LABEL] !== undefined);
   const found = name === undefined ? ours : ours.filter(({ metadata }) => metadata.name === name);
   if (found.length === 1) return found[0];
   const list = (all: Json[]) => all.map(({ metadata }) => metadata.name).join(', ');

@@ -1,4 +1,4 @@
-import { runbookOf } from '../../lib';
+import { runbookOf } from '../../lib/internal';
 import type { MemberState, Problem, ReleaseState, Share } from './state';
 
 /** Two weeks, in ms. */

@@ -1,12 +1,12 @@
 // Five members that survive the loss of two, each on a separate node and volume, with room for 8 GiB of data, for named clients only.
 import { App, Chart } from 'cdk8s';
-import { Auth, Peer, Redis, Storage, ZoneSpread } from 'cdk8s-redis-ha';
+import { Auth, Peer, Redis, RedisStorage, ZoneSpread } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'orders', { namespace: 'shop' });
 new Redis(chart, 'orders', {
   members: 5,
-  storage: Storage.persistentVolumeClaim({ size: '40Gi', storageClassName: 'fast' }),
+  storage: RedisStorage.persistentVolumeClaim({ size: '40Gi', storageClassName: 'fast' }),
   auth: Auth.fromSecret('orders-redis'),
   resources: {
     redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: '14Gi', memoryLimit: '14Gi' },

@@ -47,12 +47,12 @@ export const ALIASES: { readonly [struct: string]: { readonly [name: string]: st
     limits: 'redis',
     requests: 'redis',
   },
-  ContainerResources: {
+  RedisContainerResources: {
     memory: 'memoryLimit',
     cpu: 'cpuRequest',
     limits: 'memoryLimit',
     requests: 'cpuRequest',
   },
-  PersistentVolumeClaimProps: { storageClass: 'storageClassName' },
+  VolumeClaimProps: { storageClass: 'storageClassName' },
   EmptyDirProps: { size: 'sizeLimit' },
 };

@@ -7,6 +7,7 @@ export {
   splitArguments,
   type UserDirectives,
 } from './directives';
+export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
 export { dataStored } from './memory';
 export * from './settings';
 export { userRedisDirectives, userSentinelDirectives } from './user-directives';

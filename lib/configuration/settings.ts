@@ -1,8 +1,9 @@
 import type { Size } from 'cdk8s';
 import { type Directive, splitArguments, type UserDirectives } from './directives';
+import type { MaxmemoryPolicy } from './maxmemory-policy';
 import { type MemorySettings, planMemory } from './memory';
 import { userRedisDirectives, userSentinelDirectives } from './user-directives';
-import { checkPolicy, parsePercentage, parseRedisSize, replicaBufferLimit } from './values';
+import { parsePercentage, parseRedisSize, replicaBufferLimit } from './values';
 import { checkVolume, defaultRewrites, type Rewrites } from './volume';
 
 /** What the settings of the servers depend on. */
@@ -17,7 +18,7 @@ export interface ServerProps {
   /** Whether the user has chosen the volume. */
   readonly hasStorageProp: boolean;
   readonly maxmemory?: Size | string;
-  readonly maxmemoryPolicy?: string;
+  readonly maxmemoryPolicy: MaxmemoryPolicy;
   /** The files of the modules that redis loads. */
   readonly modules: readonly string[];
   readonly redisConfig?: UserDirectives;
@@ -50,7 +51,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
   return {
     memory,
     rewrites: defaultRewrites(memory),
-    maxmemoryPolicy: checkPolicy(inputs.maxmemoryPolicy ?? 'noeviction'),
+    maxmemoryPolicy: inputs.maxmemoryPolicy,
     appendOnly: argumentsOf(redis, 'appendonly')[0]?.[0]?.toLowerCase() !== 'no',
     snapshots: argumentsOf(redis, 'save').some(([seconds]) => Boolean(seconds)),
     redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...redis],

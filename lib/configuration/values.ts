@@ -1,32 +1,5 @@
 import { refuse } from '../refusal';
 
-const POLICIES = [
-  'noeviction',
-  'allkeys-lru',
-  'allkeys-lfu',
-  'allkeys-random',
-  'volatile-lru',
-  'volatile-lfu',
-  'volatile-random',
-  'volatile-ttl',
-];
-
-/**
- * Checks an eviction policy.
- *
- * @throws if no engine knows the policy, because the server would not start
- */
-export function checkPolicy(policy: string): string {
-  if (POLICIES.includes(policy)) return policy;
-  return refuse({
-    prop: 'maxmemoryPolicy',
-    reason: 'not a known policy, so the server would not start',
-    got: policy,
-    allowed: POLICIES.join(', '),
-    fix: "use 'noeviction' for a database, 'allkeys-lru' for a cache",
-  });
-}
-
 /**
  * Parses a size in the syntax of redis.conf (util.c, memtoull): `64mb` is 64 x 1024 x 1024 bytes, `64m` is 64 x 1000 x
  * 1000.

@@ -66,7 +66,7 @@ export function checkVolume(
     reason: `the ${prop === 'storage' ? '' : 'default '}volume is too small for the append-only file, its successor during a rewrite, and the writes of that time: redis rejects writes when the volume is full`,
     got: exactBytes(size),
     allowed: `at least ${formatBytes(needed)}, which a maxmemory of ${formatBytes(memory.maxmemory)} needs`,
-    fix: `set storage: Storage.persistentVolumeClaim({ size: '${larger}' })${fitting > 0 ? `, or maxmemory to at most ${fitting}Mi` : ''}`,
+    fix: `set storage: RedisStorage.persistentVolumeClaim({ size: '${larger}' })${fitting > 0 ? `, or maxmemory to at most ${fitting}Mi` : ''}`,
     minimum: { storage: larger },
   });
 }

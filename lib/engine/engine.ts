@@ -15,16 +15,22 @@ import {
 } from './facts';
 import { officialImage, PROPOSED } from './official-image';
 
+/** Which server an image contains. */
+export enum EngineFamily {
+  /** Redis: `redis-server` and `redis-cli`. */
+  REDIS = 'redis',
+  /** Valkey: `valkey-server` and `valkey-cli`. */
+  VALKEY = 'valkey',
+}
+
 /** An image with the programs of Redis or Valkey, and what the library must know about it. */
 export interface EngineProps {
   /** The image with its registry, and a tag or digest: `registry.example.com/redis@sha256:...`. */
   readonly image: string;
   /**
    * The server in the image. The names of the programs and the supported directives depend on it.
-   *
-   * @constraint `redis` or `valkey`
    */
-  readonly family: string;
+  readonly family: EngineFamily;
   /**
    * The version of the server: `8.6` or `8.6.6`. The rendered directives depend on this version, not on the tag of the
    * image. A version without a patch level counts as the newest of its line.
@@ -47,7 +53,11 @@ export class Engine {
    * new Redis(chart, 'redis', { engine: Engine.redis('8.6') });
    */
   public static redis(version: string, digest?: string): Engine {
-    return new Engine({ image: officialImage('redis', version, digest), family: 'redis', version });
+    return new Engine({
+      image: officialImage('redis', version, digest),
+      family: EngineFamily.REDIS,
+      version,
+    });
   }
 
   /**
@@ -64,7 +74,7 @@ export class Engine {
   public static valkey(version: string, digest?: string): Engine {
     return new Engine({
       image: officialImage('valkey', version, digest),
-      family: 'valkey',
+      family: EngineFamily.VALKEY,
       version,
     });
   }
@@ -75,17 +85,17 @@ export class Engine {
    * @throws if the image has neither tag nor digest, the family is unknown, or the version is invalid or too old
    * @example
    * new Redis(chart, 'redis', {
-   *   engine: Engine.of({ image: 'registry.example.com/redis:8.6.6', family: 'redis', version: '8.6.6' }),
+   *   engine: Engine.fromImage({ image: 'registry.example.com/redis:8.6.6', family: EngineFamily.REDIS, version: '8.6.6' }),
    * });
    */
-  public static of(props: EngineProps): Engine {
+  public static fromImage(props: EngineProps): Engine {
     return new Engine(props);
   }
 
   /** The image of the containers `redis` and `sentinel`. With `imageRegistry`, nodes pull it from there instead. */
   public readonly image: string;
-  /** `redis` or `valkey`. */
-  public readonly family: string;
+  /** Redis or Valkey. */
+  public readonly family: EngineFamily;
   /** The version as given. It is the value of the label `app.kubernetes.io/version`. */
   public readonly version: string;
   /** The name of the server program in the image. */
@@ -174,6 +184,15 @@ export class Engine {
   }
 
   /**
+   * Whether the server has the eviction policies `allkeys-lrm` and `volatile-lrm`.
+   *
+   * @internal
+   */
+  public get _hasLrmEviction(): boolean {
+    return this.has({ family: 'redis', from: [8, 6] });
+  }
+
+  /**
    * The newest version that this library knows, if this version is newer.
    *
    * @internal
@@ -225,16 +244,7 @@ function isOlder(
 }
 
 function parseVersion(family: string, version: string): Version {
-  const oldest = OLDEST.find((each) => each.family === family);
-  if (!oldest) {
-    return refuse({
-      prop: 'engine.family',
-      reason: 'unknown server: the names of the programs and the directives depend on it',
-      got: family,
-      allowed: 'redis or valkey',
-      fix: 'name the server that the image is compatible with',
-    });
-  }
+  const [oldest] = OLDEST.filter((each) => each.family === family);
   const match =
     /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$/.exec(
       version,

@@ -1,4 +1,4 @@
-export { Engine, type EngineProps } from './engine';
+export { Engine, EngineFamily, type EngineProps } from './engine';
 export type { KnownVulnerability } from './facts';
 export { maintainedVersion } from './maintained-version';
 export { moduleFiles, RedisModule } from './modules';

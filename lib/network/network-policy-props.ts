@@ -4,7 +4,7 @@ import type { Peer } from './peer';
  * The allowed connections to and from the members. All other connections are denied in both directions, unless another
  * NetworkPolicy allows them. Connections between members are always allowed.
  */
-export interface NetworkPolicyProps {
+export interface RedisNetworkPolicyProps {
   /**
    * Whether the release has a NetworkPolicy. Without it, every pod of the cluster may connect, and only the password
    * protects the data.

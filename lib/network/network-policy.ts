@@ -2,7 +2,7 @@ import type { ApiObject, ApiObjectProps } from 'cdk8s';
 import { k8s, type StringMap } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
-import type { NetworkPolicyProps } from './network-policy-props';
+import type { RedisNetworkPolicyProps } from './network-policy-props';
 import { Peer } from './peer';
 import { podLabels } from './workload';
 
@@ -59,7 +59,7 @@ export interface NetworkSettings {
  */
 export function resolveNetwork(
   hasMetrics: boolean,
-  props: NetworkPolicyProps = {},
+  props: RedisNetworkPolicyProps = {},
 ): NetworkSettings {
   const enabled = props.enabled ?? true;
   const given = (['allowFrom', 'allowMetricsFrom'] as const).find(

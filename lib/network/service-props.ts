@@ -1,7 +1,7 @@
 import type { Duration } from 'cdk8s';
 
 /** How a Service is reached. */
-export enum ServiceType {
+export enum RedisServiceType {
   /** By an address inside the cluster. */
   CLUSTER_IP = 'ClusterIP',
   /** Also by a port of every node. */
@@ -55,15 +55,15 @@ export interface ServiceMetadataProps {
 }
 
 /** The settings of a Service to which clients connect. */
-export interface ServiceProps extends ServiceMetadataProps {
+export interface RedisServiceProps extends ServiceMetadataProps {
   /**
    * How the Service is reached. Clients outside of the cluster also need a rule of the NetworkPolicy:
    * `redis.allowFrom(Peer.addresses('192.0.2.0/24'))`.
    *
-   * @default ServiceType.CLUSTER_IP
+   * @default RedisServiceType.CLUSTER_IP
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
    */
-  readonly type?: ServiceType;
+  readonly type?: RedisServiceType;
 
   /**
    * The class of the load balancer.
@@ -140,7 +140,7 @@ export interface ServicesProps {
   readonly ipFamilyPolicy?: IpFamilyPolicy;
 
   /** The Service `<name>` for clients that speak Sentinel. @default - a ClusterIP */
-  readonly client?: ServiceProps;
+  readonly client?: RedisServiceProps;
   /** The Service `<name>-headless`. @default - the labels and annotations of the release */
   readonly headless?: ServiceMetadataProps;
   /** The Services of the members, `<name>-0` and so on. @default - the labels and annotations of the release */
@@ -148,9 +148,9 @@ export interface ServicesProps {
   /** The Services `<name>-metrics` and `<name>-proxy-metrics`. @default - the labels and annotations of the release */
   readonly metrics?: ServiceMetadataProps;
   /** The Service `<name>-master` of the proxy. @default - a ClusterIP */
-  readonly master?: ServiceProps;
+  readonly master?: RedisServiceProps;
   /** The Service `<name>-replicas` of the proxy. @default - a ClusterIP */
-  readonly replicas?: ServiceProps;
+  readonly replicas?: RedisServiceProps;
   /** The Service `<name>-proxy` of the proxy. @default - a ClusterIP */
-  readonly proxy?: ServiceProps;
+  readonly proxy?: RedisServiceProps;
 }

@@ -12,10 +12,10 @@ import type { Release } from '../release';
 import { checkCidr } from './peer';
 import {
   IpFamilyPolicy,
+  type RedisServiceProps,
+  RedisServiceType,
   type ServiceMetadataProps,
-  type ServiceProps,
   type ServicesProps,
-  ServiceType,
 } from './service-props';
 
 /** What the user adds to a Service. */
@@ -145,11 +145,11 @@ function metadata(
   };
 }
 
-const OUTSIDE = [ServiceType.NODE_PORT, ServiceType.LOAD_BALANCER];
+const OUTSIDE = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
 /** The types of Services that each setting needs. */
 const NEEDS = {
-  loadBalancerClass: [ServiceType.LOAD_BALANCER],
-  loadBalancerSourceRanges: [ServiceType.LOAD_BALANCER],
+  loadBalancerClass: [RedisServiceType.LOAD_BALANCER],
+  loadBalancerSourceRanges: [RedisServiceType.LOAD_BALANCER],
   nodePort: OUTSIDE,
   externalTrafficPolicy: OUTSIDE,
 };
@@ -158,11 +158,14 @@ function settings(
   name: string,
   reserved: StringMap,
   ports: number,
-  props: ServiceProps,
+  props: RedisServiceProps,
 ): ServiceSettings {
   const path = `services.${name}`;
-  const type = props.type ?? ServiceType.CLUSTER_IP;
-  for (const [field, types] of Object.entries(NEEDS) as [keyof typeof NEEDS, ServiceType[]][]) {
+  const type = props.type ?? RedisServiceType.CLUSTER_IP;
+  for (const [field, types] of Object.entries(NEEDS) as [
+    keyof typeof NEEDS,
+    RedisServiceType[],
+  ][]) {
     if (props[field] === undefined || types.includes(type)) continue;
     refuse({
       prop: `${path}.${field}`,
@@ -202,7 +205,7 @@ function settings(
 function affinity(
   name: string,
   path: string,
-  time: ServiceProps['sessionAffinity'],
+  time: RedisServiceProps['sessionAffinity'],
 ): k8s.ServiceSpec {
   if (time === undefined) return {};
   if (name === 'master' || name === 'proxy')

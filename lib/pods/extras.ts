@@ -1,7 +1,7 @@
 import { checkNames, type k8s, type PodPart } from '../kubernetes';
 import { firstRepeated, refuse } from '../refusal';
 import { checkMounts, RESERVED_VOLUMES } from './mounts';
-import type { PodProps } from './pod-props';
+import type { RedisPodProps } from './pod-props';
 import { restrictedContext } from './security-context';
 
 // The variables that the scripts read: another value would lead them to other members.
@@ -18,7 +18,7 @@ const RESERVED_CONTAINERS = ['redis', 'sentinel', 'exporter', 'sentinel-exporter
  * @param ports the ports of the release's own containers
  * @throws if the release or another element of the list has the same name, path or port, or a mount has no volume
  */
-export function resolveExtras(props: PodProps = {}, ports: number[] = []): PodPart {
+export function resolveExtras(props: RedisPodProps = {}, ports: number[] = []): PodPart {
   const mounts = props.volumeMounts ?? [];
   const volumes = props.volumes ?? [];
   const initContainers = (props.initContainers ?? []).map(secured);

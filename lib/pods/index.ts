@@ -4,7 +4,7 @@ export * from './extras';
 export { checkMounts, RESERVED_VOLUMES } from './mounts';
 export * from './placement';
 export * from './pod';
-export type { PodProps } from './pod-props';
+export { PullPolicy, type RedisPodProps } from './pod-props';
 export { exporterProbes } from './probes';
 export * from './resources';
 export * from './security-context';

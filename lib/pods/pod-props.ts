@@ -3,7 +3,7 @@ import type { k8s } from '../kubernetes';
 import type { SecurityContextProps } from './security-context';
 
 /** What you add to the pods of the members, how nodes pull their images, and the user that they run as. */
-export interface PodProps {
+export interface RedisPodProps {
   /**
    * Labels for the pods only.
    *
@@ -31,13 +31,12 @@ export interface PodProps {
   readonly imagePullSecrets?: string[];
 
   /**
-   * When the nodes pull the images: `Always`, `IfNotPresent` or `Never`.
+   * When the nodes pull the images.
    *
    * @default - the default of Kubernetes: IfNotPresent, or Always for the tag `latest`
-   * @constraint Always, IfNotPresent or Never
    * @see https://kubernetes.io/docs/concepts/containers/images/#image-pull-policy
    */
-  readonly imagePullPolicy?: string;
+  readonly imagePullPolicy?: PullPolicy;
 
   /**
    * The user and the group of the processes.
@@ -102,4 +101,14 @@ export interface PodProps {
    * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
    */
   readonly sidecars?: k8s.Container[];
+}
+
+/** When a node pulls an image. */
+export enum PullPolicy {
+  /** Every time a container starts. */
+  ALWAYS = 'Always',
+  /** Only if the node does not have the image. */
+  IF_NOT_PRESENT = 'IfNotPresent',
+  /** Never: the node must have the image. */
+  NEVER = 'Never',
 }

@@ -1,4 +1,3 @@
-import { checkType } from '../checks';
 import {
   type k8s,
   objectName,
@@ -9,7 +8,7 @@ import {
   userLabels,
 } from '../kubernetes';
 import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
-import type { PodProps } from './pod-props';
+import type { RedisPodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 
 /** What all pods of a release have in common, resolved from the prop `pod`: members, proxies and Jobs. */
@@ -28,7 +27,7 @@ export interface PodSettings {
  *
  * @throws if a label or annotation is invalid or the release sets it, or another value is invalid
  */
-export function resolvePod(release: Release, props: PodProps = {}): PodSettings {
+export function resolvePod(release: Release, props: RedisPodProps = {}): PodSettings {
   const gracePeriod = parseDuration(
     'pod.terminationGracePeriod',
     props.terminationGracePeriod ?? '60s',
@@ -40,8 +39,6 @@ export function resolvePod(release: Release, props: PodProps = {}): PodSettings 
         'the pod would be killed before its replicas have everything, and acknowledged writes would be lost',
     },
   );
-  if (props.imagePullPolicy !== undefined)
-    checkType("'Always' | 'IfNotPresent' | 'Never'", 'pod.imagePullPolicy', props.imagePullPolicy);
   return {
     labels: userLabels('pod.labels', props.labels ?? {}, release.versionedLabels),
     annotations: userAnnotations('pod.annotations', props.annotations ?? {}, [

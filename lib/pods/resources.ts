@@ -3,7 +3,7 @@ import { k8s, parseBytes, parseMillicores, sizeText } from '../kubernetes';
 import { refuse } from '../refusal';
 
 /** The requests and limits of one container. */
-export interface ContainerResources {
+export interface RedisContainerResources {
   /**
    * The CPU request: `250m` or `1`.
    *
@@ -41,7 +41,7 @@ export interface ContainerResources {
 
   /**
    * The request for ephemeral storage, the disk of the node: `1Gi`. The logs of the container count, and so does a volume
-   * of `Storage.emptyDir()` on disk. Claims and volumes in memory do not. In a namespace with a quota for ephemeral
+   * of `RedisStorage.emptyDir()` on disk. Claims and volumes in memory do not. In a namespace with a quota for ephemeral
    * storage, every container needs a request.
    *
    * @default - none; with a limit, Kubernetes uses the limit
@@ -54,7 +54,7 @@ export interface ContainerResources {
    * The limit for ephemeral storage. Kubernetes evicts a pod that uses more.
    *
    * @default - no limit
-   * @constraint redis, with `Storage.emptyDir()` on disk: at least the size that the volume needs
+   * @constraint redis, with `RedisStorage.emptyDir()` on disk: at least the size that the volume needs
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly ephemeralStorageLimit?: Size | string;
@@ -67,21 +67,21 @@ export interface ResourcesProps {
    *
    * @default - requests of 100m and 1Gi, a memory limit of 1Gi, no CPU limit
    */
-  readonly redis?: ContainerResources;
+  readonly redis?: RedisContainerResources;
 
   /**
    * The container `sentinel`.
    *
    * @default - requests of 100m and 32Mi, a memory limit of 128Mi
    */
-  readonly sentinel?: ContainerResources;
+  readonly sentinel?: RedisContainerResources;
 
   /**
    * Each of the containers `exporter` and `sentinel-exporter`.
    *
    * @default - requests of 10m and 16Mi, a memory limit of 64Mi
    */
-  readonly exporter?: ContainerResources;
+  readonly exporter?: RedisContainerResources;
 }
 
 /** The requests and limits of all containers, and the limits that the configuration depends on. */
@@ -147,7 +147,7 @@ export function resolveResources(
 export function requirements(
   path: string,
   defaults: ResourceDefaults,
-  given: ContainerResources,
+  given: RedisContainerResources,
 ): k8s.ResourceRequirements {
   const memoryLimit = sizeText(given.memoryLimit ?? defaults.memoryLimit);
   const limitPath = `${path}.memoryLimit`;

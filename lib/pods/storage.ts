@@ -22,7 +22,7 @@ export enum AccessMode {
 }
 
 /** A separate persistent volume for each member. */
-export interface PersistentVolumeClaimProps {
+export interface VolumeClaimProps {
   /**
    * The size of the volume of each member: `8Gi`.
    *
@@ -68,7 +68,7 @@ export interface PersistentVolumeClaimProps {
 }
 
 /** The medium of an emptyDir volume. */
-export enum EmptyDirMedium {
+export enum StorageMedium {
   /** The disk of the node. */
   DISK = '',
   /** The memory of the node. It counts against the memory limit of the container. */
@@ -89,11 +89,11 @@ export interface EmptyDirProps {
   /**
    * The medium of the volume.
    *
-   * @default EmptyDirMedium.DISK
+   * @default StorageMedium.DISK
    * @constraint MEMORY requires a `sizeLimit`
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
-  readonly medium?: EmptyDirMedium;
+  readonly medium?: StorageMedium;
 }
 
 /** The name of the data volume. It must never change, because the names of existing claims contain it: `data-redis-0`. */
@@ -102,17 +102,17 @@ export const DATA_VOLUME = 'data';
 /**
  * The volume with the data of a member and the state of its Sentinel: a PersistentVolumeClaim, or a volume of the pod.
  */
-export class Storage {
+export class RedisStorage {
   /**
    * A PersistentVolumeClaim for each member. By default, the claims remain when the release is deleted.
    *
    * @throws if the size or the name of the storage class is invalid, or the list of access modes is empty
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example
-   * new Redis(chart, 'redis', { storage: Storage.persistentVolumeClaim({ size: '8Gi' }) });
+   * new Redis(chart, 'redis', { storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }) });
    */
-  public static persistentVolumeClaim(props: PersistentVolumeClaimProps): Storage {
-    checkType('PersistentVolumeClaimProps', 'storage', props);
+  public static persistentVolumeClaim(props: VolumeClaimProps): RedisStorage {
+    checkType('VolumeClaimProps', 'storage', props);
     const accessModes = props.accessModes ?? [AccessMode.READ_WRITE_ONCE];
     if (accessModes.length === 0) {
       refuse({
@@ -123,7 +123,7 @@ export class Storage {
         fix: 'leave it out, or use AccessMode.READ_WRITE_ONCE',
       });
     }
-    return new Storage({
+    return new RedisStorage({
       size: parseBytes('storage.size', props.size),
       inMemory: false,
       claimTemplate: {
@@ -153,12 +153,12 @@ export class Storage {
    * @throws if the size limit is invalid, or missing for a volume in memory
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    * @example
-   * new Redis(chart, 'redis', { storage: Storage.emptyDir({ sizeLimit: '8Gi' }) });
+   * new Redis(chart, 'redis', { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) });
    */
-  public static emptyDir(props: EmptyDirProps = {}): Storage {
+  public static emptyDir(props: EmptyDirProps = {}): RedisStorage {
     checkType('EmptyDirProps', 'storage', props);
-    const medium = props.medium ?? EmptyDirMedium.DISK;
-    const inMemory = medium === EmptyDirMedium.MEMORY;
+    const medium = props.medium ?? StorageMedium.DISK;
+    const inMemory = medium === StorageMedium.MEMORY;
     if (inMemory && props.sizeLimit === undefined) {
       refuse({
         prop: 'storage.sizeLimit',
@@ -166,7 +166,7 @@ export class Storage {
           'a volume in memory counts against the memory limit of the container, so it needs a size limit',
         got: props.sizeLimit,
         allowed: 'a size of at least 5 x maxmemory, and at least 2.5 x maxmemory + 160Mi',
-        fix: "set a sizeLimit like '1Gi', or use EmptyDirMedium.DISK",
+        fix: "set a sizeLimit like '1Gi', or use StorageMedium.DISK",
       });
     }
     const size =
@@ -175,7 +175,7 @@ export class Storage {
       props.sizeLimit === undefined
         ? undefined
         : k8s.Quantity.fromString(sizeText(props.sizeLimit));
-    return new Storage({
+    return new RedisStorage({
       size,
       inMemory,
       podVolume: {
@@ -212,9 +212,9 @@ export interface StorageSettings {
 }
 
 /** Resolves the prop `storage`. */
-export function resolveStorage(storage?: Storage, development = false): StorageSettings {
+export function resolveStorage(storage?: RedisStorage, development = false): StorageSettings {
   return (
-    storage ?? Storage.persistentVolumeClaim({ size: development ? '1Gi' : '8Gi' })
+    storage ?? RedisStorage.persistentVolumeClaim({ size: development ? '1Gi' : '8Gi' })
   )._volume();
 }
 

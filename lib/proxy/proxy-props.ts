@@ -1,4 +1,4 @@
-import type { ContainerResources, PlacementProps } from '../pods';
+import type { PlacementProps, RedisContainerResources } from '../pods';
 
 /** What the proxy does with the TLS of a release. */
 export enum ProxyTls {
@@ -59,7 +59,7 @@ export interface ProxyProps {
    *
    * @default - 50m and 128Mi, without a CPU limit
    */
-  readonly resources?: ContainerResources;
+  readonly resources?: RedisContainerResources;
 
   /** The placement of the proxy pods on nodes. @default - each proxy on another node and in another zone if possible */
   readonly placement?: PlacementProps;

@@ -21,6 +21,12 @@ export const DEFAULT_CONTAINER_ANNOTATION = 'kubectl.kubernetes.io/default-conta
  */
 export const METRICS_LABEL = 'redis-sentinel/metrics-of';
 
+/**
+ * The label with the name of the release. It keeps the selectors from matching the pods of another
+ * chart that is also named `redis`, and the command line finds releases by it.
+ */
+export const RELEASE_LABEL = 'redis-sentinel/release';
+
 /** The metadata of an object. */
 interface ObjectMetadata {
   readonly name: string;
@@ -89,7 +95,7 @@ export class Release {
       'app.kubernetes.io/name': 'redis',
       'app.kubernetes.io/instance': this.name,
       'app.kubernetes.io/component': 'database',
-      'app.kubernetes.io/part-of': 'redis-sentinel',
+      [RELEASE_LABEL]: this.name,
     };
     this.proxyLabels = { ...this.selectorLabels, 'app.kubernetes.io/component': 'proxy' };
     this.versionedLabels = {

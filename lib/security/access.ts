@@ -117,9 +117,9 @@ export class AclAccess {
    * sets.
    *
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'admin', access: AclAccess.everything() }] }) });
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'admin', access: AclAccess.unrestricted() }] }) });
    */
-  public static everything(): AclAccess {
+  public static unrestricted(): AclAccess {
     return new AclAccess({ rules: ['+@all'], unlimited: true });
   }
 

@@ -68,7 +68,7 @@ export interface AclUserProps {
    * The keys that the user may read and write, as glob patterns; `*` is every key.
    *
    * @default - none
-   * @constraint no white space, no prefix like `~`; not with AclAccess.everything() or AclAccess.sentinelOnly()
+   * @constraint no white space, no prefix like `~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly keys?: string[];
@@ -77,7 +77,7 @@ export interface AclUserProps {
    * The keys that the user may only read, as glob patterns.
    *
    * @default - none
-   * @constraint no white space, no prefix like `%R~`; not with AclAccess.everything() or AclAccess.sentinelOnly()
+   * @constraint no white space, no prefix like `%R~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly readableKeys?: string[];
@@ -89,7 +89,7 @@ export interface AclUserProps {
    *
    * @default - none
    * @constraint no white space, no prefix like `&`, no pattern that matches `__sentinel__:hello`;
-   * not with AclAccess.everything() or AclAccess.sentinelOnly()
+   * not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly channels?: string[];

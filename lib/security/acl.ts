@@ -183,7 +183,7 @@ function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights)
   refuse({
     prop: `${path}.${given}`,
     reason: unlimited
-      ? 'the user has AclAccess.everything(): all keys and channels'
+      ? 'the user has AclAccess.unrestricted(): all keys and channels'
       : 'the user has AclAccess.sentinelOnly(): no access to redis',
     got: user[given],
     allowed: `${given} with AclAccess.readWrite(), AclAccess.readOnly() or AclAccess.commands()`,

@@ -8,7 +8,7 @@ import type { SecretReference } from './secret-reference';
 import { ClientAuthentication, type TlsProps } from './tls-props';
 
 /** The settings of TLS with certificates from a Secret. */
-export interface TlsSecretProps extends TlsProps {
+export interface TlsFromSecretProps extends TlsProps {
   /**
    * The key of the certificate, including intermediate certificates.
    *
@@ -50,9 +50,9 @@ export class Tls {
    * @example
    * new Redis(chart, 'redis', { tls: Tls.fromSecret('redis-tls') });
    */
-  public static fromSecret(name: string, props: TlsSecretProps = {}): Tls {
+  public static fromSecret(name: string, props: TlsFromSecretProps = {}): Tls {
     checkType('string', 'tls.name', name);
-    checkType('TlsSecretProps', 'tls', props);
+    checkType('TlsFromSecretProps', 'tls', props);
     objectName('tls.name', name);
     const keys = [
       secretKey('tls.certificateKey', props.certificateKey ?? 'tls.crt'),

@@ -1,4 +1,4 @@
-import { Tls } from '../../lib';
+import { type MaxmemoryPolicy, Tls } from '../../lib';
 import { render } from '../support';
 import { type Named, type State, type Stretch, timeline } from './model';
 import { expectAlerts, promtool } from './promtool';
@@ -16,7 +16,11 @@ const props = {
 };
 
 function rulesOf(policy = 'noeviction'): string {
-  const rendered = render({ ...props, maxmemoryPolicy: policy }, 'redis', 'shop');
+  const rendered = render(
+    { ...props, maxmemoryPolicy: policy as MaxmemoryPolicy },
+    'redis',
+    'shop',
+  );
   return rendered.object('ConfigMap', 'redis-alerts').data['shop-redis.rules.yaml'];
 }
 

@@ -1,5 +1,5 @@
 import { Lazy, Size, Testing } from 'cdk8s';
-import { Auth, Engine, Peer, Redis, Storage, Tls } from '../../lib';
+import { Auth, Engine, EngineFamily, Peer, Redis, RedisStorage, Tls } from '../../lib';
 import { type Json, refusal, refusalForm, render } from '../support';
 
 // Values of the wrong type, from JavaScript, `any`, or YAML that is read at run time. refused.txt shows more of them.
@@ -32,7 +32,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   ],
   [
     'a claim',
-    Storage.persistentVolumeClaim,
+    RedisStorage.persistentVolumeClaim,
     { size: '8Gi', storageClass: 'x' },
     'storage.storageClass.*; write storageClassName',
   ],
@@ -50,8 +50,8 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   ],
   [
     'an engine',
-    Engine.of,
-    { image: 'redis:8.6', family: 'redis', version: '8.6', digest: 'x' },
+    Engine.fromImage,
+    { image: 'redis:8.6', family: EngineFamily.REDIS, version: '8.6', digest: 'x' },
     'engine.digest.*; correct the name',
   ],
   [
@@ -60,7 +60,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     { name: 'redis', namespac: 'shop' },
     'namespac.*; write namespace',
   ],
-  ['a release', render, { storge: Storage.emptyDir() }, 'storge.*; write storage'],
+  ['a release', render, { storge: RedisStorage.emptyDir() }, 'storge.*; write storage'],
   [
     'a release by the name that charts use',
     render,
@@ -99,7 +99,7 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'a text as a class',
     () => render({ storage: '8Gi' } as Json),
-    /^storage: must be a value of the class Storage .* write it like Storage\./,
+    /^storage: must be a value of the class RedisStorage .* write it like RedisStorage\./,
   ],
   [
     'a password as text',
@@ -113,7 +113,7 @@ test.each<[string, () => unknown, RegExp]>([
   ],
   [
     'a size without its unit',
-    () => Storage.persistentVolumeClaim({ size: 8 as Json }),
+    () => RedisStorage.persistentVolumeClaim({ size: 8 as Json }),
     /with its unit, like '8Gi' or '512Mi'$/,
   ],
   [
@@ -140,7 +140,7 @@ test.each<[string, () => unknown, RegExp]>([
 
 test('a Size of cdk8s is written as Kubernetes has it', () => {
   const size = (given: Size) =>
-    render({ storage: Storage.persistentVolumeClaim({ size: given }) }).statefulSet
+    render({ storage: RedisStorage.persistentVolumeClaim({ size: given }) }).statefulSet
       .volumeClaimTemplates[0].spec;
   expect(size(Size.gibibytes(20)).resources.requests.storage).toBe('20Gi');
   expect(size(Size.mebibytes(10_000)).resources.requests.storage).toBe('10000Mi');

@@ -1,6 +1,6 @@
 import { Chart, Testing } from 'cdk8s';
 import { type Changes, changesOf } from '../../cli/diff';
-import { Engine, type RedisProps, ServiceType, Source, Storage } from '../../lib';
+import { Engine, type RedisProps, RedisServiceType, RedisStorage, Source } from '../../lib';
 import { render } from '../support';
 
 /** What an apply does to a release with one set of props that gets another one. */
@@ -37,7 +37,7 @@ test('the files of earlier versions, which stay on the cluster, count for nothin
 });
 
 test('a change that the pods do not have replaces none', () => {
-  expect(changes({}, { services: { client: { type: ServiceType.LOAD_BALANCER } } })).toEqual({
+  expect(changes({}, { services: { client: { type: RedisServiceType.LOAD_BALANCER } } })).toEqual({
     ...NONE,
     others: [{ what: 'Service redis: spec.type: nothing -> LoadBalancer' }],
   });
@@ -70,17 +70,20 @@ test('an object of a chart with the same name is named, because a plain apply wo
 });
 
 test('a single member has nobody to hand over to', () => {
-  const advice = (storage: Storage) =>
+  const advice = (storage: RedisStorage) =>
     changes({ members: 1, storage }, { members: 1, storage, redisConfig: { hz: 20 } }).pods[0]
       .advice;
-  expect(advice(Storage.persistentVolumeClaim({ size: '8Gi' }))).toBe(
+  expect(advice(RedisStorage.persistentVolumeClaim({ size: '8Gi' }))).toBe(
     'clients wait until the pod is back',
   );
-  expect(advice(Storage.emptyDir())).toMatch(/^the data is lost: /);
+  expect(advice(RedisStorage.emptyDir())).toMatch(/^the data is lost: /);
 });
 
 test('Kubernetes refuses another size of the claims, and the how-to has the way', () => {
-  const { impossible } = changes({}, { storage: Storage.persistentVolumeClaim({ size: '20Gi' }) });
+  const { impossible } = changes(
+    {},
+    { storage: RedisStorage.persistentVolumeClaim({ size: '20Gi' }) },
+  );
   expect(impossible).toEqual([
     {
       what: 'StatefulSet redis: volumeClaimTemplates.data.spec.resources.requests.storage: 8Gi -> 20Gi',
@@ -92,10 +95,10 @@ test('Kubernetes refuses another size of the claims, and the how-to has the way'
 test.each<[string, RedisProps]>([
   [
     'another storage class',
-    { storage: Storage.persistentVolumeClaim({ size: '8Gi', storageClassName: 'fast' }) },
+    { storage: RedisStorage.persistentVolumeClaim({ size: '8Gi', storageClassName: 'fast' }) },
   ],
-  ['a smaller volume', { storage: Storage.persistentVolumeClaim({ size: '5Gi' }) }],
-  ['no claims', { storage: Storage.emptyDir() }],
+  ['a smaller volume', { storage: RedisStorage.persistentVolumeClaim({ size: '5Gi' }) }],
+  ['no claims', { storage: RedisStorage.emptyDir() }],
 ])('Kubernetes refuses %s', (_, props) => {
   expect(changes({}, props).impossible).toEqual([
     {

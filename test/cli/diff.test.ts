@@ -62,7 +62,7 @@ describe('with the cluster', () => {
         serviceName: 'redis-headless',
         template: { spec: { dnsPolicy: 'ClusterFirst' } },
       }; // with a default of the API server
-      const labels = { 'app.kubernetes.io/part-of': 'redis-sentinel' };
+      const labels = { 'redis-sentinel/release': 'redis' };
       return JSON.stringify({
         items: [
           { kind: 'StatefulSet', metadata: { name: 'redis', namespace: 'shop', labels }, spec },

@@ -2,7 +2,7 @@ import Ajv from 'ajv';
 import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import { readReleases, YamlFileError } from '../../cli/release-file';
-import { AntiAffinity, Auth, Engine, Peer, type RedisProps, Storage } from '../../lib';
+import { AntiAffinity, Auth, Engine, Peer, type RedisProps, RedisStorage } from '../../lib';
 import schema from '../../release.schema.json';
 import { render } from '../support';
 
@@ -59,10 +59,10 @@ test('the releases of several files are in one app, which refuses a repeated nam
 test.each<[string, RedisProps]>([
   [
     'storage: { persistentVolumeClaim: { size: 8Gi } }',
-    { storage: Storage.persistentVolumeClaim({ size: '8Gi' }) },
+    { storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }) },
   ],
-  ['storage: { emptyDir: {} }', { storage: Storage.emptyDir() }],
-  ['storage: { emptyDir: }', { storage: Storage.emptyDir() }],
+  ['storage: { emptyDir: {} }', { storage: RedisStorage.emptyDir() }],
+  ['storage: { emptyDir: }', { storage: RedisStorage.emptyDir() }],
   ["engine: { valkey: '9.1' }", { engine: Engine.valkey('9.1') }],
   [
     `engine: { redis: { version: '8.6', digest: 'sha256:${'0'.repeat(64)}' } }`,

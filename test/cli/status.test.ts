@@ -11,7 +11,7 @@ const childProcess = jest.requireActual<typeof import('node:child_process')>('no
 afterEach(() => jest.restoreAllMocks());
 
 const labels = {
-  'app.kubernetes.io/part-of': 'redis-sentinel',
+  'redis-sentinel/release': 'redis',
   'app.kubernetes.io/instance': 'redis',
 };
 const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];

@@ -1,4 +1,4 @@
-import { EmptyDirMedium, Storage } from '../../lib';
+import { RedisStorage, StorageMedium } from '../../lib';
 import { refusal, render } from '../support';
 
 describe('memory and storage', () => {
@@ -9,7 +9,7 @@ describe('memory and storage', () => {
   it('follow the memory limit', () => {
     const props = {
       resources: { redis: { memoryLimit: '4Gi' } },
-      storage: Storage.persistentVolumeClaim({ size: '13Gi' }),
+      storage: RedisStorage.persistentVolumeClaim({ size: '13Gi' }),
     };
     const lines = render(props).directives('redis.conf');
     expect(lines).toEqual(
@@ -22,24 +22,24 @@ describe('memory and storage', () => {
   });
 
   it('count a volume in memory, and an emptyDir without limit not', () => {
-    const memory = Storage.emptyDir({ medium: EmptyDirMedium.MEMORY, sizeLimit: '3Gi' });
+    const memory = RedisStorage.emptyDir({ medium: StorageMedium.MEMORY, sizeLimit: '3Gi' });
     const resources = { redis: { memoryLimit: '4Gi' } };
     expect(render({ storage: memory, resources }).directives('redis.conf')).toContain(
       'maxmemory 535mb',
     );
-    expect(render({ storage: Storage.emptyDir(), resources }).directives('redis.conf')).toContain(
-      'maxmemory 2560mb',
-    );
     expect(
-      render({ storage: Storage.emptyDir({ sizeLimit: '13Gi' }), resources }).directives(
+      render({ storage: RedisStorage.emptyDir(), resources }).directives('redis.conf'),
+    ).toContain('maxmemory 2560mb');
+    expect(
+      render({ storage: RedisStorage.emptyDir({ sizeLimit: '13Gi' }), resources }).directives(
         'redis.conf',
       ),
     ).toContain('maxmemory 2560mb');
   });
 
   it.each([
-    ['a claim', Storage.persistentVolumeClaim({ size: '2674Mi' })],
-    ['an emptyDir', Storage.emptyDir({ sizeLimit: '2674Mi' })],
+    ['a claim', RedisStorage.persistentVolumeClaim({ size: '2674Mi' })],
+    ['an emptyDir', RedisStorage.emptyDir({ sizeLimit: '2674Mi' })],
   ])('fails for %s that is smaller than five times the data', (_, storage) => {
     expect(refusal(() => render({ storage }))).toMatch(
       /^storage: .*\(got "2674Mi", allowed: at least 2675Mi/,
@@ -49,15 +49,15 @@ describe('memory and storage', () => {
 
   it("fails for a limit on the node's disk in which the volume of the pod does not fit", () => {
     const resources = { redis: { ephemeralStorageLimit: '1Gi' } };
-    expect(refusal(() => render({ storage: Storage.emptyDir(), resources }))).toMatch(
+    expect(refusal(() => render({ storage: RedisStorage.emptyDir(), resources }))).toMatch(
       /^storage: .*\(got "1Gi"/,
     );
     expect(
-      refusal(() => render({ storage: Storage.emptyDir({ sizeLimit: '8Gi' }), resources })),
+      refusal(() => render({ storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }), resources })),
     ).toMatch(/^storage: .*\(got "1Gi"/);
     expect(() =>
       render({
-        storage: Storage.emptyDir(),
+        storage: RedisStorage.emptyDir(),
         resources: { redis: { ephemeralStorageLimit: '3Gi' } },
       }),
     ).not.toThrow();
@@ -65,7 +65,7 @@ describe('memory and storage', () => {
   });
 
   it('count the thresholds of the user', () => {
-    const storage = Storage.persistentVolumeClaim({ size: '2675Mi' });
+    const storage = RedisStorage.persistentVolumeClaim({ size: '2675Mi' });
     expect(() => render({ storage })).not.toThrow();
     for (const [directive, value] of [
       ['auto-aof-rewrite-percentage', '100'],

@@ -1,11 +1,5 @@
-import { checkPolicy, parseRedisSize, replicaBufferLimit } from '../../lib/configuration/values';
+import { parseRedisSize, replicaBufferLimit } from '../../lib/configuration/values';
 import { refusal } from '../support';
-
-describe('checkPolicy', () => {
-  it.each(['noeviction', 'allkeys-lru', 'volatile-ttl'])('takes %s', (policy) => {
-    expect(checkPolicy(policy)).toBe(policy);
-  });
-});
 
 describe('parseRedisSize', () => {
   it.each([

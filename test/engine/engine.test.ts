@@ -1,4 +1,4 @@
-import { Engine } from '../../lib';
+import { Engine, EngineFamily } from '../../lib';
 import { refusal, refusalForm, render } from '../support';
 
 const image = 'registry.example.com/redis:8';
@@ -13,7 +13,12 @@ describe('Engine', () => {
       'redis-cli',
     ],
     [Engine.valkey('9.1'), 'docker.io/valkey/valkey:9.1', 'valkey-server', 'valkey-cli'],
-    [Engine.of({ image, family: 'valkey', version: '8.1' }), image, 'valkey-server', 'valkey-cli'],
+    [
+      Engine.fromImage({ image, family: EngineFamily.VALKEY, version: '8.1' }),
+      image,
+      'valkey-server',
+      'valkey-cli',
+    ],
   ])('knows image and programs', (engine, expected, server, cli) => {
     expect([engine.image, engine.server, engine.cli]).toEqual([expected, server, cli]);
   });
@@ -28,14 +33,17 @@ describe('Engine', () => {
     ['valkey', '8.1', 'valkey', '9.0', false],
     ['redis', '9.9', 'redis', '8.10', true], // newer than all known versions
   ])('%s %s reads the data of %s %s: %s', (family, version, otherFamily, otherVersion, reads) => {
-    const of = (family: string, version: string) => Engine.of({ image, family, version });
+    const of = (family: string, version: string) =>
+      Engine.fromImage({ image, family: family as EngineFamily, version });
     expect(of(family, version).canRead(of(otherFamily, otherVersion))).toBe(reads);
   });
 
   it('takes a digest, also beside a tag', () => {
     const digest = `@sha256:${'0'.repeat(64)}`;
     for (const name of [`redis${digest}`, `localhost:5000/team/redis:8.0${digest}`]) {
-      expect(Engine.of({ image: name, family: 'redis', version: '8.0' }).image).toBe(name);
+      expect(
+        Engine.fromImage({ image: name, family: EngineFamily.REDIS, version: '8.0' }).image,
+      ).toBe(name);
     }
   });
 

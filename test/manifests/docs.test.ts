@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Tls } from '../../lib';
+import { MaxmemoryPolicy, Tls } from '../../lib';
 import { scripts } from '../../package.json';
 import { PROGRAMS } from '../clients/programs';
 import { render } from '../support';
@@ -71,7 +71,7 @@ test('every alert has a runbook, and every runbook an alert', () => {
   const metrics = { alerts: {} };
   const all = [
     render({ metrics, proxy: {}, tls: Tls.fromSecret('redis-tls') }, 'redis', 'shop'),
-    render({ metrics, maxmemoryPolicy: 'allkeys-lru' }, 'redis', 'shop'),
+    render({ metrics, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU }, 'redis', 'shop'),
   ];
   const alerts = all.flatMap((each) =>
     [...JSON.stringify(each.object('PrometheusRule')).matchAll(/"alert":"(\w+)"/g)].map(

@@ -9,7 +9,7 @@ const sets = objects.filter(([, object]) => object.kind === 'StatefulSet');
 const workloads = objects.filter(
   ([, { kind, metadata }]) =>
     ['StatefulSet', 'Deployment'].includes(kind) &&
-    metadata.labels?.['app.kubernetes.io/part-of'] === 'redis-sentinel',
+    metadata.labels?.['redis-sentinel/release'] !== undefined,
 );
 
 // biome-ignore lint/suspicious/noExplicitAny: a container of a manifest
@@ -93,12 +93,12 @@ describe('secrets', () => {
 });
 
 describe('metadata', () => {
-  test.each(objects.filter(([, { metadata }]) => metadata.labels?.['app.kubernetes.io/part-of']))(
+  test.each(objects.filter(([, { metadata }]) => metadata.labels?.['redis-sentinel/release']))(
     '%s: the common labels',
     (_, { metadata }) => {
       expect(Object.keys(metadata.labels ?? {})).toEqual(
         expect.arrayContaining(
-          ['component', 'instance', 'name', 'part-of', 'version'].map(
+          ['component', 'instance', 'name', 'version'].map(
             (suffix) => `app.kubernetes.io/${suffix}`,
           ),
         ),
@@ -109,7 +109,7 @@ describe('metadata', () => {
   test.each(objects.filter(([title]) => !/Deployment (?!redis-proxy)/.test(title)))(
     '%s: belongs to the release',
     (_, { metadata }) => {
-      expect(metadata.labels).toMatchObject({ 'app.kubernetes.io/part-of': 'redis-sentinel' });
+      expect(metadata.labels).toHaveProperty(['redis-sentinel/release']);
     },
   );
 

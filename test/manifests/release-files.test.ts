@@ -25,7 +25,7 @@ test.each(examples)('%s: the release file makes the bytes of the app', (name) =>
   const app = apps.get(name) ?? '';
   expect(made).toContain('kind: StatefulSet');
   expect(app.slice(0, made.length)).toBe(made);
-  expect(app.slice(made.length)).not.toContain('app.kubernetes.io/part-of: redis-sentinel');
+  expect(app.slice(made.length)).not.toContain('redis-sentinel/release');
 });
 
 test.each(examples)('%s: release.schema.json has all of the release file', (name) => {

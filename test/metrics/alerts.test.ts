@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { AlertFormat, type AlertsProps, Auth, Storage, Tls } from '../../lib';
+import { AlertFormat, type AlertsProps, Auth, MaxmemoryPolicy, RedisStorage, Tls } from '../../lib';
 import { runbookOf } from '../../lib/metrics/alerts/runbooks';
 import type { RedisProps } from '../../lib/redis-props';
 import { type Json, render } from '../support';
@@ -60,7 +60,7 @@ it('leave out what the release does not have', () => {
       'RedisWritesBlocked',
     ]),
   );
-  expect(names({ storage: Storage.emptyDir() })).not.toContain('RedisVolumeNearFull');
+  expect(names({ storage: RedisStorage.emptyDir() })).not.toContain('RedisVolumeNearFull');
   expect(names({ auth: Auth.none() })).not.toContain('RedisPasswordsRefused');
   expect(names({})).not.toContain('RedisProxyWithoutMaster');
   expect(names({})).not.toContain('RedisCertificateExpires');
@@ -70,11 +70,11 @@ it('leave out what the release does not have', () => {
 });
 
 it('take a full memory for normal where the server makes room', () => {
-  const about = (maxmemoryPolicy?: string) =>
+  const about = (maxmemoryPolicy?: MaxmemoryPolicy) =>
     names({ maxmemoryPolicy }).filter((name) => /Memory|Evicts/.test(name));
   expect(about()).toEqual(['RedisMemoryNearLimit']);
-  expect(about('volatile-lru')).toEqual(['RedisMemoryNearLimit', 'RedisEvictsKeys']);
-  expect(about('allkeys-lfu')).toEqual(['RedisEvictsKeys']);
+  expect(about(MaxmemoryPolicy.VOLATILE_LRU)).toEqual(['RedisMemoryNearLimit', 'RedisEvictsKeys']);
+  expect(about(MaxmemoryPolicy.ALLKEYS_LFU)).toEqual(['RedisEvictsKeys']);
 });
 
 it('are a rule file without the Prometheus Operator', () => {

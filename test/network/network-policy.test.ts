@@ -1,5 +1,5 @@
 import { App, Chart, Lazy } from 'cdk8s';
-import { type NetworkPolicyProps, Peer, Redis, type RedisProps } from '../../lib';
+import { Peer, Redis, type RedisNetworkPolicyProps, type RedisProps } from '../../lib';
 import { type Json, Rendered, render } from '../support';
 
 // These tests check the rules; test/manifests/network.test.ts computes from the YAML which connections they allow.
@@ -32,7 +32,7 @@ describe('the policy', () => {
   });
 
   it('renders every prop', () => {
-    const allProps: Required<NetworkPolicyProps> = {
+    const allProps: Required<RedisNetworkPolicyProps> = {
       enabled: true,
       allowFrom: [shop, Peer.addresses('192.0.2.0/24')],
       allowMetricsFrom: [Peer.podsIn('monitoring')],

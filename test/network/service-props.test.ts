@@ -2,9 +2,9 @@ import {
   IpFamily,
   IpFamilyPolicy,
   type RedisProps,
-  type ServiceProps,
+  type RedisServiceProps,
+  RedisServiceType,
   type ServicesProps,
-  ServiceType,
   TrafficPolicy,
 } from '../../lib';
 import { render } from '../support';
@@ -40,8 +40,8 @@ describe('services', () => {
   });
 
   it('render every setting of a Service for clients', () => {
-    const allProps: Required<Omit<ServiceProps, 'labels' | 'annotations'>> = {
-      type: ServiceType.LOAD_BALANCER,
+    const allProps: Required<Omit<RedisServiceProps, 'labels' | 'annotations'>> = {
+      type: RedisServiceType.LOAD_BALANCER,
       loadBalancerClass: 'internal',
       loadBalancerSourceRanges: ['192.0.2.0/24'],
       nodePort: 30_379,

@@ -1,10 +1,11 @@
+import { PullPolicy } from '../../lib';
 import { render } from '../support';
 
 describe('the metadata and policies that users set on the pods', () => {
   it('is on the pods only', () => {
     const rendered = render({
       pod: {
-        imagePullPolicy: 'Always',
+        imagePullPolicy: PullPolicy.ALWAYS,
         imagePullSecrets: ['registry'],
         annotations: { note: 'x y' },
         labels: { tier: 'data' },

@@ -1,4 +1,4 @@
-import type { ContainerResources, ResourcesProps } from '../../lib';
+import type { RedisContainerResources, ResourcesProps } from '../../lib';
 import { resolveResources } from '../../lib/pods';
 import { render } from '../support';
 
@@ -27,7 +27,7 @@ describe('defaults', () => {
 });
 
 describe('every prop is rendered', () => {
-  const allProps: Required<ContainerResources> = {
+  const allProps: Required<RedisContainerResources> = {
     cpuRequest: '333m',
     cpuLimit: '3',
     memoryRequest: '555Mi',

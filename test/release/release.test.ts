@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { Engine, type FailoverProps } from '../../lib';
+import { Engine, EngineFamily, type FailoverProps } from '../../lib';
 import type { FailoverSettings } from '../../lib/release';
 import { Release } from '../../lib/release';
 import { facts, render } from '../support';
@@ -20,7 +20,7 @@ describe('derived values', () => {
       redisPort: 6379,
       sentinelPort: 26379,
     });
-    expect(facts().engine).toMatchObject({ family: 'redis', version: '8.6' });
+    expect(facts().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.6' });
   });
 
   it.each([
@@ -134,9 +134,9 @@ describe('images', () => {
   });
 
   it('of another registry, and of the user, stay unchanged', () => {
-    const engine = Engine.of({
+    const engine = Engine.fromImage({
       image: 'registry.example.com/redis:8.0',
-      family: 'redis',
+      family: EngineFamily.REDIS,
       version: '8.6',
     });
     const sidecars = [{ name: 'helper', image: 'busybox:1.36' }];

@@ -1,4 +1,4 @@
-import { Auth, Engine, type RedisProps, Source, Storage } from '../../lib';
+import { Auth, Engine, MaxmemoryPolicy, type RedisProps, RedisStorage, Source } from '../../lib';
 import { render } from '../support';
 
 const redis = (props: RedisProps = {}) => render(props).directives('redis.conf');
@@ -32,7 +32,7 @@ it('follow the facts of the release', () => {
       'min-replicas-max-lag 3',
     ]),
   );
-  expect(redis({ maxmemory: '100M', maxmemoryPolicy: 'allkeys-lru' })).toEqual(
+  expect(redis({ maxmemory: '100M', maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU })).toEqual(
     expect.arrayContaining(['maxmemory 100000000', 'maxmemory-policy allkeys-lru']),
   );
   expect(redis({ members: 1 }).join('\n')).not.toMatch(
@@ -86,7 +86,7 @@ it('take the directives of the user, also under an old spelling', () => {
 
 it('tell the scripts which data files the release has', () => {
   expect(render().files['release.env']).toMatch(/^DATA_FILES=appendonlydir$/m);
-  const storage = Storage.persistentVolumeClaim({ size: '8Gi' });
+  const storage = RedisStorage.persistentVolumeClaim({ size: '8Gi' });
   expect(
     render({ storage, redisConfig: { appendonly: false, save: '60 1' } }).files['release.env'],
   ).toMatch(/^DATA_FILES=dump.rdb$/m);

@@ -1,4 +1,4 @@
-import { Auth, type RedisProps, Storage, Tls } from '../../lib';
+import { Auth, type RedisProps, RedisStorage, Tls } from '../../lib';
 import { render } from '../support';
 
 /** The events in the README of the ConfigMap, with what happens in each. */
@@ -49,7 +49,7 @@ it('of one member promises no failover', () => {
 });
 
 it('of a release without volumes says that restarts lose data', () => {
-  const storage = Storage.emptyDir();
+  const storage = RedisStorage.emptyDir();
   expect(events({ storage })['all pods restart']).toMatch(/^All data is lost/);
   expect(events({ storage })).not.toHaveProperty('master is lost');
   expect(events({ storage, members: 1 })['pod is back']).toMatch(/^redis starts empty/);

@@ -92,7 +92,7 @@ describe('an application', () => {
     expect(shop({ access: AclAccess.commands(['+get', '+@hash', '-hgetall']) })).toMatch(
       /^-@all \+get \+@hash -hgetall \+ping /,
     );
-    expect(shop({ access: AclAccess.everything() })).toMatch(/^~\* &\* \+@all /);
+    expect(shop({ access: AclAccess.unrestricted() })).toMatch(/^~\* &\* \+@all /);
     expect(shop({ access: AclAccess.sentinelOnly() })).toBeUndefined();
     expect(shop({ access: AclAccess.sentinelOnly() }, 'sentinel')).toMatch(
       /^&\* \+ping .*\+sentinel\|get-master-addr-by-name/,

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { Store } from '../../lib';
+import { MaxmemoryPolicy, Store } from '../../lib';
 import { notRun } from '../not-run';
 import { Authority } from './certificates';
 import { programFolder } from './engines';
@@ -249,7 +249,10 @@ function backups(): void {
           'saved and loaded 160000 keys',
         );
       },
-      { maxmemoryPolicy: 'allkeys-lru', resources: { redis: { memoryLimit: '64Mi' } } },
+      {
+        maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU,
+        resources: { redis: { memoryLimit: '64Mi' } },
+      },
     );
   }, 60_000);
 }

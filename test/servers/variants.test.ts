@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Auth, Storage, Tls } from '../../lib';
+import { Auth, RedisStorage, Tls } from '../../lib';
 import { describeReport } from '../load';
 import { Authority } from './certificates';
 import { installedEngine } from './engines';
@@ -41,7 +41,7 @@ const VARIANTS: Variant[] = [
   {
     name: 'with the data in the pod',
     engine: 'redis-8.6',
-    redis: { storage: Storage.emptyDir({ sizeLimit: '8Gi' }) },
+    redis: { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
     persistent: false,
   },
   {

@@ -82,7 +82,7 @@ function rights({ commands, keys, channels }: Tree): Tree {
     patterns(channels, '&'),
   ];
   if (rules.join() === '+@all' && writable.includes('*') && heard.includes('*'))
-    return { access: { everything: {} } };
+    return { access: { unrestricted: {} } };
   return {
     ...(rules.length > 0 ? { access: { commands: rules } } : {}),
     // The chart gives a user without rules all keys and channels.

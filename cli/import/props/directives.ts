@@ -117,7 +117,7 @@ function loadModule(translation: Translation, { chartValue, part, args }: Line):
     return;
   }
   const why =
-    'the official image has no such module, and without it the server cannot read its data types: set engine.of to an image with it';
+    'the official image has no such module, and without it the server cannot read its data types: set engine.fromImage to an image with it';
   translation.addEntries(chartValue, { part, outcome: 'dangerous', why });
 }
 

@@ -1,4 +1,4 @@
-import { maintainedVersion } from '../../../lib';
+import { maintainedVersion } from '../../../lib/internal';
 import type { Chart } from '../charts';
 import type { ChartValue, Translation } from '../translation';
 import { type Version, versionOf } from '../version';
@@ -35,7 +35,7 @@ export function engine(translation: Translation, { family, hasCustomImages }: Ch
     for (const each of names) translation.addEntries(each, { outcome: 'default' });
   else if (given === undefined || version === given.text) {
     const reference = `${path}:${written || DEFAULT_VERSIONS[family]}${pinned === undefined ? '' : `@${pinned}`}`;
-    translation.set('engine.of', {
+    translation.set('engine.fromImage', {
       image: reference,
       family,
       version: given?.text ?? DEFAULT_VERSIONS[family],
@@ -47,7 +47,7 @@ export function engine(translation: Translation, { family, hasCustomImages }: Ch
       translation.addEntries(each, { outcome: 'taken over', prop: 'engine', why });
     return;
   } else {
-    const why = `the image has ${family} ${given.text}, which is too old: copy that of ${chosen} into your registry, and set engine.of`;
+    const why = `the image has ${family} ${given.text}, which is too old: copy that of ${chosen} into your registry, and set engine.fromImage`;
     for (const each of names.length > 0 ? names : [repository])
       translation.addEntries(each, { outcome: 'not possible', why });
   }
@@ -103,7 +103,7 @@ function bitnami(
   else
     translation.addEntries(repository, {
       outcome: 'not possible',
-      why: `${why}; for an image of your own, built on the official one, set engine.of`,
+      why: `${why}; for an image of your own, built on the official one, set engine.fromImage`,
     });
   translation.addEntries(digest, { outcome: 'not needed', why });
   if (registry === undefined || registry.value === 'docker.io')
