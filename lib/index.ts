@@ -3,17 +3,19 @@ export { MaxmemoryPolicy } from './configuration';
 export { Engine, EngineFamily, type EngineProps, RedisModule } from './engine';
 export type { IRedis, RedisAttributes } from './existing-release';
 export {
-  type RedisSourceProps,
-  type SentinelSourceProps,
-  Source,
-  type SourceProps,
+  ExternalRedis,
+  type ExternalRedisProps,
+  type ExternalSentinelProps,
+  type ExternalServerProps,
+  type MigrationProps,
+  type StandbyProps,
 } from './follow';
 export {
   type BackupProps,
+  BackupStore,
   type CopyProps,
   type RestoreProps,
   type S3Props,
-  Store,
   type StoreClientProps,
   type VerificationProps,
 } from './jobs';

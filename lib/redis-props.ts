@@ -1,7 +1,8 @@
 import type { Size } from 'cdk8s';
 import type { MaxmemoryPolicy } from './configuration';
 import type { RedisModule } from './engine';
-import type { Source } from './follow';
+import type { MigrationProps, StandbyProps } from './follow';
+import type { BackupProps, CopyProps, RestoreProps, VerificationProps } from './jobs';
 import type { MetricsProps } from './metrics';
 import type { RedisNetworkPolicyProps, ServicesProps } from './network';
 import type { PlacementProps, RedisPodProps, RedisStorage, ResourcesProps } from './pods';
@@ -149,12 +150,55 @@ export interface RedisProps extends ReleaseProps {
   readonly services?: ServicesProps;
 
   /**
-   * A running Redis or Valkey whose data the release takes over. Writes stop for about a second. As long as the release
-   * has this prop, its members are replicas of that server, and it has no Services for clients. The script `take-over.sh`
-   * makes one of them master: see docs/how-to/move-a-running-redis.md.
+   * Scheduled backups by the CronJob `<name>-backup`. Every backup is test-restored before it is
+   * uploaded, and only then is an old one deleted.
    *
-   * @default - none: the release has a master of its own
-   * @constraint a server whose data the engine of the release reads, and which accepts replicas: managed services do not
+   * @default - no backups
    */
-  readonly follow?: Source;
+  readonly backup?: BackupProps;
+
+  /**
+   * Starts a new release from a backup, which the Job `<name>-restore` loads. If any member has
+   * data, nothing is restored.
+   *
+   * @default - a new release starts empty
+   */
+  readonly restore?: RestoreProps;
+
+  /**
+   * Copies the keys of another server of any version into the empty release with the Job
+   * `<name>-copy`, and then compares them. Stop all writes to that server first.
+   *
+   * @default - no copy
+   */
+  readonly copy?: CopyProps;
+
+  /**
+   * A smoke test by the Job `<name>-verification`: it writes a key, reads it on every member and
+   * through every Service, asks each Sentinel for the master, and reads the metrics. A Job runs
+   * once; to run it again, delete it and apply the manifests again.
+   *
+   * @default - no verification
+   */
+  readonly verification?: VerificationProps;
+
+  /**
+   * Migrates the data of a running Redis or Valkey, with about a second of downtime for writes.
+   * While this prop is set, the members replicate from that server and the release has no client
+   * Services. The script `take-over.sh` promotes a member.
+   *
+   * @default - the release has a master of its own
+   * @constraint the engine of the release must be able to read that server's data format
+   */
+  readonly migration?: MigrationProps;
+
+  /**
+   * Makes the release a standby of a release in another cluster, for disaster recovery. While this
+   * prop is set, the members replicate from the primary and the release has no client Services. The
+   * script `promote.sh` promotes a member.
+   *
+   * @default - the release has a master of its own
+   * @constraint not together with `migration`
+   */
+  readonly standby?: StandbyProps;
 }

@@ -3,13 +3,6 @@ import { Construct, type IConstruct } from 'constructs';
 import { checkType } from './checks';
 import { connect, ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
 import { withholdServices } from './follow';
-import type {
-  BackupProps,
-  CopyProps,
-  RestoreProps,
-  VerificationProps,
-  VerificationSettings,
-} from './jobs';
 import { backupJob, copyJob, restoreJob, verificationJob } from './jobs';
 import { conflictsOf } from './kubernetes';
 import { metricsObjects } from './metrics';
@@ -88,7 +81,6 @@ export class Redis extends Construct implements IRedis {
 
   private readonly clients: Clients;
   private readonly release: Release;
-  private readonly jobSettings: VerificationSettings;
 
   /**
    * A release that another app defines, for an application that connects to it: the same `connection`, without any
@@ -132,7 +124,7 @@ export class Redis extends Construct implements IRedis {
     this.connection = new Connection(release, security, pod.ids, proxy);
     this.clients = network.clients;
     this.release = release;
-    this.jobSettings = {
+    const jobs = {
       pod,
       placement,
       security,
@@ -205,6 +197,10 @@ export class Redis extends Construct implements IRedis {
         configMapName: configMap.name,
       }),
     );
+    if (props.verification) verificationJob(this, release, jobs, props.verification);
+    if (props.copy) copyJob(this, release, jobs, props.copy);
+    if (props.backup) backupJob(this, release, jobs, props.backup);
+    if (props.restore) restoreJob(this, release, jobs, props.restore);
     if (following) withholdServices(this, following);
     this.node.defaultChild = this.statefulSet;
     this.node.addValidation({ validate: () => conflictsOf(this) });
@@ -230,59 +226,5 @@ export class Redis extends Construct implements IRedis {
    */
   public connect(workload: IConstruct, props: ConnectProps = {}): void {
     this.clients.addWorkload(connect(this.connection, this.release, workload, props));
-  }
-
-  /**
-   * Adds the Job `<name>-verification`, which does what people do by hand after an install. It writes a key, and reads
-   * it on every member and through every Service; it asks each Sentinel for the master, and reads the metrics. It fails
-   * if anything does not work, and its log says what.
-   *
-   * A Job runs once. To run it again, delete it and apply the manifests again.
-   *
-   * @returns the Job
-   * @throws if an annotation is invalid, the name of the release is too long, or the release has a verification already
-   * @example
-   * redis.addVerification();
-   */
-  public addVerification(props: VerificationProps = {}): ApiObject {
-    return verificationJob(this, this.release, this.jobSettings, props);
-  }
-
-  /**
-   * Adds the Job `<name>-copy`, which copies the keys of another server into the release, whatever their versions, and
-   * then compares them. It only reads there. Stop everything that writes to that server before. The release must be
-   * empty.
-   *
-   * @returns the Job
-   * @throws if a prop is invalid, the name of the release is too long, or the release has a copy already
-   * @example
-   * redis.addCopy({ from: Source.redis({ host: 'redis-old', passwordSecret: { name: 'redis-old', key: 'password' } }) });
-   */
-  public addCopy(props: CopyProps): ApiObject {
-    return copyJob(this, this.release, this.jobSettings, props);
-  }
-
-  /**
-   * Adds the CronJob `<name>-backup`. A backup is stored, and an old one deleted, only after a server has loaded it.
-   *
-   * @returns the CronJob
-   * @throws if a prop is invalid, the name of the release is too long, or the release has backups already
-   * @example
-   * redis.addBackup({ schedule: '0 2 * * *', to: Store.s3({ bucket: 'backups', secret: 'backup-store' }) });
-   */
-  public addBackup(props: BackupProps): ApiObject {
-    return backupJob(this, this.release, this.jobSettings, props);
-  }
-
-  /**
-   * Lets a new release start with a backup, which the Job `<name>-restore` loads. If any member has data, nothing is restored.
-   *
-   * @returns the Job
-   * @throws if a prop is invalid, the name of the release is too long, or the release has a restore already
-   * @example
-   * redis.addRestore({ from: Store.s3({ bucket: 'backups', secret: 'backup-store' }) });
-   */
-  public addRestore(props: RestoreProps): ApiObject {
-    return restoreJob(this, this.release, this.jobSettings, props);
   }
 }

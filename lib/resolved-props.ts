@@ -52,7 +52,7 @@ export function resolveProps(release: Release, props: RedisProps) {
     pod.imagePullPolicy,
   );
   const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
-  const following = props.follow && resolveFollow(release, encryption, props.follow);
+  const following = resolveFollow(release, encryption, props);
   const parts = [
     credentials.part,
     encryption.part,

@@ -3,19 +3,20 @@ import {
   Auth,
   Engine,
   EngineFamily,
+  ExternalRedis,
   MaxmemoryPolicy,
   Peer,
   PullPolicy,
   RedisModule,
   type RedisProps,
   RedisStorage,
-  Source,
   Tls,
 } from '../lib';
 import { render } from './support';
 
 // Each prop has a value that no other prop and no default has. A new prop breaks the types of both tables.
-const allProps: Required<RedisProps> = {
+type Props = Omit<Required<RedisProps>, 'backup' | 'restore' | 'copy' | 'verification' | 'standby'>;
+const allProps: Props = {
   name: 'sessions',
   development: true,
   members: 5,
@@ -63,11 +64,11 @@ const allProps: Required<RedisProps> = {
   networkPolicy: { allowFrom: [Peer.pods({ client: 'allowed-client' })] },
   proxy: { replicas: 7 },
   services: { members: { annotations: { served: 'service-annotation' } } },
-  follow: Source.redis({ host: 'followed.example.com', tls: true }),
+  migration: { from: ExternalRedis.server({ host: 'followed.example.com', tls: true }) },
 };
 
 // The lines of the YAML that prove each prop.
-const proofs: { [prop in keyof Required<RedisProps>]: RegExp[] } = {
+const proofs: { [prop in keyof Props]: RegExp[] } = {
   name: [/^ {2}name: sessions-0$/m],
   development: [/preferredDuringScheduling/],
   members: [/^ {2}replicas: 5$/m],
@@ -110,7 +111,7 @@ const proofs: { [prop in keyof Required<RedisProps>]: RegExp[] } = {
   networkPolicy: [/^ +client: allowed-client$/m],
   proxy: [/^ {2}replicas: 7$/m],
   services: [/^ +served: service-annotation$/m],
-  follow: [/followed.example.com/],
+  migration: [/followed.example.com/],
 };
 
 const yaml = (props: RedisProps) => Yaml.stringify(...render(props).objects);
@@ -118,7 +119,7 @@ const everything = yaml(allProps);
 const defaults = yaml({});
 
 describe('every prop is rendered', () => {
-  it.each(Object.keys(allProps) as (keyof RedisProps)[])('%s', (prop) => {
+  it.each(Object.keys(allProps) as (keyof Props)[])('%s', (prop) => {
     for (const proof of proofs[prop]) {
       expect(everything).toMatch(proof);
       if (prop !== 'failover') expect(defaults).not.toMatch(proof);

@@ -10,7 +10,6 @@
 
 const fs = require('node:fs');
 const path = require('node:path');
-const { JOBS } = require('../build/cli/release-file/jobs');
 const dashboard = require('./dashboard');
 const { inSourceOrder, library, propsOf, types } = require('./assembly');
 const engines = require('./engines');
@@ -22,9 +21,7 @@ const root = path.dirname(__dirname);
 /** @typedef {import('./assembly').Item} Item */
 
 /** The types that get a section, in the order of their first use. */
-const sections = new Set(
-  ['RedisProps', ...Object.values(JOBS)].map((name) => `${library}.${name}`),
-);
+const sections = new Set([`${library}.RedisProps`]);
 
 /**
  * A type as in TypeScript. A type of this library gets a section.

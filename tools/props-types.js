@@ -3,7 +3,6 @@
 
 const path = require('node:path');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
-const { JOBS } = require('../build/cli/release-file/jobs');
 const { compactType, factoriesOf, propsOf, typeNamed } = require('./assembly');
 
 /** @typedef {import('./assembly').Item} Item */
@@ -11,14 +10,7 @@ const { compactType, factoriesOf, propsOf, typeNamed } = require('./assembly');
 const file = path.join(path.dirname(__dirname), 'imports', 'props.ts');
 
 /** The structs that users pass to the library. The others are in them. */
-const STRUCTS = [
-  'RedisProps',
-  'RedisAttributes',
-  'EnvProps',
-  'ConnectProps',
-  'WaitForMasterProps',
-  ...Object.values(JOBS),
-];
+const STRUCTS = ['RedisProps', 'RedisAttributes', 'EnvProps', 'ConnectProps', 'WaitForMasterProps'];
 
 /** @param {Item[]} [items] props or parameters */
 const typesOf = (items = []) =>

@@ -4,7 +4,6 @@
 const path = require('node:path');
 const { parse } = require('yaml');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
-const { JOBS } = require('../build/cli/release-file/jobs');
 const { inYaml } = require('../build/cli/release-file/notation');
 const { compactType, factoriesOf, library, propsOf, typeNamed } = require('./assembly');
 
@@ -159,10 +158,6 @@ function text() {
     description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
   };
   const { properties, ...release } = structSchema(typeNamed('RedisProps'));
-  const jobs = Object.entries(JOBS).map(([field, type]) => [
-    field,
-    { ...valueSchema(type), description: sentences(typeNamed(type)) },
-  ]);
   const lines = (/** @type {object} */ table) =>
     Object.entries(table)
       .map(([name, each]) => `    ${JSON.stringify(name)}: ${JSON.stringify(each)}`)
@@ -173,7 +168,7 @@ function text() {
   "title": "a release of ${library}",
   ${JSON.stringify(release).slice(1, -1)},
   "properties": {
-${lines({ namespace, ...properties, ...Object.fromEntries(jobs) })}
+${lines({ namespace, ...properties })}
   },
   "definitions": {
 ${lines(definitions)}

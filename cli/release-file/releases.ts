@@ -1,16 +1,8 @@
 import { App, Chart } from 'cdk8s';
 import { STRUCTS } from '../../imports/props';
-import {
-  type BackupProps,
-  type CopyProps,
-  Redis,
-  type RedisProps,
-  type RestoreProps,
-  type VerificationProps,
-} from '../../lib';
+import { Redis, type RedisProps } from '../../lib';
 import { checkType, refusalOf, refuse } from '../../lib/internal';
 import { documentsOf, type Fault } from './documents';
-import { JOBS } from './jobs';
 import { inYaml } from './notation';
 import { isMap, propValue } from './values';
 
@@ -45,14 +37,10 @@ export class YamlFileError extends Error {
 /** The fields of a document. */
 interface DocumentFields extends RedisProps {
   readonly namespace?: string;
-  readonly verify?: VerificationProps;
-  readonly copy?: CopyProps;
-  readonly backup?: BackupProps;
-  readonly restore?: RestoreProps;
 }
 
 /** The fields of a document that are not props of the release itself. */
-const OTHER_FIELDS: { readonly [field: string]: string } = { namespace: 'string', ...JOBS };
+const OTHER_FIELDS: { readonly [field: string]: string } = { namespace: 'string' };
 
 /**
  * The releases of a YAML file, one for each document.
@@ -132,10 +120,7 @@ const isKubernetes = (content: unknown): content is { kind: unknown } =>
   isMap(content) && 'apiVersion' in content && 'kind' in content;
 
 /** The release in the chart of its namespace: the objects of a chart have different names. */
-function release(
-  app: App,
-  { namespace, verify, copy, backup, restore, ...props }: DocumentFields,
-): FileRelease {
+function release(app: App, { namespace, ...props }: DocumentFields): FileRelease {
   const id = namespace === undefined ? 'releases' : `releases in ${namespace}`;
   const chart =
     (app.node.tryFindChild(id) as Chart | undefined) ?? new Chart(app, id, { namespace });
@@ -150,9 +135,5 @@ function release(
     });
   }
   const redis = new Redis(chart, name, props);
-  if (verify !== undefined) redis.addVerification(verify);
-  if (copy !== undefined) redis.addCopy(copy);
-  if (backup !== undefined) redis.addBackup(backup);
-  if (restore !== undefined) redis.addRestore(restore);
   return { namespace, props, redis };
 }

@@ -4,8 +4,11 @@ import { EnvStyle, k8s, Redis } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'shop' });
-const redis = new Redis(chart, 'redis', { proxy: {}, networkPolicy: { allowFrom: [] } }); // only the application below
-redis.addVerification(); // a Job that checks all addresses once
+const redis = new Redis(chart, 'redis', {
+  proxy: {},
+  networkPolicy: { allowFrom: [] }, // only the application below
+  verification: {}, // a Job that checks all addresses once
+});
 
 const labels = { app: 'shop' };
 const quantity = k8s.Quantity.fromString;

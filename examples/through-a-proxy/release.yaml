@@ -5,4 +5,4 @@ proxy: {}
 networkPolicy:
   allowFrom:
     - pods: { app: shop } # to the members and to the proxy
-verify: {} # a Job that checks all addresses once
+verification: {} # a Job that checks all addresses once

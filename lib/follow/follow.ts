@@ -4,7 +4,8 @@ import type { PodPart, StringMap } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
-import type { Source, SourceSettings } from './source';
+import type { MigrationProps, StandbyProps } from './follow-props';
+import type { SourceSettings } from './source';
 
 /** What a release has while it follows another server. */
 export interface FollowSettings {
@@ -20,19 +21,39 @@ export interface FollowSettings {
 const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
 /**
- * Resolves the prop `follow`.
+ * Resolves the props `migration` and `standby`; undefined without either.
  *
  * @throws if only the source or only the release has TLS, or the source has a username
  */
 export function resolveFollow(
   release: Release,
   encryption: EncryptionSettings,
-  { _settings: source }: Source,
-): FollowSettings {
+  props: { readonly migration?: MigrationProps; readonly standby?: StandbyProps },
+): FollowSettings | undefined {
+  const source = (props.migration ?? props.standby)?.from._settings;
+  if (source === undefined) return undefined;
+  const standby = props.standby !== undefined;
+  const prop = standby ? 'standby' : 'migration';
+  if (standby && props.migration)
+    refuse({
+      prop,
+      reason: 'a release replicates from one server only',
+      got: 'standby and migration',
+      allowed: 'one of them',
+      fix: 'keep migration to move data once, or standby for disaster recovery',
+    });
+  if (standby && source.masterName !== undefined)
+    refuse({
+      prop: 'standby.from',
+      reason: "Sentinels name addresses that only work inside the primary's cluster",
+      got: 'ExternalRedis.sentinel()',
+      allowed: 'ExternalRedis.server()',
+      fix: "use the address of the primary's proxy Service for reads, <name>-replicas",
+    });
   const { tls = false, username } = source;
   if (tls !== encryption.enabled)
     refuse({
-      prop: 'follow.tls',
+      prop: `${prop}.from.tls`,
       reason:
         'both need TLS, or neither: the release follows the old server, later the old server follows the release, and clients keep their settings',
       got: tls,
@@ -41,7 +62,7 @@ export function resolveFollow(
     });
   if (username !== undefined)
     refuse({
-      prop: 'follow.username',
+      prop: `${prop}.from.username`,
       reason:
         'the release has no user of this name that may replicate, so the old server could not follow it',
       got: username,
@@ -50,7 +71,7 @@ export function resolveFollow(
     });
   const { passwordSecret: secret } = source;
   return {
-    standby: source.standby ?? false,
+    standby,
     part: {
       volumes: secret && [
         {
@@ -65,21 +86,18 @@ export function resolveFollow(
       redisMounts: secret && [MOUNT],
     },
     files: {
-      README: readme(source),
-      'source.env': sourceEnv(source, encryption),
+      README: readme(source, standby),
+      'source.env': sourceEnv(source, standby, encryption),
       ...Object.fromEntries(
-        [...SCRIPTS, ...(source.standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map(
-          (name) => [name, textFile('follow', name)],
-        ),
+        [...SCRIPTS, ...(standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map((name) => [
+          name,
+          textFile('follow', name),
+        ]),
       ),
     },
     // The proxy of a release in the same cluster has its replicas on a port of their own.
     ports: [
-      ...new Set([
-        source.port,
-        release.redisPort,
-        ...(source.standby ? [release.proxyReplicasPort] : []),
-      ]),
+      ...new Set([source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])]),
     ],
   };
 }
@@ -102,7 +120,7 @@ export function withholdServices({ node }: Construct, { standby }: FollowSetting
 const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
 
 /** The first file of the ConfigMap: what happens in the pods while they follow. It replaces the usual README. */
-function readme({ hosts, masterName, standby }: SourceSettings): string {
+function readme({ hosts, masterName }: SourceSettings, standby: boolean): string {
   const source =
     masterName === undefined
       ? `the server at ${hosts[0]}`
@@ -115,17 +133,21 @@ ${
   standby
     ? 'promote.sh          for people: makes this release master when the other side is lost or was stopped. If that comes back empty before, it overwrites this copy'
     : `take-over.sh        for people: makes this release master. The other server becomes its replica
-go-back.sh          for people: the way back, until the prop follow is removed`
+go-back.sh          for people: the way back, until the prop migration is removed`
 }
 `;
 }
 
 /** The file `source.env`: what the scripts need to know of the source, as shell variables. */
-function sourceEnv(source: SourceSettings, encryption: EncryptionSettings): string {
+function sourceEnv(
+  source: SourceSettings,
+  standby: boolean,
+  encryption: EncryptionSettings,
+): string {
   return `SOURCE_HOSTS='${source.hosts.join(' ')}'
 SOURCE_PORT=${source.port}
 SOURCE_MASTER_NAME=${source.masterName ?? ''}
 SOURCE_OPTIONS='${cliOptions(encryption).join(' ')}'
-STANDBY=${source.standby ? 'yes' : ''}
+STANDBY=${standby ? 'yes' : ''}
 `;
 }

@@ -1,8 +1,9 @@
 export { resolveFollow, withholdServices } from './follow';
+export type { MigrationProps, StandbyProps } from './follow-props';
 export {
-  type RedisSourceProps,
-  type SentinelSourceProps,
-  Source,
-  type SourceProps,
+  ExternalRedis,
+  type ExternalRedisProps,
+  type ExternalSentinelProps,
+  type ExternalServerProps,
   type SourceSettings,
 } from './source';

@@ -4,7 +4,7 @@ import { refuse, wholeNumber } from '../refusal';
 import type { SecretReference } from '../security';
 
 /** How to log in to a server that another release or a service runs. */
-export interface SourceProps {
+export interface ExternalRedisProps {
   /** The user. @default - none: the user `default` */
   readonly username?: string;
   /** The password, in a Secret of the release's namespace. @default - no password */
@@ -14,7 +14,7 @@ export interface SourceProps {
 }
 
 /** The address of a server. */
-export interface RedisSourceProps extends SourceProps {
+export interface ExternalServerProps extends ExternalRedisProps {
   /**
    * The host name or the address. If the server is in another namespace, add it to the name: `redis-master.shop.svc`.
    *
@@ -23,17 +23,10 @@ export interface RedisSourceProps extends SourceProps {
   readonly host: string;
   /** The port. @default 6379 */
   readonly port?: number;
-  /**
-   * Whether the release stays a standby of a release in another cluster. The host is then the address of that one's
-   * replicas, from the Service `redis-replicas` of its proxy. See docs/how-to/keep-a-standby.md.
-   *
-   * @default false
-   */
-  readonly standby?: boolean;
 }
 
 /** The addresses of sentinels, and the master that they watch. */
-export interface SentinelSourceProps extends SourceProps {
+export interface ExternalSentinelProps extends ExternalRedisProps {
   /**
    * The host names or addresses of the sentinels.
    *
@@ -47,31 +40,29 @@ export interface SentinelSourceProps extends SourceProps {
 }
 
 /** A checked source. */
-export interface SourceSettings extends SourceProps {
+export interface SourceSettings extends ExternalRedisProps {
   /** The hosts of the sentinels, or the host of the server. */
   readonly hosts: string[];
   /** The port of the sentinels, or the port of the server. */
   readonly port: number;
   /** The name of the master in Sentinel; undefined without sentinels. */
   readonly masterName?: string;
-  readonly standby?: boolean;
 }
 
 /** A Redis or Valkey that runs already, and whose data a release takes over. */
-export class Source {
+export class ExternalRedis {
   /**
    * A server that is master.
    *
    * @throws if the host, the port, the username or the Secret is invalid
    * @example
-   * Source.redis({ host: 'redis-master', passwordSecret: { name: 'redis', key: 'redis-password' } });
+   * ExternalRedis.server({ host: 'redis-master', passwordSecret: { name: 'redis', key: 'redis-password' } });
    */
-  public static redis(props: RedisSourceProps): Source {
-    checkType('RedisSourceProps', 'source', props);
-    const { host, port = 6379, standby, ...login } = props;
-    return new Source({
+  public static server(props: ExternalServerProps): ExternalRedis {
+    checkType('ExternalServerProps', 'source', props);
+    const { host, port = 6379, ...login } = props;
+    return new ExternalRedis({
       ...checked(login),
-      standby,
       hosts: [hostName('source.host', host)],
       port: portNumber(port),
     });
@@ -82,10 +73,10 @@ export class Source {
    *
    * @throws if a host, the port, the name of the master, the username or the Secret is invalid
    * @example
-   * Source.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { name: 'redis', key: 'redis-password' } });
+   * ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { name: 'redis', key: 'redis-password' } });
    */
-  public static sentinel(props: SentinelSourceProps): Source {
-    checkType('SentinelSourceProps', 'source', props);
+  public static sentinel(props: ExternalSentinelProps): ExternalRedis {
+    checkType('ExternalSentinelProps', 'source', props);
     const { hosts, port = 26379, masterName = 'mymaster', ...login } = props;
     if (hosts.length === 0)
       refuse({
@@ -103,7 +94,7 @@ export class Source {
         allowed: 'letters, digits, dots, dashes and underscores',
         fix: 'write the name that SENTINEL MASTERS shows',
       });
-    return new Source({
+    return new ExternalRedis({
       ...checked(login),
       hosts: hosts.map((host, index) => hostName(`source.hosts[${index}]`, host)),
       port: portNumber(port),
@@ -119,7 +110,7 @@ export class Source {
   }
 }
 
-function checked({ username, passwordSecret, tls }: SourceProps): SourceProps {
+function checked({ username, passwordSecret, tls }: ExternalRedisProps): ExternalRedisProps {
   if (username !== undefined && !/^[^\s"'\\]+$/.test(username))
     refuse({
       prop: 'source.username',

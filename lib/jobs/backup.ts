@@ -1,6 +1,5 @@
 import type { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { checkType } from '../checks';
 import type { k8s } from '../kubernetes';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
@@ -25,8 +24,7 @@ export function backupJob(
   inputs: JobSettings,
   props: BackupProps,
 ): ApiObject {
-  checkType('BackupProps', 'backup', props);
-  const { schedule, to, keep = 14, pushgateway } = props;
+  const { schedule, to, retention = 14, pushgateway } = props;
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   if (
@@ -54,7 +52,10 @@ export function backupJob(
         {
           name: 'KEEP',
           value: String(
-            wholeNumber('backup.keep', keep, { minimum: 1, below: 'no backup would stay' }),
+            wholeNumber('backup.retention', retention, {
+              minimum: 1,
+              below: 'no backup would stay',
+            }),
           ),
         },
         { name: 'RELEASE', value: release.name },

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
 import type { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { checkType } from '../checks';
 import type { SourceSettings } from '../follow';
 import type { k8s } from '../kubernetes';
 import { refuse } from '../refusal';
@@ -24,20 +23,19 @@ export function copyJob(
   inputs: JobSettings,
   props: CopyProps,
 ): ApiObject {
-  checkType('CopyProps', 'copy', props);
   const source = props.from._settings;
-  const { authoritySecret } = props;
-  if (authoritySecret !== undefined && !source.tls)
+  const { caSecret } = props;
+  if (caSecret !== undefined && !source.tls)
     refuse({
-      prop: 'copy.authoritySecret',
+      prop: 'copy.caSecret',
       reason: 'without TLS, the source shows no certificate',
       got: 'from.tls: false',
       allowed: 'a certificate for a source with TLS',
-      fix: 'set tls: true on the source, or leave authoritySecret out',
+      fix: 'set tls: true on the source, or leave caSecret out',
     });
   const secrets = [
     ...(source.passwordSecret ? [{ ...source.passwordSecret, path: 'password' }] : []),
-    ...(authoritySecret ? [{ ...authoritySecret, path: 'ca.crt' }] : []),
+    ...(caSecret ? [{ ...caSecret, path: 'ca.crt' }] : []),
   ];
   const sources = secrets.map(({ name, key, path }) => ({
     secret: { name, items: [{ key, path }] },
@@ -56,7 +54,7 @@ export function copyJob(
       { name: 'SOURCE_HOSTS', value: source.hosts.join(' ') },
       { name: 'SOURCE_PORT', value: String(source.port) },
       { name: 'SOURCE_MASTER_NAME', value: source.masterName ?? '' },
-      { name: 'SOURCE_OPTIONS', value: options(source, authoritySecret !== undefined).join(' ') },
+      { name: 'SOURCE_OPTIONS', value: options(source, caSecret !== undefined).join(' ') },
     ],
     // The Job has several copies of a whole key in its memory.
     resources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },

@@ -1,8 +1,8 @@
-import type { Source } from '../follow';
+import type { ExternalRedis } from '../follow';
 import type { SecretReference } from '../security';
-import type { Store } from './store';
+import type { BackupStore } from './store';
 
-/** The Job that verifies a release. In a release file, the field `verify`. */
+/** The Job that verifies a release. */
 export interface VerificationProps {
   /**
    * Annotations of the Job, by which tools run it at the right time: `argocd.argoproj.io/hook: PostSync`.
@@ -12,17 +12,17 @@ export interface VerificationProps {
   readonly annotations?: { [key: string]: string };
 }
 
-/** The Job that copies the keys of another server into the release. In a release file, the field `copy`. */
+/** The Job that copies the keys of another server into the release. */
 export interface CopyProps {
   /** The server whose keys are copied. The Job only reads there. */
-  readonly from: Source;
+  readonly from: ExternalRedis;
 
   /**
    * The certificate of the authority that has signed the certificate of the source, for a source with TLS.
    *
    * @default - the authorities that the image of the server trusts
    */
-  readonly authoritySecret?: SecretReference;
+  readonly caSecret?: SecretReference;
 }
 
 /** The program that reads and writes a store. */
@@ -31,7 +31,7 @@ export interface StoreClientProps {
   readonly image?: string;
 }
 
-/** The regular backups of a release. In a release file, the field `backup`. */
+/** The regular backups of a release. */
 export interface BackupProps extends StoreClientProps {
   /**
    * When a backup begins, in UTC, as in a CronJob: `0 2 * * *` is every night at two.
@@ -41,7 +41,7 @@ export interface BackupProps extends StoreClientProps {
   readonly schedule: string;
 
   /** Where the backups go. */
-  readonly to: Store;
+  readonly to: BackupStore;
 
   /**
    * How many backups stay. An old one is deleted only after a new one has been loaded and stored.
@@ -49,16 +49,16 @@ export interface BackupProps extends StoreClientProps {
    * @default 14
    * @constraint at least 1
    */
-  readonly keep?: number;
+  readonly retention?: number;
 
   /** The Prometheus Pushgateway that gets keys, bytes and seconds of each backup: `http://pushgateway.monitoring:9091`. @default - none */
   readonly pushgateway?: string;
 }
 
-/** The restore of a backup into a new release. In a release file, the field `restore`. */
+/** The restore of a backup into a new release. */
 export interface RestoreProps extends StoreClientProps {
   /** Where the backups are. */
-  readonly from: Store;
+  readonly from: BackupStore;
 
   /** The name of its file, or `latest`. @default 'latest' */
   readonly backup?: string;

@@ -77,22 +77,14 @@ export function jobObjects(
   const { component } = plan;
   const id = component.replace(/^./, (first) => first.toUpperCase());
   const name = jobName(release, plan);
-  if (scope.node.tryFindChild(id))
-    refuse({
-      prop: `add${id}`,
-      reason: `the release has a ${component} already, and one would replace the other`,
-      got: 'a second call',
-      allowed: `one ${component} for each release`,
-      fix: `call add${id} once`,
-    });
   if (inputs.follows)
     refuse({
       prop: plan.field,
       reason:
         'the release follows another server, and has no master and no Services for clients yet',
-      got: `a ${component} with the prop follow`,
+      got: `a ${component} with migration or standby`,
       allowed: 'one of them',
-      fix: `add the ${component} when the release has taken over, and the prop follow is gone`,
+      fix: `add the ${component} when the release has taken over, and that prop is gone`,
     });
   const label = { 'app.kubernetes.io/component': component };
   const podLabels = { ...release.selectorLabels, ...label };

@@ -1,6 +1,5 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { checkType } from '../checks';
 import { textFile } from '../files';
 import { k8s, objectName } from '../kubernetes';
 import { addressOf, SCRIPTS_PATH } from '../pods';
@@ -27,7 +26,6 @@ export function restoreJob(
   inputs: JobSettings,
   props: RestoreProps,
 ): ApiObject {
-  checkType('RestoreProps', 'restore', props);
   const { from, backup = 'latest' } = props;
   const of =
     props.release === undefined ? release.name : objectName('restore.release', props.release);

@@ -2,7 +2,7 @@ import { imageReference, type k8s } from '../kubernetes';
 import { CONFIG_MOUNT, containerSecurityContext, requirements, SCRIPTS_PATH } from '../pods';
 import type { Release } from '../release';
 import type { JobSettings, JobTemplate } from './job';
-import type { Store } from './store';
+import type { BackupStore } from './store';
 
 // What the Jobs of a backup and of a restore have in common.
 
@@ -12,7 +12,7 @@ const RCLONE = 'rclone:1.75';
 /** A server of the release's image that holds all data, and a folder for the file. */
 export function serverAndFile(
   { memoryLimit }: JobSettings,
-  store: Store,
+  store: BackupStore,
 ): Pick<JobTemplate, 'env' | 'memberFiles' | 'resources' | 'volumes' | 'mounts' | 'reach'> {
   const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
   return {
@@ -30,7 +30,7 @@ export function rclone(
   release: Release,
   inputs: JobSettings,
   script: string,
-  store: Store,
+  store: BackupStore,
   image: string | undefined,
   env: k8s.EnvVar[],
 ): k8s.Container {

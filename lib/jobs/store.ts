@@ -7,8 +7,8 @@ import type { SecretReference } from '../security';
 export interface S3Props {
   readonly bucket: string;
 
-  /** The folder in the bucket: `redis/shop`. @default - none */
-  readonly folder?: string;
+  /** The prefix in the bucket: `redis/shop`. @default - none */
+  readonly prefix?: string;
 
   /** The address of the server: `https://minio.example.com`. @default - Amazon S3 */
   readonly endpoint?: string;
@@ -24,7 +24,7 @@ export interface S3Props {
    *
    * @default - the authorities that the image of rclone trusts
    */
-  readonly authoritySecret?: SecretReference;
+  readonly caSecret?: SecretReference;
 }
 
 /** The certificate of the server's authority. */
@@ -42,15 +42,15 @@ export interface StoreSettings {
 }
 
 /** Where backups are. */
-export class Store {
+export class BackupStore {
   /**
-   * @throws if the bucket, the folder, the endpoint or the name of the Secret is invalid
+   * @throws if the bucket, the prefix, the endpoint or the name of the Secret is invalid
    * @example
-   * Store.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' });
+   * BackupStore.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' });
    */
-  public static s3(props: S3Props): Store {
+  public static s3(props: S3Props): BackupStore {
     checkType('S3Props', 'store', props);
-    const { bucket, folder = '', endpoint, region, authoritySecret: authority } = props;
+    const { bucket, prefix = '', endpoint, region, caSecret: authority } = props;
     check(
       'store.bucket',
       bucket,
@@ -59,8 +59,8 @@ export class Store {
       'backups',
     );
     check(
-      'store.folder',
-      folder,
+      'store.prefix',
+      prefix,
       /^([\w.-]+(\/[\w.-]+)*)?$/,
       'names of letters, digits and . - _, with / between them',
       'redis/shop',
@@ -72,9 +72,9 @@ export class Store {
       name: `RCLONE_CONFIG_STORE_${name}`,
       value,
     });
-    return new Store({
+    return new BackupStore({
       env: [
-        { name: 'STORE', value: `store:${bucket}${folder && `/${folder}`}` },
+        { name: 'STORE', value: `store:${bucket}${prefix && `/${prefix}`}` },
         variable('TYPE', 's3'),
         variable('PROVIDER', endpoint === undefined ? 'AWS' : 'Other'),
         ...(endpoint === undefined ? [] : [variable('ENDPOINT', endpoint)]),
@@ -105,10 +105,10 @@ export class Store {
    * @param claim the name of the PersistentVolumeClaim
    * @throws if the name is invalid
    * @example
-   * Store.volume('redis-backups');
+   * BackupStore.volume('redis-backups');
    */
-  public static volume(claim: string): Store {
-    return new Store({
+  public static volume(claim: string): BackupStore {
+    return new BackupStore({
       env: [{ name: 'STORE', value: '/store' }],
       volumes: [
         { name: 'store', persistentVolumeClaim: { claimName: objectName('store.claim', claim) } },

@@ -1,6 +1,5 @@
 import type { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { checkType } from '../checks';
 import { type k8s, userAnnotations } from '../kubernetes';
 import type { MetricsSettings } from '../metrics';
 import { addressOf } from '../pods';
@@ -27,13 +26,12 @@ export function verificationJob(
   inputs: VerificationSettings,
   props: VerificationProps,
 ): ApiObject {
-  checkType('VerificationProps', 'verify', props);
   const { metrics, proxy } = inputs;
   return jobObjects(scope, release, inputs, {
     component: 'verification',
-    field: 'verify',
+    field: 'verification',
     files: ['verify.sh'],
-    annotations: userAnnotations('verify.annotations', props.annotations ?? {}, []),
+    annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
     // A second try would hide what the first one has found.
     spec: { backoffLimit: 0 },
     env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],

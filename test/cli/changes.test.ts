@@ -1,6 +1,6 @@
 import { Chart, Testing } from 'cdk8s';
 import { type Changes, changesOf } from '../../cli/diff';
-import { Engine, type RedisProps, RedisServiceType, RedisStorage, Source } from '../../lib';
+import { Engine, ExternalRedis, type RedisProps, RedisServiceType, RedisStorage } from '../../lib';
 import { render } from '../support';
 
 /** What an apply does to a release with one set of props that gets another one. */
@@ -44,12 +44,12 @@ test('a change that the pods do not have replaces none', () => {
 });
 
 test('a release that no longer follows another server has to have taken over before', () => {
-  const from = Source.redis({ host: 'redis.old.svc' });
-  expect(changes({ follow: from }, {}).pods).toContainEqual({
+  const from = ExternalRedis.server({ host: 'redis.old.svc' });
+  expect(changes({ migration: { from } }, {}).pods).toContainEqual({
     what: 'the release redis does not follow another server any more',
     advice: expect.stringContaining('run take-over.sh before'),
   });
-  expect(changes({}, { follow: from }).pods).not.toContainEqual(
+  expect(changes({}, { migration: { from } }).pods).not.toContainEqual(
     expect.objectContaining({ what: expect.stringContaining('does not follow') }),
   );
 });
@@ -125,8 +125,7 @@ test.each(['selector', 'serviceName', 'podManagementPolicy'])(
 
 test('Kubernetes refuses another pod of a Job, and the way around it is to delete the Job', () => {
   const verified = (props: RedisProps) => {
-    const { redis } = render(props, 'redis', 'shop');
-    redis.addVerification();
+    const { redis } = render({ ...props, verification: {} }, 'redis', 'shop');
     return Testing.synth(Chart.of(redis));
   };
   const before = verified({ engine: Engine.redis('8.4') });

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { JsonPatch } from 'cdk8s';
 import type { Redis } from 'ioredis';
-import { Store } from '../../lib';
+import { BackupStore } from '../../lib';
 import { findMaster, readBack } from '../load';
 import { asking } from '../load/topology';
 import { fill, picture } from '../servers/copied-data';
@@ -76,11 +76,8 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
       metadata: { name: 'backups' },
       spec,
     });
-    const store = Store.volume('backups');
-    await release.apply(
-      props,
-      (redis) => void redis.addBackup({ schedule: '0 2 29 2 *', to: store }),
-    );
+    const store = BackupStore.volume('backups');
+    await release.apply({ ...props, backup: { schedule: '0 2 29 2 *', to: store } });
     const onMaster = async <T>(question: Parameters<typeof asking<T>>[2]) =>
       asking(await findMaster(release.connection), release.connection, question);
     await release.settled();
@@ -115,7 +112,7 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     await release.remove();
     await release.kubectl('delete persistentvolumeclaim -l app.kubernetes.io/instance=redis');
     const began = Date.now();
-    await release.apply(props, (redis) => void redis.addRestore({ from: store }));
+    await release.apply({ ...props, restore: { from: store } });
     await release.kubectl('wait --for=condition=Complete job/redis-restore --timeout=240s');
     await release.settled(240);
     await release.rolledOut();

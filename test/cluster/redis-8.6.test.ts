@@ -21,7 +21,7 @@ const setting = async (pod: string) =>
     .split('\n')[1];
 
 scenario('a Job verifies every address of the release', async () => {
-  await release.apply(settings, (redis) => void redis.addVerification());
+  await release.apply({ ...settings, verification: {} });
   await release.kubectl('wait --for=condition=Complete job/redis-verification --timeout=90s');
 });
 

@@ -65,9 +65,10 @@ export class ClusterRelease {
   }
 
   /** Applies the release as `cdk8s synth` writes it. A warning of Kubernetes is an error. */
-  async apply(props: RedisProps, more: (redis: Redis) => void = () => undefined): Promise<void> {
+  async apply(props: RedisProps, patch?: (redis: Redis) => void): Promise<void> {
     const chart = new Chart(new App(), 'redis');
-    more(new Redis(chart, 'redis', { engine: this.engine, ...props }));
+    const redis = new Redis(chart, 'redis', { engine: this.engine, ...props });
+    patch?.(redis);
     this.objects = chart.toJson();
     await this.kubectl('apply --warnings-as-errors --validate=strict -f -', ...this.objects);
     const sentinels = await Promise.all(

@@ -1,9 +1,9 @@
-import { type RedisProps, Source, Tls } from '../../lib';
+import { ExternalRedis, type RedisProps, Tls } from '../../lib';
 import { type Json, refusal, render } from '../support';
 
 const passwordSecret = { name: 'old', key: 'redis-password' };
-const from = Source.sentinel({ hosts: ['old.shop.svc', 'old-1.shop.svc'], passwordSecret });
-const following = (props: RedisProps = {}) => render({ follow: from, ...props });
+const from = ExternalRedis.sentinel({ hosts: ['old.shop.svc', 'old-1.shop.svc'], passwordSecret });
+const following = (props: RedisProps = {}) => render({ migration: { from }, ...props });
 
 it('has files for it only while it follows another server', () => {
   expect(Object.keys(following().files)).toContain('source.env');
@@ -36,7 +36,7 @@ it('has no Services for clients, whose names the old release may have, and no al
       'shop',
     ).objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
   const withheld = names({}).filter(
-    (name) => !name.startsWith('ConfigMap') && !names({ follow: from }).includes(name),
+    (name) => !name.startsWith('ConfigMap') && !names({ migration: { from } }).includes(name),
   );
   expect(withheld).toEqual([
     'Service redis-headless',
@@ -53,7 +53,7 @@ it('has no Services for clients, whose names the old release may have, and no al
 it('has metrics and alerts as a standby of another cluster, but not those that need a master', () => {
   const props = {
     metrics: { alerts: {} },
-    follow: Source.redis({ host: 'redis.example.com', standby: true }),
+    standby: { from: ExternalRedis.server({ host: 'redis.example.com' }) },
   };
   const standby = render(props, 'redis', 'shop');
   expect(standby.object('Service', 'redis-metrics')).toBeDefined();
@@ -79,35 +79,47 @@ const tls = Tls.fromSecret('tls', { acceptRemoteCodeExecution: true });
 it.each([
   [
     'a source that has TLS, and a release without',
-    { follow: Source.redis({ host: 'old', tls: true }) },
-    /^follow.tls: both need TLS/,
+    { migration: { from: ExternalRedis.server({ host: 'old', tls: true }) } },
+    /^migration.from.tls: both need TLS/,
   ],
   [
     'a release that has TLS, and a source without',
-    { follow: from, tls },
-    /^follow.tls: both need TLS/,
+    { migration: { from }, tls },
+    /^migration.from.tls: both need TLS/,
   ],
   [
     'a user of the source',
-    { follow: Source.redis({ host: 'old', username: 'shop' }) },
-    /^follow.username: the release has no user of this name/,
+    { migration: { from: ExternalRedis.server({ host: 'old', username: 'shop' }) } },
+    /^migration.from.username: the release has no user of this name/,
   ],
 ])('fails with %s', (_, props, message) => {
   expect(refusal(() => render(props))).toMatch(message);
 });
 
 it.each([
-  ['a host with a port', () => Source.redis({ host: 'old:6379' }), /^source.host: not a host name/],
-  ['a port that does not exist', () => Source.redis({ host: 'old', port: 0 }), /^source.port: /],
-  ['no sentinels', () => Source.sentinel({ hosts: [] }), /^source.hosts: without a sentinel/],
+  [
+    'a host with a port',
+    () => ExternalRedis.server({ host: 'old:6379' }),
+    /^source.host: not a host name/,
+  ],
+  [
+    'a port that does not exist',
+    () => ExternalRedis.server({ host: 'old', port: 0 }),
+    /^source.port: /,
+  ],
+  [
+    'no sentinels',
+    () => ExternalRedis.sentinel({ hosts: [] }),
+    /^source.hosts: without a sentinel/,
+  ],
   [
     'a master name with a blank',
-    () => Source.sentinel({ hosts: ['old'], masterName: 'my master' }),
+    () => ExternalRedis.sentinel({ hosts: ['old'], masterName: 'my master' }),
     /^source.masterName: /,
   ],
   [
     'a user name with a blank',
-    () => Source.redis({ host: 'old', username: 'a b' }),
+    () => ExternalRedis.server({ host: 'old', username: 'a b' }),
     /^source.username: /,
   ],
 ])('fails with %s', (_, make, message) => {

@@ -1,36 +1,26 @@
 import { Chart, Testing } from 'cdk8s';
 import { readReleases } from '../../cli/release-file';
-import { type Redis, Store } from '../../lib';
+import { BackupStore, type RedisProps } from '../../lib';
 import { type Json, render } from '../support';
 
-function objects(add: (redis: Redis) => unknown): Json[] {
-  const { redis } = render({ resources: { redis: { memoryLimit: '2Gi' } } }, 'redis', 'shop');
-  add(redis);
-  return Testing.synth(Chart.of(redis));
-}
+const objects = (props: RedisProps): Json[] =>
+  render({ resources: { redis: { memoryLimit: '2Gi' } }, ...props }, 'redis', 'shop').objects;
 
 const find = (all: Json[], kind: string, name: string): Json =>
   all.find((each) => each.kind === kind && each.metadata.name === name);
-const to = Store.s3({
+const to = BackupStore.s3({
   bucket: 'backups',
-  folder: 'shop',
+  prefix: 'shop',
   endpoint: 'https://minio.example.com',
   region: 'eu',
   secret: 'store',
 });
 
 const backup = () =>
-  find(
-    objects((redis) => redis.addBackup({ schedule: '0 2 * * *', to, keep: 3 })),
-    'CronJob',
-    'redis-backup',
-  ).spec;
+  find(objects({ backup: { schedule: '0 2 * * *', to, retention: 3 } }), 'CronJob', 'redis-backup')
+    .spec;
 const restore = () =>
-  find(
-    objects((redis) => redis.addRestore({ from: to, release: 'old' })),
-    'Job',
-    'redis-restore',
-  ).spec;
+  find(objects({ restore: { from: to, release: 'old' } }), 'Job', 'redis-restore').spec;
 
 test('a backup is saved and loaded by a server with the memory of a member, and then stored', () => {
   const { schedule, concurrencyPolicy, jobTemplate } = backup();
@@ -49,13 +39,12 @@ test('a Job runs on the nodes of the release, with the image of rclone that it i
     nodeSelector: { pool: 'data' },
     tolerations: [{ key: 'data', operator: 'Exists' }],
   };
-  const { redis } = render({ placement }, 'redis', 'shop');
-  redis.addBackup({
+  const backup = {
     schedule: '0 2 * * *',
     to,
     image: `registry.example.com/rclone@sha256:${'a'.repeat(64)}`,
-  });
-  const { spec } = find(Testing.synth(Chart.of(redis)), 'CronJob', 'redis-backup').spec.jobTemplate
+  };
+  const { spec } = find(objects({ placement, backup }), 'CronJob', 'redis-backup').spec.jobTemplate
     .spec.template;
   expect(spec).toMatchObject(placement);
   expect(spec.affinity).toBeUndefined();
@@ -69,7 +58,7 @@ test('a restore loads the file after it was fetched', () => {
 });
 
 test('the members reach the Job of a restore, whose Service is older than their pods, and know nothing of the store', () => {
-  const all = objects((redis) => redis.addRestore({ from: to }));
+  const all = objects({ restore: { from: to } });
   const position = (kind: string, name: string) => all.indexOf(find(all, kind, name));
   expect(position('Service', 'redis-restore')).toBeLessThan(position('StatefulSet', 'redis'));
   const { template } = find(all, 'StatefulSet', 'redis').spec;
@@ -101,9 +90,7 @@ test('the container that knows the store has no password of redis, and the other
 });
 
 test('a volume is mounted only where the file is stored', () => {
-  const all = objects((redis) =>
-    redis.addBackup({ schedule: '@daily', to: Store.volume('backups') }),
-  );
+  const all = objects({ backup: { schedule: '@daily', to: BackupStore.volume('backups') } });
   const { initContainers, containers, volumes } = find(all, 'CronJob', 'redis-backup').spec
     .jobTemplate.spec.template.spec;
   expect(volumes).toContainEqual({
@@ -134,7 +121,7 @@ test('a release file can have both', () => {
 
 test('fails for a name that is too long for a CronJob', () => {
   const add = (length: number) => () =>
-    render({ name: 'a'.repeat(length) }).redis.addBackup({ schedule: '@daily', to });
+    render({ name: 'a'.repeat(length), backup: { schedule: '@daily', to } });
   expect(add(45)).not.toThrow();
   expect(add(46)).toThrow('at most 45 characters with a backup');
 });

@@ -1,16 +1,14 @@
 import { Chart, Testing } from 'cdk8s';
 import { readReleases } from '../../cli/release-file';
-import { type CopyProps, type RedisProps, Source, Tls } from '../../lib';
+import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../lib';
 import { type Json, refusal, refusalForm, render } from '../support';
 
 const passwordSecret = { name: 'old', key: 'password' };
-const from = Source.redis({ host: 'redis-old' });
+const from = ExternalRedis.server({ host: 'redis-old' });
 
 /** The objects of a release with a copy. */
 function copied(copy: CopyProps = { from }, props: RedisProps = {}): Json[] {
-  const { redis } = render(props, 'redis', 'shop');
-  redis.addCopy(copy);
-  return Testing.synth(Chart.of(redis));
+  return render({ ...props, copy }, 'redis', 'shop').objects;
 }
 
 const pod = (objects: Json[]) => objects.find(({ kind }) => kind === 'Job').spec.template.spec;
@@ -33,7 +31,7 @@ test('a copy changes no object of the release but the NetworkPolicy, so no pod r
 });
 
 test('the script gets the address of the source, and the password as a file', () => {
-  const source = Source.redis({
+  const source = ExternalRedis.server({
     host: 'redis-old',
     port: 6380,
     username: 'reader',
@@ -52,27 +50,27 @@ test('the script gets the address of the source, and the password as a file', ()
 
 test('sentinels can name the source', () => {
   expect(
-    variables({ from: Source.sentinel({ hosts: ['a', 'b'], masterName: 'main' }) }),
+    variables({ from: ExternalRedis.sentinel({ hosts: ['a', 'b'], masterName: 'main' }) }),
   ).toMatchObject({
     ...{ SOURCE_HOSTS: 'a b', SOURCE_PORT: '26379', SOURCE_MASTER_NAME: 'main' },
   });
 });
 
 test('a source with TLS is found by its name, and checked by its own authority', () => {
-  const service = Source.redis({ host: 'cache.example.com', tls: true });
+  const service = ExternalRedis.server({ host: 'cache.example.com', tls: true });
   expect(variables({ from: service })).toHaveProperty(
     'SOURCE_OPTIONS',
     '--tls --sni cache.example.com',
   );
-  const authoritySecret = { name: 'old-ca', key: 'ca.pem' };
+  const caSecret = { name: 'old-ca', key: 'ca.pem' };
   expect(
-    variables({ from: Source.redis({ host: '10.0.0.1', tls: true }), authoritySecret }),
+    variables({ from: ExternalRedis.server({ host: '10.0.0.1', tls: true }), caSecret }),
   ).toHaveProperty(...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt']);
 });
 
 test('a release file has the same Job', () => {
   const [{ redis }] = readReleases(
-    'namespace: shop\ncopy: { from: { redis: { host: redis-old } } }',
+    'namespace: shop\ncopy: { from: { server: { host: redis-old } } }',
     'release.yaml',
   );
   expect(Testing.synth(Chart.of(redis))).toEqual(copied());
@@ -81,11 +79,11 @@ test('a release file has the same Job', () => {
 test.each<[string, Partial<CopyProps>, RedisProps, string]>([
   [
     'a certificate without TLS',
-    { authoritySecret: { name: 'ca', key: 'ca.crt' } },
+    { caSecret: { name: 'ca', key: 'ca.crt' } },
     { tls: Tls.none() },
-    'copy.authoritySecret',
+    'copy.caSecret',
   ],
-  ['a release that follows another server', {}, { follow: from }, 'copy'],
+  ['a release that follows another server', {}, { migration: { from } }, 'copy'],
   ['no source', { from: undefined }, {}, 'copy.from'],
 ])('fails with %s', (_, copy, props, prop) => {
   const text = refusal(() => copied({ from, ...copy }, props));

@@ -1,21 +1,17 @@
-import { Chart, Testing } from 'cdk8s';
-import { readReleases } from '../../cli/release-file';
 import {
   Auth,
   ClientAuthentication,
+  ExternalRedis,
   Peer,
   type RedisProps,
-  Source,
   Tls,
   type VerificationProps,
 } from '../../lib';
 import { type Json, refusal, refusalForm, render } from '../support';
 
 /** The objects of a release with a verification. */
-function verified(props: RedisProps = {}, verification?: VerificationProps): Json[] {
-  const { redis } = render(props, 'redis', 'shop');
-  redis.addVerification(verification);
-  return Testing.synth(Chart.of(redis));
+function verified(props: RedisProps = {}, verification: VerificationProps = {}): Json[] {
+  return render({ ...props, verification }, 'redis', 'shop').objects;
 }
 
 const find = (objects: Json[], kind: string, name = 'redis-verification') =>
@@ -75,9 +71,9 @@ test('the Job has the password of the release itself and its certificate, and no
 test.each<[string, RedisProps, VerificationProps, RegExp]>([
   [
     'a release that follows another server',
-    { follow: Source.redis({ host: 'old' }) },
+    { migration: { from: ExternalRedis.server({ host: 'old' }) } },
     {},
-    /^verify: the release follows/,
+    /^verification: the release follows/,
   ],
   [
     'a name that is too long for a Job',
@@ -89,20 +85,12 @@ test.each<[string, RedisProps, VerificationProps, RegExp]>([
     'an annotation that Kubernetes refuses',
     {},
     { annotations: { 'a b': '' } },
-    /^verify.annotations\['a b'\]: /,
+    /^verification.annotations\['a b'\]: /,
   ],
 ])('fails with %s', (_, props, verification, message) => {
   const text = refusal(() => verified(props, verification));
   expect(text).toMatch(message);
   expect(text).toMatch(refusalForm);
-});
-
-test('fails when it is added twice', () => {
-  const { redis } = render();
-  redis.addVerification();
-  expect(refusal(() => redis.addVerification())).toMatch(
-    /^addVerification: the release has a verification already/,
-  );
 });
 
 test('its own NetworkPolicy opens nothing to it, and named clients do not shut it out', () => {
@@ -118,9 +106,4 @@ test('its own NetworkPolicy opens nothing to it, and named clients do not shut i
     ports: [6379, 26379, 9121].map((port) => ({ port, protocol: 'TCP' })),
   });
   expect(find(verified({ networkPolicy: { enabled: false } }), 'NetworkPolicy')).toBeUndefined();
-});
-
-test('a release file has it as the field verify', () => {
-  const [{ redis }] = readReleases('verify: {}', 'release.yaml');
-  expect(find(Testing.synth(Chart.of(redis)), 'Job')).toBeDefined();
 });

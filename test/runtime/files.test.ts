@@ -1,4 +1,11 @@
-import { Auth, Engine, MaxmemoryPolicy, type RedisProps, RedisStorage, Source } from '../../lib';
+import {
+  Auth,
+  Engine,
+  ExternalRedis,
+  MaxmemoryPolicy,
+  type RedisProps,
+  RedisStorage,
+} from '../../lib';
 import { render } from '../support';
 
 const redis = (props: RedisProps = {}) => render(props).directives('redis.conf');
@@ -12,7 +19,10 @@ it('are readable in YAML: whole lines, without carriage returns and blanks at th
 });
 
 it('have no placeholder that no script replaces', () => {
-  const { files } = render({ auth: Auth.acl(), follow: Source.redis({ host: 'old' }) });
+  const { files } = render({
+    auth: Auth.acl(),
+    migration: { from: ExternalRedis.server({ host: 'old' }) },
+  });
   const found = Object.keys(files).flatMap((name) =>
     name.endsWith('.sh') ? [] : [...files[name].matchAll(/@[A-Z_]+@|\{\{.*?\}\}/g)],
   );

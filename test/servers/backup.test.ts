@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { MaxmemoryPolicy, Store } from '../../lib';
+import { BackupStore, MaxmemoryPolicy } from '../../lib';
 import { notRun } from '../not-run';
 import { Authority } from './certificates';
 import { programFolder } from './engines';
@@ -114,21 +114,21 @@ function backups(): void {
     redis: LocalReleaseProps['redis'] = {},
   ): Promise<void> {
     restores = false;
-    const jobs: LocalReleaseProps['jobs'] = (release, network) => {
-      const store = Store.s3({
+    const jobs: LocalReleaseProps['jobs'] = (network) => {
+      const store = BackupStore.s3({
         bucket: 'backups',
         endpoint: `https://${network.address(253)}:9000`,
         secret: 'store',
-        authoritySecret: { name: 'authority', key: 'certificate' },
+        caSecret: { name: 'authority', key: 'certificate' },
       });
       // In most tests nobody listens at this address, which must not fail a backup.
-      release.addBackup({
+      const backup = {
         schedule: '@daily',
         to: store,
-        keep: 2,
+        retention: 2,
         pushgateway: `http://${network.address(253)}:9091`,
-      });
-      if (restores) release.addRestore({ from: store });
+      };
+      return { backup, restore: restores ? { from: store } : undefined };
     };
     rmSync(bucket, { recursive: true, force: true });
     mkdirSync(bucket, { recursive: true });

@@ -1,4 +1,4 @@
-import { Source } from '../../lib';
+import { ExternalRedis } from '../../lib';
 import type { InstalledEngine } from './engines';
 import type { Pod } from './kubelet';
 import { type LocalRelease, PASSWORD } from './release';
@@ -10,19 +10,23 @@ const password = JSON.stringify(PASSWORD); // as a conf file has it
 export class SourceServers {
   readonly hosts: string[];
   /** What the release follows. */
-  readonly source: Source;
+  readonly source: ExternalRedis;
   /** What a standby follows. */
-  readonly replicas: Source;
+  readonly replicas: ExternalRedis;
   private readonly pods: Pod[];
 
   constructor(release: LocalRelease, { name, programs }: InstalledEngine, withSentinels: boolean) {
     const numbers = withSentinels ? [100, 101, 102] : [100];
     this.hosts = numbers.map((number) => release.network.address(number));
     const [master, replica] = this.hosts;
-    this.replicas = Source.redis({ host: replica ?? master, passwordSecret, standby: true });
+    this.replicas = ExternalRedis.server({ host: replica ?? master, passwordSecret });
     this.source = withSentinels
-      ? Source.sentinel({ hosts: ['198.18.0.0', master], masterName: 'redis', passwordSecret })
-      : Source.redis({ host: master, passwordSecret });
+      ? ExternalRedis.sentinel({
+          hosts: ['198.18.0.0', master],
+          masterName: 'redis',
+          passwordSecret,
+        })
+      : ExternalRedis.server({ host: master, passwordSecret });
     const server = `${programs}/${name.split('-')[0]}-server`;
     const container = (kind: string, conf: string, option = '') => ({
       name: kind,

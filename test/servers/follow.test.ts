@@ -22,7 +22,9 @@ async function start(
   });
   release = new LocalRelease({ engine });
   servers = new SourceServers(release, other, withSentinels);
-  release.apply({ follow: standby ? servers.replicas : servers.source });
+  release.apply(
+    standby ? { standby: { from: servers.replicas } } : { migration: { from: servers.source } },
+  );
   release.start();
   const ready = () => release.pods.every((pod) => pod?.container('redis').started);
   await until('all members follow', 40, ready, () => `${servers.logs}\n${release.logs()}`);

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
-import { Auth, Source, Tls } from '../../lib';
+import { Auth, ExternalRedis, Tls } from '../../lib';
 import { Authority } from './certificates';
 import { fill, picture } from './copied-data';
 import { type InstalledEngine, installedEngine } from './engines';
@@ -111,17 +111,14 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       secrets,
       ...props,
       engine: engine(name),
-      jobs: (redis, network) => {
+      jobs: (network) => {
         const host = network.address(SOURCE);
         const login = { passwordSecret: { name: 'old', key: 'password' }, tls: sourceTls };
         const from = sentinel
-          ? Source.sentinel({ hosts: ['127.0.0.1', host], ...login })
-          : Source.redis({ host, ...login });
-        redis.addVerification();
-        redis.addCopy({
-          from,
-          authoritySecret: sourceTls ? { name: 'old', key: 'ca.pem' } : undefined,
-        });
+          ? ExternalRedis.sentinel({ hosts: ['127.0.0.1', host], ...login })
+          : ExternalRedis.server({ host, ...login });
+        const caSecret = sourceTls ? { name: 'old', key: 'ca.pem' } : undefined;
+        return { verification: {}, copy: { from, caSecret } };
       },
     });
     metrics = createServer((_, answer) => answer.end('redis_up 1\n')).listen(

@@ -33,8 +33,8 @@ export interface LocalReleaseProps {
   readonly volumeMegabytes?: number;
   /** The folder of another release, whose volumes this one takes over. */
   readonly volumes?: string;
-  /** Adds Jobs to the release. */
-  readonly jobs?: (redis: Redis, network: Network) => void;
+  /** Props that depend on the addresses of this machine. They are read at each `apply`. */
+  readonly jobs?: (network: Network) => RedisProps;
 }
 
 /** A release on this machine: the manifests of the library, unchanged, with real servers. */
@@ -66,8 +66,8 @@ export class LocalRelease {
 
   private render(redis: RedisProps = {}): Manifest[] {
     const chart = new Chart(new App(), 'test', { namespace: 'shop' });
-    const release = new Redis(chart, 'redis', { engine: this.props.engine.engine, ...redis });
-    this.props.jobs?.(release, this.network);
+    const jobs = this.props.jobs?.(this.network);
+    new Redis(chart, 'redis', { engine: this.props.engine.engine, ...jobs, ...redis });
     return JSON.parse(JSON.stringify(chart.toJson()));
   }
 

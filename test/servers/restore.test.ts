@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis as Client } from 'ioredis';
-import { Auth, Store, Tls } from '../../lib';
+import { Auth, BackupStore, Tls } from '../../lib';
 import { Authority } from './certificates';
 import { fill, picture } from './copied-data';
 import { installedEngine } from './engines';
@@ -56,8 +56,9 @@ async function withNewRelease(
   props: Partial<LocalReleaseProps>,
   play: (release: LocalRelease) => Promise<void>,
 ) {
-  const jobs: LocalReleaseProps['jobs'] = (redis) =>
-    void redis.addRestore({ from: Store.volume('backups') });
+  const jobs: LocalReleaseProps['jobs'] = () => ({
+    restore: { from: BackupStore.volume('backups') },
+  });
   await withStartingRelease(name, { jobs, ...props }, play);
 }
 

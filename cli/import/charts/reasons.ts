@@ -2,7 +2,7 @@
 
 export const START = 'the release starts and stops its servers with its own scripts';
 export const NO_COPY =
-  'the release copies another server only if you set the prop `follow`; otherwise it starts without data';
+  'the release copies another server only if you set the prop `migration`; otherwise it starts without data';
 export const EGRESS = 'the members connect to each other and to DNS only';
 export const OWN_CLAIMS =
   'the release gives each member a claim of its own, and starts without the data of this one';
