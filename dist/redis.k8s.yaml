@@ -8,8 +8,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
-  name: redis-config-e7651862
+    app.kubernetes.io/version: 8.2.11
+  name: redis-config-45fc21ba
 data:
   README: |
     Made by cdk8s-redis-ha: use it to change settings, back up and restore. The scripts start and stop the servers. Sentinel chooses the master, if 2 of the 3 pods run. When the master has ended, its pod asks Sentinel for the next one.
@@ -304,9 +304,6 @@ data:
     auto-aof-rewrite-percentage 50
     auto-aof-rewrite-min-size 64mb
 
-    # After a power cut the end of the file can be damaged, often zeros. The server drops up to 16 MB of it.
-    aof-load-corrupt-tail-max-size 16777216
-
     # A master refuses writes unless this many replicas have answered in the last seconds: it may be cut off, and another one may be elected.
     min-replicas-to-write 1
     min-replicas-max-lag 3
@@ -416,7 +413,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis-headless
 spec:
   clusterIP: None
@@ -446,7 +443,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis-0
 spec:
   ports:
@@ -476,7 +473,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis-1
 spec:
   ports:
@@ -506,7 +503,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis-2
 spec:
   ports:
@@ -536,7 +533,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis
 spec:
   ports:
@@ -564,7 +561,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
     redis-sentinel/metrics-of: redis
   name: redis-metrics
 spec:
@@ -589,7 +586,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis
 spec:
   egress:
@@ -651,7 +648,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis
 spec:
   maxUnavailable: 1
@@ -670,7 +667,7 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/part-of: redis-sentinel
-    app.kubernetes.io/version: "8.6"
+    app.kubernetes.io/version: 8.2.11
   name: redis
 spec:
   minReadySeconds: 10
@@ -696,7 +693,7 @@ spec:
         app.kubernetes.io/instance: redis
         app.kubernetes.io/name: redis
         app.kubernetes.io/part-of: redis-sentinel
-        app.kubernetes.io/version: "8.6"
+        app.kubernetes.io/version: 8.2.11
     spec:
       affinity:
         podAntiAffinity:
@@ -721,7 +718,7 @@ spec:
                   fieldPath: metadata.name
             - name: MEMBERS
               value: $(REDIS_0_SERVICE_HOST) $(REDIS_1_SERVICE_HOST) $(REDIS_2_SERVICE_HOST)
-          image: docker.io/library/redis:8.6
+          image: docker.io/library/redis:8.2.11
           lifecycle:
             preStop:
               exec:
@@ -793,7 +790,7 @@ spec:
                   fieldPath: metadata.name
             - name: MEMBERS
               value: $(REDIS_0_SERVICE_HOST) $(REDIS_1_SERVICE_HOST) $(REDIS_2_SERVICE_HOST)
-          image: docker.io/library/redis:8.6
+          image: docker.io/library/redis:8.2.11
           lifecycle:
             preStop:
               exec:
@@ -903,7 +900,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-e7651862
+            name: redis-config-45fc21ba
           name: config
         - emptyDir:
             medium: Memory

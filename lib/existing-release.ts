@@ -51,7 +51,7 @@ export interface RedisAttributes {
   /** The name of the master in Sentinel. @default - the release's name */
   readonly masterName?: string;
 
-  /** The server. The container that waits for the master uses its image. @default Engine.redis('8.6') */
+  /** The server. The container that waits for the master uses its image. @default Engine.redis('8.2.11') */
   readonly engine?: Engine;
 
   /** The mirror of Docker Hub from which nodes pull the image. @default - none: docker.io */

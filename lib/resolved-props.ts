@@ -15,7 +15,6 @@ import {
 import { resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import type { Release } from './release';
-import { checkEngine } from './release';
 import { memberFiles } from './runtime';
 import { checkKnownVulnerability, resolveCredentials, resolveEncryption } from './security';
 
@@ -38,7 +37,6 @@ export function resolveProps(release: Release, props: RedisProps) {
     proxy: proxyProps !== undefined,
   });
   const security = { credentials, encryption };
-  checkEngine(release.name, release.engine);
   checkKnownVulnerability(release, encryption);
   const network = resolveNetwork(metrics.enabled || proxyProps !== undefined, props.networkPolicy);
   const pod = resolvePod(release, props.pod);

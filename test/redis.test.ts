@@ -7,7 +7,7 @@ describe('the objects of a release', () => {
     const rendered = render({ labels: { team: 'shop' }, annotations: { note: 'x y' } });
     const labels = {
       ...rendered.redis.selectorLabels,
-      'app.kubernetes.io/version': '8.6',
+      'app.kubernetes.io/version': '8.2.11',
       team: 'shop',
     };
     for (const { metadata } of [...rendered.objects, rendered.statefulSet.template]) {

@@ -13,8 +13,11 @@ The facts about each line of server versions that the library uses. \`npm run ge
 [\`lib/engine/facts.ts\`](../../lib/engine/facts.ts), which lists the sources. A fact that no public source states is left out.
 
 - **reads the data of** says which engines this one can replace: [Change the engine](../how-to/operate.md#change-the-engine).
-- **fixed in** is the first version without the known vulnerability of its family. The library refuses an older version with TLS, and prints a warning
-  without TLS: [Keep the engine free of known vulnerabilities](../how-to/operate.md#keep-the-engine-free-of-known-vulnerabilities).
+- **last security patch** and **support**: synth warns about an older patch release, and about a line past its end of life.
+  Redis 8.8 and later are supported until six months after the next line, unless Redis extends that.
+- The data format of Redis 8.12 is assumed to be new, so no older line is listed as reading it.
+- **TLS flaw fixed in** is the first version without the remote code execution below. With TLS, synth refuses an older one:
+  [Keep the engine free of known vulnerabilities](../how-to/operate.md#keep-the-engine-free-of-known-vulnerabilities).
 ${Object.entries(VULNERABILITIES)
   .map(
     ([family, { name, problem }]) =>
@@ -44,15 +47,18 @@ function readBy(engine) {
 }
 
 /** @param {import('../lib/engine/facts').EngineLine} line */
-function row({ family, major, minor, fixedIn, support }) {
+function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }) {
   const line = `${major}.${minor}`;
   const fixed = fixedIn === undefined ? 'none' : `${line}.${fixedIn}`;
   const until = support === 'ended' ? 'ended' : support === undefined ? '' : `until ${support}`;
-  return `| ${titleOf(family)} ${line} | ${readBy(engineOf(family, line))} | ${fixed} | ${until} |`;
+  return `| ${titleOf(family)} ${line} | ${readBy(engineOf(family, line))} | ${fixed} | ${securePatch === undefined ? 'none' : `${line}.${securePatch}`} | ${until} |`;
 }
 
 function page() {
-  const head = ['| line | reads the data of | fixed in | support |', '|---|---|---|---|'];
+  const head = [
+    '| line | reads the data of | TLS flaw fixed in | last security patch | support |',
+    '|---|---|---|---|---|',
+  ];
   return `${[INTRODUCTION, ...head, ...LINES.map(row)].join('\n')}\n`;
 }
 

@@ -39,8 +39,8 @@ YAML
 # A test that waits for an image measures the registry.
 pull() {
   local image
-  for image in $(sed -n 's/^ *image: //p' "$(dirname "$self")/../dist/redis.k8s.yaml" | sort -u) \
-    docker.io/library/haproxy:3.2 docker.io/valkey/valkey:9.1; do
+  for image in $(node "$(dirname "$self")/images.js") docker.io/library/redis:8.2 \
+    docker.io/valkey/valkey:9.1; do
     docker exec "$1" crictl pull "$image"
   done
 }

@@ -40,7 +40,7 @@ name: redis
 # members: 3
 
 # The server: Redis or Valkey, as in { valkey: '9.1' }.
-# engine: { redis: '8.6' }
+# engine: { redis: '8.2.11' }
 
 # The Secret with the password, under the key redis-password. You create it.
 # auth: { fromSecret: redis }

@@ -32,7 +32,7 @@ export interface EngineProps {
    */
   readonly family: EngineFamily;
   /**
-   * The version of the server: `8.6` or `8.6.6`. The rendered directives depend on this version, not on the tag of the
+   * The version of the server: `8.2` or `8.2.11`. The rendered directives depend on this version, not on the tag of the
    * image. A version without a patch level counts as the newest of its line.
    *
    * @constraint redis 7.0 or newer, valkey 7.2 or newer
@@ -45,12 +45,12 @@ export class Engine {
   /**
    * The official Redis image, `docker.io/library/redis:<version>`.
    *
-   * @param version a tag of the image that begins with the version: `8.6`, `8.6.6`, `8.6-alpine`
+   * @param version a tag of the image that begins with the version: `8.2`, `8.2.11`, `8.2-alpine`
    * @param digest the digest of the image, `sha256:...`: nodes pull exactly this image, and the version tells its
    * features
-   * @throws if the version is invalid, older than 7.0 or was never released, or the digest is invalid
+   * @throws if the version is invalid, older than 7.0 or was never released, or the digest is invalid or has no patch level
    * @example
-   * new Redis(chart, 'redis', { engine: Engine.redis('8.6') });
+   * new Redis(chart, 'redis', { engine: Engine.redis('8.2.11') });
    */
   public static redis(version: string, digest?: string): Engine {
     return new Engine({
@@ -66,10 +66,10 @@ export class Engine {
    * @param version a tag of the image that begins with the version: `9.1`, `9.1.3`, `9.1-alpine`
    * @param digest the digest of the image, `sha256:...`: nodes pull exactly this image, and the version tells its
    * features
-   * @throws if the version is invalid, older than 7.2 or was never released, or the digest is invalid
+   * @throws if the version is invalid, older than 7.2 or was never released, or the digest is invalid or has no patch level
    * @see https://valkey.io/topics/releases/
    * @example
-   * new Redis(chart, 'redis', { engine: Engine.valkey('9.1') });
+   * new Redis(chart, 'redis', { engine: Engine.valkey('9.1.4') });
    */
   public static valkey(version: string, digest?: string): Engine {
     return new Engine({
@@ -85,7 +85,7 @@ export class Engine {
    * @throws if the image has neither tag nor digest, the family is unknown, or the version is invalid or too old
    * @example
    * new Redis(chart, 'redis', {
-   *   engine: Engine.fromImage({ image: 'registry.example.com/redis:8.6.6', family: EngineFamily.REDIS, version: '8.6.6' }),
+   *   engine: Engine.fromImage({ image: 'registry.example.com/redis:8.2.11', family: EngineFamily.REDIS, version: '8.2.11' }),
    * });
    */
   public static fromImage(props: EngineProps): Engine {
@@ -142,7 +142,7 @@ export class Engine {
   }
 
   /**
-   * The known vulnerability of this version with TLS, the versions without it, and whether the line still gets fixes. A
+   * The vulnerability of this version that TLS exposes, and the versions without it. A
    * version without a patch level counts as the newest of its line.
    *
    * @internal
@@ -158,11 +158,24 @@ export class Engine {
     return {
       ...VULNERABILITIES[family],
       fixed: linesOf(family).flatMap((each) =>
-        each.fixedIn ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [],
+        each.fixedIn !== undefined ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [],
       ),
-      fixedHere: fixedIn === undefined ? undefined : `${major}.${minor}.${fixedIn}`,
-      ended: line.support === 'ended',
     };
+  }
+
+  /**
+   * The facts about this version's line; undefined if the library does not know the line.
+   *
+   * @internal
+   */
+  public get _line(): EngineLine | undefined {
+    const { major, minor } = this.parsed;
+    return linesOf(this.family).find((line) => line.major === major && line.minor === minor);
+  }
+
+  /** @internal */
+  public get _patch(): number | undefined {
+    return this.parsed.patch;
   }
 
   /**

@@ -8,8 +8,14 @@
  *   which a remote attacker may run code. The CVE record refers to the releases with the fix; 7.0 and 8.0 have none.
  *   Valkey has CVE-2026-56684 in the same list, for an authenticated client (GHSA-53mc-f3m3-99vh; fixed in the releases
  *   of 21 July 2026; the first candidate of 9.2 is of September).
- * - Support: SECURITY.md of redis/redis, which lists 8.0 as unsupported since redis#14747, and no line as old as 7.0;
- *   valkey.io/topics/releases. A fact that these sources do not state is left out.
+ * - Support: Redis publishes dates for its extended lines (redis/docs#3518), and supports a
+ *   standard line until six months after the next one (redis/docs#3725): 8.6 came on 10 February
+ *   2026, and 8.8 on 25 May. SECURITY.md of redis/redis lists 8.0 as unsupported since redis#14747,
+ *   and no line as old as 7.0. Valkey: valkey.io/topics/releases. A date that these sources do not
+ *   give is left out.
+ * - Security patches: the Redis releases of 18 September 2026 (docker-library/official-images#22312)
+ *   and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944, in Sentinel's hello messages).
+ * - The data format of Redis 8.12 is assumed to be new, so that no older line counts as reading it.
  */
 
 /** A line of versions, for example Redis 8.6, and its facts. */
@@ -21,11 +27,13 @@ export interface EngineLine {
   readonly writes: string;
   /** The first patch level without the known vulnerability; undefined if there is none. */
   readonly fixedIn?: number;
+  /** The last known patch level with security fixes. @default - `fixedIn` */
+  readonly securePatch?: number;
   /** The last day of support, or `ended`; undefined if no source states it. */
   readonly support?: string;
 }
 
-/** The vulnerability of all versions before `fixedIn`. Only servers with TLS are affected. */
+/** The vulnerability of all versions before `fixedIn`. TLS exposes it. */
 export const VULNERABILITIES: {
   readonly [family: string]: { readonly name: string; readonly problem: string };
 } = {
@@ -45,10 +53,6 @@ export interface KnownVulnerability {
   readonly problem: string;
   /** The first fixed version of each line that has a fix. */
   readonly fixed: string[];
-  /** The first fixed version of the version's own line, if there is one. */
-  readonly fixedHere?: string;
-  /** Whether the line no longer gets fixes. */
-  readonly ended: boolean;
 }
 
 /** The newest format of Redis that Valkey reads. */
@@ -57,20 +61,37 @@ export const NEWEST_OF_REDIS_IN_VALKEY = 'REDIS0011';
 /** The lines of each family, from the oldest to the newest. */
 export const LINES: readonly EngineLine[] = [
   { family: 'redis', major: 7, minor: 0, writes: 'REDIS0010', support: 'ended' },
-  { family: 'redis', major: 7, minor: 2, writes: 'REDIS0011', fixedIn: 16 },
-  { family: 'redis', major: 7, minor: 4, writes: 'REDIS0012', fixedIn: 11 },
+  { family: 'redis', major: 7, minor: 2, writes: 'REDIS0011', fixedIn: 16, support: '2029-12-01' },
+  { family: 'redis', major: 7, minor: 4, writes: 'REDIS0012', fixedIn: 11, support: '2029-12-01' },
   { family: 'redis', major: 8, minor: 0, writes: 'REDIS0012', support: 'ended' },
-  { family: 'redis', major: 8, minor: 2, writes: 'REDIS0012', fixedIn: 9 },
-  { family: 'redis', major: 8, minor: 4, writes: 'REDIS0012', fixedIn: 6 },
-  { family: 'redis', major: 8, minor: 6, writes: 'REDIS0013', fixedIn: 6 },
-  { family: 'redis', major: 8, minor: 8, writes: 'REDIS0014', fixedIn: 2 },
-  { family: 'redis', major: 8, minor: 10, writes: 'REDIS0015', fixedIn: 1 },
+  {
+    family: 'redis',
+    major: 8,
+    minor: 2,
+    writes: 'REDIS0012',
+    fixedIn: 9,
+    securePatch: 10,
+    support: '2030-09-01',
+  },
+  { family: 'redis', major: 8, minor: 4, writes: 'REDIS0012', fixedIn: 6, support: '2026-08-10' },
+  {
+    family: 'redis',
+    major: 8,
+    minor: 6,
+    writes: 'REDIS0013',
+    fixedIn: 6,
+    securePatch: 7,
+    support: '2026-11-25',
+  },
+  { family: 'redis', major: 8, minor: 8, writes: 'REDIS0014', fixedIn: 2, securePatch: 3 },
+  { family: 'redis', major: 8, minor: 10, writes: 'REDIS0015', fixedIn: 1, securePatch: 2 },
+  { family: 'redis', major: 8, minor: 12, writes: 'REDIS0016', fixedIn: 0 },
   { family: 'valkey', major: 7, minor: 2, writes: 'REDIS0011', fixedIn: 14, support: '2029-04-16' },
   { family: 'valkey', major: 8, minor: 0, writes: 'REDIS0011', fixedIn: 10, support: '2027-09-15' },
   { family: 'valkey', major: 8, minor: 1, writes: 'REDIS0011', fixedIn: 9, support: '2030-03-31' },
   { family: 'valkey', major: 9, minor: 0, writes: 'VALKEY080', fixedIn: 5, support: '2028-10-21' },
   { family: 'valkey', major: 9, minor: 1, writes: 'VALKEY080', fixedIn: 1 },
-  { family: 'valkey', major: 9, minor: 2, writes: 'VALKEY081', fixedIn: 0 },
+  { family: 'valkey', major: 9, minor: 2, writes: 'VALKEY081', fixedIn: 0, securePatch: 2 },
 ];
 
 /** A feature that a family has since the version `from`, and no longer has in the version `before`. */

@@ -1,17 +1,13 @@
 import { checkType } from '../checks';
+import { IMAGES } from '../images';
 import { imageDigest } from '../kubernetes';
 import { refuse } from '../refusal';
 import { type EngineLine, LINES } from './facts';
 
-const REPOSITORIES: { readonly [family: string]: string } = {
-  redis: 'docker.io/library/redis',
-  valkey: 'docker.io/valkey/valkey',
-};
-
 /** What refusals and warnings propose for each family. */
 export const PROPOSED: { readonly [family: string]: string } = {
-  redis: "Engine.redis('8.6')",
-  valkey: "Engine.valkey('9.1')",
+  redis: `Engine.redis('${IMAGES.redis.tag}')`,
+  valkey: `Engine.valkey('${IMAGES.valkey.tag}')`,
 };
 
 /**
@@ -20,12 +16,24 @@ export const PROPOSED: { readonly [family: string]: string } = {
  * @param tag a version with an optional suffix
  * @throws if the image has no such tag, or the digest is invalid
  */
-export function officialImage(family: string, tag: string, digest: string | undefined): string {
+export function officialImage(
+  family: 'redis' | 'valkey',
+  tag: string,
+  digest: string | undefined,
+): string {
   checkType('string', 'engine.version', tag);
-  const [, major, minor, suffix = ''] = /^(\d+)\.(\d+)(?:\.\d+)?(-.*)?$/.exec(tag) ?? [];
+  const [, major, minor, patch, suffix = ''] = /^(\d+)\.(\d+)(\.\d+)?(-.*)?$/.exec(tag) ?? [];
   if (major !== undefined) checkReleased(family, Number(major), Number(minor));
   checkSuffix(tag, suffix);
-  const image = `${REPOSITORIES[family]}:${tag}`;
+  if (digest !== undefined && major !== undefined && patch === undefined)
+    refuse({
+      prop: 'engine.version',
+      reason: 'a digest pins one patch release, whose known vulnerabilities depend on its version',
+      got: tag,
+      allowed: 'major.minor.patch with a digest',
+      fix: `add the patch level that ${family}-server --version shows in that image`,
+    });
+  const image = `${IMAGES[family].repository}:${tag}`;
   return digest === undefined ? image : `${image}@${imageDigest('engine.digest', digest)}`;
 }
 

@@ -27,7 +27,7 @@ export interface CopyProps {
 
 /** The program that reads and writes a store. */
 export interface StoreClientProps {
-  /** The image of rclone. @default 'docker.io/rclone/rclone:1.75' */
+  /** The image of rclone. @default 'docker.io/rclone/rclone:1.75.2' */
   readonly image?: string;
 }
 

@@ -1,3 +1,4 @@
+import { defaultImage } from '../images';
 import { imageReference, type k8s } from '../kubernetes';
 import { CONFIG_MOUNT, containerSecurityContext, requirements, SCRIPTS_PATH } from '../pods';
 import type { Release } from '../release';
@@ -7,7 +8,7 @@ import type { BackupStore } from './store';
 // What the Jobs of a backup and of a restore have in common.
 
 const MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
-const RCLONE = 'rclone:1.75';
+const RCLONE = defaultImage('rclone');
 
 /** A server of the release's image that holds all data, and a folder for the file. */
 export function serverAndFile(
@@ -40,7 +41,7 @@ export function rclone(
     image: release.pulled(
       imageReference(
         `${script === 'upload' ? 'backup' : 'restore'}.image`,
-        image ?? `docker.io/rclone/${RCLONE}`,
+        image ?? RCLONE,
         RCLONE,
       ),
     ),

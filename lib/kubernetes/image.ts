@@ -22,7 +22,7 @@ const DOCKER_HUB = 'docker.io';
  *
  * @throws if the image has neither a tag nor a digest, its digest is invalid, or it is not a valid reference
  */
-export function imageReference(prop: string, image: string, example = 'redis:8.6.6'): string {
+export function imageReference(prop: string, image: string, example = 'redis:8.2.11'): string {
   const [, digest, ...more] = image.split('@');
   if (digest !== undefined && (more.length > 0 || !WHOLE_DIGEST.test(digest)))
     return refuseDigest(prop, image);

@@ -1,4 +1,5 @@
 import { ifEnabled } from '../checks';
+import { defaultImage } from '../images';
 import {
   checkNames,
   durationText,
@@ -38,7 +39,7 @@ export interface MetricsSettings {
   readonly dashboard?: DashboardProps;
 }
 
-const EXPORTER = 'redis_exporter:v1.86.0';
+const EXPORTER = defaultImage('exporter');
 
 /** The options of the exporter that the release sets. Each has a variable of the same name. */
 const RESERVED_OPTIONS = [
@@ -87,9 +88,7 @@ export function resolveMetrics(
   const sentinelPort = hasSentinel
     ? exporterPort(release, 'metrics.sentinelPort', props.sentinelPort ?? 9122, [port])
     : undefined;
-  const image = release.pulled(
-    imageReference('metrics.image', props.image ?? `docker.io/oliver006/${EXPORTER}`, EXPORTER),
-  );
+  const image = release.pulled(imageReference('metrics.image', props.image ?? EXPORTER, EXPORTER));
   const enabled = props.enabled ?? true;
   const [dependent] = Object.entries({ serviceMonitor, alerts, dashboard }).flatMap(
     ([name, feature]) => (feature ? [name] : []),

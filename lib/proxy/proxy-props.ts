@@ -32,7 +32,7 @@ export interface ProxyProps {
   /**
    * The image of HAProxy 3.2 or newer.
    *
-   * @default 'docker.io/library/haproxy:3.2'
+   * @default 'docker.io/library/haproxy:3.2.27'
    * @constraint with a tag or a digest, or both: `...:3.2@sha256:...`
    */
   readonly image?: string;

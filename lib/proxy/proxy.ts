@@ -1,3 +1,4 @@
+import { defaultImage } from '../images';
 import {
   formatBytes,
   imageReference,
@@ -45,7 +46,7 @@ export interface ProxySettings {
   readonly placement: PlacementSettings;
 }
 
-const HAPROXY = 'haproxy:3.2';
+const HAPROXY = defaultImage('haproxy');
 const RESOURCES: ResourceDefaults = {
   cpuRequest: '50m',
   memoryRequest: '64Mi',
@@ -121,7 +122,7 @@ export function resolveProxy(
   };
   return {
     replicas,
-    image: release.pulled(proxyImage(props.image ?? `docker.io/library/${HAPROXY}`)),
+    image: release.pulled(proxyImage(props.image ?? HAPROXY)),
     maxConnections,
     singleService: props.singleService ?? false,
     services: props.singleService ? ['master', 'replicas', 'proxy'] : ['master', 'replicas'],

@@ -1,6 +1,4 @@
 import { checkType } from '../checks';
-import type { Engine } from '../engine';
-import { PROPOSED } from '../engine';
 import { namespaceName } from '../kubernetes';
 import { refuse } from '../refusal';
 
@@ -31,14 +29,6 @@ export function checkMembers(members: number): number {
     allowed: '1 (development), 3, 5, 7 or 9',
     fix: 'use 3, or 5 to survive the loss of two',
   });
-}
-
-/** Warns of a version that this library does not know: it may be a typing error, or have other directives. */
-export function checkEngine(name: string, { family, version, _newestKnown: newest }: Engine): void {
-  if (newest === undefined) return;
-  console.warn(
-    `[WARNING] ${name}: ${family} ${version} is newer than ${family} ${newest}, the newest version that this library knows; check that it exists, or use ${PROPOSED[family]}`,
-  );
 }
 
 export function checkMasterName(name: string): string {

@@ -26,13 +26,13 @@ export interface ReleaseProps {
    *
    * @constraint for an installed release, an engine that reads its data: Valkey does not read the data of Redis 7.4 or
    * newer
-   * @default Engine.redis('8.6')
+   * @default Engine.redis('8.2.11')
    */
   readonly engine?: Engine;
 
   /**
    * A mirror of Docker Hub. Nodes pull the images of the server and the exporter from this registry instead of Docker
-   * Hub: `registry.example.com/mirror/library/redis:8.6` instead of `docker.io/library/redis:8.6`. Images of other
+   * Hub: `registry.example.com/mirror/library/redis:8.2.11` instead of `docker.io/library/redis:8.2.11`. Images of other
    * registries, and images of the containers that you add, do not change.
    *
    * @default - none: docker.io

@@ -1,4 +1,4 @@
-import { Engine } from '../engine';
+import { defaultEngine, type Engine } from '../engine';
 import {
   dnsLabel,
   imageRegistry,
@@ -81,7 +81,7 @@ export class Release {
       'the labels that Kubernetes derives from it',
     );
     this.namespace = namespace === undefined ? undefined : checkNamespace(namespace);
-    this.engine = props.engine ?? Engine.redis('8.6');
+    this.engine = props.engine ?? defaultEngine();
     this.registry =
       props.imageRegistry === undefined
         ? undefined

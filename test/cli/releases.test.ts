@@ -65,8 +65,8 @@ test.each<[string, RedisProps]>([
   ['storage: { emptyDir: }', { storage: RedisStorage.emptyDir() }],
   ["engine: { valkey: '9.1' }", { engine: Engine.valkey('9.1') }],
   [
-    `engine: { redis: { version: '8.6', digest: 'sha256:${'0'.repeat(64)}' } }`,
-    { engine: Engine.redis('8.6', `sha256:${'0'.repeat(64)}`) },
+    `engine: { redis: { version: '8.2.11', digest: 'sha256:${'0'.repeat(64)}' } }`,
+    { engine: Engine.redis('8.2.11', `sha256:${'0'.repeat(64)}`) },
   ],
   ['auth: { none: {} }', { auth: Auth.none() }],
   ['auth: { fromSecret: shop }', { auth: Auth.fromSecret('shop') }],

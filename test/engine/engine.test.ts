@@ -48,9 +48,9 @@ describe('Engine', () => {
   });
 
   it.each([
-    ['valkey', '8.6', "8.1, 9.0, .*use Engine.valkey\\('9.1'\\)"],
-    ['valkey', '7.4.2', "7.2, 8.0, .*use Engine.valkey\\('9.1'\\)"],
-    ['redis', '8.1-alpine', "8.0, 8.2, .*use Engine.redis\\('8.6'\\)"],
+    ['valkey', '8.6', "8.1, 9.0, .*use Engine.valkey\\('9.1.4'\\)"],
+    ['valkey', '7.4.2', "7.2, 8.0, .*use Engine.valkey\\('9.1.4'\\)"],
+    ['redis', '8.1-alpine', "8.0, 8.2, .*use Engine.redis\\('8.2.11'\\)"],
   ] as const)('fails for %s %s, which was never released', (family, version, allowed) => {
     const message = refusal(() => Engine[family](version));
     expect(message).toMatch(
@@ -64,7 +64,7 @@ describe('Engine', () => {
   it('warns of a version that is newer than all known ones, and may be one of the other family', () => {
     const warn = jest.spyOn(console, 'warn').mockImplementation();
     render({ engine: Engine.redis('9.1') });
-    render({ engine: Engine.redis('8.6') });
+    render({ engine: Engine.redis('8.12') });
     expect(warn.mock.calls).toEqual([
       [
         expect.stringMatching(

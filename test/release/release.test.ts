@@ -20,7 +20,7 @@ describe('derived values', () => {
       redisPort: 6379,
       sentinelPort: 26379,
     });
-    expect(facts().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.6' });
+    expect(facts().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.2.11' });
   });
 
   it.each([
@@ -137,7 +137,7 @@ describe('images', () => {
     const engine = Engine.fromImage({
       image: 'registry.example.com/redis:8.0',
       family: EngineFamily.REDIS,
-      version: '8.6',
+      version: '8.2.11',
     });
     const sidecars = [{ name: 'helper', image: 'busybox:1.36' }];
     const rendered = render({ imageRegistry: 'mirror.example.com', engine, pod: { sidecars } });

@@ -1,0 +1,27 @@
+# Once a week: reports default images that are behind, and runs the tests with real servers on the
+# newest official images of the tested lines.
+name: Images
+
+on:
+  schedule: [{ cron: '17 5 * * 1' }]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  behind:
+    name: The default images are the newest patch releases
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@v6
+        with: { node-version: 24, cache: npm }
+      - run: npm ci && npm run build
+      - run: node tools/images.js --behind
+
+  newest:
+    name: Tests
+    uses: ./.github/workflows/ci.yml

@@ -1,0 +1,52 @@
+import { IMAGES } from '../images';
+import { Engine } from './engine';
+import { LINES } from './facts';
+
+/** The default engine of a release: the Redis line with extended support. */
+export function defaultEngine(): Engine {
+  return Engine.redis(IMAGES.redis.tag);
+}
+
+/** The last day of an engine's support, or `ended`, if that day has passed. */
+export function endOfSupport(engine: Engine): string | undefined {
+  const support = engine._line?.support;
+  const today = new Date().toISOString().slice(0, 10);
+  return support === 'ended' || (support !== undefined && support < today) ? support : undefined;
+}
+
+/** The version with the last known security fixes of an engine's line, if the engine is older. */
+export function missingSecurityPatch(engine: Engine): string | undefined {
+  const { _line: line, _patch: patch } = engine;
+  const secure = line?.securePatch ?? line?.fixedIn;
+  if (line === undefined || patch === undefined || secure === undefined || patch >= secure)
+    return undefined;
+  return `${line.major}.${line.minor}.${secure}`;
+}
+
+/** The call that gives a supported, patched engine which can read the data of this one. */
+export function upgradeOf(engine: Engine): string {
+  const family = engine.family === 'valkey' ? 'valkey' : 'redis';
+  const patched = endOfSupport(engine) === undefined ? missingSecurityPatch(engine) : undefined;
+  const preferred = IMAGES[family].tag;
+  const [newest] = LINES.filter((line) => line.family === family).slice(-1);
+  const otherLine = Engine[family](preferred).canRead(engine)
+    ? preferred
+    : `${newest.major}.${newest.minor}.${newest.securePatch ?? newest.fixedIn}`;
+  return `Engine.${family}('${patched ?? otherLine}')`;
+}
+
+/** What synth warns about: an unknown version, a line past its support, or missing security fixes. */
+export function engineWarning(engine: Engine): string | undefined {
+  const { family, version, _newestKnown: newest } = engine;
+  if (newest !== undefined)
+    return `${family} ${version} is newer than ${family} ${newest}, the newest version that this library knows; check that it exists`;
+  const ended = endOfSupport(engine);
+  const since = ended === 'ended' ? '' : ` on ${ended}`;
+  const problems = [
+    ended && `reached its end of life${since} and gets no security fixes`,
+    (engine._knownVulnerability ?? missingSecurityPatch(engine)) &&
+      'has known vulnerabilities, which also matter without TLS, above all with ACL users',
+  ].filter(Boolean);
+  if (problems.length === 0) return undefined;
+  return `${family} ${version} ${problems.join(', and ')}; upgrade to ${upgradeOf(engine)}`;
+}

@@ -1,0 +1,16 @@
+/**
+ * The default version of each image. All are pinned to a patch level, because a node never pulls a
+ * tag like `8.2` again once it has it. A scheduled workflow reports newer patch releases.
+ */
+export const IMAGES = {
+  redis: { repository: 'docker.io/library/redis', tag: '8.2.11' },
+  valkey: { repository: 'docker.io/valkey/valkey', tag: '9.1.4' },
+  exporter: { repository: 'docker.io/oliver006/redis_exporter', tag: 'v1.86.0' },
+  haproxy: { repository: 'docker.io/library/haproxy', tag: '3.2.27' },
+  rclone: { repository: 'docker.io/rclone/rclone', tag: '1.75.2' },
+} as const;
+
+/** The full reference of a default image: `docker.io/library/haproxy:3.2.27`. */
+export function defaultImage(name: keyof typeof IMAGES): string {
+  return `${IMAGES[name].repository}:${IMAGES[name].tag}`;
+}
