@@ -1,9 +1,9 @@
-import { type ApiObject, Chart } from 'cdk8s';
+import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { checkType, ifEnabled } from './checks';
 import type { Engine } from './engine';
 import { namespaceName } from './kubernetes';
-import { addToPods, Connection, type ConnectProps, type IConnection } from './network';
+import { Access, Connection, type ConnectProps, type IConnection } from './network';
 import { resolveUserIds, type SecurityContextProps } from './pods';
 import { type ProxyProps, resolveProxy } from './proxy';
 import { Release } from './release';
@@ -15,12 +15,28 @@ export interface IRedis extends IConstruct {
   readonly connection: IConnection;
 
   /**
-   * Connects an application: its containers get the variables of `connection.env()`, and its pods wait until the release
-   * has a master.
+   * Connects an application: it gets the environment variables of `connection.env()`, and its pods
+   * wait until the release has a master.
    *
-   * @throws if the construct has no pods, the release has no such user, or it requires a certificate and gets none
+   * @throws if the construct has no pods, the release has no such user, or it requires a client
+   * certificate and gets none
    */
   connect(workload: IConstruct, props?: ConnectProps): void;
+
+  // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members
+  /** Selects the members for cdk8s-plus: `web.scheduling.colocate(redis)`. */
+  toPodSelectorConfig(): any;
+
+  /** Selects the members and proxies for cdk8s-plus: `web.connections.allowTo(redis)`. */
+  toNetworkPolicyPeerConfig(): any;
+
+  /**
+   * Lets cdk8s-plus write the ingress half of `web.connections.allowTo(redis)`.
+   *
+   * @throws if this app does not render the NetworkPolicy of the release
+   */
+  toPodSelector(): any;
+  // biome-ignore-end lint/suspicious/noExplicitAny: see above
 }
 
 /** A release that another app defines, described by the props that clients depend on. */
@@ -77,7 +93,7 @@ export interface RedisAttributes {
 /** A release that another app defines: its connection, without any objects. */
 export class ExistingRelease extends Construct implements IRedis {
   public readonly connection: IConnection;
-  private readonly release: Release;
+  private readonly access: Access;
 
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
     super(scope, id);
@@ -87,39 +103,44 @@ export class ExistingRelease extends Construct implements IRedis {
       attributes.namespace === undefined
         ? Chart.of(this).namespace
         : namespaceName('namespace', attributes.namespace);
-    this.release = new Release(id, namespace, { name, members, masterName, engine, imageRegistry });
+    const release = new Release(id, namespace, {
+      name,
+      members,
+      masterName,
+      engine,
+      imageRegistry,
+    });
     const security = {
-      credentials: resolveCredentials(this.release, attributes.auth),
-      encryption: resolveEncryption(this.release, attributes.tls),
+      credentials: resolveCredentials(release, attributes.auth),
+      encryption: resolveEncryption(release, attributes.tls),
     };
     const proxyProps = ifEnabled(attributes.proxy);
-    const proxy = proxyProps && resolveProxy(this.release, security, proxyProps);
+    const proxy = proxyProps && resolveProxy(release, security, proxyProps);
     this.connection = new Connection(
-      this.release,
+      release,
       security,
       resolveUserIds('securityContext', attributes.securityContext),
       proxy,
     );
+    this.access = new Access(release, this.connection);
+    this.access.exposePorts(this);
   }
 
   public connect(workload: IConstruct, props: ConnectProps = {}): void {
-    connect(this.connection, this.release, workload, props);
+    this.access.connect(workload, props);
   }
-}
 
-/**
- * Gives the pods of a workload the variables of a connection, and lets them wait for the master.
- *
- * @returns the object of the workload
- */
-export function connect(
-  connection: IConnection,
-  release: Release,
-  workload: IConstruct,
-  props: ConnectProps,
-): ApiObject {
-  checkType('ConnectProps', 'connect', props);
-  const { certificate, ...env } = props;
-  const initContainer = connection.waitForMaster({ user: props.user, certificate });
-  return addToPods(workload, release, { env: connection.env(env), initContainer });
+  // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members
+  public toPodSelectorConfig(): any {
+    return this.access.memberPods();
+  }
+
+  public toNetworkPolicyPeerConfig(): any {
+    return this.access.peer();
+  }
+
+  public toPodSelector(): any {
+    return this.access.policyTarget(this);
+  }
+  // biome-ignore-end lint/suspicious/noExplicitAny: see above
 }

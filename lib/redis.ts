@@ -1,13 +1,13 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { checkType } from './checks';
-import { connect, ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
+import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
 import { withholdServices } from './follow';
 import { backupJob, copyJob, restoreJob, verificationJob } from './jobs';
 import { conflictsOf } from './kubernetes';
 import { metricsObjects } from './metrics';
 import {
-  type Clients,
+  Access,
   Connection,
   type ConnectProps,
   clientService,
@@ -79,8 +79,7 @@ export class Redis extends Construct implements IRedis {
   /** The PodDisruptionBudget `<name>`; undefined with one member. */
   public readonly podDisruptionBudget?: ApiObject;
 
-  private readonly clients: Clients;
-  private readonly release: Release;
+  private readonly access: Access;
 
   /**
    * A release that another app defines, for an application that connects to it: the same `connection`, without any
@@ -122,8 +121,12 @@ export class Redis extends Construct implements IRedis {
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new Connection(release, security, pod.ids, proxy);
-    this.clients = network.clients;
-    this.release = release;
+    this.access = new Access(
+      release,
+      this.connection,
+      network.enabled ? network.clients : undefined,
+    );
+    this.access.exposePorts(this);
     const jobs = {
       pod,
       placement,
@@ -207,24 +210,45 @@ export class Redis extends Construct implements IRedis {
   }
 
   /**
-   * Allows more clients to connect to redis and Sentinel, in addition to those of `networkPolicy.allowFrom`: by default,
-   * every pod of the release's namespace. If the NetworkPolicy is disabled, this method has no effect.
+   * Allows more clients through the NetworkPolicy, in addition to `networkPolicy.allowFrom` (by
+   * default, every pod in the release's namespace). Has no effect if the policy is disabled.
+   *
+   * @param peers each one a `Peer`, a workload as for `connect()`, or a peer of cdk8s-plus such as
+   * `Pods`, `Namespace` or `NetworkPolicyIpBlock`
+   * @throws if a construct has no pods, or has no namespace although the release has one
+   * @example
+   * redis.allowFrom(deployment, Peer.podsIn('keda'));
    */
-  public allowFrom(...peers: Peer[]): void {
-    checkType('Peer[]', 'allowFrom', peers);
-    this.clients.add(peers);
+  public allowFrom(...peers: (Peer | IConstruct)[]): void {
+    this.access.allowFrom(peers);
   }
 
   /**
-   * Connects an application: its containers get the variables of `connection.env()`, its pods wait until the release has
-   * a master, and the NetworkPolicy lets them in, whoever else may connect.
+   * Connects an application: it gets the environment variables of `connection.env()`, its pods wait
+   * until the release has a master, and the NetworkPolicies allow the connection.
    *
-   * @param workload the construct of a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, of cdk8s-plus or of `k8s`
-   * @throws if the construct has no pods, the release has no such user, or it requires a certificate and gets none
+   * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
+   * or as an `ApiObject`
+   * @throws if the construct has no pods, only one of the two has a namespace, the release has no
+   * such user, or it requires a client certificate and gets none
    * @example
    * redis.connect(deployment);
    */
   public connect(workload: IConstruct, props: ConnectProps = {}): void {
-    this.clients.addWorkload(connect(this.connection, this.release, workload, props));
+    this.access.connect(workload, props);
   }
+
+  // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members
+  public toPodSelectorConfig(): any {
+    return this.access.memberPods();
+  }
+
+  public toNetworkPolicyPeerConfig(): any {
+    return this.access.peer();
+  }
+
+  public toPodSelector(): any {
+    return this.access.policyTarget(this);
+  }
+  // biome-ignore-end lint/suspicious/noExplicitAny: see above
 }

@@ -126,8 +126,8 @@ function instanceOf(type: string, given: Map, path: string): unknown {
  */
 function argumentsOf(parameters: Types, given: unknown, path: string): unknown[] {
   const names = Object.keys(parameters);
-  if (given === null || (isMap(given) && Object.keys(given).length === 0 && names.length === 0))
-    return [];
+  const isOptional = !Object.values(parameters).some((type) => type.endsWith('!'));
+  if (given === null || (isMap(given) && Object.keys(given).length === 0 && isOptional)) return [];
   if (names.length === 0)
     refuse({
       prop: path,

@@ -4,6 +4,7 @@ export * from './env';
 export * from './image';
 export * from './k8s';
 export * from './labels';
+export * from './lazy';
 export * from './names';
 export type { PodPart } from './pod-part';
 export * from './quantity';

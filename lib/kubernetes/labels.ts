@@ -7,6 +7,9 @@ const VALUE = /^([a-zA-Z0-9]([-._a-zA-Z0-9]{0,61}[a-zA-Z0-9])?)?$/;
 /** Labels or annotations as in `metadata`. */
 export type StringMap = { [key: string]: string };
 
+/** Whether Kubernetes accepts a text as the value of a label. */
+export const isLabelValue = (value: string) => VALUE.test(value);
+
 /**
  * Checks the user's labels for objects or pods.
  *

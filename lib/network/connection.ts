@@ -66,6 +66,10 @@ export class Connection implements IConnection {
       : this.sentinelEnv(prefix, user);
   }
 
+  public envVariables(props: EnvProps = {}): { [name: string]: k8s.EnvVar } {
+    return Object.fromEntries(this.env(props).map((variable) => [variable.name, variable]));
+  }
+
   public waitForMaster(props: WaitForMasterProps = {}): k8s.Container {
     checkType('WaitForMasterProps', 'waitForMaster', props);
     const { user, certificate } = props;
@@ -175,7 +179,16 @@ export class Connection implements IConnection {
 
   private accountEnv(user: string | undefined, ...prefixes: string[]): k8s.EnvVar[] {
     const { username, secret } = this.account(user);
-    const { users, discovery } = this.security.credentials;
+    const { users, discovery, passwords } = this.security.credentials;
+    if (secret === undefined && passwords.length > 0) {
+      refuse({
+        prop: 'auth.users',
+        reason: 'the release has no user as which an application could connect',
+        got: [],
+        allowed: 'at least one user',
+        fix: "add one: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] })",
+      });
+    }
     // A Sentinel that asks for no password refuses one.
     const withPassword =
       users.length === 0 && discovery

@@ -73,6 +73,24 @@ export interface WaitForMasterProps {
 /** How a workload connects to a release. */
 export interface ConnectProps extends EnvProps {
   /**
+   * The names of the containers and init containers that get the environment variables, including
+   * the password.
+   *
+   * @default - the first container and the init containers, but no sidecars
+   */
+  readonly containers?: string[];
+
+  /**
+   * Whether to add a NetworkPolicy that allows egress from the pods to the release and to DNS. Set
+   * it if a policy outside of this app restricts their egress. Otherwise it would block all their
+   * other egress.
+   *
+   * @default - true if a NetworkPolicy of this app restricts their egress, as `isolate: true` of
+   * cdk8s-plus does
+   */
+  readonly egress?: boolean;
+
+  /**
    * The mount of a volume with a client certificate, as the files `tls.crt` and `tls.key`.
    *
    * @default - none
@@ -133,6 +151,12 @@ export interface IConnection {
    * @throws if the release has no such user, or no proxy for the style PROXY
    */
   env(props?: EnvProps): k8s.EnvVar[];
+  /**
+   * The variables of `env()` by name, for the `envVariables` of a cdk8s-plus container.
+   *
+   * @throws if the release has no such user, or no proxy for the style PROXY
+   */
+  envVariables(props?: EnvProps): { [name: string]: k8s.EnvVar };
   /**
    * An init container `wait-for-<name>` for the pods of an application that `redis.connect()` does not reach. It ends
    * when a sentinel returns a master, and the master answers. It uses the image of the server and passes Pod Security

@@ -1,3 +1,5 @@
+export { Access } from './access';
+export { Clients } from './clients';
 export * from './connection';
 export {
   type ConnectProps,
@@ -12,4 +14,3 @@ export * from './peer';
 export * from './service-props';
 export * from './service-settings';
 export * from './services';
-export { addToPods } from './workload';

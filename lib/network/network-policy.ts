@@ -1,45 +1,10 @@
-import type { ApiObject, ApiObjectProps } from 'cdk8s';
+import type { ApiObjectProps } from 'cdk8s';
 import { k8s, type StringMap } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
+import { Clients } from './clients';
 import type { RedisNetworkPolicyProps } from './network-policy-props';
 import { Peer } from './peer';
-import { podLabels } from './workload';
-
-/**
- * The peers that may connect as clients. The app may add peers until synth, so the NetworkPolicy reads them at synth.
- */
-export class Clients {
-  private readonly added: Peer[] = [];
-  private readonly workloads: ApiObject[] = [];
-
-  public constructor(private readonly named?: Peer[]) {}
-
-  public add(peers: Peer[]): void {
-    this.added.push(...peers);
-  }
-
-  /** Adds the pods of a workload. They may connect in addition to all other peers. */
-  public addWorkload(workload: ApiObject): void {
-    this.workloads.push(workload);
-  }
-
-  /** The peers. By default, these are the pods of the namespace, because only they can mount the Secret with the password. */
-  public peers({ namespace }: Release): Peer[] {
-    const isElsewhere = ({ metadata }: ApiObject) =>
-      metadata.namespace !== undefined && metadata.namespace !== namespace;
-    const others = this.workloads.filter((each) => this.named !== undefined || isElsewhere(each));
-    return [
-      ...(this.named ?? [Peer.pods()]),
-      ...this.added,
-      ...others.map((each) =>
-        isElsewhere(each)
-          ? Peer.podsIn(each.metadata.namespace as string, podLabels(each))
-          : Peer.pods(podLabels(each)),
-      ),
-    ];
-  }
-}
 
 /** The allowed connections of a release, resolved from the prop `networkPolicy`. */
 export interface NetworkSettings {
@@ -114,7 +79,7 @@ export function networkPolicy(
   return policy(metadata, release.selectorLabels, () => ({
     ingress: [
       ...opening(callers, release.ports),
-      ...opening(network.clients.peers(release), release.ports),
+      ...opening(network.clients.peers(), release.ports),
       ...opening(network.scrapers, metricsPorts),
       ...opening(network.jobs.flatMap(podsWith), [...release.ports, ...metricsPorts]),
     ],
@@ -146,7 +111,7 @@ export function proxyNetworkPolicy(
 ): ApiObjectProps {
   return policy(release.proxyMetadata(release.proxyName), release.proxyLabels, () => ({
     ingress: [
-      ...opening(network.clients.peers(release), clientPorts),
+      ...opening(network.clients.peers(), clientPorts),
       ...opening(network.scrapers, metricsPorts),
       ...opening(network.jobs.flatMap(podsWith), [...clientPorts, ...metricsPorts]),
     ],

@@ -12,11 +12,11 @@ export class Peer {
    * Pods in the namespace of the release.
    *
    * @param labels the labels that a pod must have, all of them; by default, every pod of the namespace
-   * @throws if the key or value of a label is invalid
+   * @throws if the labels are an empty map, or the key or value of a label is invalid
    * @example
    * redis.allowFrom(Peer.pods({ app: 'shop' }));
    */
-  public static pods(labels: { [key: string]: string } = {}): Peer {
+  public static pods(labels?: { [key: string]: string }): Peer {
     return new Peer({ podSelector: selector('peer.labels', labels) });
   }
 
@@ -24,11 +24,11 @@ export class Peer {
    * Pods in one namespace, by the namespace's name.
    *
    * @param labels the labels that a pod must have, all of them; by default, every pod of the namespace
-   * @throws if the name of the namespace, or the key or value of a label is invalid
+   * @throws if the labels are an empty map, or the namespace or a label is invalid
    * @example
    * redis.allowFrom(Peer.podsIn('shop', { app: 'checkout' }));
    */
-  public static podsIn(namespace: string, labels: { [key: string]: string } = {}): Peer {
+  public static podsIn(namespace: string, labels?: { [key: string]: string }): Peer {
     checkType('string', 'peer.namespace', namespace);
     return Peer.podsInNamespaces(
       { [NAMESPACE_NAME]: namespaceName('peer.namespace', namespace) },
@@ -41,14 +41,15 @@ export class Peer {
    *
    * @param namespaceLabels the labels that a namespace must have, all of them
    * @param labels the labels that a pod must have, all of them; by default, every pod of those namespaces
-   * @throws if the key or value of a label is invalid
+   * @throws if the labels are an empty map, or the key or value of a label is invalid
    * @example
    * redis.allowFrom(Peer.podsInNamespaces({ team: 'shop' }));
    */
   public static podsInNamespaces(
     namespaceLabels: { [key: string]: string },
-    labels: { [key: string]: string } = {},
+    labels?: { [key: string]: string },
   ): Peer {
+    checkType('string{}', 'peer.namespaceLabels', namespaceLabels);
     return new Peer({
       namespaceSelector: selector('peer.namespaceLabels', namespaceLabels),
       podSelector: selector('peer.labels', labels),
@@ -59,12 +60,12 @@ export class Peer {
    * Pods in any namespace of the cluster.
    *
    * @param labels the labels that a pod must have, all of them; by default, every pod of the cluster
-   * @throws if the key or value of a label is invalid
+   * @throws if the labels are an empty map, or the key or value of a label is invalid
    * @example
    * redis.allowFrom(Peer.podsAnywhere({ app: 'shop' }));
    */
-  public static podsAnywhere(labels: { [key: string]: string } = {}): Peer {
-    return Peer.podsInNamespaces({}, labels);
+  public static podsAnywhere(labels?: { [key: string]: string }): Peer {
+    return new Peer({ namespaceSelector: {}, podSelector: selector('peer.labels', labels) });
   }
 
   /**
@@ -83,7 +84,8 @@ export class Peer {
   /**
    * A peer as in a NetworkPolicy of Kubernetes, with `matchExpressions` or `except`.
    *
-   * @throws if the peer selects neither pods nor addresses, or both
+   * @throws if the peer selects neither pods nor addresses, or both, or a selector has only empty
+   * `matchLabels` and `matchExpressions`; write `{}` to select everything
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    * @example
    * redis.allowFrom(Peer.of({ ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } }));
@@ -93,7 +95,13 @@ export class Peer {
     const kinds = [peer.ipBlock, peer.podSelector ?? peer.namespaceSelector].filter(
       (kind) => kind !== undefined,
     ).length;
-    if (kinds === 1) return new Peer(peer);
+    for (const field of ['podSelector', 'namespaceSelector'] as const) {
+      const terms = Object.values(peer[field] ?? {});
+      if (terms.length > 0 && terms.every((term) => Object.keys(term ?? {}).length === 0))
+        refuseEmpty(`peer.${field}`, `write ${field}: {}`);
+    }
+    if (peer.ipBlock) checkCidr('peer.ipBlock.cidr', peer.ipBlock.cidr);
+    if (kinds === 1) return new Peer(JSON.parse(JSON.stringify(peer)));
     return refuse({
       prop: 'peer',
       reason:
@@ -118,10 +126,32 @@ export class Peer {
   }
 }
 
-function selector(prop: string, labels: StringMap): k8s.LabelSelector {
+/** The part of a peer that selects a namespace, which a policy in that namespace does not need. */
+export function inNamespace(
+  namespace: string | undefined,
+  policy: { readonly namespace?: string },
+): k8s.NetworkPolicyPeer {
+  if (namespace === undefined || namespace === policy.namespace) return {};
+  return { namespaceSelector: { matchLabels: { [NAMESPACE_NAME]: namespace } } };
+}
+
+function selector(prop: string, labels?: StringMap): k8s.LabelSelector {
+  if (labels === undefined) return {};
   checkType('string{}', prop, labels);
-  const checked = userLabels(prop, labels, {});
-  return Object.keys(checked).length > 0 ? { matchLabels: checked } : {};
+  if (Object.keys(labels).length === 0)
+    refuseEmpty(prop, 'use pods, podsIn or podsAnywhere without labels');
+  return { matchLabels: { ...userLabels(prop, labels, {}) } };
+}
+
+/** An empty map is usually computed, such as the `matchLabels` of a cdk8s-plus Job. */
+function refuseEmpty(prop: string, selectAll: string): never {
+  return refuse({
+    prop,
+    reason: 'an empty selector matches everything',
+    got: {},
+    allowed: 'at least one label',
+    fix: `add a label, or pass the workload to redis.allowFrom(); to allow all of them, ${selectAll}`,
+  });
 }
 
 /**

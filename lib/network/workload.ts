@@ -1,118 +1,216 @@
-import { ApiObject } from 'cdk8s';
+import { ApiObject, App, Names, type ResolutionContext } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { k8s, type StringMap } from '../kubernetes';
-import { refuse } from '../refusal';
-import type { Release } from '../release';
+import { isLabelValue, k8s, type StringMap } from '../kubernetes';
+import { refusalText, refuse } from '../refusal';
+import { plusPodSelector } from './cdk8s-plus';
+
+/** The pod label that identifies a workload that was not made with cdk8s-plus. */
+const CLIENT_LABEL = 'redis-sentinel/client';
 
 interface Named {
-  readonly name?: string;
+  readonly name: string;
 }
 
 interface Container extends Named {
-  env?: Named[];
+  readonly command?: string[];
+  readonly restartPolicy?: string;
+  readonly env?: Named[];
+}
+
+interface PodSpec {
+  readonly initContainers?: Container[];
+  readonly containers?: Container[];
 }
 
 interface PodTemplate {
   readonly metadata?: { readonly labels?: StringMap };
-  spec?: { initContainers?: Container[]; containers?: Container[] };
+  readonly spec?: PodSpec;
 }
 
-/** What a workload gets when it connects to a release. */
+/** What the pods of a workload get when they connect to a release. */
 export interface Additions {
-  /** The variables of each container. */
   readonly env: k8s.EnvVar[];
-  /** The first init container. */
-  readonly initContainer: k8s.Container;
+  /** The names of the containers that get `env`; undefined for the default. */
+  readonly containers?: string[];
+  /** The init container that waits for the master. */
+  readonly waiter: k8s.Container;
 }
 
-/**
- * Adds variables and an init container to the pods of a workload: a construct of `k8s` or of any version of cdk8s-plus,
- * or an ApiObject. They are added at synth, because cdk8s-plus defines pods only then.
- *
- * @returns the object of the workload
- * @throws if the construct has no pods, or is the release itself; at synth, if a container has one of the variables
- */
-export function addToPods(
-  workload: IConstruct,
-  release: Release,
-  { env, initContainer }: Additions,
-): ApiObject {
-  const object = objectOf(workload);
-  if (
-    object.kind === 'StatefulSet' &&
-    object.name === release.name &&
-    object.metadata.namespace === release.namespace
-  )
-    refuseWorkload(
-      object.node.path,
-      'the StatefulSet of the release itself, whose pods would wait forever for a master among them',
-    );
-  const toJson = object.toJson.bind(object);
-  object.toJson = () => {
-    const manifest = toJson();
-    const template =
-      podTemplate(manifest) ?? refuseWorkload(object.node.path, `a ${manifest.kind} has no pods`);
-    const { initContainers = [], containers = [], ...spec } = template.spec ?? {};
-    const variables = env.map((each) => k8s.toJson_EnvVar(each) as Named);
-    const connected = {
-      ...spec,
-      containers: containers.map((container) => ({
-        ...container,
-        env: [...variables, ...existingEnv(container, env)],
-      })),
-      initContainers: [k8s.toJson_Container(initContainer) as Container, ...initContainers],
+/** An application's Deployment, Job or other object with pods: of cdk8s-plus, `k8s` or YAML. */
+export class Workload {
+  public readonly object: ApiObject;
+  /** Selects the pods of this workload and no others, within its namespace. */
+  public readonly selector: k8s.LabelSelector;
+  private readonly templatePath: string[];
+
+  /**
+   * @param method the public method that was called, for error messages
+   * @throws if the construct is not one object; at synth, if the object has no pods
+   */
+  public constructor(
+    private readonly method: string,
+    public readonly construct: IConstruct,
+  ) {
+    this.object = objectOf(method, construct);
+    const paths: { [kind: string]: string[] } = {
+      Pod: [],
+      CronJob: ['spec', 'jobTemplate', 'spec', 'template'],
     };
-    // In the order in which cdk8s writes fields.
-    template.spec = Object.fromEntries(
-      Object.entries(connected).sort(([one], [other]) => (one < other ? -1 : 1)),
-    );
-    return manifest;
-  };
-  return object;
-}
+    this.templatePath = paths[this.object.kind] ?? ['spec', 'template'];
+    this.selector = plusPodSelector(construct) ?? { matchLabels: this.addClientLabel() };
+    this.object.node.addValidation({ validate: () => this.validate() });
+  }
 
-/** The labels of the pods of a workload, as they are at synth. */
-export function podLabels(object: ApiObject): StringMap {
-  return podTemplate(object.toJson())?.metadata?.labels ?? {};
-}
+  /** The labels of the pods in the manifest. Call this at synth. */
+  public podLabels(): StringMap {
+    return this.template()?.metadata?.labels ?? {};
+  }
 
-/** The variables that a container has already. Refuses one that `connect` adds too. */
-function existingEnv({ name, env = [] }: Container, added: readonly Named[]): Named[] {
-  const taken = env.find((variable) => added.some((each) => each.name === variable.name));
-  if (taken !== undefined) {
-    refuse({
-      prop: 'connect',
-      reason: `the container ${name} has the variable ${taken.name} already`,
-      got: taken.name,
-      allowed: 'every variable once',
-      fix: "remove it, or call connect with a prefix for another release: { prefix: 'CACHE_' }",
+  /**
+   * Adds environment variables and the first init container to the pods.
+   *
+   * @throws at synth, if a container does not exist or already has one of the variables
+   */
+  public add({ env, containers: names, waiter }: Additions): void {
+    // A class from `cdk8s import` converts its fields to those of Kubernetes after they are resolved.
+    const converts = 'manifest' in this.object.constructor;
+    const variables = converts ? env : env.map((each) => k8s.toJson_EnvVar(each) as Named);
+    const first = converts ? waiter : (k8s.toJson_Container(waiter) as Container);
+    this.amend<PodSpec>([...this.templatePath, 'spec'], (spec) => {
+      const containers = listOf(spec.containers);
+      const initContainers = listOf(spec.initContainers);
+      const existing = [...containers, ...initContainers].map(({ name }) => name);
+      checkExist(names ?? [], existing);
+      const isTask = ({ command, restartPolicy }: Container) =>
+        restartPolicy !== 'Always' && String(command) !== String(waiter.command);
+      const clients =
+        names ??
+        [...containers.slice(0, 1), ...initContainers.filter(isTask)].map(({ name }) => name);
+      const connected = (container: Container) =>
+        clients.includes(container.name) ? withEnv(container, variables) : container;
+      return {
+        ...spec,
+        containers: containers.map(connected),
+        initContainers: [
+          { ...first, name: unusedName(first.name, existing) },
+          ...initContainers.map(connected),
+        ],
+      };
     });
   }
-  return env;
-}
 
-function objectOf(workload: IConstruct): ApiObject {
-  try {
-    return ApiObject.of(workload);
-  } catch {
-    return refuseWorkload(workload?.node?.path, 'the construct is not one object');
+  /** The workload's own labels won't do: it may have none, or share them with other pods. */
+  private addClientLabel(): StringMap {
+    const { kind, name, metadata } = this.object;
+    const readable = `${kind.toLowerCase()}.${name}`;
+    const value = isLabelValue(readable) ? readable : Names.toLabelValue(this.object);
+    if (kind === 'Pod') metadata.addLabel(CLIENT_LABEL, value);
+    else {
+      this.amend<PodTemplate>(this.templatePath, (template) => {
+        const own = settled(template.metadata);
+        const labels = { ...settled(own?.labels), [CLIENT_LABEL]: value };
+        return { ...template, metadata: { ...own, labels } };
+      });
+    }
+    return { [CLIENT_LABEL]: value };
+  }
+
+  /**
+   * Does for a field of the user's object what `Lazy` does for a field of ours, by the same
+   * mechanism, a resolver. It runs at synth, so it sees containers that were added after
+   * `connect()`, and before JSON patches, so they see the result.
+   */
+  private amend<T extends object>(path: string[], change: (value: T) => T): void {
+    // cdk8s resolves a replaced value again. It ignores symbols when it writes the manifest.
+    const amended = Symbol('amended');
+    const resolve = (context: ResolutionContext) => {
+      const { obj, key, value } = context;
+      if (obj !== this.object || key.join('/') !== path.join('/') || value[amended]) return;
+      context.replaceValue({ ...change(value), [amended]: true });
+    };
+    App.of(this.object).resolvers.push({ resolve });
+  }
+
+  private template(): PodTemplate | undefined {
+    return this.templatePath.reduce((parent, key) => parent?.[key], this.object.toJson());
+  }
+
+  private validate(): string[] {
+    const { kind, node } = this.object;
+    const template = this.template();
+    if (template?.spec?.containers === undefined)
+      return [refusalText(notAWorkload(this.method, node.path, `a ${kind} has no pods`))];
+    return Object.entries(this.selector.matchLabels ?? {})
+      .filter(([key, value]) => template.metadata?.labels?.[key] !== value)
+      .map(([key]) =>
+        refusalText({
+          prop: this.method,
+          reason: `a JSON patch changed the pod label ${key}, by which NetworkPolicies select the pods`,
+          got: node.path,
+          allowed: 'patches that keep this label',
+          fix: 'patch single labels instead of replacing all of them',
+        }),
+      );
   }
 }
 
-/** The part of a manifest that describes the pods. */
-// biome-ignore lint/suspicious/noExplicitAny: the manifest of any kind
-function podTemplate(manifest: any): PodTemplate | undefined {
-  if (manifest.kind === 'Pod') return manifest;
-  return manifest.spec?.jobTemplate?.spec?.template ?? manifest.spec?.template;
+/** A value of the user's manifest, which may be lazy. */
+function settled<T>(value: T): T {
+  const { produce, resolve } = Object(value);
+  const compute = produce ?? resolve;
+  return typeof compute === 'function' ? settled(compute.call(value)) : value;
 }
 
-function refuseWorkload(got: unknown, reason: string): never {
+const listOf = <T>(list?: T[]): T[] => (settled(list) ?? []).map(settled);
+
+/** Ours come first, so that the container's own variables can refer to them as `$(NAME)`. */
+function withEnv(container: Container, added: readonly Named[]): Container {
+  const own = listOf(container.env);
+  const taken = own.find((variable) => added.some(({ name }) => name === variable.name));
+  if (taken === undefined) return { ...container, env: [...added, ...own] };
   return refuse({
     prop: 'connect',
+    reason: `the container ${container.name} already has the environment variable ${taken.name}`,
+    got: taken.name,
+    allowed: 'every variable once',
+    fix: "remove it, or call connect with a prefix for another release: { prefix: 'CACHE_' }",
+  });
+}
+
+function checkExist(wanted: string[], existing: string[]): void {
+  const missing = wanted.find((name) => !existing.includes(name));
+  if (missing === undefined) return;
+  refuse({
+    prop: 'connect.containers',
+    reason: 'the pod has no container of this name',
+    got: missing,
+    allowed: existing.join(', '),
+    fix: 'correct the name, or remove it from the list',
+  });
+}
+
+/** Releases in different namespaces may have the same name. */
+function unusedName(name: string, taken: string[], count = 1): string {
+  const candidate = count === 1 ? name : `${name}-${count}`;
+  return taken.includes(candidate) ? unusedName(name, taken, count + 1) : candidate;
+}
+
+/** @throws if the construct is not one object */
+export function objectOf(method: string, construct: IConstruct): ApiObject {
+  try {
+    return ApiObject.of(construct);
+  } catch {
+    const got = construct?.node?.path ?? construct;
+    return refuse(notAWorkload(method, got, 'the construct is not one object'));
+  }
+}
+
+export function notAWorkload(method: string, got: unknown, reason: string) {
+  return {
+    prop: method,
     reason,
     got,
-    allowed:
-      'the construct of a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod of an application',
-    fix: 'pass the workload of your application, or write connection.env() and connection.waitForMaster() into its pods yourself',
-  });
+    allowed: "an application's Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod",
+    fix: 'pass the construct of the workload',
+  };
 }

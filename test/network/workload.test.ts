@@ -1,108 +1,306 @@
-import { ApiObject, Chart, JsonPatch, Testing } from 'cdk8s';
-import { Peer, Redis } from '../../lib';
-import { type Json, refusal, refusalForm } from '../support';
+import { ApiObject, type App, Chart, Cron, JsonPatch, Lazy, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-27';
+import * as newest from 'cdk8s-plus-34';
+import type { IConstruct } from 'constructs';
+import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps } from '../../lib';
+import { type Json, refusal } from '../support';
+import { Network, podSpec } from './network';
 
-const newChart = (namespace?: string) => new Chart(Testing.app(), 'test', { namespace });
-const find = (chart: Chart, kind: string, name: string): Json =>
-  Testing.synth(chart).find(
-    (object: Json) => object.kind === kind && object.metadata.name === name,
-  );
-const names = (list: { readonly name: string }[]) => list.map(({ name }) => name);
+const CLOSED: RedisProps = { networkPolicy: { allowFrom: [] } };
+const names = (list: { readonly name: string }[] = []) => list.map(({ name }) => name);
 
-describe('connect', () => {
-  const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'a' }] } };
+function setUp(props = CLOSED, namespaces: (string | undefined)[] = ['shop', 'shop']) {
+  const app = Testing.app();
+  const redis = new Redis(new Chart(app, 'data', { namespace: namespaces[0] }), 'redis', props);
+  return { app, redis, chart: new Chart(app, 'app', { namespace: namespaces[1] }) };
+}
 
-  test.each<[string, object, (object: Json) => Json]>([
-    [
-      'a Deployment without init containers',
-      { apiVersion: 'apps/v1', kind: 'Deployment', spec: { template } },
-      ({ spec }) => spec.template.spec,
-    ],
-    [
-      'a CronJob',
-      { apiVersion: 'batch/v1', kind: 'CronJob', spec: { jobTemplate: { spec: { template } } } },
-      ({ spec }) => spec.jobTemplate.spec.template.spec,
-    ],
-    ['a Pod', { apiVersion: 'v1', kind: 'Pod', spec: template.spec }, ({ spec }) => spec],
-  ])('in %s', (_, manifest, pod) => {
-    const chart = newChart();
-    const redis = new Redis(chart, 'redis');
-    const object = new ApiObject(chart, 'app', { metadata: { name: 'app' }, ...manifest } as never);
-    redis.connect(object);
-    object.addJsonPatch(JsonPatch.add('/metadata/labels', { patched: 'yes' }));
-    const written = find(chart, object.kind, 'app');
-    expect(names(pod(written).initContainers)).toEqual(['wait-for-redis']);
-    expect(pod(written).containers).toEqual([{ name: 'a', env: redis.connection.env() }]);
-    expect(written.metadata.labels).toEqual({ patched: 'yes' });
+type Make = (chart: Chart, name: string) => IConstruct;
+
+const containers = [{ name: 'main', image: 'app:1' }];
+const shared = { app: 'shared' };
+const template = { metadata: { labels: shared }, spec: { containers } };
+const plain =
+  (kind: string, spec: object): Make =>
+  (chart, name) =>
+    new ApiObject(chart, name, { apiVersion: 'v1', kind, metadata: { name }, spec });
+const plus = (name: string) => ({
+  metadata: { name },
+  podMetadata: { labels: shared },
+  containers,
+});
+
+/** Workloads whose own labels are missing, or the same as those of their neighbors. */
+const WORKLOADS: [string, Make][] = [
+  ['a Deployment as ApiObject', plain('Deployment', { template })],
+  ['a Job without labels', plain('Job', { template: { spec: { containers } } })],
+  ['a CronJob as ApiObject', plain('CronJob', { jobTemplate: { spec: { template } } })],
+  ['a Pod without labels', plain('Pod', { containers })],
+  [
+    'a Job with lazy fields',
+    plain('Job', {
+      template: {
+        metadata: Lazy.any({ produce: () => ({ labels: shared }) }),
+        spec: { containers: Lazy.any({ produce: () => containers }) },
+      },
+    }),
+  ],
+  [
+    'a KubeJob',
+    (chart, name) => new k8s.KubeJob(chart, name, { metadata: { name }, spec: { template } }),
+  ],
+  ['a cdk8s-plus Deployment', (chart, name) => new kplus.Deployment(chart, name, plus(name))],
+  ['a cdk8s-plus DaemonSet', (chart, name) => new kplus.DaemonSet(chart, name, plus(name))],
+  ['a cdk8s-plus Job', (chart, name) => new kplus.Job(chart, name, plus(name))],
+  ['a cdk8s-plus Pod', (chart, name) => new kplus.Pod(chart, name, plus(name))],
+  [
+    'a cdk8s-plus CronJob',
+    (chart, name) => new kplus.CronJob(chart, name, { ...plus(name), schedule: Cron.daily() }),
+  ],
+  ['a cdk8s-plus-34 Job', (chart, name) => new newest.Job(chart, name, plus(name))],
+];
+
+const rendered = (app: App, name = 'web'): Json => podSpec(new Network(app).workload(name));
+
+describe.each(WORKLOADS)('%s', (_, make) => {
+  test.each([
+    ['connect', 'shop'],
+    ['connect', 'billing'],
+    ['allowFrom', 'shop'],
+    ['allowFrom', 'billing'],
+  ] as const)('is the only client after %s from the namespace %s', (method, namespace) => {
+    const { app, redis, chart } = setUp(CLOSED, ['shop', namespace]);
+    redis[method](make(chart, 'web'));
+    make(chart, 'neighbor');
+    const network = new Network(app);
+    const [web, members] = [network.pod('web'), network.pod('redis')];
+    expect(network.ports(web, members)).toEqual([6379, 26379]);
+    expect(network.ports(network.pod('neighbor'), members)).toEqual([]);
+    const elsewhere = { ...web, namespace: namespace === 'shop' ? 'billing' : 'shop' };
+    expect(network.ports(elsewhere, members)).toEqual([]);
+    expect(network.ports(web, { name: 'internet', address: '192.0.2.1' })).toContain(443);
   });
 
-  const manifest = {
-    apiVersion: 'apps/v1',
-    kind: 'Deployment',
-    metadata: { name: 'app' },
-    spec: { template },
+  test('gets the variables and the init container, which a JSON patch can change', () => {
+    const { app, redis, chart } = setUp();
+    const workload = make(chart, 'web');
+    const object = ApiObject.of(workload);
+    const paths: Json = { Pod: '/spec', CronJob: '/spec/jobTemplate/spec/template/spec' };
+    const path = paths[object.kind] ?? '/spec/template/spec';
+    object.addJsonPatch(JsonPatch.replace(`${path}/initContainers/0/image`, 'mine:1'));
+    redis.connect(workload);
+    object.addJsonPatch(JsonPatch.remove(`${path}/containers/0/env/0`));
+    const pod = rendered(app);
+    const waiter = k8s.toJson_Container(redis.connection.waitForMaster());
+    expect(pod.initContainers).toEqual([{ ...waiter, image: 'mine:1' }]);
+    expect(pod.containers[0].env).toEqual(redis.connection.env().slice(1));
+    expect(Object.hasOwn(object, 'toJson')).toBe(false);
+  });
+});
+
+describe('the password', () => {
+  const holders = (app: App) => {
+    const pod = rendered(app);
+    return names(
+      [...pod.initContainers, ...pod.containers].filter(({ env }) =>
+        names(env).includes('REDIS_PASSWORD'),
+      ),
+    );
+  };
+  const spec = {
+    initContainers: [{ name: 'mesh', restartPolicy: 'Always' }, { name: 'migrate' }],
+    containers: [{ name: 'main' }, { name: 'logs' }],
   };
 
-  test('to several releases, each with a prefix', () => {
-    const chart = newChart('shop');
-    const app = new ApiObject(chart, 'app', manifest);
-    new Redis(chart, 'redis').connect(app);
-    Redis.fromReleaseAttributes(chart, 'cache', { name: 'cache' }).connect(app, {
-      prefix: 'CACHE_',
+  test.each([
+    [undefined, ['wait-for-redis', 'migrate', 'main']],
+    [['logs'], ['wait-for-redis', 'logs']],
+    [[], ['wait-for-redis']],
+  ])('with containers: %j goes to %j', (containers, expected) => {
+    const { app, redis, chart } = setUp();
+    redis.connect(plain('Pod', spec)(chart, 'web'), { containers });
+    expect(holders(app)).toEqual(expected);
+  });
+
+  test('goes to containers that are added later, and not to one that shares their props', () => {
+    const { app, redis, chart } = setUp();
+    const container = { image: 'app:1', envVariables: { A: kplus.EnvValue.fromValue('a') } };
+    const web = new kplus.Deployment(chart, 'web', { metadata: { name: 'web' } });
+    redis.connect(web);
+    web.addContainer(container);
+    web.addContainer({ ...container, name: 'logs' });
+    web.addInitContainer({ ...container, name: 'migrate' });
+    expect(holders(app)).toEqual(['wait-for-redis', 'migrate', 'main']);
+  });
+});
+
+describe('egress', () => {
+  const dns = { name: 'dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
+  const internet = { name: 'internet', address: '192.0.2.1' };
+  const deny = (chart: Chart, podSelector: k8s.LabelSelector, policyTypes = ['Egress']) =>
+    new k8s.KubeNetworkPolicy(chart, 'deny', { spec: { podSelector, policyTypes } });
+  const has = (operator: string, values?: string[]) => ({
+    matchExpressions: [{ key: 'app', operator, values }],
+  });
+
+  test.each<[string, boolean, (chart: Chart, web: kplus.Deployment) => unknown]>([
+    ['connections.isolate()', true, (_, web) => web.connections.isolate()],
+    ['a default-deny policy', true, (chart) => deny(chart, {})],
+    ['a policy for its labels', true, (chart) => deny(chart, has('In', ['shared']))],
+    ['a policy for any app', true, (chart) => deny(chart, has('Exists'))],
+    ['a policy for other apps', false, (chart) => deny(chart, has('NotIn', ['shared']))],
+    ['a policy for other labels', false, (chart) => deny(chart, { matchLabels: { app: 'b' } })],
+    ['an ingress policy', false, (chart) => deny(chart, {}, ['Ingress'])],
+  ])('after %s (restricted: %s) reaches the release and DNS', (_, restricted, restrict) => {
+    const { app, redis, chart } = setUp({ ...CLOSED, proxy: {} }, ['shop', 'billing']);
+    const deployment = new kplus.Deployment(chart, 'web', plus('web'));
+    redis.connect(deployment, { style: EnvStyle.PROXY });
+    restrict(chart, deployment);
+    const network = new Network(app);
+    const web = network.pod('web');
+    expect(network.ports(web, network.pod('redis'))).toEqual([6379, 26379]);
+    expect(network.ports(web, network.pod('redis-proxy'))).toEqual([6379, 6380]);
+    expect(network.ports(web, dns, 'UDP')).toContain(53);
+    expect(network.ports(web, internet).length === 0).toBe(restricted);
+  });
+
+  test.each([true, false])('follows egress: %s, whatever the app has', (egress) => {
+    const { app, redis, chart } = setUp();
+    const web = new kplus.Deployment(chart, 'web', { ...plus('web'), isolate: !egress });
+    redis.connect(web, { egress });
+    const network = new Network(app);
+    expect(network.ports(network.pod('web'), dns).includes(53)).toBe(egress);
+    expect(network.ports(network.pod('web'), internet)).toEqual([]);
+  });
+});
+
+test('allowFrom takes the peers of cdk8s-plus', () => {
+  const { app, redis, chart } = setUp();
+  const labels = { app: 'a' };
+  const within = (id: string, options: kplus.NamespacesSelectOptions) =>
+    kplus.Pods.select(chart, id, {
+      labels,
+      namespaces: kplus.Namespaces.select(chart, `${id}-namespaces`, options),
     });
-    const { initContainers, containers } = find(chart, 'Deployment', 'app').spec.template.spec;
-    expect(names(initContainers)).toEqual(['wait-for-cache', 'wait-for-redis']);
-    expect(names(containers[0].env)).toEqual(
-      expect.arrayContaining(['REDIS_PASSWORD', 'CACHE_REDIS_PASSWORD']),
-    );
-  });
+  redis.allowFrom(
+    kplus.Pods.select(chart, 'here', { labels: { app: 'b' } }),
+    within('named', { names: ['one'] }),
+    within('labeled', { labels: { team: 'x' } }),
+    within('both', { names: ['two'], labels: { team: 'y' } }),
+    within('none', { names: [] }),
+    new kplus.Namespace(chart, 'all', { metadata: { name: 'three' } }),
+    kplus.NetworkPolicyIpBlock.ipv4(chart, 'block', '192.0.2.0/24'),
+  );
+  const network = new Network(app);
+  const allowed = (place: object) =>
+    network.ports({ name: 'client', ...place }, network.pod('redis')).length > 0;
+  expect(
+    [
+      { namespace: 'shop', labels: { app: 'b' } },
+      { namespace: 'one', labels },
+      { namespace: 'any', namespaceLabels: { team: 'x' }, labels },
+      { namespace: 'two', namespaceLabels: { team: 'y' }, labels },
+      { namespace: 'three' },
+      { address: '192.0.2.1' },
+    ].filter((place) => !allowed(place)),
+  ).toEqual([]);
+  expect(
+    [
+      { namespace: 'shop', labels },
+      { namespace: 'one', labels: { app: 'b' } },
+      { namespace: 'two', labels },
+      { namespace: 'any', namespaceLabels: { team: 'y' }, labels },
+      { address: '198.51.100.1' },
+    ].filter(allowed),
+  ).toEqual([]);
+});
 
-  test('from another namespace lets the pods in from there', () => {
-    const chart = newChart('shop');
-    const redis = new Redis(chart, 'redis');
-    redis.connect(
-      new ApiObject(chart, 'app', { ...manifest, metadata: { name: 'app', namespace: 'billing' } }),
-    );
-    const peer = Peer.podsIn('billing', { app: 'a' })._toKube();
-    expect(find(chart, 'NetworkPolicy', 'redis').spec.ingress[1].from).toEqual([
-      { podSelector: {} },
-      peer,
-    ]);
-  });
+describe('refuses', () => {
+  const job = plain('Job', { template });
 
-  test.each<[string, (chart: Chart, redis: Redis) => unknown, RegExp]>([
+  test.each<[string, (redis: Redis, chart: Chart) => unknown, RegExp, Parameters<typeof setUp>?]>([
     [
-      'twice',
-      (chart, redis) => {
-        const app = new ApiObject(chart, 'app', manifest);
-        redis.connect(app);
-        redis.connect(app);
-        Testing.synth(chart);
+      'the same variables twice',
+      (redis, chart) =>
+        [job(chart, 'web')].flatMap((web) => [web, web].map((w) => redis.connect(w))),
+      /the container main already has the environment variable REDIS_SENTINELS/,
+    ],
+    ['the release itself', (redis) => redis.connect(redis), /would wait forever for themselves/],
+    ['a chart', (redis, chart) => redis.connect(chart), /the construct is not one object/],
+    [
+      'an object without pods',
+      (redis, chart) => redis.allowFrom(new kplus.ConfigMap(chart, 'map')),
+      /allowFrom: a ConfigMap has no pods/,
+    ],
+    [
+      'a container that does not exist',
+      (redis, chart) => redis.connect(job(chart, 'web'), { containers: ['mian'] }),
+      /connect.containers: the pod has no container of this name/,
+    ],
+    [
+      'a patch that removes the label of the pods',
+      (redis, chart) => {
+        const web = job(chart, 'web');
+        redis.connect(web);
+        ApiObject.of(web).addJsonPatch(JsonPatch.replace('/spec/template/metadata/labels', shared));
       },
-      /^connect: the container a has the variable REDIS_SENTINELS already/,
+      /a JSON patch changed the pod label/,
     ],
     [
-      'with the release itself',
-      (_, redis) => redis.connect(redis.statefulSet),
-      /^connect: the StatefulSet of the release itself/,
+      'a release without users',
+      (redis, chart) => redis.connect(job(chart, 'web')),
+      /^auth.users: the release has no user/,
+      [{ auth: Auth.acl({ users: [] }) }],
     ],
     [
-      'for an object without pods',
-      (chart, redis) => {
-        redis.connect(new ApiObject(chart, 'map', { apiVersion: 'v1', kind: 'ConfigMap' }));
-        Testing.synth(chart);
-      },
-      /^connect: a ConfigMap has no pods/,
+      'to connect a workload without a namespace',
+      (redis, chart) => redis.connect(job(chart, 'web')),
+      /^connect: .* the client has no namespace/,
+      [{}, ['shop', undefined]],
     ],
     [
-      'for a chart',
-      (chart, redis) => redis.connect(chart),
-      /^connect: the construct is not one object/,
+      'to allow pods without a namespace',
+      (redis, chart) => redis.allowFrom(kplus.Pods.all(chart, 'all')),
+      /^allowFrom: .* the client has no namespace/,
+      [{}, ['shop', undefined]],
     ],
-  ])('fails %s', (_, use, message) => {
-    const chart = newChart('shop');
-    const text = refusal(() => use(chart, new Redis(chart, 'redis')));
-    expect(text).toMatch(message);
-    expect(text).toMatch(refusalForm);
+    [
+      'to connect to a release without a namespace',
+      (redis, chart) => redis.connect(job(chart, 'web')),
+      /^connect: .* the release has no namespace/,
+      [{}, [undefined, 'shop']],
+    ],
+    [
+      'the empty matchLabels of a cdk8s-plus Job',
+      (redis, chart) => redis.allowFrom(Peer.pods(new kplus.Job(chart, 'job').matchLabels)),
+      /an empty selector matches everything/,
+    ],
+    [
+      'labels that cdk8s-plus would drop',
+      (redis, chart) => redis.allowFrom(kplus.Pods.select(chart, 'p', { labels: { a: '' } })),
+      /an empty selector matches everything/,
+    ],
+    [
+      'an instance of another class',
+      (redis) => redis.allowFrom(kplus.LabelSelector.of() as never),
+      /^allowFrom\[0\]: must be a value of the class Peer/,
+    ],
+    [
+      'a workload in the prop',
+      (_, chart) =>
+        new Redis(chart, 'other', {
+          networkPolicy: { allowFrom: [new kplus.Deployment(chart, 'web', plus('web')) as never] },
+        }),
+      /^networkPolicy.allowFrom\[0\]: must be a value of the class Peer/,
+    ],
+    [
+      'a cdk8s-plus policy that would block replication',
+      (redis, chart) => new kplus.Deployment(chart, 'web', plus('web')).connections.allowTo(redis),
+      /it would block replication/,
+      [{ networkPolicy: { enabled: false } }],
+    ],
+  ])('%s', (...[, use, message, options = []]) => {
+    const { app, redis, chart } = setUp(...options);
+    expect(refusal(() => [use(redis, chart), new Network(app)])).toMatch(message);
   });
 });

@@ -1,0 +1,93 @@
+import type { IConstruct } from 'constructs';
+import { checkType } from '../checks';
+import { refuse } from '../refusal';
+import type { Release } from '../release';
+import { type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
+import { type Clients, checkHasNamespace } from './clients';
+import { allowEgress } from './egress';
+import { type ConnectProps, EnvStyle, type IConnection } from './iconnection';
+import type { Peer } from './peer';
+import { notAWorkload, objectOf, Workload } from './workload';
+
+const COMPONENT = 'app.kubernetes.io/component';
+
+/** How applications get access to a release, of this app or of another one. */
+export class Access {
+  /** @param clients the clients in its NetworkPolicy; undefined if this app renders none */
+  public constructor(
+    private readonly release: Release,
+    private readonly connection: IConnection,
+    private readonly clients?: Clients,
+  ) {}
+
+  public allowFrom(peers: (Peer | IConstruct)[]): void {
+    this.clients?.allow(this.release, peers);
+  }
+
+  public connect(construct: IConstruct, props: ConnectProps): void {
+    checkType('ConnectProps', 'connect', props);
+    const { certificate, containers, egress, ...envProps } = props;
+    const waiter = this.connection.waitForMaster({ user: props.user, certificate });
+    const env = this.connection.env(envProps);
+    this.checkClient(construct);
+
+    const workload = new Workload('connect', construct);
+    workload.add({ env, containers, waiter });
+    allowEgress(workload, this.release, props.style === EnvStyle.PROXY, egress);
+    this.clients?.allowWorkload(this.release, workload);
+  }
+
+  /** The members, for the scheduling rules of cdk8s-plus. */
+  public memberPods(): PlusPods {
+    return toPlusPods({ matchLabels: this.release.selectorLabels }, this.release.namespace);
+  }
+
+  /** The members and the proxies, for the NetworkPolicies of cdk8s-plus. */
+  public peer(): PlusPeer {
+    const { selectorLabels, proxyLabels, namespace } = this.release;
+    const { [COMPONENT]: member, ...matchLabels } = selectorLabels;
+    const values = [member, proxyLabels[COMPONENT]];
+    const matchExpressions = [{ key: COMPONENT, operator: 'In', values }];
+    return { podSelector: toPlusPods({ matchLabels, matchExpressions }, namespace) };
+  }
+
+  /** cdk8s-plus opens the ports of a peer's `containers`, and every port if it has none. */
+  public exposePorts(peer: IConstruct): void {
+    const { ports, proxyReplicasPort } = this.release;
+    const value = [{ ports: [...ports, proxyReplicasPort].map((number) => ({ number })) }];
+    Object.defineProperty(peer, 'containers', { value, writable: true, configurable: true });
+  }
+
+  /**
+   * The pods for which cdk8s-plus writes the other half of a connection's policies.
+   *
+   * @throws if that could be their only policy, which would cut the members off from each other
+   */
+  public policyTarget({ node }: IConstruct): unknown {
+    if (this.clients) return { node, toPodSelectorConfig: () => this.peer().podSelector };
+    return refuse({
+      prop: 'connections',
+      reason:
+        'cdk8s-plus would add a NetworkPolicy for the members, and without the policy of the release it would block replication',
+      got: node.path,
+      allowed: 'a release of this app that has its NetworkPolicy enabled',
+      fix: 'use redis.connect(), or pass { isolation: PodConnectionsIsolation.POD }',
+    });
+  }
+
+  private checkClient(construct: IConstruct): void {
+    const { kind, name, metadata, node } = objectOf('connect', construct);
+    const { release } = this;
+    if (kind === 'StatefulSet' && name === release.name && metadata.namespace === release.namespace)
+      refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));
+    if (this.clients) checkHasNamespace('connect', release, construct, metadata);
+    if (release.namespace !== undefined || metadata.namespace === undefined) return;
+    refuse({
+      prop: 'connect',
+      reason: `the workload is in the namespace ${metadata.namespace} and the release has no namespace, so its host names may not resolve there`,
+      got: node.path,
+      allowed: 'a release with a namespace, or a workload without one',
+      fix: `set the namespace of the release's chart: new Chart(app, 'redis', { namespace: '${metadata.namespace}' })`,
+    });
+  }
+}

@@ -1,0 +1,53 @@
+// cdk8s-plus has one package per Kubernetes version, so the library depends on none of them. This
+// file reads and writes the shapes that they share.
+
+import type { IConstruct } from 'constructs';
+import type { k8s } from '../kubernetes';
+
+interface Renders<T> {
+  _toKube(): T;
+}
+
+/** `PodSelectorConfig` of cdk8s-plus. */
+export interface PlusPods {
+  readonly labelSelector: Renders<k8s.LabelSelector>;
+  readonly namespaces?: {
+    readonly names?: string[];
+    readonly labelSelector?: Renders<k8s.LabelSelector>;
+  };
+}
+
+/** `NetworkPolicyPeerConfig` of cdk8s-plus. */
+export interface PlusPeer {
+  readonly ipBlock?: Renders<k8s.IpBlock>;
+  readonly podSelector?: PlusPods;
+}
+
+interface PlusConstruct {
+  readonly isolate?: unknown;
+  toPodSelectorConfig?(): PlusPods;
+  toNetworkPolicyPeerConfig?(): PlusPeer;
+}
+
+/** The selector for the label that cdk8s-plus gives only to the pods of one workload. */
+export function plusPodSelector(construct: IConstruct): k8s.LabelSelector | undefined {
+  return (construct as PlusConstruct).toPodSelectorConfig?.().labelSelector._toKube();
+}
+
+/** What an `INetworkPolicyPeer` selects; undefined for other constructs. */
+export function plusPeer(construct: IConstruct): PlusPeer | undefined {
+  return (construct as PlusConstruct).toNetworkPolicyPeerConfig?.();
+}
+
+/** Whether this is a cdk8s-plus workload with `isolate: true`. */
+export function isPlusIsolated(construct: IConstruct): boolean {
+  return (construct as PlusConstruct).isolate === true;
+}
+
+/** Pods in the form in which cdk8s-plus selects them. */
+export function toPlusPods(selector: k8s.LabelSelector, namespace: string | undefined): PlusPods {
+  return {
+    labelSelector: Object.assign({ _toKube: () => selector }, { isEmpty: () => false }),
+    namespaces: namespace === undefined ? undefined : { names: [namespace] },
+  };
+}
