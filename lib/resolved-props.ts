@@ -72,7 +72,12 @@ export function resolveProps(release: Release, props: RedisProps) {
   });
   const persistent = storage.claimTemplate !== undefined;
   const files = {
-    ...memberFiles(release, { settings, security, persistent }),
+    ...memberFiles(release, {
+      settings,
+      security,
+      persistent,
+      sentinelMemoryLimit: resources.sentinelMemoryLimit,
+    }),
     ...following?.files,
   };
   return {

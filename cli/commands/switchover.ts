@@ -13,8 +13,9 @@ import { look, type ReleaseState } from '../status';
 const MEASURE = `
 . /etc/redis/library.sh
 now() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
-write() { [ "$(ask_redis "$1" SET cdk8s-redis-ha:switchover now PX 1000)" = OK ]; }
-old=$(find_master) begin=$(now)
+write() { redis_ok "$1" SET cdk8s-redis-ha:switchover now PX 1000; }
+old=$(agreed_master) begin=$(now)
+last=$begin
 while write "$old" && [ $(($(now) - begin)) -lt 6000 ]; do last=$(now); done
 while [ $(($(now) - begin)) -lt 6000 ]; do
   for member in $SELF $OTHERS; do

@@ -8,7 +8,7 @@ export {
   type UserDirectives,
 } from './directives';
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
-export { dataStored } from './memory';
+export { clientMemory, dataStored } from './memory';
 export * from './settings';
 export { userRedisDirectives, userSentinelDirectives } from './user-directives';
 export { parseRedisSize } from './values';

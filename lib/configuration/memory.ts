@@ -161,6 +161,16 @@ export function dataStored(memory: MemorySettings): number {
   return memory.maxmemory - memory.backlog - SERVER_USE;
 }
 
+/**
+ * The directive `maxmemory-clients`: the buffers of all clients together, and so the largest value
+ * or reply. Up to 48 MiB it is part of the server's share of the plan. Large releases get a
+ * sixteenth of maxmemory, out of the share for fragmentation.
+ */
+export function clientMemory(maxmemory: number): number {
+  const share = Math.min(maxmemory / 8, 48 * MEBIBYTE);
+  return wholeMebibytes(Math.max(8 * MEBIBYTE, share, maxmemory / 16));
+}
+
 function parts({ maxmemory, backlog, replicaBuffer }: MemorySettings) {
   const data = FRAGMENTATION * maxmemory;
   return {

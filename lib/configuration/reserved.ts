@@ -90,6 +90,10 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
     ['each member waits a little longer than the previous one', 'use the prop failover.downAfter'],
   ],
   ['failover-timeout', ['it must be at least down-after', 'use the prop failover.timeout']],
+  [
+    'client-reconfig-script',
+    ['its own script demotes a master that was replaced', "use 'sentinel notification-script'"],
+  ],
   ['auth-pass', [PASSWORDS, 'use the prop auth']],
   ['auth-user', [PASSWORDS, 'use the prop auth']],
   ['sentinel-pass', [PASSWORDS, 'use the prop auth']],
@@ -116,7 +120,6 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
 
 // Directives about the master that a user may set, as `sentinel <directive>`.
 export const OF_MASTER = [
-  'client-reconfig-script',
   'master-reboot-down-after-period',
   'notification-script',
   'parallel-syncs',

@@ -16,7 +16,7 @@ import {
 } from '../pods';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
-import { UNCHANGED_BY_FLUX } from '../runtime';
+import { LIBRARY_FILES, UNCHANGED_BY_FLUX } from '../runtime';
 import { PASSWORD_MOUNT, passwordVolume, type SecuritySettings } from '../security';
 
 /** What all Jobs of a release need to know of it. */
@@ -91,7 +91,7 @@ export function jobObjects(
   const base = release.metadata(name);
   const metadata = { ...base, labels: { ...base.labels, ...label } };
   const objects = new Construct(scope, id);
-  const shared = ['library.sh', 'release.env', ...(plan.memberFiles ?? [])].map((file) => [
+  const shared = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
     file,
     inputs.files[file],
   ]);

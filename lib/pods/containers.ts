@@ -59,6 +59,7 @@ export function redisContainer(
       ...parts.flatMap((part) => part.redisMounts ?? []),
     ],
     ...redisProbes(release, encryption),
+    lifecycle: release.members > 1 ? preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) : undefined,
   };
 }
 
@@ -71,6 +72,8 @@ export function sentinelContainer(
     ...member(release, parts, pod, 'sentinel', follows ? 'follow-sentinel.sh' : 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
     resources: resources.sentinel,
+    // Waits until Redis has exited. In a forced deletion, that gives the failover one more second.
+    lifecycle: preStop('flock', '/data/lock', 'true'),
     // While the release follows, Sentinel does not run.
     ...(follows ? {} : sentinelProbes(release, encryption)),
   };
@@ -92,9 +95,12 @@ function member(
     command: ['sh', `${SCRIPTS_PATH}/${script}`],
     env: identity(release),
     volumeMounts: memberMounts(parts, name),
-    lifecycle: { preStop: { exec: { command: ['sh', `${SCRIPTS_PATH}/pre-stop-${name}.sh`] } } },
     securityContext: containerSecurityContext(),
   };
+}
+
+function preStop(...command: string[]): k8s.Lifecycle {
+  return { preStop: { exec: { command } } };
 }
 
 function memberMounts(parts: PodPart[], container: string): k8s.VolumeMount[] {

@@ -91,6 +91,8 @@ export interface ResourceSettings {
   readonly exporter: k8s.ResourceRequirements;
   /** The memory limit of the container `redis` in bytes. */
   readonly memoryLimit: number;
+  /** The memory limit of the container `sentinel` in bytes. */
+  readonly sentinelMemoryLimit: number;
   /** The limit of the container `redis` for ephemeral storage, in bytes. */
   readonly ephemeralStorageLimit: number | undefined;
 }
@@ -132,6 +134,10 @@ export function resolveResources(
     sentinel: requirements('resources.sentinel', SENTINEL, props.sentinel ?? {}),
     exporter: requirements('resources.exporter', EXPORTER, props.exporter ?? {}),
     memoryLimit: parseBytes('resources.redis.memoryLimit', memoryLimit),
+    sentinelMemoryLimit: parseBytes(
+      'resources.sentinel.memoryLimit',
+      props.sentinel?.memoryLimit ?? SENTINEL.memoryLimit,
+    ),
     ephemeralStorageLimit:
       ephemeralStorageLimit === undefined
         ? undefined

@@ -69,7 +69,8 @@ function memberPod(release: Release, inputs: StatefulSetSettings): k8s.PodSpec {
       ...parts.flatMap((part) => part.containers ?? []),
     ],
     volumes: [
-      { name: 'config', configMap: { name: inputs.configMapName } },
+      // Executable, because Sentinel runs step-down.sh itself.
+      { name: 'config', configMap: { name: inputs.configMapName, defaultMode: 0o555 } },
       // In memory, because it holds the passwords.
       { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
       ...(inputs.storage.podVolume ? [inputs.storage.podVolume] : []),

@@ -1,5 +1,6 @@
 #!/bin/sh
-# For people: redis-cli, logged in. For example: kubectl exec redis-0 -- sh /etc/redis/cli.sh INFO replication
-# With -p 26379 it asks Sentinel.
+# Called by: operators. This is the CLI, logged in; add -p 26379 to talk to Sentinel.
+# Changes:   what you tell it to. Example: kubectl exec POD -- sh /etc/redis/cli.sh INFO
 . /etc/redis/library.sh
+
 exec "$CLI" $CLI_OPTIONS "$@"

@@ -1,4 +1,4 @@
-import type { ServerSettings } from '../configuration';
+import { clientMemory, type ServerSettings } from '../configuration';
 import { textFile } from '../files';
 import { MEBIBYTE, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
@@ -12,45 +12,75 @@ export interface RuntimeSettings {
   readonly security: SecuritySettings;
   /** Whether the data outlives the pods. */
   readonly persistent: boolean;
+  /** The memory limit of the container `sentinel`, in bytes. */
+  readonly sentinelMemoryLimit: number;
 }
+
+/** What a script needs beside it to source `library.sh`, also in a Job. */
+export const LIBRARY_FILES = ['library.sh', 'timing.sh', 'release.env'];
 
 const SCRIPTS = [
   'library.sh',
+  'timing.sh',
+  'startup.sh',
   'init.sh',
-  'sentinel.sh',
-  'pre-stop-redis.sh',
-  'pre-stop-sentinel.sh',
+  'reconcile.sh',
   'ready.sh',
+  'sentinel.sh',
   'cli.sh',
 ];
 
-/** The files of the members, by their keys in the ConfigMap: all that runs in a pod besides the servers. */
-export function memberFiles(
-  release: Release,
-  { settings, security, persistent }: RuntimeSettings,
-): StringMap {
+/** A single member has no failover, and no copies to choose from. */
+const FAILOVER_SCRIPTS = ['stop-redis.sh', 'step-down.sh', 'status.sh', 'choose-copy.sh'];
+
+/** The files of the members' ConfigMap. A release carries only the scripts that it uses. */
+export function memberFiles(release: Release, runtime: RuntimeSettings): StringMap {
+  const { settings, security } = runtime;
   const { credentials, encryption } = security;
-  const text = (name: string) => textFile('runtime', name);
+  const verbatim = [
+    ...SCRIPTS,
+    `${persistence(settings)}.sh`,
+    ...helpers(release, encryption),
+    ...(release.members > 1 ? FAILOVER_SCRIPTS : []),
+    'master.conf',
+    'replica.conf',
+  ];
   return {
     README: readme(release, {
-      persistent: persistent && (settings.appendOnly || settings.snapshots),
+      durable: isDurable(runtime),
       appendOnly: settings.appendOnly,
+      appendFsync: settings.redis.find(({ name }) => name === 'appendfsync')?.text,
       password: credentials.users[0]?.secret ?? credentials.itself,
+      sharedLogin: credentials.secret !== undefined,
       tls: encryption.enabled,
     }),
     'redis.conf': redisConf(release, settings, encryption),
-    'master.conf': text('master.conf'),
-    'replica.conf': text('replica.conf'),
-    'sentinel.conf': sentinelConf(release, settings, security),
+    'sentinel.conf': sentinelConf(release, runtime),
     'users.acl': credentials.usersFile,
-    'release.env': releaseEnv(release, settings, security),
-    ...Object.fromEntries(SCRIPTS.map((name) => [name, text(name)])),
+    'release.env': releaseEnv(release, runtime),
+    ...Object.fromEntries(verbatim.map((name) => [name, textFile('runtime', name)])),
   };
+}
+
+const persistence = ({ appendOnly }: ServerSettings) => (appendOnly ? 'aof' : 'snapshots');
+
+/** Whether a member that is stopped comes back with its data. */
+function isDurable({ persistent, settings }: RuntimeSettings): boolean {
+  return persistent && (settings.appendOnly || settings.snapshots);
+}
+
+/** The scripts that run beside Sentinel. */
+function helpers({ members, engine }: Release, encryption: EncryptionSettings): string[] {
+  return [
+    ...(members > 1 ? ['failover.sh', 'report-disk.sh'] : []),
+    ...(members > 1 && engine.family === 'valkey' ? ['valkey.sh'] : []),
+    ...(encryption.enabled ? ['tls.sh'] : []),
+  ];
 }
 
 function redisConf(
   release: Release,
-  { appendOnly, memory, rewrites, maxmemoryPolicy, redis }: ServerSettings,
+  { appendOnly, memory, snapshots, rewrites, maxmemoryPolicy, redis }: ServerSettings,
   encryption: EncryptionSettings,
 ): string {
   const { members, failover } = release;
@@ -59,6 +89,8 @@ function redisConf(
     listen: listen(release.redisPort, encryption),
     maxmemory: size(memory.maxmemory),
     'maxmemory-policy': maxmemoryPolicy,
+    clients: size(clientMemory(memory.maxmemory)),
+    shutdown: appendOnly ? 'nosave force' : 'force',
     'rewrite-percentage': rewrites.percentage,
     'rewrite-min-size': size(rewrites.minSize),
     'min-replicas-to-write': failover.minReplicasToWrite || undefined,
@@ -66,7 +98,7 @@ function redisConf(
       failover.minReplicasToWrite > 0 ? failover.minReplicasMaxLagSeconds : undefined,
     backlog: members > 1 ? size(memory.backlog) : undefined,
     'replica-buffer': members > 1 ? size(buffer) : undefined,
-    'delete-copies': appendOnly ? undefined : 'yes',
+    'delete-copies': appendOnly || snapshots ? undefined : 'yes',
     'replica-buffer-soft': size(Math.floor(buffer / 2 / MEBIBYTE) * MEBIBYTE),
   };
   return fillTemplate(textFile('runtime', 'redis.conf'), values, {
@@ -77,10 +109,13 @@ function redisConf(
 
 function sentinelConf(
   release: Release,
-  { sentinel }: ServerSettings,
-  { credentials, encryption }: SecuritySettings,
+  { settings: { sentinel }, security, sentinelMemoryLimit }: RuntimeSettings,
 ): string {
+  const { credentials, encryption } = security;
   const values = {
+    // Sentinel counts only a fifth of what a command with many tiny arguments takes.
+    clients: size(Math.floor(sentinelMemoryLimit / 8 / MEBIBYTE) * MEBIBYTE),
+    'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
     listen: listen(release.sentinelPort, encryption),
     'sentinel-user': credentials.discovery ? 'members' : undefined,
     'master-name': release.masterName,
@@ -105,26 +140,26 @@ tls-auth-clients ${clientAuthentication}`;
 }
 
 /** The file `release.env`: what the scripts need to know of the release, as shell variables. */
-function releaseEnv(
-  release: Release,
-  settings: ServerSettings,
-  { credentials, encryption }: SecuritySettings,
-): string {
-  const { engine } = release;
-  const [used, unused] = settings.appendOnly
-    ? ['appendonlydir', 'dump.rdb']
-    : ['dump.rdb', 'appendonlydir'];
+function releaseEnv(release: Release, runtime: RuntimeSettings): string {
+  const { engine, failover, members } = release;
+  const { credentials, encryption } = runtime.security;
   const options = [
     ...(credentials.discovery ? ['--user', 'members'] : []),
     ...cliOptions(encryption),
   ].join(' ');
-  return `MASTER_NAME=${release.masterName}
+  return `# The settings of this release that the scripts need.
+MASTER_NAME=${release.masterName}
 SERVER=${engine.server}
 CLI=${engine.cli}
 CLI_OPTIONS='${options}'
-DATA_FILES=${used}
-OTHER_FILES=${unused}   # DATA_FILES with the other setting of appendonly
-DOWN_AFTER=${release.failover.downAfterMilliseconds}   # milliseconds
+DOWN_AFTER_MS=${failover.downAfterMilliseconds}
+# The script that knows the data files, and whether the data outlives a pod.
+PERSISTENCE=${persistence(runtime.settings)}
+DURABLE=${isDurable(runtime) ? 'yes' : 'no'}
+# The next master, and the replicas that it needs to take writes.
+REPLICAS_FOR_HANDOVER=${Math.min(failover.minReplicasToWrite + 1, members - 1)}
+# The scripts that run beside Sentinel.
+HELPERS='${helpers(release, encryption).join(' ')}'
 `;
 }
 

@@ -1,2 +1,2 @@
 export { UNCHANGED_BY_FLUX, type VersionedConfigMap, versionedConfigMap } from './config-map';
-export { memberFiles, type RuntimeSettings } from './files';
+export { LIBRARY_FILES, memberFiles, type RuntimeSettings } from './files';

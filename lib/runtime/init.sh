@@ -1,69 +1,86 @@
 #!/bin/sh
-# Starts redis: as a replica of the master that the sentinels name, or as that master.
-. /etc/redis/library.sh
-cd /data || exit 1   # redis writes its files into this folder
-lock_folder          # redis holds this lock until it ends
-rm -f temp-*         # files that redis was writing when it was killed
+# Called by: Kubernetes, as the command of the container "redis".
+# Changes:   deletes Redis's temporary files, writes LAST_WRITE and REDIS_CONF, calls prepare_disk,
+#            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
+. /etc/redis/startup.sh
 
-# After a crash, Sentinel could promote this member by what it read of the previous run. It reads again when that is a second old.
-if [ -e /run/redis/started ]; then sleep 1; fi
+clean_up_after_last_run() {
+  # Safety: after a crash, Sentinel could promote us on what it read from the previous process.
+  [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
+  rm -f "$REDIS_CONF" "$STOPPING"
+  rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
+}
 
-# redis loads DATA_FILES. They may lack data if OTHER_FILES are newer: a copy of the master was cut short, or `appendonly` was changed. A last BGSAVE looks the same.
-complete=no newest=''
-for file in appendonlydir/*.incr.aof dump.rdb; do
-  if [ -f "$file" ] && { [ -z "$newest" ] || [ "$file" -nt "$newest" ]; }; then newest=$file; fi
-done
-case $newest in
-  "$DATA_FILES"*)
-    complete=yes
-    # For a person who has to choose a copy. A repair by redis changes the time of the file, so `last-write` keeps it until ready.sh deletes that.
-    if [ ! -e last-write ]; then touch -r "$newest" last-write; fi
-    log "last write on this volume: $(date -u -r last-write +%FT%TZ)"
-    ;;
-esac
+# A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
+# keeps the original mtime until the member gets writes again, when reconcile.sh deletes it.
+remember_last_write() {
+  [ -e "$LAST_WRITE" ] || [ -z "$(data_file)" ] || touch -r "$(data_file)" "$LAST_WRITE"
+}
 
-# may_lead: the sentinels name this member as master. May it start with the data on its disk?
-may_lead() {
-  others_wait=yes others_have_data=no   # waiting: they run, and none can be promoted
+# Each of them answers, and has priority 0.
+no_other_is_promotable() {
+  local member
   for member in $OTHERS; do
-    info=$(ask_redis "$member" INFO)
-    case $info in *slave_priority:0*) ;; *) others_wait=no ;; esac   # 0: Sentinel can't promote it
-    case $info in *:keys=* | *loading:1*) others_have_data=yes ;; esac
+    has_priority_zero "$(redis_info "$member")" || return 1
   done
-  if [ $complete = yes ]; then
-    # After a power cut, a member that kept running has newer data. Sentinel gets 40 seconds to promote it.
-    [ $others_wait = yes ] || [ $(($(date +%s) - named_at)) -gt 40 ]
-  else
-    # The first boot
-    [ $others_wait = yes ] && [ $others_have_data = no ] && [ -z "$newest" ]
+}
+
+others_are_empty() {
+  local member info
+  for member in $OTHERS; do
+    info=$(redis_info "$member")
+    has_priority_zero "$info" && ! is_loading "$info" || return 1
+    [ "$(key_count "$info")" = 0 ] || return 1
+  done
+}
+
+# reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
+# overwrites all other copies, so it needs the most care.
+reason_to_wait() {
+  if [ -z "$1" ]; then
+    echo 'the Sentinels do not agree on a master, or too few of them are up'
+  elif [ "$1" = "$SELF" ]; then
+    case $(disk_state) in
+      complete)
+        no_other_is_promotable || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
+          echo 'giving Sentinel time to promote a member that kept running'
+        ;;
+      empty) others_are_empty || echo 'this disk is empty, so all others must be up and empty' ;;
+      *) echo 'the data on this disk is incomplete, or appendonly was changed' ;;
+    esac
   fi
 }
 
-log 'asking the sentinels who is master'
-named='' named_at=$(date +%s) told=no
-while :; do
-  MASTER=$(find_master)
-  if [ "$MASTER" != "$named" ]; then
-    log "they name ${MASTER:-no master}"
-    named=$MASTER named_at=$(date +%s) told=no
-  fi
-  if [ -n "$MASTER" ] && { [ "$MASTER" != "$SELF" ] || may_lead; }; then break; fi
-  if [ $told = no ] && [ $(($(date +%s) - named_at)) -gt 45 ]; then
-    told=yes
-    if [ -z "$MASTER" ]; then log 'the sentinels do not agree on a master. They say:' $(for member in $MEMBERS; do ask_master "$member"; done)
-    elif [ $others_have_data = yes ]; then log 'others have data, and that of this member is missing or incomplete: /etc/redis/README says how to choose another master'
-    elif [ -n "$newest" ]; then log "its data is in $newest: change appendonly back"
-    else log 'it has no data, and the first boot needs all members'; fi
-  fi
-  sleep 0.5
-done
+# write_config MASTER
+write_config() {
+  local role=replica
+  [ "$1" != "$SELF" ] || role=master
+  log "starting Redis as $role; the master is $1"
+  {
+    print_template "$1" /etc/redis/redis.conf "/etc/redis/$role.conf"
+    print_users redis
+    print_setting masterauth "${REDISCLI_AUTH:-}"
+  } > "$REDIS_CONF"
+}
 
-if [ "$MASTER" = "$SELF" ]; then role=master; else role=replica; fi
-log "starting redis with $role.conf"
-{
-  users redis
-  fill_template /etc/redis/redis.conf "/etc/redis/$role.conf"
-  setting masterauth "$REDISCLI_AUTH"
-} > /run/redis/redis.conf
-rm -f /run/redis/fixed-priority; touch /run/redis/started   # for ready.sh and the next start
-exec "$SERVER" /run/redis/redis.conf
+main() {
+  local master='' previous named_at=0 reason logged=''
+  prepare_container /data
+  clean_up_after_last_run
+  remember_last_write
+  while true; do
+    previous=$master
+    master=$(agreed_master)
+    [ "$master" = "$previous" ] || named_at=$(now)
+    reason=$(reason_to_wait "$master" $(($(now) - named_at)))
+    [ -n "$reason" ] || break
+    [ "$reason" = "$logged" ] || log "waiting: $reason; see /etc/redis/README"
+    logged=$reason
+    sleep "$BUSY_SECONDS"
+  done
+  prepare_disk
+  write_config "$master"
+  run_redis
+}
+
+main

@@ -1,68 +1,215 @@
-# Functions and variables for the other scripts. The pod sets POD_NAME, and MEMBERS: the addresses of the members' Services, in the order of the pods.
+# shellcheck disable=SC2034
+# Sourced by: every script. Start reading here.
+# Changes:    nothing outside the shell that sources it.
+#
+# Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
+# member that it names as master may start. They also make pod 0 the first master, ask for a
+# failover as soon as the master has exited, and demote a master that was replaced.
+#
+#   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
+#   released    replica-priority 100, replica-announced yes
+#
+# Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0.
+#
+#   CONTAINER  SCRIPT          WHEN             WHAT
+#   redis      init.sh         start            waits until it is safe to start, runs Redis
+#              reconcile.sh    always           releases a replica in sync, holds back a new master
+#              ready.sh        probe            only reads
+#              stop-redis.sh   preStop          a master waits until a replica has every write
+#   sentinel   sentinel.sh     start            runs Sentinel
+#              failover.sh     Redis exits      orders a failover if that was the master
+#              step-down.sh    after failover   demotes this pod's Redis if it was replaced
+#              report-disk.sh  always           tells status.sh in other pods what is on this disk
+#
+# A single member has no failover, and none of its scripts. timing.sh lists every wait.
+set -u
 . /etc/redis/release.env
-umask 077
-trap exit TERM   # without this, the first process of a container ignores SIGTERM
-log() { echo "$(date -u +%FT%TZ) $POD_NAME: $*" >&2; }
-case $MEMBERS in *'$('*) log "Kubernetes does not know these Services yet, or something has set enableServiceLinks to false: $MEMBERS"; sleep 1; exit 1 ;; esac
+. /etc/redis/timing.sh
 
-# redis and Sentinel keep the passwords that their pod started with. A probe may look for them while they are copied, so `mv` comes last.
-if [ -d /run/secrets/redis ] && [ ! -d /run/redis/passwords ]; then
-  mkdir "/run/redis/$$"; cp /run/secrets/redis/* "/run/redis/$$"; mv "/run/redis/$$" /run/redis/passwords
-fi
-if [ -d /run/redis/passwords ]; then IFS= read -r REDISCLI_AUTH < /run/redis/passwords/default; export REDISCLI_AUTH; fi   # redis-cli logs in with it
+REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
+REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
+STOPPING=/run/redis/stopping     # stop-redis.sh has begun: do not release this member
+LAST_WRITE=/data/last-write      # see remember_last_write in init.sh
+SECRET=/run/secrets/redis
+PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
+LOCALHOST=127.0.0.1
 
-COUNT=0 OTHERS=''
+# The pod sets POD_NAME, and MEMBERS: the addresses of the per-pod Services, in pod order.
+# In a Job, SELF is empty.
+ORDINAL="${POD_NAME##*-}"
+MEMBER_COUNT=0
+SELF=''
+OTHERS=''
 for member in $MEMBERS; do
-  if [ "$COUNT" = "${POD_NAME##*-}" ]; then SELF=$member; else OTHERS="$OTHERS $member"; fi
-  COUNT=$((COUNT + 1))
+  if [ "$MEMBER_COUNT" = "$ORDINAL" ]; then
+    SELF=$member
+  else
+    OTHERS="$OTHERS $member"
+  fi
+  MEMBER_COUNT=$((MEMBER_COUNT + 1))
 done
 
-# lock_folder: waits until no other container runs in this folder. After a forced deletion, the old pod may still use the volume.
-lock_folder() {
-  if ! error=$(touch lock 2>&1); then log "user $(id -u) can't write to the volume: $error"; sleep 5; exit 1; fi
-  exec 9>> lock
-  if error=$(flock -n 9 2>&1); then return; fi
-  log "waiting for the end of another pod that uses this volume${error:+, or for a volume with locks: $error}"
-  until flock -n 9; do sleep 0.5; done
+# The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
+load_password() {
+  local file
+  for file in "$SECRET/default" "$PASSWORDS/default"; do
+    if [ -e "$file" ]; then
+      IFS= read -r REDISCLI_AUTH < "$file"
+      export REDISCLI_AUTH
+    fi
+  done
 }
 
-# ask_redis ADDRESS COMMAND..., ask_sentinel ADDRESS COMMAND...: the answer, or an error text, or nothing after a second
-ask_redis() { ask 6379 "$@"; }
-ask_sentinel() { ask 26379 "$@"; }
+log() {
+  printf '%s %s: %s\n' "$(date -u +%FT%TZ)" "${0##*/}" "$*" >&2
+}
+
+die() {
+  log "$*"
+  exit 1
+}
+
+now() {
+  date +%s
+}
+
+# retry SECONDS COMMAND...: repeats the command until it succeeds. Fails when the time is up.
+retry() {
+  local deadline=$(($(now) + $1))
+  shift
+  until "$@"; do
+    [ "$(now)" -lt "$deadline" ] || return 1
+    sleep "$RETRY_SECONDS"
+  done
+}
+
+# --- Talking to servers. A reply may be an error message, or empty after a timeout.
+
+# ask PORT HOST COMMAND...
 ask() {
-  port=$1 address=$2; shift 2
-  timeout 1 "$CLI" $CLI_OPTIONS -h "$address" -p "$port" "$@" 2>&1
+  local port="$1" host="$2"
+  shift 2
+  timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -p "$port" -h "$host" "$@" 2>&1
 }
 
-# ask_master ADDRESS: the address that this sentinel names, or why it does not answer
-ask_master() { ask_sentinel "$1" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1; }
-
-# find_master: the address that more than half of all sentinels name as master. Prints nothing if there is none, or if any sentinel names another member.
-find_master() {
-  answers=$(for member in $MEMBERS; do ask_master "$member" & done; wait)
-  set -- $(echo "$answers" | grep -xF "$(echo "$MEMBERS" | tr ' ' '\n')" | sort | uniq -c)   # how often, and which address
-  if [ $# = 2 ] && [ "$1" -gt $((COUNT / 2)) ]; then echo "$2"; fi
+# redis HOST COMMAND...
+redis() {
+  ask 6379 "$@"
 }
 
-# --- for the configuration files ---
-fill_template() {
-  down_after=$((DOWN_AFTER + 200 * ${POD_NAME##*-}))   # different for each: two sentinels that stand for election at the same time may both lose
-  sed "s/@SELF@/$SELF/; s/@MASTER@/$MASTER/; s/@DOWN_AFTER@/$down_after/" "$@"
+# redis_ok HOST COMMAND...: succeeds if the reply is OK.
+redis_ok() {
+  [ "$(redis "$@")" = OK ]
 }
 
-# setting NAME VALUE: a line of a conf file, with quotes around the value
-setting() { printf '%s "%s"\n' "$1" "$(printf '%s' "$2" | sed 's/["\\]/\\&/g')"; }
-
-# users redis|sentinel: who may log in there, with the hashes of the passwords
-users() {
-  while read -r server user rules; do
-    if [ "$server" != "$1" ]; then continue; fi
-    hashes=''
-    for file in "/run/redis/passwords/$user" "/run/redis/passwords/$user.other"; do
-      # The text in a Secret may end with a line break, which some clients send too.
-      if [ -s "$file" ]; then hashes="$hashes #$(hash < "$file") #$(printf '%s' "$(head -n 1 "$file")" | hash)"; fi
-    done
-    echo "user $user on$hashes $rules"
-  done < /etc/redis/users.acl
+# redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
+redis_info() {
+  local info
+  info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
+  printf '%s\n' "$info"
+  is_master "$info" || has "$info" role:slave
 }
-hash() { sha256sum | cut -c 1-64; }
+
+# sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
+sentinel_info() {
+  ask 26379 "$LOCALHOST" SENTINEL "$1" "$MASTER_NAME" | paste -d : - -
+}
+
+# master_named_by HOST: the address that this Sentinel gives to clients.
+master_named_by() {
+  ask 26379 "$1" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+}
+
+# Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
+agreed_master() {
+  in_parallel "$MEMBERS" master_named_by | grep -xF "$(list_members)" | sort | uniq -c |
+    awk -v members="$MEMBER_COUNT" '
+      { votes = $1; address = $2 }
+      END { if (NR == 1 && votes > members / 2) print address }'
+}
+
+# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+in_parallel() (
+  for host in $1; do
+    "$2" "$host" "${3:-}" &
+  done
+  wait
+)
+
+list_members() {
+  printf '%s\n' $MEMBERS
+}
+
+hold_back() {
+  redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
+}
+
+# How often this pod's Sentinel reads INFO from each Redis. See SENTINEL HELP.
+set_info_period() {
+  [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1")" = OK ]
+}
+
+# --- Reading replies. INFO is the output of redis_info or sentinel_info.
+
+# field INFO NAME: prints the value, or one value per server if INFO describes several.
+field() {
+  printf '%s\n' "$1" | sed -n "s/^$2://p"
+}
+
+# has WORDS WORD: needs no new process, which keeps the probe and reconcile.sh cheap.
+has() {
+  local word
+  for word in $1; do
+    [ "$word" = "$2" ] && return 0
+  done
+  return 1
+}
+
+is_master() {
+  has "$1" role:master
+}
+
+is_loading() {
+  has "$1" loading:1
+}
+
+is_linked() {
+  has "$1" master_link_status:up
+}
+
+is_held_back() {
+  has "$1" replica_announced:0
+}
+
+# Held back, or set by an operator: either way, Sentinel will not promote this replica.
+has_priority_zero() {
+  has "$1" slave_priority:0
+}
+
+# Not true of a standby or during a migration, when the master is outside the release.
+follows_member() {
+  has "$MEMBERS" "$(field "$1" master_host)"
+}
+
+# has_offset INFO OFFSET: this replica has applied its master's writes up to OFFSET.
+has_offset() {
+  is_linked "$1" && [ "$(field "$1" slave_repl_offset)" -ge "$2" ]
+}
+
+# key_count INFO: in all databases.
+key_count() {
+  printf '%s\n' "$1" | awk -F '[=,]' '/^db[0-9]+:/ { keys += $2 } END { print keys + 0 }'
+}
+
+# --- Writing configuration. Values go through printf, because dash's echo expands backslashes.
+
+# print_setting DIRECTIVE VALUE
+print_setting() {
+  printf '%s "%s"\n' "$1" "$(escape "$2")"
+}
+
+escape() {
+  printf '%s\n' "$1" | sed 's/["\\]/\\&/g'
+}
+
+load_password

@@ -3,137 +3,121 @@ import type { SecretReference } from '../security';
 
 /** What the README of a release depends on, besides the release. */
 export interface ReadmeSettings {
-  /** Whether redis saves its data, on a volume that outlives the pod. */
-  readonly persistent: boolean;
+  /** Whether Redis saves its data, on a volume that outlives the pod. */
+  readonly durable: boolean;
   /** Whether it saves each write, and not only snapshots. */
   readonly appendOnly: boolean;
+  /** The user's `appendfsync`. */
+  readonly appendFsync?: string;
   /** Where the password of clients is; undefined without passwords. */
   readonly password?: SecretReference;
+  /** Whether clients log in as the release itself does, with all rights. */
+  readonly sharedLogin: boolean;
   readonly tls: boolean;
 }
 
-/** The first file of the ConfigMap: a dozen lines that say what happens in the pods in each event. */
+/**
+ * The first file of the ConfigMap: a card for the person on call, with the emergency first. It has
+ * at most 30 lines, of 100 columns unless the names are long.
+ */
 export function readme(release: Release, settings: ReadmeSettings): string {
-  const { password, tls } = settings;
-  const events =
-    release.members === 1 ? eventsOfOneMember(settings) : eventsOfSeveralMembers(release, settings);
-  if (password !== undefined)
-    events.push([
-      'new password',
-      `1. Add the new one to the Secret as ${password.key}-other. 2. Exchange it with ${password.key}. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/${release.name}, and wait for its end. If it was simply overwritten, delete all pods at once.`,
-    ]);
-  const login =
-    password === undefined
-      ? ''
-      : ` The password is ${password.key} in the Secret ${password.name}: no pod starts without it.`;
-  if (tls)
-    events.push([
-      'new certificate',
-      'redis reads it within two minutes. Sentinel starts again for it, which no client notices.',
-    ]);
-  return `Made by cdk8s-redis-ha: use it to change settings, back up and restore. The scripts start and stop the servers.${election(release)}
-Clients ask Sentinel, at ${release.name}:${release.sentinelPort}, for the master called ${release.masterName}, and write to the address that it names.${membersForWrites(release)}${login}
-
-${events.map(([event, text]) => `${event.padEnd(18)}${text}`).join('\n')}
-`;
+  const sections =
+    release.members === 1
+      ? [oneMember(release, settings)]
+      : [noMaster(release, settings), events(release, settings), chores(release, settings)];
+  return `${[...sections, about(release, settings)].map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-type Event = [event: string, text: string];
-
-function election({ members, failover }: Release): string {
-  if (members === 1) return '';
-  return ` Sentinel chooses the master, if ${failover.quorum} of the ${members} pods run. When the master has ended, its pod asks Sentinel for the next one.`;
-}
-
-function membersForWrites({ failover: { minReplicasToWrite } }: Release): string {
-  if (minReplicasToWrite === 0) return '';
-  return ` The master refuses writes unless ${minReplicasToWrite === 1 ? 'a replica is' : `${minReplicasToWrite} replicas are`} connected.`;
-}
-
-function eventsOfSeveralMembers(
-  release: Release,
-  { persistent, appendOnly }: ReadmeSettings,
-): Event[] {
-  const { downAfterMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds } = release.failover;
-  const seconds = Math.round(downAfterMilliseconds / 1000) + 2;
-  const cutOff =
-    minReplicasToWrite === 0
-      ? 'takes writes until it is back, and loses them'
-      : `refuses writes within ${minReplicasMaxLagSeconds + 2} seconds, and loses those that it took meanwhile`;
+function noMaster({ name, members, failover }: Release, { durable }: ReadmeSettings): string[] {
+  const care = durable ? 'Do not delete a PVC' : 'Do not delete a pod that has keys';
   return [
-    [
-      'first boot',
-      'The first member becomes the master when all members are there and none has data. The others copy from it.',
-    ],
-    [
-      'pod stops',
-      'A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.',
-    ],
-    [
-      '',
-      'If they lag, writes pause for up to 15 seconds, and what the promoted one lacks then is lost. If none can be promoted, redis may be down until this pod is back.',
-    ],
-    [
-      'redis crashes',
-      'If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none could be promoted.',
-    ],
-    [
-      'node is lost',
-      `After about ${seconds} seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off ${cutOff}; one that wakes up can lose some seconds of writes too. The pod waits until the node is back or deleted.`,
-    ],
-    ...(persistent ? restartedWith(release, appendOnly) : RESTARTED_EMPTY),
-    [
-      'bad change',
-      `The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. An older redis may not read the data of a newer one: replace that pod's disk too, or restore a backup if all pods got it.`,
-    ],
+    'NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.',
+    `1. Get at least ${failover.quorum} of the ${members} pods running, and read their logs. ${care}.`,
+    '2. Compare the copies, from any running pod. This only reads, and prints the command for step 3:',
+    `     kubectl exec ${name}-0 -- sh /etc/redis/status.sh`,
+    "3. If the last master can't come back with its data, run that command. The copy that you choose",
+    `   OVERWRITES all others, even a master that returns later.${durable ? ' Snapshot volumes you may need first.' : ''}`,
   ];
 }
 
-const CHOOSE = 'sh /etc/redis/cli.sh CONFIG SET replica-priority 100';
+function events({ failover }: Release, settings: ReadmeSettings): string[] {
+  const { downAfterMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds } = failover;
+  const detection = `~${Math.round(downAfterMilliseconds / 1000) + 2} s`;
+  const unreplicated = 'writes not yet replicated';
+  const isolated =
+    minReplicasToWrite === 0
+      ? 'all that it takes meanwhile'
+      : `unreplicated, plus up to ${minReplicasMaxLagSeconds + 2} s`;
+  const restart = `until the last master and ${failover.quorum - 1} more are up`;
+  const rows = [
+    ['EVENT', 'WRITES STOP FOR', 'ACKNOWLEDGED WRITES LOST'],
+    ['master drained or deleted', '~1 s; up to 50 s if replicas lag', 'none'],
+    settings.durable
+      ? ['  and no replica catches up', 'until that pod is back', 'none']
+      : ['  and no replica catches up', 'up to 50 s, or until step 3', unreplicated],
+    ['master crashes, OOM-killed', '~2 s', unreplicated],
+    ['master deleted with --force', '~2 s', unreplicated],
+    ["master's node dies", detection, unreplicated],
+    ['master hangs or is cut off', detection, isolated],
+    ...(settings.durable
+      ? [
+          ['all pods restart', restart, 'none'],
+          ['power cut on all nodes', restart, powerCut(settings)],
+        ]
+      : [['all pods restart', 'until all pods are up', 'ALL: the data is not persisted']]),
+  ];
+  return rows.map(([event, stop, lost]) => `${event.padEnd(29)}${stop.padEnd(41)}${lost}`);
+}
 
-const powerCut = (appendOnly: boolean) =>
-  appendOnly
-    ? 'With appendfsync everysec, a power cut can cost the last two seconds of writes.'
-    : 'A power cut costs the writes since the last snapshot.';
+function powerCut({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): string {
+  if (!appendOnly) return 'all since the last snapshot';
+  if (/always/i.test(appendFsync)) return 'none';
+  return /everysec/i.test(appendFsync) ? 'the last 2 s' : 'the last 30 s or so';
+}
 
-const restartedWith = ({ name, failover }: Release, appendOnly: boolean): Event[] => [
-  [
-    'disk is full',
-    appendOnly
-      ? `Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need ${failover.minReplicasToWrite + 1} members with room. Enlarge the claims, if their StorageClass allows it, and writes go on. Then send each member BGREWRITEAOF: its file can have a gap.`
-      : 'Snapshots fail, and by default such a master refuses writes. Enlarge the claims, if their StorageClass allows it.',
-  ],
-  [
-    'disk is lost',
-    `In one command, delete the claim data-${name}-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. Keep the other pods running: else one with older data can become master by itself. If all disks are lost, redis starts empty.`,
-  ],
-  [
-    'all pods restart',
-    `The sentinels remember the last master. Unless its data is missing or looks half copied, it starts when all are there, or after 40 seconds when more than half are. ${powerCut(appendOnly)}`,
-  ],
-  [
-    'master is lost',
-    'If all replicas restarted and the last master stays away or cannot start, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.',
-  ],
-  [
-    '',
-    `Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. To make it master within half a minute, run in its pod: ${CHOOSE}`,
-  ],
-];
-
-const RESTARTED_EMPTY: Event[] = [
-  ['a pod restarts', 'It has lost its data, which no volume keeps, and copies that of the master.'],
-  ['all pods restart', 'All data is lost. The release starts empty, as at its first boot.'],
-];
-
-function eventsOfOneMember({ persistent }: ReadmeSettings): Event[] {
+function chores({ name }: Release, { durable }: ReadmeSettings): string[] {
   return [
-    ['pod stops', 'redis is down until the pod is back.'],
-    [
-      'pod is back',
-      persistent
-        ? 'redis starts with the data on its disk.'
-        : 'redis starts empty: no volume keeps its data.',
-    ],
+    `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.`,
+    ...(durable
+      ? [
+          `DISK LOST? Only while another pod is the master: kubectl delete pvc/data-${name}-N pod/${name}-N`,
+        ]
+      : []),
+  ];
+}
+
+function oneMember({ name }: Release, settings: ReadmeSettings): string[] {
+  return [
+    'REDIS IS DOWN? There is one member and no failover: Redis is down whenever its pod is.',
+    `See what it waits for (add -n NAMESPACE):  kubectl logs ${name}-0`,
+    settings.durable
+      ? `A restart loses no writes. Writes lost in a power cut: ${powerCut(settings)}.`
+      : 'The data is not persisted: a new pod starts empty.',
+  ];
+}
+
+function about(release: Release, { password, sharedLogin, tls }: ReadmeSettings): string[] {
+  const { name, masterName, sentinelPort, redisPort, members } = release;
+  const anyMember = members > 1 ? ` ${name}:${redisPort} is any member, often a replica.` : '';
+  return [
+    ...(password === undefined ? [] : passwordChange(name, password, sharedLogin)),
+    `CLIENTS ask Sentinel at ${name}:${sentinelPort} for "${masterName}".${anyMember}`,
+    ...(tls
+      ? ["A renewed certificate is loaded automatically; that restarts only Sentinel's container."]
+      : []),
+    'Generated by cdk8s-redis-ha; see its runbooks. To review the scripts, start at library.sh.',
+  ];
+}
+
+function passwordChange(
+  name: string,
+  { name: secret, key }: SecretReference,
+  shared: boolean,
+): string[] {
+  return [
+    `PASSWORD: ${key} in the Secret "${secret}", which must exist.${shared ? ' It grants all rights.' : ''}`,
+    `${shared ? 'It' : "The members' own password"} is also on each volume, in Sentinel's file. To change ${key}:`,
+    `1. Add NEW as ${key}-other. 2. Swap the two values. 3. Move clients, remove -other.`,
+    `After EACH step: kubectl rollout restart sts/${name} && kubectl rollout status sts/${name}`,
   ];
 }

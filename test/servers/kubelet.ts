@@ -68,8 +68,17 @@ export class Pod {
 
   /** A deletion: the hooks, then SIGTERM, then SIGKILL after the grace period. */
   async stop(): Promise<void> {
-    this.stopping = true;
     const end = Date.now() + this.context.graceSeconds * 1000;
+    await this.terminate(end, () => end);
+  }
+
+  /** `kubectl delete --force`: the hooks get one second, and SIGKILL follows SIGTERM after two. */
+  async forceStop(): Promise<void> {
+    await this.terminate(Date.now() + 1000, () => Date.now() + 2000);
+  }
+
+  private async terminate(hooksEnd: number, killAt: () => number): Promise<void> {
+    this.stopping = true;
     await Promise.all(
       this.containers.map(async (container) => {
         container.shouldRestart = false;
@@ -77,9 +86,10 @@ export class Pod {
         if (hook)
           await Promise.race([
             container.exec(hook),
-            sleep(end - Date.now(), undefined, { ref: false }),
+            sleep(hooksEnd - Date.now(), undefined, { ref: false }),
           ]);
         container.signal('TERM');
+        const end = killAt();
         while (container.isUp && Date.now() < end) await sleep(10);
         container.signal('KILL');
         while (container.isUp) await sleep(10);
@@ -189,13 +199,28 @@ export class Container {
     });
   }
 
-  /** Sends a signal to the main process of the container. */
+  /** TERM and KILL go to the container's first process. STOP and CONT go to its server. */
   signal(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT'): void {
-    const id = this.mainProcessId();
+    const toServer = signal === 'STOP' || signal === 'CONT';
+    const id = toServer ? this.serverProcessId() : this.mainProcessId();
     if (id === undefined) return;
     try {
       process.kill(Number(id), `SIG${signal}`);
     } catch {} // it has ended meanwhile
+  }
+
+  /** The server that the container's shell has started, or else the first process. */
+  serverProcessId(): string | undefined {
+    const main = this.mainProcessId();
+    const read = (path: string) => {
+      try {
+        return readFileSync(path, 'utf8');
+      } catch {
+        return '';
+      }
+    };
+    const children = read(`/proc/${main}/task/${main}/children`).trim().split(' ');
+    return children.find((id) => /-server$/m.test(read(`/proc/${id}/comm`))) ?? main;
   }
 
   /** Runs a command as `kubectl exec` does, for at most a minute. */
@@ -257,10 +282,14 @@ export function variables(
 }
 
 /** Writes files into a folder that exists or not. */
-export function writeFiles(folder: string, files: Readonly<Record<string, string>>): string {
+export function writeFiles(
+  folder: string,
+  files: Readonly<Record<string, string>>,
+  mode?: number,
+): string {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
+    writeFileSync(join(folder, name), text, { mode });
   }
   mkdirSync(folder, { recursive: true });
   return folder;

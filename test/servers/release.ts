@@ -131,6 +131,12 @@ export class LocalRelease {
     this.pods[ordinal] = undefined;
   }
 
+  /** `kubectl delete pod --force`. The next pod is not started. */
+  async forceStop(ordinal: number): Promise<void> {
+    await this.pod(ordinal).forceStop();
+    this.pods[ordinal] = undefined;
+  }
+
   /** All processes of the pod end at once. The next pod is not started. */
   async crash(ordinal: number): Promise<void> {
     await this.pod(ordinal).crash();
@@ -278,7 +284,6 @@ export class LocalRelease {
           up[index] === master
             ? info.includes('role:master') && replicas >= up.length - 1 && reporting
             : follows;
-        if (info.includes('slave_priority:0')) await this.probe(up[index]); // as the kubelet does, but sooner
         if (!fine || !info.includes('slave_priority:100') === (up[index] !== master))
           seen.push(`redis-${up[index]}: ${/role:[\s\S]*?slave_priority.*/.exec(info)?.[0]}`);
       }
@@ -293,13 +298,21 @@ export class LocalRelease {
             .length,
       );
       seen.push(`the sentinels could promote ${ready}`);
+      // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
+      const peers = await Promise.all(
+        up.map((ordinal) => this.askSentinel(ordinal, 'SENTINELS', 'redis')),
+      );
+      const isComplete = (list: unknown) => (list as unknown[]).length >= up.length - 1;
+      const hasStaleVotes = up.length === this.members && String(peers).includes('master_down');
+      seen.push(
+        `their peers are ${peers.map((list) => (list as string[][]).map((each) => fieldOf(each, 'flags')).join(' '))}`,
+      );
+      if (hasStaleVotes || !peers.every(isComplete)) return undefined;
       return ready.every((count) => count === up.length - 1) ? { master } : undefined;
     };
     const what = 'one master, and replicas in sync that Sentinel can promote';
-    const well = () => until(what, seconds, look, () => `${seen.join('\n')}\n${this.logs()}`, 250);
-    await well();
-    await Promise.all(up.map((ordinal) => this.probe(ordinal)));
-    return (await well()).master;
+    const describe = () => `${seen.join('\n')}\n${this.logs()}`;
+    return (await until(what, seconds, look, describe, 250)).master;
   }
 
   get connection(): ConnectionOptions {
@@ -390,7 +403,11 @@ export class LocalRelease {
       );
     };
     if (volume.configMap)
-      return writeFiles(folder, this.manifest('ConfigMap', volume.configMap.name).data);
+      return writeFiles(
+        folder,
+        this.manifest('ConfigMap', volume.configMap.name).data,
+        volume.configMap.defaultMode,
+      );
     if (volume.secret)
       return writeFiles(folder, files(volume.secret.secretName, volume.secret.items));
     for (const { secret } of volume.projected?.sources ?? [])
@@ -408,7 +425,7 @@ type Item = { key: string; path: string };
 
 interface VolumeManifest {
   name: string;
-  configMap?: { name: string };
+  configMap?: { name: string; defaultMode?: number };
   secret?: { secretName: string; items: Item[] };
   projected?: { sources: { secret: { name: string; items: Item[]; optional?: boolean } }[] };
 }

@@ -1,0 +1,68 @@
+# Sourced by: startup.sh, reconcile.sh and report-disk.sh.
+# Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
+# Redis never loads a dump.rdb while appendonly is on, and no script deletes one.
+
+# After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
+# first file while it does that. It has none between failed attempts, so we keep the second.
+AOF_REWRITING=/data/appendonlydir/temp-appendonly.aof.incr
+AOF_STALLED=/data/aof-stalled
+
+# The file that gets the writes, or nothing.
+data_file() {
+  # shellcheck disable=SC2012 # Redis chooses these names
+  ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
+}
+
+# Prints whether Redis would load all data that this member had: complete, incomplete or empty.
+disk_state() {
+  if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
+    echo incomplete
+  elif [ -n "$(data_file)" ]; then
+    echo complete
+  elif [ -e /data/dump.rdb ]; then
+    echo incomplete
+  else
+    echo empty
+  fi
+}
+
+# Prints the time of the newest data in seconds since 1970, or 0.
+last_write() {
+  date -r "$LAST_WRITE" +%s 2> /dev/null || date -r "$(data_file)" +%s 2> /dev/null || echo 0
+}
+
+# Runs just before Redis starts, when init.sh has acted on disk_state.
+prepare_disk() {
+  rm -f "$AOF_REWRITING" "$AOF_STALLED"
+  trim_zeros "$(data_file)"
+}
+
+# A power cut can leave zeros at the end of the file, and most versions then refuse to start.
+# An intact file ends in a newline. Redis itself drops a last command that is cut short.
+trim_zeros() {
+  local zeros
+  if [ -s "$1" ] && [ "$(tail -c 1 "$1" | tr -c '\0' x | tr '\0' 0)" = 0 ]; then
+    zeros=$(tr -c '\0' '\n' < "$1" | tr '\0' 0 | tail -n 1 | wc -c)
+    log "removing $zeros zero bytes from the end of $1"
+    truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
+  fi
+}
+
+is_rewriting() {
+  has "$1" aof_rewrite_in_progress:1 || has "$1" aof_rewrite_scheduled:1
+}
+
+is_aof_stalled() {
+  has "$1" aof_enabled:0 && return
+  has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1
+}
+
+# reconcile_disk INFO
+reconcile_disk() {
+  if ! is_aof_stalled "$1"; then
+    [ ! -e "$AOF_STALLED" ] || rm -v "$AOF_STALLED"
+  elif [ ! -e "$AOF_STALLED" ]; then
+    log 'the AOF is not being written: marking it incomplete'
+    touch "$AOF_STALLED"
+  fi
+}

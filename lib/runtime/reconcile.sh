@@ -1,0 +1,50 @@
+#!/bin/sh
+# Called by: init.sh. Runs beside Redis for as long as that runs.
+# Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
+. /etc/redis/library.sh
+. "/etc/redis/$PERSISTENCE.sh"
+
+# is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
+is_in_sync() {
+  local master info
+  is_linked "$1" && master=$(redis_info "$(field "$1" master_host)") || return 1
+  info=$(redis_info "$LOCALHOST")
+  has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
+}
+
+# release INFO: keeps a priority above 0 that an operator has set meanwhile.
+release() {
+  local priority=100
+  has_priority_zero "$1" || priority=$(field "$1" slave_priority)
+  redis_ok "$LOCALHOST" CONFIG SET replica-priority "$priority" replica-announced yes &&
+    log 'in sync: released, Sentinel may promote this replica'
+}
+
+# reconcile INFO PREVIOUS_INFO: fails if something is left to do.
+reconcile() {
+  ! is_loading "$1" || return 1
+  reconcile_disk "$1"
+  if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
+    rm "$LAST_WRITE"
+  fi
+  if is_master "$1" && ! is_master "$2"; then
+    hold_back "$LOCALHOST" && log 'master: held back, in case it returns as a stale replica'
+  elif is_held_back "$1" && follows_member "$1"; then
+    is_in_sync "$1" && [ ! -e "$STOPPING" ] && release "$1"
+  fi
+}
+
+main() {
+  local info previous=''
+  while true; do
+    if info=$(redis_info "$LOCALHOST") && reconcile "$info" "$previous"; then
+      previous=$info
+      sleep "$IDLE_SECONDS"
+    else
+      previous=''
+      sleep "$BUSY_SECONDS"
+    fi
+  done
+}
+
+main

@@ -1,0 +1,52 @@
+# Sourced by: startup.sh, reconcile.sh and report-disk.sh.
+# Changes:    nothing by itself. This is what the scripts know about the disk with appendonly off,
+#             when Redis loads dump.rdb if there is one.
+
+data_file() {
+  ls /data/dump.rdb 2> /dev/null
+}
+
+# Prints complete, incomplete or empty. An append-only file from before appendonly was turned off
+# may have newer data than dump.rdb.
+disk_state() {
+  if [ -e /data/appendonlydir ]; then
+    echo incomplete
+  elif [ -e /data/dump.rdb ]; then
+    echo complete
+  else
+    echo empty
+  fi
+}
+
+# Prints the time of the newest data in seconds since 1970, or 0. A replica that kept running has
+# more than its snapshot: everything until it lost its master.
+last_write() {
+  local info seconds
+  info=$(redis_info "$LOCALHOST")
+  seconds=$(field "$info" master_link_down_since_seconds)
+  if is_master "$info" || is_linked "$info"; then
+    now
+  elif [ "${seconds:--1}" -ge 0 ]; then
+    echo $(($(now) - seconds))
+  else
+    date -r /data/dump.rdb +%s 2> /dev/null || echo 0
+  fi
+}
+
+# Redis replaces a snapshot atomically, so there is nothing to repair.
+prepare_disk() {
+  true
+}
+
+# A full sync arrives as dump.rdb, so there is nothing to rewrite.
+is_rewriting() {
+  false
+}
+
+# reconcile_disk INFO: if appendonly were turned on again, Redis would load the outdated file.
+reconcile_disk() {
+  if [ -e /data/appendonlydir ] && is_linked "$1"; then
+    log 'synced with appendonly off: deleting the outdated append-only file'
+    rm -rf /data/appendonlydir /data/aof-stalled
+  fi
+}

@@ -1,0 +1,85 @@
+# Sourced by: init.sh and sentinel.sh.
+# Changes:    nothing by itself. These are the steps of starting a server.
+. /etc/redis/library.sh
+. "/etc/redis/$PERSISTENCE.sh"
+
+# prepare_container DIRECTORY: the server will keep its files there.
+prepare_container() {
+  umask 077
+  trap exit TERM # PID 1 ignores signals that it has no handler for
+  # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
+  case $MEMBERS in
+    *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is false: $MEMBERS" ;;
+  esac
+  copy_passwords
+  lock_directory "$1"
+}
+
+# A mounted Secret changes under a running pod. The pod keeps the passwords that it started with.
+copy_passwords() {
+  if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
+    is_password "$SECRET/default" || die 'the password in the Secret is empty'
+    mkdir -p "$PASSWORDS.new"
+    cp -f "$SECRET"/* "$PASSWORDS.new"
+    mv "$PASSWORDS.new" "$PASSWORDS"
+    load_password
+  fi
+}
+
+# is_password FILE: a blank first line, as from `echo "$UNSET" | base64`, is never a password.
+is_password() {
+  [ -e "$1" ] && head -n 1 "$1" | grep -q '[^[:space:]]'
+}
+
+# After a forced deletion the old pod may still use the volume. This takes REDIS_LOCK, or its twin
+# for Sentinel. The kernel frees the lock however the container ends.
+lock_directory() {
+  mkdir -p "$1"
+  touch "$1/lock" || die "user $(id -u) can't write to the volume"
+  cd "$1" || exit 1
+  exec 9>> lock
+  flock -n 9 || log 'waiting: another pod uses the volume, or it does not support locks'
+  until flock -n 9; do
+    sleep "$BUSY_SECONDS"
+  done
+}
+
+# print_template MASTER FILE...
+print_template() {
+  local master="$1"
+  shift
+  sed -e "s/@SELF@/$SELF/" -e "s/@MASTER@/$master/" \
+    -e "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/" "$@"
+}
+
+# print_users redis|sentinel: a `user` directive for each line of users.acl. Every rule is quoted,
+# so no key pattern can add a rule or a line.
+print_users() {
+  grep "^$1 " /etc/redis/users.acl | while read -r _ user rules; do
+    printf 'user %s on' "$user"
+    print_hashes "$PASSWORDS/$user"
+    print_hashes "$PASSWORDS/$user.other"
+    printf ' %s\n' "$(escape "$rules" | sed -E 's/[^ ]+/"&"/g')"
+  done
+}
+
+# A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
+print_hashes() {
+  if is_password "$1"; then
+    printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
+  fi
+}
+
+sha256() {
+  sha256sum | cut -c 1-64
+}
+
+# Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+# would not reap the orphans that BusyBox's `timeout` leaves behind.
+run_redis() {
+  sh /etc/redis/reconcile.sh 9>&- &
+  "$SERVER" "$REDIS_CONF" &
+  trap 'kill $!; wait $!; exit' TERM
+  wait $!
+  exit
+}
