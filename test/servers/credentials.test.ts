@@ -12,7 +12,7 @@ import { withRelease } from './with-release';
 // Passwords and certificates that change while clients write.
 
 test('a password changes while clients write, by restarts alone', async () => {
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     const secret = release.secrets.redis;
     const restartAll = async () => {
       for (const ordinal of [2, 1, 0]) {

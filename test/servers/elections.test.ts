@@ -23,7 +23,7 @@ test('a sentinel does not count its previous run as one more voter', async () =>
 }, 60_000);
 
 test('a master that stops while no replica has all data loses nothing', async () => {
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
     await release
@@ -50,7 +50,7 @@ test('a master that stops while no replica has all data loses nothing', async ()
 }, 120_000);
 
 test('a master that stops is not replaced by a replica that has lost its connection, while the other one is not ready', async () => {
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const [behind, inSync] = [(master + 1) % 3, (master + 2) % 3];
     await release.ask(behind, (redis) =>
@@ -74,7 +74,7 @@ test('a master that stops is not replaced by a replica that has lost its connect
 }, 120_000);
 
 test('a master that stops is not replaced by a replica that crashes in this second', async () => {
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const crashes = (master + 1) % 3;
     await release.ask(crashes, (redis) => redis.config('SET', 'replica-priority', 10)); // Sentinel prefers it
@@ -107,7 +107,7 @@ test('the sentinels agree on the new master, if the old one wakes up and probes 
 }, 120_000);
 
 test('a master that comes back from a cut does not win with its old data', async () => {
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     const old = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
     await release

@@ -5,7 +5,7 @@ import { installedEngine } from './engines';
 import { LocalRelease } from './release';
 
 /** The promises of a release with the defaults, each under the load of four writers: nothing is lost, and there is one master. */
-describe.each(['redis-8.6', 'valkey-9.1'])('%s', (engineName) => {
+describe.each(['redis-8.2', 'valkey-9.1'])('%s', (engineName) => {
   let release: LocalRelease;
   beforeAll(async () => {
     const engine = installedEngine(engineName);

@@ -21,7 +21,7 @@ test.each([
 ])(
   'when the data of the last master %s, the release waits until a person chooses a copy',
   async (_, lose) => {
-    await withRelease('redis-8.6', {}, async (release) => {
+    await withRelease('redis-8.2', {}, async (release) => {
       const master = await release.settled();
       await release.ask(master, (redis) => redis.set('greeting', 'hello'));
       await stopAll(release);
@@ -61,12 +61,12 @@ test('a release that is deleted and applied again has its data, although its Ser
 }, 120_000);
 
 test('a release starts with the volumes of version 0.1, whose Sentinel has not noted the members', async () => {
-  await withRelease('redis-8.6', {}, async (old) => {
+  await withRelease('redis-8.2', {}, async (old) => {
     await old.restart(0);
     await old.ask(await old.settled(), (redis) => redis.set('greeting', 'hello'));
     await stopAll(old);
     execSync("sed -i '/^# members/d' data-*/sentinel/sentinel.conf", { cwd: old.folder });
-    await withRelease('redis-8.6', { volumes: old.folder }, async (release) => {
+    await withRelease('redis-8.2', { volumes: old.folder }, async (release) => {
       expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
         'hello',
       );
@@ -76,7 +76,7 @@ test('a release starts with the volumes of version 0.1, whose Sentinel has not n
 
 test('a changed kind of data files never makes a release start empty or old', async () => {
   const redisConfig = { appendonly: false, save: '3600 1' };
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     await release.restart(0); // the next master has a copy of this moment, as a dump
     await release.ask(await release.settled(), (redis) => redis.set('greeting', 'hello'));
     await stopAll(release);
@@ -94,7 +94,7 @@ test('a changed kind of data files never makes a release start empty or old', as
 }, 120_000);
 
 test('a copy that BGSAVE made does not keep the release from starting', async () => {
-  await withRelease('redis-8.6', {}, async (release) => {
+  await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     await release.ask(master, (redis) => redis.set('greeting', 'hello'));
     await sleep(1500); // the file of the copy is newer than the append-only one
