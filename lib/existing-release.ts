@@ -117,6 +117,7 @@ export class ExistingRelease extends Construct implements IRedis {
     const proxyProps = ifEnabled(attributes.proxy);
     const proxy = proxyProps && resolveProxy(release, security, proxyProps);
     this.connection = new Connection(
+      this,
       release,
       security,
       resolveUserIds('securityContext', attributes.securityContext),

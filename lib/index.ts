@@ -19,6 +19,7 @@ export {
   type StoreClientProps,
   type VerificationProps,
 } from './jobs';
+export type { INamedSecret, SecretKeyReference } from './kubernetes';
 export {
   AlertFormat,
   type AlertsProps,
@@ -29,16 +30,20 @@ export {
   type ServiceMonitorProps,
 } from './metrics';
 export {
+  type ConnectionSecretKey,
   type ConnectProps,
   type EnvProps,
   EnvStyle,
   type IConnection,
+  type IConnectionSecret,
   IpFamily,
   IpFamilyPolicy,
   Peer,
   type RedisNetworkPolicyProps,
   type RedisServiceProps,
   RedisServiceType,
+  type SecretEnvOptions,
+  type SecretEnvValue,
   type ServiceMetadataProps,
   type ServicesProps,
   TrafficPolicy,
@@ -73,7 +78,6 @@ export {
   type CertManagerProps,
   ClientAuthentication,
   type IssuerReference,
-  type SecretReference,
   Tls,
   type TlsFromSecretProps,
   type TlsProps,

@@ -120,7 +120,7 @@ export class Redis extends Construct implements IRedis {
     this.name = release.name;
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
-    this.connection = new Connection(release, security, pod.ids, proxy);
+    this.connection = new Connection(this, release, security, pod.ids, proxy);
     this.access = new Access(
       release,
       this.connection,

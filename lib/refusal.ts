@@ -9,6 +9,8 @@ export interface Refusal {
   readonly reason: string;
   /** The value got. */
   readonly got?: unknown;
+  /** Whether the value may be a password, so that no message shows it. */
+  readonly sensitive?: boolean;
   /** The values allowed. */
   readonly allowed: string;
   /** What to write instead. */
@@ -51,12 +53,13 @@ export function refuse(refusal: Refusal): never {
 }
 
 /** The text of a refusal: `prop: reason (got ..., allowed: ...); fix`. */
-export function refusalText({ prop, reason, got, allowed, fix }: Refusal): string {
+export function refusalText({ prop, reason, got, sensitive, allowed, fix }: Refusal): string {
   const [, secret] = SECRET.exec(prop) ?? [];
   const where = secret === undefined ? prop : `${secret}']`;
   const shownAt = where.replaceAll(/\['(.{100}).+?'\]/gs, "['$1...']");
   // A text for `auth` is usually a password.
-  const isSecret = secret !== undefined || (prop === 'auth' && typeof got === 'string');
+  const isSecret =
+    sensitive || secret !== undefined || (prop === 'auth' && typeof got === 'string');
   const what = isSecret ? 'a value that is not shown' : show(got);
   return `${shownAt}: ${reason} (got ${what}, allowed: ${allowed}); ${fix}`;
 }

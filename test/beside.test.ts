@@ -83,7 +83,7 @@ describe('Redis.fromReleaseAttributes', () => {
       'masterName',
       'username',
       'passwordSecret',
-      'authoritySecret',
+      'caSecret',
       'tlsServerName',
     ] as const)
       expect({ [attribute]: existing.connection[attribute] }).toEqual({

@@ -50,7 +50,7 @@ const allProps: Props = {
   },
   labels: { labelled: 'label-value' },
   annotations: { annotated: 'annotation-value' },
-  auth: Auth.fromSecret('passwords', 'the-key'),
+  auth: Auth.fromSecret('passwords', { key: 'the-key' }),
   tls: Tls.fromSecret('certificates'),
   storage: RedisStorage.persistentVolumeClaim({ size: '77Gi' }),
   resources: { redis: { memoryLimit: '1234Mi' } },

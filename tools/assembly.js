@@ -41,6 +41,8 @@ function compactType({ primitive, union, collection, fqn }) {
     /^cdk8s\.(Size|Duration)$/.test(each.fqn),
   );
   if (ofCdk8s) return ofCdk8s.fqn.replace('cdk8s.', '');
+  if (union?.types.some((/** @type {Item} */ each) => each.fqn === `${library}.INamedSecret`))
+    return 'Secret';
   if (union) return union.types.map(compactType).join(' | ');
   if (primitive) return primitive;
   const { name } = types[fqn];

@@ -71,7 +71,7 @@ function text() {
     const used =
       JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
     for (const each of used)
-      if (!/^(Size|Duration)$/.test(each) && !typeNamed(each).fqn.includes('.k8s.'))
+      if (!/^(Size|Duration|Secret)$/.test(each) && !typeNamed(each).fqn.includes('.k8s.'))
         names.add(each);
   }
   const fields = Object.keys(K8S_FIELDS).flatMap((name) => typeNamed(name).properties);

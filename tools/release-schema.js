@@ -21,7 +21,7 @@ function valueSchema(type) {
   if (type.endsWith('{}'))
     return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
   if (type === 'any') return {};
-  if (type === 'Size' || type === 'Duration') return { type: 'string' };
+  if (['Size', 'Duration', 'Secret'].includes(type)) return { type: 'string' };
   if (type.startsWith("'")) return { enum: type.split(' | ').map((each) => each.slice(1, -1)) };
   if (type.includes(' | ')) return { type: type.split(' | ') };
   if (/^[a-z]/.test(type)) return { type };
@@ -111,10 +111,11 @@ function argumentsSchema({ parameters = [] }) {
   const required = parameters
     .filter((/** @type {Item} */ { optional }) => !optional)
     .map((/** @type {Item} */ { name }) => name);
-  const byName = parameters.map((/** @type {Item} */ each) => [
-    each.name,
-    { ...valueSchema(compactType(each.type)), description: sentences(each) },
-  ]);
+  const byName = parameters.flatMap((/** @type {Item} */ each) =>
+    each.name === 'props'
+      ? Object.entries(structSchema(typeNamed(compactType(each.type))).properties)
+      : [[each.name, { ...valueSchema(compactType(each.type)), description: sentences(each) }]],
+  );
   const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
   const forms = [valueSchema(type)];
   if (!isStruct) forms.push(objectSchema('', byName, required));

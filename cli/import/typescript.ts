@@ -1,6 +1,6 @@
 import { K8S_FIELDS } from '../../imports/k8s-fields';
 import { CLASSES, ENUMS, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
-import { hasParameterNames } from '../release-file';
+import { hasParameterNames, positional } from '../release-file';
 import { ordered } from './file';
 import type { ImportedRelease } from './import';
 import { isTree, type Tree } from './tree';
@@ -56,7 +56,8 @@ function code(type: string, value: unknown, used: Set<string>): string {
   }
   if (Object.hasOwn(ENUMS, type)) {
     used.add(type);
-    return `${type}.${value}`;
+    const members = Object.entries(ENUMS[type]);
+    return `${type}.${members.find(([, spelled]) => spelled === value)?.[0] ?? value}`;
   }
   return quoted(value);
 }
@@ -70,10 +71,10 @@ function instance(type: string, value: Tree, used: Set<string>): string {
   if (parameters.length === 0 || isNone) return `${type}.${factory}()`;
   const values =
     isTree(given) && hasParameterNames(CLASSES[type][factory], given)
-      ? parameters.map(([name, parameterType]) =>
-          given[name] === undefined
+      ? positional(CLASSES[type][factory], given).map((each, index) =>
+          each === undefined
             ? 'undefined'
-            : code(parameterType.replace('!', ''), given[name], used),
+            : code(parameters[index][1].replace('!', ''), each, used),
         )
       : [code(parameters[0][1].replace('!', ''), given, used)];
   while (values[values.length - 1] === 'undefined') values.pop();

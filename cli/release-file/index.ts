@@ -2,4 +2,4 @@ export { documentsOf } from './documents';
 export { inYaml } from './notation';
 export { stepsOf, yaml } from './positions';
 export { type FileRelease, type Problem, readReleases, YamlFileError } from './releases';
-export { hasParameterNames, propValue } from './values';
+export { hasParameterNames, positional, propValue } from './values';

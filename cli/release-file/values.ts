@@ -138,12 +138,17 @@ function argumentsOf(parameters: Types, given: unknown, path: string): unknown[]
     });
   if (!isMap(given) || !hasParameterNames(parameters, given))
     return [propValue(typeOf(parameters, names[0]), given, path)];
-  checkNames(names, path, given);
-  return names.map((name) =>
-    given[name] === undefined
-      ? undefined
-      : propValue(typeOf(parameters, name), given[name], `${path}.${name}`),
-  );
+  const { props, ...leading } = parameters;
+  const fields = { ...leading, ...(props && STRUCTS[typeOf(parameters, 'props')]) };
+  checkNames(Object.keys(fields), path, given);
+  return positional(parameters, structOf(fields, given, path));
+}
+
+/** The arguments of a factory in their order. The fields of `props` stand beside the others. */
+export function positional(parameters: Types, given: Map): unknown[] {
+  const others = Object.entries(given).filter(([name]) => !Object.hasOwn(parameters, name));
+  const props = others.length > 0 ? Object.fromEntries(others) : undefined;
+  return Object.keys(parameters).map((name) => (name === 'props' ? props : given[name]));
 }
 
 /** Whether the keys of a map are the names of parameters, and not those of the first parameter's value. */

@@ -7,7 +7,7 @@ const chart = new Chart(app, 'sessions', { namespace: 'shop' });
 new Redis(chart, 'sessions', {
   engine: Engine.valkey('9.1'),
   storage: RedisStorage.emptyDir({ sizeLimit: '4Gi' }),
-  auth: Auth.fromSecret('sessions-auth', 'password'),
+  auth: Auth.fromSecret('sessions-auth', { key: 'password' }),
   maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU,
 });
 app.synth();

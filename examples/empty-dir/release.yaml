@@ -4,5 +4,5 @@ name: sessions
 namespace: shop
 engine: { valkey: '9.1' }
 storage: { emptyDir: { sizeLimit: 4Gi } }
-auth: { fromSecret: { name: sessions-auth, key: password } }
+auth: { fromSecret: { secret: sessions-auth, key: password } }
 maxmemoryPolicy: allkeys-lru

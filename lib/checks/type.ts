@@ -86,6 +86,15 @@ const PLAIN: { readonly [type: string]: Plain } = {
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toMilliseconds'),
     fix: () => "write it in quotes and with its unit, like '30s' or '24h'",
   },
+  Secret: {
+    allowed: 'a Secret or its name',
+    accepts: (value) => {
+      const { name, kind = 'Secret' } = Object(value) as Given;
+      const isSecret = typeof value === 'object' && typeof name === 'string' && kind === 'Secret';
+      return isSecret || typeof value === 'string';
+    },
+    fix: () => "write the name of the Secret, like 'redis'",
+  },
   // An instance from another copy of the schema works too, for example from cdk8s-plus.
   Quantity: {
     allowed: 'a k8s.Quantity',
@@ -243,7 +252,14 @@ function exampleOf(type: string): string {
   if (fields.length > 0) return `{ ${fields.join(', ')} }`;
   return (
     EXAMPLES[type] ??
-    { number: '3', boolean: 'true', Size: "'8Gi'", Duration: "'30s'", string: "'...'" }[type] ??
+    {
+      number: '3',
+      boolean: 'true',
+      Size: "'8Gi'",
+      Duration: "'30s'",
+      Secret: "'redis'",
+      string: "'...'",
+    }[type] ??
     '{}'
   );
 }

@@ -1,5 +1,5 @@
 import { checkType } from '../checks';
-import { isDnsName, objectName, secretKey } from '../kubernetes';
+import { isDnsName, resolveSecretKey, type SecretKeyReference } from '../kubernetes';
 import { refuse, wholeNumber } from '../refusal';
 import type { SecretReference } from '../security';
 
@@ -8,7 +8,7 @@ export interface ExternalRedisProps {
   /** The user. @default - none: the user `default` */
   readonly username?: string;
   /** The password, in a Secret of the release's namespace. @default - no password */
-  readonly passwordSecret?: SecretReference;
+  readonly passwordSecret?: SecretKeyReference;
   /** Whether the server expects encrypted connections. @default false */
   readonly tls?: boolean;
 }
@@ -39,8 +39,13 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
   readonly masterName?: string;
 }
 
+/** How to log in to a source, checked. */
+interface Login extends Omit<ExternalRedisProps, 'passwordSecret'> {
+  readonly passwordSecret?: SecretReference;
+}
+
 /** A checked source. */
-export interface SourceSettings extends ExternalRedisProps {
+export interface SourceSettings extends Login {
   /** The hosts of the sentinels, or the host of the server. */
   readonly hosts: string[];
   /** The port of the sentinels, or the port of the server. */
@@ -56,7 +61,7 @@ export class ExternalRedis {
    *
    * @throws if the host, the port, the username or the Secret is invalid
    * @example
-   * ExternalRedis.server({ host: 'redis-master', passwordSecret: { name: 'redis', key: 'redis-password' } });
+   * ExternalRedis.server({ host: 'redis-master', passwordSecret: { secret: 'redis', key: 'redis-password' } });
    */
   public static server(props: ExternalServerProps): ExternalRedis {
     checkType('ExternalServerProps', 'source', props);
@@ -73,7 +78,7 @@ export class ExternalRedis {
    *
    * @throws if a host, the port, the name of the master, the username or the Secret is invalid
    * @example
-   * ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { name: 'redis', key: 'redis-password' } });
+   * ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { secret: 'redis', key: 'redis-password' } });
    */
   public static sentinel(props: ExternalSentinelProps): ExternalRedis {
     checkType('ExternalSentinelProps', 'source', props);
@@ -110,7 +115,7 @@ export class ExternalRedis {
   }
 }
 
-function checked({ username, passwordSecret, tls }: ExternalRedisProps): ExternalRedisProps {
+function checked({ username, passwordSecret, tls }: ExternalRedisProps): Login {
   if (username !== undefined && !/^[^\s"'\\]+$/.test(username))
     refuse({
       prop: 'source.username',
@@ -119,13 +124,10 @@ function checked({ username, passwordSecret, tls }: ExternalRedisProps): Externa
       allowed: 'a name without blanks, quotes and backslashes',
       fix: 'write the name that ACL USERS shows',
     });
-  if (passwordSecret === undefined) return { username, tls };
-  const { name, key } = passwordSecret;
-  objectName('source.passwordSecret.name', name);
   return {
     username,
     tls,
-    passwordSecret: { name, key: secretKey('source.passwordSecret.key', key) },
+    passwordSecret: passwordSecret && resolveSecretKey('source.passwordSecret', passwordSecret),
   };
 }
 

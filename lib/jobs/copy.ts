@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 import type { SourceSettings } from '../follow';
-import type { k8s } from '../kubernetes';
+import { type k8s, resolveSecretKey } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { type JobSettings, jobObjects } from './job';
@@ -24,7 +24,7 @@ export function copyJob(
   props: CopyProps,
 ): ApiObject {
   const source = props.from._settings;
-  const { caSecret } = props;
+  const caSecret = props.caSecret && resolveSecretKey('copy.caSecret', props.caSecret);
   if (caSecret !== undefined && !source.tls)
     refuse({
       prop: 'copy.caSecret',

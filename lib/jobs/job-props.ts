@@ -1,5 +1,5 @@
 import type { ExternalRedis } from '../follow';
-import type { SecretReference } from '../security';
+import type { SecretKeyReference } from '../kubernetes';
 import type { BackupStore } from './store';
 
 /** The Job that verifies a release. */
@@ -22,7 +22,7 @@ export interface CopyProps {
    *
    * @default - the authorities that the image of the server trusts
    */
-  readonly caSecret?: SecretReference;
+  readonly caSecret?: SecretKeyReference;
 }
 
 /** The program that reads and writes a store. */

@@ -1,7 +1,14 @@
 import { checkType } from '../checks';
-import { envFromSecret, type k8s, objectName } from '../kubernetes';
+import {
+  envFromSecret,
+  type INamedSecret,
+  type k8s,
+  objectName,
+  resolveSecretKey,
+  type SecretKeyReference,
+  secretName,
+} from '../kubernetes';
 import { refuse } from '../refusal';
-import type { SecretReference } from '../security';
 
 /** A bucket of S3, or of a server that speaks its protocol. */
 export interface S3Props {
@@ -17,14 +24,14 @@ export interface S3Props {
   readonly region?: string;
 
   /** The Secret with the keys `access-key-id` and `secret-access-key`. */
-  readonly secret: string;
+  readonly secret: INamedSecret | string;
 
   /**
    * The certificate of the authority that has signed the certificate of the server.
    *
    * @default - the authorities that the image of rclone trusts
    */
-  readonly caSecret?: SecretReference;
+  readonly caSecret?: SecretKeyReference;
 }
 
 /** The certificate of the server's authority. */
@@ -50,7 +57,8 @@ export class BackupStore {
    */
   public static s3(props: S3Props): BackupStore {
     checkType('S3Props', 'store', props);
-    const { bucket, prefix = '', endpoint, region, caSecret: authority } = props;
+    const { bucket, prefix = '', endpoint, region, caSecret } = props;
+    const authority = caSecret && resolveSecretKey('store.caSecret', caSecret);
     check(
       'store.bucket',
       bucket,
@@ -66,7 +74,7 @@ export class BackupStore {
       'redis/shop',
     );
     if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
-    const secret = objectName('store.secret', props.secret);
+    const secret = secretName('store.secret', props.secret);
     // rclone reads the settings of the remote `store` from these variables.
     const variable = (name: string, value: string) => ({
       name: `RCLONE_CONFIG_STORE_${name}`,

@@ -8,3 +8,4 @@ export * from './lazy';
 export * from './names';
 export type { PodPart } from './pod-part';
 export * from './quantity';
+export * from './secret';

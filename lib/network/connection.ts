@@ -1,3 +1,4 @@
+import type { IConstruct } from 'constructs';
 import { checkType } from '../checks';
 import { textFile } from '../files';
 import { envFromSecret, k8s } from '../kubernetes';
@@ -10,6 +11,7 @@ import {
   type SecuritySettings,
   userNamed,
 } from '../security';
+import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import { type EnvProps, EnvStyle, type IConnection, type WaitForMasterProps } from './iconnection';
 
 /** What clients need to know of a proxy. */
@@ -27,14 +29,15 @@ export class Connection implements IConnection {
   public readonly sentinels: string[];
   public readonly masterName: string;
   public readonly username?: string;
-  public readonly passwordSecret?: SecretReference;
-  public readonly authoritySecret?: SecretReference;
+  public readonly passwordSecret?: ConnectionSecretKey;
+  public readonly caSecret?: ConnectionSecretKey;
   public readonly tlsServerName?: string;
   public readonly masterAddress?: string;
   public readonly replicasAddress?: string;
 
   /** @param proxy the proxy of the release; undefined if it has none */
   public constructor(
+    { node }: IConstruct,
     private readonly release: Release,
     private readonly security: SecuritySettings,
     private readonly ids: UserIds,
@@ -50,9 +53,10 @@ export class Connection implements IConnection {
     this.masterName = release.masterName;
     const account = this.account();
     this.username = account.username;
-    this.passwordSecret = account.secret;
-    this.authoritySecret = security.encryption.authority;
-    this.tlsServerName = this.authoritySecret && this.address;
+    const { authority } = security.encryption;
+    this.passwordSecret = account.secret && connectionSecret(node, account.secret);
+    this.caSecret = authority && connectionSecret(node, authority);
+    this.tlsServerName = this.caSecret && this.address;
     this.masterAddress = proxy && release.hostName(release.masterServiceName);
     this.replicasAddress = proxy && release.hostName(release.replicasServiceName);
   }
@@ -141,7 +145,7 @@ export class Connection implements IConnection {
 
   private springEnv(prefix: string, user?: string): k8s.EnvVar[] {
     const spring = `${prefix}SPRING_DATA_REDIS_`;
-    const { authoritySecret: authority } = this;
+    const { authority } = this.security.encryption;
     return [
       { name: `${spring}SENTINEL_MASTER`, value: this.masterName },
       { name: `${spring}SENTINEL_NODES`, value: this.sentinels.join(',') },
@@ -161,11 +165,11 @@ export class Connection implements IConnection {
   }
 
   private tlsEnv(prefix: string): k8s.EnvVar[] {
-    const { authoritySecret: authority, tlsServerName } = this;
+    const { authority } = this.security.encryption;
     if (!authority) return [];
     return [
       { name: `${prefix}REDIS_TLS`, value: 'true' },
-      { name: `${prefix}REDIS_TLS_SERVERNAME`, value: tlsServerName },
+      { name: `${prefix}REDIS_TLS_SERVERNAME`, value: this.tlsServerName },
       envFromSecret(`${prefix}REDIS_TLS_CA`, authority.name, authority.key),
     ];
   }

@@ -1,5 +1,5 @@
 import type { k8s } from '../kubernetes';
-import type { SecretReference } from '../security';
+import type { ConnectionSecretKey } from './connection-secret';
 
 /** Which variables an application gets. */
 export enum EnvStyle {
@@ -124,12 +124,12 @@ export interface IConnection {
    */
   readonly username?: string;
   /** The Secret with the password for redis and Sentinel; undefined without a password. */
-  readonly passwordSecret?: SecretReference;
+  readonly passwordSecret?: ConnectionSecretKey;
   /**
    * The Secret with the certificate of the authority, by which clients verify redis and Sentinel; undefined without
    * TLS.
    */
-  readonly authoritySecret?: SecretReference;
+  readonly caSecret?: ConnectionSecretKey;
   /**
    * The name that clients verify in the certificate of every member: the address of the client Service. Sentinel
    * returns IP addresses, which are not in the certificate. Undefined without TLS.

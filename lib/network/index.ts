@@ -1,6 +1,7 @@
 export { Access } from './access';
 export { Clients } from './clients';
 export * from './connection';
+export * from './connection-secret';
 export {
   type ConnectProps,
   type EnvProps,

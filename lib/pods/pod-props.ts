@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import type { k8s } from '../kubernetes';
+import type { INamedSecret, k8s } from '../kubernetes';
 import type { SecurityContextProps } from './security-context';
 
 /** What you add to the pods of the members, how nodes pull their images, and the user that they run as. */
@@ -23,12 +23,12 @@ export interface RedisPodProps {
   readonly annotations?: { [key: string]: string };
 
   /**
-   * The names of Secrets with the credentials of private registries.
+   * The Secrets with the credentials of private registries.
    *
    * @default - none
    * @see https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/
    */
-  readonly imagePullSecrets?: string[];
+  readonly imagePullSecrets?: (INamedSecret | string)[];
 
   /**
    * When the nodes pull the images.

@@ -1,9 +1,9 @@
 import {
   type k8s,
-  objectName,
   parseDuration,
   SECONDS,
   type StringMap,
+  secretName,
   userAnnotations,
   userLabels,
 } from '../kubernetes';
@@ -46,7 +46,7 @@ export function resolvePod(release: Release, props: RedisPodProps = {}): PodSett
     ]),
     imagePullPolicy: props.imagePullPolicy,
     imagePullSecrets: (props.imagePullSecrets ?? []).map((name, index) =>
-      objectName(`pod.imagePullSecrets[${index}]`, name),
+      secretName(`pod.imagePullSecrets[${index}]`, name),
     ),
     ids: resolveUserIds('pod.securityContext', props.securityContext),
     terminationGracePeriodSeconds: Math.ceil(gracePeriod / 1000),

@@ -1,9 +1,10 @@
+import type { INamedSecret } from '../kubernetes';
 import type { AclAccess } from './access';
 
 /** The users of the applications, and the password of the release itself. */
 export interface AclProps {
-  /** The name of the Secret with the passwords. @default - the name of the release */
-  readonly secret?: string;
+  /** The Secret with the passwords. @default - the name of the release */
+  readonly secret?: INamedSecret | string;
 
   /**
    * The key of the Secret with the password of the release itself, which is the user `default`: members log in to each
@@ -45,8 +46,8 @@ export interface AclUserProps {
    */
   readonly name: string;
 
-  /** The name of the Secret with the password of the user. @default - the Secret with the password of the release itself */
-  readonly secret?: string;
+  /** The Secret with the password of the user. @default - the Secret with the password of the release itself */
+  readonly secret?: INamedSecret | string;
 
   /**
    * The key of the Secret. If the Secret has a key `<key>-other`, its value is a second valid password.

@@ -1,4 +1,4 @@
-import { objectName, secretKey } from '../kubernetes';
+import { secretKey, secretName } from '../kubernetes';
 import { firstRepeated, refuse } from '../refusal';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
@@ -42,7 +42,7 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
     return {
       name: user.name,
       secret: {
-        name: user.secret === undefined ? own.name : objectName(`${path}.secret`, user.secret),
+        name: user.secret === undefined ? own.name : secretName(`${path}.secret`, user.secret),
         key: secretKey(`${path}.key`, user.key ?? `${user.name}-password`),
       },
       onRedis: rights.onRedis,

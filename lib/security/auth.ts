@@ -1,5 +1,5 @@
 import { checkType } from '../checks';
-import { type k8s, objectName, type PodPart, secretKey } from '../kubernetes';
+import { type INamedSecret, type k8s, type PodPart, secretKey, secretName } from '../kubernetes';
 import type { Release } from '../release';
 import { type ApplicationUser, applicationUsers, warnOfIdleUsers } from './acl';
 import type { AclProps } from './acl-props';
@@ -14,8 +14,15 @@ export interface SecuritySettings {
   readonly encryption: EncryptionSettings;
 }
 
-/** Who may ask Sentinel. */
+/** Where in its Secret the password is, and who may ask Sentinel without it. */
 export interface AuthProps {
+  /**
+   * The key of the password in the Secret.
+   *
+   * @default 'redis-password'
+   */
+  readonly key?: string;
+
   /**
    * Whether clients without a password may ask the sentinels for the addresses of the master, the replicas and the
    * sentinels, and subscribe to events, and do nothing else. For applications that cannot send a password to Sentinel.
@@ -40,26 +47,18 @@ export class Auth {
    * breaks at its end. If the Secret has a key `<key>-other`, its value is a second valid password, for the rotation of
    * the password.
    *
-   * @param name the name of the Secret, by default the name of the release
-   * @param key the key of the Secret
-   * @param props who may ask Sentinel
+   * @param secret the Secret or its name; by default the name of the release
    * @throws if the name or the key is invalid
    * @see https://kubernetes.io/docs/concepts/configuration/secret/
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.fromSecret('redis', 'redis-password') });
+   * new Redis(chart, 'redis', { auth: Auth.fromSecret('redis') });
    */
-  public static fromSecret(
-    name?: string,
-    key: string = 'redis-password',
-    props: AuthProps = {},
-  ): Auth {
-    if (name !== undefined) {
-      checkType('string', 'auth.name', name);
-      objectName('auth.name', name);
-    }
-    checkType('string', 'auth.key', key);
+  public static fromSecret(secret?: INamedSecret | string, props: AuthProps = {}): Auth {
+    if (secret !== undefined) checkType('Secret', 'auth.secret', secret);
     checkType('AuthProps', 'auth', props);
-    return new Auth(name, secretKey('auth.key', key), undefined, props.passwordlessDiscovery);
+    const name = secret === undefined ? undefined : secretName('auth.secret', secret);
+    const key = secretKey('auth.key', props.key ?? 'redis-password');
+    return new Auth(name, key, undefined, props.passwordlessDiscovery);
   }
 
   /**
@@ -80,11 +79,11 @@ export class Auth {
    */
   public static acl(props: AclProps = {}): Auth {
     checkType('AclProps', 'auth', props);
-    if (props.secret !== undefined) objectName('auth.secret', props.secret);
+    const name = props.secret === undefined ? undefined : secretName('auth.secret', props.secret);
     const key = secretKey('auth.internalKey', props.internalKey ?? 'internal-password');
     // The empty name stands for the name of the release, which is still unknown.
-    applicationUsers(props, { name: props.secret ?? '', key });
-    return new Auth(props.secret, key, props, props.passwordlessDiscovery);
+    applicationUsers(props, { name: name ?? '', key });
+    return new Auth(name, key, props, props.passwordlessDiscovery);
   }
 
   /**

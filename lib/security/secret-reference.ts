@@ -1,15 +1,5 @@
-/** One key of a Secret in the release's namespace. */
+/** One key of a Secret in the release's namespace, resolved from the props. */
 export interface SecretReference {
-  /**
-   * The name of the Secret.
-   *
-   * @example 'redis'
-   */
   readonly name: string;
-  /**
-   * The key in it.
-   *
-   * @example 'redis-password'
-   */
   readonly key: string;
 }

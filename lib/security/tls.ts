@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { checkType } from '../checks';
-import { type k8s, objectName, type PodPart, secretKey } from '../kubernetes';
+import { type INamedSecret, type k8s, type PodPart, secretKey, secretName } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { type CertManagerProps, certificate, checkCertificate } from './certificate';
@@ -24,11 +24,11 @@ export interface TlsFromSecretProps extends TlsProps {
   readonly privateKeyKey?: string;
 
   /**
-   * The key of the certificate of the authority, by which members verify each other and clients.
+   * The key of the CA certificate, by which members verify each other and clients.
    *
    * @default 'ca.crt'
    */
-  readonly authorityKey?: string;
+  readonly caKey?: string;
 }
 
 /**
@@ -44,24 +44,24 @@ export class Tls {
    * it, and with the certificate of the authority. The pods wait until the Secret exists. A renewed certificate takes
    * effect while the release runs.
    *
-   * @param name the name of the Secret
+   * @param secret the Secret or its name
    * @throws if the name or a key is invalid, or applications would receive the private key
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/
    * @example
    * new Redis(chart, 'redis', { tls: Tls.fromSecret('redis-tls') });
    */
-  public static fromSecret(name: string, props: TlsFromSecretProps = {}): Tls {
-    checkType('string', 'tls.name', name);
+  public static fromSecret(secret: INamedSecret | string, props: TlsFromSecretProps = {}): Tls {
+    checkType('Secret', 'tls.secret', secret);
     checkType('TlsFromSecretProps', 'tls', props);
-    objectName('tls.name', name);
+    const name = secretName('tls.secret', secret);
     const keys = [
       secretKey('tls.certificateKey', props.certificateKey ?? 'tls.crt'),
       secretKey('tls.privateKeyKey', props.privateKeyKey ?? 'tls.key'),
-      secretKey('tls.authorityKey', props.authorityKey ?? 'ca.crt'),
+      secretKey('tls.caKey', props.caKey ?? 'ca.crt'),
     ];
     if (keys[2] === keys[1])
       refuse({
-        prop: 'tls.authorityKey',
+        prop: 'tls.caKey',
         reason: 'the same key as privateKeyKey, so applications would receive the private key',
         got: keys[2],
         allowed: "the key of the authority's certificate",
@@ -114,21 +114,21 @@ export class Tls {
     const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
     if (!keys)
       return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, part: {} };
-    const secretName = this.name ?? release.certificateName;
-    const [certificateKey, privateKeyKey, authorityKey] = keys;
+    const name = this.name ?? release.certificateName;
+    const [certificateKey, privateKeyKey, caKey] = keys;
     const items = [
       { key: certificateKey, path: 'tls.crt' },
       { key: privateKeyKey, path: 'tls.key' },
-      { key: authorityKey, path: 'ca.crt' },
+      { key: caKey, path: 'ca.crt' },
     ];
     return {
       enabled: true,
       clientAuthentication,
       acceptsRemoteCodeExecution,
-      authority: { name: secretName, key: authorityKey },
+      authority: { name, key: caKey },
       certificate: this.request && certificate(release, this.request, services, hosts),
       part: {
-        volumes: [{ name: 'tls', secret: { secretName, items, defaultMode: 0o440 } }],
+        volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
         memberMounts: [TLS_MOUNT],
       },
       mount: TLS_MOUNT,

@@ -70,7 +70,10 @@ test.each<[string, RedisProps]>([
   ],
   ['auth: { none: {} }', { auth: Auth.none() }],
   ['auth: { fromSecret: shop }', { auth: Auth.fromSecret('shop') }],
-  ['auth: { fromSecret: { key: password } }', { auth: Auth.fromSecret(undefined, 'password') }],
+  [
+    'auth: { fromSecret: { key: password } }',
+    { auth: Auth.fromSecret(undefined, { key: 'password' }) },
+  ],
   [
     'networkPolicy: { allowFrom: [{ pods: { app: shop } }] }',
     { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } },

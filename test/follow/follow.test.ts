@@ -1,7 +1,7 @@
 import { ExternalRedis, type RedisProps, Tls } from '../../lib';
 import { type Json, refusal, render } from '../support';
 
-const passwordSecret = { name: 'old', key: 'redis-password' };
+const passwordSecret = { secret: 'old', key: 'redis-password' };
 const from = ExternalRedis.sentinel({ hosts: ['old.shop.svc', 'old-1.shop.svc'], passwordSecret });
 const following = (props: RedisProps = {}) => render({ migration: { from }, ...props });
 

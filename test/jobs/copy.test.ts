@@ -3,7 +3,7 @@ import { readReleases } from '../../cli/release-file';
 import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../lib';
 import { type Json, refusal, refusalForm, render } from '../support';
 
-const passwordSecret = { name: 'old', key: 'password' };
+const passwordSecret = { secret: 'old', key: 'password' };
 const from = ExternalRedis.server({ host: 'redis-old' });
 
 /** The objects of a release with a copy. */
@@ -62,7 +62,7 @@ test('a source with TLS is found by its name, and checked by its own authority',
     'SOURCE_OPTIONS',
     '--tls --sni cache.example.com',
   );
-  const caSecret = { name: 'old-ca', key: 'ca.pem' };
+  const caSecret = { secret: 'old-ca', key: 'ca.pem' };
   expect(
     variables({ from: ExternalRedis.server({ host: '10.0.0.1', tls: true }), caSecret }),
   ).toHaveProperty(...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt']);
@@ -79,7 +79,7 @@ test('a release file has the same Job', () => {
 test.each<[string, Partial<CopyProps>, RedisProps, string]>([
   [
     'a certificate without TLS',
-    { caSecret: { name: 'ca', key: 'ca.crt' } },
+    { caSecret: { secret: 'ca', key: 'ca.crt' } },
     { tls: Tls.none() },
     'copy.caSecret',
   ],

@@ -18,7 +18,7 @@ describe('connection', () => {
       sentinelPort: 26379,
       sentinels: ['redis-0:26379', 'redis-1:26379', 'redis-2:26379'],
       masterName: 'redis',
-      passwordSecret: { name: 'redis', key: 'redis-password' },
+      passwordSecret: { secret: 'redis', key: 'redis-password' },
     });
   });
 
@@ -112,7 +112,7 @@ describe('connection with users', () => {
 describe('connection with TLS', () => {
   it('returns the server name and the authority for verification', () => {
     const { connection } = render({ tls: Tls.fromSecret('certificates') }, 'redis', 'shop').redis;
-    expect([connection.tlsServerName, connection.authoritySecret]).toEqual([
+    expect([connection.tlsServerName, connection.caSecret]).toEqual([
       'redis.shop.svc',
       { name: 'certificates', key: 'ca.crt' },
     ]);

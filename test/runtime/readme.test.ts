@@ -74,7 +74,7 @@ it('says how many pods an election needs', () => {
 
 it('names the Secret that the pods need', () => {
   const text = (props: RedisProps) => render(props).files.README;
-  expect(text({ auth: Auth.fromSecret('passwords', 'secret-key') })).toContain(
+  expect(text({ auth: Auth.fromSecret('passwords', { key: 'secret-key' }) })).toContain(
     'The password is secret-key in the Secret passwords:',
   );
   expect(text({ auth: Auth.none() })).not.toContain('The password is');
@@ -82,7 +82,7 @@ it('names the Secret that the pods need', () => {
 
 it('tells how to change passwords and certificates where there are some', () => {
   expect(events({ auth: Auth.none() })).not.toHaveProperty('new password');
-  expect(events({ auth: Auth.fromSecret('redis', 'secret-key') })['new password']).toMatch(
+  expect(events({ auth: Auth.fromSecret('redis', { key: 'secret-key' }) })['new password']).toMatch(
     / as secret-key-other\./,
   );
   expect(events({ auth: Auth.acl({ users: [{ name: 'shop' }] }) })['new password']).toMatch(

@@ -5,7 +5,7 @@ const discovery = { passwordlessDiscovery: true };
 const rules = (auth?: Auth) => render({ auth }).files['users.acl'].split('\n').slice(1);
 
 it('a password is a file in the containers of the servers, and nowhere in the ConfigMap', () => {
-  const { pod, files } = render({ auth: Auth.fromSecret('passwords', 'REDIS') });
+  const { pod, files } = render({ auth: Auth.fromSecret('passwords', { key: 'REDIS' }) });
   const { projected } = pod.volumes.find(({ name }: { name: string }) => name === 'auth');
   expect(projected.sources.map(({ secret }: { secret: object }) => secret)).toEqual([
     { name: 'passwords', items: [{ key: 'REDIS', path: 'default' }] },
@@ -30,7 +30,7 @@ it('without a password there is no trace of one', () => {
 });
 
 it.each([
-  ['one password', Auth.fromSecret(undefined, undefined, discovery)],
+  ['one password', Auth.fromSecret(undefined, discovery)],
   ['users', Auth.acl({ users: [{ name: 'shop' }], ...discovery })],
 ])(
   'lets clients without a password ask Sentinel, and do nothing else, if it is told to: %s',
@@ -49,7 +49,7 @@ it('gives applications no password for a Sentinel that asks for none', () => {
       ...render({ auth }).redis.connection.env(),
       ...render({ auth }).redis.connection.env({ style: EnvStyle.SPRING }),
     ].map(({ name }) => name);
-  const open = names(Auth.fromSecret(undefined, undefined, discovery));
+  const open = names(Auth.fromSecret(undefined, discovery));
   expect(open.filter((name) => /SENTINEL_(PASSWORD|USERNAME)/.test(name))).toEqual([]);
   expect(open).toContain('REDIS_PASSWORD');
   expect(names(Auth.fromSecret())).toContain('REDIS_SENTINEL_PASSWORD');

@@ -9,7 +9,7 @@ describe('certificates from a Secret', () => {
       tls: Tls.fromSecret('certificates', {
         certificateKey: 'crt',
         privateKeyKey: 'key',
-        authorityKey: 'ca',
+        caKey: 'ca',
       }),
     });
     expect(volume(pod)).toEqual({

@@ -119,7 +119,7 @@ function backups(): void {
         bucket: 'backups',
         endpoint: `https://${network.address(253)}:9000`,
         secret: 'store',
-        caSecret: { name: 'authority', key: 'certificate' },
+        caSecret: { secret: 'authority', key: 'certificate' },
       });
       // In most tests nobody listens at this address, which must not fail a backup.
       const backup = {

@@ -3,7 +3,7 @@ import type { InstalledEngine } from './engines';
 import type { Pod } from './kubelet';
 import { type LocalRelease, PASSWORD } from './release';
 
-const passwordSecret = { name: 'redis', key: 'redis-password' };
+const passwordSecret = { secret: 'redis', key: 'redis-password' };
 const password = JSON.stringify(PASSWORD); // as a conf file has it
 
 /** Servers that run before the release: a master alone, or a master with two replicas and a sentinel beside each. */

@@ -113,11 +113,11 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       engine: engine(name),
       jobs: (network) => {
         const host = network.address(SOURCE);
-        const login = { passwordSecret: { name: 'old', key: 'password' }, tls: sourceTls };
+        const login = { passwordSecret: { secret: 'old', key: 'password' }, tls: sourceTls };
         const from = sentinel
           ? ExternalRedis.sentinel({ hosts: ['127.0.0.1', host], ...login })
           : ExternalRedis.server({ host, ...login });
-        const caSecret = sourceTls ? { name: 'old', key: 'ca.pem' } : undefined;
+        const caSecret = sourceTls ? { secret: 'old', key: 'ca.pem' } : undefined;
         return { verification: {}, copy: { from, caSecret } };
       },
     });

@@ -47,7 +47,7 @@ const VARIANTS: Variant[] = [
   {
     name: 'with questions to Sentinel without a password',
     engine: 'valkey-8.1',
-    redis: { auth: Auth.fromSecret('redis', 'redis-password', { passwordlessDiscovery: true }) },
+    redis: { auth: Auth.fromSecret('redis', { passwordlessDiscovery: true }) },
   },
   { name: 'with the defaults', engine: 'valkey-9.1' },
 ];

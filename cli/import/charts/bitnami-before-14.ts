@@ -41,7 +41,7 @@ export const BEFORE_14: Keys = {
   usePassword: 'auth',
   'sentinel.usePassword': 'sentinelAuth',
   password: 'password',
-  existingSecret: text('auth.fromSecret.name'),
+  existingSecret: text('auth.fromSecret.secret'),
   existingSecretPasswordKey: text('auth.fromSecret.key'),
   usePasswordFile: unneeded(reasons.FILES),
   redisPort: 'port',

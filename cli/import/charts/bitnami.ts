@@ -53,7 +53,7 @@ const SINCE_14: Keys = {
   'auth.enabled': 'auth',
   'auth.sentinel': 'sentinelAuth',
   'auth.password': 'password',
-  'auth.existingSecret': text('auth.fromSecret.name'),
+  'auth.existingSecret': text('auth.fromSecret.secret'),
   'auth.existingSecretPasswordKey': text('auth.fromSecret.key'),
   ...sameRule('auth.usePasswordFiles auth.usePasswordFileFromSecret', unneeded(reasons.FILES)),
   'auth.acl.enabled': 'acl',

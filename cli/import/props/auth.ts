@@ -20,7 +20,7 @@ export function auth(translation: Translation): void {
     return;
   }
   const details: EntryDetails =
-    translation.get('auth.fromSecret.name') === undefined
+    translation.get('auth.fromSecret.secret') === undefined
       ? {
           outcome: 'not possible',
           why: 'no password is copied from your file: it belongs into the Secret, by the commands above',
@@ -35,7 +35,7 @@ export function auth(translation: Translation): void {
   if (acl && isOn(acl.value)) aclUsers(translation, acl);
   else for (const each of users) translation.addEntries(each, { outcome: 'default' });
   if (sentinel && !isOn(sentinel.value)) {
-    const path = translation.get('auth.acl') === undefined ? 'auth.fromSecret.props' : 'auth.acl';
+    const path = translation.get('auth.acl') === undefined ? 'auth.fromSecret' : 'auth.acl';
     translation.set(`${path}.passwordlessDiscovery`, true, sentinel);
   } else translation.addEntries(sentinel, { outcome: 'default' });
 }

@@ -41,7 +41,7 @@ export function name(
   // The library's own names. A Secret of the user's own keeps its name and its key.
   const why = 'with --names new, clients ask for the name of the release';
   translation.drop('masterName', { outcome: 'not needed', why });
-  if (translation.get('auth.fromSecret.name') === undefined)
+  if (translation.get('auth.fromSecret.secret') === undefined)
     translation.drop('auth.fromSecret.key', {
       outcome: 'not needed',
       why: 'the Secret is a new one',

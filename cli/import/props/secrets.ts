@@ -35,7 +35,7 @@ export function secretStep(translation: Translation, old: OldNames): void {
   }
   if (
     translation.get('auth.none') !== undefined ||
-    translation.get('auth.fromSecret.name') !== undefined
+    translation.get('auth.fromSecret.secret') !== undefined
   )
     return;
   const key = String(translation.get('auth.fromSecret.key') ?? 'redis-password');

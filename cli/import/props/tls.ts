@@ -20,11 +20,11 @@ export function tls(translation: Translation, name: string): void {
   translation.addEntries(port, { outcome: 'taken over', prop: 'tls', why });
   if (clients)
     translation.set(
-      'tls.fromSecret.props.clientAuthentication',
+      'tls.fromSecret.clientAuthentication',
       isOn(clients.value) ? 'REQUIRED' : 'NONE',
       clients,
     );
-  if (translation.get('tls.fromSecret.name') !== undefined) {
+  if (translation.get('tls.fromSecret.secret') !== undefined) {
     translation.addEntries(
       generated,
       isOn(generated?.value)
@@ -33,7 +33,7 @@ export function tls(translation: Translation, name: string): void {
     );
     return;
   }
-  translation.set('tls.fromSecret.name', `${name}-crt`);
+  translation.set('tls.fromSecret.secret', `${name}-crt`);
   translation.addEntries(generated, {
     outcome: 'changed',
     prop: 'tls',

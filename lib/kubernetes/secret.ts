@@ -1,0 +1,59 @@
+import { refuse } from '../refusal';
+import { isDnsName, secretKey } from './names';
+
+/**
+ * A Secret in the namespace of the release. A `Secret` of cdk8s-plus, a `KubeSecret` and
+ * `{ name: 'redis' }` all fit. Wherever the library takes a Secret, it also takes its name.
+ */
+export interface INamedSecret {
+  /** The name of the Secret. */
+  readonly name: string;
+}
+
+/** One key of a Secret in the namespace of the release. A `SecretValue` of cdk8s-plus fits. */
+export interface SecretKeyReference {
+  /**
+   * The Secret, or its name.
+   *
+   * @example 'redis'
+   */
+  readonly secret: INamedSecret | string;
+
+  /**
+   * The key in the Secret.
+   *
+   * @example 'redis-password'
+   */
+  readonly key: string;
+}
+
+/**
+ * The name of a Secret.
+ *
+ * @throws if Kubernetes would not accept the name
+ */
+export function secretName(prop: string, secret: INamedSecret | string): string {
+  const name = typeof secret === 'string' ? secret : secret.name;
+  if (isDnsName(name)) return name;
+  return refuse({
+    prop,
+    reason: 'not a valid Secret name',
+    got: name,
+    // People put the password itself here.
+    sensitive: true,
+    allowed: 'at most 253 lowercase letters, digits, dashes and dots',
+    fix: "store the value in a Secret, and write the Secret's name here",
+  });
+}
+
+/**
+ * The name and the key that a reference stands for.
+ *
+ * @throws if Kubernetes would not accept one of them
+ */
+export function resolveSecretKey(
+  prop: string,
+  { secret, key }: SecretKeyReference,
+): { readonly name: string; readonly key: string } {
+  return { name: secretName(`${prop}.secret`, secret), key: secretKey(`${prop}.key`, key) };
+}
