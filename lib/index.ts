@@ -44,7 +44,6 @@ export {
   RedisServiceType,
   type SecretEnvOptions,
   type SecretEnvValue,
-  type ServiceMetadataProps,
   type ServicesProps,
   TrafficPolicy,
   type WaitForMasterProps,

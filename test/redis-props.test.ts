@@ -63,7 +63,7 @@ const allProps: Props = {
   metrics: { port: 9876 },
   networkPolicy: { allowFrom: [Peer.pods({ client: 'allowed-client' })] },
   proxy: { replicas: 7 },
-  services: { members: { annotations: { served: 'service-annotation' } } },
+  services: { client: { annotations: { served: 'service-annotation' } } },
   migration: { from: ExternalRedis.server({ host: 'followed.example.com', tls: true }) },
 };
 

@@ -139,7 +139,7 @@ it('the addresses that clients know', () => {
     connection.sentinelPort,
     connection.sentinels[0],
     connection.masterName,
-    connection.passwordSecret,
+    { name: connection.passwordSecret?.secret.name, key: connection.passwordSecret?.key },
   ];
   pinned('the connection', 'clients that are configured by hand stop finding the master', known, [
     'redis',

@@ -44,17 +44,31 @@ export interface ConnectionSecretKey {
 
 /** @param node of the release: the Secret is not a construct of its own */
 export function connectionSecret(node: Node, { name, key }: SecretReference): ConnectionSecretKey {
-  const secret: IConnectionSecret = {
-    node,
-    name,
-    apiVersion: 'v1',
-    apiGroup: '',
-    kind: 'Secret',
-    resourceType: 'secrets',
-    resourceName: name,
-    envValue: (other, options) => ({
-      valueFrom: { secretKeyRef: { name, key: other, optional: options?.optional } },
-    }),
-  };
-  return { secret, key };
+  return { secret: new ConnectionSecret(node, name), key };
+}
+
+class ConnectionSecret implements IConnectionSecret {
+  public readonly apiVersion = 'v1';
+  public readonly apiGroup = '';
+  public readonly kind = 'Secret';
+  public readonly resourceType = 'secrets';
+  public readonly resourceName: string;
+  // Hidden, so that printing or comparing a connection does not walk the whole app.
+  readonly #node: Node;
+
+  public constructor(
+    node: Node,
+    public readonly name: string,
+  ) {
+    this.#node = node;
+    this.resourceName = name;
+  }
+
+  public get node(): Node {
+    return this.#node;
+  }
+
+  public envValue(key: string, { optional }: SecretEnvOptions = {}): SecretEnvValue {
+    return { valueFrom: { secretKeyRef: { name: this.name, key, optional } } };
+  }
 }

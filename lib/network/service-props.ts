@@ -1,5 +1,3 @@
-import type { Duration } from 'cdk8s';
-
 /** How a Service is reached. */
 export enum RedisServiceType {
   /** By an address inside the cluster. */
@@ -36,8 +34,8 @@ export enum IpFamilyPolicy {
   REQUIRE_DUAL_STACK = 'RequireDualStack',
 }
 
-/** The labels and annotations of a Service. */
-export interface ServiceMetadataProps {
+/** The settings of a Service to which clients connect. */
+export interface RedisServiceProps {
   /**
    * Labels of this Service only.
    *
@@ -52,10 +50,7 @@ export interface ServiceMetadataProps {
    * @default - none besides those of the release
    */
   readonly annotations?: { [key: string]: string };
-}
 
-/** The settings of a Service to which clients connect. */
-export interface RedisServiceProps extends ServiceMetadataProps {
   /**
    * How the Service is reached. Clients outside of the cluster also need a rule of the NetworkPolicy:
    * `redis.allowFrom(Peer.addresses('192.0.2.0/24'))`.
@@ -100,26 +95,9 @@ export interface RedisServiceProps extends ServiceMetadataProps {
    * @see https://kubernetes.io/docs/reference/networking/virtual-ips/#external-traffic-policy
    */
   readonly externalTrafficPolicy?: TrafficPolicy;
-
-  /**
-   * Which pods traffic from inside goes to.
-   *
-   * @default - the default of Kubernetes: TrafficPolicy.CLUSTER
-   * @see https://kubernetes.io/docs/concepts/services-networking/service-traffic-policy/
-   */
-  readonly internalTrafficPolicy?: TrafficPolicy;
-
-  /**
-   * The time for which the connections of one client address go to the same pod.
-   *
-   * @default - any pod for each connection
-   * @constraint from 1s to 24h; not for the Services `master` and `proxy`
-   * @see https://kubernetes.io/docs/reference/networking/virtual-ips/#session-affinity
-   */
-  readonly sessionAffinity?: Duration | string;
 }
 
-/** The settings of each Service. */
+/** The settings of the Services. For other fields and Services, use a JSON patch. */
 export interface ServicesProps {
   /**
    * The families of the addresses. The members use only the first one, because they know each other by one address each.
@@ -141,16 +119,8 @@ export interface ServicesProps {
 
   /** The Service `<name>` for clients that speak Sentinel. @default - a ClusterIP */
   readonly client?: RedisServiceProps;
-  /** The Service `<name>-headless`. @default - the labels and annotations of the release */
-  readonly headless?: ServiceMetadataProps;
-  /** The Services of the members, `<name>-0` and so on. @default - the labels and annotations of the release */
-  readonly members?: ServiceMetadataProps;
-  /** The Services `<name>-metrics` and `<name>-proxy-metrics`. @default - the labels and annotations of the release */
-  readonly metrics?: ServiceMetadataProps;
   /** The Service `<name>-master` of the proxy. @default - a ClusterIP */
   readonly master?: RedisServiceProps;
   /** The Service `<name>-replicas` of the proxy. @default - a ClusterIP */
   readonly replicas?: RedisServiceProps;
-  /** The Service `<name>-proxy` of the proxy. @default - a ClusterIP */
-  readonly proxy?: RedisServiceProps;
 }

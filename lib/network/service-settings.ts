@@ -1,12 +1,4 @@
-import {
-  durationText,
-  type k8s,
-  parseDuration,
-  SECONDS,
-  type StringMap,
-  userAnnotations,
-  userLabels,
-} from '../kubernetes';
+import { type k8s, type StringMap, userAnnotations, userLabels } from '../kubernetes';
 import { firstRepeated, refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { checkCidr } from './peer';
@@ -14,7 +6,6 @@ import {
   IpFamilyPolicy,
   type RedisServiceProps,
   RedisServiceType,
-  type ServiceMetadataProps,
   type ServicesProps,
 } from './service-props';
 
@@ -27,7 +18,7 @@ export interface ServiceSettings {
   readonly nodePort?: number;
 }
 
-type ServiceName = Exclude<keyof ServicesProps, 'ipFamilies' | 'ipFamilyPolicy'>;
+type ServiceName = 'client' | 'master' | 'replicas' | 'headless' | 'members' | 'metrics';
 
 /** What the user adds to each Service. */
 export type ServicesSettings = { readonly [service in ServiceName]: ServiceSettings };
@@ -38,7 +29,7 @@ type NodePort = [path: string, port: number];
 /**
  * Resolves the prop `services`.
  *
- * @param proxies the names of the Services of the proxy; empty without a proxy
+ * @param proxies the Services of the proxy; empty without a proxy
  * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of Service, two Services
  * have the same port of the nodes, or the release does not have the Service
  */
@@ -47,40 +38,36 @@ export function resolveServices(
   proxies: ServiceName[],
   props: ServicesProps = {},
 ): ServicesSettings {
-  for (const name of ['master', 'replicas', 'proxy'] as const) {
+  for (const name of ['master', 'replicas'] as const) {
     if (props[name] === undefined || proxies.includes(name)) continue;
     refuse({
       prop: `services.${name}`,
       reason: 'the release has no such Service',
       got: props[name],
-      allowed: `${name} with ${name === 'proxy' ? 'proxy.singleService' : 'a proxy'}`,
-      fix: `set ${name === 'proxy' ? 'proxy: { singleService: true }' : 'proxy: {}'}, or leave it out`,
+      allowed: `${name} with a proxy`,
+      fix: 'set proxy: {}, or leave it out',
     });
   }
   const { oneFamily, families } = resolveFamilies(props);
-  const internal = (name: 'headless' | 'members' | 'metrics', spec: k8s.ServiceSpec) => ({
-    ...metadata(`services.${name}`, reserved, props[name]),
-    spec,
-  });
-  const forClients = (name: 'client' | 'master' | 'replicas' | 'proxy', ports: number) => {
+  const internal = (spec: k8s.ServiceSpec) => ({ labels: {}, annotations: {}, spec });
+  const forClients = (name: 'client' | 'master' | 'replicas', ports: number) => {
     const service = settings(name, reserved, ports, props[name] ?? {});
     return { ...service, spec: { ...families, ...service.spec } };
   };
   checkNodePorts(props);
   return {
     client: forClients('client', 2),
-    headless: internal('headless', oneFamily),
-    members: internal('members', oneFamily),
-    metrics: internal('metrics', families),
+    headless: internal(oneFamily),
+    members: internal(oneFamily),
+    metrics: internal(families),
     master: forClients('master', 1),
     replicas: forClients('replicas', 1),
-    proxy: forClients('proxy', 2),
   };
 }
 
 /** Refuses two Services with the same port of the nodes. */
 function checkNodePorts(props: ServicesProps): void {
-  const all = (['client', 'master', 'replicas', 'proxy'] as const).flatMap((name): NodePort[] => {
+  const all = (['client', 'master', 'replicas'] as const).flatMap((name): NodePort[] => {
     const port = props[name]?.nodePort;
     return port === undefined ? [] : [[`services.${name}.nodePort`, port]];
   });
@@ -134,17 +121,6 @@ function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
   };
 }
 
-function metadata(
-  path: string,
-  reserved: StringMap,
-  { labels = {}, annotations = {} }: ServiceMetadataProps = {},
-) {
-  return {
-    labels: userLabels(`${path}.labels`, labels, reserved),
-    annotations: userAnnotations(`${path}.annotations`, annotations, []),
-  };
-}
-
 const OUTSIDE = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
 /** The types of Services that each setting needs. */
 const NEEDS = {
@@ -184,7 +160,8 @@ function settings(
       fix: 'leave it out, or set the ports by a JSON patch',
     });
   return {
-    ...metadata(path, reserved, props),
+    labels: userLabels(`${path}.labels`, props.labels ?? {}, reserved),
+    annotations: userAnnotations(`${path}.annotations`, props.annotations ?? {}, []),
     spec: {
       type: props.type,
       loadBalancerClass: props.loadBalancerClass,
@@ -192,37 +169,10 @@ function settings(
         checkCidr(`${path}.loadBalancerSourceRanges[${index}]`, cidr),
       ),
       externalTrafficPolicy: props.externalTrafficPolicy,
-      internalTrafficPolicy: props.internalTrafficPolicy,
-      ...affinity(name, path, props.sessionAffinity),
     },
     nodePort:
       props.nodePort === undefined
         ? undefined
         : wholeNumber(`${path}.nodePort`, props.nodePort, { minimum: 1, maximum: 65535 }),
   };
-}
-
-function affinity(
-  name: string,
-  path: string,
-  time: RedisServiceProps['sessionAffinity'],
-): k8s.ServiceSpec {
-  if (time === undefined) return {};
-  if (name === 'master' || name === 'proxy')
-    refuse({
-      prop: `${path}.sessionAffinity`,
-      reason:
-        'every proxy leads to the same master, and a client would be sent again to a proxy that is gone',
-      got: durationText(time),
-      allowed: 'sessionAffinity for client and replicas',
-      fix: 'leave it out',
-    });
-  const seconds = Math.ceil(
-    parseDuration(`${path}.sessionAffinity`, time, { ...SECONDS, minimum: '1s' }) / 1000,
-  );
-  const timeoutSeconds = wholeNumber(`${path}.sessionAffinity`, seconds, {
-    minimum: 1,
-    maximum: 86_400,
-  });
-  return { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIp: { timeoutSeconds } } };
 }

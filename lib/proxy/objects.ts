@@ -8,7 +8,7 @@ import type { SecuritySettings } from '../security';
 import { proxyDeployment } from './deployment';
 import { haproxyCfg } from './haproxy-cfg';
 import type { ProxySettings } from './proxy';
-import { masterService, proxyMetricsService, proxyService, replicasService } from './services';
+import { masterService, proxyMetricsService, replicasService } from './services';
 
 /** The objects of the proxy of a release. */
 export interface ProxyObjects {
@@ -18,12 +18,6 @@ export interface ProxyObjects {
   readonly masterService: ApiObject;
   /** The Service `<name>-replicas` for reads. */
   readonly replicasService: ApiObject;
-  /**
-   * The Service `<name>-proxy` with both ports.
-   *
-   * @default - undefined without `proxy.singleService`
-   */
-  readonly service?: ApiObject;
   /** The Service `<name>-proxy-metrics`. */
   readonly metricsService: ApiObject;
   /**
@@ -73,9 +67,6 @@ export function proxyObjects(
     configMap: configMap.object,
     masterService: new ApiObject(proxies, 'MasterService', masterService(release, services)),
     replicasService: new ApiObject(proxies, 'ReplicasService', replicasService(release, services)),
-    service: proxy.singleService
-      ? new ApiObject(proxies, 'Service', proxyService(release, proxy, services))
-      : undefined,
     metricsService: new ApiObject(
       proxies,
       'MetricsService',

@@ -46,14 +46,6 @@ export interface ProxyProps {
   readonly tls?: ProxyTls;
 
   /**
-   * A single Service `<name>-proxy` with both ports, 6379 for writes and 6380 for reads, for applications that take one
-   * address.
-   *
-   * @default false
-   */
-  readonly singleService?: boolean;
-
-  /**
    * The requests and limits of the container `haproxy`. The memory limit decides how many connections of clients a proxy
    * takes on each of its ports: 1024 with 128Mi. More connections wait.
    *

@@ -26,9 +26,8 @@ export interface ProxySettings {
   readonly image: string;
   /** How many connections of clients fit into the memory, on each port. */
   readonly maxConnections: number;
-  readonly singleService: boolean;
   /** The Services that clients use, by their names in the prop `services`. */
-  readonly services: ('master' | 'replicas' | 'proxy')[];
+  readonly services: ('master' | 'replicas')[];
   readonly masterPort: number;
   readonly replicasPort: number;
   readonly metricsPort: number;
@@ -124,8 +123,7 @@ export function resolveProxy(
     replicas,
     image: release.pulled(proxyImage(props.image ?? HAPROXY)),
     maxConnections,
-    singleService: props.singleService ?? false,
-    services: props.singleService ? ['master', 'replicas', 'proxy'] : ['master', 'replicas'],
+    services: ['master', 'replicas'],
     masterPort: release.redisPort,
     replicasPort: release.proxyReplicasPort,
     metricsPort: 8405,

@@ -17,19 +17,6 @@ export function replicasService(release: Release, services: ServicesSettings): A
   return proxyServiceOf(release, release.replicasServiceName, ports, services.replicas);
 }
 
-/** The Service `<name>-proxy` with both ports. */
-export function proxyService(
-  release: Release,
-  proxy: ProxySettings,
-  services: ServicesSettings,
-): ApiObjectProps {
-  const ports = [
-    clientPort('tcp-master', proxy.masterPort),
-    clientPort('tcp-replicas', proxy.replicasPort),
-  ];
-  return proxyServiceOf(release, release.proxyName, ports, services.proxy);
-}
-
 function proxyServiceOf(
   release: Release,
   name: string,

@@ -134,7 +134,7 @@ export class Release {
     return `${this.name}-metrics`;
   }
 
-  /** The name of the Deployment of the proxy, its ConfigMap, and its Service with both ports. */
+  /** The name of the Deployment of the proxy, and of its ConfigMap. */
   public get proxyName(): string {
     return `${this.name}-proxy`;
   }
@@ -155,12 +155,7 @@ export class Release {
 
   /** The names of the Services that lead to the proxy. */
   public get proxyServiceNames(): string[] {
-    return [
-      this.masterServiceName,
-      this.replicasServiceName,
-      this.proxyName,
-      this.proxyMetricsServiceName,
-    ];
+    return [this.masterServiceName, this.replicasServiceName, this.proxyMetricsServiceName];
   }
 
   /** An image of the release, from the mirror if there is one. */

@@ -129,7 +129,7 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'a list that is none',
     () => render({ pod: { imagePullSecrets: 'a' } } as Json),
-    /; write it like \['a'\]$/,
+    /; write it like \['redis'\]$/,
   ],
   ['a number as text', () => render({ members: '3' } as Json), /^members: must be a number /],
 ])('fails for %s', (_, use, message) => {

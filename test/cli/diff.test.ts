@@ -77,7 +77,7 @@ describe('with the cluster', () => {
       .mocked(childProcess.execFileSync)
       .mock.calls.map(([, arguments_]) => arguments_?.join(' '));
     expect(words[1]).toMatch(
-      /^get statefulsets.apps --selector=.*instance in \(redis\) --output=json --namespace=shop$/,
+      /^get statefulsets.apps --selector=.*release in \(redis\) --output=json --namespace=shop$/,
     );
     expect(words[2]).toMatch(/^get --ignore-not-found /);
     expect(words[3]).toMatch(/^apply --dry-run=server /);

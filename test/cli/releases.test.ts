@@ -186,8 +186,8 @@ describe.each<[string, string, RegExp]>([
   ],
   [
     'a misspelled parameter',
-    'auth: { fromSecret: { nam: shop } }',
-    /:1:23: auth.fromSecret.nam: unknown field .*; write name$/,
+    'auth: { fromSecret: { secrt: shop } }',
+    /:1:23: auth.fromSecret.secrt: unknown field .*; write secret$/,
   ],
   [
     'a value that a factory refuses',

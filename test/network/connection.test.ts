@@ -1,9 +1,8 @@
-import { join } from 'node:path';
 import { Auth, ClientAuthentication, Engine, EnvStyle, Tls } from '../../lib';
 import { textFile } from '../../lib/files';
 import { refusal, refusalForm, render } from '../support';
 
-const script = textFile(join(__dirname, '..', '..', 'lib', 'network'), 'wait-for-master.sh');
+const script = textFile('network', 'wait-for-master.sh');
 const secret = (name: string) => ({
   name,
   valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } },
@@ -18,7 +17,7 @@ describe('connection', () => {
       sentinelPort: 26379,
       sentinels: ['redis-0:26379', 'redis-1:26379', 'redis-2:26379'],
       masterName: 'redis',
-      passwordSecret: { secret: 'redis', key: 'redis-password' },
+      passwordSecret: { secret: { name: 'redis' }, key: 'redis-password' },
     });
   });
 
@@ -92,9 +91,9 @@ describe('connection with users', () => {
     Object.fromEntries(env.map((each) => [each.name, each]));
 
   it('returns the first user, or another by name, for redis and for Sentinel', () => {
-    expect([connection.username, connection.passwordSecret]).toEqual([
+    expect([connection.username, connection.passwordSecret]).toMatchObject([
       'shop',
-      { name: 'redis', key: 'shop-password' },
+      { secret: { name: 'redis' }, key: 'shop-password' },
     ]);
     const env = named(connection.env());
     expect([env.REDIS_USERNAME, env.REDIS_SENTINEL_USERNAME]).toMatchObject([
@@ -112,9 +111,9 @@ describe('connection with users', () => {
 describe('connection with TLS', () => {
   it('returns the server name and the authority for verification', () => {
     const { connection } = render({ tls: Tls.fromSecret('certificates') }, 'redis', 'shop').redis;
-    expect([connection.tlsServerName, connection.caSecret]).toEqual([
+    expect([connection.tlsServerName, connection.caSecret]).toMatchObject([
       'redis.shop.svc',
-      { name: 'certificates', key: 'ca.crt' },
+      { secret: { name: 'certificates' }, key: 'ca.crt' },
     ]);
     expect(connection.env().slice(-3)).toEqual([
       { name: 'REDIS_TLS', value: 'true' },

@@ -16,23 +16,17 @@ describe('services', () => {
   it('take labels and annotations of their own', () => {
     const own = { labels: { team: 'data' }, annotations: { 'example.com/zone': 'a' } };
     const services: ServicesProps = {
-      headless: own,
-      members: own,
       client: own,
-      metrics: own,
       master: own,
       replicas: own,
-      proxy: own,
     };
     const rendered = render({
       services,
-      proxy: { singleService: true },
+      proxy: {},
       annotations: { everywhere: 'yes' },
     });
-    const all = rendered.objects.filter(({ kind }) => kind === 'Service');
-    expect(all).toHaveLength(10);
-    for (const { metadata } of all)
-      expect(metadata).toMatchObject({
+    for (const name of ['redis', 'redis-master', 'redis-replicas'])
+      expect(rendered.object('Service', name).metadata).toMatchObject({
         labels: own.labels,
         annotations: { ...own.annotations, everywhere: 'yes' },
       });
@@ -46,8 +40,6 @@ describe('services', () => {
       loadBalancerSourceRanges: ['192.0.2.0/24'],
       nodePort: 30_379,
       externalTrafficPolicy: TrafficPolicy.LOCAL,
-      internalTrafficPolicy: TrafficPolicy.CLUSTER,
-      sessionAffinity: '60s',
     };
     const { spec } = service('redis-replicas', { replicas: allProps }, { proxy: {} });
     expect(spec).toMatchObject({
@@ -55,9 +47,6 @@ describe('services', () => {
       loadBalancerClass: 'internal',
       loadBalancerSourceRanges: ['192.0.2.0/24'],
       externalTrafficPolicy: 'Local',
-      internalTrafficPolicy: 'Cluster',
-      sessionAffinity: 'ClientIP',
-      sessionAffinityConfig: { clientIP: { timeoutSeconds: 60 } },
     });
     expect(spec.ports[0]).toMatchObject({ port: 6379, nodePort: 30_379 });
   });

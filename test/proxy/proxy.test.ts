@@ -99,21 +99,16 @@ describe('the Deployment', () => {
 });
 
 describe('the other objects', () => {
-  it('are Services for writes and reads, and one for both on request', () => {
-    const release = rendered({ singleService: true });
+  it('are Services for writes and reads', () => {
+    const release = rendered();
     const ports = (name: string) =>
       release
         .object('Service', name)
         .spec.ports.map(({ port, targetPort }: Json) => [port, targetPort]);
     expect(ports('redis-master')).toEqual([[6379, 'tcp-master']]);
     expect(ports('redis-replicas')).toEqual([[6379, 'tcp-replicas']]);
-    expect(ports('redis-proxy')).toEqual([
-      [6379, 'tcp-master'],
-      [6380, 'tcp-replicas'],
-    ]);
     expect(ports('redis-proxy-metrics')).toEqual([[8405, 'http-metrics']]);
-    expect(rendered().names()).not.toContain('Service redis-proxy');
-    for (const name of ['redis-master', 'redis-replicas', 'redis-proxy', 'redis-proxy-metrics'])
+    for (const name of ['redis-master', 'redis-replicas', 'redis-proxy-metrics'])
       expect(release.object('Service', name).spec.selector).toEqual(
         deployment(release).selector.matchLabels,
       );

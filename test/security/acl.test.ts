@@ -22,8 +22,8 @@ const shop = (props: Omit<AclUserProps, 'name'>, server: 'redis' | 'sentinel' = 
 describe('the release itself', () => {
   it('is the user default, with a password that no application has', () => {
     expect(rights('redis', 'default')).toBe('~* &* +@all');
-    expect(render({ auth: Auth.acl() }).redis.connection.passwordSecret).toEqual({
-      name: 'redis',
+    expect(render({ auth: Auth.acl() }).redis.connection.passwordSecret).toMatchObject({
+      secret: { name: 'redis' },
       key: 'redis-password',
     });
   });

@@ -56,7 +56,7 @@ export const METRICS: Keys = {
   'image.tag': 'exporterTag',
   image: unneeded(reasons.EXPORTER),
   'containerPorts.http': number('metrics.port'),
-  'service.annotations': stringMap('services.metrics.annotations'),
+  'service.annotations': impossible(reasons.patch('metricsService')),
   service: unneeded('the Service of the metrics has the port of the exporter'),
   ...underKey('resources', resources('resources.exporter')),
   resourcesPreset: unneeded(

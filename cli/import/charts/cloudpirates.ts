@@ -86,7 +86,7 @@ const KEYS: Keys = {
   ...sameRule('service.port service.targetPort', 'port'),
   'service.ipFamilies': enumValues('services.ipFamilies'),
   'service.ipFamilyPolicy': enumValue('services.ipFamilyPolicy'),
-  'service.headless.annotations': stringMap('services.headless.annotations'),
+  'service.headless.annotations': impossible(reasons.patch('headlessService')),
   service: impossible(reasons.patch('clientService')),
   'auth.enabled': 'auth',
   'auth.sentinel': 'sentinelAuth',

@@ -24,9 +24,9 @@ import {
 const HAPROXY: Keys = {
   enabled: switches('proxy', 'services.master', 'services.replicas'),
   replicas: number('proxy.replicas'),
-  'readOnly.enabled': flag('proxy.singleService'),
+  'readOnly.enabled': unneeded('the Service <name>-replicas serves reads'),
   ...sameRule('servicePort containerPort', 'port'),
-  'readOnly.port': unneeded('the Service of the proxy has 6380 for reads'),
+  'readOnly.port': unneeded('the Service <name>-replicas has the port 6379'),
   ...underKey('resources', resources('proxy.resources')),
   'service.type': enumValue('services.master.type'),
   'service.annotations': stringMap('services.master.annotations'),
@@ -269,7 +269,6 @@ export const REDIS_HA: Chart = {
   ],
   renamed: [
     ['-announce-N', '-N'],
-    ['-haproxy', '-proxy', 'proxy.singleService'],
     ['-haproxy', '-master', 'proxy'],
   ],
 };

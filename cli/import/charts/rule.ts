@@ -80,7 +80,6 @@ export type InputName =
   | 'exporterTag'
   | 'exporterEnv'
   | 'exporterArguments'
-  | 'sessionAffinity'
   | 'policy'
   | 'openPolicy'
   | 'clientNamespaces'

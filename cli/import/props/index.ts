@@ -7,7 +7,7 @@ import { engine } from './engine';
 import { exporter } from './exporter';
 import { members } from './members';
 import { type Names, name } from './name';
-import { network, ports, sessionAffinity } from './network';
+import { network, ports } from './network';
 import { omitted } from './omitted';
 import { placement } from './placement';
 import { pods } from './pods';
@@ -46,6 +46,5 @@ export function props(
   placement(translation);
   network(translation, old);
   ports(translation);
-  sessionAffinity(translation);
   return old;
 }

@@ -88,11 +88,3 @@ function numbersIn(value: unknown): number[] {
   if (isTree(value)) return Object.values(value).flatMap(numbersIn);
   return Number(value) > 0 ? [Number(value)] : [];
 }
-
-/** `ClientIP` keeps a client at its pod for three hours. */
-export function sessionAffinity(translation: Translation): void {
-  const affinity = translation.one('sessionAffinity');
-  if (affinity?.value === 'ClientIP')
-    translation.set('services.client.sessionAffinity', '3h', affinity);
-  else translation.addEntries(affinity, { outcome: 'default' });
-}
