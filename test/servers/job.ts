@@ -25,8 +25,6 @@ export interface JobOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Stands for the cluster's CA certificate, which tells clusters apart. @default 'east' */
   readonly cluster?: string;
-  /** The name of the release. @default 'redis' */
-  readonly release?: string;
   /** The name of the Job, as in `kubectl create job`. @default - that of the manifest */
   readonly name?: string;
   /** The deadline of each container. @default 90 */
@@ -65,7 +63,7 @@ export function startJob(
   component: Component,
   options: JobOptions = {},
 ): RunningJob {
-  const name = `${options.release ?? 'redis'}-${component}`;
+  const name = `${release.name}-${component}`;
   const job =
     component === 'backup'
       ? release.manifest('CronJob', name).spec.jobTemplate

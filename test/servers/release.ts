@@ -23,6 +23,12 @@ export const JOB = 10;
 export interface LocalReleaseProps {
   readonly engine: InstalledEngine;
   readonly redis?: RedisProps;
+  /** The name of the release. Sentinel's name of the master stays `redis`. @default 'redis' */
+  readonly name?: string;
+  /** @default 'shop' */
+  readonly namespace?: string;
+  /** The program of the exporter's image. @default - the exporters do not run */
+  readonly exporter?: string;
   /** The Secrets of the namespace: their keys, by their names. @default - the Secret `redis` with the password */
   readonly secrets?: Record<string, Record<string, string>>;
   /** How clients of the test log in and encrypt. @default - with the password */
@@ -41,6 +47,7 @@ export interface LocalReleaseProps {
 export class LocalRelease {
   readonly network = new Network();
   readonly folder = mkdtempSync(join(tmpdir(), 'redis-release-'));
+  readonly name: string;
   readonly members: number;
   readonly secrets: Record<string, Record<string, string>>;
   readonly client: { username?: string; password?: string; tls?: TlsOptions };
@@ -52,6 +59,7 @@ export class LocalRelease {
   private readonly mounted = new Set<string>();
 
   constructor(private readonly props: LocalReleaseProps) {
+    this.name = props.name ?? 'redis';
     const hasPassword = JSON.stringify(props.redis?.auth) !== JSON.stringify(Auth.none());
     this.secrets = props.secrets ?? { redis: { 'redis-password': `${PASSWORD}\n` } };
     this.client = props.client ?? (hasPassword ? { password: PASSWORD } : {});
@@ -65,9 +73,14 @@ export class LocalRelease {
   }
 
   private render(redis: RedisProps = {}): Manifest[] {
-    const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+    const chart = new Chart(new App(), 'test', { namespace: this.props.namespace ?? 'shop' });
     const jobs = this.props.jobs?.(this.network);
-    new Redis(chart, 'redis', { engine: this.props.engine.engine, ...jobs, ...redis });
+    new Redis(chart, this.name, {
+      engine: this.props.engine.engine,
+      masterName: 'redis',
+      ...jobs,
+      ...redis,
+    });
     return JSON.parse(JSON.stringify(chart.toJson()));
   }
 
@@ -77,7 +90,7 @@ export class LocalRelease {
     for (const ordinal of ordinals.length > 0 ? ordinals : all) {
       if (this.pods[ordinal]) continue;
       const { spec } = this.statefulSet.spec.template;
-      const name = `redis-${ordinal}`;
+      const name = `${this.name}-${ordinal}`;
       this.pods[ordinal] = this.run(name, ordinal, spec, { data: this.dataOf(ordinal) });
     }
   }
@@ -92,7 +105,13 @@ export class LocalRelease {
     for (const claim of Object.values(claims)) this.makeVolume(claim);
     return new Pod(
       name,
-      spec.containers.filter(({ command }) => command !== undefined),
+      spec.containers.flatMap((container) => {
+        if (container.command !== undefined) return [container];
+        const { exporter } = this.props;
+        return exporter && container.name.endsWith('exporter')
+          ? [{ ...container, command: [exporter] }]
+          : [];
+      }),
       {
         network: this.network.join(address),
         folder,
@@ -109,9 +128,9 @@ export class LocalRelease {
   /** Starts one proxy. Its program is HAProxy, from `props.programs`. */
   runProxy(): Pod {
     this.proxy = this.run(
-      'redis-proxy',
+      `${this.name}-proxy`,
       PROXY,
-      this.manifest('Deployment', 'redis-proxy').spec.template.spec,
+      this.manifest('Deployment', `${this.name}-proxy`).spec.template.spec,
     );
     return this.proxy;
   }
@@ -364,7 +383,7 @@ export class LocalRelease {
   }
 
   private get statefulSet(): Manifest {
-    return this.manifest('StatefulSet', 'redis');
+    return this.manifest('StatefulSet', this.name);
   }
 
   private ordinalOf(address: string): number {
@@ -375,17 +394,19 @@ export class LocalRelease {
 
   /** The variables that Kubernetes sets for the Services of the members, and values of Secrets under names that no program reads. */
   private services(): Record<string, string> {
+    const variable = (suffix: string) =>
+      `${this.name}${suffix}_SERVICE_HOST`.toUpperCase().replaceAll('-', '_');
     const secrets = Object.entries(this.secrets).flatMap(([name, keys]) =>
       Object.entries(keys).map(([key, value]) => [`SECRET ${name} ${key}`, value]),
     );
     const members = Array.from({ length: this.members }, (_, ordinal) => [
-      `REDIS_${ordinal}_SERVICE_HOST`,
+      variable(`-${ordinal}`),
       this.network.address(ordinal),
     ]);
     const others = [
-      ['REDIS_SERVICE_HOST', this.network.address(0)],
-      ['REDIS_RESTORE_SERVICE_HOST', this.network.address(JOB)],
-      ['REDIS_METRICS_SERVICE_HOST', this.network.address(253)],
+      [variable(''), this.network.address(0)],
+      [variable('-restore'), this.network.address(JOB)],
+      [variable('-metrics'), this.network.address(253)],
     ]; // the test itself has metrics
     return Object.fromEntries([...members, ...others, ...secrets]);
   }
