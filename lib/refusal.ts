@@ -52,6 +52,11 @@ export function refuse(refusal: Refusal): never {
   throw error;
 }
 
+/** Reports a setting that is accepted, but probably not meant or not safe. */
+export function warn(release: string, text: string): void {
+  console.warn(`[WARNING] ${release}: ${text}`);
+}
+
 /** The text of a refusal: `prop: reason (got ..., allowed: ...); fix`. */
 export function refusalText({ prop, reason, got, sensitive, allowed, fix }: Refusal): string {
   const [, secret] = SECRET.exec(prop) ?? [];

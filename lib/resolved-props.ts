@@ -16,7 +16,12 @@ import { resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import type { Release } from './release';
 import { memberFiles } from './runtime';
-import { checkKnownVulnerability, resolveCredentials, resolveEncryption } from './security';
+import {
+  checkCommands,
+  checkKnownVulnerability,
+  resolveCredentials,
+  resolveEncryption,
+} from './security';
 
 /**
  * Resolves the props of a release into its settings, before it has any object. Each part is checked with the parts that it
@@ -59,6 +64,9 @@ export function resolveProps(release: Release, props: RedisProps) {
     ...(following ? [following.part] : []),
   ];
   const settings = resolveSettings({
+    release: release.name,
+    engine: release.engine,
+    exporter: metrics.enabled,
     masterName: release.masterName,
     memoryLimit: resources.memoryLimit,
     volumeSize: usableBytes(storage, resources.ephemeralStorageLimit),
@@ -70,6 +78,10 @@ export function resolveProps(release: Release, props: RedisProps) {
     redisConfig: props.redisConfig,
     sentinelConfig: props.sentinelConfig,
   });
+  checkCommands(
+    { release: release.name, engine: release.engine, modules: settings.modules },
+    credentials.users,
+  );
   const persistent = storage.claimTemplate !== undefined;
   const files = {
     ...memberFiles(release, {

@@ -49,12 +49,12 @@ export function parseLine(text: string): Directive | undefined {
  */
 export function splitArguments(text: string): string[] | undefined {
   const args: string[] = [];
-  let rest = text.trimStart();
+  let rest = text.replace(/^ +/, '');
   while (rest !== '') {
     let argument = '';
-    while (rest !== '' && !/^\s/.test(rest)) {
+    while (rest !== '' && rest[0] !== ' ') {
       const match =
-        /^"((?:[^"\\]|\\.)*)"(?=\s|$)|^'((?:\\'|\\(?!')|[^'\\])*)'(?=\s|$)|^[^\s"']/su.exec(rest);
+        /^"((?:[^"\\]|\\.)*)"(?= |$)|^'((?:\\'|\\(?!')|[^'\\])*)'(?= |$)|^[^ "']/su.exec(rest);
       if (!match) return undefined;
       if (match[1] !== undefined)
         argument += match[1].replace(/\\(x[0-9a-fA-F]{2}|.)/gsu, (_, code: string) =>
@@ -65,7 +65,7 @@ export function splitArguments(text: string): string[] | undefined {
       rest = rest.slice(match[0].length);
     }
     args.push(argument);
-    rest = rest.trimStart();
+    rest = rest.replace(/^ +/, '');
   }
   return args;
 }
@@ -120,8 +120,10 @@ export function parseDirective(
       fix: "write it like 'slowlog-max-len' or 'client-output-buffer-limit pubsub'",
     });
   }
-  const all =
-    words.length > 0 && value.trim() === '' ? words.join(' ') : [...words, text].join(' ');
+  const inKey = words.length > 0 && value.trim() === '';
+  // In `'rename-command KEYS': ''` the empty value is the new name; elsewhere the key has it all.
+  const isNewName = modern(name) === 'rename-command' && words.length === 1;
+  const all = (inKey && !isNewName ? words : [...words, text]).join(' ');
   const args = splitArguments(all);
   if (!args) {
     refuse({
@@ -168,7 +170,9 @@ export function modern(name: string): string {
   const lower = name.toLowerCase();
   if (lower === 'slaveof' || lower === 'replicaof' || lower === 'primaryof') return 'replicaof';
   if (lower === 'lua-time-limit') return 'busy-reply-threshold';
-  return lower.replace('slave', 'replica').replace(/^primary(auth|user)$/, 'master$1');
+  return lower
+    .replace('slave', 'replica')
+    .replace(/^primary(auth|user|-reboot-down-after-period)$/, 'master$1');
 }
 
 /** The setting that a directive changes: of two directives with the same identity, the server uses the last one. */

@@ -10,5 +10,3 @@ export {
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
 export { clientMemory, dataStored } from './memory';
 export * from './settings';
-export { userRedisDirectives, userSentinelDirectives } from './user-directives';
-export { parseRedisSize } from './values';

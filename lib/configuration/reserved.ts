@@ -1,5 +1,5 @@
 import { refuse } from '../refusal';
-import type { Directive } from './directives';
+import { integer, TEXT } from './types';
 
 const IDENTITY =
   'a member announces the address of its own Service, which it looks up at its start';
@@ -111,6 +111,7 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
     ['a client with the password could run programs in the pod', 'leave it out'],
   ],
   ['rename-command', ['redis keeps the names of all commands that Sentinel sends', 'leave it out']],
+  ['loadmodule', ['Sentinel loads no modules', 'use the prop modules or redisConfig']],
   ['config-epoch', ['Sentinel counts its elections itself', 'leave it out']],
   ['leader-epoch', ['Sentinel counts its elections itself', 'leave it out']],
   ['current-epoch', ['Sentinel counts its elections itself', 'leave it out']],
@@ -119,59 +120,21 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
 ]);
 
 // Directives about the master that a user may set, as `sentinel <directive>`.
-export const OF_MASTER = [
-  'master-reboot-down-after-period',
-  'notification-script',
-  'parallel-syncs',
-];
-
-// The commands that Sentinel, the replicas and lib/runtime send (sentinel.c, replication.c).
-const NEEDED_COMMANDS = [
-  ...[
-    'auth',
-    'client',
-    'config',
-    'exec',
-    'info',
-    'multi',
-    'ping',
-    'psync',
-    'publish',
-    'replconf',
-    'replicaof',
-    'role',
-    'script',
-    'slaveof',
-  ],
-  'subscribe',
-];
+export const OF_MASTER = new Map([
+  ['master-reboot-down-after-period', integer(0n)],
+  ['notification-script', TEXT],
+  ['parallel-syncs', integer(1n)],
+]);
 
 /**
  * Refuses a directive of `redisConfig` that the release sets.
  *
  * @throws with the reason and the prop to use instead
  */
-export function refuseReservedByRedis(
-  key: string,
-  value: string,
-  directive: Directive,
-  args: string[],
-): void {
+export function refuseReservedByRedis(key: string, value: string, name: string): void {
   const path = `redisConfig['${key}']`;
-  refuseFamilies(path, value, directive.name);
-  refuseIfReserved(path, value, REDIS.get(directive.name));
-  if (
-    directive.name === 'rename-command' &&
-    NEEDED_COMMANDS.includes((args[0] ?? '').toLowerCase())
-  ) {
-    refuse({
-      prop: path,
-      reason: 'the release needs this command: Sentinel, the replicas or its scripts send it',
-      got: value,
-      allowed: `every command but ${NEEDED_COMMANDS.join(', ')}`,
-      fix: 'keep the name of the command',
-    });
-  }
+  refuseFamilies(path, value, name);
+  refuseIfReserved(path, value, REDIS.get(name));
 }
 
 /**
@@ -192,7 +155,7 @@ export function refuseReservedBySentinel(
     value,
     ofMaster ? SENTINEL.get(name) : (REDIS.get(name) ?? SENTINEL.get(name)),
   );
-  if (ofMaster || !OF_MASTER.includes(name)) return;
+  if (ofMaster || !OF_MASTER.has(name)) return;
   refuse({
     prop: path,
     reason: 'the word sentinel is missing before the directive, so Sentinel would not start',
@@ -207,6 +170,11 @@ function refuseFamilies(path: string, value: string, name: string): void {
     refuseIfReserved(path, value, [
       'every script and client needs the certificates too',
       'use the prop tls',
+    ]);
+  if (/^(unixsocket|rdma-)/.test(name))
+    refuseIfReserved(path, value, [
+      'members listen only on their TCP ports, which TLS and the NetworkPolicy protect',
+      'leave it out',
     ]);
   if (name.startsWith('cluster-'))
     refuseIfReserved(path, value, ['cluster mode and Sentinel exclude each other', 'leave it out']);

@@ -1,13 +1,19 @@
 import type { Size } from 'cdk8s';
+import type { Engine } from '../engine';
 import { type Directive, splitArguments, type UserDirectives } from './directives';
 import type { MaxmemoryPolicy } from './maxmemory-policy';
 import { type MemorySettings, planMemory } from './memory';
-import { userRedisDirectives, userSentinelDirectives } from './user-directives';
-import { parsePercentage, parseRedisSize, replicaBufferLimit } from './values';
+import { loadedModules, userRedisDirectives, userSentinelDirectives } from './user-directives';
+import { bufferSize, redisBytes } from './values';
 import { checkVolume, defaultRewrites, type Rewrites } from './volume';
 
 /** What the settings of the servers depend on. */
 export interface ServerProps {
+  /** The name of the release, for warnings. */
+  readonly release: string;
+  readonly engine: Engine;
+  /** Whether an exporter sends commands to the members. */
+  readonly exporter: boolean;
   readonly masterName: string;
   /** The memory limit of the container `redis`, in bytes. */
   readonly memoryLimit: number;
@@ -36,6 +42,8 @@ export interface ServerSettings {
   readonly snapshots: boolean;
   /** The user's directives for redis.conf, and those that load modules. */
   readonly redis: Directive[];
+  /** The files of all modules that redis loads, also by `loadmodule`. */
+  readonly modules: string[];
   /** The user's directives for sentinel.conf. */
   readonly sentinel: Directive[];
 }
@@ -46,7 +54,7 @@ export interface ServerSettings {
  * @throws if the memory or the volume is too small, or the release refuses a directive
  */
 export function resolveSettings(inputs: ServerProps): ServerSettings {
-  const redis = userRedisDirectives(inputs.redisConfig ?? {});
+  const redis = userRedisDirectives(inputs.redisConfig ?? {}, inputs, inputs);
   const memory = memoryPlan(inputs, redis);
   return {
     memory,
@@ -55,7 +63,8 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     appendOnly: argumentsOf(redis, 'appendonly')[0]?.[0]?.toLowerCase() !== 'no',
     snapshots: argumentsOf(redis, 'save').some(([seconds]) => Boolean(seconds)),
     redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...redis],
-    sentinel: userSentinelDirectives(inputs.sentinelConfig ?? {}, inputs.masterName),
+    modules: [...inputs.modules, ...loadedModules(redis)],
+    sentinel: userSentinelDirectives(inputs.sentinelConfig ?? {}, inputs, inputs.masterName),
   };
 }
 
@@ -67,12 +76,16 @@ function argumentsOf(directives: Directive[], name: string): string[][] {
 
 function memoryPlan(inputs: ServerProps, directives: Directive[]): MemorySettings {
   const [backlog] = argumentsOf(directives, 'repl-backlog-size');
+  const replica = argumentsOf(directives, 'client-output-buffer-limit').find(([kind]) =>
+    /^(replica|slave)$/i.test(kind),
+  );
   const plan = planMemory({
     limit: inputs.memoryLimit,
     volumeInMemory: inputs.volumeInMemory ? inputs.volumeSize : undefined,
     maxmemory: inputs.maxmemory,
-    backlog: backlog && parseRedisSize("redisConfig['repl-backlog-size']", backlog[0] ?? ''),
-    replicaBuffer: replicaBufferLimit(argumentsOf(directives, 'client-output-buffer-limit')),
+    backlog: backlog && bufferSize("redisConfig['repl-backlog-size']", backlog[0]),
+    replicaBuffer:
+      replica && bufferSize("redisConfig['client-output-buffer-limit replica']", replica[1]),
   });
   if (inputs.volumeSize !== undefined) {
     const [percentage] = argumentsOf(directives, 'auto-aof-rewrite-percentage');
@@ -80,12 +93,8 @@ function memoryPlan(inputs: ServerProps, directives: Directive[]): MemorySetting
     const rewrites = defaultRewrites(plan);
     const chosen = inputs.maxmemory === undefined ? 'resources.redis.memoryLimit' : 'maxmemory';
     checkVolume(inputs.hasStorageProp ? 'storage' : chosen, inputs.volumeSize, plan, {
-      percentage: percentage
-        ? parsePercentage("redisConfig['auto-aof-rewrite-percentage']", percentage[0] ?? '')
-        : rewrites.percentage,
-      minSize: minSize
-        ? parseRedisSize("redisConfig['auto-aof-rewrite-min-size']", minSize[0] ?? '')
-        : rewrites.minSize,
+      percentage: percentage ? Number(percentage[0]) : rewrites.percentage,
+      minSize: minSize ? Number(redisBytes(minSize[0])) : rewrites.minSize,
     });
   }
   return plan;

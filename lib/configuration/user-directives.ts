@@ -1,50 +1,101 @@
+import { meant } from '../checks';
+import type { Server } from '../engine';
 import { refuse } from '../refusal';
 import {
   checkOnce,
   type Directive,
   identity,
   parseDirective,
+  splitArguments,
   type UserDirectives,
   written,
 } from './directives';
-import { refuseMisspelled } from './known';
+import { checkRename, type Senders } from './renamed-commands';
 import { OF_MASTER, refuseReservedByRedis, refuseReservedBySentinel } from './reserved';
+import { checkDirective, checkValue } from './types';
+import { checkSafe } from './unsafe';
+
+/** The files that `loadmodule` directives name. */
+export function loadedModules(directives: Directive[]): string[] {
+  return directives
+    .filter(({ name }) => name === 'loadmodule')
+    .map(({ text }) => splitArguments(text)?.[0] ?? '');
+}
 
 /**
  * Parses the directives of the prop `redisConfig`.
  *
- * @throws if a directive is invalid, the release sets it, or it occurs twice in two spellings
+ * @throws if the server would reject a directive, the release sets it, or it occurs twice
  */
-export function userRedisDirectives(props: UserDirectives): Directive[] {
+export function userRedisDirectives(
+  props: UserDirectives,
+  server: Server,
+  senders: Senders,
+): Directive[] {
   const found = Object.entries(props).map(([key, given]) => {
     const value = written(given);
-    const { directive: parsed, args } = parseDirective('redisConfig', key, value);
-    refuseReservedByRedis(key, value, parsed, args);
-    refuseMisspelled(`redisConfig['${key}']`, parsed.name);
-    return { key, value, directive: parsed, setting: identity(parsed) };
+    const { directive, args } = parseDirective('redisConfig', key, value);
+    refuseReservedByRedis(key, value, directive.name);
+    return { key, value, directive, args, setting: identity(directive) };
   });
   checkOnce('redisConfig', found);
-  return found.map((each) => each.directive);
+  const directives = found.map((each) => each.directive);
+  const loaded = { ...server, modules: [...server.modules, ...loadedModules(directives)] };
+  const newNames: string[] = [];
+  for (const { key, directive, args } of found) {
+    const prop = `redisConfig['${key}']`;
+    if (directive.name === 'rename-command') {
+      checkRename(server, senders, prop, args, newNames);
+      newNames.push(args[1]);
+    } else if (directive.name === 'loadmodule') {
+      checkModule(server, prop, args[0]);
+    } else {
+      checkDirective(loaded, prop, directive.name, args);
+      checkSafe(server, prop, directive.name, args);
+    }
+  }
+  return directives;
+}
+
+function checkModule({ modules }: Server, prop: string, file: string): void {
+  if (file !== '' && !modules.includes(file)) return;
+  refuse({
+    prop,
+    reason: file === '' ? 'names no file' : 'the prop modules loads this file too',
+    got: file,
+    allowed: 'the path of each module once',
+    fix: file === '' ? "write it like { loadmodule: '/modules/json.so' }" : 'remove one of them',
+  });
 }
 
 /**
- * Parses the directives of the prop `sentinelConfig`. A key that begins with `sentinel` is about the master, and the
- * release adds its name.
+ * Parses the directives of the prop `sentinelConfig`. A key that begins with `sentinel` is about
+ * the master, and the release adds its name.
  *
- * @throws if a directive is invalid, the release sets it, or it occurs twice in two spellings
+ * @throws if Sentinel would reject a directive, the release sets it, or it occurs twice
  */
-export function userSentinelDirectives(props: UserDirectives, masterName = 'redis'): Directive[] {
+export function userSentinelDirectives(
+  props: UserDirectives,
+  server: Server,
+  masterName: string,
+): Directive[] {
   const found = Object.entries(props).map(([key, given]) => {
     const value = written(given);
+    const prop = `sentinelConfig['${key}']`;
     const ofMaster = /^\s*sentinel\s/i.test(key);
     checkKey(key, value);
-    const { directive: parsed } = parseDirective(
+    const { directive: parsed, args } = parseDirective(
       'sentinelConfig',
       ofMaster ? key.trim().slice('sentinel'.length) : key,
       value,
     );
     refuseReservedBySentinel(key, value, { name: parsed.name, ofMaster });
-    refuseMisspelled(`sentinelConfig['${key}']`, parsed.name, ofMaster ? OF_MASTER : undefined);
+    if (ofMaster) {
+      checkOfMaster(server, prop, parsed.name, args);
+    } else {
+      checkDirective({ ...server, modules: [] }, prop, parsed.name, args);
+      checkSafe(server, prop, parsed.name, args);
+    }
     const directive = ofMaster
       ? { name: 'sentinel', text: `${parsed.name} ${masterName} ${parsed.text}` }
       : parsed;
@@ -52,6 +103,23 @@ export function userSentinelDirectives(props: UserDirectives, masterName = 'redi
   });
   checkOnce('sentinelConfig', found);
   return found.map((each) => each.directive);
+}
+
+function checkOfMaster(server: Server, prop: string, name: string, args: string[]): void {
+  const type = OF_MASTER.get(name);
+  if (type !== undefined) {
+    checkValue(server, prop, type, args);
+    return;
+  }
+  const known = [...OF_MASTER.keys()];
+  const near = meant(name, known);
+  refuse({
+    prop,
+    reason: 'Sentinel has no directive of this name, and would not start',
+    got: name,
+    allowed: known.join(', '),
+    fix: near ? `write ${near}` : 'leave it out',
+  });
 }
 
 /** Refuses a key with arguments, which could set what the release sets. */

@@ -32,3 +32,19 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
   }
   return modules.map((module) => `/usr/local/lib/redis/modules/${module}.so`);
 }
+
+/** How the directives, commands and ACL categories of each official module begin. */
+const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
+  [RedisModule.JSON]: /^(re)?json\b/,
+  [RedisModule.SEARCH]: /^(search|_?ft)\b/,
+  [RedisModule.BLOOM]: /^(bf|bloom|cf|cms|cuckoo|tdigest|topk)\b/,
+  [RedisModule.TIME_SERIES]: /^(timeseries|ts)\b/,
+};
+
+/** Whether one of these module files may define a directive, a command or an ACL category. */
+export function mayDefine(files: readonly string[], name: string): boolean {
+  return files.some((file) => {
+    const official = Object.values(RedisModule).find((each) => file.endsWith(`/${each}.so`));
+    return official === undefined || PREFIXES[official].test(name);
+  });
+}

@@ -22,11 +22,9 @@ const TO_PROMETHEUS: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: '/run/tls/tls.key' },
 ];
 
-// Without this, a client could let the exporter send its password to any host, by the endpoint `/scrape`.
-const NO_OTHER_TARGETS: k8s.EnvVar = {
-  name: 'REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT',
-  value: 'true',
-};
+// `/scrape` lets any client read keys, or have the password sent to any host. An argument and not a
+// variable: an exporter that is older than its tag says then exits, instead of ignoring it.
+const NO_OTHER_TARGETS = '--disable-scrape-endpoint';
 
 // An exporter has little to do, so one thread at a time and more frequent collections of garbage are enough. Both exporters
 // of a pod take 20 MiB with these settings, and 23 MiB without.
@@ -64,11 +62,11 @@ export function resolveExporters(
     securityContext: containerSecurityContext(),
     name,
     image: metrics.image,
+    args: [NO_OTHER_TARGETS],
     ports: [{ name: endpoint, containerPort: port }],
     env: [
       { name: 'REDIS_ADDR', value: `${scheme}://127.0.0.1:${memberPort}` },
       { name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS', value: `:${port}` },
-      NO_OTHER_TARGETS,
       ...LESS_MEMORY,
       ...login(credentials.exporter),
       ...(encryption.enabled ? TO_MEMBER : []),
@@ -84,7 +82,7 @@ export function resolveExporters(
     endpoint: REDIS_ENDPOINT,
     memberPort: release.redisPort,
   };
-  const args = metrics.args.length > 0 ? metrics.args : undefined;
+  const args = [NO_OTHER_TARGETS, ...metrics.args];
   const containers: k8s.Container[] = [
     { ...container(ofRedis, metrics.env, metrics.volumeMounts), args },
   ];

@@ -41,10 +41,11 @@ export interface MetricsProps {
   readonly sentinelPort?: number;
 
   /**
-   * The image of the exporters, redis_exporter 1.80.2 or newer: older versions do not export the epoch of failovers.
+   * The image of the exporters: redis_exporter 1.83 or newer. Older versions serve the values of
+   * keys to anyone who reaches the metrics port.
    *
    * @default 'docker.io/oliver006/redis_exporter:v1.86.0'
-   * @constraint with a tag or a digest, or both: `...:v1.86.0@sha256:...`
+   * @constraint a tag that begins with the version, and optionally a digest: `...:v1.86.0@sha256:...`
    */
   readonly image?: string;
 
@@ -87,7 +88,8 @@ export interface MetricsProps {
    * need them.
    *
    * @default - none: the exporter reads no keys
-   * @constraint no white space, no prefix like `%R~`; no effect with Auth.none(), where the exporter may read all keys
+   * @constraint no white space or quotes, no prefix like `%R~`; only with Auth.acl(): without users,
+   * the exporter may read all keys
    */
   readonly readableKeys?: string[];
 

@@ -88,7 +88,7 @@ export function resolveMetrics(
   const sentinelPort = hasSentinel
     ? exporterPort(release, 'metrics.sentinelPort', props.sentinelPort ?? 9122, [port])
     : undefined;
-  const image = release.pulled(imageReference('metrics.image', props.image ?? EXPORTER, EXPORTER));
+  const image = release.pulled(exporterImage(props.image ?? EXPORTER));
   const enabled = props.enabled ?? true;
   const [dependent] = Object.entries({ serviceMonitor, alerts, dashboard }).flatMap(
     ([name, feature]) => (feature ? [name] : []),
@@ -154,6 +154,20 @@ export function resolveMetrics(
   };
 }
 
+/** Before 1.83, the endpoint `/scrape` cannot be switched off. */
+function exporterImage(image: string): string {
+  imageReference('metrics.image', image, EXPORTER);
+  const [, major, minor] = /:v?(\d+)\.(\d+)[^/]*$/.exec(image.split('@')[0]) ?? [];
+  if (Number(major) > 1 || (Number(major) === 1 && Number(minor) >= 83)) return image;
+  return refuse({
+    prop: 'metrics.image',
+    reason: `${major === undefined ? 'no version in the tag, and an exporter' : 'an exporter'} before 1.83 serves the values of keys and its password to anyone who reaches the metrics port`,
+    got: image,
+    allowed: 'redis_exporter 1.83 or newer, with the version as the tag and optionally a digest',
+    fix: `leave it out, or write it like '${EXPORTER}'`,
+  });
+}
+
 function exporterPort(release: Release, prop: string, given: number, others: number[]): number {
   const port = wholeNumber(prop, given, {
     minimum: 1024,
@@ -174,6 +188,17 @@ function exporterPort(release: Release, prop: string, given: number, others: num
 
 /** Refuses the options that the release sets, also as `--name=value`, as `-name`, and with the value in the next element. */
 function checkOptions(options: string[]): string[] {
+  // Kubernetes expands `$(NAME)` in arguments, which could spell any option.
+  const hidden = options.findIndex((option) => /^[^=]*\$\(/.test(option));
+  if (hidden >= 0) {
+    refuse({
+      prop: `metrics.args[${hidden}]`,
+      reason: 'a variable in the name of an option could override an option that the release sets',
+      got: options[hidden].replace(/=.*/s, ''),
+      allowed: 'variables in the value only',
+      fix: "write it like '--check-keys=$(KEYS)'",
+    });
+  }
   const wrong = options.findIndex((option) =>
     RESERVED_OPTIONS.includes(/^--?([^=]+)/.exec(option)?.[1] ?? ''),
   );

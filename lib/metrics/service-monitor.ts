@@ -54,7 +54,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
   /**
    * The timeout of a scrape.
    *
-   * @default '10s'
+   * @default - 10s, or the interval if that is shorter
    * @constraint a whole number with ms, s, m or h, not longer than `interval`
    */
   readonly scrapeTimeout?: Duration | string;
@@ -96,9 +96,11 @@ export function serviceMonitor(
   { authority }: EncryptionSettings,
 ): ApiObjectProps {
   const interval = durationText(props.interval ?? '30s');
-  const scrapeTimeout = durationText(props.scrapeTimeout ?? '10s');
   const path = 'metrics.serviceMonitor';
   const milliseconds = parseDuration(`${path}.interval`, interval, SECONDS);
+  const scrapeTimeout = durationText(
+    props.scrapeTimeout ?? (milliseconds < 10_000 ? interval : '10s'),
+  );
   if (parseDuration(`${path}.scrapeTimeout`, scrapeTimeout, SECONDS) > milliseconds) {
     refuse({
       prop: `${path}.scrapeTimeout`,

@@ -16,12 +16,17 @@ const SHARED_CODE = [
  * Commands that the servers call dangerous and common frameworks need: BullMQ and its dashboards list their workers, and
  * Rails and others sort. SORT reads other keys than its own only for users that may read all.
  */
-const OF_FRAMEWORKS = ['+client|list', '+sort', '+sort_ro'];
+export const OF_FRAMEWORKS = ['+client|list', '+sort', '+sort_ro'];
+
+/** Not in `@dangerous`, although a debugging session blocks the server for all clients. */
+const NO_DEBUGGER = '-script|debug';
 
 /** The rights of a user in the ACL files. */
 export interface AclRights {
   /** The rules for commands, in the syntax of the server. */
   readonly rules: string[];
+  /** The rules as the user listed them, with `AclAccess.commands()`. */
+  readonly listed: string[];
   /** Whether the user may only read keys. */
   readonly readsOnly: boolean;
   /** Whether the user exists in redis too, and not only in Sentinel. */
@@ -47,7 +52,7 @@ export class AclAccess {
    */
   public static readWrite(): AclAccess {
     return new AclAccess({
-      rules: ['+@all', '-@admin', '-@dangerous', ...OF_FRAMEWORKS],
+      rules: ['+@all', '-@admin', '-@dangerous', NO_DEBUGGER, ...OF_FRAMEWORKS],
       rulesForAllKeys: ['+flushdb'],
       rulesForSomeKeys: SHARED_CODE,
     });
@@ -74,12 +79,14 @@ export class AclAccess {
   }
 
   /**
-   * Only these commands, and the commands with which every client connects (PING, HELLO, SELECT, INFO, ROLE and similar
-   * ones).
+   * Only these commands, and those with which every client connects (PING, SELECT, INFO, ROLE and
+   * similar ones) unless a rule denies them by name. Categories include dangerous commands, which
+   * key patterns do not limit: `+@write` has FLUSHALL. Synth warns of them; add `-@dangerous`.
    *
    * @param rules the rules for commands in the syntax of the server, in their order: `+get`, `+@hash`, `-hgetall`,
    * `+script|load`
-   * @throws if a rule is not an ACL rule for commands
+   * @throws if a rule is not an ACL rule for commands; the release throws if its engine does not
+   * know a command or a category
    * @see https://valkey.io/topics/acl/
    * @example
    * new Redis(chart, 'redis', {
@@ -99,7 +106,13 @@ export class AclAccess {
         fix: "write it like '+get', '+@hash' or '+script|load', and keys and channels in the props of the user",
       });
     }
-    return new AclAccess({ rules: ['-@all', ...rules] });
+    const impliesDebugger =
+      rules.some((rule) => /^\+(@all|@scripting|@slow|script)$/.test(rule)) &&
+      !rules.includes('+script|debug');
+    return new AclAccess({
+      rules: ['-@all', ...rules, ...(impliesDebugger ? [NO_DEBUGGER] : [])],
+      listed: [...rules],
+    });
   }
 
   /**
@@ -127,6 +140,7 @@ export class AclAccess {
 
   private constructor(rights: Partial<AclRights> & Pick<AclRights, 'rules'>) {
     this.rights = {
+      listed: [],
       readsOnly: false,
       onRedis: true,
       unlimited: false,

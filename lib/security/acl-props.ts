@@ -69,7 +69,7 @@ export interface AclUserProps {
    * The keys that the user may read and write, as glob patterns; `*` is every key.
    *
    * @default - none
-   * @constraint no white space, no prefix like `~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
+   * @constraint no white space or quotes, no prefix like `~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly keys?: string[];
@@ -78,18 +78,19 @@ export interface AclUserProps {
    * The keys that the user may only read, as glob patterns.
    *
    * @default - none
-   * @constraint no white space, no prefix like `%R~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
+   * @constraint no white space or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly readableKeys?: string[];
 
   /**
-   * The channels that the user may publish and subscribe to, as glob patterns. `*` is every channel that does not begin
-   * with an underscore, and the keyspace notifications: `[^_]*` and `__key*`. PSUBSCRIBE accepts only patterns that are
-   * in this list literally.
+   * The channels that the user may publish and subscribe to, as glob patterns. `*` stands for all
+   * channels except those that begin with `__s`, as Sentinel's do, and is written as `[^_]*`,
+   * `_[^_]*` and `__[^s]*`. That includes keyspace notifications. The server allows PSUBSCRIBE only
+   * for a pattern that is literally in the list, so list each one that the application uses.
    *
    * @default - none
-   * @constraint no white space, no prefix like `&`, no pattern that matches `__sentinel__:hello`;
+   * @constraint no white space or quotes, no prefix like `&`, no pattern that matches `__sentinel__:hello`;
    * not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */

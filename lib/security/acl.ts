@@ -1,5 +1,5 @@
 import { secretKey, secretName } from '../kubernetes';
-import { firstRepeated, refuse } from '../refusal';
+import { firstRepeated, refuse, warn } from '../refusal';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
 import { globMatches } from './glob';
@@ -15,10 +15,14 @@ export interface ApplicationUser {
   readonly reach: string[];
   /** The rules for commands. */
   readonly commands: string[];
+  /** The rules as the user listed them, with `AclAccess.commands()`. */
+  readonly listed: string[];
 }
 
 /** The users of the release: `default` is the release itself, and `members` too where everybody may ask Sentinel. */
 const TAKEN = ['default', 'members', 'exporter', 'proxy'];
+
+const HELPER_KEYS = ['exporter-password', 'proxy-password'];
 
 /** Every channel but those of Sentinel, which begin with `__sentinel__`. Rails and .NET have names with underscores too. */
 const CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
@@ -46,6 +50,7 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
         key: secretKey(`${path}.key`, user.key ?? `${user.name}-password`),
       },
       onRedis: rights.onRedis,
+      listed: rights.listed,
       reach: reach(path, user, rights),
       commands: [
         ...rights.rules,
@@ -90,6 +95,19 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
     name === taken.name && key === taken.key;
   const other = ({ name, key }: SecretReference) => ({ name, key: `${key}-other` });
+  const ofHelpers = HELPER_KEYS.map((key) => ({ ...own, key }));
+  const shared = [own, ...users].findIndex((user) =>
+    ofHelpers.some((taken) => isIn(taken, user) || isIn(other(taken), user)),
+  );
+  if (shared >= 0) {
+    refuse({
+      prop: shared === 0 ? 'auth.internalKey' : `auth.users[${shared - 1}].key`,
+      reason: 'this is the password of the exporter or the proxy, which would get these rights too',
+      got: [own, ...users][shared].key,
+      allowed: `in the same Secret, every key but ${HELPER_KEYS.join(', ')} and their -other keys`,
+      fix: 'choose another key',
+    });
+  }
   const internal = users.findIndex(
     (user) => [own, other(own)].some((taken) => isIn(taken, user)) || isIn(other(user), own),
   );
@@ -157,19 +175,21 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
   const given = checkPatterns(`${path}.channels`, user.channels ?? []);
   given.forEach((channel, index) => void checkChannel(`${path}.channels[${index}]`, channel));
   const channels = given.flatMap((channel) => (channel === '*' ? CHANNELS : [channel]));
-  return [
+  const ofKeys = [
     ...keys.map((pattern) => (rights.readsOnly ? `%R~${pattern}` : `~${pattern}`)),
     ...readable.map((pattern) => `%R~${pattern}`),
-    ...channels.map((pattern) => `&${pattern}`),
   ];
+  // `~*` includes every other pattern, and the server does not start with one after it.
+  return [...(ofKeys.includes('~*') ? ['~*'] : ofKeys), ...channels.map((each) => `&${each}`)];
 }
 
 /** Warns of users that can log in and do nothing, which is rarely meant. In Python, a dict with wrong keys is such a user. */
 export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
   for (const { name, onRedis, reach } of users) {
     if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
-    console.warn(
-      `[WARNING] ${release}: the user ${name} has no keys, so it reads and writes nothing; list them, or write keys: ['*']`,
+    warn(
+      release,
+      `the user ${name} has no keys, so it reads and writes nothing; list them, or write keys: ['*']`,
     );
   }
 }
@@ -211,15 +231,28 @@ export function checkPatterns(prop: string, patterns: string[]): string[] {
       fix: `write the pattern alone: '${patterns[rule].slice(prefix.length) || '*'}'`,
     });
   }
-  const wrong = patterns.findIndex((pattern) => !/^[!-~]+$/.test(pattern));
-  if (wrong < 0) return patterns;
-  return refuse({
-    prop: `${prop}[${wrong}]`,
-    reason: 'not a valid pattern: it must be a single word of an ACL file',
-    got: patterns[wrong],
-    allowed: 'one or more printable ASCII characters, without blanks',
-    fix: 'write a question mark in place of such a character',
+  patterns.forEach((pattern, index) => {
+    // The server writes patterns back to its config file without quoting them.
+    if (!/^[!#-&(-~]+$/.test(pattern)) {
+      refuse({
+        prop: `${prop}[${index}]`,
+        reason: 'not a valid pattern: it must be a single word of an ACL file',
+        got: pattern,
+        allowed: 'one or more printable ASCII characters, without spaces and quotes',
+        fix: 'write a question mark in place of such a character',
+      });
+    }
+    if (pattern.replaceAll(/\\[\\*?[\]^-]/g, '').includes('\\')) {
+      refuse({
+        prop: `${prop}[${index}]`,
+        reason: 'a backslash escapes the next character, so this one would match no backslash',
+        got: pattern,
+        allowed: 'a backslash before one of \\ * ? [ ] ^ -',
+        fix: 'write two backslashes to match one',
+      });
+    }
   });
+  return patterns;
 }
 
 /** The channel of redis on which the sentinels tell each other the master. */

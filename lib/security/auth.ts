@@ -1,5 +1,6 @@
 import { checkType } from '../checks';
 import { type INamedSecret, type k8s, type PodPart, secretKey, secretName } from '../kubernetes';
+import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { type ApplicationUser, applicationUsers, warnOfIdleUsers } from './acl';
 import type { AclProps } from './acl-props';
@@ -184,6 +185,15 @@ export function resolveCredentials(
   others: OtherUsers = {},
 ): CredentialSettings {
   const credentials = auth._credentials(release, others);
+  if (others.exporterKeys?.length && credentials.exporter?.user !== 'exporter') {
+    refuse({
+      prop: 'metrics.readableKeys',
+      reason: 'without ACL users the exporter can read all keys, so this would limit nothing',
+      got: others.exporterKeys,
+      allowed: 'readableKeys with Auth.acl()',
+      fix: 'leave it out, or use auth: Auth.acl()',
+    });
+  }
   warnOfIdleUsers(release.name, credentials.users);
   return credentials;
 }

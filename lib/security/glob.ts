@@ -1,51 +1,58 @@
 /**
- * Matches as the servers do (util.c, stringmatchlen): a class without a closing bracket ends with the pattern, and a
- * range may be reversed.
+ * Matches as the servers do (util.c, stringmatchlen): a class without a closing bracket ends with
+ * the pattern, and a range may be reversed. Takes time in proportion to pattern times text.
  */
 export function globMatches(pattern: string, text: string): boolean {
-  const [first, ...rest] = pattern;
-  if (first === undefined) return text === '';
-  const tail = rest.join('');
-  if (first === '*')
-    return (
-      globMatches(tail.replace(/^\*+/, ''), text) ||
-      (text !== '' && globMatches(pattern, text.slice(1)))
-    );
-  if (text === '') return false;
-  if (first === '[') {
-    const { holds, after } = readClass(tail, text.charCodeAt(0));
-    return holds && globMatches(after, text.slice(1));
+  // The lengths of the prefixes of the text that match the pattern so far, in ascending order.
+  let lengths = [0];
+  for (let at = 0; at < pattern.length && lengths.length > 0; ) {
+    if (pattern[at] === '*') {
+      const [shortest] = lengths;
+      lengths = Array.from({ length: text.length - shortest + 1 }, (_, more) => shortest + more);
+      at += 1;
+    } else {
+      const { matches, end } = readElement(pattern, at);
+      lengths = lengths.flatMap((n) => (n < text.length && matches(text[n]) ? [n + 1] : []));
+      at = end;
+    }
   }
-  const literal = first === '\\' && tail !== '' ? 1 : 0;
-  return (
-    (pattern[literal] === text[0] || (first === '?' && literal === 0)) &&
-    globMatches(pattern.slice(literal + 1), text.slice(1))
-  );
+  return lengths.includes(text.length);
 }
 
-/**
- * Whether a class in brackets contains a character, and the rest of the pattern. The pattern begins after the opening
- * bracket.
- */
-function readClass(pattern: string, code: number): { holds: boolean; after: string } {
-  const negated = pattern.startsWith('^');
-  let at = negated ? 1 : 0;
-  let found = false;
-  while (at < pattern.length) {
+/** A part of a pattern that matches one character, and the index after it. */
+interface Element {
+  readonly matches: (character: string) => boolean;
+  readonly end: number;
+}
+
+function readElement(pattern: string, at: number): Element {
+  if (pattern[at] === '?') return { matches: () => true, end: at + 1 };
+  if (pattern[at] === '[') return readClass(pattern, at + 1);
+  const literal = pattern[at] === '\\' && at + 1 < pattern.length ? at + 1 : at;
+  return { matches: (character) => character === pattern[literal], end: literal + 1 };
+}
+
+/** A class in brackets, from the index after the opening bracket. */
+function readClass(pattern: string, start: number): Element {
+  const negated = pattern[start] === '^';
+  const ranges: string[][] = [];
+  let at = negated ? start + 1 : start;
+  while (at < pattern.length && pattern[at] !== ']') {
     const left = pattern.length - at;
     if (pattern[at] === '\\' && left >= 2) {
-      found ||= pattern.charCodeAt(at + 1) === code;
+      ranges.push([pattern[at + 1], pattern[at + 1]]);
       at += 2;
-    } else if (pattern[at] === ']') {
-      break;
     } else if (left >= 3 && pattern[at + 1] === '-') {
-      const ends = [pattern.charCodeAt(at), pattern.charCodeAt(at + 2)];
-      found ||= code >= Math.min(...ends) && code <= Math.max(...ends);
+      ranges.push([pattern[at], pattern[at + 2]].sort());
       at += 3;
     } else {
-      found ||= pattern.charCodeAt(at) === code;
+      ranges.push([pattern[at], pattern[at]]);
       at += 1;
     }
   }
-  return { holds: found !== negated, after: pattern.slice(at + 1) };
+  return {
+    matches: (character) =>
+      ranges.some(([low, high]) => character >= low && character <= high) !== negated,
+    end: at + 1,
+  };
 }

@@ -2,7 +2,7 @@ import type { Release } from '../release';
 import type { ApplicationUser } from './acl';
 
 /** The commands with which clients connect and find out whether a server is a master. */
-const CONNECT = [
+export const CONNECT = [
   'ping',
   'echo',
   'select',
@@ -78,9 +78,11 @@ export function userRules(
     ['redis', applications && proxy ? `proxy ${allowed(['info'])}` : undefined],
     ...(applications ?? [])
       .filter(({ onRedis }) => onRedis)
-      .map(({ name, reach, commands }) => [
+      .map(({ name, reach, commands, listed }) => [
         'redis',
-        [name, ...reach, ...commands, allowed([...CONNECT, ...setInfo])].join(' '),
+        [name, ...reach, ...commands, allowed(notDenied([...CONNECT, ...setInfo], listed))].join(
+          ' ',
+        ),
       ]),
     ['sentinel', discovery ? anybody : `default ${itself}`],
     ['sentinel', members],
@@ -113,6 +115,16 @@ function exporterCommands(keys: string[]): string[] {
   ];
   const names = ['ping', 'info', 'select', 'client|setname', ...statistics];
   return keys.length > 0 ? ['@read', '-@dangerous', ...names] : names;
+}
+
+/** The commands that no rule denies by name: `-select` confines a user to database 0. */
+function notDenied(commands: string[], rules: string[]): string[] {
+  return commands.filter(
+    (command) =>
+      !rules.some(
+        (rule) => [command, command.split('|')[0]].includes(rule.slice(1)) && rule[0] === '-',
+      ),
+  );
 }
 
 function allowed(commands: string[]): string {

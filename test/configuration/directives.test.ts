@@ -75,6 +75,8 @@ describe('parseDirective', () => {
       'client-output-buffer-limit pubsub 64mb 16mb 60',
     ],
     ['rename-command FLUSHALL', '""', 'rename-command FLUSHALL ""'],
+    ['rename-command FLUSHALL', '', 'rename-command FLUSHALL ""'],
+    ['rename-command FLUSHALL ""', '', 'rename-command FLUSHALL ""'],
     ['loadmodule /modules/x.so', '', 'loadmodule /modules/x.so'],
     ['proc-title-template', '"{title} {role}"', 'proc-title-template "{title} {role}"'],
     [' slowlog-max-len ', ' 256 ', 'slowlog-max-len 256'],

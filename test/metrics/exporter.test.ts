@@ -35,7 +35,7 @@ describe('the exporter', () => {
       port: 9999,
       sentinel: true,
       sentinelPort: 9998,
-      image: 'registry.example.com/exporter:v1',
+      image: 'registry.example.com/exporter:v1.83.0',
       tls: false,
       env: [{ name: 'REDIS_EXPORTER_CHECK_KEYS', value: 'db0=orders:*' }],
       args: ['--include-system-metrics'],
@@ -57,7 +57,7 @@ describe('the exporter', () => {
       'shop',
     );
     const exporter = rendered.container('exporter');
-    expect(exporter.args).toEqual(allProps.args);
+    expect(exporter.args).toEqual(['--disable-scrape-endpoint', ...allProps.args]);
     expect(exporter.volumeMounts.at(-1)).toEqual(allProps.volumeMounts[0]);
     expect(exporter.livenessProbe.httpGet.scheme).toBeUndefined();
     expect(rendered.container('sentinel-exporter')).toMatchObject({

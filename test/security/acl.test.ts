@@ -60,7 +60,7 @@ describe('the release itself', () => {
 describe('an application', () => {
   it('reads and writes all data, and administers nothing', () => {
     expect(rights('redis', 'app')).toMatch(
-      /^~\* &\[\^_\]\* &_\[\^_\]\* &__\[\^s\]\* \+@all -@admin -@dangerous \+client\|list .*\+flushdb \+ping /,
+      /^~\* &\[\^_\]\* &_\[\^_\]\* &__\[\^s\]\* \+@all -@admin -@dangerous -script\|debug \+client\|list .*\+flushdb \+ping /,
     );
   });
 
@@ -76,11 +76,13 @@ describe('an application', () => {
 
   it('changes no shared code unless it writes all keys, or its commands are listed', () => {
     const codes =
-      / -@dangerous \+client\|list \+sort \+sort_ro -function\|load -function\|delete -function\|flush -function\|restore -script\|flush \+ping /;
+      / -@dangerous -script\|debug \+client\|list \+sort \+sort_ro -function\|load -function\|delete -function\|flush -function\|restore -script\|flush \+ping /;
     for (const limited of [{ keys: ['shop:*'] }, { keys: [] }, { readableKeys: ['*'] }])
       expect(shop(limited)).toMatch(codes);
     for (const all of [{ keys: ['*'] }, { keys: ['shop:*', '**'] }])
-      expect(shop(all)).toMatch(/ -@dangerous \+client\|list \+sort \+sort_ro \+flushdb \+ping /);
+      expect(shop(all)).toMatch(
+        / -@dangerous -script\|debug \+client\|list \+sort \+sort_ro \+flushdb \+ping /,
+      );
     const access = AclAccess.commands(['+function', '+script|flush']);
     expect(shop({ keys: ['shop:*'], access })).toMatch(/ -@all \+function \+script\|flush \+ping /);
   });
@@ -137,15 +139,21 @@ describe('the channel that sentinels trust', () => {
     );
   });
 
+  it('is checked quickly, whatever the pattern', () => {
+    const started = performance.now();
+    channels(`${'*?'.repeat(18)}${'a'.repeat(3000)}`);
+    expect(performance.now() - started).toBeLessThan(1000);
+  });
+
   it.each([
     '**',
     '__sentinel__:*',
-    '[^\\:]*',
+    '[^\\-]*',
     '*[^\\]',
     '*[^-',
     '[a-]]_sentinel__:hello',
     '[z-_]_sentinel__:hello',
-    '\\__sentinel__:hell?',
+    '[\\^_]_sentinel__:hell?',
   ])('fails for %p, which is one way to write it', (pattern) => {
     expect(refusal(() => channels(pattern))).toMatch(
       /^auth.users\[0\].channels\[0\]: the pattern matches/,

@@ -20,7 +20,7 @@ function image(translation: Translation): void {
   const { major = 0, minor = 0 } = versionOf(String(tag?.value ?? '')) ?? {};
   const isKnown =
     /(^|\/)redis_exporter$/.test(String(repository?.value)) &&
-    (major > 1 || (major === 1 && minor > 80));
+    (major > 1 || (major === 1 && minor >= 83));
   const path = [registry, repository].flatMap((each) => (each ? [each.value] : [])).join('/');
   if (isKnown) translation.set('metrics.image', `${path}:${tag?.value}`, registry, repository, tag);
   else
@@ -53,7 +53,7 @@ function options(translation: Translation): void {
     } else {
       taken.push(written);
       const why = name.startsWith('check-')
-        ? 'the exporter may only read the keys in metrics.readableKeys: list them there'
+        ? 'with ACL users, the exporter may only read the keys in metrics.readableKeys: list them there'
         : undefined;
       translation.addEntries(chartValue, {
         part: part && option,

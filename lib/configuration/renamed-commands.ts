@@ -1,0 +1,84 @@
+import { checkKnown, closestLines, type Server } from '../engine';
+import { refuse } from '../refusal';
+
+/** The parts of a release that send commands to its members, and that it may lack. */
+export interface Senders {
+  readonly exporter: boolean;
+}
+
+/** The commands that must keep their names, by who sends them. A test compares the scripts. */
+const NEEDED: { readonly [sender: string]: string } = {
+  Sentinel:
+    'auth client config exec failover hello info multi ping publish replicaof script slaveof subscribe',
+  replication: 'psync replconf select sync',
+  // The server rewrites other commands, expiry and eviction as these. A replica or an
+  // append-only file that cannot replay one of them loses the write.
+  'replication, in place of other commands,': `del hdel hpexpireat hset lmove lpop persist pexpireat rpop
+    rpoplpush set srem unlink xclaim xgroup zpopmax zpopmin`,
+  'a script of the release': 'get role wait',
+};
+
+const OF_EXPORTER = { 'the exporter': 'latency slowlog' };
+
+/** Who needs a command under its own name; undefined if nobody does. */
+export function senderOf(command: string, { exporter }: Senders): string | undefined {
+  const needed = Object.entries({ ...NEEDED, ...(exporter ? OF_EXPORTER : {}) });
+  return needed.find(([, commands]) => commands.split(/\s+/).includes(command))?.[0];
+}
+
+/**
+ * Checks the arguments of `rename-command`.
+ *
+ * @param taken the new names of other renamed commands
+ * @throws if the command is unknown or the release needs it, or the new name is missing or taken
+ */
+export function checkRename(
+  server: Server,
+  senders: Senders,
+  prop: string,
+  args: string[],
+  taken: string[],
+): void {
+  const [command, target] = args.map((arg) => arg.toLowerCase());
+  // YAML's `false` arrives as `no`, and would leave the command open under that name.
+  if (args.length !== 2 || target === 'yes' || target === 'no') {
+    refuse({
+      prop,
+      reason: 'needs a command and its new name',
+      got: args.join(' '),
+      allowed: 'a new name, or the empty string to disable the command',
+      fix: "write it like { 'rename-command FLUSHALL': '' }",
+    });
+  }
+  const sender = senderOf(command, senders);
+  if (sender !== undefined) {
+    refuse({
+      prop,
+      reason: `the release needs this command under its own name: ${sender} sends it`,
+      got: args[0],
+      allowed: 'commands that only applications send, like FLUSHALL, FLUSHDB, KEYS and DEBUG',
+      fix: 'leave it out, and deny the command to applications with Auth.acl()',
+    });
+  }
+  // Modules are loaded after the file is read, so their commands cannot be renamed.
+  checkKnown(
+    { ...server, modules: [] },
+    {
+      prop,
+      kind: 'command',
+      name: command,
+      among: ({ commands }) => [...commands].filter((each) => !each.includes('|')),
+    },
+  );
+  const exists = closestLines(server.engine).lines.some(
+    ({ commands, moduleCommands }) => commands.has(target) || moduleCommands.has(target),
+  );
+  if (!exists && (target === '' || !taken.some((each) => each.toLowerCase() === target))) return;
+  refuse({
+    prop,
+    reason: 'another command has the new name, so the server would not start',
+    got: args[1],
+    allowed: 'a name that no command has',
+    fix: 'choose another name, or the empty string to disable the command',
+  });
+}

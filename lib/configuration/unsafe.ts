@@ -1,0 +1,54 @@
+import type { Server } from '../engine';
+import { refuse, warn } from '../refusal';
+
+/** A value that the server accepts, and that would break the release or undo a protection. */
+interface Unsafe {
+  readonly is: (value: string) => boolean;
+  readonly reason: string;
+  readonly allowed: string;
+  readonly fix?: string;
+}
+
+const UNSAFE = new Map<string, Unsafe>(
+  Object.entries<Unsafe>({
+    'acl-pubsub-default': {
+      is: (value) => value === 'allchannels',
+      reason:
+        'every user could publish on the channel of Sentinel, and so make any address the master',
+      allowed: 'resetchannels',
+      fix: "leave it out, and give the users that need them channels: ['*']",
+    },
+    'import-mode': {
+      is: (value) => value === 'yes',
+      reason: 'a server in import mode cannot become a replica, so a failover would not finish',
+      allowed: 'no',
+    },
+    maxclients: {
+      is: (value) => Number(value) < 32,
+      reason: 'Sentinel, the replicas and the probes need connections too',
+      allowed: 'at least 32',
+    },
+  }),
+);
+
+/** Switches that the servers keep off, and what a client with admin rights can do with each. */
+const GUARDS = new Map([
+  ['enable-debug-command', 'crash the server and read its memory'],
+  ['enable-module-command', 'run code in the pod'],
+  ['enable-protected-configs', 'overwrite any file on the volume'],
+]);
+
+/**
+ * Checks a directive whose value has the right type. Warns if it switches a guard of the server off.
+ *
+ * @throws if the value would break the release or widen the rights of its users
+ */
+export function checkSafe({ release }: Server, prop: string, name: string, args: string[]): void {
+  const value = args[0].toLowerCase();
+  if (GUARDS.has(name) && value !== 'no')
+    warn(release, `${prop}: a client with admin rights can now ${GUARDS.get(name)}`);
+  const unsafe = UNSAFE.get(name);
+  if (!unsafe?.is(value)) return;
+  const { reason, allowed, fix = 'leave it out' } = unsafe;
+  refuse({ prop, reason, got: args[0], allowed, fix });
+}

@@ -1,0 +1,46 @@
+import { checkKnown, closestLines, type Server } from '../engine';
+import { warn } from '../refusal';
+import { OF_FRAMEWORKS } from './access';
+import type { ApplicationUser } from './acl';
+import { CONNECT } from './rules';
+
+/**
+ * Checks the rules of `AclAccess.commands()` against the server. Warns of dangerous commands that
+ * a user gets only as part of a category: key patterns do not limit FLUSHALL, KEYS or CONFIG.
+ *
+ * @throws if the server does not know a command or a category
+ */
+export function checkCommands(server: Server, users: readonly ApplicationUser[]): void {
+  users.forEach(({ name: user, listed }, index) => {
+    listed.forEach((rule, at) => {
+      const isCategory = rule[1] === '@';
+      checkKnown(server, {
+        prop: `auth.users[${index}].access.rules[${at}]`,
+        kind: isCategory ? 'ACL category' : 'command',
+        name: rule.slice(isCategory ? 2 : 1),
+        among: ({ categories, commands, moduleCommands }) =>
+          isCategory ? ['all', ...categories] : [...commands, ...moduleCommands],
+      });
+    });
+    const implied = impliedDangerous(server, listed);
+    if (implied.length === 0) return;
+    const more = implied.length > 8 ? ` and ${implied.length - 8} more` : '';
+    warn(
+      server.release,
+      `categories give the user ${user} dangerous commands: ${implied.slice(0, 8).join(', ')}${more}; add '-@dangerous' after the categories, then the commands that it needs by name`,
+    );
+  });
+}
+
+function impliedDangerous({ engine }: Server, rules: string[]): string[] {
+  const usual = [...CONNECT, ...OF_FRAMEWORKS.map((rule) => rule.slice(1))];
+  const [{ dangerous }] = closestLines(engine).lines.slice(-1);
+  const implied = [...dangerous].filter(([command, categories]) => {
+    const names = [command, command.split('|')[0], '@all', ...categories.split(' ')];
+    const [last = ''] = rules.filter((rule) => names.includes(rule.slice(1))).slice(-1);
+    return /^\+@(?!admin$|dangerous$)/.test(last) && !usual.includes(command);
+  });
+  // The best known first: they are the ones that a reader recognizes as a problem.
+  const rank = (command: string) => (/^(flush|keys$|config\|[gs]et)/.test(command) ? 0 : 1);
+  return implied.map(([command]) => command).sort((one, other) => rank(one) - rank(other));
+}
