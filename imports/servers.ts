@@ -213,6 +213,7 @@ export const SERVERS: readonly ServerFacts[] = [
       "lua-time-limit": "integer 0 9223372036854775807",
       "masterauth": "string",
       "masteruser": "string",
+      "maxclients": "integer 1 4294967295",
       "maxmemory": "size 0 9223372036854775807",
       "maxmemory-clients": "size-or-percent",
       "maxmemory-eviction-tenacity": "integer 0 100",
@@ -258,6 +259,7 @@ export const SERVERS: readonly ServerFacts[] = [
       "shutdown-timeout": "integer 0 2147483647",
       "slowlog-log-slower-than": "integer -1 9223372036854775807",
       "slowlog-max-len": "integer 0 9223372036854775807",
+      "socket-mark-id": "integer 0 4294967295",
       "stop-writes-on-bgsave-error": "enum yes no",
       "stream-node-max-bytes": "size 0 9223372036854775807",
       "stream-node-max-entries": "integer 0 9223372036854775807",
@@ -286,13 +288,6 @@ export const SERVERS: readonly ServerFacts[] = [
     }
   },
   {
-    "lines": "redis-7.0 redis-7.2 redis-7.4 redis-8.0 redis-8.6 redis-8.8 valkey-8.1 valkey-9.0 valkey-9.1",
-    "directives": {
-      "maxclients": "integer 1 4294967295",
-      "socket-mark-id": "integer 0 4294967295"
-    }
-  },
-  {
     "lines": "redis-7.0 redis-7.2 redis-7.4 redis-8.0 valkey-8.1 valkey-9.0 valkey-9.1",
     "directives": {
       "notify-keyspace-events": "flags $AEKdeghlmnstxz"
@@ -316,6 +311,8 @@ export const SERVERS: readonly ServerFacts[] = [
       "bgsave-cpulist": "string",
       "bio-cpulist": "string",
       "hide-user-data-from-log": "enum yes no",
+      "max-new-connections-per-cycle": "integer 1 1000",
+      "max-new-tls-connections-per-cycle": "integer 1 1000",
       "maxmemory-samples": "integer 1 64",
       "server-cpulist": "string"
     }
@@ -323,13 +320,6 @@ export const SERVERS: readonly ServerFacts[] = [
   {
     "lines": "redis-7.4 redis-8.0 redis-8.2 redis-8.6 redis-8.8 valkey-9.0 valkey-9.1",
     "commands": "hexpire hexpireat hexpiretime hpersist hpexpire hpexpireat hpexpiretime hpttl httl"
-  },
-  {
-    "lines": "redis-7.4 redis-8.0 redis-8.6 redis-8.8 valkey-8.1 valkey-9.0 valkey-9.1",
-    "directives": {
-      "max-new-connections-per-cycle": "integer 1 1000",
-      "max-new-tls-connections-per-cycle": "integer 1 1000"
-    }
   },
   {
     "lines": "redis-8.0 redis-8.2 redis-8.6 redis-8.8",
@@ -352,15 +342,6 @@ export const SERVERS: readonly ServerFacts[] = [
   {
     "lines": "redis-8.0 redis-8.2 redis-8.6 redis-8.8 valkey-9.1",
     "commands": "hgetdel"
-  },
-  {
-    "lines": "redis-8.2",
-    "directives": {
-      "max-new-connections-per-cycle": "integer 0 9223372036854775807",
-      "max-new-tls-connections-per-cycle": "integer 0 9223372036854775807",
-      "maxclients": "integer 0 9223372036854775807",
-      "socket-mark-id": "integer 0 9223372036854775807"
-    }
   },
   {
     "lines": "redis-8.2 redis-8.6",

@@ -57,7 +57,8 @@ function typeOf(programs, name) {
   if (error.includes("must be 'yes' or 'no'")) return 'enum yes no';
   const [, values] = /must be one of the following: (.*)/.exec(error) ?? [];
   if (values !== undefined) return `enum ${values.trim().replaceAll(',', '')}`;
-  if (error.includes('into an integer')) return `integer ${range(`${-(2n ** 63n)}`, '-1')}`;
+  if (error.includes('into an integer'))
+    return `integer ${range(`${-(2n ** 63n)}`, '-1', `${2n ** 63n - 1n}`, '0')}`;
   if (error.includes('memory or percent value')) return 'size-or-percent';
   if (error.includes('a memory value')) return `size ${range(`${2n ** 64n - 1n}`, '0')}`;
   if (!error.includes('Invalid event class')) return 'special';

@@ -31,11 +31,13 @@ const UNSAFE = new Map<string, Unsafe>(
   }),
 );
 
-/** Switches that the servers keep off, and what a client with admin rights can do with each. */
+/** Switches that the servers keep off, and what each makes possible. */
 const GUARDS = new Map([
-  ['enable-debug-command', 'crash the server and read its memory'],
-  ['enable-module-command', 'run code in the pod'],
-  ['enable-protected-configs', 'overwrite any file on the volume'],
+  ['enable-debug-command', 'a client with admin rights crash the server and read its memory'],
+  ['enable-module-command', 'a client with admin rights run code in the pod'],
+  ['enable-protected-configs', 'a client with admin rights overwrite any file on the volume'],
+  ['lua-enable-deprecated-api', "a script tamper with other users' scripts"],
+  ['lua-enable-insecure-api', "a script tamper with other users' scripts"],
 ]);
 
 /**
@@ -45,8 +47,7 @@ const GUARDS = new Map([
  */
 export function checkSafe({ release }: Server, prop: string, name: string, args: string[]): void {
   const value = args[0].toLowerCase();
-  if (GUARDS.has(name) && value !== 'no')
-    warn(release, `${prop}: a client with admin rights can now ${GUARDS.get(name)}`);
+  if (GUARDS.has(name) && value !== 'no') warn(release, `${prop}: this lets ${GUARDS.get(name)}`);
   const unsafe = UNSAFE.get(name);
   if (!unsafe?.is(value)) return;
   const { reason, allowed, fix = 'leave it out' } = unsafe;

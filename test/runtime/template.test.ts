@@ -1,4 +1,3 @@
-import { userRedisDirectives } from '../../lib/configuration';
 import { fillTemplate } from '../../lib/runtime/template';
 
 const template = `# One comment.
@@ -31,7 +30,10 @@ it('leaves out directives that the server does not know', () => {
 });
 
 it('puts the directives of the user in place of its own, and the others at the end', () => {
-  const added = userRedisDirectives({ SAVE: '3600 1', 'slowlog-max-len': 5 });
+  const added = [
+    { name: 'save', text: '3600 1' },
+    { name: 'slowlog-max-len', text: '5' },
+  ];
   expect(fillTemplate(template, { port: 6379 }, { added })).toBe(
     '# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave 3600 1\n\n# Added by the settings of this release.\nslowlog-max-len 5\n',
   );

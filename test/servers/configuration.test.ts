@@ -1,0 +1,208 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import Client from 'ioredis';
+import { AclAccess, type AclUserProps, Auth, MaxmemoryPolicy } from '../../lib';
+import { checkPolicy } from '../../lib/configuration';
+import { modern, splitArguments } from '../../lib/configuration/directives';
+import { checkDirective } from '../../lib/configuration/types';
+import { userRedisDirectives } from '../../lib/configuration/user-directives';
+import { closestLines } from '../../lib/engine';
+import { refusalOf } from '../../lib/refusal';
+import { type InstalledEngine, installedEngine } from './engines';
+import { until } from './poll';
+import { PASSWORD } from './release';
+import { withRelease } from './with-release';
+
+// The verdict of synth on directives and ACL rules, held against that of the real servers.
+
+const ENGINES = ['redis-7.0', 'redis-8.0', 'redis-8.2', 'redis-8.6', 'valkey-8.1', 'valkey-9.1'];
+
+const VALUES = [
+  ...[
+    'yes',
+    'NO',
+    'true',
+    'maybe',
+    '""',
+    '"yes"',
+    'yes no',
+    'always',
+    'nothing',
+    'local',
+    'logfmt',
+  ],
+  ...['0', '1', '-1', '-2', '01', '+1', '1.5', '100', '101', '512', '65536', '5m', '10s', '1e3'],
+  ...['2147483647', '2147483648', '9223372036854775807', '1mb', '1GB', '1Mi', '10%', '101%'],
+  ...['Ex', 'KEA', 'Kn', 'Ko', '900 1', '"900 1"', '900 1 300', '0 1', '0 200 800', '50 99.9'],
+  ...['pubsub 1mb 1k 60', 'master 0 0 0', 'normal 1x 0 0', '"{title} {port}"', '{role}', 'C'],
+];
+
+/** The servers take these, and read something else than what was meant: `5m` as 5, `10s` as 10. */
+const LENIENT = /^(latency-tracking-info-percentiles|proc-title-template "")/;
+
+/** Whether a value works depends on the build or the machine, and not on the version. */
+const OF_THE_BUILD = /^(activedefrag|mptcp|repl-mptcp)$/;
+
+const folder = mkdtempSync(join(tmpdir(), 'configuration-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+beforeAll(() => jest.spyOn(console, 'warn').mockImplementation(() => undefined));
+
+function isAccepted(check: () => unknown): boolean {
+  try {
+    check();
+    return true;
+  } catch (error) {
+    if (refusalOf(error) === undefined) throw error;
+    return false;
+  }
+}
+
+/** The first of these lines that the server rejects in its config file, with the reason. */
+function firstRejected({ programs, engine }: InstalledEngine, lines: string[]): string | undefined {
+  // The last line is always wrong, so that the server reads the file and never starts.
+  const input = [...lines, 'timeout end-of-file', ''].join('\n');
+  const { stderr } = spawnSync(join(programs, engine.server), ['-'], { input, cwd: folder });
+  return stderr.includes('end-of-file') ? undefined : String(stderr);
+}
+
+describe.each(ENGINES)('%s', (name) => {
+  const installed = installedEngine(name) as InstalledEngine;
+  const server = { release: 'redis', engine: installed.engine, modules: [] };
+  const parse = (directives: Record<string, string>) =>
+    userRedisDirectives(directives, server, { exporter: true });
+  const socket = join(folder, name);
+  let end: () => void;
+  let redis: Client;
+
+  beforeAll(async () => {
+    const options = ['--port', '0', '--unixsocket', socket, '--save', ''];
+    const child = spawn(join(installed.programs, installed.engine.server), options, {
+      cwd: folder,
+      stdio: 'ignore',
+    });
+    end = () => child.kill('SIGKILL');
+    await until('the server listens', 30, async () => existsSync(socket));
+    redis = new Client(socket);
+  }, 40_000);
+
+  afterAll(() => {
+    redis?.disconnect();
+    end();
+  });
+
+  test('accepts the values that synth accepts, and rejects the others', async () => {
+    const settings = (await redis.call('CONFIG', 'GET', '*')) as string[];
+    const isReserved = (directive: string) => {
+      try {
+        parse({ [directive]: '1' });
+      } catch (error) {
+        return refusalOf(error)?.reserved === true;
+      }
+      return false;
+    };
+    const cases = settings.flatMap((directive, index) =>
+      index % 2 === 1 || isReserved(directive) || OF_THE_BUILD.test(directive)
+        ? []
+        : VALUES.map((value) => {
+            const args = splitArguments(value) as string[];
+            const check = () => checkDirective(server, 'prop', modern(directive), args);
+            return { directive, args, line: `${directive} ${value}`, accepted: isAccepted(check) };
+          }),
+    );
+    const accepted = cases.filter((each) => each.accepted).map(({ line }) => line);
+    expect(accepted.length).toBeGreaterThan(500);
+    expect(firstRejected(installed, accepted)).toBeUndefined();
+
+    // CONFIG SET takes one argument, so a text with spaces is one value there and two in a file.
+    const refused = cases.filter(
+      ({ accepted, args, line }) => !accepted && args.length === 1 && !LENIENT.test(line),
+    );
+    const pipeline = redis.pipeline();
+    for (const { directive, args } of refused) pipeline.call('CONFIG', 'SET', directive, args[0]);
+    const answers = (await pipeline.exec()) ?? [];
+    const wronglyRefused = refused.filter(({ args: [value] }, index) => {
+      // The servers read an empty text as a size of 0, and wrap a negative number around.
+      return answers[index][0] === null && !/^(|-\d+)$/.test(value);
+    });
+    expect(wronglyRefused.map(({ line }) => line)).toEqual([]);
+  }, 60_000);
+
+  test('has the eviction policies that synth accepts', async () => {
+    for (const policy of Object.values(MaxmemoryPolicy)) {
+      const known = await redis
+        .config('SET', 'maxmemory-policy', policy)
+        .then(Boolean, () => false);
+      expect([policy, isAccepted(() => checkPolicy(server.engine, policy))]).toEqual([
+        policy,
+        known,
+      ]);
+    }
+  });
+
+  test('has the commands of the table, and reads a file that disables all that synth allows', async () => {
+    const [{ commands, moduleCommands, categories }] = closestLines(server.engine).lines;
+    const listed = (await redis.call('COMMAND', 'LIST')) as string[];
+    expect(new Set([...commands, ...moduleCommands])).toEqual(
+      new Set(listed.map((command) => command.toLowerCase())),
+    );
+    expect(categories).toEqual(new Set((await redis.call('ACL', 'CAT')) as string[]));
+    const lines = listed
+      .filter((command) => isAccepted(() => parse({ [`rename-command ${command}`]: '' })))
+      .flatMap((command) => parse({ [`rename-command ${command}`]: '' }))
+      .map((directive) => `${directive.name} ${directive.text}`);
+    expect(lines).toContain('rename-command flushall ""');
+    expect(firstRejected(installed, lines)).toBeUndefined();
+  });
+});
+
+test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
+  'on %s, users have the rights that their props say and no others',
+  async (name) => {
+    const users: AclUserProps[] = [
+      { name: 'all', keys: ['a:*', '*', 'b:*'], readableKeys: ['c:*'], channels: ['*', 'a'] },
+      { name: 'odd', keys: ['App\\\\notes:*', '$(id)`id`;#', '(a', 'b)', '@SELF@', '/*', '\\*'] },
+      {
+        name: 'one-db',
+        keys: ['*'],
+        access: AclAccess.commands(['+@all', '-@dangerous', '-select']),
+      },
+    ].map((user) => ({ ...user, key: 'redis-password' }));
+    const props = {
+      redis: {
+        members: 1,
+        auth: Auth.acl({ users }),
+        // The rules of the users name these commands.
+        redisConfig: { 'rename-command FLUSHDB': '', 'rename-command SORT': 'arrange' },
+      },
+      secrets: {
+        redis: { 'internal-password': 'own', 'exporter-password': 'e', 'redis-password': PASSWORD },
+      },
+      client: { username: 'default', password: 'own' },
+    };
+    await withRelease(name, props, async (release) => {
+      const may = (username: string, command: string, ...args: string[]) =>
+        release
+          .ask(0, (redis) => redis.call(command, ...args), { username, password: PASSWORD })
+          .then(
+            () => true,
+            (error) => (error.message.startsWith('NOPERM') ? false : error.message),
+          );
+      const names = await release.ask(0, (redis) => redis.call('ACL', 'USERS'));
+      expect(names).toEqual(['all', 'default', 'exporter', 'odd', 'one-db']);
+      expect(await may('all', 'SET', 'c:1', '1')).toBe(true);
+      expect(await may('all', 'PUBLISH', '__keyspace@0__:a', 'set')).toBe(true);
+      expect(await may('all', 'PUBLISH', '__sentinel__:hello', 'x')).toBe(false);
+      expect(await may('all', 'FLUSHDB')).toMatch(/unknown command/);
+      for (const key of ['App\\notes:1', '$(id)`id`;#', '(a', 'b)', '@SELF@', '/any', '*'])
+        expect([key, await may('odd', 'SET', key, '1')]).toEqual([key, true]);
+      expect(await may('odd', 'SET', 'other', '1')).toBe(false);
+      expect(await may('odd', 'PUBLISH', 'news', 'x')).toBe(false);
+      expect(await may('one-db', 'SELECT', '1')).toBe(false);
+      for (const user of ['all', 'one-db'])
+        expect(await may(user, 'SCRIPT', 'DEBUG', 'SYNC')).toBe(false);
+    });
+  },
+  90_000,
+);
