@@ -1,55 +1,26 @@
-// An application beside its database. `connect` gives it names, ports and the password, and lets it wait for the master.
-import { App, Chart } from 'cdk8s';
-import { k8s, Redis } from 'cdk8s-redis-ha';
+// An application in the same chart as its database. `connect` gives it the addresses and the
+// password, makes it wait for the master, and lets it through the NetworkPolicy.
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-27';
+import { Redis } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'shop' });
-const redis = new Redis(chart, 'redis', { networkPolicy: { allowFrom: [] } }); // only the application below
+const redis = new Redis(chart, 'redis', { networkPolicy: { allowFrom: [] } }); // only the shop
 
-const labels = { app: 'shop' };
-const quantity = k8s.Quantity.fromString;
-const shop = new k8s.KubeDeployment(chart, 'shop', {
-  metadata: { name: 'shop' },
-  spec: {
-    replicas: 2,
-    selector: { matchLabels: labels },
-    template: {
-      metadata: { labels },
-      spec: {
-        automountServiceAccountToken: false,
-        securityContext: {
-          runAsNonRoot: true,
-          runAsUser: 10001,
-          runAsGroup: 10001,
-          seccompProfile: { type: 'RuntimeDefault' },
-        },
-        containers: [
-          {
-            name: 'shop',
-            image: 'registry.example.org/shop:1.0',
-            ports: [{ name: 'http', containerPort: 8080 }],
-            // No probe asks redis, so Kubernetes does not restart the application while the master changes.
-            readinessProbe: {
-              httpGet: { path: '/ready', port: k8s.IntOrString.fromString('http') },
-            },
-            livenessProbe: {
-              httpGet: { path: '/live', port: k8s.IntOrString.fromString('http') },
-              failureThreshold: 5,
-            },
-            resources: {
-              requests: { cpu: quantity('100m'), memory: quantity('128Mi') },
-              limits: { memory: quantity('256Mi') },
-            },
-            securityContext: {
-              allowPrivilegeEscalation: false,
-              readOnlyRootFilesystem: true,
-              capabilities: { drop: ['ALL'] },
-            },
-          },
-        ],
-      },
-    },
-  },
+const shop = new kplus.Deployment(chart, 'shop', { metadata: { name: 'shop' } });
+shop.addContainer({
+  image: 'registry.example.org/shop:1.0',
+  portNumber: 8080,
+  // Neither probe should query Redis, or a failover would restart the application.
+  readiness: kplus.Probe.fromHttpGet('/ready'),
+  liveness: kplus.Probe.fromHttpGet('/live'),
+  securityContext: { user: 10001, capabilities: { drop: [kplus.Capability.ALL] } },
 });
 redis.connect(shop);
+
+// Pod Security `restricted` requires a seccomp profile, for which cdk8s-plus-27 has no prop.
+ApiObject.of(shop).addJsonPatch(
+  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
+);
 app.synth();

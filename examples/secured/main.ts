@@ -1,6 +1,7 @@
-// Users with separate rights, and encryption by cert-manager: an application that writes its own keys, and one that only reads them.
-import { App, Chart } from 'cdk8s';
-import { AclAccess, Auth, ClientAuthentication, k8s, Redis, Tls } from 'cdk8s-redis-ha';
+// ACL users and TLS from cert-manager: one application writes its own keys, another only reads them.
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-27';
+import { AclAccess, Auth, ClientAuthentication, Redis, Tls } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'shop' });
@@ -17,49 +18,20 @@ const redis = new Redis(chart, 'redis', {
   }),
 });
 
-const quantity = k8s.Quantity.fromString;
 for (const name of ['orders', 'reports']) {
-  const workload = new k8s.KubeDeployment(chart, name, {
-    metadata: { name },
-    spec: {
-      selector: { matchLabels: { app: name } },
-      template: {
-        metadata: { labels: { app: name } },
-        spec: {
-          automountServiceAccountToken: false,
-          securityContext: {
-            runAsNonRoot: true,
-            runAsUser: 10001,
-            runAsGroup: 10001,
-            seccompProfile: { type: 'RuntimeDefault' },
-          },
-          containers: [
-            {
-              name,
-              image: `registry.example.org/${name}:1.0`,
-              ports: [{ name: 'http', containerPort: 8080 }],
-              readinessProbe: {
-                httpGet: { path: '/ready', port: k8s.IntOrString.fromString('http') },
-              },
-              livenessProbe: {
-                httpGet: { path: '/live', port: k8s.IntOrString.fromString('http') },
-                failureThreshold: 5,
-              },
-              resources: {
-                requests: { cpu: quantity('100m'), memory: quantity('128Mi') },
-                limits: { memory: quantity('256Mi') },
-              },
-              securityContext: {
-                allowPrivilegeEscalation: false,
-                readOnlyRootFilesystem: true,
-                capabilities: { drop: ['ALL'] },
-              },
-            },
-          ],
-        },
-      },
-    },
+  const workload = new kplus.Deployment(chart, name, { metadata: { name } });
+  workload.addContainer({
+    image: `registry.example.org/${name}:1.0`,
+    portNumber: 8080,
+    readiness: kplus.Probe.fromHttpGet('/ready'),
+    liveness: kplus.Probe.fromHttpGet('/live'),
+    securityContext: { user: 10001, capabilities: { drop: [kplus.Capability.ALL] } },
   });
-  redis.connect(workload, { user: name }); // the variables, and an init container that waits for the master
+  redis.connect(workload, { user: name });
+
+  // Pod Security `restricted` requires a seccomp profile, for which cdk8s-plus-27 has no prop.
+  ApiObject.of(workload).addJsonPatch(
+    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
+  );
 }
 app.synth();

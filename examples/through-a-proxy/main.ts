@@ -1,6 +1,8 @@
-// An application whose client does not speak Sentinel: it writes to one address and reads from another, and a proxy follows the master.
-import { App, Chart } from 'cdk8s';
-import { EnvStyle, k8s, Redis } from 'cdk8s-redis-ha';
+// An application whose client does not support Sentinel. It writes to one address and reads from
+// another, and a proxy follows the master.
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-27';
+import { EnvStyle, Redis } from 'cdk8s-redis-ha';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'shop' });
@@ -10,49 +12,18 @@ const redis = new Redis(chart, 'redis', {
   verification: {}, // a Job that checks all addresses once
 });
 
-const labels = { app: 'shop' };
-const quantity = k8s.Quantity.fromString;
-const shop = new k8s.KubeDeployment(chart, 'shop', {
-  metadata: { name: 'shop' },
-  spec: {
-    replicas: 2,
-    selector: { matchLabels: labels },
-    template: {
-      metadata: { labels },
-      spec: {
-        automountServiceAccountToken: false,
-        securityContext: {
-          runAsNonRoot: true,
-          runAsUser: 10001,
-          runAsGroup: 10001,
-          seccompProfile: { type: 'RuntimeDefault' },
-        },
-        containers: [
-          {
-            name: 'shop',
-            image: 'registry.example.org/shop:1.0',
-            resources: {
-              requests: { cpu: quantity('100m'), memory: quantity('128Mi') },
-              limits: { memory: quantity('128Mi') },
-            },
-            securityContext: {
-              allowPrivilegeEscalation: false,
-              readOnlyRootFilesystem: true,
-              capabilities: { drop: ['ALL'] },
-            },
-            livenessProbe: {
-              httpGet: { path: '/live', port: k8s.IntOrString.fromNumber(8080) },
-              failureThreshold: 5,
-            },
-            readinessProbe: {
-              httpGet: { path: '/ready', port: k8s.IntOrString.fromNumber(8080) },
-              periodSeconds: 5,
-            },
-          },
-        ],
-      },
-    },
-  },
+const shop = new kplus.Deployment(chart, 'shop', { metadata: { name: 'shop' } });
+shop.addContainer({
+  image: 'registry.example.org/shop:1.0',
+  portNumber: 8080,
+  readiness: kplus.Probe.fromHttpGet('/ready'),
+  liveness: kplus.Probe.fromHttpGet('/live'),
+  securityContext: { user: 10001, capabilities: { drop: [kplus.Capability.ALL] } },
 });
-redis.connect(shop, { style: EnvStyle.PROXY }); // REDIS_URL, REDIS_HOST, REDIS_PORT, REDIS_REPLICAS_HOST, REDIS_PASSWORD ...
+redis.connect(shop, { style: EnvStyle.PROXY }); // REDIS_URL, REDIS_HOST, REDIS_PASSWORD ...
+
+// Pod Security `restricted` requires a seccomp profile, for which cdk8s-plus-27 has no prop.
+ApiObject.of(shop).addJsonPatch(
+  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
+);
 app.synth();

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { devDependencies } from '../../package.json';
 import { root } from '../manifests/releases';
 import { expected, folder, home, language, packages, pacmak, run, there, yaml } from './packages';
 
@@ -14,7 +15,9 @@ language('Python', there('python3', '-m', 'venv', '--help'), () => {
     const [wheel] = execFileSync('find', [packages, '-name', '*.whl'], { encoding: 'utf8' })
       .trim()
       .split('\n');
-    run(cwd, {}, python, '-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', wheel);
+    const plus = `cdk8s-plus-27==${devDependencies['cdk8s-plus-27']}`;
+    const options = ['--quiet', '--disable-pip-version-check'];
+    run(cwd, {}, python, '-m', 'pip', 'install', ...options, wheel, plus);
   }, 600_000);
 
   test.each([
