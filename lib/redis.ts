@@ -4,7 +4,7 @@ import { checkType } from './checks';
 import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
 import { withholdServices } from './follow';
 import { backupJob, copyJob, restoreJob, verificationJob } from './jobs';
-import { conflictsOf } from './kubernetes';
+import { conflictsOf, escapeForHelm } from './kubernetes';
 import { metricsObjects } from './metrics';
 import {
   Access,
@@ -205,6 +205,7 @@ export class Redis extends Construct implements IRedis {
     if (props.backup) backupJob(this, release, jobs, props.backup);
     if (props.restore) restoreJob(this, release, jobs, props.restore);
     if (following) withholdServices(this, following);
+    escapeForHelm(this);
     this.node.defaultChild = this.statefulSet;
     this.node.addValidation({ validate: () => conflictsOf(this) });
   }

@@ -34,6 +34,24 @@ export interface Refusal {
 const SECRET =
   /^((?:redis|sentinel)Config\[' *(?:sentinel +)?(?:requirepass|(?:master|primary)auth|user|auth-pass|sentinel-pass|tls-[a-z-]*key-file-pass)\b).*/is;
 
+/**
+ * Whether a value contains an AWS CDK token: a placeholder for a string, list or number that only
+ * the deployment knows. A check lets one pass if the value is only copied into a manifest.
+ */
+export function hasToken(value: unknown): boolean {
+  if (Array.isArray(value)) return value.some(hasToken);
+  if (typeof value === 'number') return value < -1e289 && value > -2e289;
+  return typeof value === 'string' && /[$#]\{Token\[[^\]]+\]\}/.test(value);
+}
+
+/** Whatever else a check says about a token would be about its placeholder. */
+const TOKEN = {
+  reason: 'an AWS CDK token is resolved at deployment, but this value is needed at synth',
+  allowed: 'a literal value',
+  fix: 'write the value itself, or share a constant with the construct that produces the token',
+  minimum: undefined,
+};
+
 const refusals = new WeakMap<object, Refusal>();
 
 /** The refusal that an error of this library contains; undefined for other errors. */
@@ -46,7 +64,8 @@ export function refusalOf(error: unknown): Refusal | undefined {
  *
  * @throws always
  */
-export function refuse(refusal: Refusal): never {
+export function refuse(given: Refusal): never {
+  const refusal = hasToken(given.got) ? { ...given, ...TOKEN } : given;
   const error = new Error(refusalText(refusal));
   refusals.set(error, refusal);
   throw error;

@@ -27,6 +27,19 @@ const factoriesOf = ({ methods }) => inSourceOrder(methods).filter((method) => m
 /** A type of this library, or one of Kubernetes, which are in a submodule. @param {string} name @returns {Item} */
 const typeNamed = (name) => types[`${library}.${name}`] ?? types[`${library}.k8s.${name}`];
 
+/** The objects that a prop takes in place of a string, and the name of each such union. @type {Item} */
+const TEXTS = {
+  'cdk8s.Size': 'Size',
+  'cdk8s.Duration': 'Duration',
+  'cdk8s.Cron': 'Cron',
+  [`${library}.INamedSecret`]: 'Secret',
+  [`${library}.INamedClaim`]: 'Claim',
+  [`${library}.ICpuAmount`]: 'Cpu',
+};
+
+/** Whether a release file has a string for this type. @param {string} type */
+const isText = (type) => Object.values(TEXTS).includes(type);
+
 /**
  * A type as text, like in imports/k8s-fields.ts: `[]` is a list, `{}` is a map.
  *
@@ -36,13 +49,8 @@ const typeNamed = (name) => types[`${library}.${name}`] ?? types[`${library}.k8s
 function compactType({ primitive, union, collection, fqn }) {
   if (collection)
     return `${compactType(collection.elementtype)}${collection.kind === 'array' ? '[]' : '{}'}`;
-  // A Size or a Duration of cdk8s, or a text.
-  const ofCdk8s = union?.types.find((/** @type {Item} */ each) =>
-    /^cdk8s\.(Size|Duration)$/.test(each.fqn),
-  );
-  if (ofCdk8s) return ofCdk8s.fqn.replace('cdk8s.', '');
-  if (union?.types.some((/** @type {Item} */ each) => each.fqn === `${library}.INamedSecret`))
-    return 'Secret';
+  const text = union?.types.find((/** @type {Item} */ each) => each.fqn in TEXTS);
+  if (text) return TEXTS[text.fqn];
   if (union) return union.types.map(compactType).join(' | ');
   if (primitive) return primitive;
   const { name } = types[fqn];
@@ -53,4 +61,13 @@ function compactType({ primitive, union, collection, fqn }) {
   return name;
 }
 
-module.exports = { compactType, factoriesOf, inSourceOrder, library, propsOf, typeNamed, types };
+module.exports = {
+  compactType,
+  factoriesOf,
+  inSourceOrder,
+  isText,
+  library,
+  propsOf,
+  typeNamed,
+  types,
+};

@@ -36,7 +36,7 @@ function typeText({ primitive, union, collection, fqn = '' }) {
   if (collection) return `{ [key: string]: ${typeText(collection.elementtype)} }`;
   // The structs of Kubernetes are in a submodule.
   const name = fqn.slice(fqn.indexOf('.') + 1);
-  if (fqn in types && !name.includes('.') && name !== 'INamedSecret') sections.add(fqn);
+  if (fqn in types && !name.includes('.') && !/^I[A-Z]/.test(name)) sections.add(fqn);
   return name;
 }
 

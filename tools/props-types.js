@@ -3,7 +3,7 @@
 
 const path = require('node:path');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
-const { compactType, factoriesOf, propsOf, typeNamed } = require('./assembly');
+const { compactType, factoriesOf, isText, propsOf, typeNamed } = require('./assembly');
 
 /** @typedef {import('./assembly').Item} Item */
 
@@ -71,8 +71,7 @@ function text() {
     const used =
       JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
     for (const each of used)
-      if (!/^(Size|Duration|Secret)$/.test(each) && !typeNamed(each).fqn.includes('.k8s.'))
-        names.add(each);
+      if (!isText(each) && !typeNamed(each).fqn.includes('.k8s.')) names.add(each);
   }
   const fields = Object.keys(K8S_FIELDS).flatMap((name) => typeNamed(name).properties);
   const spellings = fields

@@ -5,7 +5,7 @@ const path = require('node:path');
 const { parse } = require('yaml');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
 const { inYaml } = require('../build/cli/release-file/notation');
-const { compactType, factoriesOf, library, propsOf, typeNamed } = require('./assembly');
+const { compactType, factoriesOf, isText, library, propsOf, typeNamed } = require('./assembly');
 
 /** @typedef {import('./assembly').Item} Item */
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
@@ -21,7 +21,7 @@ function valueSchema(type) {
   if (type.endsWith('{}'))
     return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
   if (type === 'any') return {};
-  if (['Size', 'Duration', 'Secret'].includes(type)) return { type: 'string' };
+  if (isText(type)) return { type: 'string' };
   if (type.startsWith("'")) return { enum: type.split(' | ').map((each) => each.slice(1, -1)) };
   if (type.includes(' | ')) return { type: type.split(' | ') };
   if (/^[a-z]/.test(type)) return { type };

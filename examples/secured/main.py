@@ -24,11 +24,14 @@ for name in ["orders", "reports"]:
         port_number=8080,
         readiness=kplus.Probe.from_http_get("/ready"),
         liveness=kplus.Probe.from_http_get("/live"),
-        security_context={"user": 10001, "capabilities": {"drop": [kplus.Capability.ALL]}},
+        security_context={"user": 10001},
     )
     redis.connect(workload, user=name)
 
-    # Pod Security `restricted` requires a seccomp profile, for which cdk8s-plus-27 has no prop.
-    path = "/spec/template/spec/securityContext/seccompProfile"
-    ApiObject.of(workload).add_json_patch(JsonPatch.add(path, {"type": "RuntimeDefault"}))
+    # Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
+    pod = "/spec/template/spec"
+    ApiObject.of(workload).add_json_patch(
+        JsonPatch.add(f"{pod}/securityContext/seccompProfile", {"type": "RuntimeDefault"}),
+        JsonPatch.add(f"{pod}/containers/0/securityContext/capabilities", {"drop": ["ALL"]}),
+    )
 app.synth()

@@ -25,13 +25,15 @@ for (const name of ['orders', 'reports']) {
     portNumber: 8080,
     readiness: kplus.Probe.fromHttpGet('/ready'),
     liveness: kplus.Probe.fromHttpGet('/live'),
-    securityContext: { user: 10001, capabilities: { drop: [kplus.Capability.ALL] } },
+    securityContext: { user: 10001 },
   });
   redis.connect(workload, { user: name });
 
-  // Pod Security `restricted` requires a seccomp profile, for which cdk8s-plus-27 has no prop.
+  // Pod Security `restricted` requires two settings for which cdk8s-plus-27 has no props.
+  const pod = '/spec/template/spec';
   ApiObject.of(workload).addJsonPatch(
-    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
+    JsonPatch.add(`${pod}/securityContext/seccompProfile`, { type: 'RuntimeDefault' }),
+    JsonPatch.add(`${pod}/containers/0/securityContext/capabilities`, { drop: ['ALL'] }),
   );
 }
 app.synth();

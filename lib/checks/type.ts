@@ -44,6 +44,11 @@ const hasMethod = (value: unknown, name: string) =>
   typeof (Object(value) as Given)[name] === 'function';
 const hasValue = (value: unknown) =>
   ['string', 'number'].includes(typeof (Object(value) as Given).value);
+/** Whether a value is a string, or an object that has its string in a field. */
+const isText = (value: unknown, field: string) =>
+  typeof (typeof value === 'object' ? (Object(value) as Given)[field] : value) === 'string';
+const isReference = (kind: string, value: unknown) =>
+  isText(value, 'name') && ((Object(value) as Given).kind ?? kind) === kind;
 
 const PLAIN: { readonly [type: string]: Plain } = {
   string: {
@@ -88,12 +93,23 @@ const PLAIN: { readonly [type: string]: Plain } = {
   },
   Secret: {
     allowed: 'a Secret or its name',
-    accepts: (value) => {
-      const { name, kind = 'Secret' } = Object(value) as Given;
-      const isSecret = typeof value === 'object' && typeof name === 'string' && kind === 'Secret';
-      return isSecret || typeof value === 'string';
-    },
+    accepts: (value) => isReference('Secret', value),
     fix: () => "write the name of the Secret, like 'redis'",
+  },
+  Claim: {
+    allowed: 'a PersistentVolumeClaim or its name',
+    accepts: (value) => isReference('PersistentVolumeClaim', value),
+    fix: () => "write the name of the claim, like 'redis-backups'",
+  },
+  Cron: {
+    allowed: 'a Cron of cdk8s, or a string',
+    accepts: (value) => isText(value, 'expressionString'),
+    fix: () => "write it in quotes, like '0 2 * * *'",
+  },
+  Cpu: {
+    allowed: 'a Cpu of cdk8s-plus, or a string',
+    accepts: (value) => isText(value, 'amount'),
+    fix: (value) => `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
   },
   // An instance from another copy of the schema works too, for example from cdk8s-plus.
   Quantity: {
@@ -258,6 +274,7 @@ function exampleOf(type: string): string {
       Size: "'8Gi'",
       Duration: "'30s'",
       Secret: "'redis'",
+      Cron: "'0 2 * * *'",
       string: "'...'",
     }[type] ??
     '{}'

@@ -24,7 +24,8 @@ export function backupJob(
   inputs: JobSettings,
   props: BackupProps,
 ): ApiObject {
-  const { schedule, to, retention = 14, pushgateway } = props;
+  const { schedule: cron, to, retention = 14, pushgateway } = props;
+  const schedule = typeof cron === 'string' ? cron : cron.expressionString;
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   if (

@@ -8,5 +8,5 @@ export type {
   VerificationProps,
 } from './job-props';
 export { restoreJob } from './restore';
-export { BackupStore, type S3Props } from './store';
+export { BackupStore, type INamedClaim, type S3Props } from './store';
 export { type VerificationSettings, verificationJob } from './verification';

@@ -1,3 +1,4 @@
+import type { Cron } from 'cdk8s';
 import type { ExternalRedis } from '../follow';
 import type { SecretKeyReference } from '../kubernetes';
 import type { BackupStore } from './store';
@@ -38,7 +39,7 @@ export interface BackupProps extends StoreClientProps {
    *
    * @see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
    */
-  readonly schedule: string;
+  readonly schedule: Cron | string;
 
   /** Where the backups go. */
   readonly to: BackupStore;

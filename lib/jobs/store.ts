@@ -8,7 +8,13 @@ import {
   type SecretKeyReference,
   secretName,
 } from '../kubernetes';
-import { refuse } from '../refusal';
+import { hasToken, refuse } from '../refusal';
+
+/** A PVC in the namespace of the release. A `PersistentVolumeClaim` of cdk8s-plus fits. */
+export interface INamedClaim {
+  /** The name of the PersistentVolumeClaim. */
+  readonly name: string;
+}
 
 /** A bucket of S3, or of a server that speaks its protocol. */
 export interface S3Props {
@@ -110,17 +116,17 @@ export class BackupStore {
   /**
    * A volume that is not one of the release's own.
    *
-   * @param claim the name of the PersistentVolumeClaim
+   * @param claim the PersistentVolumeClaim, or its name
    * @throws if the name is invalid
    * @example
    * BackupStore.volume('redis-backups');
    */
-  public static volume(claim: string): BackupStore {
+  public static volume(claim: INamedClaim | string): BackupStore {
+    checkType('Claim', 'store.claim', claim);
+    const claimName = objectName('store.claim', typeof claim === 'string' ? claim : claim.name);
     return new BackupStore({
       env: [{ name: 'STORE', value: '/store' }],
-      volumes: [
-        { name: 'store', persistentVolumeClaim: { claimName: objectName('store.claim', claim) } },
-      ],
+      volumes: [{ name: 'store', persistentVolumeClaim: { claimName } }],
       mounts: [{ name: 'store', mountPath: '/store' }],
     });
   }
@@ -151,7 +157,7 @@ function check(
   allowed: string,
   example: string,
 ): void {
-  if (pattern.test(value)) return;
+  if (pattern.test(value) || hasToken(value)) return;
   refuse({
     prop,
     reason: 'the Job would not find it',

@@ -1,4 +1,4 @@
-import { refuse } from '../refusal';
+import { hasToken, refuse } from '../refusal';
 
 // The grammar of the OCI distribution project (reference/reference.go): a host has a dot or a port, or is localhost.
 // Anything else is a path.
@@ -23,6 +23,7 @@ const DOCKER_HUB = 'docker.io';
  * @throws if the image has neither a tag nor a digest, its digest is invalid, or it is not a valid reference
  */
 export function imageReference(prop: string, image: string, example = 'redis:8.2.11'): string {
+  if (hasToken(image)) return image;
   const [, digest, ...more] = image.split('@');
   if (digest !== undefined && (more.length > 0 || !WHOLE_DIGEST.test(digest)))
     return refuseDigest(prop, image);
@@ -46,7 +47,7 @@ export function imageReference(prop: string, image: string, example = 'redis:8.2
  * @throws if it is not `sha256:` and 64 hexadecimal digits
  */
 export function imageDigest(prop: string, digest: string): string {
-  return WHOLE_DIGEST.test(digest) ? digest : refuseDigest(prop, digest);
+  return WHOLE_DIGEST.test(digest) || hasToken(digest) ? digest : refuseDigest(prop, digest);
 }
 
 /**
@@ -55,7 +56,7 @@ export function imageDigest(prop: string, digest: string): string {
  * @throws if the registry does not begin with a host, or is not a valid prefix of an image reference
  */
 export function imageRegistry(prop: string, registry: string): string {
-  if (PREFIX.test(registry)) return registry;
+  if (PREFIX.test(registry) || hasToken(registry)) return registry;
   return refuse({
     prop,
     reason: 'not a valid registry, which is a host with an optional path',
@@ -71,8 +72,10 @@ export function imageRegistry(prop: string, registry: string): string {
  * change.
  */
 export function mirrored(registry: string | undefined, image: string): string {
-  const [, host = DOCKER_HUB, path, version] = REFERENCE.exec(image) ?? [];
-  if (registry === undefined || host !== DOCKER_HUB) return image;
+  // Only the part before a token is known. It may stand for the tag or the digest.
+  const [, name, version] = /^(.*?)((?::[^/]*)?(?:@.*)?)$/.exec(image) ?? [];
+  const [, host = DOCKER_HUB, path] = REFERENCE.exec(name) ?? [];
+  if (registry === undefined || path === undefined || host !== DOCKER_HUB) return image;
   // An image without a folder is in the folder `library` of Docker Hub.
   return `${registry}/${path.includes('/') ? path : `library/${path}`}${version}`;
 }

@@ -1,6 +1,7 @@
 export * from './conflicts';
 export * from './duration';
 export * from './env';
+export * from './helm';
 export * from './image';
 export * from './k8s';
 export * from './labels';

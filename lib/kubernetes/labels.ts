@@ -1,4 +1,4 @@
-import { refuse } from '../refusal';
+import { hasToken, refuse } from '../refusal';
 import { isDnsName } from './names';
 
 const NAME = /^[a-zA-Z0-9]([-._a-zA-Z0-9]{0,61}[a-zA-Z0-9])?$/;
@@ -20,7 +20,7 @@ export function userLabels(prop: string, labels: StringMap, reserved: StringMap)
   for (const [key, value] of Object.entries(labels)) {
     checkKey(prop, key);
     refuseReserved(prop, key, Object.keys(reserved));
-    if (!VALUE.test(value)) {
+    if (!VALUE.test(value) && !hasToken(value)) {
       refuse({
         prop: `${prop}['${key}']`,
         reason: 'not a valid label value',
@@ -54,7 +54,7 @@ export function userAnnotations(
 function checkKey(prop: string, key: string): void {
   const [name, ...prefix] = key.split('/').reverse();
   const prefixOk = prefix.length === 0 || (prefix.length === 1 && isDnsName(prefix[0]));
-  if (prefixOk && NAME.test(name)) return;
+  if (prefixOk && NAME.test(name) && !hasToken(key)) return;
   refuse({
     prop: `${prop}['${key}']`,
     reason: 'not a valid key of a label or annotation',

@@ -1,4 +1,4 @@
-import { firstRepeated, refuse } from '../refusal';
+import { firstRepeated, hasToken, refuse } from '../refusal';
 
 const DNS_LABEL = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
 const DNS_NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
@@ -49,7 +49,7 @@ export function nameFromId(id: string): string {
  * Whether a name is a DNS subdomain (RFC 1123) in lower case: labels with dots between them, at most 253 characters.
  */
 export function isDnsName(name: string): boolean {
-  return DNS_NAME.test(name) && name.length <= 253;
+  return (DNS_NAME.test(name) && name.length <= 253) || hasToken(name);
 }
 
 /**
@@ -92,7 +92,7 @@ export function serviceName(release: string, suffix: string): string {
  * @throws if the name is not a valid DNS label (RFC 1123)
  */
 export function namespaceName(prop: string, name: string): string {
-  if (NAMESPACE.test(name)) return name;
+  if (NAMESPACE.test(name) || hasToken(name)) return name;
   return refuse({
     prop,
     reason: 'not a valid name of a namespace',
@@ -109,6 +109,7 @@ export function namespaceName(prop: string, name: string): string {
  * @throws if Kubernetes would not accept the key
  */
 export function secretKey(prop: string, key: string): string {
+  if (hasToken(key)) return key;
   if (SECRET_KEY.test(key) && key !== '.' && key !== '..') return key;
   return refuse({
     prop,

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { checkType } from '../checks';
 import { type k8s, namespaceName, type StringMap, userLabels } from '../kubernetes';
-import { refuse } from '../refusal';
+import { hasToken, refuse } from '../refusal';
 
 /** The label that Kubernetes sets on every namespace. */
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
@@ -161,6 +161,7 @@ function refuseEmpty(prop: string, selectAll: string): never {
  */
 export function checkCidr(prop: string, cidr: string): string {
   checkType('string', prop, cidr);
+  if (hasToken(cidr)) return cidr;
   const [address, prefix, ...rest] = cidr.split('/');
   const maximumPrefix = isIP(address) === 6 ? 128 : 32;
   if (

@@ -2,6 +2,12 @@ import type { Size } from 'cdk8s';
 import { k8s, parseBytes, parseMillicores, sizeText } from '../kubernetes';
 import { refuse } from '../refusal';
 
+/** An amount of CPU. A `Cpu` of cdk8s-plus fits. */
+export interface ICpuAmount {
+  /** The amount as in Kubernetes: `250m` or `1`. */
+  readonly amount: string;
+}
+
 /** The requests and limits of one container. */
 export interface RedisContainerResources {
   /**
@@ -11,7 +17,7 @@ export interface RedisContainerResources {
    * @constraint at most `cpuLimit`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
-  readonly cpuRequest?: string;
+  readonly cpuRequest?: ICpuAmount | string;
 
   /**
    * The CPU limit. There is none by default, because Sentinel would consider a throttled container down.
@@ -19,7 +25,7 @@ export interface RedisContainerResources {
    * @default - no limit
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
-  readonly cpuLimit?: string;
+  readonly cpuLimit?: ICpuAmount | string;
 
   /**
    * The memory request: `512Mi`.
@@ -177,8 +183,8 @@ export function requirements(
   const cpuRequest = request(
     `${path}.cpu`,
     parseMillicores,
-    given.cpuRequest,
-    given.cpuLimit,
+    cpuText(given.cpuRequest),
+    cpuText(given.cpuLimit),
     defaults.cpuRequest,
   );
   const diskRequest = request(
@@ -195,11 +201,13 @@ export function requirements(
     }),
     limits: quantities({
       memory: memoryLimit,
-      cpu: given.cpuLimit,
+      cpu: cpuText(given.cpuLimit),
       'ephemeral-storage': given.ephemeralStorageLimit,
     }),
   };
 }
+
+const cpuText = (cpu?: ICpuAmount | string) => (typeof cpu === 'object' ? cpu.amount : cpu);
 
 /** The quantities that are defined. */
 function quantities(given: { readonly [resource: string]: Size | string | undefined }): {

@@ -3,7 +3,7 @@ import type { ApiObjectProps, Duration } from 'cdk8s';
 import { Certificate } from '../../imports/cert-manager.io';
 import { checkType, meant } from '../checks';
 import { type Durations, durationText, isDnsName, objectName, parseDuration } from '../kubernetes';
-import { refuse } from '../refusal';
+import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';
 import type { TlsProps } from './tls-props';
 
@@ -145,7 +145,7 @@ export function checkCertificate(props: CertManagerProps): void {
     });
   }
   const addresses = props.ipAddresses ?? [];
-  const invalid = addresses.findIndex((address) => isIP(address) === 0);
+  const invalid = addresses.findIndex((address) => isIP(address) === 0 && !hasToken(address));
   if (invalid < 0) return;
   refuse({
     prop: `tls.ipAddresses[${invalid}]`,
