@@ -14,7 +14,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   RedisNetworkPolicyProps: {"enabled":"boolean","allowFrom":"Peer[]","allowMetricsFrom":"Peer[]"},
   ProxyProps: {"enabled":"boolean","replicas":"number","image":"string","tls":"ProxyTls","resources":"RedisContainerResources","placement":"PlacementProps"},
   ServicesProps: {"ipFamilies":"IpFamily[]","ipFamilyPolicy":"IpFamilyPolicy","client":"RedisServiceProps","master":"RedisServiceProps","replicas":"RedisServiceProps"},
-  BackupProps: {"image":"string","schedule":"string!","to":"BackupStore!","retention":"number","pushgateway":"string"},
+  BackupProps: {"image":"string","schedule":"Cron!","to":"BackupStore!","retention":"number","pushgateway":"string"},
   RestoreProps: {"image":"string","from":"BackupStore!","backup":"string","release":"string"},
   CopyProps: {"from":"ExternalRedis!","caSecret":"SecretKeyReference"},
   VerificationProps: {"annotations":"string{}"},
@@ -24,7 +24,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   EngineProps: {"image":"string!","family":"EngineFamily!","version":"string!"},
   VolumeClaimProps: {"size":"Size!","storageClassName":"string","accessModes":"AccessMode[]","retentionWhenDeleted":"ClaimRetention","retentionWhenScaled":"ClaimRetention"},
   EmptyDirProps: {"sizeLimit":"Size","medium":"StorageMedium"},
-  RedisContainerResources: {"cpuRequest":"string","cpuLimit":"string","memoryRequest":"Size","memoryLimit":"Size","ephemeralStorageRequest":"Size","ephemeralStorageLimit":"Size"},
+  RedisContainerResources: {"cpuRequest":"Cpu","cpuLimit":"Cpu","memoryRequest":"Size","memoryLimit":"Size","ephemeralStorageRequest":"Size","ephemeralStorageLimit":"Size"},
   AuthProps: {"key":"string","passwordlessDiscovery":"boolean"},
   AclProps: {"secret":"Secret","internalKey":"string","users":"AclUserProps[]","passwordlessDiscovery":"boolean"},
   TlsFromSecretProps: {"clientAuthentication":"ClientAuthentication","acceptRemoteCodeExecution":"boolean","certificateKey":"string","privateKeyKey":"string","caKey":"string"},
@@ -48,7 +48,7 @@ export const CLASSES: { readonly [name: string]: { readonly [factory: string]: {
   Auth: {"fromSecret":{"secret":"Secret","props":"AuthProps"},"acl":{"props":"AclProps"},"none":{}},
   Tls: {"fromSecret":{"secret":"Secret!","props":"TlsFromSecretProps"},"certManager":{"props":"CertManagerProps!"},"none":{}},
   Peer: {"pods":{"labels":"string{}"},"podsIn":{"namespace":"string!","labels":"string{}"},"podsInNamespaces":{"namespaceLabels":"string{}!","labels":"string{}"},"podsAnywhere":{"labels":"string{}"},"addresses":{"cidr":"string!"},"of":{"peer":"NetworkPolicyPeer!"}},
-  BackupStore: {"s3":{"props":"S3Props!"},"volume":{"claim":"string!"}},
+  BackupStore: {"s3":{"props":"S3Props!"},"volume":{"claim":"Claim!"}},
   ExternalRedis: {"server":{"props":"ExternalServerProps!"},"sentinel":{"props":"ExternalSentinelProps!"}},
   AclAccess: {"readWrite":{},"readOnly":{},"commands":{"rules":"string[]!"},"sentinelOnly":{},"unrestricted":{}},
 };
@@ -75,7 +75,7 @@ export const ENUMS: { readonly [name: string]: { readonly [member: string]: stri
 /** Valid values, as a user writes them, by class or by the required field of a struct. */
 export const EXAMPLES: { readonly [name: string]: string } = {
   "RedisAttributes.name": "'redis'",
-  Engine: "Engine.redis('8.6')",
+  Engine: "Engine.redis('8.2.11')",
   RedisStorage: "RedisStorage.persistentVolumeClaim({ size: '8Gi' })",
   Auth: "Auth.fromSecret('redis')",
   Tls: "Tls.fromSecret('redis-tls')",
