@@ -11,12 +11,17 @@ export {
   type StandbyProps,
 } from './follow';
 export {
+  Backup,
   type BackupProps,
   BackupStore,
   type CopyProps,
   type INamedClaim,
+  RedisJob,
+  type RedisJobProps,
+  Restore,
   type RestoreProps,
   type S3Props,
+  type ScratchVolumeProps,
   type StoreClientProps,
   type VerificationProps,
 } from './jobs';
@@ -33,6 +38,7 @@ export {
 export {
   type ConnectionSecretKey,
   type ConnectProps,
+  type EgressRule,
   type EnvProps,
   EnvStyle,
   type IConnection,
@@ -66,7 +72,7 @@ export {
   type VolumeClaimProps,
   ZoneSpread,
 } from './pods';
-export { type ProxyObjects, type ProxyProps, ProxyTls } from './proxy';
+export { type ProxyProps, ProxyTls, RedisProxy } from './proxy';
 export { Redis } from './redis';
 export type { RedisProps } from './redis-props';
 export type { FailoverProps, ReleaseProps } from './release';

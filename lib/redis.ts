@@ -1,11 +1,8 @@
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import { checkType } from './checks';
 import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
-import { withholdServices } from './follow';
-import { backupJob, copyJob, restoreJob, verificationJob } from './jobs';
-import { conflictsOf, escapeForHelm } from './kubernetes';
-import { metricsObjects } from './metrics';
+import { Backup, RedisJob, Restore } from './jobs';
+import { conflictsOf, escapeForHelm, optionalObject, VersionedConfigMap } from './kubernetes';
 import {
   Access,
   Connection,
@@ -18,11 +15,10 @@ import {
   type Peer,
 } from './network';
 import { memberDisruptionBudget, statefulSet } from './pods';
-import { type ProxyObjects, proxyObjects } from './proxy';
+import { RedisProxy } from './proxy';
 import type { RedisProps } from './redis-props';
-import { Release } from './release';
+import { refusalText } from './refusal';
 import { resolveProps } from './resolved-props';
-import { versionedConfigMap } from './runtime';
 
 /**
  * A highly available Redis or Valkey: one master, its replicas, and a Sentinel beside each of them. The sentinels
@@ -54,17 +50,17 @@ export class Redis extends Construct implements IRedis {
 
   /** The ConfigMap `<name>-config-...` with the conf files and the scripts. Its name ends with a hash of them. */
   public readonly configMap: ApiObject;
-  /** The Service `<name>-headless`. */
-  public readonly headlessService: ApiObject;
+  /** The Service `<name>-headless`; undefined with `migration`. */
+  public readonly headlessService?: ApiObject;
   /** The Services of the members, `<name>-0` and so on, in ordinal order. */
   public readonly memberServices: ApiObject[];
-  /** The Service `<name>` for clients. */
-  public readonly clientService: ApiObject;
-  /** The Service `<name>-metrics`; undefined without metrics. */
+  /** The Service `<name>` for clients; undefined with `migration` or `standby`. */
+  public readonly clientService?: ApiObject;
+  /** The Service `<name>-metrics`; undefined without metrics, and with `migration`. */
   public readonly metricsService?: ApiObject;
-  /** The ServiceMonitor `<name>`; undefined without `metrics.serviceMonitor`. */
+  /** The ServiceMonitor `<name>`; undefined without `metrics.serviceMonitor`, and with `migration`. */
   public readonly serviceMonitor?: ApiObject;
-  /** The PrometheusRule `<name>` or the ConfigMap `<name>-alerts`; undefined without `metrics.alerts`. */
+  /** The PrometheusRule `<name>` or the ConfigMap `<name>-alerts`; undefined without `metrics.alerts`, and with `migration`. */
   public readonly alerts?: ApiObject;
   /** The ConfigMap `<name>-dashboard`; undefined without `metrics.dashboard`. */
   public readonly dashboard?: ApiObject;
@@ -73,8 +69,16 @@ export class Redis extends Construct implements IRedis {
   /** The NetworkPolicy `<name>`; undefined if it is disabled. */
   public readonly networkPolicy?: ApiObject;
   /** The objects of the proxy; undefined without the prop `proxy`. */
-  public readonly proxy?: ProxyObjects;
-  /** The StatefulSet `<name>`. */
+  public readonly proxy?: RedisProxy;
+  /** The objects of the backups; undefined without the prop `backup`. */
+  public readonly backup?: Backup;
+  /** The objects of the restore; undefined without the prop `restore`. */
+  public readonly restore?: Restore;
+  /** The objects of the copy; undefined without the prop `copy`. */
+  public readonly copy?: RedisJob;
+  /** The objects of the verification; undefined without the prop `verification`. */
+  public readonly verification?: RedisJob;
+  /** The StatefulSet `<name>`, which is the default child. */
   public readonly statefulSet: ApiObject;
   /** The PodDisruptionBudget `<name>`; undefined with one member. */
   public readonly podDisruptionBudget?: ApiObject;
@@ -99,124 +103,85 @@ export class Redis extends Construct implements IRedis {
   }
 
   public constructor(scope: Construct, id: string, props: RedisProps = {}) {
+    // Before super(), which adds this construct to the chart: a refusal leaves nothing behind.
+    const resolved = resolveProps(id, Chart.of(scope).namespace, props);
     super(scope, id);
-    checkType('RedisProps', '', props);
-    const release = new Release(id, Chart.of(this).namespace, props);
-    const resolved = resolveProps(release, props);
-    const {
-      storage,
-      resources,
-      placement,
-      encryption,
-      metrics,
-      security,
-      network,
-      pod,
-      proxy,
-      services,
-      following,
-    } = resolved;
+    const { release, security, pod, network, services, metrics, monitoring, proxy, parts } =
+      resolved;
+    const { backup, restore, copy, verification } = resolved;
+    const object = (child: string, manifest?: ApiObjectProps) =>
+      optionalObject(this, child, manifest);
 
     this.name = release.name;
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new Connection(this, release, security, pod.ids, proxy);
-    this.access = new Access(
-      release,
-      this.connection,
-      network.enabled ? network.clients : undefined,
-    );
+    const clients = network.enabled ? network.clients : undefined;
+    this.access = new Access(release, this.connection, clients, resolved.following?.prop);
     this.access.exposePorts(this);
-    const jobs = {
-      pod,
-      placement,
-      security,
-      network,
-      metrics,
-      proxy,
-      files: resolved.files,
-      memoryLimit: resources.memoryLimit,
-      follows: following !== undefined,
-    };
 
-    const configMap = versionedConfigMap(
-      this,
-      'ConfigMap',
-      release.metadata(release.configMapName),
-      resolved.files,
-    );
-    this.configMap = configMap.object;
-    this.headlessService = new ApiObject(
-      this,
+    const metadata = release.metadata(release.configMapName);
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
+    this.configMap = configMap;
+
+    const { headless, client } = services;
+    this.headlessService = object(
       'HeadlessService',
-      headlessService(release, services),
+      headless && headlessService(release, headless),
     );
     const members = new Construct(this, 'MemberServices');
     this.memberServices = release.memberNames.map(
       (member, ordinal) =>
-        new ApiObject(members, String(ordinal), memberService(release, member, services)),
+        new ApiObject(members, String(ordinal), memberService(release, member, services.members)),
     );
-    this.clientService = new ApiObject(this, 'ClientService', clientService(release, services));
-    const watched = metricsObjects(this, release, metrics, {
-      address: this.connection.address,
-      service: services.metrics,
-      maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
-      hasClaims: storage.claimTemplate !== undefined,
-      hasProxy: proxy !== undefined,
-      follows: following !== undefined,
-      security,
-    });
-    this.metricsService = watched.metricsService;
-    this.serviceMonitor = watched.serviceMonitor;
-    this.alerts = watched.alerts;
-    this.dashboard = watched.dashboard;
-    if (encryption.certificate)
-      this.certificate = new ApiObject(this, 'Certificate', encryption.certificate);
-    if (network.enabled)
-      this.networkPolicy = new ApiObject(
-        this,
-        'NetworkPolicy',
-        networkPolicy(release, network, metrics.ports, proxy !== undefined, following?.ports),
-      );
-    if (proxy)
-      this.proxy = proxyObjects(this, release, proxy, { pod, security, network, services });
-    if (release.members > 1)
-      this.podDisruptionBudget = new ApiObject(
-        this,
-        'PodDisruptionBudget',
-        memberDisruptionBudget(release),
-      );
+    this.clientService = object('ClientService', client && clientService(release, client));
+
+    this.metricsService = object('MetricsService', monitoring.service);
+    this.serviceMonitor = object('ServiceMonitor', monitoring.serviceMonitor);
+    this.alerts = object('Alerts', monitoring.alerts);
+    this.dashboard = object('Dashboard', monitoring.dashboard);
+
+    const egress = parts.flatMap((part) => part.egress ?? []);
+    this.certificate = object('Certificate', security.encryption.certificate);
+    this.networkPolicy = object(
+      'NetworkPolicy',
+      networkPolicy(release, network, metrics.ports, proxy !== undefined, egress),
+    );
+
+    // A container only knows the addresses of Services that are older than it, so the Service of a
+    // restore comes before the StatefulSet, and the other Jobs come last.
+    this.proxy = proxy && RedisProxy._create(this, 'Proxy', proxy, resolved);
+    this.restore = restore && Restore._create(this, 'Restore', restore);
+    this.podDisruptionBudget = object(
+      'PodDisruptionBudget',
+      release.members > 1 ? memberDisruptionBudget(release) : undefined,
+    );
     this.statefulSet = new ApiObject(
       this,
       'StatefulSet',
       statefulSet(release, {
-        pod,
-        storage,
-        resources,
-        parts: resolved.parts,
-        encryption,
-        placement,
-        follows: following !== undefined,
-        configMapName: configMap.name,
+        ...resolved,
+        encryption: security.encryption,
+        configMapName: configMap.reference,
       }),
     );
-    if (props.verification) verificationJob(this, release, jobs, props.verification);
-    if (props.copy) copyJob(this, release, jobs, props.copy);
-    if (props.backup) backupJob(this, release, jobs, props.backup);
-    if (props.restore) restoreJob(this, release, jobs, props.restore);
-    if (following) withholdServices(this, following);
+    this.verification = verification && RedisJob._create(this, 'Verification', verification);
+    this.copy = copy && RedisJob._create(this, 'Copy', copy);
+    this.backup = backup && Backup._create(this, 'Backup', backup);
+
     escapeForHelm(this);
     this.node.defaultChild = this.statefulSet;
-    this.node.addValidation({ validate: () => conflictsOf(this) });
+    this.node.addValidation({ validate: () => conflictsOf(this).map(refusalText) });
   }
 
   /**
    * Allows more clients through the NetworkPolicy, in addition to `networkPolicy.allowFrom` (by
-   * default, every pod in the release's namespace). Has no effect if the policy is disabled.
+   * default, every pod in the release's namespace).
    *
    * @param peers each one a `Peer`, a workload as for `connect()`, or a peer of cdk8s-plus such as
    * `Pods`, `Namespace` or `NetworkPolicyIpBlock`
-   * @throws if a construct has no pods, or has no namespace although the release has one
+   * @throws if the policy is disabled, or a construct has no pods, or has no namespace although the
+   * release has one
    * @example
    * redis.allowFrom(deployment, Peer.podsIn('keda'));
    */
@@ -231,7 +196,7 @@ export class Redis extends Construct implements IRedis {
    * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the two has a namespace, the release has no
-   * such user, or it requires a client certificate and gets none
+   * such user, it requires a client certificate and gets none, or it has `migration` or `standby`
    * @example
    * redis.connect(deployment);
    */

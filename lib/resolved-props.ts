@@ -1,68 +1,110 @@
-import { ifEnabled } from './checks';
+import { checkType, ifEnabled } from './checks';
 import { checkPolicy, resolveSettings } from './configuration';
 import { moduleFiles } from './engine';
-import { resolveFollow } from './follow';
-import { resolveExporters, resolveMetrics } from './metrics';
-import { resolveNetwork, resolveServices } from './network';
+import { type FollowSettings, resolveFollow } from './follow';
 import {
+  JOB_COMPONENTS,
+  type JobManifests,
+  type RestoreSettings,
+  resolveBackup,
+  resolveCopy,
+  resolveRestore,
+  resolveVerification,
+} from './jobs';
+import type { PodPart, StringMap } from './kubernetes';
+import {
+  type MetricsSettings,
+  type MonitoringManifests,
+  resolveExporters,
+  resolveMetrics,
+  resolveMonitoring,
+} from './metrics';
+import {
+  type NetworkSettings,
+  resolveNetwork,
+  resolveServices,
+  type ServicesSettings,
+} from './network';
+import {
+  checkMounts,
+  type PlacementSettings,
+  type PodSettings,
+  type ResourceSettings,
   resolveExtras,
   resolvePlacement,
   resolvePod,
   resolveResources,
   resolveStorage,
+  type StorageSettings,
   usableBytes,
 } from './pods';
-import { resolveProxy } from './proxy';
+import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
-import type { Release } from './release';
+import { Release } from './release';
 import { memberFiles } from './runtime';
 import {
   checkCommands,
   checkKnownVulnerability,
   resolveCredentials,
   resolveEncryption,
+  type SecuritySettings,
 } from './security';
 
+/** The checked settings of a release. The objects are made from them without another refusal. */
+export interface ResolvedProps {
+  readonly release: Release;
+  readonly storage: StorageSettings;
+  readonly resources: ResourceSettings;
+  readonly placement: PlacementSettings;
+  readonly pod: PodSettings;
+  readonly security: SecuritySettings;
+  readonly network: NetworkSettings;
+  readonly services: ServicesSettings;
+  readonly metrics: MetricsSettings;
+  readonly monitoring: MonitoringManifests;
+  readonly proxy?: ProxySettings;
+  readonly following?: FollowSettings;
+  readonly backup?: JobManifests;
+  readonly restore?: RestoreSettings;
+  readonly copy?: JobManifests;
+  readonly verification?: JobManifests;
+  /** What the features and the user add to the members. */
+  readonly parts: readonly PodPart[];
+  /** The files of the members' ConfigMap. */
+  readonly files: StringMap;
+}
+
 /**
- * Resolves the props of a release into its settings, before it has any object. Each part is checked with the parts that it
- * depends on, so the order matters.
+ * Checks all props of a release and applies the defaults, before any construct exists. Each step
+ * takes what it depends on as arguments.
  *
- * @throws if props are invalid together
+ * @throws if a prop is invalid, alone or in combination with others
  */
-export function resolveProps(release: Release, props: RedisProps) {
+export function resolveProps(
+  id: string,
+  namespace: string | undefined,
+  props: RedisProps,
+): ResolvedProps {
+  checkType('RedisProps', '', props);
+  const release = new Release(id, namespace, props);
   const { development } = props;
   const proxyProps = ifEnabled(props.proxy);
+  const hasProxy = proxyProps !== undefined;
+  const isStandby = props.standby !== undefined;
+
+  // The members.
   const storage = resolveStorage(props.storage, development);
   const resources = resolveResources(props.resources, development);
   const placement = resolvePlacement(release, props.placement, development);
+  const pod = resolvePod(release, props.pod);
   const encryption = resolveEncryption(release, props.tls, proxyProps && release.proxyServiceNames);
-  const metrics = resolveMetrics(release, encryption, props.pod?.volumes, props.metrics);
+  const metrics = resolveMetrics(release, encryption, props.metrics);
   const credentials = resolveCredentials(release, props.auth, {
     exporterKeys: metrics.readableKeys,
-    proxy: proxyProps !== undefined,
+    proxy: hasProxy,
   });
   const security = { credentials, encryption };
   checkKnownVulnerability(release, encryption);
-  const network = resolveNetwork(metrics.enabled || proxyProps !== undefined, props.networkPolicy);
-  const pod = resolvePod(release, props.pod);
-  const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
-  const services = resolveServices(release, proxy?.services ?? [], props.services);
-  const exporters = resolveExporters(
-    release,
-    metrics,
-    security,
-    resources.exporter,
-    pod.imagePullPolicy,
-  );
-  const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
-  const following = resolveFollow(release, encryption, props);
-  const parts = [
-    credentials.part,
-    encryption.part,
-    exporters,
-    extras,
-    ...(following ? [following.part] : []),
-  ];
   const settings = resolveSettings({
     release: release.name,
     engine: release.engine,
@@ -83,32 +125,70 @@ export function resolveProps(release: Release, props: RedisProps) {
     credentials.users,
   );
   const persistent = storage.claimTemplate !== undefined;
-  const files = {
-    ...memberFiles(release, {
-      settings,
-      security,
-      persistent,
-      sentinelMemoryLimit: resources.sentinelMemoryLimit,
-    }),
-    ...following?.files,
-  };
+  const files = memberFiles(release, {
+    settings,
+    security,
+    persistent,
+    sentinelMemoryLimit: resources.sentinelMemoryLimit,
+  });
+
+  // How they are reached.
+  const jobLabels = JOB_COMPONENTS.filter((job) => props[job]).map((job) =>
+    release.componentLabels(job),
+  );
+  const network = resolveNetwork(metrics.enabled || hasProxy, jobLabels, props.networkPolicy);
+  const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
+  const allServices = resolveServices(release, proxy?.services ?? [], props.services);
+  const following = resolveFollow(release, encryption, allServices, props);
+  const services = following?.services ?? allServices;
+  const monitoring = resolveMonitoring(release, metrics, services.metrics, {
+    maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
+    hasClaims: persistent,
+    hasProxy,
+    isStandby,
+    security,
+  });
+
+  // The Jobs.
+  const shared = { pod, placement, security, network, files };
+  const { memoryLimit } = resources;
+  const backup =
+    props.backup && resolveBackup(release, shared, props.backup, { memoryLimit, isStandby });
+  const restore = props.restore && resolveRestore(release, shared, props.restore, memoryLimit);
+  const copy = props.copy && resolveCopy(release, shared, props.copy);
+  const verification =
+    props.verification && resolveVerification(release, shared, props.verification, metrics, proxy);
+
+  // What all of this adds to the members' pods.
+  const parts = [
+    credentials.part,
+    encryption.part,
+    resolveExporters(release, metrics, security, resources.exporter, pod.imagePullPolicy),
+    resolveExtras(props.pod, [...release.ports, ...metrics.ports]),
+    following?.part ?? {},
+    restore?.part ?? {},
+  ];
+  checkMounts('pod.volumeMounts', parts, props.pod?.volumeMounts);
+  checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
+
   return {
-    ...{
-      storage,
-      resources,
-      placement,
-      encryption,
-      metrics,
-      security,
-      network,
-      pod,
-      proxy,
-      services,
-      following,
-    },
-    /** What the features add to the pods. */
+    release,
+    storage,
+    resources,
+    placement,
+    pod,
+    security,
+    network,
+    services,
+    metrics,
+    monitoring,
+    proxy,
+    following,
+    backup,
+    restore,
+    copy,
+    verification,
     parts,
-    /** The files of the ConfigMap. */
-    files,
+    files: Object.assign({}, files, ...parts.map((part) => part.files)),
   };
 }

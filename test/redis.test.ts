@@ -69,7 +69,7 @@ describe('every object takes patches', () => {
 
   it('within deep fields by their names in Kubernetes', () => {
     const { redis } = render();
-    redis.headlessService.addJsonPatch(JsonPatch.replace('/spec/clusterIP', '10.0.0.1'));
+    redis.headlessService?.addJsonPatch(JsonPatch.replace('/spec/clusterIP', '10.0.0.1'));
     redis.statefulSet.addJsonPatch(
       JsonPatch.replace('/spec/volumeClaimTemplates/0/spec/resources/requests/storage', '16Gi'),
       JsonPatch.add('/spec/template/spec/containers/0/resources/limits/example.com~1device', '1'),

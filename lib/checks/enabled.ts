@@ -1,4 +1,4 @@
-/** A feature that a user can switch off without deleting its settings. */
+/** A feature that a user can disable. */
 interface Feature {
   readonly enabled?: boolean;
 }

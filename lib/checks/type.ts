@@ -1,7 +1,6 @@
 import { K8S_FIELDS } from '../../imports/k8s-fields';
 import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../imports/props';
 import { refuse } from '../refusal';
-import { ALIASES } from './aliases';
 import { meant } from './spelling';
 
 /** An object that a user wrote. */
@@ -171,21 +170,15 @@ function checkMap(type: string, path: string, value: unknown): void {
     checkType(type.slice(0, -2), `${path}['${key}']`, each);
 }
 
-/** Accepts an instance of any class, because an app may have two copies of this package, each with its own classes. */
+/** Knows a class by its factories, because an app may have two copies of this package. */
 function checkInstance(type: string, path: string, value: unknown): void {
-  if (
-    typeof value === 'object' &&
-    value !== null &&
-    ![undefined, 'Object', 'Array'].includes(value.constructor?.name)
-  )
-    return;
+  const factories = Object.keys(CLASSES[type]);
+  if (factories.every((factory) => hasMethod(Object(value).constructor, factory))) return;
   refuse({
     prop: path,
     reason: `must be a value of the class ${type}`,
     got: value,
-    allowed: `the result of ${Object.keys(CLASSES[type])
-      .map((factory) => `${type}.${factory}()`)
-      .join(', ')}`,
+    allowed: `the result of ${factories.map((factory) => `${type}.${factory}()`).join(', ')}`,
     fix: `write it like ${exampleOf(type)}`,
   });
 }
@@ -205,7 +198,8 @@ function checkStruct(struct: string, path: string, value: unknown): void {
   );
   const within = (name: string) => (path === '' ? name : `${path}.${name}`);
   for (const name of Object.keys(given))
-    if (!Object.hasOwn(fields, name)) refuseField(struct, within(name), name, given);
+    if (!Object.hasOwn(fields, name)) refuseField(struct, within(name), name);
+  if (STRUCTS[struct] && given.enabled === false) refuseSettings(path, given);
   for (const [name, written] of Object.entries(fields)) {
     const type = written.replace('!', '');
     if (given[name] !== undefined) checkType(type, within(name), given[name]);
@@ -221,17 +215,23 @@ function checkStruct(struct: string, path: string, value: unknown): void {
   }
 }
 
+/** Refuses the settings of a disabled feature, because the library would ignore them. */
+function refuseSettings(path: string, { enabled, ...settings }: Given): void {
+  for (const [name, value] of Object.entries(settings))
+    if (value !== undefined && Object(value).enabled !== false)
+      refuse({
+        prop: `${path}.${name}`,
+        reason: `${path} is disabled, so this setting would have no effect`,
+        got: `${path}.enabled: false`,
+        allowed: `${name} with ${path} enabled`,
+        fix: `enable ${path}, or leave ${name} out`,
+      });
+}
+
 /** Refuses an unknown field, because the library would ignore it. */
-function refuseField(struct: string, path: string, name: string, given: Given): void {
+function refuseField(struct: string, path: string, name: string): void {
   const fields = STRUCTS[struct] ?? K8S_FIELDS[struct];
-  const aliases = ALIASES[struct] ?? {};
-  const alias = Object.hasOwn(aliases, name) ? aliases[name] : undefined;
-  const near =
-    alias !== undefined && given[alias.split('.')[0]] === undefined
-      ? alias
-      : meant(name, Object.keys(fields));
-  // Users wrap `Redis` in classes that have more props, and pass all props on.
-  if (struct === 'RedisProps' && near === undefined) return;
+  const near = meant(name, Object.keys(fields));
   const otherwise = STRUCTS[struct]
     ? 'correct the name, or leave the field out'
     : 'correct the name, or add the field with a JSON patch';
@@ -240,10 +240,7 @@ function refuseField(struct: string, path: string, name: string, given: Given): 
     reason: 'unknown field',
     got: name,
     allowed: Object.keys(fields).join(', '),
-    fix:
-      near === undefined
-        ? otherwise
-        : `write ${near}${near === alias && fields[near] ? `: ${exampleOf(fields[near])}` : ''}`,
+    fix: near === undefined ? otherwise : `write ${near}`,
   });
 }
 

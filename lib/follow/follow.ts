@@ -1,6 +1,6 @@
-import type { Construct } from 'constructs';
 import { textFile } from '../files';
-import type { PodPart, StringMap } from '../kubernetes';
+import type { PodPart } from '../kubernetes';
+import { egressAnywhere, type ServicesSettings } from '../network';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
@@ -9,13 +9,18 @@ import type { SourceSettings } from './source';
 
 /** What a release has while it follows another server. */
 export interface FollowSettings {
-  readonly standby: boolean;
-  /** The password of the server that it follows. */
+  /** The prop that is set. */
+  readonly prop: 'migration' | 'standby';
   readonly part: PodPart;
-  /** The scripts, by their keys in the ConfigMap. */
-  readonly files: StringMap;
-  /** The ports to which the members connect outside of the release. */
-  readonly ports: number[];
+  /** The Services that the release has meanwhile. */
+  readonly services: ServicesSettings;
+}
+
+/** The props of a release that decide whether it follows, and those that need a master. */
+interface FollowProps
+  extends Partial<Record<'backup' | 'restore' | 'copy' | 'verification', object>> {
+  readonly migration?: MigrationProps;
+  readonly standby?: StandbyProps;
 }
 
 const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
@@ -28,7 +33,8 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
 export function resolveFollow(
   release: Release,
   encryption: EncryptionSettings,
-  props: { readonly migration?: MigrationProps; readonly standby?: StandbyProps },
+  { members, ipFamilies, headless, metrics }: ServicesSettings,
+  props: FollowProps,
 ): FollowSettings | undefined {
   const source = (props.migration ?? props.standby)?.from._settings;
   if (source === undefined) return undefined;
@@ -50,6 +56,17 @@ export function resolveFollow(
       allowed: 'ExternalRedis.server()',
       fix: "use the address of the primary's proxy Service for reads, <name>-replicas",
     });
+  // A standby may have backups: they are taken from a replica, and survive the loss of the primary.
+  for (const job of ['restore', 'copy', 'verification', 'backup'] as const)
+    if (props[job] && !(standby && job === 'backup'))
+      refuse({
+        prop: job,
+        reason:
+          'the release replicates from another server, and has no master and no client Services yet',
+        got: `${job} and ${prop}`,
+        allowed: 'one of them',
+        fix: `add ${job} after a member was promoted and ${prop} is removed`,
+      });
   const { tls = false, username } = source;
   if (tls !== encryption.enabled)
     refuse({
@@ -70,9 +87,16 @@ export function resolveFollow(
       fix: 'give the password of the user default, or copy the data: docs/how-to/copy-data.md',
     });
   const { passwordSecret: secret } = source;
+  // The proxy of a release in the same cluster has its replicas on a port of their own.
+  const ports = [source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])];
   return {
-    standby,
+    prop,
+    // No Service sends clients to a release without a master. The source of a migration may be in
+    // this namespace, with Services of the same names and alerts of its own.
+    services: standby ? { members, ipFamilies, headless, metrics } : { members, ipFamilies },
     part: {
+      scripts: { redis: 'follow-redis.sh', sentinel: 'follow-sentinel.sh' },
+      egress: [egressAnywhere([...new Set(ports)])],
       volumes: secret && [
         {
           name: MOUNT.name,
@@ -84,37 +108,17 @@ export function resolveFollow(
         },
       ],
       redisMounts: secret && [MOUNT],
+      files: {
+        README: readme(source, standby),
+        'source.env': sourceEnv(source, standby, encryption),
+        ...Object.fromEntries(
+          [...SCRIPTS, ...(standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map(
+            (name) => [name, textFile('follow', name)],
+          ),
+        ),
+      },
     },
-    files: {
-      README: readme(source, standby),
-      'source.env': sourceEnv(source, standby, encryption),
-      ...Object.fromEntries(
-        [...SCRIPTS, ...(standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map((name) => [
-          name,
-          textFile('follow', name),
-        ]),
-      ),
-    },
-    // The proxy of a release in the same cluster has its replicas on a port of their own.
-    ports: [
-      ...new Set([source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])]),
-    ],
   };
-}
-
-/**
- * Removes the objects that would send clients to a release without a master. A server in the same namespace that the
- * release follows may have Services with the same names, which clients need until the takeover, and alerts of its own.
- */
-export function withholdServices({ node }: Construct, { standby }: FollowSettings): void {
-  for (const id of [
-    'ClientService',
-    ...(standby ? [] : ['HeadlessService', 'MetricsService', 'ServiceMonitor', 'Alerts']),
-  ])
-    node.tryRemoveChild(id);
-  const proxy = node.tryFindChild('Proxy')?.node;
-  for (const { node: each } of proxy?.children ?? [])
-    if (each.id.endsWith('Service')) proxy?.tryRemoveChild(each.id);
 }
 
 const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];

@@ -1,4 +1,4 @@
-export { resolveFollow, withholdServices } from './follow';
+export { type FollowSettings, resolveFollow } from './follow';
 export type { MigrationProps, StandbyProps } from './follow-props';
 export {
   ExternalRedis,

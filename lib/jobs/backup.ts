@@ -1,12 +1,10 @@
-import type { ApiObject } from 'cdk8s';
-import type { Construct } from 'constructs';
 import type { k8s } from '../kubernetes';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
-import { type JobSettings, jobObjects } from './job';
+import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
 import { checkUrl } from './store';
-import { rclone, serverAndFile } from './store-job';
+import { rclone, storeJob } from './store-job';
 
 const NAMESPACE: k8s.EnvVar = {
   name: 'NAMESPACE',
@@ -14,16 +12,16 @@ const NAMESPACE: k8s.EnvVar = {
 };
 
 /**
- * Defines the CronJob that makes backups, its ConfigMap and its NetworkPolicy.
+ * The CronJob that makes backups.
  *
- * @throws if the release has backups already, or a prop is invalid
+ * @throws if a prop is invalid
  */
-export function backupJob(
-  scope: Construct,
+export function resolveBackup(
   release: Release,
   inputs: JobSettings,
   props: BackupProps,
-): ApiObject {
+  members: { readonly memoryLimit: number; readonly isStandby: boolean },
+): JobManifests {
   const { schedule: cron, to, retention = 14, pushgateway } = props;
   const schedule = typeof cron === 'string' ? cron : cron.expressionString;
   if (pushgateway !== undefined)
@@ -40,16 +38,15 @@ export function backupJob(
         'minute, hour, day of the month, month and day of the week, with a blank between them',
       fix: "write it like '0 2 * * *', which is every night at two",
     });
-  return jobObjects(scope, release, inputs, {
-    ...serverAndFile(inputs, to),
-    component: 'backup',
-    field: 'backup',
+  return jobManifests(release, inputs, {
+    ...storeJob('backup', inputs, props, to, members.memoryLimit),
+    env: members.isStandby ? [{ name: 'STANDBY', value: 'yes' }] : [],
     schedule,
     files: ['backup.sh', 'server.sh', 'upload.sh'],
     // A backup that never ends would keep all later ones from starting.
     spec: { backoffLimit: 2, activeDeadlineSeconds: 6 * 3600 },
     after: [
-      rclone(release, inputs, 'upload', to, props.image, [
+      rclone(release, inputs, 'backup', to, props, [
         {
           name: 'KEEP',
           value: String(

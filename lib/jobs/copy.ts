@@ -1,28 +1,20 @@
 import { isIP } from 'node:net';
-import type { ApiObject } from 'cdk8s';
-import type { Construct } from 'constructs';
 import type { SourceSettings } from '../follow';
 import { type k8s, resolveSecretKey } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
-import { type JobSettings, jobObjects } from './job';
+import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { CopyProps } from './job-props';
 
 /** The password of the source, and the certificate of its authority. */
 const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
 /**
- * Defines the Job that copies the keys of another server into a release, its ConfigMap and its NetworkPolicy.
+ * The Job that copies the keys of another server into a release.
  *
- * @returns the Job
- * @throws if the release has a copy already, a prop is invalid, or the release has no master yet
+ * @throws if a prop is invalid
  */
-export function copyJob(
-  scope: Construct,
-  release: Release,
-  inputs: JobSettings,
-  props: CopyProps,
-): ApiObject {
+export function resolveCopy(release: Release, inputs: JobSettings, props: CopyProps): JobManifests {
   const source = props.from._settings;
   const caSecret = props.caSecret && resolveSecretKey('copy.caSecret', props.caSecret);
   if (caSecret !== undefined && !source.tls)
@@ -40,9 +32,9 @@ export function copyJob(
   const sources = secrets.map(({ name, key, path }) => ({
     secret: { name, items: [{ key, path }] },
   }));
-  return jobObjects(scope, release, inputs, {
+  return jobManifests(release, inputs, {
     component: 'copy',
-    field: 'copy',
+    props,
     files: ['copy.sh', 'copy.lua'],
     // After an error or the loss of its node, the next pod goes on. The script ends with exit code 3 if that would not help.
     spec: {

@@ -1,12 +1,16 @@
-export { backupJob } from './backup';
-export { copyJob } from './copy';
+export { resolveBackup } from './backup';
+export { Backup, RedisJob, Restore } from './constructs';
+export { resolveCopy } from './copy';
+export { JOB_COMPONENTS, type JobManifests } from './job';
 export type {
   BackupProps,
   CopyProps,
+  RedisJobProps,
   RestoreProps,
+  ScratchVolumeProps,
   StoreClientProps,
   VerificationProps,
 } from './job-props';
-export { restoreJob } from './restore';
+export { type RestoreSettings, resolveRestore } from './restore';
 export { BackupStore, type INamedClaim, type S3Props } from './store';
-export { type VerificationSettings, verificationJob } from './verification';
+export { resolveVerification } from './verification';

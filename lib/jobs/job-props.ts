@@ -1,10 +1,44 @@
-import type { Cron } from 'cdk8s';
+import type { Cron, Size } from 'cdk8s';
 import type { ExternalRedis } from '../follow';
 import type { SecretKeyReference } from '../kubernetes';
+import type { RedisContainerResources } from '../pods';
 import type { BackupStore } from './store';
 
+/** The settings that every Job of a release has. */
+export interface RedisJobProps {
+  /**
+   * The requests and limits of the Job's main container.
+   *
+   * @default - backup and restore: 100m and the memory limit of redis; copy: 100m and 64Mi to 512Mi;
+   * verification: 50m and 32Mi to 128Mi
+   * @constraint backup and restore: limits of at least the memory limit of redis
+   */
+  readonly resources?: RedisContainerResources;
+
+  /**
+   * The name of an existing ServiceAccount for the Job's pods, for example one with an IAM role.
+   *
+   * @default - `pod.serviceAccountName`
+   */
+  readonly serviceAccountName?: string;
+}
+
+/** A PersistentVolumeClaim that is created with each pod of a Job, and deleted with it. */
+export interface ScratchVolumeProps {
+  /**
+   * The size of the volume.
+   *
+   * @constraint at least the memory limit of redis
+   * @example '8Gi'
+   */
+  readonly size: Size | string;
+
+  /** The storage class of the volume. @default - the default storage class of the cluster */
+  readonly storageClassName?: string;
+}
+
 /** The Job that verifies a release. */
-export interface VerificationProps {
+export interface VerificationProps extends RedisJobProps {
   /**
    * Annotations of the Job, by which tools run it at the right time: `argocd.argoproj.io/hook: PostSync`.
    *
@@ -14,7 +48,7 @@ export interface VerificationProps {
 }
 
 /** The Job that copies the keys of another server into the release. */
-export interface CopyProps {
+export interface CopyProps extends RedisJobProps {
   /** The server whose keys are copied. The Job only reads there. */
   readonly from: ExternalRedis;
 
@@ -26,10 +60,21 @@ export interface CopyProps {
   readonly caSecret?: SecretKeyReference;
 }
 
-/** The program that reads and writes a store. */
-export interface StoreClientProps {
+/** The settings of a Job that reads or writes a backup store. */
+export interface StoreClientProps extends RedisJobProps {
   /** The image of rclone. @default 'docker.io/rclone/rclone:1.75.2' */
   readonly image?: string;
+
+  /** The requests and limits of the rclone container. @default - 50m and 64Mi to 256Mi */
+  readonly rcloneResources?: RedisContainerResources;
+
+  /**
+   * The volume that holds the RDB file while the Job runs.
+   *
+   * @default - an emptyDir on the node's disk
+   * @see https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/#generic-ephemeral-volumes
+   */
+  readonly scratchVolume?: ScratchVolumeProps;
 }
 
 /** The regular backups of a release. */

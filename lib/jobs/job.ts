@@ -1,7 +1,6 @@
-import { ApiObject, type ApiObjectProps } from 'cdk8s';
-import { Construct } from 'constructs';
+import type { ApiObjectProps } from 'cdk8s';
 import { textFile } from '../files';
-import { k8s, type StringMap } from '../kubernetes';
+import { k8s, objectName, type StringMap, UNCHANGED_BY_FLUX } from '../kubernetes';
 import { type JobReach, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
   CONFIG_MOUNT,
@@ -16,29 +15,36 @@ import {
 } from '../pods';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
-import { LIBRARY_FILES, UNCHANGED_BY_FLUX } from '../runtime';
+import { LIBRARY_FILES } from '../runtime';
 import { PASSWORD_MOUNT, passwordVolume, type SecuritySettings } from '../security';
+import type { RedisJobProps } from './job-props';
 
-/** What all Jobs of a release need to know of it. */
+/** The Jobs that a release can have. Each is the name of a prop and the value of a label. */
+export const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
+
+/** The manifests of one Job. */
+export interface JobManifests {
+  readonly configMap: ApiObjectProps;
+  readonly networkPolicy?: ApiObjectProps;
+  /** The Job, or the CronJob if it has a schedule. */
+  readonly job: ApiObjectProps;
+}
+
+/** What the Jobs share with the members. */
 export interface JobSettings {
   readonly pod: PodSettings;
   readonly placement: PlacementSettings;
-  /** Whether the release follows another server until it takes over. */
-  readonly follows: boolean;
   readonly network: NetworkSettings;
   readonly security: SecuritySettings;
   /** The files of the members. A Job has some of them too. */
   readonly files: StringMap;
-  /** The memory limit of redis in the members, in bytes. */
-  readonly memoryLimit: number;
 }
 
 /** What differs between the Jobs. */
 export interface JobTemplate {
-  /** Its component, for example `copy`: the value of the label, and the end of the names of its objects. */
-  readonly component: string;
-  /** Its field in a release file. */
-  readonly field: string;
+  readonly component: (typeof JOB_COMPONENTS)[number];
+  /** What the user has set. */
+  readonly props: RedisJobProps;
   /** The names of its files in this folder. The first one is the script that it runs. */
   readonly files: string[];
   /** The names of files that it has from the members, besides those of every Job. @default - none */
@@ -50,6 +56,7 @@ export interface JobTemplate {
   readonly after?: k8s.Container[];
   /** Annotations of the Job itself. */
   readonly annotations?: StringMap;
+  readonly podAnnotations?: StringMap;
   readonly spec: Omit<k8s.JobSpec, 'template'>;
   readonly env: k8s.EnvVar[];
   readonly resources: ResourceDefaults;
@@ -58,39 +65,22 @@ export interface JobTemplate {
   readonly mounts?: k8s.VolumeMount[];
   /** What it connects to. */
   readonly reach: JobReach;
-  /** Whether the members connect to a redis in it. @default false */
-  readonly serves?: boolean;
 }
 
 /**
- * Defines a Job of a release, its ConfigMap and its NetworkPolicy. The Job logs in as the release itself.
+ * The manifests of a Job, which logs in as the release itself.
  *
- * @returns the Job
- * @throws if the release has such a Job already, it has no master yet, or its name is too long for the Job
+ * @throws if the name of the release is too long for the Job, or one of its props is invalid
  */
-export function jobObjects(
-  scope: Construct,
+export function jobManifests(
   release: Release,
   inputs: JobSettings,
   plan: JobTemplate,
-): ApiObject {
-  const { component } = plan;
-  const id = component.replace(/^./, (first) => first.toUpperCase());
+): JobManifests {
   const name = jobName(release, plan);
-  if (inputs.follows)
-    refuse({
-      prop: plan.field,
-      reason:
-        'the release follows another server, and has no master and no Services for clients yet',
-      got: `a ${component} with migration or standby`,
-      allowed: 'one of them',
-      fix: `add the ${component} when the release has taken over, and that prop is gone`,
-    });
-  const label = { 'app.kubernetes.io/component': component };
-  const podLabels = { ...release.selectorLabels, ...label };
+  const podLabels = release.componentLabels(plan.component);
   const base = release.metadata(name);
-  const metadata = { ...base, labels: { ...base.labels, ...label } };
-  const objects = new Construct(scope, id);
+  const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
   const shared = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
     file,
     inputs.files[file],
@@ -99,27 +89,15 @@ export function jobObjects(
     ...shared,
     ...plan.files.map((file) => [file, textFile('jobs', file)]),
   ]);
-  new ApiObject(
-    objects,
-    'ConfigMap',
-    k8s.KubeConfigMap.manifest({
-      metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
-      data,
-    }),
-  );
-  if (inputs.network.enabled) {
-    inputs.network.jobs.push(podLabels);
-    if (plan.serves) inputs.network.servingJobs.push(podLabels);
-    new ApiObject(
-      objects,
-      'NetworkPolicy',
-      jobNetworkPolicy(release, metadata, podLabels, plan.reach, plan.serves),
-    );
-  }
+  const configMap = k8s.KubeConfigMap.manifest({
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
+    data,
+  });
+  const networkPolicy = jobNetworkPolicy(release, inputs.network, metadata, podLabels, plan.reach);
   const template = {
     metadata: {
       labels: { ...metadata.labels, ...inputs.pod.labels },
-      annotations: unlessEmpty(inputs.pod.annotations),
+      annotations: unlessEmpty({ ...plan.podAnnotations, ...inputs.pod.annotations }),
     },
     spec: jobPod(release, name, inputs, plan),
   };
@@ -128,19 +106,14 @@ export function jobObjects(
     metadata: { ...metadata, annotations },
     spec: { ...plan.spec, template },
   });
-  if (plan.schedule === undefined) return new ApiObject(objects, 'Job', job);
+  if (plan.schedule === undefined) return { configMap, networkPolicy, job };
   const spec = {
     schedule: plan.schedule,
     timeZone: 'Etc/UTC',
     concurrencyPolicy: 'Forbid',
     jobTemplate: { spec: job.spec },
   };
-  return new ApiObject(objects, 'CronJob', {
-    apiVersion: 'batch/v1',
-    kind: 'CronJob',
-    metadata: job.metadata,
-    spec,
-  } as ApiObjectProps);
+  return { configMap, networkPolicy, job: { ...job, kind: 'CronJob', spec } };
 }
 
 const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);
@@ -162,16 +135,22 @@ function jobPod(
     imagePullPolicy: inputs.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${plan.files[0]}`],
     env: [...identity(release), ...plan.env],
-    resources: requirements(plan.field, plan.resources, {}),
+    resources: requirements(
+      `${plan.component}.resources`,
+      plan.resources,
+      plan.props.resources ?? {},
+    ),
     securityContext: containerSecurityContext(),
     volumeMounts: [
-      ...[CONFIG_MOUNT, RUN_MOUNT],
+      CONFIG_MOUNT,
+      RUN_MOUNT,
       ...(password ? [PASSWORD_MOUNT] : []),
       ...(encryption.mount ? [encryption.mount] : []),
       ...(plan.mounts ?? []),
     ],
   };
   const { before = [], after = [] } = plan;
+  const account = plan.props.serviceAccountName;
   const { nodeSelector, tolerations, priorityClassName } = inputs.placement;
   // `status` reads in the pod why a container has failed.
   const inOrder = [...before, script, ...after].map((each) => ({
@@ -180,7 +159,13 @@ function jobPod(
   }));
   return podSpec(inputs.pod, {
     restartPolicy: 'Never',
-    ...{ nodeSelector, tolerations, priorityClassName },
+    nodeSelector,
+    tolerations,
+    priorityClassName,
+    serviceAccountName:
+      account === undefined
+        ? inputs.pod.serviceAccountName
+        : objectName(`${plan.component}.serviceAccountName`, account),
     // Those before the last one end before the next one starts.
     initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,
     containers: inOrder.slice(-1),

@@ -1,38 +1,38 @@
-import { ApiObject, JsonPatch } from 'cdk8s';
-import type { Construct } from 'constructs';
+import type { ApiObjectProps } from 'cdk8s';
 import { textFile } from '../files';
-import { k8s, objectName } from '../kubernetes';
-import { addressOf, SCRIPTS_PATH } from '../pods';
+import { k8s, objectName, type PodPart } from '../kubernetes';
+import { egressTo } from '../network';
+import { addressOf } from '../pods';
 import type { Release } from '../release';
-import { type JobSettings, jobObjects } from './job';
+import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { RestoreProps } from './job-props';
-import { rclone, serverAndFile } from './store-job';
+import { rclone, storeJob } from './store-job';
 
-/** The construct of a release, with the objects that a restore changes. */
-interface Members extends Construct {
-  readonly configMap: ApiObject;
-  readonly statefulSet: ApiObject;
+/** The manifests of a restore, and what the members need for it. */
+export interface RestoreSettings extends JobManifests {
+  readonly service: ApiObjectProps;
+  readonly part: PodPart;
 }
 
 /**
- * Defines the Job that loads a backup, with its ConfigMap, NetworkPolicy and Service, and lets the first member take the
- * data from there. So no member knows the store, and a volume with backups is mounted on one node only.
+ * The Job that loads a backup and serves it to the first member. So no member knows the store, and
+ * a volume with backups is mounted on one node only.
  *
- * @throws if the release has a restore already, or a prop is invalid
+ * @param memoryLimit the memory limit of redis in the members, in bytes
+ * @throws if a prop is invalid
  */
-export function restoreJob(
-  members: Members,
+export function resolveRestore(
   release: Release,
   inputs: JobSettings,
   props: RestoreProps,
-): ApiObject {
+  memoryLimit: number,
+): RestoreSettings {
   const { from, backup = 'latest' } = props;
   const of =
     props.release === undefined ? release.name : objectName('restore.release', props.release);
-  const job = jobObjects(members, release, inputs, {
-    ...serverAndFile(inputs, from),
-    component: 'restore',
-    field: 'restore',
+  const manifests = jobManifests(release, inputs, {
+    ...storeJob('restore', inputs, props, from, memoryLimit),
+    env: [],
     files: ['restore.sh', 'server.sh', 'download.sh'],
     // The scripts end with exit code 3 if another try would not help.
     spec: {
@@ -41,42 +41,28 @@ export function restoreJob(
       },
     },
     before: [
-      rclone(release, inputs, 'download', from, props.image, [
+      rclone(release, inputs, 'restore', from, props, [
         { name: 'BACKUP', value: backup },
         { name: 'RELEASE', value: of },
       ]),
     ],
-    serves: true,
   });
-  const selector = { ...release.selectorLabels, 'app.kubernetes.io/component': 'restore' };
+  const metadata = manifests.job.metadata as k8s.ObjectMeta;
+  const selector = release.componentLabels('restore');
   const spec = {
     selector,
     ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
   };
-  const service = new ApiObject(
-    job.node.scope as Construct,
-    'Service',
-    k8s.KubeService.manifest({ metadata: job.metadata.toJson(), spec }),
-  );
-
-  const readme = `${inputs.files.README}restore           If no member has data, redis does not start empty: the first one takes the backup from the Job ${job.name}. If that Job has failed or ended, redis is down until you delete it and apply again.\n`;
-  members.configMap.addJsonPatch(
-    JsonPatch.replace('/data/README', readme),
-    ...['server.sh', 'take-backup.sh'].map((file) =>
-      JsonPatch.add(`/data/${file}`, textFile('jobs', file)),
-    ),
-  );
-  members.statefulSet.addJsonPatch(
-    JsonPatch.replace('/spec/template/spec/containers/0/command', [
-      'sh',
-      `${SCRIPTS_PATH}/take-backup.sh`,
-    ]),
-    JsonPatch.add('/spec/template/spec/containers/0/env/-', {
-      name: 'RESTORE',
-      value: addressOf(job.name),
-    }),
-  );
-  // A container only knows the addresses of Services that are older than it.
-  members.statefulSet.addDependency(service);
-  return job;
+  const readme = `${inputs.files.README}restore           If no member has data, redis does not start empty: the first one takes the backup from the Job ${metadata.name}. If that Job has failed or ended, redis is down until you delete it and apply again.\n`;
+  const scripts = ['server.sh', 'take-backup.sh'].map((file) => [file, textFile('jobs', file)]);
+  return {
+    ...manifests,
+    service: k8s.KubeService.manifest({ metadata, spec }),
+    part: {
+      scripts: { redis: 'take-backup.sh' },
+      files: { README: readme, ...Object.fromEntries(scripts) },
+      redisEnv: [{ name: 'RESTORE', value: addressOf(metadata.name as string) }],
+      egress: egressTo(selector, [release.redisPort]),
+    },
+  };
 }

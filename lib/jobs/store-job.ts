@@ -1,8 +1,10 @@
 import { defaultImage } from '../images';
-import { imageReference, type k8s } from '../kubernetes';
+import { formatBytes, imageReference, k8s, objectName, parseBytes, sizeText } from '../kubernetes';
 import { CONFIG_MOUNT, containerSecurityContext, requirements, SCRIPTS_PATH } from '../pods';
+import { refuse } from '../refusal';
 import type { Release } from '../release';
 import type { JobSettings, JobTemplate } from './job';
+import type { StoreClientProps } from './job-props';
 import type { BackupStore } from './store';
 
 // What the Jobs of a backup and of a restore have in common.
@@ -10,41 +12,91 @@ import type { BackupStore } from './store';
 const MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
 const RCLONE = defaultImage('rclone');
 
-/** A server of the release's image that holds all data, and a folder for the file. */
-export function serverAndFile(
-  { memoryLimit }: JobSettings,
-  store: BackupStore,
-): Pick<JobTemplate, 'env' | 'memberFiles' | 'resources' | 'volumes' | 'mounts' | 'reach'> {
+type Component = 'backup' | 'restore';
+
+/**
+ * A server of the release's image that holds all data, and a volume for the file.
+ *
+ * @param memoryLimit the memory limit of redis in the members, in bytes
+ * @throws if the data may not fit, or a store without a Secret has no service account
+ */
+export function storeJob(
+  component: Component,
+  { pod }: JobSettings,
+  props: StoreClientProps,
+  { _settings: store }: BackupStore,
+  memoryLimit: number,
+): Omit<JobTemplate, 'env' | 'files' | 'spec'> {
   const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
-  return {
-    env: [],
-    memberFiles: ['redis.conf'],
-    resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
-    volumes: [{ name: MOUNT.name, emptyDir: {} }, ...store._settings.volumes],
-    mounts: [MOUNT],
-    reach: { memberPorts: [], anywhere: true },
+  const { scratchVolume: scratch, resources } = props;
+  const sizes = {
+    'resources.memoryLimit': resources?.memoryLimit,
+    'scratchVolume.size': scratch?.size,
+    'resources.ephemeralStorageLimit': scratch ? undefined : resources?.ephemeralStorageLimit,
   };
+  for (const [field, size] of Object.entries(sizes)) {
+    const prop = `${component}.${field}`;
+    if (size !== undefined && parseBytes(prop, size) < memoryLimit)
+      refuse({
+        prop,
+        reason: 'the data of a full release may not fit',
+        got: sizeText(size),
+        allowed: `at least the memory limit of redis, ${formatBytes(memoryLimit)}`,
+        fix: `use ${formatBytes(memoryLimit)}`,
+        minimum: { [prop]: formatBytes(memoryLimit) },
+      });
+  }
+  if (store.usesPodIdentity && (props.serviceAccountName ?? pod.serviceAccountName) === undefined)
+    refuse({
+      prop: `${component}.serviceAccountName`,
+      reason:
+        'the store has no Secret with access keys, so it needs the identity of a service account',
+      allowed: 'the name of a ServiceAccount that may access the bucket',
+      fix: 'set it, or give the store a secret',
+    });
+  return {
+    component,
+    props,
+    memberFiles: ['redis.conf'],
+    // Keeps the token that EKS injects out of the container that has the password of redis.
+    podAnnotations: store.usesPodIdentity ? { 'eks.amazonaws.com/skip-containers': component } : {},
+    resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
+    volumes: [scratchVolume(component, props), ...store.volumes],
+    mounts: [MOUNT],
+    reach: { memberPorts: [], anywhere: true, serves: component === 'restore' },
+  };
+}
+
+function scratchVolume(
+  component: Component,
+  { scratchVolume: given }: StoreClientProps,
+): k8s.Volume {
+  if (given === undefined) return { name: MOUNT.name, emptyDir: {} };
+  const { size, storageClassName } = given;
+  const spec = {
+    accessModes: ['ReadWriteOnce'],
+    storageClassName:
+      storageClassName &&
+      objectName(`${component}.scratchVolume.storageClassName`, storageClassName),
+    resources: { requests: { storage: k8s.Quantity.fromString(sizeText(size)) } },
+  };
+  return { name: MOUNT.name, ephemeral: { volumeClaimTemplate: { spec } } };
 }
 
 /** The container that knows the store. */
 export function rclone(
   release: Release,
   inputs: JobSettings,
-  script: string,
+  component: Component,
   store: BackupStore,
-  image: string | undefined,
+  { image, rcloneResources = {} }: StoreClientProps,
   env: k8s.EnvVar[],
 ): k8s.Container {
+  const script = component === 'backup' ? 'upload' : 'download';
   const { env: variables, mounts } = store._settings;
   return {
     name: script,
-    image: release.pulled(
-      imageReference(
-        `${script === 'upload' ? 'backup' : 'restore'}.image`,
-        image ?? RCLONE,
-        RCLONE,
-      ),
-    ),
+    image: release.pulled(imageReference(`${component}.image`, image ?? RCLONE, RCLONE)),
     imagePullPolicy: inputs.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [
@@ -57,9 +109,9 @@ export function rclone(
       ...env,
     ],
     resources: requirements(
-      script,
+      `${component}.rcloneResources`,
       { cpuRequest: '50m', memoryRequest: '64Mi', memoryLimit: '256Mi' },
-      {},
+      rcloneResources,
     ),
     securityContext: containerSecurityContext(),
     terminationMessagePath: `${MOUNT.mountPath}/result`,

@@ -49,6 +49,8 @@ const AUTHORITY: k8s.VolumeMount = {
 
 /** How the containers with rclone reach a store. */
 export interface StoreSettings {
+  /** Whether rclone logs in with the identity of the pod's service account. */
+  readonly usesPodIdentity?: boolean;
   readonly env: k8s.EnvVar[];
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];

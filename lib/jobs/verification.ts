@@ -1,35 +1,26 @@
-import type { ApiObject } from 'cdk8s';
-import type { Construct } from 'constructs';
 import { type k8s, userAnnotations } from '../kubernetes';
 import type { MetricsSettings } from '../metrics';
 import { addressOf } from '../pods';
 import type { ProxySettings } from '../proxy';
 import type { Release } from '../release';
-import { type JobSettings, jobObjects } from './job';
+import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { VerificationProps } from './job-props';
 
-/** The inputs of the verification, besides the release. */
-export interface VerificationSettings extends JobSettings {
-  readonly metrics: MetricsSettings;
-  readonly proxy?: ProxySettings;
-}
-
 /**
- * Defines the Job that verifies a release, its ConfigMap and its NetworkPolicy.
+ * The Job that verifies a release.
  *
- * @returns the Job
- * @throws if the release has a verification already, or a prop is invalid
+ * @throws if a prop is invalid
  */
-export function verificationJob(
-  scope: Construct,
+export function resolveVerification(
   release: Release,
-  inputs: VerificationSettings,
+  inputs: JobSettings,
   props: VerificationProps,
-): ApiObject {
-  const { metrics, proxy } = inputs;
-  return jobObjects(scope, release, inputs, {
+  metrics: MetricsSettings,
+  proxy: ProxySettings | undefined,
+): JobManifests {
+  return jobManifests(release, inputs, {
     component: 'verification',
-    field: 'verification',
+    props,
     files: ['verify.sh'],
     annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
     // A second try would hide what the first one has found.

@@ -1,30 +1,35 @@
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { refusalText } from '../refusal';
+import type { Refusal } from '../refusal';
+import { VersionedConfigMap } from './config-map';
 
 /**
- * A refusal text for each object outside this construct that has the same kind and name as one inside it. The one applied
- * last would replace the other. Call this at synth, when the chart has all its objects.
+ * A refusal for each object of the app that has the kind, namespace and name of an object inside
+ * this construct. The one applied last would replace the other.
  */
-export function conflictsOf(construct: Construct): string[] {
-  const all = Chart.of(construct).node.findAll().filter(ApiObject.isApiObject) as ApiObject[];
-  const isOfRelease = (object: ApiObject) => object.node.scopes.includes(construct);
-  const ofRelease = new Map(all.filter(isOfRelease).map((object) => [identity(object), object]));
-  return all.flatMap((object) => {
-    const other = ofRelease.get(identity(object));
-    if (other === undefined || isOfRelease(object)) return [];
-    return [
-      refusalText({
-        prop: 'name',
-        reason: `the chart has another ${object.kind} ${object.name}, of the construct ${other.node.path}, and one would replace the other`,
-        got: object.node.path,
-        allowed: 'every kind and name once in a chart',
-        fix: 'give one of them another name, or a chart of its own',
-      }),
-    ];
+export function conflictsOf(construct: Construct): Refusal[] {
+  const own = objectsIn(construct);
+  const byIdentity = new Map(own.map((object) => [identity(object), object]));
+  return objectsIn(construct.node.root).flatMap((other) => {
+    if (!byIdentity.has(identity(other)) || own.includes(other)) return [];
+    return {
+      prop: 'name',
+      reason: `there is another ${other.kind} ${other.name} in this namespace, and one would replace the other`,
+      got: other.node.path,
+      allowed: 'every kind and name once in a namespace',
+      fix: 'give one of them another name or namespace; for another cluster, synthesize it separately',
+    };
   });
 }
 
-function identity({ apiVersion, kind, name, metadata }: ApiObject): string {
-  return [apiVersion.replace(/\/.*/, ''), kind, metadata.namespace, name].join(' ');
+// Two versioned ConfigMaps with one name have the same files, so neither is lost.
+function objectsIn(scope: Construct): ApiObject[] {
+  return scope.node
+    .findAll()
+    .filter(ApiObject.isApiObject)
+    .filter((each) => !(each instanceof VersionedConfigMap)) as ApiObject[];
+}
+
+function identity({ apiGroup, kind, name, metadata }: ApiObject): string {
+  return [apiGroup, kind, metadata.namespace, name].join(' ');
 }

@@ -1,3 +1,4 @@
+export * from './config-map';
 export * from './conflicts';
 export * from './duration';
 export * from './env';
@@ -6,7 +7,9 @@ export * from './image';
 export * from './k8s';
 export * from './labels';
 export * from './lazy';
+export * from './lazy';
 export * from './names';
+export * from './optional-object';
 export type { PodPart } from './pod-part';
 export * from './quantity';
 export * from './secret';

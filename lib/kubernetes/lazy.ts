@@ -1,7 +1,11 @@
 import { Lazy } from 'cdk8s';
 
-/** A value that cdk8s computes at synth, before it applies the JSON patches of the object. */
+/**
+ * A value that cdk8s computes at synth, before it applies JSON patches. This is the only way in
+ * which an object of a release depends on what happens after its construction.
+ */
 export function lazy<T>(produce: () => T): T {
-  // Another copy of cdk8s in the app does not recognize our Lazy, but it calls `resolve`.
+  // cdk8s finds a Lazy by instanceof, which fails in an app with two copies of it. `resolve` works
+  // there too.
   return Object.assign(Lazy.any({ produce }), { resolve: produce });
 }

@@ -36,11 +36,10 @@ export function dnsLabel(prop: string, name: string, maximum: number, reason: st
 }
 
 /**
- * `SessionCache` becomes `session-cache`: ids of constructs are usually in PascalCase, and names in Kubernetes are in
- * lower case.
+ * `SessionCache` and `sessionCache` become `session-cache`: names in Kubernetes are in lower case.
  */
 export function nameFromId(id: string): string {
-  return /^[A-Z][A-Za-z0-9]*$/.test(id)
+  return /^[A-Za-z0-9]+$/.test(id)
     ? id.replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase()
     : id;
 }

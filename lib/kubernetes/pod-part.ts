@@ -1,4 +1,5 @@
 import type { k8s } from './k8s';
+import type { StringMap } from './labels';
 
 /**
  * An addition of a feature to the pods: the volume with the passwords, the exporter, a sidecar of the user. The
@@ -15,4 +16,13 @@ export interface PodPart {
   readonly redisEnv?: k8s.EnvVar[];
   /** Mounts of the container `redis` only. */
   readonly redisMounts?: k8s.VolumeMount[];
+  /**
+   * Scripts that start the containers in place of the usual ones. A script for Sentinel may start
+   * it much later, so that container then has no probes.
+   */
+  readonly scripts?: { readonly redis: string; readonly sentinel?: string };
+  /** Files of the members' ConfigMap. */
+  readonly files?: StringMap;
+  /** Rules of the members' NetworkPolicy. */
+  readonly egress?: k8s.NetworkPolicyEgressRule[];
 }

@@ -8,7 +8,6 @@ import {
   parseDuration,
   SECONDS,
 } from '../kubernetes';
-import { checkMounts, RESERVED_VOLUMES } from '../pods';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { checkPatterns, type EncryptionSettings } from '../security';
@@ -68,14 +67,11 @@ const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
  * Resolves the prop `metrics`.
  *
  * @param encryption whether the release has a certificate
- * @param extraVolumes the volumes that the user adds to the pods
- * @throws if a port is used or out of range, the image is invalid, the release sets an option or a variable itself, a mount is
- * invalid, or metrics are disabled and a feature needs them
+ * @throws if a port is used or out of range, the image is invalid, the release sets an option or a variable itself
  */
 export function resolveMetrics(
   release: Release,
   encryption: EncryptionSettings,
-  extraVolumes: k8s.Volume[] = [],
   props: MetricsProps = {},
 ): MetricsSettings {
   const [serviceMonitor, alerts, dashboard] = [
@@ -90,18 +86,6 @@ export function resolveMetrics(
     : undefined;
   const image = release.pulled(exporterImage(props.image ?? EXPORTER));
   const enabled = props.enabled ?? true;
-  const [dependent] = Object.entries({ serviceMonitor, alerts, dashboard }).flatMap(
-    ([name, feature]) => (feature ? [name] : []),
-  );
-  if (!enabled && dependent !== undefined) {
-    refuse({
-      prop: `metrics.${dependent}`,
-      reason: 'metrics are disabled, so there is nothing to scrape',
-      got: 'metrics.enabled: false',
-      allowed: `${dependent} with metrics enabled`,
-      fix: `enable metrics, or leave ${dependent} out`,
-    });
-  }
   if ((alerts ?? dashboard) !== undefined && !hasSentinel)
     refuse({
       prop: 'metrics.sentinel',
@@ -130,10 +114,6 @@ export function resolveMetrics(
   const env = props.env ?? [];
   const volumeMounts = props.volumeMounts ?? [];
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
-  checkMounts('metrics.volumeMounts', volumeMounts, [
-    ...RESERVED_VOLUMES,
-    ...extraVolumes.map(({ name }) => name),
-  ]);
   return {
     enabled,
     port,

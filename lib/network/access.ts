@@ -13,15 +13,27 @@ const COMPONENT = 'app.kubernetes.io/component';
 
 /** How applications get access to a release, of this app or of another one. */
 export class Access {
-  /** @param clients the clients in its NetworkPolicy; undefined if this app renders none */
+  /**
+   * @param clients the clients in its NetworkPolicy; undefined if this app renders none
+   * @param followProp the prop `migration` or `standby`, if the release has one
+   */
   public constructor(
     private readonly release: Release,
     private readonly connection: IConnection,
     private readonly clients?: Clients,
+    private readonly followProp?: string,
   ) {}
 
   public allowFrom(peers: (Peer | IConstruct)[]): void {
-    this.clients?.allow(this.release, peers);
+    if (this.clients === undefined)
+      refuse({
+        prop: 'allowFrom',
+        reason: 'the NetworkPolicy is disabled, so the peers would have no effect',
+        got: 'networkPolicy.enabled: false',
+        allowed: 'allowFrom() with the policy enabled',
+        fix: 'enable the policy, or remove the call',
+      });
+    this.clients.allow(this.release, peers);
   }
 
   public connect(construct: IConstruct, props: ConnectProps): void {
@@ -77,7 +89,16 @@ export class Access {
 
   private checkClient(construct: IConstruct): void {
     const { kind, name, metadata, node } = objectOf('connect', construct);
-    const { release } = this;
+    const { release, followProp } = this;
+    if (followProp !== undefined)
+      refuse({
+        prop: 'connect',
+        reason:
+          'the release replicates from another server, and has no master and no client Services yet',
+        got: followProp,
+        allowed: 'a release without migration or standby',
+        fix: `connect the application after a member was promoted and ${followProp} is removed`,
+      });
     if (kind === 'StatefulSet' && name === release.name && metadata.namespace === release.namespace)
       refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));
     if (this.clients) checkHasNamespace('connect', release, construct, metadata);

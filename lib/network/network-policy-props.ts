@@ -32,4 +32,38 @@ export interface RedisNetworkPolicyProps {
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly allowMetricsFrom?: Peer[];
+
+  /**
+   * Additional destinations for all pods of the release, for example for a sidecar that ships logs.
+   * With any rule, the pods may also query DNS (ports 53 and 5353, at any address).
+   *
+   * @default - members and proxies connect only to members
+   * @constraint only with the policy enabled
+   */
+  readonly allowTo?: EgressRule[];
+}
+
+/** Destinations to which the pods of a release may connect. */
+export interface EgressRule {
+  /**
+   * The destinations.
+   *
+   * @constraint at least one
+   * @example [Peer.podsIn('logging')]
+   */
+  readonly to: Peer[];
+
+  /**
+   * The TCP ports of the destination pods, which can differ from those of their Service.
+   *
+   * @default - with no `udpPorts` either, all ports; otherwise none
+   */
+  readonly ports?: number[];
+
+  /**
+   * The UDP ports of the destination pods.
+   *
+   * @default - with no `ports` either, all ports; otherwise none
+   */
+  readonly udpPorts?: number[];
 }

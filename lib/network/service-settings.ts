@@ -20,8 +20,11 @@ export interface ServiceSettings {
 
 type ServiceName = 'client' | 'master' | 'replicas' | 'headless' | 'members' | 'metrics';
 
-/** What the user adds to each Service. */
-export type ServicesSettings = { readonly [service in ServiceName]: ServiceSettings };
+/** The Services of the release, with what the user adds to each. Those that it withholds are missing. */
+export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, ServiceSettings>>> {
+  readonly members: ServiceSettings;
+  readonly ipFamilies?: string[];
+}
 
 /** A port of the nodes, with the path of its prop. */
 type NodePort = [path: string, port: number];
@@ -56,6 +59,7 @@ export function resolveServices(
   };
   checkNodePorts(props);
   return {
+    ipFamilies: families.ipFamilies,
     client: forClients('client', 2),
     headless: internal(oneFamily),
     members: internal(oneFamily),

@@ -1,17 +1,17 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
-import type { ServiceSettings, ServicesSettings } from './service-settings';
+import type { ServiceSettings } from './service-settings';
 
 /** The Service `<name>-headless`, which the StatefulSet needs for the DNS names of its pods. */
-export function headlessService(release: Release, services: ServicesSettings): ApiObjectProps {
+export function headlessService(release: Release, settings: ServiceSettings): ApiObjectProps {
   const spec = { clusterIp: 'None', publishNotReadyAddresses: true };
   return memberServiceOf(
     release,
     release.headlessServiceName,
     release.selectorLabels,
     spec,
-    services.headless,
+    settings,
   );
 }
 
@@ -23,14 +23,14 @@ export function headlessService(release: Release, services: ServicesSettings): A
 export function memberService(
   release: Release,
   member: string,
-  services: ServicesSettings,
+  settings: ServiceSettings,
 ): ApiObjectProps {
   return memberServiceOf(
     release,
     member,
     memberSelector(release, member),
     { publishNotReadyAddresses: true },
-    services.members,
+    settings,
   );
 }
 
@@ -40,8 +40,8 @@ export function memberSelector({ selectorLabels }: Release, member: string): Str
 }
 
 /** The Service `<name>` for clients: the redis and the Sentinel of every member that is ready. */
-export function clientService(release: Release, services: ServicesSettings): ApiObjectProps {
-  return memberServiceOf(release, release.name, release.selectorLabels, {}, services.client);
+export function clientService(release: Release, settings: ServiceSettings): ApiObjectProps {
+  return memberServiceOf(release, release.name, release.selectorLabels, {}, settings);
 }
 
 function memberServiceOf(

@@ -38,19 +38,17 @@ export interface MemberSettings {
   readonly resources: ResourceSettings;
   readonly encryption: EncryptionSettings;
   readonly pod: PodSettings;
-  /** Whether the release follows another server until it takes over. */
-  readonly follows: boolean;
   /** The additions of other features and of the user, in this order. */
-  readonly parts: PodPart[];
+  readonly parts: readonly PodPart[];
 }
 
 /** The container `redis` with the data. */
 export function redisContainer(
   release: Release,
-  { parts, resources, encryption, pod, follows }: MemberSettings,
+  { parts, resources, encryption, pod }: MemberSettings,
 ): k8s.Container {
   return {
-    ...member(release, parts, pod, 'redis', follows ? 'follow-redis.sh' : 'init.sh'),
+    ...member(release, parts, pod, 'redis', scriptsOf(parts)?.redis ?? 'init.sh'),
     ports: [{ name: 'tcp-redis', containerPort: release.redisPort }],
     env: [...identity(release), ...parts.flatMap((part) => part.redisEnv ?? [])],
     resources: resources.redis,
@@ -66,24 +64,25 @@ export function redisContainer(
 /** The container `sentinel`, which monitors the master and has one vote in every election. */
 export function sentinelContainer(
   release: Release,
-  { parts, resources, encryption, pod, follows }: MemberSettings,
+  { parts, resources, encryption, pod }: MemberSettings,
 ): k8s.Container {
   return {
-    ...member(release, parts, pod, 'sentinel', follows ? 'follow-sentinel.sh' : 'sentinel.sh'),
+    ...member(release, parts, pod, 'sentinel', scriptsOf(parts)?.sentinel ?? 'sentinel.sh'),
     ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
     resources: resources.sentinel,
     // Waits until Redis has exited. In a forced deletion, that gives the failover one more second.
     lifecycle: preStop('flock', '/data/lock', 'true'),
-    // While the release follows, Sentinel does not run.
-    ...(follows ? {} : sentinelProbes(release, encryption)),
+    ...(scriptsOf(parts)?.sentinel ? {} : sentinelProbes(release, encryption)),
   };
 }
+
+const scriptsOf = (parts: readonly PodPart[]) => parts.find((part) => part.scripts)?.scripts;
 
 // The command replaces the entrypoint of the image, because the entrypoint of Redis 8 adds modules to the command line,
 // and Sentinel then writes them into its conf file (redis#14178).
 function member(
   release: Release,
-  parts: PodPart[],
+  parts: readonly PodPart[],
   { imagePullPolicy }: PodSettings,
   name: string,
   script: string,
@@ -103,7 +102,7 @@ function preStop(...command: string[]): k8s.Lifecycle {
   return { preStop: { exec: { command } } };
 }
 
-function memberMounts(parts: PodPart[], container: string): k8s.VolumeMount[] {
+function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {
   // Each container has a folder of its own in memory, for its conf file and the passwords that it started with.
   const run = { name: 'run', mountPath: '/run/redis', subPath: container };
   return [CONFIG_MOUNT, DATA_MOUNT, run, ...parts.flatMap((part) => part.memberMounts ?? [])];

@@ -1,6 +1,6 @@
 import { checkNames, type k8s, type PodPart } from '../kubernetes';
 import { firstRepeated, refuse } from '../refusal';
-import { checkMounts, RESERVED_VOLUMES } from './mounts';
+import { RESERVED_VOLUMES } from './mounts';
 import type { RedisPodProps } from './pod-props';
 import { restrictedContext } from './security-context';
 
@@ -16,7 +16,7 @@ const RESERVED_CONTAINERS = ['redis', 'sentinel', 'exporter', 'sentinel-exporter
  * that Pod Security `restricted` requires.
  *
  * @param ports the ports of the release's own containers
- * @throws if the release or another element of the list has the same name, path or port, or a mount has no volume
+ * @throws if the release or another element of the list has the same name, path or port
  */
 export function resolveExtras(props: RedisPodProps = {}, ports: number[] = []): PodPart {
   const mounts = props.volumeMounts ?? [];
@@ -33,10 +33,6 @@ export function resolveExtras(props: RedisPodProps = {}, ports: number[] = []): 
   const userContainers = { sidecars: containers, initContainers };
   checkPortNumbers(userContainers);
   checkPorts(userContainers, ports);
-  checkMounts('pod.volumeMounts', mounts, [
-    ...RESERVED_VOLUMES,
-    ...volumes.map(({ name }) => name),
-  ]);
   return { redisEnv: props.env, redisMounts: mounts, volumes, initContainers, containers };
 }
 

@@ -1,7 +1,7 @@
 export { addressOf, CONFIG_MOUNT, identity, SCRIPTS_PATH } from './containers';
 export * from './disruption';
 export * from './extras';
-export { checkMounts, RESERVED_VOLUMES } from './mounts';
+export { checkMounts } from './mounts';
 export * from './placement';
 export * from './pod';
 export { PullPolicy, type RedisPodProps } from './pod-props';

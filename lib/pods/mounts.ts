@@ -1,18 +1,28 @@
 import { posix } from 'node:path';
-import type { k8s } from '../kubernetes';
+import type { k8s, PodPart } from '../kubernetes';
 import { firstRepeated, refuse } from '../refusal';
 
 /** The volumes of the release. */
-export const RESERVED_VOLUMES = ['config', 'data', 'run', 'auth', 'tls'];
-const RESERVED_PATHS = ['/', '/data', '/etc/redis', '/run/redis', '/run/secrets/redis', '/run/tls'];
+export const RESERVED_VOLUMES = ['config', 'data', 'run', 'auth', 'tls', 'source'];
+const RESERVED_PATHS = [
+  '/',
+  '/data',
+  '/etc/redis',
+  '/run/redis',
+  '/run/secrets/redis',
+  '/run/tls',
+  '/run/secrets/source',
+];
 
 /**
  * Checks the mounts that a user adds to a container of the release.
  *
- * @param volumes the names of the volumes of the pod
+ * @param parts the parts of the pod, with their volumes
  * @throws if the release or another element has the same path, or a mount has no volume
  */
-export function checkMounts(prop: string, mounts: k8s.VolumeMount[], volumes: string[]): void {
+export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMount[] = []): void {
+  const added = parts.flatMap((part) => part.volumes ?? []).map(({ name }) => name);
+  const volumes = ['config', 'data', 'run', ...added];
   const paths = mounts.map((mount) => posix.join('/', mount.mountPath).replace(/\/$/, '') || '/');
   const taken = paths.findIndex(
     (path) => RESERVED_PATHS.includes(path) || path.startsWith('/etc/redis/'),

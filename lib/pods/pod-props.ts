@@ -39,6 +39,15 @@ export interface RedisPodProps {
   readonly imagePullPolicy?: PullPolicy;
 
   /**
+   * The name of an existing ServiceAccount for all pods of the release: members, proxies and Jobs.
+   * Its API token is not mounted, because the release never calls the Kubernetes API.
+   *
+   * @default - the ServiceAccount `default` of the namespace
+   * @see https://kubernetes.io/docs/concepts/security/service-accounts/
+   */
+  readonly serviceAccountName?: string;
+
+  /**
    * The user and the group of the processes.
    *
    * @default - user and group 999

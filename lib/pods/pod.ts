@@ -1,5 +1,6 @@
 import {
   type k8s,
+  objectName,
   parseDuration,
   SECONDS,
   type StringMap,
@@ -17,6 +18,7 @@ export interface PodSettings {
   readonly annotations: StringMap;
   readonly imagePullPolicy?: string;
   readonly imagePullSecrets: string[];
+  readonly serviceAccountName?: string;
   readonly ids: UserIds;
   /** Only for the pods of the members. */
   readonly terminationGracePeriodSeconds: number;
@@ -39,6 +41,7 @@ export function resolvePod(release: Release, props: RedisPodProps = {}): PodSett
         'the pod would be killed before its replicas have everything, and acknowledged writes would be lost',
     },
   );
+  const account = props.serviceAccountName;
   return {
     labels: userLabels('pod.labels', props.labels ?? {}, release.versionedLabels),
     annotations: userAnnotations('pod.annotations', props.annotations ?? {}, [
@@ -48,14 +51,20 @@ export function resolvePod(release: Release, props: RedisPodProps = {}): PodSett
     imagePullSecrets: (props.imagePullSecrets ?? []).map((name, index) =>
       secretName(`pod.imagePullSecrets[${index}]`, name),
     ),
+    serviceAccountName:
+      account === undefined ? undefined : objectName('pod.serviceAccountName', account),
     ids: resolveUserIds('pod.securityContext', props.securityContext),
     terminationGracePeriodSeconds: Math.ceil(gracePeriod / 1000),
   };
 }
 
 /** The spec of a pod of the release: of a member, a proxy or a Job. */
-export function podSpec({ ids, imagePullSecrets }: PodSettings, spec: k8s.PodSpec): k8s.PodSpec {
+export function podSpec(
+  { ids, imagePullSecrets, serviceAccountName }: PodSettings,
+  spec: k8s.PodSpec,
+): k8s.PodSpec {
   return {
+    serviceAccountName,
     automountServiceAccountToken: false,
     // Gives each container the variables with the addresses of the Services.
     enableServiceLinks: true,

@@ -1,20 +1,20 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { k8s } from '../kubernetes';
 import { metricsSpec, REDIS_ENDPOINT } from '../metrics';
-import { clientPort, type ServiceSettings, type ServicesSettings, service } from '../network';
+import { clientPort, type ServiceSettings, service } from '../network';
 import { METRICS_LABEL, type Release } from '../release';
 import type { ProxySettings } from './proxy';
 
 /** The Service `<name>-master` for writes: every proxy that is ready. */
-export function masterService(release: Release, services: ServicesSettings): ApiObjectProps {
+export function masterService(release: Release, settings: ServiceSettings): ApiObjectProps {
   const ports = [clientPort('tcp-redis', release.redisPort, 'tcp-master')];
-  return proxyServiceOf(release, release.masterServiceName, ports, services.master);
+  return proxyServiceOf(release, release.masterServiceName, ports, settings);
 }
 
 /** The Service `<name>-replicas` for reads: every proxy that is ready. */
-export function replicasService(release: Release, services: ServicesSettings): ApiObjectProps {
+export function replicasService(release: Release, settings: ServiceSettings): ApiObjectProps {
   const ports = [clientPort('tcp-redis', release.redisPort, 'tcp-replicas')];
-  return proxyServiceOf(release, release.replicasServiceName, ports, services.replicas);
+  return proxyServiceOf(release, release.replicasServiceName, ports, settings);
 }
 
 function proxyServiceOf(

@@ -97,7 +97,7 @@ export class Release {
       'app.kubernetes.io/component': 'database',
       [RELEASE_LABEL]: this.name,
     };
-    this.proxyLabels = { ...this.selectorLabels, 'app.kubernetes.io/component': 'proxy' };
+    this.proxyLabels = this.componentLabels('proxy');
     this.versionedLabels = {
       ...this.selectorLabels,
       'app.kubernetes.io/version': this.engine.version,
@@ -156,6 +156,11 @@ export class Release {
   /** The names of the Services that lead to the proxy. */
   public get proxyServiceNames(): string[] {
     return [this.masterServiceName, this.replicasServiceName, this.proxyMetricsServiceName];
+  }
+
+  /** The labels that select the pods of the proxy or of a Job. */
+  public componentLabels(component: string): StringMap {
+    return { ...this.selectorLabels, 'app.kubernetes.io/component': component };
   }
 
   /** An image of the release, from the mirror if there is one. */

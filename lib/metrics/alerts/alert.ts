@@ -28,8 +28,8 @@ export interface AlertSettings {
   readonly hasClaims: boolean;
   readonly hasPasswords: boolean;
   readonly hasProxy: boolean;
-  /** Whether the release follows another server, and has no master of its own. */
-  readonly follows: boolean;
+  /** Whether the release is a standby, which has no master of its own. */
+  readonly isStandby: boolean;
   /** The Secret with the certificate, and whether cert-manager renews it; undefined without TLS. */
   readonly certificate?: { readonly secret: string; readonly managed: boolean };
 }

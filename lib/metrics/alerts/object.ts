@@ -20,7 +20,7 @@ import { serverAlerts } from './server';
 export interface AlertObjectSettings
   extends Pick<
     AlertSettings,
-    'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims' | 'hasProxy' | 'follows'
+    'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims' | 'hasProxy' | 'isStandby'
   > {
   readonly security: SecuritySettings;
 }
@@ -56,7 +56,7 @@ export function alertsObject(
   };
   const subject = `${releaseLabels.namespace}/${releaseLabels.release}`;
   const applies = ({ name }: Alert) =>
-    !(others.follows && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
+    !(others.isStandby && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
   const group = (name: string, alerts: Alert[]): PrometheusRuleSpecGroups => ({
     name: `${subject} ${name}`,
     rules: alerts

@@ -1,0 +1,77 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { optionalObject } from '../kubernetes';
+import type { JobManifests } from './job';
+import type { RestoreSettings } from './restore';
+
+/** The objects of the prop `backup`. They are named `<name>-backup`. */
+export class Backup extends Construct {
+  /** @internal */
+  public static _create(scope: Construct, id: string, manifests: JobManifests): Backup {
+    return new Backup(scope, id, manifests);
+  }
+
+  /** The ConfigMap with the scripts. */
+  public readonly configMap: ApiObject;
+  /** The NetworkPolicy of the Job's pods; undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The CronJob, which is the default child. */
+  public readonly cronJob: ApiObject;
+
+  private constructor(scope: Construct, id: string, manifests: JobManifests) {
+    super(scope, id);
+    this.configMap = new ApiObject(this, 'ConfigMap', manifests.configMap);
+    this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
+    this.cronJob = new ApiObject(this, 'CronJob', manifests.job);
+    this.node.defaultChild = this.cronJob;
+  }
+}
+
+/** The objects of the prop `restore`. They are named `<name>-restore`. */
+export class Restore extends Construct {
+  /** @internal */
+  public static _create(scope: Construct, id: string, manifests: RestoreSettings): Restore {
+    return new Restore(scope, id, manifests);
+  }
+
+  /** The ConfigMap with the scripts. */
+  public readonly configMap: ApiObject;
+  /** The NetworkPolicy of the Job's pods; undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The Service through which the first member replicates from the Job. */
+  public readonly service: ApiObject;
+  /** The Job, which is the default child. */
+  public readonly job: ApiObject;
+
+  private constructor(scope: Construct, id: string, manifests: RestoreSettings) {
+    super(scope, id);
+    this.configMap = new ApiObject(this, 'ConfigMap', manifests.configMap);
+    this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
+    this.service = new ApiObject(this, 'Service', manifests.service);
+    this.job = new ApiObject(this, 'Job', manifests.job);
+    this.node.defaultChild = this.job;
+  }
+}
+
+/** The objects of the prop `copy` or `verification`: `<name>-copy`, `<name>-verification`. */
+export class RedisJob extends Construct {
+  /** @internal */
+  public static _create(scope: Construct, id: string, manifests: JobManifests): RedisJob {
+    return new RedisJob(scope, id, manifests);
+  }
+
+  /** The ConfigMap with the scripts. */
+  public readonly configMap: ApiObject;
+  /** The NetworkPolicy of the Job's pods; undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The Job, which is the default child. */
+  public readonly job: ApiObject;
+
+  private constructor(scope: Construct, id: string, manifests: JobManifests) {
+    super(scope, id);
+    this.configMap = new ApiObject(this, 'ConfigMap', manifests.configMap);
+    this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
+    this.job = new ApiObject(this, 'Job', manifests.job);
+    this.node.defaultChild = this.job;
+  }
+}

@@ -1,0 +1,49 @@
+import { createHash } from 'node:crypto';
+import { ApiObject } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { k8s } from './k8s';
+import type { StringMap } from './labels';
+import { lazy } from './lazy';
+
+/** The annotation that keeps the variable substitution of Flux away from `${...}` in scripts. */
+export const UNCHANGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
+
+/**
+ * An immutable ConfigMap whose name ends with a hash of its files: `redis-config-1a2b3c4d`. A
+ * change makes a new one, so running pods keep their files, a bad change stops at the first pod,
+ * and `kubectl rollout undo` restores the files too.
+ */
+export class VersionedConfigMap extends ApiObject {
+  /** The name as it is rendered, after the user's JSON patches, for a volume of a pod template. */
+  public readonly reference: string = lazy(() => this.toJson().metadata.name);
+
+  public constructor(scope: Construct, id: string, metadata: k8s.ObjectMeta, files: StringMap) {
+    const data = Object.fromEntries(
+      Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1)),
+    );
+    const annotations = { ...metadata.annotations, ...UNCHANGED_BY_FLUX };
+    super(
+      scope,
+      id,
+      k8s.KubeConfigMap.manifest({ metadata: { ...metadata, annotations }, immutable: true, data }),
+    );
+    const nameOf = (content: unknown) =>
+      `${metadata.name}-${createHash('sha256')
+        .update(JSON.stringify(content ?? {}))
+        .digest('hex')
+        .slice(0, 8)}`;
+    // Patches can change the files, so the name needs the rendered object, which has the name in it.
+    let isRendering = false;
+    const get = () => {
+      if (isRendering) return nameOf(data);
+      isRendering = true;
+      try {
+        return nameOf(this.toJson().data);
+      } finally {
+        isRendering = false;
+      }
+    };
+    // Getters instead of a Lazy, because apps and cdk8s itself read both names as strings.
+    for (const owner of [this, this.metadata]) Object.defineProperty(owner, 'name', { get });
+  }
+}

@@ -1,0 +1,96 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { optionalObject, VersionedConfigMap } from '../kubernetes';
+import { type NetworkSettings, proxyNetworkPolicy, type ServicesSettings } from '../network';
+import { disruptionBudget, type PodSettings } from '../pods';
+import type { Release } from '../release';
+import type { SecuritySettings } from '../security';
+import { proxyDeployment } from './deployment';
+import { haproxyCfg } from './haproxy-cfg';
+import type { ProxySettings } from './proxy';
+import { masterService, proxyMetricsService, replicasService } from './services';
+
+/** What the proxy shares with the members. */
+interface SharedSettings {
+  readonly release: Release;
+  readonly pod: PodSettings;
+  readonly security: SecuritySettings;
+  readonly network: NetworkSettings;
+  readonly services: ServicesSettings;
+}
+
+/** The objects of the prop `proxy`. */
+export class RedisProxy extends Construct {
+  /** @internal */
+  public static _create(
+    scope: Construct,
+    id: string,
+    proxy: ProxySettings,
+    shared: SharedSettings,
+  ): RedisProxy {
+    return new RedisProxy(scope, id, proxy, shared);
+  }
+
+  /** The ConfigMap `<name>-proxy-...` with `haproxy.cfg`. Its name ends with a hash of the file. */
+  public readonly configMap: ApiObject;
+  /** The Service `<name>-master` for writes; undefined with `migration` or `standby`. */
+  public readonly masterService?: ApiObject;
+  /** The Service `<name>-replicas` for reads; undefined with `migration` or `standby`. */
+  public readonly replicasService?: ApiObject;
+  /** The Service `<name>-proxy-metrics`; undefined with `migration`. */
+  public readonly metricsService?: ApiObject;
+  /** The NetworkPolicy `<name>-proxy`; undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The PodDisruptionBudget `<name>-proxy`; undefined with one proxy. */
+  public readonly podDisruptionBudget?: ApiObject;
+  /** The Deployment `<name>-proxy`, which is the default child. */
+  public readonly deployment: ApiObject;
+
+  private constructor(scope: Construct, id: string, proxy: ProxySettings, shared: SharedSettings) {
+    super(scope, id);
+    const { release, pod, security, network } = shared;
+    const { master, replicas, metrics, ipFamilies } = shared.services;
+    const metadata = release.proxyMetadata(release.proxyName);
+    const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
+    const policy = proxyNetworkPolicy(
+      release,
+      network,
+      [proxy.masterPort, proxy.replicasPort],
+      [proxy.metricsPort],
+    );
+    // A proxy has no data, so one that is not ready blocks no drain.
+    const budget = disruptionBudget(metadata, release.proxyLabels, {
+      unhealthyPodEvictionPolicy: 'AlwaysAllow',
+    });
+
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, files);
+    this.configMap = configMap;
+    this.masterService = optionalObject(
+      this,
+      'MasterService',
+      master && masterService(release, master),
+    );
+    this.replicasService = optionalObject(
+      this,
+      'ReplicasService',
+      replicas && replicasService(release, replicas),
+    );
+    this.metricsService = optionalObject(
+      this,
+      'MetricsService',
+      metrics && proxyMetricsService(release, proxy, metrics),
+    );
+    this.networkPolicy = optionalObject(this, 'NetworkPolicy', policy);
+    this.podDisruptionBudget = optionalObject(
+      this,
+      'PodDisruptionBudget',
+      proxy.replicas > 1 ? budget : undefined,
+    );
+    this.deployment = new ApiObject(
+      this,
+      'Deployment',
+      proxyDeployment(release, proxy, { pod, security, configMapName: configMap.reference }),
+    );
+    this.node.defaultChild = this.deployment;
+  }
+}
