@@ -1,5 +1,6 @@
-// Runs faults.ts, and the files of test/ that it needs, without compiling them first. lib/ is compiled by `npm run build`.
+// `node test/run-typescript.js FILE OPTION...` runs a program of test/ without compiling it first.
 
+const path = require('node:path');
 const { transformFileSync } = require('@swc/core');
 
 const options = {
@@ -8,4 +9,7 @@ const options = {
 };
 require.extensions['.ts'] = (/** @type {any} */ module, file) =>
   module._compile(transformFileSync(file, /** @type {any} */ (options)).code, file);
-require('./faults.ts');
+
+require('../tools/embed')();
+const [program] = process.argv.splice(2, 1);
+require(path.resolve(program));

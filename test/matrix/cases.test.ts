@@ -1,0 +1,28 @@
+import { contains, coveringCases, pairs, refusedPairs, SIMPLEST, shrink, titleOf } from './cases';
+
+// The synth side of the matrix. test/servers/matrix.test.ts and `npm run matrix` play the cases.
+
+const refused = refusedPairs();
+
+test('synth refuses only these pairs of options, each with the fix', () => {
+  for (const { message } of refused) expect(message).toMatch(/\(got .*, allowed: .+\); \S/s);
+  const alone = refused.map(({ pair }) => titleOf(pair)).filter((title) => !title.includes(', '));
+  const together = refused
+    .map(({ pair }) => titleOf(pair))
+    .filter((title) => !title.split(', ').some((choice) => alone.includes(choice)));
+  expect([...new Set([...alone, ...together])]).toEqual([]);
+});
+
+test('the cases of a seed contain every other pair', () => {
+  const excluded = refused.map(({ pair }) => pair);
+  const cases = coveringCases(1, excluded);
+  const missing = pairs().filter((pair) => ![...excluded, ...cases].some((each) => contains(each, pair)));
+  expect(missing).toEqual([]);
+  expect(cases).not.toEqual(coveringCases(2, excluded));
+});
+
+test('a failing case shrinks to the choices that cause the failure', async () => {
+  const failing = { ...SIMPLEST, members: '5', tls: 'on', proxy: 'on', backup: 'on' } as const;
+  const smallest = await shrink(failing, async ({ tls, backup }) => tls === 'on' && backup === 'on');
+  expect(titleOf(smallest)).toBe('tls on, backup on');
+});

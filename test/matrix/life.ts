@@ -1,0 +1,390 @@
+import { deepStrictEqual, ok, strictEqual } from 'node:assert';
+import { spawn, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { get as plainGet } from 'node:http';
+import { get as encryptedGet } from 'node:https';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { Redis as Client } from 'ioredis';
+import { BackupStore, type RedisProps } from '../../lib';
+import { type Ledger, type Load, openPlainWriter, readBack } from '../load';
+import { Authority } from '../servers/certificates';
+import { type InstalledEngine, installedEngine, programFolder } from '../servers/engines';
+import { runJob } from '../servers/job';
+import { type Pod, writeFiles } from '../servers/kubelet';
+import { until } from '../servers/poll';
+import { LocalRelease, PASSWORD } from '../servers/release';
+import { type Case, CLAIM, DIMENSIONS, FIRST_BACKUP, type Synthesized, synthesize } from './cases';
+
+// The whole life of a release on real servers: start, writes, a planned stop, a crash, a stop of
+// all pods, a backup, and a restore into a new release. After each event, every acknowledged write
+// that the release's settings promise to keep is read back from every member.
+
+const haproxy = process.env.TEST_HAPROXY && dirname(process.env.TEST_HAPROXY);
+const programs = haproxy || programFolder('haproxy');
+const exporterFolder = programFolder('redis_exporter');
+const exporter = exporterFolder && join(exporterFolder, 'redis_exporter');
+
+/** The choices, alone or in pairs, for which this machine lacks a program, and what it lacks. */
+export function unplayable(): { part: Partial<Case>; reason: string }[] {
+  const engines = Object.keys(DIMENSIONS.engine) as Case['engine'][];
+  const lacking = (reason: string, ...parts: Partial<Case>[]) =>
+    parts.map((part) => ({ part, reason }));
+  return [
+    ...engines.flatMap((engine) => {
+      const installed = installedEngine(engine);
+      if (installed === undefined) return lacking(`no ${engine} in TEST_ENGINES`, { engine });
+      if (hasTls(installed)) return [];
+      return lacking(
+        `${engine} is built without TLS`,
+        { engine, tls: 'on' },
+        { engine, tls: 'mutual' },
+      );
+    }),
+    ...(programs ? [] : lacking('no haproxy', { proxy: 'on' })),
+    ...(exporter
+      ? []
+      : lacking('no redis_exporter', { metrics: 'redis' }, { metrics: 'sentinel' })),
+    ...(programFolder('rclone')
+      ? []
+      : lacking(
+          'no rclone',
+          { backup: 'on' },
+          { restore: 'on' },
+          { neighbour: 'same name' },
+          { neighbour: 'same namespace' },
+        )),
+  ];
+}
+
+function hasTls({ programs: folder, engine }: InstalledEngine): boolean {
+  const { stdout, stderr } = spawnSync(join(folder, engine.cli), ['--help'], { encoding: 'utf8' });
+  return `${stdout}${stderr}`.includes('--tls');
+}
+
+/**
+ * Plays a case that synth accepts.
+ *
+ * @throws with the event at which it failed, and the logs of the pods
+ */
+export async function live(choices: Case): Promise<void> {
+  const life = new Life(choices);
+  try {
+    await life.play();
+  } catch (error) {
+    throw new Error(`${life.event}: ${(error as Error).message}\n${life.logs()}`, { cause: error });
+  } finally {
+    await life.close();
+  }
+}
+
+const SERVER_NAME = 'redis.shop.svc';
+/** The number of the address of the server that a standby follows. */
+const SOURCE = 50;
+/** A key that the release has before its first write, from a restore or from a standby's source. */
+const INHERITED = 'load:inherited';
+
+class Life {
+  event = 'synth';
+  private readonly folder = mkdtempSync(join(tmpdir(), 'matrix-'));
+  private readonly claims = { [CLAIM]: join(this.folder, CLAIM) };
+  private readonly authority = new Authority(this.folder);
+  private readonly certificate = this.authority.sign({ name: SERVER_NAME, serial: 1 });
+  private readonly engine: InstalledEngine;
+  private readonly releases: LocalRelease[] = [];
+  private release: LocalRelease;
+  private props: RedisProps;
+  private source?: Pod;
+  /** The writes that the release must have now. */
+  private ledgers: Ledger[] = [];
+  private hasInherited = false;
+
+  constructor(private readonly choices: Case) {
+    this.engine = installedEngine(choices.engine) as InstalledEngine;
+    mkdirSync(this.claims[CLAIM]);
+    this.props = this.synthesized()[0].props;
+    this.release = this.install(this.props);
+  }
+
+  async play(): Promise<void> {
+    const { choices } = this;
+    const isAlone = choices.members === '1';
+    const isPersistent = choices.storage === 'pvc' && choices.persistence !== 'none';
+    const hasAof = choices.persistence === 'aof' || choices.persistence === 'both';
+
+    this.event = 'first start';
+    await this.start();
+    await this.expectAllWrites();
+
+    this.event = 'planned stop of the master';
+    const loads = await this.write();
+    const survivesStop = !isAlone || isPersistent;
+    const master = await this.release.settled();
+    await this.release.stop(master);
+    await this.comeBack(survivesStop, choices.storage === 'emptyDir' ? [master] : []);
+    for (const load of loads) await load.steady({ quietMilliseconds: 300 });
+    await this.finish(loads, survivesStop);
+    await this.expectAllWrites();
+
+    // Without writers: a crash may lose the writes that no replica has yet.
+    this.event = 'crash of the master';
+    await this.finish(await this.write());
+    await this.expectAllWrites();
+    const crashed = this.release.pod(await this.release.settled()).container('redis');
+    crashed.signal('KILL');
+    await until('the restart of the container', 10, () => crashed.restarts > 0);
+    await this.comeBack(!isAlone || hasAof);
+    await this.expectAllWrites();
+
+    this.event = 'stop of all pods';
+    await this.finish(await this.write());
+    await Promise.all(this.ordinals.map((ordinal) => this.release.stop(ordinal)));
+    await this.comeBack(isPersistent, choices.storage === 'emptyDir' ? this.ordinals : []);
+    await this.finish(await this.write());
+    await this.expectAllWrites();
+
+    this.event = 'metrics';
+    if (choices.metrics !== 'off') await this.expectMetrics(9121);
+    if (choices.metrics === 'sentinel') await this.expectMetrics(9122);
+
+    if (choices.backup === 'on') await this.backUpAndRestore();
+  }
+
+  logs(): string {
+    return this.release.logs(25);
+  }
+
+  async close(): Promise<void> {
+    await this.source?.crash();
+    await Promise.all(this.releases.map((release) => release.close()));
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private get ordinals(): number[] {
+    return Array.from({ length: this.release.members }, (_, ordinal) => ordinal);
+  }
+
+  private synthesized(source?: string): Synthesized[] {
+    const releases = synthesize(this.choices, source);
+    if (typeof releases === 'string') throw new Error(releases);
+    return releases;
+  }
+
+  /** A release whose test client has all rights. Its writers log in as applications do. */
+  private install(redis: RedisProps): LocalRelease {
+    const { auth, tls } = this.choices;
+    const release = new LocalRelease({
+      engine: this.engine,
+      redis,
+      programs,
+      exporter,
+      secrets: {
+        redis: {
+          'redis-password': `${PASSWORD}\n`,
+          'internal-password': PASSWORD,
+          'shop-password': `${PASSWORD} of the shop`,
+          'exporter-password': `${PASSWORD} of the exporter`,
+          'proxy-password': `${PASSWORD} of the proxy`,
+        },
+        source: { password: 'of-the-source' },
+        'redis-tls': { ...this.certificate },
+      },
+      client: {
+        password: auth === 'none' ? undefined : PASSWORD,
+        tls: tls === 'off' ? undefined : this.authority.client(SERVER_NAME),
+      },
+    });
+    this.releases.push(release);
+    return release;
+  }
+
+  private async start(): Promise<void> {
+    const { choices, release } = this;
+    if (choices.standby === 'on') await this.followAndPromote();
+    else release.start();
+    if (choices.restore === 'on') {
+      await this.makeFirstBackup();
+      await this.job(release, 'restore');
+      this.hasInherited = true;
+    }
+    if (choices.proxy === 'on') release.runProxy();
+  }
+
+  private async makeFirstBackup(): Promise<void> {
+    const socket = join(this.folder, 'socket');
+    const server = spawn(
+      join(this.engine.programs, this.engine.engine.server),
+      ['--port', '0', '--unixsocket', socket, '--dbfilename', FIRST_BACKUP],
+      { cwd: this.claims[CLAIM], stdio: 'ignore' },
+    );
+    const client = new Client({ path: socket }).on('error', () => undefined);
+    try {
+      await client.set(INHERITED, 'yes');
+      await client.save();
+    } finally {
+      client.disconnect();
+      server.kill('SIGKILL');
+    }
+  }
+
+  /** The standby gets the data of a source, loses that source, is promoted, and drops the prop. */
+  private async followAndPromote(): Promise<void> {
+    const { release } = this;
+    const host = release.network.address(SOURCE);
+    release.apply(this.synthesized(host)[0].props);
+    this.source = this.runSource();
+    const login = { password: 'of-the-source' };
+    await until('the source', 20, () =>
+      release.askAt(host, 6379, (redis) => redis.set(INHERITED, 'yes'), login),
+    );
+    this.hasInherited = true;
+    release.start();
+    for (const ordinal of this.ordinals)
+      await until(`redis-${ordinal} is a ready standby`, 60, () => release.probe(ordinal));
+    if (this.choices.backup === 'on') await this.job(release, 'backup');
+
+    this.event = 'promotion of the standby';
+    await this.source.crash();
+    const promote = ['sh', '/etc/redis/promote.sh', 'redis-0'];
+    const { code, output } = await release.pod(0).container('redis').exec(promote);
+    strictEqual(code, 0, output);
+    await this.expectAllWrites();
+
+    this.event = 'rolling update of the promoted standby';
+    this.props = { ...this.props, standby: undefined };
+    release.apply(this.props);
+    for (const ordinal of this.ordinals.reverse()) {
+      const { members, storage, persistence } = this.choices;
+      await release.stop(ordinal);
+      const survives = members !== '1' || (storage === 'pvc' && persistence !== 'none');
+      await this.comeBack(survives, storage === 'emptyDir' ? [ordinal] : []);
+      await release.settled();
+    }
+  }
+
+  private runSource(): Pod {
+    const files = writeFiles(join(this.folder, 'source'), { ...this.certificate });
+    const encrypted = [
+      ...['--port', '0', '--tls-port', '6379', '--tls-ca-cert-file', join(files, 'ca.crt')],
+      ...['--tls-cert-file', join(files, 'tls.crt'), '--tls-key-file', join(files, 'tls.key')],
+    ];
+    const command = [
+      ...[this.engine.engine.server, '--dir', files, '--requirepass', 'of-the-source'],
+      ...['--repl-diskless-sync-delay', '0', ...(this.choices.tls === 'off' ? [] : encrypted)],
+    ];
+    const containers = [{ name: 'redis', command }];
+    return this.release.run('source', SOURCE, { containers, volumes: [] });
+  }
+
+  /**
+   * Starts the pods that are missing.
+   *
+   * @param keepsData whether the settings promise that the data survives the event
+   * @param emptied the members whose volumes ended with their pods
+   */
+  private async comeBack(keepsData: boolean, emptied: number[] = []): Promise<void> {
+    for (const ordinal of emptied) await this.release.loseVolume(ordinal);
+    this.release.start();
+    if (keepsData) return;
+    this.ledgers = [];
+    this.hasInherited = false;
+    // A release with `restore` that has lost everything waits for its Job to run again. If a
+    // snapshot has survived, the Job changes nothing.
+    if (this.choices.restore === 'on')
+      await runJob(this.release, 'restore', { claims: this.claims });
+  }
+
+  /** Starts clients as an application has them: by Sentinel, and through the proxy. */
+  private async write(): Promise<Load[]> {
+    const { release, choices } = this;
+    await release.settled();
+    const [username, password] = ['shop', release.secrets.redis['shop-password']];
+    const login = {
+      users: { username, password, sentinelUsername: username, sentinelPassword: password },
+      discovery: { sentinelPassword: undefined },
+      password: {},
+      none: {},
+    }[choices.auth];
+    const options = { ...login, writers: 1, pauseMilliseconds: 20 };
+    const loads = [await release.load(options)];
+    if (choices.proxy === 'on') {
+      const address = { host: release.proxyAddress, port: 6379 };
+      const connect = () => openPlainWriter(address, { ...release.connection, ...login });
+      loads.push(await release.load({ ...options, connect }));
+    }
+    for (const load of loads) await load.steady({ acknowledgements: 5, quietMilliseconds: 200 });
+    return loads;
+  }
+
+  private async finish(loads: Load[], mustStay = true): Promise<void> {
+    for (const load of loads) await load.stop();
+    if (mustStay) this.ledgers.push(...loads.map(({ ledger }) => ledger));
+  }
+
+  private async expectAllWrites(): Promise<void> {
+    const { release } = this;
+    const master = await release.settled(90);
+    deepStrictEqual(await release.masters(), [master]);
+    const replicas = release.members - 1;
+    await until('all replicas have all writes', 20, () =>
+      release.ask(master, async (redis) => {
+        await redis.set('load:marker', Date.now());
+        return (await redis.wait(replicas, 1000)) >= replicas;
+      }),
+    );
+    for (const ordinal of this.ordinals) {
+      const address = { host: release.network.address(ordinal), port: 6379 };
+      for (const ledger of this.ledgers) {
+        const { lost } = await readBack(ledger, address, release.connection);
+        strictEqual(lost, 0, `redis-${ordinal} lacks ${lost} of ${ledger.acknowledged} writes`);
+      }
+      if (this.hasInherited)
+        strictEqual(await release.ask(ordinal, (redis) => redis.get(INHERITED)), 'yes');
+    }
+  }
+
+  private async expectMetrics(port: number): Promise<void> {
+    const { tls } = this.release.client;
+    const target = { host: this.release.network.address(0), port, path: '/metrics' };
+    const metrics = await new Promise<string>((resolve, reject) => {
+      const request = tls ? encryptedGet({ ...target, ...tls }) : plainGet(target);
+      request.once('response', (response) => resolve(text(response))).once('error', reject);
+    });
+    ok(/^redis_up 1$/m.test(metrics), metrics.match(/^.*(redis_up|scrape_error).*$/gm)?.join('\n'));
+  }
+
+  /** With `retention: 1`, the neighbour's later backup must neither delete nor replace this one. */
+  private async backUpAndRestore(): Promise<void> {
+    this.event = 'backup';
+    await this.job(this.release, 'backup');
+    const [, neighbour] = this.synthesized();
+    if (neighbour) {
+      this.event = 'backup of the neighbour';
+      const { namespace, props } = neighbour;
+      const other = new LocalRelease({
+        engine: this.engine,
+        name: props.name,
+        namespace,
+        redis: props,
+      });
+      this.releases.push(other);
+      other.start();
+      await other.ask(await other.settled(), (redis) => redis.set('neighbour', 'yes'));
+      await this.job(other, 'backup', namespace);
+    }
+
+    this.event = 'restore into a new release';
+    await Promise.all(this.ordinals.map((ordinal) => this.release.crash(ordinal)));
+    this.release = this.install({ ...this.props, restore: { from: BackupStore.volume(CLAIM) } });
+    this.release.start();
+    await this.job(this.release, 'restore');
+    await this.expectAllWrites();
+  }
+
+  private async job(release: LocalRelease, component: 'backup' | 'restore', NAMESPACE = 'shop') {
+    const options = { claims: this.claims, env: { NAMESPACE } };
+    const { code, log } = await runJob(release, component, options);
+    strictEqual(code, 0, `the ${component} failed:\n${log}`);
+  }
+}

@@ -1,0 +1,98 @@
+import { parseArgs } from 'node:util';
+import {
+  type Case,
+  contains,
+  coveringCases,
+  pairs,
+  refusedPairs,
+  releaseFile,
+  SIMPLEST,
+  shrink,
+  synthesize,
+  titleOf,
+} from './cases';
+import { live, unplayable } from './life';
+
+const HELP = `npm run matrix -- [options]
+
+Plays every pair of options through the whole life of a release, on real servers. It needs what
+npm run test:servers needs, and haproxy, rclone and redis_exporter in PATH.
+
+  --seed N       chooses the cases that cover the pairs (default: a random one)
+  --parallel N   cases at a time (default: 4)
+  --case TITLE   plays only this case, as in --case 'members 5, tls on'
+  --no-shrink    does not search for the smallest release file that fails`;
+
+async function main(): Promise<void> {
+  const { values } = parseArgs({
+    options: {
+      seed: { type: 'string', default: String(Math.floor(Math.random() * 1e6)) },
+      parallel: { type: 'string', default: '4' },
+      case: { type: 'string' },
+      'no-shrink': { type: 'boolean' },
+      help: { type: 'boolean' },
+    },
+  });
+  if (values.help) return console.log(HELP);
+  console.warn = () => undefined; // about engines past their end of life
+
+  const waiting = values.case === undefined ? plan(Number(values.seed)) : [parse(values.case)];
+  const total = waiting.length;
+  const failed: Case[] = [];
+  async function worker(): Promise<void> {
+    for (let choices = waiting.shift(); choices; choices = waiting.shift())
+      if (await fails(choices)) failed.push(choices);
+  }
+  await Promise.all(Array.from({ length: Number(values.parallel) }, worker));
+
+  if (failed.length > 0) {
+    const smallest = values['no-shrink'] ? failed[0] : await shrink(failed[0], fails);
+    console.log(`\nThe smallest release file found that fails:\n\n${releaseFile(smallest)}`);
+    console.log(`To play it: npm run matrix -- --case '${titleOf(smallest)}'`);
+  }
+  console.log(`\n${total - failed.length} passed, ${failed.length} failed`);
+  process.exitCode = failed.length > 0 ? 1 : 0;
+}
+
+/** The cases of a seed. It prints what they leave out. */
+function plan(seed: number): Case[] {
+  const refused = refusedPairs().map(({ pair }) => pair);
+  const lacking = unplayable();
+  const excluded = [...refused, ...lacking.map(({ part }) => part)];
+  const accepted = (choices: Case) => typeof synthesize(choices) !== 'string';
+  const cases = coveringCases(seed, excluded);
+  const isOpen = (pair: Partial<Case>) =>
+    !excluded.some((part) => contains(pair, part)) &&
+    !cases.some((choices) => contains(choices, pair) && accepted(choices));
+  // Synth can refuse three choices together, which takes the other pairs of that case with it.
+  for (const pair of pairs()) if (isOpen(pair)) cases.push({ ...SIMPLEST, ...pair });
+
+  console.log(`seed ${seed}: ${cases.length} cases for ${pairs().length} pairs`);
+  console.log(`synth refuses ${refused.length} pairs: see test/matrix/cases.test.ts`);
+  for (const reason of new Set(lacking.map(({ reason }) => reason)))
+    console.log(`not played: ${reason}`);
+  return cases;
+}
+
+function parse(title: string): Case {
+  const choices = title.split(', ').map((choice) => /^(\S+) (.*)$/.exec(choice)?.slice(1) ?? []);
+  return { ...SIMPLEST, ...Object.fromEntries(choices) };
+}
+
+async function fails(choices: Case): Promise<boolean> {
+  const result = synthesize(choices);
+  if (typeof result === 'string') {
+    console.log(`refused  ${titleOf(choices)}\n         ${result}`);
+    return !/\(got .*, allowed: .+\); /s.test(result);
+  }
+  const begin = Date.now();
+  const error = await live(choices).catch((thrown: Error) => thrown);
+  const seconds = Math.round((Date.now() - begin) / 1000);
+  console.log(
+    `${error ? 'FAILED' : 'passed'} ${String(seconds).padStart(4)} s  ${titleOf(choices)}`,
+  );
+  if (error) console.log(error.message.replaceAll(/^/gm, '    '));
+  return error !== undefined;
+}
+
+void main();
