@@ -1,8 +1,5 @@
-// Writes what is made from the sources: docs/reference/props.md and engines.md, the dashboard for Grafana, and what release files need
-// to know of the props: see engines.js, dashboard.js, props-types.js and release-schema.js.
-//
-//   node tools/docs.js            writes the pages
-//   node tools/docs.js --check    fails if a page is outdated
+// Writes what is generated from the sources: props.md and engines.md in docs/reference/, the Grafana
+// dashboard, and what release files need to know of the props. `npm run generate` runs this.
 //
 // The assembly contains the types and the docstrings of the library. Each prop of RedisProps is one row of a table. A
 // struct that a prop or a factory takes gets a separate table, a class with factories (RedisStorage, Engine) a list of its
@@ -111,7 +108,7 @@ function reference() {
 }
 
 /**
- * Writes a page that has changed, or reports that it is outdated.
+ * Writes a page that has changed.
  *
  * @param {string} file
  * @param {string} fresh
@@ -119,13 +116,8 @@ function reference() {
 function settle(file, fresh) {
   const name = path.relative(root, file);
   if (fs.existsSync(file) && fs.readFileSync(file, 'utf8') === fresh) return;
-  if (process.argv.includes('--check')) {
-    console.error(`${name} is not what the sources say; 'npm run generate' makes it anew`);
-    process.exitCode = 1;
-  } else {
-    fs.writeFileSync(file, fresh);
-    console.log(`${name} was written`);
-  }
+  fs.writeFileSync(file, fresh);
+  console.log(`${name} was written`);
 }
 
 settle(path.join(root, 'docs', 'reference', 'props.md'), reference());

@@ -1,4 +1,4 @@
-# All tests, on public runners: docs/how-to/develop.md describes them. The servers are those of the official images, and kind makes the cluster.
+# All tests, on public runners: CONTRIBUTING.md describes them. The servers are those of the official images, and kind makes the cluster.
 name: CI
 
 on:
@@ -25,27 +25,28 @@ jobs:
       matrix:
         node: [22, 26]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with: { persist-credentials: false }
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with: { node-version: '${{ matrix.node }}', cache: npm }
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus shellcheck
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus shellcheck shfmt
       - run: npm ci
       - run: npm run lint
       - run: npm run synth && git diff --exit-code dist
-      - run: node tools/docs.js --check
+      - run: npm run generate && git diff --exit-code
+      - run: npm run compatibility
       - run: npm test -- --built --only quick
 
   languages:
-    name: Python, Java, Go and .NET
+    name: Python, Java and Go
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with: { persist-credentials: false }
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with: { node-version: 24, cache: npm }
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@be666c2fcd27ec809703dec50e508c2fdc7f6654 # v5.2.0
         with: { distribution: temurin, java-version: '17' }
       - run: npm ci
       - run: npm test -- --only languages
@@ -55,13 +56,15 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with: { persist-credentials: false }
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with: { node-version: 24, cache: npm }
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
         with: { go-version: stable, cache: false }
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends busybox
+      - run: go install github.com/rclone/rclone@v1.75.2
+      - run: go install github.com/oliver006/redis_exporter@v1.86.0
       - run: npm ci
       - name: The servers of the official images
         run: |

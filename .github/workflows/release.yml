@@ -1,7 +1,5 @@
-# Publishes the version of a tag: `v0.1.0` is version 0.1.0 of package.json.
-#
-# The registry trusts this workflow instead of a token. Once, tell the registry that this repository, the workflow release.yml and the environment `npm`
-# may publish the package.
+# Publishes the version of a tag to npm, PyPI, Maven Central and, for Go, a repository beside this
+# one: `v0.1.0` is version 0.1.0 of package.json. CONTRIBUTING.md lists the one-time setup.
 name: Release
 
 on:
@@ -17,16 +15,17 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with:
           node-version: 24
-      - uses: actions/setup-python@v6
+          package-manager-cache: false
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version: '3.13'
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@be666c2fcd27ec809703dec50e508c2fdc7f6654 # v5.2.0
         with:
           distribution: temurin
           java-version: '17'
@@ -37,42 +36,63 @@ jobs:
           grep --quiet --fixed-strings "## [$version]" CHANGELOG.md
       - run: npm ci
       - run: npm run lint
-      # The address of the repository is not known in the repository, so `repository.url` of package.json is `unpublished`. Provenance needs the address that
-      # this workflow runs in.
-      - run: npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+      # These names depend on who owns the repository. Provenance needs its address too.
+      - name: Set the coordinates of the packages
+        run: |
+          owner=${GITHUB_REPOSITORY_OWNER,,}
+          npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git" \
+            "jsii.targets.java.maven.groupId=io.github.$owner" \
+            "jsii.targets.go.moduleName=github.com/$GITHUB_REPOSITORY-go"
       - run: npm run test:unit
       - run: npm run test:manifests
       - run: npm run test:package
-      - run: mkdir packed && npm pack --pack-destination packed
-      - uses: actions/upload-artifact@v6
+      - run: npm run build:jsii && npm run compatibility
+      - run: npx jsii-pacmak --targets js python java go
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
-          name: npm
-          path: packed/*.tgz
-          if-no-files-found: error
-      # Packages that can be installed for Python and Java. Of Go a module is its code; for .NET the code is all that the tests of this repository prove.
-      - run: npx jsii-pacmak --targets python java
-      - run: npx jsii-pacmak --targets go dotnet --code-only
-      - uses: actions/upload-artifact@v6
-        with:
-          name: languages
+          name: packages
           path: languages
           if-no-files-found: error
 
+  # Nothing of the repository runs here, beside the credentials.
   publish:
-    name: Publish
+    name: Publish to ${{ matrix.registry }}
     needs: pack
     runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    environment: npm
-    # The token by which the registry knows this workflow. Nothing of the repository is run here.
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { registry: npm, folder: js }
+          - { registry: pypi, folder: python }
+          - { registry: maven, folder: java }
+          - { registry: golang, folder: go }
+    # Each environment has only the secrets of its registry.
+    environment: ${{ matrix.registry }}
     permissions:
       id-token: write
     steps:
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with:
           node-version: 24
-      - uses: actions/download-artifact@v7
+          package-manager-cache: false
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
-          name: npm
-          path: packed
-      - run: npm publish ./packed/*.tgz --provenance --access public
+          name: packages
+          path: packages
+      - run: npx --yes --package publib@0.2.1061 "publib-$REGISTRY" "packages/$FOLDER"
+        env:
+          REGISTRY: ${{ matrix.registry }}
+          FOLDER: ${{ matrix.folder }}
+          NPM_TRUSTED_PUBLISHER: 'true'
+          NPM_ACCESS_LEVEL: public
+          PYPI_TRUSTED_PUBLISHER: 'true'
+          MAVEN_SERVER_ID: central-ossrh
+          MAVEN_USERNAME: ${{ secrets.MAVEN_USERNAME }}
+          MAVEN_PASSWORD: ${{ secrets.MAVEN_PASSWORD }}
+          MAVEN_GPG_PRIVATE_KEY: ${{ secrets.MAVEN_GPG_PRIVATE_KEY }}
+          MAVEN_GPG_PRIVATE_KEY_PASSPHRASE: ${{ secrets.MAVEN_GPG_PRIVATE_KEY_PASSPHRASE }}
+          GITHUB_TOKEN: ${{ secrets.GO_REPOSITORY_TOKEN }}
+          GIT_USER_NAME: github-actions
+          GIT_USER_EMAIL: github-actions@github.com

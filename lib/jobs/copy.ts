@@ -1,5 +1,5 @@
-import { isIP } from 'node:net';
 import type { SourceSettings } from '../follow';
+import { isIP } from '../ip';
 import { type k8s, resolveSecretKey } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { ApiObjectProps } from 'cdk8s';
 import { k8s } from '../kubernetes';
 import type { Release } from '../release';
+import generated from './dashboard.json'; // by tools/dashboard.js
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
 /**
@@ -37,8 +38,7 @@ export function dashboardConfigMap(release: Release, props: DashboardProps): Api
     namespace,
     release: name,
   };
-  // Made by tools/dashboard.js.
-  const model: Model = require('./dashboard.json');
+  const model: Model = generated;
   const list = model.templating.list.map((variable) => {
     const value = selected[variable.name];
     return value === undefined ? variable : { ...variable, current: { text: value, value } };

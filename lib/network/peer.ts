@@ -1,5 +1,5 @@
-import { isIP } from 'node:net';
 import { checkType } from '../checks';
+import { isIP } from '../ip';
 import { type k8s, namespaceName, type StringMap, userLabels } from '../kubernetes';
 import { hasToken, refuse } from '../refusal';
 

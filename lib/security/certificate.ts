@@ -1,7 +1,7 @@
-import { isIP } from 'node:net';
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { Certificate } from '../../imports/cert-manager.io';
 import { checkType, meant } from '../checks';
+import { isIP } from '../ip';
 import { type Durations, durationText, isDnsName, objectName, parseDuration } from '../kubernetes';
 import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';

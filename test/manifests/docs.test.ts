@@ -55,7 +55,7 @@ test.each([...markdown, ...workflows])('%s: every npm script that it names exist
 });
 
 test.each(workflows)(
-  '%s: every file of the repository that it runs or reads exists, and every action has a version',
+  '%s: every file of the repository that it runs or reads exists, and every action is pinned by hash',
   (file) => {
     const workflow = text(file);
     const named = [...workflow.matchAll(/(?<![\w/])((?:tools|test|\.ci)\/[\w./-]+)/g)].map(
@@ -63,7 +63,9 @@ test.each(workflows)(
     );
     expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([]);
     const actions = [...workflow.matchAll(/uses: (.*)/g)].map(([, action]) => action);
-    expect(actions.filter((action) => !/^[\w-]+\/[\w-]+@v\d+$/.test(action))).toEqual([]);
+    expect(
+      actions.filter((action) => !/^[\w-]+\/[\w-]+@[\da-f]{40} # v|^\.\//.test(action)),
+    ).toEqual([]);
   },
 );
 

@@ -16,13 +16,18 @@ test('synth refuses only these pairs of options, each with the fix', () => {
 test('the cases of a seed contain every other pair', () => {
   const excluded = refused.map(({ pair }) => pair);
   const cases = coveringCases(1, excluded);
-  const missing = pairs().filter((pair) => ![...excluded, ...cases].some((each) => contains(each, pair)));
+  const missing = pairs().filter(
+    (pair) => ![...excluded, ...cases].some((each) => contains(each, pair)),
+  );
   expect(missing).toEqual([]);
   expect(cases).not.toEqual(coveringCases(2, excluded));
 });
 
 test('a failing case shrinks to the choices that cause the failure', async () => {
   const failing = { ...SIMPLEST, members: '5', tls: 'on', proxy: 'on', backup: 'on' } as const;
-  const smallest = await shrink(failing, async ({ tls, backup }) => tls === 'on' && backup === 'on');
+  const smallest = await shrink(
+    failing,
+    async ({ tls, backup }) => tls === 'on' && backup === 'on',
+  );
   expect(titleOf(smallest)).toBe('tls on, backup on');
 });

@@ -59,6 +59,7 @@ test('the tarball has every module, the docs, and nothing else', () => {
   );
   const others = [
     ...pages,
+    'API.md',
     'CHANGELOG.md',
     'CONTRIBUTING.md',
     'SECURITY.md',
