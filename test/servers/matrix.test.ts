@@ -1,0 +1,58 @@
+import { type Case, contains, SIMPLEST, titleOf } from '../matrix/cases';
+import { live, unplayable } from '../matrix/life';
+import { notRun } from '../not-run';
+
+// A fixed sample of the matrix, in which every engine and every choice that synth accepts occurs.
+// `npm run matrix` plays every pair.
+
+const SAMPLE: Partial<Case>[] = [
+  {
+    engine: 'redis-8.2',
+    persistence: 'both',
+    metrics: 'redis',
+    backup: 'on',
+    renamed: 'administrative',
+    neighbour: 'same name',
+  },
+  {
+    engine: 'redis-7.0',
+    members: '5',
+    auth: 'none',
+    persistence: 'snapshots',
+    directives: 'stock',
+  },
+  {
+    engine: 'redis-8.0',
+    auth: 'users',
+    tls: 'mutual',
+    proxy: 'on',
+    metrics: 'sentinel',
+    restore: 'on',
+    directives: 'tuned',
+  },
+  {
+    engine: 'redis-8.6',
+    members: '1',
+    persistence: 'both',
+    backup: 'on',
+    directives: 'durable',
+    neighbour: 'same namespace',
+  },
+  {
+    engine: 'valkey-8.1',
+    storage: 'emptyDir',
+    persistence: 'none',
+    auth: 'discovery',
+    renamed: 'dangerous',
+  },
+  { engine: 'valkey-9.1', tls: 'on', standby: 'on', backup: 'on' },
+];
+
+const lacking = unplayable();
+jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
+
+for (const choices of SAMPLE.map((part) => ({ ...SIMPLEST, ...part }))) {
+  const reason = lacking.find(({ part }) => contains(choices, part))?.reason;
+  if (reason) notRun(`${titleOf(choices)}: ${reason}`);
+  else test.concurrent(`${titleOf(choices)}: lives a whole life`, () => live(choices), 300_000);
+}
