@@ -39,7 +39,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   AclUserProps: {"name":"string!","secret":"Secret","key":"string","access":"AclAccess","keys":"string[]","readableKeys":"string[]","channels":"string[]"},
   IssuerReference: {"name":"string!","kind":"string","group":"string"},
   RelabelingProps: {"sourceLabels":"string[]","separator":"string","regex":"string","modulus":"number","targetLabel":"string","replacement":"string","action":"string"},
-  S3Props: {"bucket":"string!","prefix":"string","endpoint":"string","region":"string","secret":"Secret!","caSecret":"SecretKeyReference"},
+  S3Props: {"bucket":"string!","prefix":"string","endpoint":"string","region":"string","secret":"Secret","roleArn":"string","caSecret":"SecretKeyReference"},
   ExternalServerProps: {"username":"string","passwordSecret":"SecretKeyReference","tls":"boolean","host":"string!","port":"number"},
   ExternalSentinelProps: {"username":"string","passwordSecret":"SecretKeyReference","tls":"boolean","hosts":"string[]!","port":"number","masterName":"string"},
 };

@@ -29,8 +29,22 @@ export interface S3Props {
   /** @default - the default of the server */
   readonly region?: string;
 
-  /** The Secret with the keys `access-key-id` and `secret-access-key`. */
-  readonly secret: INamedSecret | string;
+  /**
+   * The Secret with static access keys, under the keys `access-key-id` and `secret-access-key`.
+   *
+   * @default - no static keys: the Job uses the identity of its service account, as provided by IRSA,
+   * EKS Pod Identity or `roleArn`
+   */
+  readonly secret?: INamedSecret | string;
+
+  /**
+   * The IAM role that the Job assumes with a token of its service account. Use it where no webhook
+   * injects credentials: on GKE, AKS or any cluster whose OIDC issuer the role trusts.
+   *
+   * @default - none
+   * @constraint not together with `secret`
+   */
+  readonly roleArn?: string;
 
   /**
    * The certificate of the authority that has signed the certificate of the server.
@@ -59,7 +73,7 @@ export interface StoreSettings {
 /** Where backups are. */
 export class BackupStore {
   /**
-   * @throws if the bucket, the prefix, the endpoint or the name of the Secret is invalid
+   * @throws if the bucket, the prefix, the endpoint, the Secret or the role is invalid
    * @example
    * BackupStore.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' });
    */
@@ -82,13 +96,13 @@ export class BackupStore {
       'redis/shop',
     );
     if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
-    const secret = secretName('store.secret', props.secret);
-    // rclone reads the settings of the remote `store` from these variables.
-    const variable = (name: string, value: string) => ({
-      name: `RCLONE_CONFIG_STORE_${name}`,
-      value,
-    });
+    const login = s3Login(props);
+    const ca = authority && {
+      name: AUTHORITY.name,
+      secret: { secretName: authority.name, items: [{ key: authority.key, path: 'ca.crt' }] },
+    };
     return new BackupStore({
+      usesPodIdentity: props.secret === undefined,
       env: [
         { name: 'STORE', value: `store:${bucket}${prefix && `/${prefix}`}` },
         variable('TYPE', 's3'),
@@ -96,22 +110,11 @@ export class BackupStore {
         ...(endpoint === undefined ? [] : [variable('ENDPOINT', endpoint)]),
         ...(region === undefined ? [] : [variable('REGION', region)]),
         variable('NO_CHECK_BUCKET', 'true'),
-        envFromSecret('RCLONE_CONFIG_STORE_ACCESS_KEY_ID', secret, 'access-key-id'),
-        envFromSecret('RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY', secret, 'secret-access-key'),
+        ...login.env,
         ...(authority ? [{ name: 'RCLONE_CA_CERT', value: `${AUTHORITY.mountPath}/ca.crt` }] : []),
       ],
-      volumes: authority
-        ? [
-            {
-              name: AUTHORITY.name,
-              secret: {
-                secretName: authority.name,
-                items: [{ key: authority.key, path: 'ca.crt' }],
-              },
-            },
-          ]
-        : [],
-      mounts: authority ? [AUTHORITY] : [],
+      volumes: [...login.volumes, ...(ca ? [ca] : [])],
+      mounts: [...login.mounts, ...(ca ? [AUTHORITY] : [])],
     });
   }
 
@@ -139,6 +142,50 @@ export class BackupStore {
   public get _settings(): StoreSettings {
     return this.settings;
   }
+}
+
+/** rclone reads the settings of the remote `store` from such environment variables. */
+const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
+
+/** How rclone gets its credentials: from a Secret, or as the AWS SDK finds them in its environment. */
+function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSettings {
+  if (secret !== undefined && roleArn !== undefined)
+    refuse({
+      prop: 'store.roleArn',
+      reason: 'the static keys of the Secret would be used instead',
+      got: 'secret and roleArn',
+      allowed: 'one of them',
+      fix: 'leave secret out',
+    });
+  if (secret !== undefined) {
+    const name = secretName('store.secret', secret);
+    const env = [
+      envFromSecret('RCLONE_CONFIG_STORE_ACCESS_KEY_ID', name, 'access-key-id'),
+      envFromSecret('RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY', name, 'secret-access-key'),
+    ];
+    return { env, volumes: [], mounts: [] };
+  }
+  const fromEnvironment = variable('ENV_AUTH', 'true');
+  if (roleArn === undefined) return { env: [fromEnvironment], volumes: [], mounts: [] };
+  check(
+    'store.roleArn',
+    roleArn,
+    /^arn:[\w-]+:iam::\w*:role\/[\w+=,.@/-]+$/,
+    'the ARN of an IAM role',
+    'arn:aws:iam::111122223333:role/redis-backup',
+  );
+  const mount = { name: 'token', mountPath: '/run/secrets/token', readOnly: true };
+  const serviceAccountToken = { audience: 'sts.amazonaws.com', path: 'token' };
+  return {
+    env: [
+      fromEnvironment,
+      { name: 'AWS_ROLE_ARN', value: roleArn },
+      { name: 'AWS_WEB_IDENTITY_TOKEN_FILE', value: `${mount.mountPath}/token` },
+      { name: 'AWS_REGION', value: region }, // the SDK finds STS by it
+    ],
+    volumes: [{ name: mount.name, projected: { sources: [{ serviceAccountToken }] } }],
+    mounts: [mount],
+  };
 }
 
 /** Refuses what is not the address of an HTTP server, without a path. */

@@ -43,3 +43,14 @@ export function checkMasterName(name: string): string {
     fix: "leave it out to use the release's name",
   });
 }
+
+export function checkName(name: string): void {
+  if (name !== 'kubernetes') return;
+  refuse({
+    prop: 'name',
+    reason: 'its Service would override KUBERNETES_SERVICE_HOST in every pod of the namespace',
+    got: name,
+    allowed: 'any other name',
+    fix: "set a name like 'redis'",
+  });
+}

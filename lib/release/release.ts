@@ -8,7 +8,7 @@ import {
   userAnnotations,
   userLabels,
 } from '../kubernetes';
-import { checkMasterName, checkMembers, checkNamespace } from './checks';
+import { checkMasterName, checkMembers, checkName, checkNamespace } from './checks';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { ReleaseProps } from './release-props';
 
@@ -80,6 +80,7 @@ export class Release {
       52,
       'the labels that Kubernetes derives from it',
     );
+    checkName(this.name);
     this.namespace = namespace === undefined ? undefined : checkNamespace(namespace);
     this.engine = props.engine ?? defaultEngine();
     this.registry =
