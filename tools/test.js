@@ -67,14 +67,17 @@ function quick() {
   else
     sum.missing.push('the alerts: install promtool, which is in the package prometheus of Debian');
   jest(projects, `--maxWorkers=${os.availableParallelism()}`);
-  if (!has('shellcheck', '--version'))
-    return sum.missing.push('shellcheck of the scripts: install shellcheck');
   const scripts = ['lib', 'test', 'tools'].flatMap((folder) =>
     fs
       .readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
       .map((file) => path.join(folder, file)),
   );
-  return check('shellcheck', ...scripts.filter((file) => file.endsWith('.sh')));
+  const shell = scripts.filter((file) => file.endsWith('.sh'));
+  if (has('shellcheck', '--version')) check('shellcheck', ...shell);
+  else sum.missing.push('shellcheck of the scripts: install shellcheck');
+  const shipped = shell.filter((file) => file.startsWith('lib'));
+  if (has('shfmt', '--version')) check('shfmt', '-i', '2', '-ci', '-sr', '-d', ...shipped);
+  else sum.missing.push('the format of the scripts: install shfmt');
 }
 
 /** Files of test/servers that `npm test` leaves to `--only servers`, which CI runs. */

@@ -113,8 +113,8 @@ function sentinelConf(
 ): string {
   const { credentials, encryption } = security;
   const values = {
-    // Sentinel counts only a fifth of what a command with many tiny arguments takes.
-    clients: size(Math.floor(sentinelMemoryLimit / 8 / MEBIBYTE) * MEBIBYTE),
+    // Sentinel counts only a sixth of what a command with many tiny arguments takes.
+    clients: size(Math.max(4, Math.floor(sentinelMemoryLimit / 10 / MEBIBYTE)) * MEBIBYTE),
     'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
     listen: listen(release.sentinelPort, encryption),
     'sentinel-user': credentials.discovery ? 'members' : undefined,

@@ -38,7 +38,7 @@ others_are_empty() {
 # overwrites all other copies, so it needs the most care.
 reason_to_wait() {
   if [ -z "$1" ]; then
-    echo 'the Sentinels do not agree on a master, or too few of them are up'
+    echo 'too few Sentinels are up, or they disagree'
   elif [ "$1" = "$SELF" ]; then
     case $(disk_state) in
       complete)

@@ -9,7 +9,7 @@ prepare_container() {
   trap exit TERM # PID 1 ignores signals that it has no handler for
   # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
   case $MEMBERS in
-    *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is false: $MEMBERS" ;;
+    *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
   esac
   copy_passwords
   lock_directory "$1"

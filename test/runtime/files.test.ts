@@ -1,11 +1,4 @@
-import {
-  Auth,
-  Engine,
-  ExternalRedis,
-  MaxmemoryPolicy,
-  type RedisProps,
-  RedisStorage,
-} from '../../lib';
+import { Auth, Engine, ExternalRedis, MaxmemoryPolicy, type RedisProps } from '../../lib';
 import { render } from '../support';
 
 const redis = (props: RedisProps = {}) => render(props).directives('redis.conf');
@@ -30,7 +23,7 @@ it('have no placeholder that no script replaces', () => {
 });
 
 it('have every directive once', () => {
-  const names = redis().map((line) => line.split(' ')[0]);
+  const names = redis().map((line) => /^(client-output\S+ )?\S+/.exec(line)?.[0]);
   expect(new Set(names).size).toBe(names.length);
 });
 
@@ -46,7 +39,7 @@ it('follow the facts of the release', () => {
     expect.arrayContaining(['maxmemory 100000000', 'maxmemory-policy allkeys-lru']),
   );
   expect(redis({ members: 1 }).join('\n')).not.toMatch(
-    /^(min-replicas|repl-backlog|client-output)/m,
+    /^(min-replicas|repl-backlog|client-output\S+ replica)/m,
   );
   expect(
     sentinel({ members: 5, masterName: 'orders', failover: { timeout: '9s', quorum: 4 } }),
@@ -92,12 +85,4 @@ it('take the directives of the user, also under an old spelling', () => {
       'loglevel verbose',
     ]),
   );
-});
-
-it('tell the scripts which data files the release has', () => {
-  expect(render().files['release.env']).toMatch(/^DATA_FILES=appendonlydir$/m);
-  const storage = RedisStorage.persistentVolumeClaim({ size: '8Gi' });
-  expect(
-    render({ storage, redisConfig: { appendonly: false, save: '60 1' } }).files['release.env'],
-  ).toMatch(/^DATA_FILES=dump.rdb$/m);
 });

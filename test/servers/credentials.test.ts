@@ -1,6 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { Tls } from '../../lib';
 import { describeReport } from '../load';
@@ -37,7 +38,7 @@ test('a password changes while clients write, by restarts alone', async () => {
   });
 }, 180_000);
 
-test('a renewed certificate is used without a restart of redis', async () => {
+test('a renewed certificate reaches Redis and Sentinel, and clients do not notice', async () => {
   const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
   const certificate = (serial: number) => ({
     ...authority.sign({ name: 'redis.shop.svc', serial }),
@@ -47,10 +48,10 @@ test('a renewed certificate is used without a restart of redis', async () => {
     secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': certificate(1) },
     client: { password: PASSWORD, tls: authority.client('redis.shop.svc') },
   };
-  const serial = (release: LocalRelease, port: number) =>
+  const serial = (release: LocalRelease, port: number, ordinal = 1) =>
     new Promise<string>((resolve, reject) => {
       const socket = connect(
-        { host: release.network.address(1), port, ...props.client.tls },
+        { host: release.network.address(ordinal), port, ...props.client.tls },
         () => {
           resolve(socket.getPeerCertificate().serialNumber);
           socket.destroy();
@@ -62,15 +63,22 @@ test('a renewed certificate is used without a restart of redis', async () => {
     const load = await release.load();
     expect(await serial(release, 6379)).toBe('01');
     release.changeSecret('redis-tls', certificate(2));
-    await release.probe(1);
+    // Redis reads it at its restart, which must not hide the renewal from Sentinel.
+    release.pod(1).container('redis').signal('KILL');
     await until(
       'both servers have the new certificate',
       30,
       async () => (await serial(release, 6379)) === '02' && (await serial(release, 26379)) === '02',
     );
+    await until(
+      'so has a Redis that kept running',
+      10,
+      async () => (await serial(release, 6379, 0)) === '02',
+    );
+    await release.settled();
     // One that does not fit its key stops nothing.
     release.changeSecret('redis-tls', { ...certificate(3), 'tls.key': certificate(4)['tls.key'] });
-    await release.probe(1);
+    await sleep(6000); // tls.sh has looked
     expect(await serial(release, 26379)).toBe('02');
     const report = await load.finish();
     expect(report.lost).toBe(0);

@@ -22,7 +22,7 @@ test('a sentinel does not count its previous run as one more voter', async () =>
   });
 }, 60_000);
 
-test('a master that stops while no replica has all data loses nothing', async () => {
+test('a master that stops while no replica has all data loses nothing, even if it stalls meanwhile', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
@@ -43,13 +43,19 @@ test('a master that stops while no replica has all data loses nothing', async ()
     );
     expect(await release.ask(master, (redis) => redis.dbsize())).toBe(80_020);
     await sleep(1000);
-    await release.restart(master);
+    const redis = release.pod(master).container('redis');
+    const restarted = release.restart(master);
+    await sleep(2000);
+    redis.signal('STOP'); // longer than the timeout of the hook's commands
+    await sleep(1800);
+    redis.signal('CONT');
+    await restarted;
     const next = await release.settled();
     expect(await release.ask(next, (redis) => redis.dbsize())).toBe(80_020);
   });
 }, 120_000);
 
-test('a master that stops is not replaced by a replica that has lost its connection, while the other one is not ready', async () => {
+test('a master that stops is not replaced by a replica that has lost its connection, while an operator has pinned the other one', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const [behind, inSync] = [(master + 1) % 3, (master + 2) % 3];
@@ -60,16 +66,17 @@ test('a master that stops is not replaced by a replica that has lost its connect
         .call('CLIENT', 'KILL', 'TYPE', 'master')
         .exec(),
     );
-    // As while it writes its first copy to the disk
-    await release.pod(inSync).container('redis').exec(['touch', '/run/redis/fixed-priority']);
     await release.ask(inSync, (redis) => redis.config('SET', 'replica-priority', 0));
     await release.ask(master, (redis) => redis.set('greeting', 'hello'));
-    await release.restart(master);
+    const restarted = release.restart(master);
+    await sleep(3000);
+    expect(await release.masters()).toEqual([master]); // it waits for one that can take over
     await release.ask(behind, (redis) => redis.config('SET', 'masterauth', PASSWORD));
-    await release.pod(inSync).container('redis').exec(['rm', '/run/redis/fixed-priority']);
-    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
-      'hello',
-    );
+    await restarted;
+    await until('a new master', 10, async () => (await release.masters()).includes(behind));
+    expect(await release.ask(behind, (redis) => redis.get('greeting'))).toBe('hello');
+    await until('the old master is released', 30, () => release.probe(master));
+    expect(await release.ask(inSync, (redis) => redis.info())).toContain('slave_priority:0');
   });
 }, 120_000);
 
@@ -81,7 +88,7 @@ test('a master that stops is not replaced by a replica that crashes in this seco
     const load = await release.load();
     await load.steady();
     const restarted = release.restart(master);
-    await sleep(1500); // Sentinel has just read the replicas, for the last time before the failover
+    await sleep(300); // Sentinel has just read the replicas, for the last time before the failover
     release.pod(crashes).container('redis').signal('KILL');
     await restarted;
     await load.steady();
@@ -90,18 +97,24 @@ test('a master that stops is not replaced by a replica that crashes in this seco
   });
 }, 120_000);
 
-test('the sentinels agree on the new master, if the old one wakes up and probes run while the failover is not over', async () => {
+test('the sentinels agree on the new master, if the old one wakes up while the failover is not over', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
     const old = await release.settled();
+    // A replica that is gone for good, like that of a finished backup. It must not keep the
+    // Sentinels from dropping their votes against the old master, which `settled` waits for.
+    const other = (old + 1) % 3;
+    const ghost = `. /etc/redis/library.sh
+      print_setting masterauth "$REDISCLI_AUTH" | timeout 3 valkey-server - --port 7000 \\
+        --dir /run/redis --replicaof ${release.network.address(old)} 6379`;
+    await release.pod(other).container('redis').exec(['sh', '-c', ghost]);
+    expect(await release.askSentinel(other, 'REPLICAS', 'redis')).toHaveLength(3);
     const redis = release.pod(old).container('redis');
     const leads = async (ordinal: number) =>
       String(await release.askSentinel(ordinal, 'MASTER', 'redis')).includes('reconf_slaves');
     redis.signal('STOP');
-    const leader = await until('the promotion', 30, async () => {
-      const ordinal = (await Promise.all([0, 1, 2].map(leads))).indexOf(true);
-      return ordinal >= 0 && { ordinal };
+    await until('the promotion', 30, async () => {
+      return (await Promise.all([0, 1, 2].map(leads))).includes(true);
     }).finally(() => redis.signal('CONT'));
-    while (await leads(leader.ordinal)) await release.probe(leader.ordinal);
     expect(await release.settled(40)).not.toBe(old);
   });
 }, 120_000);
@@ -139,5 +152,41 @@ test('a master that comes back from a cut does not win with its old data', async
     await release.settled(90);
     const report = await load.finish();
     expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
+  });
+}, 180_000);
+
+test.each(['redis-8.2', 'valkey-9.1'])(
+  '%s: a master that stops while its replicas are seven seconds behind loses nothing',
+  async (engine) => {
+    await withRelease(engine, {}, async (release) => {
+      const master = await release.settled();
+      for (const ordinal of [0, 1, 2]) if (ordinal !== master) release.network.throttle(ordinal, 8);
+      expect(await release.burst(master, 7500)).toBe(7500);
+      await release.stop(master);
+      const [next] = await until('a new master', 10, async () => {
+        const masters = await release.masters();
+        return masters.length > 0 && masters;
+      });
+      expect(await release.ask(next, (redis) => redis.dbsize())).toBe(7500);
+    });
+  },
+  120_000,
+);
+
+test('a master that was replaced during a cut steps down at once, and is not promoted again', async () => {
+  await withRelease('redis-8.2', {}, async (release) => {
+    const old = await release.settled();
+    const others = [0, 1, 2].filter((ordinal) => ordinal !== old);
+    release.network.cut(old, others);
+    const { master } = await until('a new master with a replica', 30, async () => {
+      const master = await release.named(others[0]);
+      return master !== old && (await release.burst(master, 100)) === 100 && { master };
+    });
+    release.network.heal();
+    // Sentinel alone would need eight seconds from here.
+    await until('its Sentinel knows', 20, async () => (await release.named(old)) === master);
+    await until('it steps down', 2, async () => !(await release.masters()).includes(old));
+    await Promise.all(others.map((ordinal) => release.restart(ordinal)));
+    expect(await release.ask(await release.settled(90), (redis) => redis.dbsize())).toBe(100);
   });
 }, 180_000);

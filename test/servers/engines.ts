@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { Engine } from '../../lib';
 
@@ -75,4 +76,11 @@ export function programFolder(program: string): string | undefined {
       return false;
     }
   });
+}
+
+/** A folder with the programs of BusyBox, as the Alpine images have them. */
+export function busybox(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'busybox-'));
+  execFileSync('busybox', ['--install', '-s', folder]);
+  return folder;
 }

@@ -93,6 +93,16 @@ export class Network {
     for (const rule of this.cuts.splice(0)) this.ip('rule', 'del', ...rule);
   }
 
+  /** Limits the traffic to a pod, until `unthrottle` or the end of that pod. */
+  throttle(number: number, megabits: number): void {
+    const limit = ['tbf', 'rate', `${megabits}mbit`, 'burst', '32k', 'latency', '30ms'];
+    inside(this.router.pid, 'tc', 'qdisc', 'replace', 'dev', `pod${number}`, 'root', ...limit);
+  }
+
+  unthrottle(number: number): void {
+    inside(this.router.pid, 'tc', 'qdisc', 'del', 'dev', `pod${number}`, 'root');
+  }
+
   /** The link of this machine vanishes with the router. */
   close(): void {
     this.router.end();

@@ -18,6 +18,10 @@ const FAULTS: Record<
   (release: LocalRelease, ordinal: number, random: () => number) => Promise<void>
 > = {
   'is stopped': (release, ordinal) => release.restart(ordinal),
+  'is deleted by force': async (release, ordinal) => {
+    await release.forceStop(ordinal);
+    release.start(ordinal);
+  },
   'loses its redis': async (release, ordinal) =>
     release.pod(ordinal).container('redis').signal('KILL'),
   'loses its Sentinel': async (release, ordinal) =>
@@ -33,14 +37,10 @@ const FAULTS: Record<
     await sleep(random() * 9000);
     container.signal('CONT');
   },
-  'is cut off': async (release, ordinal, random) => {
-    release.network.cut(
-      ordinal,
-      [0, 1, 2, 253].filter((other) => other !== ordinal),
-    );
-    await sleep(random() * 12_000);
-    release.network.heal();
-  },
+  'is cut off': (release, ordinal, random) => cut(release, ordinal, random() * 12_000),
+  // A failover begins after 4 to 4.4 s, and takes about a second.
+  'is cut off until the failover': (release, ordinal, random) =>
+    cut(release, ordinal, 4000 + random() * 2000),
   'has a full volume': async (release, ordinal, random) => {
     const file = join(release.folder, `data-${ordinal}`, 'filler');
     fill(file);
@@ -55,6 +55,33 @@ const FAULTS: Record<
     );
   },
 };
+
+async function cut(release: LocalRelease, ordinal: number, milliseconds: number): Promise<void> {
+  release.network.cut(
+    ordinal,
+    [0, 1, 2, 253].filter((other) => other !== ordinal),
+  );
+  await sleep(milliseconds);
+  release.network.heal();
+}
+
+/** A round of its own, because under lag only a planned stop promises to lose nothing. */
+async function stopsUnderLag(
+  release: LocalRelease,
+  _: number,
+  random: () => number,
+): Promise<void> {
+  const master = await release.settled();
+  const replicas = [0, 1, 2].filter((ordinal) => ordinal !== master);
+  for (const ordinal of replicas) release.network.throttle(ordinal, 4 + Math.floor(random() * 12));
+  await release.burst(master, 1000 + Math.floor(random() * 4000));
+  await sleep(200); // the writers' latest writes queue behind the burst
+  await release.restart(master);
+  for (const ordinal of replicas) release.network.unthrottle(ordinal);
+}
+
+const LAG = 'lags while the master stops';
+const AWAY = ['hangs', 'is cut off', 'is cut off until the failover'];
 
 /** The one fault of a round in which no other member may lose its processes: the others have the only copies. */
 async function losesVolume(release: LocalRelease, ordinal: number): Promise<void> {
@@ -90,7 +117,11 @@ test(
         await Promise.all(
           plan.map(async ({ ordinal, name, delay }) => {
             await sleep(delay);
-            await (FAULTS[name] ?? losesVolume)(release, ordinal, random);
+            await (FAULTS[name] ?? (name === LAG ? stopsUnderLag : losesVolume))(
+              release,
+              ordinal,
+              random,
+            );
           }),
         );
         await release.settled(120);
@@ -103,14 +134,16 @@ test(
         // others are away, and the master ends before they are back.
         const comesBack = plan.some(
           ({ ordinal, name }) =>
-            ordinal === before && ['hangs', 'is cut off', 'has a full volume'].includes(name),
+            ordinal === before && [...AWAY, 'has a full volume'].includes(name),
         );
         const away = plan.filter(
-          ({ ordinal, name }) => ordinal !== before && ['hangs', 'is cut off'].includes(name),
+          ({ ordinal, name }) => ordinal !== before && AWAY.includes(name),
         ).length;
         // A replica that missed the failover follows the old master until Sentinel corrects it: a second to see that it is back, five of
         // failover.timeout, and a second until the next look.
         const seconds = comesBack && away > 0 ? 7 : comesBack || away === 2 ? 5 : 0;
+        if (plan.every(({ name }) => name === LAG || name === 'is stopped'))
+          expect(report.lost).toBe(0);
         for (const [writer, lost] of report.lostPerWriter.entries())
           expect(lost).toBeLessThanOrEqual(plan.length + mostWritesWithin(seconds, load, writer));
       }
@@ -150,6 +183,7 @@ interface Planned {
 function pick(random: () => number): Planned[] {
   const members = [0, 1, 2].sort(() => random() - 0.5);
   if (random() < 0.1) return [{ ordinal: members[0], name: 'loses its volume', delay: 0 }];
+  if (random() < 0.15) return [{ ordinal: members[0], name: LAG, delay: 0 }];
   const names = Object.keys(FAULTS);
   const count = [1, 1, 2, 2, 3][Math.floor(random() * 5)];
   const plan = members.slice(0, count).map((ordinal) => ({
@@ -158,9 +192,9 @@ function pick(random: () => number): Planned[] {
     delay: random() * 5000,
   }));
   // Not promised: two members end together, and the third one, which was behind, is all that is left.
-  const behind = plan.filter(({ name }) => name === 'hangs' || name === 'is cut off').length;
+  const behind = plan.filter(({ name }) => AWAY.includes(name)).length;
   const ended = plan.filter(({ name }) =>
-    ['is stopped', 'is killed', 'loses its redis'].includes(name),
+    ['is stopped', 'is deleted by force', 'is killed', 'loses its redis'].includes(name),
   ).length;
   return behind > 0 && ended > 1 ? pick(random) : plan;
 }

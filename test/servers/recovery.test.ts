@@ -1,7 +1,8 @@
 import { execSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { busybox } from './engines';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 import { withRelease } from './with-release';
@@ -11,35 +12,75 @@ import { withRelease } from './with-release';
 const stopAll = (release: LocalRelease) =>
   Promise.all(release.pods.map((_, ordinal) => release.stop(ordinal)));
 
+/** Waits until status.sh prints a text, and returns the pods whose copies it offers. */
+async function status(release: LocalRelease, ordinal: number, expected: RegExp) {
+  let output = '';
+  const look = async () => {
+    ({ output } = await release.script(ordinal, 'status.sh'));
+    return expected.test(output);
+  };
+  await until(`status.sh prints ${expected}`, 30, look, () => output, 500);
+  return [...output.matchAll(/exec redis-(\d) -- sh \S+choose-copy.sh/g)].map(([, n]) => Number(n));
+}
+
 test.each([
-  ['is gone', (release: LocalRelease, master: number) => release.loseVolume(master)],
+  ['empty', (release: LocalRelease, master: number) => release.loseVolume(master)],
   [
-    'is older than a copy that it did not get whole',
+    'incomplete',
     async (release: LocalRelease, master: number) =>
-      writeFileSync(join(release.folder, `data-${master}`, 'dump.rdb'), ''),
+      writeFileSync(
+        join(release.folder, `data-${master}/appendonlydir/temp-appendonly.aof.incr`),
+        '',
+      ),
   ],
 ])(
-  'when the data of the last master %s, the release waits until a person chooses a copy',
-  async (_, lose) => {
+  'when the disk of the last master is %s, the release waits, and status.sh does not choose between equal copies',
+  async (state, lose) => {
     await withRelease('redis-8.2', {}, async (release) => {
       const master = await release.settled();
       await release.ask(master, (redis) => redis.set('greeting', 'hello'));
       await stopAll(release);
       await lose(release, master);
       release.start();
-      const copy = (master + 1) % 3;
-      await until('the copy has loaded its data', 30, () =>
-        release.ask(copy, (redis) => redis.get('greeting')).then((value) => value === 'hello'),
-      );
+      const [copy, other] = [(master + 1) % 3, (master + 2) % 3];
+      const table = new RegExp(`down .* ${state}\\n(.* replica +1 .*Z +complete\\n){2}(.*\\n)?TIE`);
+      expect((await status(release, master, table)).sort()).toEqual([copy, other]);
       expect(await release.masters()).toEqual([]);
-      // As the README of the ConfigMap says.
-      const { output } = await release
-        .pod(copy)
-        .container('redis')
-        .exec(['sh', '/etc/redis/cli.sh', 'CONFIG', 'SET', 'replica-priority', '100']);
-      expect(output).toContain('OK');
+      expect((await release.script(copy, 'choose-copy.sh')).code).toBe(0);
       expect(await release.settled()).toBe(copy);
       expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
+      expect((await release.script(other, 'choose-copy.sh')).code).toBe(1); // there is a master
+    });
+  },
+  120_000,
+);
+
+test.each([
+  ['an append-only file', {}, undefined],
+  ['snapshots and BusyBox', { appendonly: false, save: '3600 1' }, busybox()],
+])(
+  'with %s, status.sh names a member that kept running, not one that restarted with more but older keys',
+  async (_, redisConfig, programs) => {
+    await withRelease('redis-8.2', { redis: { redisConfig }, programs }, async (release) => {
+      const master = await release.settled();
+      const [keptRunning, restarted] = [(master + 2) % 3, (master + 1) % 3];
+      await release.ask(keptRunning, (redis) => redis.config('SET', 'replica-priority', 0));
+      await release.burst(master, 10);
+      await release.stop(restarted);
+      await sleep(4000);
+      await release.ask(master, (redis) =>
+        redis.multi().flushall().set('greeting', 'hello').exec(),
+      );
+      await until('the write is replicated', 5, () =>
+        release.ask(keptRunning, async (redis) => (await redis.dbsize()) === 1),
+      );
+      await release.crash(master);
+      release.start(restarted);
+      const table = /unknown\n.* replica +10 .*Z.*\n.* replica +1 .*Z.*\nWARNING/;
+      expect(await status(release, restarted, table)).toEqual([keptRunning]);
+      expect((await release.script(keptRunning, 'choose-copy.sh')).code).toBe(0);
+      expect(await release.settled()).toBe(keptRunning);
+      expect(await release.ask(restarted, (redis) => redis.keys('*'))).toEqual(['greeting']);
     });
   },
   120_000,
@@ -82,7 +123,7 @@ test('a changed kind of data files never makes a release start empty or old', as
     await stopAll(release);
     release.apply({ redisConfig });
     release.start();
-    await sleep(10_000);
+    await sleep(6000);
     expect(await release.masters()).toEqual([]);
     await stopAll(release);
     release.apply({});
@@ -93,20 +134,27 @@ test('a changed kind of data files never makes a release start empty or old', as
   });
 }, 120_000);
 
-test('a copy that BGSAVE made does not keep the release from starting', async () => {
-  await withRelease('redis-8.2', {}, async (release) => {
-    const master = await release.settled();
-    await release.ask(master, (redis) => redis.set('greeting', 'hello'));
-    await sleep(1500); // the file of the copy is newer than the append-only one
-    await release.ask(master, (redis) => redis.bgsave());
-    await until('the copy', 10, async () =>
-      (await release.ask(master, (redis) => redis.info())).includes('rdb_bgsave_in_progress:0'),
-    );
-    await release.probe(master);
-    await stopAll(release);
-    release.start();
-    expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
-      'hello',
-    );
-  });
-}, 120_000);
+test.each([1, 3])(
+  'snapshots beside the append-only file stay, and do not keep %i members from starting',
+  async (members) => {
+    const redis = { members, redisConfig: { save: '900 1' } };
+    await withRelease('redis-8.2', { redis }, async (release) => {
+      const master = await release.settled();
+      const file = (name: string) => join(release.folder, `data-${master}`, name);
+      await release.ask(master, (redis) => redis.set('greeting', 'hello'));
+      await sleep(1100); // the snapshot is newer than the append-only file
+      await release.ask(master, (redis) => redis.save());
+      for (const name of ['temp-backup.rdb', 'temp-4711.rdb']) writeFileSync(file(name), '');
+      await release.probe(master);
+      await stopAll(release);
+      release.start();
+      expect(await release.settled()).toBe(master);
+      expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
+      expect(readdirSync(file('')).filter((name) => name.endsWith('.rdb'))).toEqual([
+        'dump.rdb',
+        'temp-backup.rdb',
+      ]);
+    });
+  },
+  120_000,
+);

@@ -211,6 +211,23 @@ export class LocalRelease {
         if (volume.secret?.secretName === name) this.volume(volume, pod?.volume(volume.name) ?? '');
   }
 
+  /** Runs a script of the ConfigMap in the container `redis`, as an operator does. */
+  script(ordinal: number, name: string, ...words: string[]) {
+    return this.pod(ordinal)
+      .container('redis')
+      .exec(['sh', `/etc/redis/${name}`, ...words]);
+  }
+
+  /** Writes values of 1 kB in one pipeline, and returns how many were acknowledged. */
+  burst(ordinal: number, count: number): Promise<number> {
+    const write = async (redis: Client) => {
+      const pipeline = redis.pipeline();
+      for (let key = 0; key < count; key++) pipeline.set(`burst:${key}`, 'x'.repeat(1000));
+      return ((await pipeline.exec()) ?? []).filter(([, reply]) => reply === 'OK').length;
+    };
+    return this.ask(ordinal, write, { commandTimeout: 10_000 });
+  }
+
   /** The readiness probe of redis. */
   async probe(ordinal: number): Promise<boolean> {
     const redis = this.pod(ordinal).container('redis');

@@ -2,6 +2,7 @@ import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeReport } from '../load';
+import { busybox } from './engines';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 import { withRelease } from './with-release';
@@ -13,7 +14,7 @@ async function underLoad(
   play: (release: LocalRelease, master: number) => Promise<void>,
 ) {
   const result: { lost: number; stall: number } = { lost: 0, stall: 0 };
-  await withRelease('redis-8.6', { volumeMegabytes: 256 }, async (release) => {
+  await withRelease('redis-8.2', { volumeMegabytes: 256 }, async (release) => {
     const master = await release.settled();
     const load = await release.load();
     await load.steady();
@@ -79,25 +80,28 @@ const TORN = '*3\r\n$3\r\nSET\r\n$5\r\ngre';
 const ZEROS = '\0'.repeat(4096);
 
 test.each([
-  ['redis-8.6', 'half a command and zeros', TORN + ZEROS, false],
-  ['valkey-9.1', 'half a command', TORN, false],
-  ['valkey-9.1', 'zeros, which the command of the runbook cuts off,', ZEROS, true],
+  ['redis-8.2', 'half a command and zeros', TORN + ZEROS, false],
+  ['valkey-9.1', 'garbage, which the command of the runbook cuts off,', ZEROS + TORN, true],
 ])(
   'after a power cut that leaves %s with %s at the end of each file, all data before it is there',
   async (engineName, _, tail, needsRepair) => {
-    await withRelease(engineName, {}, async (release) => {
-      await release.ask(await release.settled(), (redis) => redis.set('greeting', 'hello'));
-      await Promise.all([0, 1, 2].map((ordinal) => release.crash(ordinal)));
-      for (const ordinal of [0, 1, 2]) {
-        const folder = join(release.folder, `data-${ordinal}`, 'appendonlydir');
-        const file = readdirSync(folder).filter((name) => name.endsWith('.incr.aof'));
-        appendFileSync(join(folder, file.sort().at(-1) ?? ''), tail);
-      }
-      release.start();
-      if (needsRepair) await repair(release);
-      const master = await release.settled();
-      expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
-    });
+    await withRelease(
+      engineName,
+      { programs: needsRepair ? undefined : busybox() },
+      async (release) => {
+        await release.ask(await release.settled(), (redis) => redis.set('greeting', 'hello'));
+        await Promise.all([0, 1, 2].map((ordinal) => release.crash(ordinal)));
+        for (const ordinal of [0, 1, 2]) {
+          const folder = join(release.folder, `data-${ordinal}`, 'appendonlydir');
+          const file = readdirSync(folder).filter((name) => name.endsWith('.incr.aof'));
+          appendFileSync(join(folder, file.sort().at(-1) ?? ''), tail);
+        }
+        release.start();
+        if (needsRepair) await repair(release);
+        const master = await release.settled();
+        expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
+      },
+    );
   },
   120_000,
 );

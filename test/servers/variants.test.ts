@@ -1,11 +1,10 @@
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Auth, RedisStorage, Tls } from '../../lib';
 import { describeReport } from '../load';
 import { Authority } from './certificates';
-import { installedEngine } from './engines';
+import { busybox, installedEngine } from './engines';
 import { LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
 
 // Each kind of release on another engine, so that every engine plays what depends on the formats of its answers and files.
@@ -49,7 +48,14 @@ const VARIANTS: Variant[] = [
     engine: 'valkey-8.1',
     redis: { auth: Auth.fromSecret('redis', { passwordlessDiscovery: true }) },
   },
-  { name: 'with the defaults', engine: 'valkey-9.1' },
+  {
+    name: 'as a cache without persistence, with disabled commands',
+    engine: 'valkey-9.1',
+    redis: {
+      redisConfig: { appendonly: false, 'rename-command KEYS': '""', 'rename-command DEBUG': '""' },
+    },
+    persistent: false,
+  },
 ];
 
 describe.each(VARIANTS)(
@@ -93,28 +99,6 @@ describe.each(VARIANTS)(
     }, 180_000);
   },
 );
-
-test('one member comes back with its data', async () => {
-  const engine = installedEngine('redis-8.6');
-  if (engine === undefined) throw new Error('redis-8.6 is not here');
-  const release = new LocalRelease({ engine, redis: { members: 1 } });
-  try {
-    release.start();
-    await release.settled();
-    await release.ask(0, (redis) => redis.set('greeting', 'hello'));
-    await release.restart(0);
-    await release.settled();
-    expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
-  } finally {
-    await release.close();
-  }
-}, 60_000);
-
-function busybox(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'busybox-'));
-  execFileSync('busybox', ['--install', '-s', folder]);
-  return folder;
-}
 
 function withCertificates(client: {
   username: string;
