@@ -21,6 +21,17 @@ const deleted: Fault = {
   limit: 3500, // Sentinel alone would need more than 4 s
 };
 
+const cutOff = (seconds: number): Fault => ({
+  event: `the master's node is cut off for ${seconds} s`,
+  play: async (release, master) => {
+    const node = await release.field(`pod/${master}`, '.spec.nodeName');
+    await plug('CLUSTER_CUT_NODE', node);
+    await sleep(seconds * 1000).finally(() => plug('CLUSTER_JOIN_NODE', node));
+  },
+  lost: 1,
+  limit: 10_000,
+});
+
 export const FAULTS = {
   deleted,
   killed: {
@@ -33,7 +44,7 @@ export const FAULTS = {
     event: "the master's pod is deleted by force",
     play: (release, master) => release.deletePods([master], '--force'),
     lost: 0,
-    limit: 10_000,
+    limit: 3500,
   },
   rollout: {
     event: 'rolling update',
@@ -51,16 +62,9 @@ export const FAULTS = {
     lost: 1,
     limit: 10_000,
   },
-  unplugged: {
-    event: "the master's node is cut off for 15 s",
-    play: async (release, master) => {
-      const node = await release.field(`pod/${master}`, '.spec.nodeName');
-      await plug('CLUSTER_CUT_NODE', node);
-      await sleep(15_000).finally(() => plug('CLUSTER_JOIN_NODE', node));
-    },
-    lost: 1,
-    limit: 10_000,
-  },
+  unplugged: cutOff(10),
+  // The node returns while the failover is under way.
+  blip: cutOff(5),
   all: {
     event: 'all pods are deleted at once',
     play: (release) => release.deletePods(MEMBERS),

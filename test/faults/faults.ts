@@ -9,20 +9,20 @@ import { FAULTS, throughProxy } from '../cluster/faults';
 import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../load';
 import { asking } from '../load/topology';
-import { until } from '../servers/poll';
-import { demandVersion, type Figures, measurements, type Run } from './page';
+import { demandVersion, type Figures, measurements, type Run, timelines } from './page';
 import { atRest } from './rest';
 
 const NAMES = ['rest', ...Object.keys(FAULTS)];
 const HELP = `npm run faults -- [options]
 
-Breaks a release again and again on the cluster that KUBECONFIG names, while four clients write without a pause, and writes the figures to
-docs/explanation/measurements.md. Run nothing else on the machine. Each result is kept in faults-report/, so the same command goes on after an
-interruption. All of it takes two hours.
+Breaks a release again and again on the cluster that KUBECONFIG names, while four clients write
+without a pause. It writes the figures to docs/explanation/measurements.md, and the writes over time
+of a median run to measurements.json beside it. Run nothing else on the machine. Each result is kept
+in faults-report/, so the same command goes on after an interruption.
 
   --only NAMES    some of ${NAMES.join(', ')}
-  --engine NAMES  default: redis-8.6,valkey-9.1
-  --runs NUMBER   wanted runs of each fault, with those of earlier commands; half as many when all pods are deleted; default: 20
+  --engine NAMES  default: redis-8.2,valkey-9.1
+  --runs NUMBER   wanted runs of each fault, with those of earlier commands; default: 10
   --note TEXT     what else the machine does meanwhile, for the page
   --page          only writes the page, from the results so far
 `;
@@ -30,8 +30,11 @@ interruption. All of it takes two hours.
 const ROOT = join(__dirname, '..', '..');
 const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
 const KEYS = 100_000;
-/** These need little CPU, or a time-out decides how long writes stop. So all engines are measured at once, which saves twenty minutes. */
-const AT_ONCE = ['rest', 'forced', 'hangs'];
+/**
+ * In these, timeouts and Kubernetes decide how long writes stop, not the CPU. All engines are
+ * measured at once, which halves the time, and the page says so.
+ */
+const AT_ONCE = ['rest', 'rollout', 'hangs', 'all', 'all-forced'];
 
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
@@ -51,8 +54,8 @@ async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
       only: { type: 'string', default: NAMES.join() },
-      engine: { type: 'string', default: 'redis-8.6,valkey-9.1' },
-      runs: { type: 'string', default: '20' },
+      engine: { type: 'string', default: 'redis-8.2,valkey-9.1' },
+      runs: { type: 'string', default: '10' },
       note: { type: 'string' },
       page: { type: 'boolean' },
       help: { type: 'boolean' },
@@ -68,8 +71,7 @@ async function main(): Promise<void> {
   mkdirSync(dirname(RESULTS), { recursive: true });
   const measureMissing = async (engine: string, names: readonly string[], note?: string) => {
     const missing = (fault: string) => {
-      const wanted =
-        fault === 'rest' ? MEMBERS.length : Number(values.runs) / (fault.startsWith('all') ? 2 : 1);
+      const wanted = fault === 'rest' ? MEMBERS.length : Number(values.runs);
       return (
         wanted - results().filter((run) => run.engine === engine && run.fault === fault).length
       );
@@ -92,6 +94,7 @@ async function main(): Promise<void> {
     join(ROOT, 'docs', 'explanation', 'measurements.md'),
     measurements(results(), await conditions()),
   );
+  writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.json'), timelines(results()));
 }
 
 /** Plays faults with one release, until none is missing. */
@@ -132,7 +135,6 @@ async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
   const play = async (master: string) => {
     broken = master;
     await fault.play(release, master);
-    if (name === 'hangs' || name === 'unplugged') await probeSooner(release, master);
   };
   const report = await release.underLoad(fault.event, play, { pauseMilliseconds: 0, ...clients });
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod begins anew.
@@ -140,22 +142,9 @@ async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
   return {
     stall: report.longestStallMs,
     lost: report.lost,
+    timeline: report.timeline,
     lostByOne: Math.max(...report.lostPerWriter),
   };
-}
-
-/** Once the old master is a replica, runs the probes, for which each run would otherwise wait up to 20 seconds. */
-async function probeSooner(release: ClusterRelease, old: string): Promise<void> {
-  const address = { host: await release.address(old), port: 6379 };
-  const info = () => asking(address, release.connection, (redis) => redis.info('replication'));
-  const probe = (pod: string) =>
-    release.kubectl(`exec ${pod} -c redis -- sh /etc/redis/ready.sh`).then(() => true);
-  await until('the old master is a replica', 90, async () =>
-    (await info()).includes('master_link_status:up'),
-  );
-  await until('it is ready', 90, () => probe(old));
-  await release.settled();
-  await Promise.all(MEMBERS.map(probe));
 }
 
 /** Data besides that of the clients, to load and to copy. */

@@ -1,4 +1,4 @@
-import { demandVersion, measurements, type Run } from './page';
+import { demandVersion, measurements, type Run, timelines } from './page';
 
 const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   version: 'abc',
@@ -37,4 +37,14 @@ test('fails when the results are of another version of lib/runtime', () => {
   expect(() => demandVersion([run('redis-8.6', 'killed', 1200)], 'def')).toThrow(
     'at abc, which is now at def: delete the file',
   );
+});
+
+test('the plot gets the run with the median stall', () => {
+  const runs = [900, 500, 700].map((stall) => ({
+    ...run('redis-8.2', 'deleted', stall),
+    timeline: [stall],
+  }));
+  expect(JSON.parse(timelines(runs))).toEqual([
+    { engine: 'redis-8.2', fault: 'deleted', stall: 700, writesPer100Ms: [700] },
+  ]);
 });

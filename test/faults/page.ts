@@ -3,7 +3,7 @@ import { summarize } from '../load';
 
 /** What was measured: a fault under load, or a pod at rest. */
 export interface Figures {
-  /** As in `redis-8.6`. */
+  /** As in `redis-8.2`. */
   readonly engine: string;
   readonly fault: string;
   /** The longest time without an acknowledged write, in ms. */
@@ -11,6 +11,8 @@ export interface Figures {
   readonly lost?: number;
   /** The most writes that one connection lost. */
   readonly lostByOne?: number;
+  /** Acknowledged writes in each 100 ms. */
+  readonly timeline?: readonly number[];
   readonly millicores?: number;
   /** New processes a second. */
   readonly processes?: number;
@@ -81,6 +83,20 @@ ${notes.join('')}
 
 \`npm run faults\` measured this, with \`lib/runtime\` of commit ${runs[0]?.version}.
 `;
+}
+
+/** The file `measurements.json`, for a plot: of each engine and fault, the run with the median stall. */
+export function timelines(runs: readonly Run[]): string {
+  const played = runs.filter(({ timeline }) => timeline !== undefined);
+  const nameOfRun = ({ engine, fault }: Run) => `${engine} ${fault}`;
+  const lines = [...new Set(played.map(nameOfRun))].map((name) => {
+    const sorted = played
+      .filter((run) => nameOfRun(run) === name)
+      .sort((one, other) => (one.stall ?? 0) - (other.stall ?? 0));
+    const { engine, fault, stall = 0, timeline } = sorted[sorted.length >> 1];
+    return JSON.stringify({ engine, fault, stall: Math.round(stall), writesPer100Ms: timeline });
+  });
+  return `[\n  ${lines.join(',\n  ')}\n]\n`;
 }
 
 const nameOf = (engine: string) => engine.replace('-', ' ');

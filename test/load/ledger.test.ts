@@ -129,3 +129,12 @@ test('counts acknowledgements since a moment', () => {
   expect(ledger.lastAcknowledgement()).toBe(3500);
   expect(ledger.lastAcknowledgement(1)).toBe(1000);
 });
+
+test('the timeline counts the writes of all writers in each whole interval', () => {
+  const ledger = new Ledger('load', 2, 1000);
+  ledger.acknowledge(0, 0, 1000);
+  ledger.acknowledge(1, 0, 1099);
+  ledger.acknowledge(0, 1, 1200);
+  ledger.stop(1350);
+  expect(ledger.timeline(100)).toEqual([2, 0, 1]);
+});

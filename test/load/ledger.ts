@@ -102,6 +102,13 @@ export class Ledger {
     );
   }
 
+  /** The number of acknowledgements in each interval, from the start of the run to its end. */
+  timeline(milliseconds: number): number[] {
+    const length = Math.floor(((this.stoppedAt ?? now()) - this.startedAt) / milliseconds);
+    const since = (index: number) => this.acknowledgedSince(this.startedAt + index * milliseconds);
+    return Array.from({ length }, (_, index) => since(index) - since(index + 1));
+  }
+
   *writes(): Generator<Acknowledged> {
     for (let writer = 0; writer < this.writers; writer++) {
       for (let index = 0; index < this.sequences[writer].length; index++) {

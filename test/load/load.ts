@@ -134,6 +134,7 @@ export class Load {
         ...writers.map((writer) => this.ledger.longestStall(writer).milliseconds),
       ),
       longestClientPauseMs: this.delays.max / 1e6,
+      timeline: this.ledger.timeline(100),
       seconds: ((this.ledger.stopped ?? now()) - this.ledger.started) / 1000,
     };
   }

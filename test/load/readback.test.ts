@@ -93,6 +93,7 @@ test('a report reads as one line', () => {
     longestStallMs: 612.4,
     longestWriterStallMs: 700,
     longestClientPauseMs: 12.3,
+    timeline: [],
     seconds: 1.04,
   });
   expect(line).toBe(

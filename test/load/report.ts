@@ -20,6 +20,8 @@ export interface LoadReport {
   /** The longest pause of this process itself, which can cause a stall of that length. */
   readonly longestClientPauseMs: number;
   readonly seconds: number;
+  /** Acknowledged writes in each 100 ms, from the start of the load. */
+  readonly timeline: readonly number[];
 }
 
 /** One line with the figures of a run. */

@@ -49,6 +49,12 @@ async function look(options: ConnectionOptions): Promise<Address> {
       (fields) =>
         fieldOf(fields, 'flags') === 'slave' && fieldOf(fields, 'slave-priority') === '100',
     ).length;
+    // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
+    const peers = (await asking(sentinel, sentinelLogin(options), (redis) =>
+      redis.call('SENTINEL', 'SENTINELS', options.masterName),
+    )) as string[][];
+    if (peers.length < replicas || String(peers).includes('master_down'))
+      throw new Error(`the sentinel ${sentinel.host} has stale votes, or lacks a peer`);
     if (ready !== replicas)
       throw new Error(
         `the sentinel ${sentinel.host} could promote ${ready} of ${replicas} replicas`,

@@ -14,7 +14,11 @@ const row = (event: string, props: RedisProps = {}) =>
 const RELEASES: RedisProps[] = [
   {},
   { members: 1 },
-  { members: 5, tls: Tls.fromSecret('redis-tls'), auth: Auth.acl({ users: [{ name: 'shop' }] }) },
+  {
+    members: 5,
+    tls: Tls.fromSecret('redis-tls'),
+    auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),
+  },
   { auth: Auth.none(), storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
   { redisConfig: { appendonly: false, save: '300 1' } },
   { failover: { allowMinorityWrites: true, minReplicasToWrite: 0, downAfter: '30s' } },

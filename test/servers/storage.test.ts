@@ -80,8 +80,9 @@ const TORN = '*3\r\n$3\r\nSET\r\n$5\r\ngre';
 const ZEROS = '\0'.repeat(4096);
 
 test.each([
+  ['valkey-9.1', 'half a command and zeros', TORN + ZEROS, false],
   ['redis-8.2', 'half a command and zeros', TORN + ZEROS, false],
-  ['valkey-9.1', 'garbage, which the command of the runbook cuts off,', ZEROS + TORN, true],
+  ['redis-8.2', 'garbage, which the command of the runbook cuts off,', ZEROS + TORN, true],
 ])(
   'after a power cut that leaves %s with %s at the end of each file, all data before it is there',
   async (engineName, _, tail, needsRepair) => {
@@ -113,7 +114,7 @@ async function repair(release: LocalRelease): Promise<void> {
   const page = readFileSync(join(__dirname, '../../docs/runbooks/README.md'), 'utf8');
   const command = /-c sentinel -- sh -c '(.*check-aof.*)'/.exec(page)?.[1];
   // As in the images, the program is a link to the server.
-  const script = `ln -s "$(command -v valkey-server)" /run/redis/valkey-check-aof; PATH=$PATH:/run/redis; ${command}`;
+  const script = `ln -s "$(command -v redis-server)" /run/redis/redis-check-aof; PATH=$PATH:/run/redis; ${command}`;
   for (const ordinal of [0, 1, 2])
     expect(
       await release.pod(ordinal).container('sentinel').exec(['sh', '-c', script]),
