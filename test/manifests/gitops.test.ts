@@ -15,10 +15,6 @@ test.each(objects)(
   },
 );
 
-test.each(objects)('%s: no text that Helm reads as a template', (_, object) => {
-  for (const text of strings(object)) expect(text).not.toContain('{{');
-});
-
 test.each(objects.filter(([, { kind }]) => kind === 'StatefulSet'))(
   '%s: claim templates have the kind and the defaults that the API server would add',
   (_, set) => {
@@ -30,9 +26,3 @@ test.each(objects.filter(([, { kind }]) => kind === 'StatefulSet'))(
       });
   },
 );
-
-/** Every text in an object. */
-function strings(value: unknown): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(strings) : [];
-}

@@ -1,0 +1,153 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
+import { parse, parseAllDocuments } from 'yaml';
+import { STRUCTS } from '../../imports/props';
+import { Redis } from '../../lib';
+import { Network, podSpec } from '../network/network';
+import { notRun } from '../not-run';
+import { type Json, Rendered, render } from '../support';
+import { reaches } from './reachability';
+import { read, root } from './releases';
+
+// The recipes of docs/how-to/gitops.md and restrict-the-network.md, with the real tools.
+
+const folder = mkdtempSync(join(tmpdir(), 'tools-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const releases = join(__dirname, 'every-prop.yaml');
+const objectsOf = (text: string): Json[] =>
+  parseAllDocuments(text, { version: '1.1' })
+    .map((document) => document.toJS())
+    .filter((object) => object !== null);
+const byName = (objects: readonly Json[]) =>
+  Object.fromEntries(
+    objects.map((each) => [`${each.kind} ${each.metadata.namespace}/${each.metadata.name}`, each]),
+  );
+
+function write(file: string, text: string): void {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), text);
+}
+
+const run = (program: string, ...args: string[]) =>
+  execFileSync(program, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 });
+
+/** The code block of a how-to page that contains a text. */
+function recipe(page: string, language: string, text: string): string {
+  const markdown = readFileSync(join(root, 'docs', 'how-to', page), 'utf8');
+  const blocks = [...markdown.matchAll(/^```(\w+)\n(.*?)^```$/gms)];
+  const found = blocks.find(([, each, code]) => each === language && code.includes(text));
+  if (!found) throw new Error(`${page} has no ${language} block with ${text}`);
+  return found[2];
+}
+
+function withTool(tool: string, tests: () => void): void {
+  if (spawnSync(tool, ['version']).status === 0) describe(tool, tests);
+  else notRun(`${tool} is not in PATH`);
+}
+
+let plain: string;
+beforeAll(() => {
+  write(
+    'main.js',
+    `const { App } = require(${JSON.stringify(require.resolve('cdk8s'))});
+const { readReleases } = require(${JSON.stringify(join(root, 'build', 'cli', 'release-file'))});
+const file = ${JSON.stringify(releases)};
+const app = new App();
+readReleases(require('node:fs').readFileSync(file, 'utf8'), file, app);
+app.synth();`,
+  );
+  run(process.execPath, 'main.js');
+  plain = [...read('plain', join(folder, 'dist')).files.values()].join('---\n');
+}, 30_000);
+
+test('the releases of these tests set every prop', () => {
+  const keys = objectsOf(readFileSync(releases, 'utf8')).flatMap(Object.keys);
+  expect(Object.keys(STRUCTS.RedisProps).filter((prop) => !keys.includes(prop))).toEqual([]);
+  expect(plain).toContain('{{ $value');
+});
+
+withTool('helm', () => {
+  const expectSameObjects = (chart: string) =>
+    expect(byName(objectsOf(run('helm', 'template', chart)))).toEqual(byName(objectsOf(plain)));
+
+  test('renders the same objects after cdk8s synth --format helm', () => {
+    const cdk8s = join(root, 'node_modules', '.bin', 'cdk8s');
+    const format = ['--format', 'helm', '--chart-version', '1.0.0', '--output', 'chart'];
+    run(cdk8s, 'synth', '--app', `"${process.execPath}" main.js`, '--no-check-upgrade', ...format);
+    expectSameObjects('./chart');
+  }, 60_000);
+
+  test('renders the same objects from a file of the chart', () => {
+    write('own/Chart.yaml', '{ apiVersion: v2, name: own, version: 1.0.0 }');
+    write('own/files/redis.k8s.yaml', plain);
+    write('own/templates/redis.yaml', recipe('gitops.md', 'yaml', '.Files.Get'));
+    expectSameObjects('./own');
+  }, 30_000);
+});
+
+test('a directory named templates is not escaped outside of a Helm chart', () => {
+  const chart = new Chart(new App({ outdir: join(folder, 'templates') }), 'test');
+  const { objects } = new Rendered(new Redis(chart, 'redis', { metrics: { dashboard: {} } }));
+  expect(objects).toEqual(render({ metrics: { dashboard: {} } }).objects);
+});
+
+const withoutReadiness = (objects: Json[]) =>
+  podSpec(objects.find(({ kind }) => kind === 'StatefulSet'))
+    .containers.filter(({ readinessProbe }: Json) => !readinessProbe)
+    .map(({ name }: Json) => name);
+
+withTool('kustomize', () => {
+  function build(kustomization: string, manifests: string): Json[] {
+    write('base/kustomization.yaml', kustomization);
+    write('base/dist/redis.k8s.yaml', manifests);
+    return objectsOf(run('kustomize', 'build', 'base'));
+  }
+
+  test('builds the same objects', () => {
+    const built = build('resources: [dist/redis.k8s.yaml]', plain);
+    expect(byName(built)).toEqual(byName(objectsOf(plain)));
+  }, 30_000);
+
+  test('adds a readiness probe to every container', () => {
+    const patch = recipe('gitops.md', 'yaml', 'readinessProbe');
+    expect(withoutReadiness(build(patch, Yaml.stringify(...render().objects)))).toEqual([]);
+  }, 30_000);
+});
+
+test('a JSON patch adds a readiness probe to every container', () => {
+  const { redis, objects } = render();
+  expect(withoutReadiness(objects)).toContain('exporter');
+  const code = recipe('gitops.md', 'ts', 'readinessProbe').replace(/^import .*/, '');
+  new Function('redis', 'JsonPatch', code)(redis, JsonPatch);
+  const patched = new Rendered(redis);
+  expect(withoutReadiness(patched.objects)).toEqual([]);
+  const { readinessProbe, ports } = patched.container('exporter');
+  expect(readinessProbe.tcpSocket.port).toBe(ports[0].containerPort);
+});
+
+test.each(['169.254.7.127', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff'])(
+  'the policy for a service mesh allows the probes of Istio ambient from %s',
+  (address) => {
+    const { redis } = render({ proxy: {}, metrics: { sentinel: true } }, 'redis', 'shop');
+    const network = new Network(App.of(redis));
+    const own = network.objects.filter(({ kind }) => kind === 'NetworkPolicy');
+    const mesh = parse(recipe('restrict-the-network.md', 'yaml', '15008'));
+    const probed = ['redis', 'redis-proxy'].flatMap((name) =>
+      podSpec(network.workload(name)).containers.flatMap((container: Json) =>
+        [container.startupProbe, container.livenessProbe, container.readinessProbe]
+          .flatMap((probe) => (probe?.httpGet ?? probe?.tcpSocket)?.port ?? [])
+          .map((port) => container.ports.find((each: Json) => each.name === port).containerPort)
+          .map((port) => [network.pod(name), port]),
+      ),
+    );
+    const allowed = (policies: Json[]) =>
+      probed.filter(([pod, port]) => reaches(policies, { name: 'kubelet', address }, pod, port));
+    expect(probed.length).toBeGreaterThan(2);
+    expect(allowed(own)).toEqual([]);
+    expect(allowed([...own, mesh])).toEqual(probed);
+  },
+);
