@@ -11,6 +11,9 @@ import { type Auth, resolveCredentials, resolveEncryption, type Tls } from './se
 
 /** A release of this app or of another one. */
 export interface IRedis extends IConstruct {
+  /** The name of the release. */
+  readonly name: string;
+
   /** The addresses, variables and Secrets with which an application connects. */
   readonly connection: IConnection;
 

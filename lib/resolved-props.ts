@@ -11,7 +11,7 @@ import {
   resolveRestore,
   resolveVerification,
 } from './jobs';
-import type { PodPart, StringMap } from './kubernetes';
+import { checkFiles, type PodPart, type StringMap } from './kubernetes';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -189,6 +189,6 @@ export function resolveProps(
     copy,
     verification,
     parts,
-    files: Object.assign({}, files, ...parts.map((part) => part.files)),
+    files: checkFiles(Object.assign({}, files, ...parts.map((part) => part.files))),
   };
 }

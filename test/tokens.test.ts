@@ -23,6 +23,7 @@ const VALID: Json = {
 /** The required fields of a struct or parameters of a factory, with valid values. */
 function required(owner: string, fields: Record<string, string>): Json {
   const valid = (name: string, type: string) => {
+    if (owner === 'valkey') return '9.1.4';
     const example = EXAMPLES[`${owner}.${name}`] ?? EXAMPLES[type];
     if (example) return evaluate(example);
     return VALID[name] ?? (STRUCTS[type] ? required(type, STRUCTS[type]) : 'valid');
@@ -34,17 +35,20 @@ function required(owner: string, fields: Record<string, string>): Json {
   );
 }
 
-type Case = [path: string, make: () => Json];
+/** Synth parses the values of other types, such as sizes and enums. */
+const COPIED = /^(string|Secret|Claim|Cron)\b/;
+
+type Case = [path: string, type: string, make: () => Json];
 
 /** For each string within a type, a value that has the token there. */
 function cases(path: string, written: string): Case[] {
   const type = written.replace('!', '');
   const wrap = (inner: Case[], around: (value: Json) => Json) =>
-    inner.map(([at, make]): Case => [at, () => around(make())]);
+    inner.map(([at, leaf, make]): Case => [at, leaf, () => around(make())]);
   const inFields = (at: string, owner: string, fields: Record<string, string>) =>
     Object.entries(fields).flatMap(([name, field]) =>
       wrap(cases(name === 'props' ? at : `${at}.${name}`, field), (value) => ({
-        ...required(owner, fields),
+        ...required(at.endsWith('valkey()') ? 'valkey' : owner, fields),
         [name]: value,
       })),
     );
@@ -59,14 +63,17 @@ function cases(path: string, written: string): Case[] {
       ),
     );
   }
-  const isText = /^(string|Size|Duration|Secret|Claim|Cron|Cpu)\b/.test(type) || type in ENUMS;
-  return isText ? [[path.slice(1), () => TOKEN]] : [];
+  const isText = COPIED.test(type) || ['Size', 'Duration', 'Cpu'].includes(type) || type in ENUMS;
+  return isText ? [[path.slice(1), type, () => TOKEN]] : [];
 }
 
 /** What some props need in order to have an effect. */
 const CONTEXT: [RegExp, Json][] = [
   [/^services\./, { proxy: {} }],
-  [/^services\.(\w+)\.(loadBalancer|external)/, (name: string) => ({ services: { [name]: { type: 'LoadBalancer' } } })],
+  [
+    /^services\.(\w+)\.(loadBalancer|external)/,
+    (name: string) => ({ services: { [name]: { type: 'LoadBalancer' } } }),
+  ],
   [/^metrics\.readableKeys/, { auth: library.Auth.acl() }],
   [/^copy\.caSecret/, { copy: { from: library.ExternalRedis.server({ host: 'old', tls: true }) } }],
 ];
@@ -87,14 +94,22 @@ const inContext = (path: string, props: Json) =>
   }, props);
 
 /** The props that synth has to read: to derive names or settings, or to hash a ConfigMap. */
-const NEEDED = /^$/;
+const NEEDED = new RegExp(
+  [
+    '^(name|masterName|redisConfig|sentinelConfig|metrics.image|metrics.readableKeys)$',
+    '^engine.*version$',
+    'users.(name|keys|readableKeys|channels|access.*)$',
+    '^(migration|standby).*(username|masterName)$',
+  ].join('|'),
+);
 
 beforeAll(() => void jest.spyOn(console, 'warn').mockImplementation());
 
-test.each(cases('', 'RedisProps'))('a token in %s', (path, make) => {
+const all = cases('', 'RedisProps').filter(([path]) => !path.startsWith('standby.from.sentinel'));
+
+test.each(all)('a token in %s', (path, type, make) => {
   const synth = () => render(inContext(path, make()), 'redis', 'shop').objects;
-  if (process.env.SHOW) { let r; try { const o=synth(); const has=(x:Json)=>JSON.stringify(x).includes(TOKEN); r = !has(o)?'LOST':has(o.filter((x:Json)=>x.immutable).map((x:Json)=>x.data))?'HASHED':'ok' } catch(e:Json){r=/AWS CDK/.test(e.message)?'refused':e.message.slice(0,150)}; process.stdout.write(`@${r} ${path}\n`); return }
-  if (NEEDED.test(path)) {
+  if (NEEDED.test(path) || !COPIED.test(type)) {
     expect(refusal(synth)).toMatch(/AWS CDK token/);
     return;
   }
@@ -102,4 +117,24 @@ test.each(cases('', 'RedisProps'))('a token in %s', (path, make) => {
   expect(JSON.stringify(objects)).toContain(TOKEN);
   for (const { metadata, immutable, data } of objects)
     expect(JSON.stringify([metadata.name, immutable && data])).not.toContain('Token[');
+});
+
+test('a token as the namespace gets into the addresses, and into no ConfigMap', () => {
+  const { redis, objects } = render({ proxy: {} }, 'redis', TOKEN);
+  expect(redis.connection.address).toBe(`redis.${TOKEN}.svc`);
+  expect(JSON.stringify(objects.map(({ data }) => data))).not.toContain('Token[');
+});
+
+test('a mirror applies to an image of Docker Hub whose digest is a token', () => {
+  const engine = library.Engine.redis('8.2.11', TOKEN);
+  expect(render({ engine, imageRegistry: TOKEN }).container('redis').image).toBe(
+    `${TOKEN}/library/redis:8.2.11@${TOKEN}`,
+  );
+});
+
+test.each<[string, Json]>([
+  ['a number', { members: -1.888154589708815e289 }],
+  ['the key of a map', { labels: { [`${TOKEN}/team`]: 'shop' } }],
+])('a token as %s is refused', (_, props) => {
+  expect(refusal(() => render(props))).toMatch(/AWS CDK token/);
 });

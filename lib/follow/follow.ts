@@ -1,7 +1,7 @@
 import { textFile } from '../files';
 import type { PodPart } from '../kubernetes';
 import { egressAnywhere, type ServicesSettings } from '../network';
-import { refuse } from '../refusal';
+import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
 import type { MigrationProps, StandbyProps } from './follow-props';
@@ -108,6 +108,10 @@ export function resolveFollow(
         },
       ],
       redisMounts: secret && [MOUNT],
+      // The ConfigMap cannot have a value that is only known at deployment.
+      memberEnv: hasToken(source.hosts)
+        ? [{ name: 'SOURCE_HOSTS', value: source.hosts.join(' ') }]
+        : [],
       files: {
         README: readme(source, standby),
         'source.env': sourceEnv(source, standby, encryption),
@@ -124,7 +128,8 @@ export function resolveFollow(
 const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
 
 /** The first file of the ConfigMap: what happens in the pods while they follow. It replaces the usual README. */
-function readme({ hosts, masterName }: SourceSettings, standby: boolean): string {
+function readme({ hosts: given, masterName }: SourceSettings, standby: boolean): string {
+  const hosts = hasToken(given) ? ['$SOURCE_HOSTS'] : given;
   const source =
     masterName === undefined
       ? `the server at ${hosts[0]}`
@@ -148,8 +153,8 @@ function sourceEnv(
   standby: boolean,
   encryption: EncryptionSettings,
 ): string {
-  return `SOURCE_HOSTS='${source.hosts.join(' ')}'
-SOURCE_PORT=${source.port}
+  const hosts = hasToken(source.hosts) ? '' : `SOURCE_HOSTS='${source.hosts.join(' ')}'\n`;
+  return `${hosts}SOURCE_PORT=${source.port}
 SOURCE_MASTER_NAME=${source.masterName ?? ''}
 SOURCE_OPTIONS='${cliOptions(encryption).join(' ')}'
 STANDBY=${standby ? 'yes' : ''}

@@ -1,6 +1,6 @@
 import { checkType } from '../checks';
 import { isDnsName, resolveSecretKey, type SecretKeyReference } from '../kubernetes';
-import { refuse, wholeNumber } from '../refusal';
+import { hasToken, refuse, wholeNumber } from '../refusal';
 import type { SecretReference } from '../security';
 
 /** How to log in to a server that another release or a service runs. */
@@ -91,7 +91,7 @@ export class ExternalRedis {
         allowed: 'at least one host',
         fix: "write it like hosts: ['redis.shop.svc']",
       });
-    if (!/^[A-Za-z0-9._-]+$/.test(masterName))
+    if (!/^[A-Za-z0-9._-]+$/.test(masterName) && !hasToken(masterName))
       refuse({
         prop: 'source.masterName',
         reason: 'not a name that Sentinel accepts',

@@ -1,12 +1,30 @@
 import { createHash } from 'node:crypto';
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
+import { hasToken, refuse } from '../refusal';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
 
 /** The annotation that keeps the variable substitution of Flux away from `${...}` in scripts. */
 export const UNCHANGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
+
+/**
+ * Checks the files of a `VersionedConfigMap`.
+ *
+ * @throws if one has an AWS CDK token: its value could change without changing the hash
+ */
+export function checkFiles(files: StringMap): StringMap {
+  const [name, text] = Object.entries(files).find(([, each]) => hasToken(each)) ?? [];
+  if (text === undefined) return files;
+  return refuse({
+    prop: `configMap['${name}']`,
+    reason: 'the content is not known at synth',
+    got: text.split(/\s/).find(hasToken),
+    allowed: 'literal values',
+    fix: 'write the value itself',
+  });
+}
 
 /**
  * An immutable ConfigMap whose name ends with a hash of its files: `redis-config-1a2b3c4d`. A

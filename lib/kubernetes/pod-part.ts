@@ -12,6 +12,8 @@ export interface PodPart {
   readonly volumes?: k8s.Volume[];
   /** Mounts of both containers, `redis` and `sentinel`. */
   readonly memberMounts?: k8s.VolumeMount[];
+  /** Variables of both containers, `redis` and `sentinel`. */
+  readonly memberEnv?: k8s.EnvVar[];
   /** Variables of the container `redis` only. */
   readonly redisEnv?: k8s.EnvVar[];
   /** Mounts of the container `redis` only. */

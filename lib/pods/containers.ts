@@ -50,7 +50,7 @@ export function redisContainer(
   return {
     ...member(release, parts, pod, 'redis', scriptsOf(parts)?.redis ?? 'init.sh'),
     ports: [{ name: 'tcp-redis', containerPort: release.redisPort }],
-    env: [...identity(release), ...parts.flatMap((part) => part.redisEnv ?? [])],
+    env: [...memberEnv(release, parts), ...parts.flatMap((part) => part.redisEnv ?? [])],
     resources: resources.redis,
     volumeMounts: [
       ...memberMounts(parts, 'redis'),
@@ -92,7 +92,7 @@ function member(
     image: release.image,
     imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}`],
-    env: identity(release),
+    env: memberEnv(release, parts),
     volumeMounts: memberMounts(parts, name),
     securityContext: containerSecurityContext(),
   };
@@ -100,6 +100,10 @@ function member(
 
 function preStop(...command: string[]): k8s.Lifecycle {
   return { preStop: { exec: { command } } };
+}
+
+function memberEnv(release: Release, parts: readonly PodPart[]): k8s.EnvVar[] {
+  return [...identity(release), ...parts.flatMap((part) => part.memberEnv ?? [])];
 }
 
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {

@@ -1,3 +1,4 @@
+import { hasToken } from '../refusal';
 import type { Release } from '../release';
 import type { SecretReference } from '../security';
 
@@ -109,11 +110,10 @@ function about(release: Release, { password, sharedLogin, tls }: ReadmeSettings)
   ];
 }
 
-function passwordChange(
-  name: string,
-  { name: secret, key }: SecretReference,
-  shared: boolean,
-): string[] {
+function passwordChange(name: string, password: SecretReference, shared: boolean): string[] {
+  // The ConfigMap cannot have a value that is only known at deployment.
+  const secret = hasToken(password.name) ? 'NAME' : password.name;
+  const key = hasToken(password.key) ? 'KEY' : password.key;
   return [
     `PASSWORD: ${key} in the Secret "${secret}", which must exist.${shared ? ' It grants all rights.' : ''}`,
     `${shared ? 'It' : "The members' own password"} is also on each volume, in Sentinel's file. To change ${key}:`,

@@ -157,7 +157,7 @@ export function checkCertificate(props: CertManagerProps): void {
 }
 
 function checkKind(kind: string): void {
-  if (/^[A-Z][A-Za-z\d]*$/.test(kind)) return;
+  if (/^[A-Z][A-Za-z\d]*$/.test(kind) || hasToken(kind)) return;
   refuse({
     prop: 'tls.issuerRef.kind',
     reason: 'not a kind of Kubernetes, so cert-manager would not find the issuer',
