@@ -95,6 +95,7 @@ export interface RedisAttributes {
 
 /** A release that another app defines: its connection, without any objects. */
 export class ExistingRelease extends Construct implements IRedis {
+  public readonly name: string;
   public readonly connection: IConnection;
   private readonly access: Access;
 
@@ -113,6 +114,7 @@ export class ExistingRelease extends Construct implements IRedis {
       engine,
       imageRegistry,
     });
+    this.name = release.name;
     const security = {
       credentials: resolveCredentials(release, attributes.auth),
       encryption: resolveEncryption(release, attributes.tls),

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { hasToken, refuse } from '../refusal';
+import { unescapeForHelm } from './helm';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
@@ -47,7 +48,7 @@ export class VersionedConfigMap extends ApiObject {
     );
     const nameOf = (content: unknown) =>
       `${metadata.name}-${createHash('sha256')
-        .update(JSON.stringify(content ?? {}))
+        .update(unescapeForHelm(JSON.stringify(content ?? {})))
         .digest('hex')
         .slice(0, 8)}`;
     // Patches can change the files, so the name needs the rendered object, which has the name in it.

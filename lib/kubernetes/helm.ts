@@ -20,6 +20,9 @@ export function escapeForHelm(construct: Construct): void {
   app.resolvers.push({ resolve });
 }
 
+/** A text as Helm will render it. */
+export const unescapeForHelm = (text: string) => text.replaceAll(BRACES, '{{');
+
 /** `cdk8s synth --format helm` tells an app nothing but its output directory. */
 function isHelmTemplates(outdir: string): boolean {
   const chart = /^(.*[\\/]|)templates[\\/]?$/.exec(outdir)?.[1];
