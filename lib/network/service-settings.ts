@@ -142,6 +142,15 @@ function settings(
 ): ServiceSettings {
   const path = `services.${name}`;
   const type = props.type ?? RedisServiceType.CLUSTER_IP;
+  if (props.loadBalancerSourceRanges?.length === 0) {
+    refuse({
+      prop: `${path}.loadBalancerSourceRanges`,
+      reason: 'Kubernetes treats an empty list as allowing every address',
+      got: [],
+      allowed: 'at least one range',
+      fix: "list the ranges of the clients, or write ['0.0.0.0/0'] to allow every IPv4 address",
+    });
+  }
   for (const [field, types] of Object.entries(NEEDS) as [
     keyof typeof NEEDS,
     RedisServiceType[],

@@ -53,7 +53,7 @@ function synthesizeAll(
   try {
     execFileSync(
       process.execPath,
-      ['-e', PROGRAM, ...apps.map(([, main]) => join(root, `${main}.js`))],
+      ['-e', PROGRAM, ...apps.map(([, main]) => join(root, 'build', `${main}.js`))],
       {
         cwd,
         env: { ...process.env, ...environment },
