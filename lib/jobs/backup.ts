@@ -1,5 +1,5 @@
 import type { k8s } from '../kubernetes';
-import { refuse, wholeNumber } from '../refusal';
+import { hasToken, refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
@@ -27,6 +27,7 @@ export function resolveBackup(
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   if (
+    !hasToken(schedule) &&
     !/^(\S+ ){4}\S+$/.test(schedule) &&
     !/^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/.test(schedule)
   )
