@@ -23,7 +23,8 @@ export interface RedisProps extends ReleaseProps {
   /**
    * The volume of each member's data.
    *
-   * @default RedisStorage.persistentVolumeClaim({ size: '8Gi' })
+   * @default - a PVC of 8Gi, or of 16Gi, 32Gi and so on if `maxmemory` needs more. The size of an
+   * installed release is immutable, so set it if you plan to raise the memory later.
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    */
   readonly storage?: RedisStorage;
@@ -41,8 +42,9 @@ export interface RedisProps extends ReleaseProps {
    * so it stores less data: `maxmemory - backlog - 2Mi`, which is about a tenth less, or a twentieth in a large release.
    *
    * @default - the memory limit minus the memory for the server, the buffers, fragmentation and copied pages: 35Mi of
-   * 128Mi (30Mi of data), 535Mi of 1Gi (501Mi of data)
-   * @constraint at least 14Mi, and small enough for the memory limit and for a fifth of the volume
+   * 128Mi (30Mi of data), 535Mi of 1Gi (501Mi of data); without a memory limit, at most what the
+   * volume has room for
+   * @constraint at least 14Mi, and small enough for the memory limit and the volume, if you set them
    * @see https://redis.io/docs/latest/develop/reference/eviction/
    */
   readonly maxmemory?: Size | string;
@@ -59,9 +61,10 @@ export interface RedisProps extends ReleaseProps {
    * Directives to add to redis.conf or to override in it. The key is the name of the directive. For a directive that
    * may occur several times, the key includes the first argument, as in `client-output-buffer-limit pubsub`. The value
    * is the arguments as in redis.conf. `true` is written as `yes`, `false` as `no`.
+   * `'rename-command FLUSHALL': ''` disables a command.
    *
    * @default - none
-   * @constraint no directive that the release sets, one line each, balanced quotes
+   * @constraint a directive and a value that the engine accepts, and that the release does not set
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/config/
    */
   readonly redisConfig?: { [directive: string]: string | number | boolean };
@@ -80,7 +83,7 @@ export interface RedisProps extends ReleaseProps {
    * master, the key is `sentinel <directive>`, and the release adds the name of the master.
    *
    * @default - none
-   * @constraint no directive that the release sets, one line each, balanced quotes
+   * @constraint a directive and a value that the engine accepts, and that the release does not set
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly sentinelConfig?: { [directive: string]: string | number | boolean };

@@ -27,6 +27,7 @@ import {
 } from './network';
 import {
   checkMounts,
+  givenSizes,
   type PlacementSettings,
   type PodSettings,
   type ResourceSettings,
@@ -36,7 +37,6 @@ import {
   resolveResources,
   resolveStorage,
   type StorageSettings,
-  usableBytes,
 } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
@@ -93,8 +93,6 @@ export function resolveProps(
   const isStandby = props.standby !== undefined;
 
   // The members.
-  const storage = resolveStorage(props.storage, development);
-  const resources = resolveResources(props.resources, development);
   const placement = resolvePlacement(release, props.placement, development);
   const pod = resolvePod(release, props.pod);
   const encryption = resolveEncryption(release, props.tls, proxyProps && release.proxyServiceNames);
@@ -108,18 +106,22 @@ export function resolveProps(
   const settings = resolveSettings({
     release: release.name,
     engine: release.engine,
-    exporter: metrics.enabled,
+    senders: { exporter: metrics.enabled, copy: props.copy !== undefined },
     masterName: release.masterName,
-    memoryLimit: resources.memoryLimit,
-    volumeSize: usableBytes(storage, resources.ephemeralStorageLimit),
-    volumeInMemory: storage.inMemory,
-    hasStorageProp: props.storage !== undefined,
-    maxmemory: props.maxmemory,
+    sizes: {
+      ...givenSizes(props.storage, props.resources?.redis),
+      maxmemory: props.maxmemory,
+      development,
+    },
+    receivesCopies:
+      release.members > 1 || [props.restore, props.migration, props.standby].some(Boolean),
     maxmemoryPolicy: checkPolicy(release.engine, props.maxmemoryPolicy),
     modules: moduleFiles(release.engine, props.modules),
     redisConfig: props.redisConfig,
     sentinelConfig: props.sentinelConfig,
   });
+  const storage = resolveStorage(props.storage, settings.defaultVolume);
+  const resources = resolveResources(props.resources, settings.memoryLimit, development);
   checkCommands(
     { release: release.name, engine: release.engine, modules: settings.modules },
     credentials.users,

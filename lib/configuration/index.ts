@@ -10,3 +10,4 @@ export {
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
 export { clientMemory, dataStored } from './memory';
 export * from './settings';
+export type { GivenSizes, GivenVolume } from './sizes';

@@ -58,19 +58,21 @@ export function planMemory(inputs: MemoryProps): MemorySettings {
     inputs.maxmemory === undefined ? undefined : parseBytes('maxmemory', inputs.maxmemory);
   const smallest = smallestMaxmemory(inputs);
   if (given !== undefined && given < smallest) refuseMaxmemory(given, inputs);
-  const minimalPlan = plan(inputs, given ?? smallest);
+  const minimalPlan = memoryPlan(inputs, given ?? smallest);
   if (memoryNeeded(minimalPlan) > available) refuseLimit(minimalPlan, inputs, given);
   return given === undefined
-    ? plan(
+    ? memoryPlan(
         inputs,
-        largest(smallest, (m) => memoryNeeded(plan(inputs, m)) <= available),
+        largest(smallest, (m) => memoryNeeded(memoryPlan(inputs, m)) <= available),
       )
     : minimalPlan;
 }
 
-type Directives = Pick<MemoryProps, 'backlog' | 'replicaBuffer'>;
+/** The buffers whose size the user has set. */
+export type Buffers = Pick<MemoryProps, 'backlog' | 'replicaBuffer'>;
 
-function plan({ backlog, replicaBuffer }: Directives, maxmemory: number): MemorySettings {
+/** The plan for a maxmemory, whatever the limit. */
+export function memoryPlan({ backlog, replicaBuffer }: Buffers, maxmemory: number): MemorySettings {
   return {
     maxmemory,
     backlog: backlog ?? defaultBacklog(maxmemory),
@@ -78,7 +80,8 @@ function plan({ backlog, replicaBuffer }: Directives, maxmemory: number): Memory
   };
 }
 
-function smallestMaxmemory({ backlog }: Directives): number {
+/** The smallest maxmemory that leaves room for data. */
+export function smallestMaxmemory({ backlog }: Buffers): number {
   return (
     SMALLEST_DATA + SERVER_USE + Math.ceil((backlog ?? defaultBacklog(0)) / MEBIBYTE) * MEBIBYTE
   );
@@ -89,7 +92,7 @@ const REPLICA_BUFFER = "redisConfig['client-output-buffer-limit replica']";
 
 function refuseMaxmemory(given: number, inputs: MemoryProps): never {
   const isBacklogTooLarge = given >= smallestMaxmemory({});
-  const { backlog } = plan(inputs, given);
+  const { backlog } = memoryPlan(inputs, given);
   return refuse({
     prop: isBacklogTooLarge ? BACKLOG : 'maxmemory',
     reason: `leaves too little memory for data: ${formatBytes(SERVER_USE)} for the server and ${formatBytes(backlog)} of backlog count as used memory, so the server would reject nearly every write, or evict a key for it`,
@@ -134,8 +137,8 @@ function propToBlame(
   given: number | undefined,
 ): { prop: string; got: unknown; fix: string } {
   const { limit, volumeInMemory = 0, backlog, replicaBuffer } = inputs;
-  const fits = (directives: Directives, maxmemory = smallestMaxmemory(directives)) =>
-    memoryNeeded(plan(directives, maxmemory)) + volumeInMemory <= limit;
+  const fits = (directives: Buffers, maxmemory = smallestMaxmemory(directives)) =>
+    memoryNeeded(memoryPlan(directives, maxmemory)) + volumeInMemory <= limit;
   const fix = 'raise resources.redis.memoryLimit';
   if (backlog !== undefined && fits({ replicaBuffer }, given))
     return { prop: BACKLOG, got: exactBytes(backlog), fix: `lower it, or ${fix}` };
@@ -194,7 +197,7 @@ function defaultReplicaBuffer(maxmemory: number): number {
 }
 
 /** The largest whole number of MiB, in bytes, for which `fits` is true. It must be true for the smallest. */
-function largest(smallest: number, fits: (bytes: number) => boolean): number {
+export function largest(smallest: number, fits: (bytes: number) => boolean): number {
   let low = smallest / MEBIBYTE;
   let high = low * 2;
   while (fits(high * MEBIBYTE)) high *= 2;

@@ -4,6 +4,7 @@ import { refuse } from '../refusal';
 /** The parts of a release that send commands to its members, and that it may lack. */
 export interface Senders {
   readonly exporter: boolean;
+  readonly copy: boolean;
 }
 
 /** The commands that must keep their names, by who sends them. A test compares the scripts. */
@@ -15,14 +16,21 @@ const NEEDED: { readonly [sender: string]: string } = {
   // append-only file that cannot replay one of them loses the write.
   'replication, in place of other commands,': `del hdel hpexpireat hset lmove lpop persist pexpireat rpop
     rpoplpush set srem unlink xclaim xgroup zpopmax zpopmin`,
-  'a script of the release': 'get role wait',
+  'a script of the release': 'get role',
+  'the proxy': 'quit',
 };
 
 const OF_EXPORTER = { 'the exporter': 'latency slowlog' };
 
+const OF_COPY = {
+  'the copy Job': `dump echo eval evalsha hlen hpexpiretime hscan llen lrange pexpiretime pttl restore
+    rpush sadd scan scard sscan time type xadd xinfo xlen xpending xrange xread xsetid zadd zcard
+    zscan`,
+};
+
 /** Who needs a command under its own name; undefined if nobody does. */
-export function senderOf(command: string, { exporter }: Senders): string | undefined {
-  const needed = Object.entries({ ...NEEDED, ...(exporter ? OF_EXPORTER : {}) });
+function senderOf(command: string, { exporter, copy }: Senders): string | undefined {
+  const needed = Object.entries({ ...NEEDED, ...(exporter && OF_EXPORTER), ...(copy && OF_COPY) });
   return needed.find(([, commands]) => commands.split(/\s+/).includes(command))?.[0];
 }
 

@@ -1,29 +1,25 @@
-import type { Size } from 'cdk8s';
 import type { Engine } from '../engine';
+import { textFile } from '../files';
+import { refuse } from '../refusal';
 import { type Directive, splitArguments, type UserDirectives } from './directives';
 import type { MaxmemoryPolicy } from './maxmemory-policy';
-import { type MemorySettings, planMemory } from './memory';
+import type { Buffers } from './memory';
+import type { Senders } from './renamed-commands';
+import { type GivenSizes, planSizes, type Sizes } from './sizes';
 import { loadedModules, userRedisDirectives, userSentinelDirectives } from './user-directives';
 import { bufferSize, redisBytes } from './values';
-import { checkVolume, defaultRewrites, type Rewrites } from './volume';
+import { defaultRewrites, type Rewrites } from './volume';
 
 /** What the settings of the servers depend on. */
 export interface ServerProps {
   /** The name of the release, for warnings. */
   readonly release: string;
   readonly engine: Engine;
-  /** Whether an exporter sends commands to the members. */
-  readonly exporter: boolean;
+  readonly senders: Senders;
   readonly masterName: string;
-  /** The memory limit of the container `redis`, in bytes. */
-  readonly memoryLimit: number;
-  /** The size of the data volume in bytes; undefined without a limit. */
-  readonly volumeSize?: number;
-  /** Whether the volume's content counts against the memory limit. */
-  readonly volumeInMemory: boolean;
-  /** Whether the user has chosen the volume. */
-  readonly hasStorageProp: boolean;
-  readonly maxmemory?: Size | string;
+  readonly sizes: GivenSizes;
+  /** Whether a member can receive a copy of the data: from its master, or from a backup. */
+  readonly receivesCopies: boolean;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
   /** The files of the modules that redis loads. */
   readonly modules: readonly string[];
@@ -32,8 +28,7 @@ export interface ServerProps {
 }
 
 /** The settings of the servers, checked and complete. */
-export interface ServerSettings {
-  readonly memory: MemorySettings;
+export interface ServerSettings extends Sizes {
   readonly rewrites: Rewrites;
   readonly maxmemoryPolicy: string;
   /** Whether writes go to an append-only file, and not only into snapshots. */
@@ -54,14 +49,22 @@ export interface ServerSettings {
  * @throws if the memory or the volume is too small, or the release refuses a directive
  */
 export function resolveSettings(inputs: ServerProps): ServerSettings {
-  const redis = userRedisDirectives(inputs.redisConfig ?? {}, inputs, inputs);
-  const memory = memoryPlan(inputs, redis);
+  const redis = userRedisDirectives(inputs.redisConfig ?? {}, inputs, inputs.senders);
+  const appendOnly = argumentsOf(redis, 'appendonly')[0]?.[0]?.toLowerCase() !== 'no';
+  const snapshots = argumentsOf(redis, 'save').some(([seconds]) => Boolean(seconds));
+  const sizes = planSizes(inputs.sizes, givenBuffers(redis), {
+    appendOnly,
+    snapshots,
+    copies: inputs.receivesCopies,
+    rewrites: appendOnly ? givenRewrites(redis) : {},
+  });
+  checkHeartbeat(redis);
   return {
-    memory,
-    rewrites: defaultRewrites(memory),
+    ...sizes,
+    rewrites: defaultRewrites(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
-    appendOnly: argumentsOf(redis, 'appendonly')[0]?.[0]?.toLowerCase() !== 'no',
-    snapshots: argumentsOf(redis, 'save').some(([seconds]) => Boolean(seconds)),
+    appendOnly,
+    snapshots,
     redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...redis],
     modules: [...inputs.modules, ...loadedModules(redis)],
     sentinel: userSentinelDirectives(inputs.sentinelConfig ?? {}, inputs, inputs.masterName),
@@ -74,28 +77,50 @@ function argumentsOf(directives: Directive[], name: string): string[][] {
     .map((directive) => splitArguments(directive.text) ?? []);
 }
 
-function memoryPlan(inputs: ServerProps, directives: Directive[]): MemorySettings {
+function givenBuffers(directives: Directive[]): Buffers {
   const [backlog] = argumentsOf(directives, 'repl-backlog-size');
   const replica = argumentsOf(directives, 'client-output-buffer-limit').find(([kind]) =>
     /^(replica|slave)$/i.test(kind),
   );
-  const plan = planMemory({
-    limit: inputs.memoryLimit,
-    volumeInMemory: inputs.volumeInMemory ? inputs.volumeSize : undefined,
-    maxmemory: inputs.maxmemory,
+  return {
     backlog: backlog && bufferSize("redisConfig['repl-backlog-size']", backlog[0]),
     replicaBuffer:
       replica && bufferSize("redisConfig['client-output-buffer-limit replica']", replica[1]),
-  });
-  if (inputs.volumeSize !== undefined) {
-    const [percentage] = argumentsOf(directives, 'auto-aof-rewrite-percentage');
-    const [minSize] = argumentsOf(directives, 'auto-aof-rewrite-min-size');
-    const rewrites = defaultRewrites(plan);
-    const chosen = inputs.maxmemory === undefined ? 'resources.redis.memoryLimit' : 'maxmemory';
-    checkVolume(inputs.hasStorageProp ? 'storage' : chosen, inputs.volumeSize, plan, {
-      percentage: percentage ? Number(percentage[0]) : rewrites.percentage,
-      minSize: minSize ? Number(redisBytes(minSize[0])) : rewrites.minSize,
+  };
+}
+
+function givenRewrites(directives: Directive[]): Partial<Rewrites> {
+  const [percentage] = argumentsOf(directives, 'auto-aof-rewrite-percentage');
+  const [minSize] = argumentsOf(directives, 'auto-aof-rewrite-min-size');
+  if (percentage?.[0] === '0') {
+    refuse({
+      prop: "redisConfig['auto-aof-rewrite-percentage']",
+      reason: 'the append-only file would grow until the volume is full',
+      got: '0',
+      allowed: 'a number above 0',
+      fix: 'leave it out',
     });
   }
-  return plan;
+  return {
+    percentage: percentage && Number(percentage[0]),
+    minSize: minSize && Number(redisBytes(minSize[0])),
+  };
+}
+
+/** An idle master sends only pings, and a replica drops a link that is silent for `repl-timeout`. */
+function checkHeartbeat(directives: Directive[]): void {
+  const [timeout, period] = ['repl-timeout', 'repl-ping-replica-period'].map((name) => {
+    const given = argumentsOf(directives, name)[0]?.[0];
+    const preset = new RegExp(`^${name} (\\d+)$`, 'm').exec(textFile('runtime', 'redis.conf'))?.[1];
+    return { name, given, seconds: Number(given ?? preset) };
+  });
+  if (timeout.seconds > period.seconds) return;
+  const { name, given } = timeout.given === undefined ? period : timeout;
+  refuse({
+    prop: `redisConfig['${name}']`,
+    reason: 'replicas would drop their link to an idle master again and again',
+    got: given,
+    allowed: `a repl-timeout (${timeout.seconds}) above repl-ping-replica-period (${period.seconds})`,
+    fix: 'raise repl-timeout, or lower repl-ping-replica-period',
+  });
 }

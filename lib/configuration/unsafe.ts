@@ -48,6 +48,8 @@ const GUARDS = new Map([
 export function checkSafe({ release }: Server, prop: string, name: string, args: string[]): void {
   const value = args[0].toLowerCase();
   if (GUARDS.has(name) && value !== 'no') warn(release, `${prop}: this lets ${GUARDS.get(name)}`);
+  if (name === 'maxmemory-clients' && /^0+\D*$/.test(value))
+    warn(release, `${prop}: without this limit, clients can get the container OOM-killed`);
   const unsafe = UNSAFE.get(name);
   if (!unsafe?.is(value)) return;
   const { reason, allowed, fix = 'leave it out' } = unsafe;

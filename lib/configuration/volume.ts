@@ -1,87 +1,53 @@
-import { exactBytes, formatBytes, MEBIBYTE } from '../kubernetes';
-import { refuse } from '../refusal';
-import type { MemorySettings } from './memory';
+import { MEBIBYTE } from '../kubernetes';
 
-/** The conditions of a rewrite of the append-only file. */
+/** When the server rewrites the append-only file. */
 export interface Rewrites {
-  /** The directive `auto-aof-rewrite-percentage`: the growth of the file since the last rewrite, in percent. */
+  /** `auto-aof-rewrite-percentage`: the growth of the file since the last rewrite, in percent. */
   readonly percentage: number;
-  /** The directive `auto-aof-rewrite-min-size`: the least size of the file, in bytes. */
+  /** `auto-aof-rewrite-min-size`: the smallest file that is rewritten, in bytes. */
   readonly minSize: number;
 }
 
-/** The least amount of writes to expect during a rewrite: even the rewrite of a small file takes a moment. */
+/** The files that a member writes to its volume. */
+export interface DataFiles {
+  readonly appendOnly: boolean;
+  readonly snapshots: boolean;
+  /** Whether a member can receive a copy of the data, which it stores before it loads it. */
+  readonly copies: boolean;
+  /** The conditions of a rewrite that the user has set. */
+  readonly rewrites: Partial<Rewrites>;
+}
+
+/** The fewest writes to expect during a rewrite: even that of a small file takes a moment. */
 const LEAST_WRITTEN = 64 * MEBIBYTE;
 
 /**
- * The default conditions. With a growth of 50 percent, the file needs a smaller volume than with 100, the default of
- * the server. The least size is maxmemory, or 64 MiB as in the server if that is less.
+ * The default conditions. A growth of 50 percent needs a smaller volume than the server's default
+ * of 100. The minimum size is the server's 64 MiB, or maxmemory if that is less.
  */
-export function defaultRewrites(memory: MemorySettings): Rewrites {
-  return { percentage: 50, minSize: Math.min(memory.maxmemory, 64 * MEBIBYTE) };
+export function defaultRewrites(maxmemory: number): Rewrites {
+  return { percentage: 50, minSize: Math.min(maxmemory, 64 * MEBIBYTE) };
 }
 
 /**
- * The size of all files on the volume during a rewrite. While the server rewrites the file, or while a replica loads a
- * copy from its master, clients may write as much as is stored. So a new file has the size of the data and of these
- * writes. It grows by the percentage, and stays until the next new file is complete: (1 + percentage + 1) x (data +
- * writes), which is five times maxmemory.
- */
-export function volumeNeeded(
-  memory: Pick<MemorySettings, 'maxmemory'>,
-  { percentage, minSize }: Rewrites,
-): number {
-  const newFile = memory.maxmemory + Math.max(memory.maxmemory, LEAST_WRITTEN);
-  return Math.ceil(Math.max((1 + percentage / 100) * newFile, minSize) + newFile);
-}
-
-/**
- * Checks that the data volume is large enough for maxmemory.
+ * The peak size of all files on the volume, in bytes.
  *
- * @param prop the prop that the user has chosen: the volume, or else what makes the default volume too small
- * @throws if the volume is too small, or the server never rewrites the file
+ * - Append-only file: during a rewrite, clients may write as much as is stored, so a new file has
+ *   twice the size of the data. It grows by the percentage, and stays until the next one is
+ *   complete. With the last snapshot or copy beside them, that is six times maxmemory.
+ * - Snapshots only: the last snapshot, the next one, and a copy that arrives meanwhile.
+ * - No persistence: a copy that arrives.
  */
-export function checkVolume(
-  prop: string,
-  size: number,
-  memory: MemorySettings,
-  rewrites: Rewrites,
-): void {
-  if (rewrites.percentage === 0) {
-    refuse({
-      prop: "redisConfig['auto-aof-rewrite-percentage']",
-      reason: 'the append-only file would grow until the volume is full',
-      got: '0',
-      allowed: 'a number above 0',
-      fix: 'leave it out',
-    });
-  }
-  const needed = volumeNeeded(memory, rewrites);
-  if (size >= needed) return;
-  const fitting = largestThatFits(size, rewrites);
-  const larger =
-    needed > 1024 * MEBIBYTE ? `${Math.ceil(needed / 1024 / MEBIBYTE)}Gi` : formatBytes(needed);
-  refuse({
-    prop,
-    reason: `the ${prop === 'storage' ? '' : 'default '}volume is too small for the append-only file, its successor during a rewrite, and the writes of that time: redis rejects writes when the volume is full`,
-    got: exactBytes(size),
-    allowed: `at least ${formatBytes(needed)}, which a maxmemory of ${formatBytes(memory.maxmemory)} needs`,
-    fix: `set storage: RedisStorage.persistentVolumeClaim({ size: '${larger}' })${fitting > 0 ? `, or maxmemory to at most ${fitting}Mi` : ''}`,
-    minimum: { storage: larger },
-  });
+export function volumeNeeded(maxmemory: number, files: DataFiles): number {
+  if (!files.appendOnly) return maxmemory * ((files.snapshots ? 2 : 0) + (files.copies ? 1 : 0));
+  const defaults = defaultRewrites(maxmemory);
+  const { percentage = defaults.percentage, minSize = defaults.minSize } = files.rewrites;
+  const newFile = maxmemory + Math.max(maxmemory, LEAST_WRITTEN);
+  return Math.ceil(Math.max((1 + percentage / 100) * newFile, minSize) + newFile + maxmemory);
 }
 
-/**
- * The largest maxmemory for a volume, in whole MiB: the inverse of `volumeNeeded`, checked with it because of rounding.
- */
-function largestThatFits(size: number, rewrites: Rewrites): number {
-  const newFile = Math.min(size / (2 + rewrites.percentage / 100), size - rewrites.minSize);
-  const estimate = Math.floor(
-    (newFile >= 2 * LEAST_WRITTEN ? newFile / 2 : newFile - LEAST_WRITTEN) / MEBIBYTE,
-  );
-  return (
-    [estimate + 1, estimate].find(
-      (each) => volumeNeeded({ maxmemory: each * MEBIBYTE }, rewrites) <= size,
-    ) ?? estimate - 1
-  );
+/** What takes the room on the volume, for a refusal. */
+export function volumeContent({ appendOnly, snapshots }: DataFiles): string {
+  if (appendOnly) return 'the append-only file, its successor during a rewrite, and a snapshot';
+  return snapshots ? 'a snapshot and its successor' : 'the copy that a replica receives';
 }

@@ -14,7 +14,7 @@ import { checkPatterns, type EncryptionSettings } from '../security';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { MetricsProps } from './metrics-props';
-import type { ServiceMonitorProps } from './service-monitor';
+import { type ServiceMonitorProps, scrapeInterval } from './service-monitor';
 
 /** The metrics of a release, resolved from the prop `metrics`. */
 export interface MetricsSettings {
@@ -198,7 +198,7 @@ function scrapeSeconds(serviceMonitor?: ServiceMonitorProps, alerts?: AlertsProp
   if (alerts === undefined) return 30;
   const [prop, interval] =
     alerts.scrapeInterval === undefined
-      ? ['metrics.serviceMonitor.interval', serviceMonitor?.interval ?? '30s']
+      ? ['metrics.serviceMonitor.interval', scrapeInterval(serviceMonitor)]
       : ['metrics.alerts.scrapeInterval', alerts.scrapeInterval];
   const seconds = Math.ceil(parseDuration(prop, interval, SECONDS) / 1000);
   if (seconds <= 120) return seconds;

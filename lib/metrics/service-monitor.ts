@@ -46,7 +46,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
   /**
    * The interval between two scrapes.
    *
-   * @default '30s'
+   * @default - 30s, or `scrapeTimeout` if that is longer
    * @constraint a whole number with ms, s, m or h
    */
   readonly interval?: Duration | string;
@@ -95,7 +95,7 @@ export function serviceMonitor(
   { encrypted, sentinelPort }: MetricsSettings,
   { authority }: EncryptionSettings,
 ): ApiObjectProps {
-  const interval = durationText(props.interval ?? '30s');
+  const interval = durationText(scrapeInterval(props));
   const path = 'metrics.serviceMonitor';
   const milliseconds = parseDuration(`${path}.interval`, interval, SECONDS);
   const scrapeTimeout = durationText(
@@ -142,4 +142,15 @@ export function serviceMonitor(
       ],
     },
   });
+}
+
+/** The interval between two scrapes. */
+export function scrapeInterval({
+  interval,
+  scrapeTimeout,
+}: ServiceMonitorProps = {}): Duration | string {
+  const isLonger =
+    scrapeTimeout !== undefined &&
+    parseDuration('metrics.serviceMonitor.scrapeTimeout', scrapeTimeout, SECONDS) > 30_000;
+  return interval ?? (isLonger ? scrapeTimeout : '30s');
 }

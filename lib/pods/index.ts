@@ -1,6 +1,7 @@
 export { addressOf, CONFIG_MOUNT, identity, SCRIPTS_PATH } from './containers';
 export * from './disruption';
 export * from './extras';
+export { givenSizes } from './given-sizes';
 export { checkMounts } from './mounts';
 export * from './placement';
 export * from './pod';

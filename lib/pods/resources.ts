@@ -1,5 +1,5 @@
 import type { Size } from 'cdk8s';
-import { k8s, parseBytes, parseMillicores, sizeText } from '../kubernetes';
+import { formatBytes, k8s, parseBytes, parseMillicores, sizeText } from '../kubernetes';
 import { refuse } from '../refusal';
 
 /** An amount of CPU. A `Cpu` of cdk8s-plus fits. */
@@ -39,7 +39,8 @@ export interface RedisContainerResources {
   /**
    * The memory limit. For redis, the sizes of the data, the backlog and the buffers are derived from it.
    *
-   * @default - redis 1Gi, sentinel 128Mi, exporters 64Mi each
+   * @default - redis 1Gi, or what `maxmemory` and a volume in memory need; sentinel 128Mi; exporters
+   * 64Mi each; or the request if it is larger
    * @constraint redis: at least 61Mi, or what `maxmemory` needs; sentinel and exporter: at least 16Mi
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
@@ -99,8 +100,6 @@ export interface ResourceSettings {
   readonly memoryLimit: number;
   /** The memory limit of the container `sentinel` in bytes. */
   readonly sentinelMemoryLimit: number;
-  /** The limit of the container `redis` for ephemeral storage, in bytes. */
-  readonly ephemeralStorageLimit: number | undefined;
 }
 
 /** The requests and the limit of a container by default. */
@@ -110,8 +109,6 @@ export interface ResourceDefaults {
   readonly memoryLimit: string;
 }
 
-const REDIS: ResourceDefaults = { cpuRequest: '100m', memoryLimit: '1Gi' };
-const REDIS_IN_DEVELOPMENT: ResourceDefaults = { cpuRequest: '50m', memoryLimit: '256Mi' };
 const SENTINEL: ResourceDefaults = {
   cpuRequest: '100m',
   memoryRequest: '32Mi',
@@ -127,28 +124,42 @@ const SMALLEST_LIMIT = '16Mi';
 /**
  * Resolves the prop `resources`.
  *
+ * @param memoryLimit the memory limit of the container `redis` in bytes, given or derived
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
 export function resolveResources(
-  props: ResourcesProps = {},
+  props: ResourcesProps | undefined,
+  memoryLimit: number,
   development = false,
 ): ResourceSettings {
-  const defaults = development ? REDIS_IN_DEVELOPMENT : REDIS;
-  const { memoryLimit = defaults.memoryLimit, ephemeralStorageLimit } = props.redis ?? {};
+  const { redis = {}, sentinel = {}, exporter = {} } = props ?? {};
+  const defaults = {
+    cpuRequest: development ? '50m' : '100m',
+    memoryLimit: formatBytes(memoryLimit),
+  };
   return {
-    redis: requirements('resources.redis', defaults, props.redis ?? {}),
-    sentinel: requirements('resources.sentinel', SENTINEL, props.sentinel ?? {}),
-    exporter: requirements('resources.exporter', EXPORTER, props.exporter ?? {}),
-    memoryLimit: parseBytes('resources.redis.memoryLimit', memoryLimit),
+    redis: requirements('resources.redis', defaults, redis),
+    sentinel: requirements('resources.sentinel', SENTINEL, sentinel),
+    exporter: requirements('resources.exporter', EXPORTER, exporter),
+    memoryLimit,
     sentinelMemoryLimit: parseBytes(
       'resources.sentinel.memoryLimit',
-      props.sentinel?.memoryLimit ?? SENTINEL.memoryLimit,
+      memoryLimitOf('resources.sentinel', SENTINEL, sentinel),
     ),
-    ephemeralStorageLimit:
-      ephemeralStorageLimit === undefined
-        ? undefined
-        : parseBytes('resources.redis.ephemeralStorageLimit', ephemeralStorageLimit),
   };
+}
+
+/** The given memory limit of a container, or else the default, or the request if that is larger. */
+export function memoryLimitOf(
+  path: string,
+  defaults: ResourceDefaults,
+  { memoryLimit, memoryRequest }: RedisContainerResources = {},
+): Size | string {
+  if (memoryLimit !== undefined) return memoryLimit;
+  const isLarger =
+    memoryRequest !== undefined &&
+    parseBytes(`${path}.memoryRequest`, memoryRequest) > parseBytes(path, defaults.memoryLimit);
+  return isLarger ? memoryRequest : defaults.memoryLimit;
 }
 
 /**
@@ -161,7 +172,7 @@ export function requirements(
   defaults: ResourceDefaults,
   given: RedisContainerResources,
 ): k8s.ResourceRequirements {
-  const memoryLimit = sizeText(given.memoryLimit ?? defaults.memoryLimit);
+  const memoryLimit = sizeText(memoryLimitOf(path, defaults, given));
   const limitPath = `${path}.memoryLimit`;
   if (parseBytes(limitPath, memoryLimit) < parseBytes(path, SMALLEST_LIMIT)) {
     refuse({

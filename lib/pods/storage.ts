@@ -1,6 +1,6 @@
 import type { Size } from 'cdk8s';
 import { checkType } from '../checks';
-import { k8s, objectName, parseBytes, sizeText } from '../kubernetes';
+import { formatBytes, k8s, objectName, parseBytes, sizeText } from '../kubernetes';
 import { refuse } from '../refusal';
 
 /** What happens to the PersistentVolumeClaims of removed members. */
@@ -26,7 +26,8 @@ export interface VolumeClaimProps {
   /**
    * The size of the volume of each member: `8Gi`.
    *
-   * @constraint at least 5 x `maxmemory`; for a `maxmemory` below 64Mi, at least 2.5 x `maxmemory` + 160Mi
+   * @constraint at least 6 x `maxmemory` with the append-only file (below 64Mi: 3.5 x + 160Mi), 3 x
+   * with snapshots only, 1 x without persistence; without memory settings, `maxmemory` shrinks to fit
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example '8Gi'
    */
@@ -81,7 +82,8 @@ export interface EmptyDirProps {
    * The size limit of the volume. Kubernetes evicts a pod that writes more.
    *
    * @default - no limit
-   * @constraint at least 5 x `maxmemory`; for a `maxmemory` below 64Mi, at least 2.5 x `maxmemory` + 160Mi
+   * @constraint at least 6 x `maxmemory` with the append-only file (below 64Mi: 3.5 x + 160Mi), 3 x
+   * with snapshots only, 1 x without persistence; without memory settings, `maxmemory` shrinks to fit
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
   readonly sizeLimit?: Size | string;
@@ -165,7 +167,7 @@ export class RedisStorage {
         reason:
           'a volume in memory counts against the memory limit of the container, so it needs a size limit',
         got: props.sizeLimit,
-        allowed: 'a size of at least 5 x maxmemory, and at least 2.5 x maxmemory + 160Mi',
+        allowed: 'a size that holds the data files',
         fix: "set a sizeLimit like '1Gi', or use StorageMedium.DISK",
       });
     }
@@ -211,22 +213,16 @@ export interface StorageSettings {
   readonly retention?: k8s.StatefulSetPersistentVolumeClaimRetentionPolicy;
 }
 
-/** Resolves the prop `storage`. */
-export function resolveStorage(storage?: RedisStorage, development = false): StorageSettings {
-  return (
-    storage ?? RedisStorage.persistentVolumeClaim({ size: development ? '1Gi' : '8Gi' })
-  )._volume();
-}
-
 /**
- * The largest size of the files on the volume, in bytes; undefined without a limit. An emptyDir volume on disk counts
- * as ephemeral storage, so the limit for ephemeral storage applies to it too.
+ * Resolves the prop `storage`.
+ *
+ * @param defaultSize the size of the default volume in bytes
  */
-export function usableBytes(
-  volume: StorageSettings,
-  ephemeralStorageLimit: number | undefined,
-): number | undefined {
-  if (volume.inMemory || volume.claimTemplate !== undefined || ephemeralStorageLimit === undefined)
-    return volume.size;
-  return Math.min(volume.size ?? ephemeralStorageLimit, ephemeralStorageLimit);
+export function resolveStorage(
+  storage: RedisStorage | undefined,
+  defaultSize: number,
+): StorageSettings {
+  return (
+    storage ?? RedisStorage.persistentVolumeClaim({ size: formatBytes(defaultSize) })
+  )._volume();
 }

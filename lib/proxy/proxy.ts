@@ -10,6 +10,7 @@ import {
 } from '../kubernetes';
 import {
   AntiAffinity,
+  memoryLimitOf,
   type PlacementSettings,
   placementOf,
   type ResourceDefaults,
@@ -87,7 +88,7 @@ export function resolveProxy(
       allowed: 'ProxyTls.ORIGINATE with TLS',
       fix: 'leave it out, or give the release certificates by the prop tls',
     });
-  const memoryLimit = props.resources?.memoryLimit ?? RESOURCES.memoryLimit;
+  const memoryLimit = memoryLimitOf('proxy.resources', RESOURCES, props.resources);
   // A connection on each of the ports for writes and reads.
   const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
   const maxConnections = Math.floor(

@@ -16,7 +16,7 @@ export interface FailoverProps {
    * Each member waits 200 ms longer than the previous one, so that two sentinels do not start an election at the same
    * time.
    *
-   * @default '4s'
+   * @default - 4s, or a second more than `minReplicasMaxLag`
    * @constraint at least 4s, above `minReplicasMaxLag`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */

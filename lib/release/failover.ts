@@ -25,12 +25,16 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
       'a minority of the sentinels could declare a master down that the majority still reaches',
     above: 'there are not that many sentinels, so no master would ever be declared down',
   });
-  const downAfterMilliseconds = parseDuration('failover.downAfter', props.downAfter ?? '4s', {
-    ...SECONDS,
-    minimum: '4s',
-    below:
-      'a second failover could begin while the failover that a stopping master has requested still runs',
-  });
+  const downAfterMilliseconds = parseDuration(
+    'failover.downAfter',
+    props.downAfter ?? defaultDownAfter(props),
+    {
+      ...SECONDS,
+      minimum: '4s',
+      below:
+        'a second failover could begin while the failover that a stopping master has requested still runs',
+    },
+  );
   const timeoutMilliseconds = parseDuration(
     'failover.timeout',
     props.timeout ?? durationText(Math.max(5000, downAfterMilliseconds)),
@@ -57,6 +61,12 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
     minReplicasToWrite,
     minReplicasMaxLagSeconds: Math.floor(lag / 1000),
   };
+}
+
+function defaultDownAfter({ minReplicasMaxLag }: FailoverProps): string {
+  if (minReplicasMaxLag === undefined) return '4s';
+  const lag = parseDuration('failover.minReplicasMaxLag', minReplicasMaxLag, SECONDS);
+  return durationText(Math.max(4000, lag + 1000));
 }
 
 const defaultLag = (downAfter: number) => `${Math.max(2, Math.floor(downAfter / 1000) - 1)}s`;

@@ -1,5 +1,4 @@
 import type { RedisContainerResources, ResourcesProps } from '../../lib';
-import { resolveResources } from '../../lib/pods';
 import { render } from '../support';
 
 const rendered = (resources: ResourcesProps, container: string) =>
@@ -45,11 +44,4 @@ describe('every prop is rendered', () => {
       });
     },
   );
-});
-
-it('passes the memory of the container redis to the configuration', () => {
-  expect(resolveResources({})).toMatchObject({ memoryLimit: 2 ** 30 });
-  expect(resolveResources({ redis: { memoryLimit: '2Gi', cpuLimit: '1500m' } })).toMatchObject({
-    memoryLimit: 2 ** 31,
-  });
 });

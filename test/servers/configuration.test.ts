@@ -71,7 +71,7 @@ describe.each(ENGINES)('%s', (name) => {
   const installed = installedEngine(name) as InstalledEngine;
   const server = { release: 'redis', engine: installed.engine, modules: [] };
   const parse = (directives: Record<string, string>) =>
-    userRedisDirectives(directives, server, { exporter: true });
+    userRedisDirectives(directives, server, { exporter: true, copy: false });
   const socket = join(folder, name);
   let end: () => void;
   let redis: Client;

@@ -1,0 +1,56 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Engine, ExternalRedis, type RedisProps } from '../../lib';
+import { closestLines } from '../../lib/engine';
+import { refusalOf } from '../../lib/refusal';
+import { render } from '../support';
+
+const root = join(__dirname, '..', '..');
+const [{ commands }] = closestLines(Engine.redis('8.2')).lines;
+
+/** The commands that a pattern captures in the files of some folders. */
+function sent(pattern: RegExp, name: RegExp, ...folders: string[]): string[] {
+  const words = folders.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => name.test(file))
+      .flatMap((file) => [...readFileSync(join(root, folder, file), 'utf8').matchAll(pattern)])
+      .map(([, word]) => word.toLowerCase()),
+  );
+  return [...new Set(words)].filter((word) => commands.has(word));
+}
+
+function canDisable(command: string, props: RedisProps = {}): boolean {
+  try {
+    render({ ...props, redisConfig: { [`rename-command ${command}`]: '' } });
+    return true;
+  } catch (error) {
+    if (!refusalOf(error)?.prop.startsWith('redisConfig')) throw error;
+    return false;
+  }
+}
+
+test('no command that a script sends to a member can be renamed', () => {
+  const call = /\b(?:redis|redis_ok|ask_redis|ask 6379) \S+ (?:-x )?([A-Z]+)\b/g;
+  const found = sent(call, /\.(sh|ts)$/, 'lib', 'cli');
+  expect(found).toEqual(expect.arrayContaining(['config', 'client', 'set']));
+  expect(found.filter((command) => canDisable(command))).toEqual([]);
+});
+
+test('no command that the proxy sends can be renamed', () => {
+  const found = sent(/(?:send "|\\\\n)([A-Z]+)/g, /haproxy/, 'lib/proxy');
+  expect(found).toContain('info');
+  expect(found.filter((command) => canDisable(command, { proxy: {} }))).toEqual([]);
+});
+
+test('no command that the copy Job sends can be renamed in a release that has one', () => {
+  const found = sent(/'([A-Z]+)'/g, /^copy\.lua$/, 'lib/jobs');
+  const copy = { from: ExternalRedis.server({ host: 'old.example.com' }) };
+  expect(found).toContain('restore');
+  expect(found.filter((command) => canDisable(command, { copy }))).toEqual([]);
+});
+
+test('the commands that hardening guides disable can be disabled', () => {
+  const usual = 'FLUSHALL FLUSHDB KEYS DEBUG SHUTDOWN SAVE BGSAVE MONITOR MIGRATE EVAL RESTORE';
+  expect(usual.split(' ').filter((command) => !canDisable(command))).toEqual([]);
+  expect(canDisable('SLOWLOG', { metrics: { enabled: false } })).toBe(true);
+});
