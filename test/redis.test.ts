@@ -105,7 +105,7 @@ describe('refusals', () => {
 
   it('come before anything is rendered, in every folder of the library', () => {
     const wrong: RedisProps[] = [
-      { maxmemory: '1Ti' },
+      { maxmemory: '1Mi' },
       { pod: { securityContext: { runAsUser: 0 } } },
       { placement: { priorityClassName: 'A' } },
       { pod: { sidecars: [{ name: 'redis' }] } },

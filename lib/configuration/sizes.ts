@@ -44,8 +44,8 @@ export interface Sizes {
 }
 
 /**
- * Derives the sizes that the user has not set from the others: the limit grows with `maxmemory`
- * and the request, `maxmemory` follows the limit or else shrinks to the volume, and the default
+ * Derives the sizes that the user has not set from the others: the limit grows with `maxmemory`,
+ * the buffers and the request, `maxmemory` follows the limit or else shrinks to the volume, and the default
  * volume grows with `maxmemory`.
  *
  * @throws if the sizes that the user has set do not fit together
@@ -69,7 +69,7 @@ export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles)
       maxmemory: given.maxmemory,
     });
   } else {
-    memory = planMemory({ ...buffers, limit: usual });
+    memory = planWithoutLimit(usual, buffers);
     // A request above the default asks for memory, as a limit does: it is not given up silently.
     if (usual === defaults.memoryLimit && !fits(memory.maxmemory))
       memory = memoryPlan(buffers, fits(smallest) ? largest(smallest, fits) : smallest);
@@ -85,6 +85,14 @@ export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles)
     memoryLimit: given.memoryLimit ?? (needed <= usual ? usual : roundedUp(needed, 64 * MEBIBYTE)),
     defaultVolume: defaults.volume * 2 ** Math.max(doublings, 0),
   };
+}
+
+/** The plan for the usual limit. If larger buffers would take room from the data, it needs more. */
+function planWithoutLimit(usual: number, buffers: Buffers): MemorySettings {
+  const { maxmemory, backlog } = planMemory({ limit: usual });
+  const withSameData = maxmemory - backlog + roundedUp(buffers.backlog ?? backlog, MEBIBYTE);
+  const plan = memoryPlan(buffers, withSameData);
+  return memoryNeeded(plan) > usual ? plan : planMemory({ ...buffers, limit: usual });
 }
 
 const roundedUp = (bytes: number, step: number) => Math.ceil(bytes / step) * step;

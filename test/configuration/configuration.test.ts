@@ -53,6 +53,7 @@ test.each<[string, RedisProps, string]>([
     { storage: RedisStorage.emptyDir(), resources: { redis: { ephemeralStorageLimit: '1Gi' } } },
     '1Gi 170mb -',
   ],
+  ['a large backlog', { redisConfig: { 'repl-backlog-size': '1gb' } }, '2176Mi 1527mb 16Gi'],
   ['late rewrites', { redisConfig: { 'auto-aof-rewrite-min-size': '8gb' } }, '1Gi 535mb 16Gi'],
 ])('the sizes adapt to %s', (_, props, expected) => {
   expect(sizes(props)).toBe(expected);

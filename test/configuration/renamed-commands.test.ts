@@ -16,7 +16,8 @@ function sent(pattern: RegExp, name: RegExp, ...folders: string[]): string[] {
       .flatMap((file) => [...readFileSync(join(root, folder, file), 'utf8').matchAll(pattern)])
       .map(([, word]) => word.toLowerCase()),
   );
-  return [...new Set(words)].filter((word) => commands.has(word));
+  // `COMMAND` is a placeholder in the comments of the scripts.
+  return [...new Set(words)].filter((word) => commands.has(word) && word !== 'command');
 }
 
 function canDisable(command: string, props: RedisProps = {}): boolean {

@@ -50,12 +50,12 @@ describe('a volume in the pod', () => {
   });
 
   it('renders every prop', () => {
-    const allProps: Required<EmptyDirProps> = { sizeLimit: '500Mi', medium: StorageMedium.MEMORY };
+    const allProps: Required<EmptyDirProps> = { sizeLimit: '600Mi', medium: StorageMedium.MEMORY };
     const volume = render({ storage: RedisStorage.emptyDir(allProps), maxmemory: '100Mi' }).pod
       .volumes;
     expect(volume).toContainEqual({
       name: 'data',
-      emptyDir: { medium: 'Memory', sizeLimit: '500Mi' },
+      emptyDir: { medium: 'Memory', sizeLimit: '600Mi' },
     });
     expect(
       dataVolume(RedisStorage.emptyDir({ sizeLimit: '9Gi', medium: StorageMedium.DISK })),

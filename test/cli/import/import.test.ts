@@ -103,11 +103,11 @@ describe('a value that the release refuses becomes the nearest that works', () =
     [
       'a small volume',
       'replica: { persistence: { size: 1Gi }, resources: { limits: { memory: 1Gi } } }',
-      { storage: { persistentVolumeClaim: { size: '3Gi' } } },
+      { storage: { persistentVolumeClaim: { size: '4Gi' } } },
     ],
     [
       'a request above the limit',
-      'replica: { resources: { requests: { memory: 2Gi } } }',
+      'replica: { resources: { requests: { memory: 2Gi }, limits: { memory: 1Gi } } }',
       { resources: { redis: { memoryLimit: '2Gi' } } },
     ],
     [
