@@ -75,6 +75,6 @@ ${commands.join('\n\n')}
   --help, --version
 
 Exit codes: 0, done; 1, not done, and the standard error output says why; 2, something needs your decision: import found a danger in the
-values, diff a change that does not work, or status a problem.
+values, diff a change that does not simply roll, or status a problem.
 `;
 }

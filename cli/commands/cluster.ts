@@ -1,11 +1,21 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-import { type Manifest, pairsOf, withImmutableFields, without } from '../diff';
+import {
+  type Cluster,
+  type Facts,
+  type Manifest,
+  pairsOf,
+  podNames,
+  releaseOf,
+  withImmutableFields,
+  without,
+} from '../diff';
 import { kubectl } from '../kubectl';
 
-/** The kinds of the objects of a release. A cluster without Prometheus or cert-manager lacks the last two. */
+/** The kinds that a release can have. The last three need Prometheus or cert-manager. */
 const KINDS = [
   'configmaps',
   'services',
+  'serviceaccounts',
   'statefulsets.apps',
   'deployments.apps',
   'jobs.batch',
@@ -13,22 +23,17 @@ const KINDS = [
   'networkpolicies.networking.k8s.io',
   'poddisruptionbudgets.policy',
   'servicemonitors.monitoring.coreos.com',
+  'prometheusrules.monitoring.coreos.com',
   'certificates.cert-manager.io',
 ];
 
 /**
- * The installed releases before and after an apply of manifests. The API server returns the new objects from a dry run,
- * so both lists have the same defaults.
+ * The installed releases before and after an apply. The new objects come from a server-side dry
+ * run, so both lists have the same defaults.
  *
- * @param manifests the objects of releases
- * @param namespace the namespace of manifests without one; undefined: the one of kubectl's context
  * @throws if kubectl fails
  */
-export function onCluster(
-  manifests: readonly Manifest[],
-  namespace: string | undefined,
-): [before: Manifest[], after: Manifest[]] {
-  const next = manifests.map((each) => ({ ...each, metadata: { namespace, ...each.metadata } }));
+export function onCluster(next: readonly Manifest[]): [before: Manifest[], after: Manifest[]] {
   const before = installed(next);
   const pairs = pairsOf(before, next);
   // With a change that the API server refuses, kubectl would show no object at all.
@@ -46,13 +51,13 @@ export function onCluster(
   ];
 }
 
-/** The objects on the cluster of the releases that manifests describe, and those of others that have their names. */
+/** The objects of these releases on the cluster, and those of other owners with the same names. */
 function installed(manifests: readonly Manifest[]): Manifest[] {
   const known = kubectl(['api-resources', '--verbs=list', '--namespaced', '--output=name']).split(
     '\n',
   );
   const kinds = KINDS.filter((kind) => known.includes(kind)).join(',');
-  const names = new Set(manifests.map(({ metadata }) => metadata.labels?.[RELEASE_LABEL]));
+  const names = new Set(manifests.map(releaseOf));
   const selector = `${RELEASE_LABEL} in (${[...names].join(',')})`;
   const namespaces = new Set(manifests.map(({ metadata }) => metadata.namespace));
   const ofReleases = [...namespaces].flatMap((each) => {
@@ -77,4 +82,42 @@ function objects(json: string): Manifest[] {
   if (json.trim() === '') return [];
   const answer = JSON.parse(json);
   return answer.items ?? [answer];
+}
+
+/** Asks the cluster what manifests do not show. Without the permission, the answer is unknown. */
+export function liveCluster(): Cluster {
+  const answers = new Map<string, string | undefined>();
+  const ask = ({ namespace }: Facts, verb: string, ...rest: string[]) => {
+    const args = [verb, ...(namespace === undefined ? [] : [`--namespace=${namespace}`]), ...rest];
+    const question = args.join(' ');
+    if (!answers.has(question)) answers.set(question, attempt(args));
+    return answers.get(question);
+  };
+  return {
+    usedMemory(release) {
+      const command = ['--container=redis', '--', 'sh', '/etc/redis/cli.sh', 'INFO'];
+      const sizes = podNames(release.name, 0, release.members).flatMap((pod) => {
+        const info = ask(release, 'exec', pod, ...command) ?? '';
+        const field = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
+        // A member that is still loading or copying has only part of the data.
+        const isComplete = field('loading') === 0 && /role:master|link_status:up/.test(info);
+        return isComplete ? [field('used_memory') - field('mem_not_counted_for_evict')] : [];
+      });
+      return sizes.length === 0 ? undefined : Math.max(...sizes);
+    },
+    hasSecret(release, { secret, key }) {
+      // The template prints the names of the keys, and no value.
+      const template = '--output=go-template={{range $key, $_ := .data}}{{$key}} {{end}}';
+      const keys = ask(release, 'get', 'secret', secret, template)?.split(' ');
+      return keys && (key === undefined || keys.includes(key));
+    },
+  };
+}
+
+function attempt(args: readonly string[]): string | undefined {
+  try {
+    return kubectl(args, { seconds: 10 });
+  } catch {
+    return undefined;
+  }
 }

@@ -1,60 +1,62 @@
 import { readFileSync } from 'node:fs';
 import { type Command, CommandError } from '../command';
-import { type Changes, type Consequence, changesOf, isOfRelease, type Manifest } from '../diff';
+import { changesOf, isOfRelease, type Manifest, textOf } from '../diff';
 import { yaml } from '../release-file';
-import { onCluster } from './cluster';
+import { liveCluster, onCluster } from './cluster';
 
 /** Says what an apply would do. */
 export const diff: Command = {
   usage: 'diff [OLD] NEW [--namespace NAME]',
   help: [
-    'says what an apply of the manifests NEW does: which pods are replaced, what Kubernetes refuses, what is left behind',
+    "shows what applying the manifests NEW changes, and whether the change rolls, needs steps, or can't be done",
     'compares with the manifests OLD, or else with the cluster, in the namespace NAME where the manifests have none',
   ],
   options: { namespace: { type: 'string', short: 'n' } },
-  run: (files, { namespace }) => {
+  run: (files, options) => {
     if (files.length < 1 || files.length > 2)
       throw new CommandError('diff needs one or two files of manifests');
-    const manifests = files.map(manifestsIn);
-    const [before, after] =
-      manifests.length === 2 ? manifests : onCluster(manifests[0], namespace as string | undefined);
-    const changes = changesOf(before, after);
-    return { output: textOf(changes), code: changes.impossible.length > 0 ? 2 : 0 };
+    const namespace = options.namespace as string | undefined;
+    const [first, second] = files.map((file) => manifestsIn(file, namespace));
+    const [before, after] = second ? [first, second] : onCluster(first);
+    try {
+      const changes = changesOf(before, after, second ? undefined : liveCluster());
+      const rolls = changes.plans.every(({ verdict }) => verdict === 'rolls');
+      return { output: textOf(changes, files[files.length - 1]), code: rolls ? 0 : 2 };
+    } catch (error) {
+      // Any field of a file that was edited by hand can have the wrong type.
+      throw new CommandError(
+        `cannot compare these manifests (${(error as Error).message}); check them with kubectl apply --dry-run=server`,
+      );
+    }
   },
 };
 
 /** The objects of releases in a file. */
-function manifestsIn(file: string): Manifest[] {
-  const objects = [
-    ...yaml.parseAllDocuments(readFileSync(file === '-' ? 0 : file, 'utf8')),
-  ].flatMap((document) => {
-    if (document.errors.length > 0)
-      throw new CommandError(`${file}: ${document.errors[0].message}`);
-    const object = document.toJS();
-    return object?.kind === 'List' ? object.items : [object];
-  });
-  const releases = objects.filter(isOfRelease);
-  if (releases.length === 0)
+function manifestsIn(file: string, namespace: string | undefined): Manifest[] {
+  const objects = objectsIn(file).filter(isOfRelease);
+  if (objects.length === 0)
     throw new CommandError(
       `${file} has no object of a release; synth makes manifests of a release file`,
     );
-  return releases;
+  for (const { kind, metadata, spec } of objects) {
+    if (typeof kind !== 'string' || typeof metadata.name !== 'string')
+      throw new CommandError(`${file}: an object has no kind or no name`);
+    if (kind === 'StatefulSet' && spec?.replicas > 1000)
+      throw new CommandError(`${file}: ${metadata.name} has ${spec?.replicas} replicas`);
+  }
+  return objects.map((each) => ({ ...each, metadata: { namespace, ...each.metadata } }));
 }
 
-/** The text for the terminal: a paragraph for each part that has something. */
-function textOf({ impossible, pods, left, others }: Changes): string {
-  const parts: [string, readonly Consequence[]][] = [
-    ['Does not work:', impossible],
-    [impossible.length > 0 ? 'Pods, once this is solved:' : 'Pods:', pods],
-    ['Left behind, because an apply deletes nothing:', left],
-    ['Other changes:', others],
-  ];
-  const paragraphs = parts.flatMap(([title, list]) =>
-    list.length === 0 ? [] : [[title, ...list.flatMap(linesOf)].join('\n')],
-  );
-  return paragraphs.length === 0 ? 'No change for any release.\n' : `${paragraphs.join('\n\n')}\n`;
-}
-
-function linesOf({ what, advice }: Consequence): string[] {
-  return [`  ${what}`, ...(advice === undefined ? [] : [`      ${advice}`])];
+function objectsIn(file: string): Manifest[] {
+  const text = readFileSync(file === '-' ? 0 : file, 'utf8');
+  try {
+    return [...yaml.parseAllDocuments(text, { logLevel: 'error' })].flatMap((document) => {
+      if (document.errors.length > 0) throw document.errors[0];
+      // An alias can make an object contain itself, which JSON rejects.
+      const object = JSON.parse(JSON.stringify(document.toJS()));
+      return object?.kind === 'List' ? object.items : [object];
+    });
+  } catch (error) {
+    throw new CommandError(`${file}: ${(error as Error).message.replace(/:?\n.*/s, '')}`);
+  }
 }

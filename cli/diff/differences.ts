@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Manifest } from './manifest';
 
 /** A value that differs. */
 export interface Difference {
@@ -10,7 +11,8 @@ export interface Difference {
 
 /** The innermost values that differ. A list whose elements have no names counts as one value. */
 export function differences(before: unknown, after: unknown, path = ''): Difference[] {
-  if (isDeepStrictEqual(before, after)) return [];
+  // The API server returns null for some fields that are not set.
+  if (isDeepStrictEqual(before ?? undefined, after ?? undefined)) return [];
   const [fields, others] = [fieldsOf(before), fieldsOf(after)];
   if (fields === undefined || others === undefined) return [{ path, before, after }];
   const names = new Set([...fields.keys(), ...others.keys()]);
@@ -35,13 +37,55 @@ function nameOf(
   return element?.mountPath ?? element?.name ?? element?.metadata?.name;
 }
 
-/** `containers.redis.image: redis:8.4 -> redis:8.6`. Long values are left out. */
+/** The part of a path that only says how Kubernetes nests a pod and its containers. */
+const NESTING = /^(spec\.)?(jobTemplate\.spec\.)?(template\.)?(spec\.)?((initC|c)ontainers\.)?/;
+
+/** `redis.image: redis:8.4 -> redis:8.6`. Long values are left out. */
 export function describe({ path, before, after }: Difference): string {
-  const values = [before, after].map((value) =>
-    typeof value === 'object' ? undefined : String(value ?? 'nothing'),
+  const short = path.replace(NESTING, '').replace(/(\benv\.\w+)\.value$/, '$1');
+  const values = [before, after].map((value) => value ?? 'unset');
+  if (values.every((value) => typeof value !== 'object' && /^.{0,80}$/.test(String(value))))
+    return `${short}: ${values.join(' -> ')}`;
+  return `${short}: ${before == null ? 'added' : after == null ? 'removed' : 'changed'}`;
+}
+
+/** The lines of a configuration file, without comments and indentation. */
+export function directivesIn(text = ''): string[] {
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'));
+}
+
+/** What differs between two ConfigMaps: the lines of configuration files, the names of others. */
+export function changedFiles(before: Manifest['data'] = {}, after: Manifest['data'] = {}) {
+  const files = differences(before, after).map(({ path }) => path);
+  const lines = files.map((file) =>
+    /\.(conf|cfg|env|acl)$/.test(file)
+      ? changedDirectives(directivesIn(before[file]), directivesIn(after[file]))
+      : [],
   );
-  const isShort = values.every(
-    (value) => value !== undefined && value.length <= 80 && !value.includes('\n'),
-  );
-  return isShort ? `${path}: ${values.join(' -> ')}` : path;
+  const others = files.filter((file, index) => lines[index].length === 0 && file !== 'README');
+  return [
+    ...files.flatMap((file, index) => lines[index].map((line) => `${file}: ${line}`)),
+    ...(others.length > 0 ? [`files: ${others.join(', ')}`] : []),
+  ];
+}
+
+/** `maxmemory 186mb -> 35mb` for a directive with a new value, else `- line` and `+ line`. */
+function changedDirectives(before: readonly string[], after: readonly string[]): string[] {
+  const removed = before.filter((line) => !after.includes(line));
+  const added = after.filter((line) => !before.includes(line));
+  const name = (line: string) => /^(sentinel )?[^ =]*[ =]?/.exec(line)?.[0] ?? '';
+  const like = (lines: string[], line: string) => lines.filter((each) => name(each) === name(line));
+  const isReplaced = (line: string) =>
+    like(removed, line).length === 1 && like(added, line).length === 1;
+  return [
+    ...removed.map((line) =>
+      isReplaced(line)
+        ? `${line} -> ${like(added, line)[0].slice(name(line).length)}`
+        : `- ${line}`,
+    ),
+    ...added.filter((line) => !isReplaced(line)).map((line) => `+ ${line}`),
+  ];
 }

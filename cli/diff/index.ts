@@ -1,82 +1,53 @@
-import type { Consequence } from './consequence';
-import { oneWay, unreadableData } from './data';
-import { describe, differences } from './differences';
-import { leftovers } from './leftovers';
-import {
-  current,
-  isOfRelease,
-  type Manifest,
-  type Pair,
-  pairsOf,
-  titleOf,
-  without,
-} from './manifest';
-import { replacedPods, scaledPods } from './pods';
-import { immutableChanges, immutableFields } from './refusals';
-import { foreignObjects, notTakenOver } from './takeover';
+import { type Effect, objectEffects, podEffects } from './effects';
+import type { Cluster } from './facts';
+import { declared, isOfRelease, type Manifest, pairsOf, referenceOf, without } from './manifest';
+import { type Plan, plansOf } from './plan';
 
-export type { Consequence } from './consequence';
-export { isOfRelease, type Manifest, pairsOf, without } from './manifest';
-export { withImmutableFields } from './refusals';
+export type { Cluster, Facts, SecretKey } from './facts';
+export { withImmutableFields } from './immutable';
+export { isOfRelease, type Manifest, pairsOf, podNames, releaseOf, without } from './manifest';
+export type { Plan } from './plan';
+export { type Action, STEPS, type Step } from './steps';
+export { propsOf, type Row, TABLE } from './table';
+export { textOf } from './text';
 
 /** What an apply of changed manifests does to installed releases. */
 export interface Changes {
-  /** Changes that Kubernetes refuses, and data that the new server cannot read. */
-  readonly impossible: readonly Consequence[];
-  readonly pods: readonly Consequence[];
-  /** Objects that stay although the manifests no longer have them. */
-  readonly left: readonly Consequence[];
-  readonly others: readonly Consequence[];
+  readonly plans: readonly Plan[];
+  readonly pods: readonly Effect[];
+  readonly objects: readonly Effect[];
+  readonly added: readonly Manifest[];
+  /** Objects of another owner, such as a Helm chart, that the manifests overwrite. */
+  readonly taken: readonly Manifest[];
+  /** Objects that stay although the manifests no longer have them, and that no step deletes. */
+  readonly left: readonly Manifest[];
 }
 
 /**
  * Compares the objects of releases before and after a change.
  *
- * @param installed the manifests that were applied last, or the objects of the cluster, with those of others that have the same names
+ * @param installed the manifests that were applied last, or the objects on the cluster, including
+ * those of other owners that have the same names
  * @param after the manifests that will be applied
  */
-export function changesOf(installed: readonly Manifest[], after: readonly Manifest[]): Changes {
-  const before = current(installed);
-  const pairs = pairsOf(before.filter(isOfRelease), after);
-  const workloads = pairs.filter(
-    ({ after: { kind } }) => kind === 'StatefulSet' || kind === 'Deployment',
-  );
-  const added = without(after, before);
+export function changesOf(
+  installed: readonly Manifest[],
+  after: readonly Manifest[],
+  cluster?: Cluster,
+): Changes {
+  const before = declared(installed);
+  const own = before.filter(isOfRelease);
+  const pairs = pairsOf(own, after);
+  const plans = plansOf(own, after, cluster);
+  const deleted = plans
+    .flatMap(({ steps }) => steps.flatMap(({ actions }) => actions))
+    .flatMap((action) => (action.kind === 'delete' ? action.objects : []));
   return {
-    impossible: [...pairs.flatMap(immutableChanges), ...pairs.flatMap(unreadableData)],
-    pods: [
-      ...workloads.flatMap((pair) => [...replacedPods(pair, pairs), ...scaledPods(pair)]),
-      ...pairs.flatMap(oneWay),
-      ...pairs.flatMap(notTakenOver),
-    ],
-    left: leftovers(without(before, after), pairs),
-    others: [
-      ...foreignObjects(before, after),
-      ...pairs.flatMap(otherChanges),
-      ...(added.length > 0 ? [{ what: `new: ${added.map(titleOf).join(', ')}` }] : []),
-    ],
-  };
-}
-
-/** Changes that replace no pod. */
-function otherChanges({ before, after }: Pair): Consequence[] {
-  const changes = differences(remainder(before), remainder(after)).map(describe);
-  return changes.length === 0 ? [] : [{ what: `${titleOf(after)}: ${changes.join(', ')}` }];
-}
-
-/** An object without what the other parts tell, and without what only the cluster writes. */
-function remainder(object: Manifest): object {
-  const { metadata, spec } = object;
-  const covered = ['template', 'replicas', ...Object.keys(immutableFields(object))];
-  const { 'app.kubernetes.io/version': _, ...labels } = metadata.labels ?? {};
-  const annotations = Object.entries(metadata.annotations ?? {}).filter(
-    ([name]) => !/^(kubectl|deployment)\.kubernetes\.io\//.test(name),
-  );
-  return {
-    labels,
-    annotations: Object.fromEntries(annotations),
-    spec: Object.fromEntries(
-      Object.entries(spec ?? {}).filter(([name]) => !covered.includes(name)),
-    ),
+    plans,
+    pods: pairs.flatMap((pair) => podEffects(pair, pairs)),
+    objects: pairs.flatMap((pair) => objectEffects(pair, pairs)),
+    added: without(after, before),
+    taken: pairsOf(without(before, own), after).map((pair) => pair.after),
+    left: without(own, after).filter((each) => !deleted.includes(referenceOf(each))),
   };
 }

@@ -1,50 +1,62 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-/** An object of Kubernetes as YAML has it, with the fields that a comparison reads. */
+
+/** A Kubernetes object, with the fields that a comparison reads. */
 export interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;
   readonly metadata: {
     readonly name: string;
     readonly namespace?: string;
+    /** Only objects that come from a cluster have one. */
+    readonly uid?: string;
     readonly labels?: { readonly [key: string]: string };
     readonly annotations?: { readonly [key: string]: string };
+    readonly ownerReferences?: readonly unknown[];
   };
   /** The content of a ConfigMap. */
   readonly data?: { readonly [key: string]: string };
   readonly spec?: Spec;
+  readonly status?: { readonly currentRevision?: string; readonly updateRevision?: string };
 }
 
-/** The fields of a StatefulSet or a Deployment, and any others. */
-export interface Spec {
-  readonly replicas?: number;
-  readonly template?: unknown;
-  readonly volumeClaimTemplates?: readonly { readonly metadata: { readonly name: string } }[];
-  readonly persistentVolumeClaimRetentionPolicy?: { readonly whenScaled?: string };
-  readonly [field: string]: unknown;
-}
+/** The spec of any kind of object. */
+// biome-ignore lint/suspicious/noExplicitAny: manifests are read by path, and any field may be absent
+export type Spec = { readonly [field: string]: any };
+
+/** The name of the release that an object belongs to. */
+export const releaseOf = (object: Manifest | null) => object?.metadata?.labels?.[RELEASE_LABEL];
 
 /** Whether an object belongs to a release of this library. */
-export function isOfRelease(object: Manifest | null): boolean {
-  return object?.metadata?.labels?.[RELEASE_LABEL] !== undefined;
-}
+export const isOfRelease = (object: Manifest | null) => releaseOf(object) !== undefined;
+
+export const componentOf = ({ metadata }: Manifest) =>
+  metadata.labels?.['app.kubernetes.io/component'];
 
 /** `StatefulSet redis` */
 export const titleOf = ({ kind, metadata }: Manifest) => `${kind} ${metadata.name}`;
 
-/** The end of the name of a ConfigMap whose every change is a new object. */
+/** `statefulset/redis`, as kubectl takes it. */
+export const referenceOf = ({ kind, metadata }: Manifest) =>
+  `${kind.toLowerCase()}/${metadata.name}`;
+
+/** The name suffix of an immutable ConfigMap, which is replaced on every change. */
 const HASH = /-[0-9a-f]{8}$/;
 
-/** The release of a ConfigMap. */
-export const releaseOf = ({ metadata }: Manifest) =>
-  metadata.name.replace(HASH, '').replace(/-config$/, '');
+export const isVersioned = ({ kind, metadata }: Manifest) =>
+  kind === 'ConfigMap' && HASH.test(metadata.name);
 
-/** Objects without the ConfigMaps of earlier versions, which stay on the cluster and which the workloads no longer use. */
-export function current(objects: readonly Manifest[]): Manifest[] {
-  const pods = JSON.stringify(objects.map(({ spec }) => spec?.template));
-  return objects.filter(
-    ({ kind, metadata: { name } }) =>
-      kind !== 'ConfigMap' || !HASH.test(name) || pods.includes(`"${name}"`),
+/**
+ * The objects that the last apply declared. A cluster also has the ConfigMaps of earlier
+ * revisions, and the Jobs that were created from the backup CronJob, by it or by hand.
+ */
+export function declared(objects: readonly Manifest[]): Manifest[] {
+  const own = objects.filter(
+    (each) =>
+      each.kind !== 'Job' ||
+      (componentOf(each) !== 'backup' && each.metadata.ownerReferences === undefined),
   );
+  const specs = JSON.stringify(own.map(({ spec }) => spec));
+  return own.filter((each) => !isVersioned(each) || specs.includes(`"${each.metadata.name}"`));
 }
 
 /** An object before and after an apply. */
@@ -66,18 +78,20 @@ export function without(objects: readonly Manifest[], others: readonly Manifest[
   return objects.filter((each) => !others.some((other) => isSame(each, other)));
 }
 
-/** A manifest without a namespace gets one when it is applied. */
-function isSame(one: Manifest, other: Manifest): boolean {
-  const [{ namespace: oneNamespace }, { namespace: otherNamespace }] = [
-    one.metadata,
-    other.metadata,
-  ];
-  return (
-    one.kind === other.kind &&
-    lastingName(one) === lastingName(other) &&
-    (oneNamespace === otherNamespace || oneNamespace === undefined || otherNamespace === undefined)
-  );
+/** A manifest without a namespace gets one when it is applied, so it matches any namespace. */
+export function inSameNamespace({ metadata: one }: Manifest, { metadata: other }: Manifest) {
+  return !one.namespace || !other.namespace || one.namespace === other.namespace;
 }
+
+const isSame = (one: Manifest, other: Manifest) =>
+  one.kind === other.kind && lastingName(one) === lastingName(other) && inSameNamespace(one, other);
 
 const lastingName = ({ kind, metadata: { name } }: Manifest) =>
   kind === 'ConfigMap' ? name.replace(HASH, '') : name;
+
+/** The names of the pods of a StatefulSet, from one ordinal up to, not including, another. */
+export const podNames = (name: string, from: number, to: number) =>
+  Array.from({ length: Math.max(0, to - from) }, (_, index) => `${name}-${from + index}`);
+
+/** The number of pods that a workload asks for. */
+export const replicasOf = ({ spec }: Manifest): number => spec?.replicas ?? 1;

@@ -1,0 +1,219 @@
+import { Engine, EngineFamily } from '../../lib';
+import { directivesIn } from './differences';
+import {
+  inSameNamespace,
+  type Manifest,
+  type Pair,
+  releaseOf,
+  replicasOf,
+  type Spec,
+} from './manifest';
+
+/** A key of a Secret. Without `key`, the whole Secret. */
+export interface SecretKey {
+  readonly secret: string;
+  readonly key?: string;
+}
+
+/** What only a running release can tell. `undefined` means that it is not known. */
+export interface Cluster {
+  /** The bytes that count towards `maxmemory`. */
+  usedMemory(release: Facts): number | undefined;
+  hasSecret(release: Facts, key: SecretKey): boolean | undefined;
+}
+
+/** A release before and after an apply. */
+export interface Change {
+  readonly before: Facts;
+  readonly after: Facts;
+  /** Its objects that exist on both sides. */
+  readonly pairs: readonly Pair[];
+  /** Absent when two files are compared. */
+  readonly cluster?: Cluster;
+}
+
+/** The settings of a release, read back from its manifests. */
+export class Facts {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly objects: readonly Manifest[];
+  /** The pod spec of the members. */
+  readonly pod: Spec;
+  /** The files in the members' ConfigMap. */
+  readonly files: { readonly [name: string]: string | undefined };
+
+  /** @param all objects that include those of this release */
+  constructor(
+    readonly statefulSet: Manifest,
+    all: readonly Manifest[],
+  ) {
+    this.name = statefulSet.metadata.name;
+    this.namespace = statefulSet.metadata.namespace;
+    this.objects = all.filter(
+      (each) => releaseOf(each) === this.name && inSameNamespace(each, statefulSet),
+    );
+    this.pod = statefulSet.spec?.template?.spec ?? {};
+    this.files = this.filesOf(this.pod);
+  }
+
+  private filesOf({ volumes = [] }: Spec): Facts['files'] {
+    const name = volumes.find((each: Spec) => each.name === 'config')?.configMap?.name;
+    return this.objects.find((each) => each.data && each.metadata.name === name)?.data ?? {};
+  }
+
+  private env(name: string): string | undefined {
+    const redis = this.pod.containers?.find((each: Spec) => each.name === 'redis');
+    return redis?.env?.find((each: Spec) => each.name === name)?.value;
+  }
+
+  private volume(name: string): Spec | undefined {
+    return this.pod.volumes?.find((each: Spec) => each.name === name);
+  }
+
+  object(kind: string): Manifest | undefined {
+    return this.objects.find((each) => each.kind === kind);
+  }
+
+  /** The arguments of each line with this directive. */
+  directives(name: string, file = 'redis.conf'): string[] {
+    return directivesIn(this.files[file])
+      .filter((line) => line.startsWith(`${name} `))
+      .map((line) => line.slice(name.length + 1));
+  }
+
+  /** The value that the server uses: the last one. */
+  directive(name: string, file = 'redis.conf'): string | undefined {
+    return this.directives(name, file).at(-1);
+  }
+
+  /** Not the replicas of the StatefulSet, which are 0 while a release is stopped. */
+  get members(): number {
+    return this.env('MEMBERS')?.split(' ').length ?? replicasOf(this.statefulSet);
+  }
+
+  get engine(): Engine | undefined {
+    const version = this.statefulSet.metadata.labels?.['app.kubernetes.io/version'];
+    const isValkey = /\bvalkey-(server|cli)\b/.test(
+      `${this.files['release.env']} ${JSON.stringify(this.pod.containers?.[0])}`,
+    );
+    const family = isValkey ? EngineFamily.VALKEY : EngineFamily.REDIS;
+    return version
+      ? Engine.fromImage({ image: `${family}:${version}`, family, version })
+      : undefined;
+  }
+
+  get masterName(): string | undefined {
+    return this.directive('sentinel monitor', 'sentinel.conf')?.split(' ')[0];
+  }
+
+  get quorum(): number {
+    return Number(this.directive('sentinel monitor', 'sentinel.conf')?.split(' ').at(-1));
+  }
+
+  get minReplicas(): number {
+    return Number(this.directive('min-replicas-to-write') ?? 0);
+  }
+
+  /** In bytes. */
+  get maxmemory(): number {
+    const [, digits, prefix, binary] =
+      /^(\d+)([kmg]?)(b?)$/i.exec(this.directive('maxmemory') ?? '') ?? [];
+    const power = prefix ? 'kmg'.indexOf(prefix.toLowerCase()) + 1 : 0;
+    return Number(digits) * (binary ? 1024 : 1000) ** power || Number.POSITIVE_INFINITY;
+  }
+
+  get databases(): number {
+    return Number(this.directive('databases') ?? 16);
+  }
+
+  /** The file that a server loads when it starts. */
+  get persistence(): 'aof' | 'rdb' | 'none' {
+    if (this.directive('appendonly')?.toLowerCase() === 'yes') return 'aof';
+    return /\d/.test(this.directive('save') ?? '') ? 'rdb' : 'none';
+  }
+
+  get claimTemplate(): Spec | undefined {
+    return this.statefulSet.spec?.volumeClaimTemplates?.[0];
+  }
+
+  /** Whether the data survives when all pods are gone at once. */
+  get isDurable(): boolean {
+    return this.claimTemplate !== undefined && this.persistence !== 'none';
+  }
+
+  /** The password of each user. */
+  get passwords(): Map<string, SecretKey> {
+    const sources: Spec[] = this.volume('auth')?.projected?.sources ?? [];
+    return new Map(
+      sources.flatMap(({ secret }) =>
+        (secret?.optional ? [] : (secret?.items ?? [])).map(({ key, path }: Spec) => [
+          path,
+          { secret: secret.name, key },
+        ]),
+      ),
+    );
+  }
+
+  get auth(): 'none' | 'password' | 'users' {
+    const users = [...this.passwords.keys()];
+    if (users.length === 0) return 'none';
+    return users.every((user) => user === 'default' || user === 'members') ? 'password' : 'users';
+  }
+
+  get hasPasswordlessDiscovery(): boolean {
+    return this.passwords.has('members');
+  }
+
+  /** Where the certificate comes from; undefined without TLS. */
+  get certificate(): object | undefined {
+    const { secretName, items } = this.volume('tls')?.secret ?? {};
+    return secretName && { secretName, items, issuer: this.object('Certificate')?.spec?.issuerRef };
+  }
+
+  /** `no`, `optional` or `yes`; undefined without TLS. */
+  get clientAuthentication(): string | undefined {
+    return this.directive('tls-auth-clients');
+  }
+
+  /** Whether the proxy encrypts on behalf of its clients; undefined without a proxy. */
+  get proxyOriginatesTls(): boolean | undefined {
+    const text = this.filesOf(this.object('Deployment')?.spec?.template?.spec ?? {})['haproxy.cfg'];
+    return text === undefined ? undefined : / ssl verify /.test(text);
+  }
+
+  get restores(): boolean {
+    return this.objects.some(
+      ({ kind, metadata }) => kind === 'Service' && metadata.name === `${this.name}-restore`,
+    );
+  }
+
+  /** Whether the members replicate from an external server. */
+  get follows(): 'migration' | 'standby' | undefined {
+    if (this.files['source.env'] === undefined) return undefined;
+    return this.files['take-over.sh'] === undefined ? 'standby' : 'migration';
+  }
+
+  /** The Secrets without which a member does not start, except the one that cert-manager makes. */
+  get secrets(): SecretKey[] {
+    const { volumes = [], containers = [], initContainers = [] } = this.pod;
+    const references: Spec[] = [
+      ...volumes.flatMap(({ secret, projected }: Spec) => [
+        secret,
+        ...(projected?.sources ?? []).map((source: Spec) => source.secret),
+      ]),
+      ...[...containers, ...initContainers].flatMap(({ env = [] }) =>
+        env.map(({ valueFrom }: Spec) => valueFrom?.secretKeyRef),
+      ),
+    ];
+    return references
+      .filter((each) => each && !each.optional)
+      .flatMap(({ secretName, name, key, items = [{ key }] }): SecretKey[] =>
+        items.map((item: Spec) => ({ secret: secretName ?? name, key: item.key })),
+      )
+      .filter(({ secret }) => secret !== this.object('Certificate')?.spec?.secretName)
+      .filter((each, index, all) => all.findIndex((other) => isSameKey(each, other)) === index);
+  }
+}
+
+export const isSameKey = (one: SecretKey, other: SecretKey) =>
+  one.secret === other.secret && one.key === other.key;

@@ -1,0 +1,66 @@
+// What the rows of the table and their steps both need to know about a change.
+
+import { isDeepStrictEqual } from 'node:util';
+import { type Difference, differences } from './differences';
+import { type Change, type Facts, isSameKey, type SecretKey } from './facts';
+import { immutableChanges } from './immutable';
+import type { Manifest } from './manifest';
+
+/** Whether a setting has another value after the change. */
+export const differs = ({ before, after }: Change, setting: (release: Facts) => unknown) =>
+  !isDeepStrictEqual(setting(before), setting(after));
+
+export const replacesPods = ({ before, after }: Change) =>
+  differences(before.statefulSet.spec?.template, after.statefulSet.spec?.template).length > 0;
+
+/** The changes to objects of a kind that the API server rejects. */
+export const rejected = ({ pairs }: Change, kind: string): Difference[] =>
+  pairs.filter(({ after }) => after.kind === kind).flatMap(immutableChanges);
+
+export const changedJobs = ({ pairs }: Change): Manifest[] =>
+  pairs
+    .filter((pair) => pair.after.kind === 'Job' && immutableChanges(pair).length > 0)
+    .map(({ after }) => after);
+
+/** The load balancers whose class changes, which the API server allows only on a new Service. */
+export const reclassedServices = ({ pairs }: Change): Manifest[] =>
+  pairs
+    .filter(
+      ({ before, after }) =>
+        [before, after].every(({ spec }) => spec?.type === 'LoadBalancer') &&
+        before.spec?.loadBalancerClass !== after.spec?.loadBalancerClass,
+    )
+    .map(({ after }) => after);
+
+/** The passwords that the same users get from another Secret or key. */
+export function movedPasswords({ before, after }: Change): { from: SecretKey; to: SecretKey }[] {
+  if (before.auth !== after.auth) return [];
+  return [...after.passwords].flatMap(([user, to]) => {
+    const from = before.passwords.get(user);
+    return from === undefined || user === 'members' || isSameKey(from, to) ? [] : [{ from, to }];
+  });
+}
+
+/** The keys that only the new pods need, unless the cluster is known to have them. */
+export function missingSecrets(change: Change): SecretKey[] {
+  const { before, after, cluster } = change;
+  const known = [...before.secrets, ...movedPasswords(change).map(({ to }) => to)];
+  return after.secrets.filter(
+    (key) => !known.some((each) => isSameKey(each, key)) && !cluster?.hasSecret(after, key),
+  );
+}
+
+/** Commands that are commonly renamed, and that a server never writes to its append-only file. */
+const NEVER_LOGGED = /^(keys|scan|debug|monitor|shutdown|save|bgsave|bgrewriteaof|module|acl)$/;
+
+/** The commands that the append-only file may hold under a name that the new server lacks. */
+export function renamedCommands({ before, after }: Change): string[] {
+  const [old, next] = [before, after].map((each) => each.directives('rename-command'));
+  const changed = [
+    ...next.filter((line) => !old.includes(line)),
+    // A command that was disabled is in no file.
+    ...old.filter((line) => !next.includes(line) && !/ (""|'')$/.test(line)),
+  ];
+  const names = changed.map((line) => line.split(' ')[0].replaceAll(/["']/g, '').toLowerCase());
+  return [...new Set(names)].filter((name) => !NEVER_LOGGED.test(name));
+}

@@ -1,0 +1,62 @@
+import { type Difference, differences } from './differences';
+import type { Manifest, Pair, Spec } from './manifest';
+
+/** The fields that Kubernetes updates in place, for kinds whose other fields are immutable. */
+const MUTABLE_FIELDS = new Map([
+  [
+    'StatefulSet',
+    [
+      'replicas',
+      'ordinals',
+      'template',
+      'updateStrategy',
+      'revisionHistoryLimit',
+      'persistentVolumeClaimRetentionPolicy',
+      'minReadySeconds',
+    ],
+  ],
+  [
+    'Job',
+    ['parallelism', 'backoffLimit', 'activeDeadlineSeconds', 'ttlSecondsAfterFinished', 'suspend'],
+  ],
+]);
+
+function isImmutable({ kind }: Manifest, field: string): boolean {
+  if (kind === 'Deployment') return field === 'selector';
+  return MUTABLE_FIELDS.get(kind)?.includes(field) === false;
+}
+
+const fieldsOf = (object: Manifest, immutable: boolean): Spec =>
+  Object.fromEntries(
+    Object.entries(object.spec ?? {}).filter(([name]) => isImmutable(object, name) === immutable),
+  );
+
+/** An object with the immutable fields of another one. */
+export function withImmutableFields(object: Manifest, other: Manifest): Manifest {
+  if (object.spec === undefined) return object;
+  return { ...object, spec: { ...fieldsOf(object, false), ...fieldsOf(other, true) } };
+}
+
+/** The changes to an object that the API server rejects. */
+export function immutableChanges({ before, after }: Pair): Difference[] {
+  const applied = after.kind === 'Job' ? asApplied(before) : before;
+  return differences(fieldsOf(applied, true), fieldsOf(after, true)).filter((each) => {
+    // The API server adds defaults and labels to a Job, and a status to a PVC template.
+    if (after.kind === 'Job') return applied.metadata.uid === undefined || each.after !== undefined;
+    if (each.path.endsWith('.requests.storage')) return bytes(each.before) !== bytes(each.after);
+    return !each.path.endsWith('.status');
+  });
+}
+
+/** An object as kubectl last applied it. Server-side apply leaves no such record. */
+function asApplied(object: Manifest): Manifest {
+  const json = object.metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'];
+  return json === undefined ? object : JSON.parse(json);
+}
+
+/** The value of a Kubernetes quantity, which the API server may return in another unit. */
+export function bytes(quantity: unknown): number {
+  const [, digits, prefix, binary] = /^([\d.]+)([kKMGTP]?)(i?)$/.exec(String(quantity)) ?? [];
+  const power = prefix ? 'KMGTP'.indexOf(prefix.toUpperCase()) + 1 : 0;
+  return Number(digits) * (binary ? 1024 : 1000) ** power;
+}

@@ -1,0 +1,170 @@
+import type { Change, SecretKey } from './facts';
+import { changedJobs, missingSecrets, movedPasswords, reclassedServices } from './findings';
+import { podNames, referenceOf } from './manifest';
+
+/** One operation on a release. `diff` prints it as a command, and tests perform it. */
+export type Action =
+  | { readonly kind: 'apply'; readonly serverSide?: boolean }
+  | { readonly kind: 'await-rollout' }
+  | { readonly kind: 'delete-pods' }
+  | { readonly kind: 'delete'; readonly objects: readonly string[] }
+  | { readonly kind: 'orphan-pods' }
+  | { readonly kind: 'scale'; readonly replicas: number; readonly removes: readonly string[] }
+  | { readonly kind: 'expand'; readonly claim: string; readonly size: string }
+  | { readonly kind: 'switchover'; readonly to: string }
+  | { readonly kind: 'script'; readonly pod: string; readonly file: string }
+  | { readonly kind: 'redis'; readonly pod: string; readonly command: readonly string[] }
+  /** Waits until `INFO persistence` shows no rewrite of the append-only file. */
+  | { readonly kind: 'await-rewrite'; readonly pod: string }
+  /** The key must exist, with the value of `sameAs` if that is given. */
+  | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
+
+/** A step of a particular change. One without actions is up to a person. */
+export interface Step {
+  readonly id: StepId;
+  readonly text: string;
+  readonly actions: readonly Action[];
+}
+
+interface StepType {
+  readonly text: string;
+  /** A step with nothing to do for a change is left out. */
+  readonly actions?: (change: Change) => Action[];
+}
+
+const membersOf = ({ before }: Change) => podNames(before.name, 0, before.members);
+const removedOf = ({ before, after }: Change) =>
+  podNames(after.name, after.members, before.members);
+const claimOf = ({ before }: Change, pod: string) =>
+  `${before.claimTemplate?.metadata.name}-${pod}`;
+const redis = (pod: string, ...command: string[]): Action => ({ kind: 'redis', pod, command });
+
+/** All steps, in the order in which they run when one apply needs those of several rows. */
+export const STEPS = {
+  backup: { text: 'Take a backup, unless the data is disposable.' },
+  'check-memory': {
+    text: 'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. `diff` does this when it compares with the cluster.',
+  },
+  'empty-databases': {
+    text: 'Stop using the databases that go away, and move or delete their keys. `INFO keyspace` must not list them.',
+  },
+  'stop-commands': { text: 'Stop sending the renamed commands until the rollout has finished.' },
+  'check-source': {
+    text: 'Check that the new source has the data that you want. It overwrites the data of this release.',
+  },
+  'check-ca': {
+    text: 'Check that the old and the new certificate have the same CA. To change the CA, see docs/how-to/bring-your-own-certificates.md.',
+  },
+  'client-certificates': { text: "Give every client a certificate from the release's CA." },
+  'create-secrets': {
+    text: 'Create the Secret keys that the new pods need, if they do not exist yet.',
+    actions: (change) => missingSecrets(change).map((key) => ({ kind: 'secret', key })),
+  },
+  'copy-passwords': {
+    text: 'Copy the current passwords to their new keys. To change a password, see docs/how-to/rotate-passwords.md.',
+    actions: (change) =>
+      movedPasswords(change).map(({ from, to }) => ({ kind: 'secret', key: to, sameAs: from })),
+  },
+  'take-over': {
+    text: 'Make this release the master, unless you already have. See docs/how-to/move-a-running-redis.md.',
+    actions: ({ before }) => [{ kind: 'script', pod: `${before.name}-0`, file: 'take-over.sh' }],
+  },
+  promote: {
+    text: 'Promote the standby, unless you already have. See docs/how-to/keep-a-standby.md.',
+    actions: ({ before }) => [{ kind: 'script', pod: `${before.name}-0`, file: 'promote.sh' }],
+  },
+  'rewrite-aof': {
+    text: 'Rewrite the append-only file of every member, so that it holds no old commands.',
+    actions: (change) =>
+      (change.before.persistence === 'aof' ? membersOf(change) : []).flatMap((pod) => [
+        redis(pod, 'BGREWRITEAOF'),
+        { kind: 'await-rewrite', pod },
+      ]),
+  },
+  'switch-persistence': {
+    text: 'Switch the running server first, so that it writes the file that the new pod loads.',
+    actions: ({ after: { name, persistence } }) =>
+      persistence === 'aof'
+        ? [
+            redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'yes'),
+            { kind: 'await-rewrite', pod: `${name}-0` },
+          ]
+        : // With any save point, the server writes a snapshot when it stops.
+          [redis(`${name}-0`, 'CONFIG', 'SET', 'save', '3600 1'), redis(`${name}-0`, 'SAVE')],
+  },
+  switchover: {
+    text: 'Make the first member the master, unless it already is.',
+    actions: ({ before }) => [{ kind: 'switchover', to: `${before.name}-0` }],
+  },
+  'lower-min-replicas': {
+    text: 'Let the remaining members accept writes with fewer replicas.',
+    actions: ({ after }) =>
+      podNames(after.name, 0, after.members).map((pod) =>
+        redis(pod, 'CONFIG', 'SET', 'min-replicas-to-write', String(after.minReplicas)),
+      ),
+  },
+  'scale-down': {
+    text: 'Remove the surplus pods before the apply, so that no new Sentinel learns of them.',
+    actions: (change) => [
+      { kind: 'scale', replicas: change.after.members, removes: removedOf(change) },
+    ],
+  },
+  'expand-volumes': {
+    text: 'Expand the PVCs. Their StorageClass must have `allowVolumeExpansion`.',
+    actions: (change) =>
+      membersOf(change).map((pod) => ({
+        kind: 'expand',
+        claim: claimOf(change, pod),
+        size: change.after.claimTemplate?.spec.resources.requests.storage,
+      })),
+  },
+  'orphan-pods': {
+    text: 'Delete the StatefulSet, but not its pods.',
+    actions: () => [{ kind: 'orphan-pods' }],
+  },
+  'delete-jobs': {
+    text: 'Delete the Job. The apply creates it anew, and it runs again.',
+    actions: (change) => [{ kind: 'delete', objects: changedJobs(change).map(referenceOf) }],
+  },
+  'delete-services': {
+    text: 'Delete the Service. The apply creates it anew, with a new address.',
+    actions: (change) => [{ kind: 'delete', objects: reclassedServices(change).map(referenceOf) }],
+  },
+  apply: {
+    text: 'Apply the manifests.',
+    // A client-side apply would merge the selectors of the Services that a migration takes over.
+    actions: ({ before, after }) => [
+      { kind: 'apply', serverSide: before.follows === 'migration' && !after.follows },
+    ],
+  },
+  'restart-all': {
+    text: 'Delete all pods at once. The release is down until they have loaded their data.',
+    actions: () => [{ kind: 'delete-pods' }],
+  },
+  'update-clients': { text: 'Roll out the new connection settings to all clients.' },
+  wait: { text: 'Wait for the rollout.', actions: () => [{ kind: 'await-rollout' }] },
+  'delete-members': {
+    text: 'Delete the Services and the PVCs of the removed members.',
+    actions: (change) => [
+      {
+        kind: 'delete',
+        objects: removedOf(change).flatMap((pod) => [
+          `service/${pod}`,
+          ...(change.before.claimTemplate ? [`pvc/${claimOf(change, pod)}`] : []),
+        ]),
+      },
+    ],
+  },
+} satisfies Record<string, StepType>;
+
+export type StepId = keyof typeof STEPS;
+
+/** These steps for a change, each once, in the order in which they run. */
+export function stepsOf(ids: readonly StepId[], change: Change): Step[] {
+  return (Object.entries(STEPS) as [StepId, StepType][])
+    .filter(([id]) => ids.includes(id))
+    .flatMap(([id, type]) => {
+      const actions = type.actions?.(change);
+      return actions?.length === 0 ? [] : [{ id, text: type.text, actions: actions ?? [] }];
+    });
+}

@@ -1,0 +1,638 @@
+// The table of changes: what it takes to change each prop of an installed release. `diff` and
+// docs/reference/changes.md are made from it, and test/servers/changes.test.ts plays its rows.
+
+import type { Change, Facts } from './facts';
+import {
+  changedJobs,
+  differs,
+  missingSecrets,
+  movedPasswords,
+  reclassedServices,
+  rejected,
+  renamedCommands,
+  replacesPods,
+} from './findings';
+import { bytes } from './immutable';
+import { replicasOf } from './manifest';
+import type { StepId } from './steps';
+
+/** A kind of change, and its verdict. */
+export type Row = {
+  readonly id: string;
+  readonly title: string;
+  /** The props whose change can lead here, as paths in a release file. `a.{b,c}` names two. */
+  readonly props: readonly string[];
+  /** The reason for the verdict, or what to expect. */
+  readonly why: string;
+  /**
+   * Whether a change is of this kind. A string says yes, with the particulars. Rows without it are
+   * the ordinary case, on which `diff` has nothing to add.
+   */
+  readonly when?: (change: Change) => boolean | string;
+} & (
+  | { readonly verdict: 'rolls' }
+  | { readonly verdict: 'steps'; readonly steps: readonly StepId[] }
+  | { readonly verdict: 'impossible'; readonly instead: string }
+);
+
+const RESTART: StepId[] = ['create-secrets', 'apply', 'restart-all', 'update-clients', 'wait'];
+const COPY = 'Create a second release and copy the data: docs/how-to/copy-data.md.';
+
+const CONTAINER =
+  '{cpuRequest,cpuLimit,memoryRequest,memoryLimit,ephemeralStorageRequest,ephemeralStorageLimit}';
+const PLACEMENT =
+  '{antiAffinity,zoneSpread,topologySpreadConstraints,nodeSelector,tolerations,affinity,priorityClassName}';
+const MEMORY = ['maxmemory', 'resources.redis.{memoryLimit,memoryRequest}'];
+
+/** A server needs room above its data for client buffers and the replication backlog. */
+const HEADROOM = 1.1;
+
+const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
+const lowersMemory = ({ before, after }: Change) => after.maxmemory < before.maxmemory;
+const sizeOf = ({ claimTemplate }: Facts) => bytes(claimTemplate?.spec.resources.requests.storage);
+const isExpansion = ({ before, after }: Change) => sizeOf(after) > sizeOf(before);
+const keepsTls = ({ before, after }: Change) => Boolean(before.certificate && after.certificate);
+const changesMembers = (change: Change) => differs(change, (each) => each.members);
+const changesPersistence = (change: Change) => differs(change, (each) => each.persistence);
+
+const canRead = ({ engine: reader }: Facts, { engine: writer }: Facts) =>
+  reader === undefined || writer === undefined || reader.canRead(writer);
+
+const engines = ({ before, after }: Change) =>
+  [before, after].map(({ engine }) => `${engine?.family} ${engine?.version}`).join(' -> ');
+
+const clientAuthentication = ({ before, after }: Change) =>
+  `${before.clientAuthentication} ${after.clientAuthentication}`;
+
+/** Whether any change needs all pods to be down at the same time. */
+const restartsAll = (change: Change): boolean =>
+  TABLE.some(
+    (row) => row.verdict === 'steps' && row.steps.includes('restart-all') && row.when?.(change),
+  );
+
+export const TABLE: readonly Row[] = [
+  {
+    id: 'settings',
+    title: 'Change server or pod settings',
+    props: [
+      '{redisConfig,sentinelConfig,maxmemoryPolicy,labels,annotations,imageRegistry}',
+      'maxmemory',
+      `resources.{redis,sentinel,exporter}.${CONTAINER}`,
+      'pod.{labels,annotations,imagePullSecrets,imagePullPolicy,terminationGracePeriod}',
+      'pod.{env,volumes,volumeMounts,initContainers,sidecars}',
+      'pod.securityContext.runAsGroup',
+      `placement.${PLACEMENT}`,
+      'storage.emptyDir.{sizeLimit,medium}',
+      'metrics.{enabled,port,sentinel,sentinelPort,image,tls,env,args,volumeMounts,readableKeys}',
+      'tls.{fromSecret,certManager}.acceptRemoteCodeExecution',
+    ],
+    verdict: 'rolls',
+    why: 'If the first new pod cannot be scheduled or does not start, the rollout stops there, and the other members keep serving.',
+  },
+  {
+    id: 'objects',
+    title: 'Change objects other than the members',
+    props: [
+      'networkPolicy.{enabled,allowFrom,allowMetricsFrom}',
+      'services.ipFamilyPolicy',
+      'services.{client,headless,members,metrics,master,replicas,proxy}.{labels,annotations}',
+      'services.{client,master,replicas,proxy}.{type,loadBalancerSourceRanges,nodePort,externalTrafficPolicy}',
+      'storage.persistentVolumeClaim.{retentionWhenDeleted,retentionWhenScaled}',
+      'metrics.serviceMonitor.{enabled,namespace,labels,interval,scrapeTimeout,honorLabels,relabelings,metricRelabelings}',
+      'metrics.alerts.{enabled,namespace,labels,format,alertLabels,scrapeInterval,runbooks}',
+      'metrics.dashboard.{enabled,namespace,labels,folder}',
+      'tls.certManager.{duration,renewBefore,clusterDomain,dnsNames,ipAddresses}',
+      'proxy.{enabled,replicas,image}',
+      `proxy.resources.${CONTAINER}`,
+      `proxy.placement.${PLACEMENT}`,
+      'backup.{image,schedule,to,retention,pushgateway}',
+      '{copy,verification}',
+    ],
+    verdict: 'rolls',
+    why: 'Clients of a proxy reconnect when its pods are replaced. An apply deletes nothing: `diff` lists the objects that you have to delete.',
+  },
+  {
+    id: 'failover',
+    title: 'Change failover settings',
+    props: [
+      'failover.{quorum,downAfter,timeout,minReplicasToWrite,minReplicasMaxLag,allowMinorityWrites}',
+    ],
+    verdict: 'rolls',
+    why: 'Members with the old and the new settings work together.',
+  },
+  {
+    id: 'all-replicas-required',
+    title: 'Replace pods while the master requires all replicas',
+    props: ['failover.minReplicasToWrite'],
+    verdict: 'rolls',
+    why: 'The master rejects writes for as long as any pod is being replaced.',
+    when: (change) =>
+      replacesPods(change) &&
+      [change.before, change.after].some(
+        ({ members, minReplicas }) => members > 1 && minReplicas === members - 1,
+      ),
+  },
+
+  // Authentication
+  {
+    id: 'password',
+    title: 'Set a first password, or remove it',
+    props: ['auth.none', 'development'],
+    verdict: 'steps',
+    steps: RESTART,
+    why: 'Members with and without a password reject each other, so a rolling update stops at the first pod.',
+    when: (change) => differs(change, ({ auth }) => auth === 'none'),
+  },
+  {
+    id: 'acl',
+    title: 'Switch between one password and ACL users',
+    props: ['auth.acl'],
+    verdict: 'steps',
+    steps: RESTART,
+    why: 'Members log in to each other with another password, so a rolling update stops at the first pod.',
+    when: ({ before: { auth: one }, after: { auth: other } }) =>
+      one !== other && one !== 'none' && other !== 'none',
+  },
+  {
+    id: 'discovery',
+    title: 'Turn passwordless discovery on or off',
+    props: ['auth.{fromSecret,acl}.passwordlessDiscovery'],
+    verdict: 'steps',
+    steps: RESTART,
+    why: 'Members log in to Sentinel as another user, and clients must start or stop sending it a password.',
+    when: (change) =>
+      change.before.auth !== 'none' &&
+      change.after.auth !== 'none' &&
+      differs(change, (each) => each.hasPasswordlessDiscovery),
+  },
+  {
+    id: 'password-source',
+    title: 'Read a password from another Secret or key',
+    props: [
+      'auth.fromSecret.{secret,key}',
+      'auth.acl.{secret,internalKey}',
+      'auth.acl.users.{secret,key}',
+    ],
+    verdict: 'steps',
+    steps: ['copy-passwords', 'apply', 'wait'],
+    why: 'With another value, old and new members reject each other, or their clients.',
+    when: (change) => movedPasswords(change).length > 0,
+  },
+  {
+    id: 'new-secret',
+    title: 'Add a user, or anything else that needs a new Secret key',
+    props: ['auth.acl.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
+    verdict: 'steps',
+    steps: ['create-secrets', 'apply', 'wait'],
+    why: 'A pod does not start until all its keys exist. If `diff` finds them on the cluster, the change rolls.',
+    when: (change) => missingSecrets(change).length > 0,
+  },
+  {
+    id: 'permissions',
+    title: "Change a user's permissions, or remove a user",
+    props: ['auth.acl.users.{name,access,keys,readableKeys,channels}'],
+    verdict: 'rolls',
+    why: 'Each member enforces the new rules once its pod is replaced.',
+  },
+
+  // TLS
+  {
+    id: 'tls',
+    title: 'Turn TLS on or off',
+    props: ['tls.none'],
+    verdict: 'steps',
+    steps: RESTART,
+    why: 'Members with and without TLS cannot connect to each other, so a rolling update stops at the first pod.',
+    when: (change) => differs(change, ({ certificate }) => certificate === undefined),
+  },
+  {
+    id: 'certificate-source',
+    title: 'Use another certificate Secret or issuer',
+    props: [
+      'tls.fromSecret.{secret,certificateKey,privateKeyKey,caKey}',
+      'tls.certManager.issuerRef',
+    ],
+    verdict: 'steps',
+    steps: ['check-ca', 'create-secrets', 'apply', 'wait'],
+    why: 'Members reject a certificate from a CA that they do not trust.',
+    when: (change) => keepsTls(change) && differs(change, (each) => each.certificate),
+  },
+  {
+    id: 'client-auth-optional',
+    title: 'Change client authentication to optional, or from optional to none',
+    props: ['tls.{fromSecret,certManager}.clientAuthentication'],
+    verdict: 'rolls',
+    why: 'With `optional`, members present a certificate, and accept clients without one.',
+  },
+  {
+    id: 'client-auth-required',
+    title: 'Change client authentication from optional to required',
+    props: ['tls.{fromSecret,certManager}.clientAuthentication'],
+    verdict: 'steps',
+    steps: ['client-certificates', 'apply', 'wait'],
+    why: 'New pods reject clients without a certificate.',
+    when: (change) => clientAuthentication(change) === 'optional yes',
+  },
+  {
+    id: 'client-auth-switch',
+    title: 'Change client authentication between none and required',
+    props: ['tls.{fromSecret,certManager}.clientAuthentication'],
+    verdict: 'steps',
+    steps: RESTART,
+    why: "Without client authentication, a member's scripts present no certificate, and the other members reject them. To avoid the downtime, change to `optional` first.",
+    when: (change) => ['no yes', 'yes no'].includes(clientAuthentication(change)),
+  },
+  {
+    id: 'proxy-tls',
+    title: "Change the proxy's TLS mode",
+    props: ['proxy.tls'],
+    verdict: 'steps',
+    steps: ['apply', 'update-clients', 'wait'],
+    why: 'Clients of the proxy must start or stop using TLS.',
+    when: (change) =>
+      keepsTls(change) &&
+      [change.before, change.after].every((each) => each.proxyOriginatesTls !== undefined) &&
+      differs(change, (each) => each.proxyOriginatesTls),
+  },
+
+  // Names
+  {
+    id: 'master-name',
+    title: 'Change the master name',
+    props: ['masterName'],
+    verdict: 'steps',
+    steps: RESTART,
+    why: 'The old Sentinels do not know the new name, so a rolling update stops at the first pod.',
+    when: (change) => differs(change, (each) => each.masterName),
+  },
+  {
+    id: 'name',
+    title: 'Rename a release, or move it to another namespace',
+    props: ['name'],
+    verdict: 'impossible',
+    why: 'The apply creates a second, empty release. The old one keeps running, with the data.',
+    instead: 'Keep both, and move the data: docs/how-to/move-a-running-redis.md.',
+    when: (change) => !change.pairs.some(({ after }) => after.kind === 'StatefulSet'),
+  },
+
+  // Memory and data
+  {
+    id: 'memory-fits',
+    title: 'Lower the memory limit, with room for the data',
+    props: MEMORY,
+    verdict: 'rolls',
+    why: 'The memory in use is at least 10% below the new `maxmemory`.',
+    when: (change) => {
+      const used = lowersMemory(change) ? change.cluster?.usedMemory(change.before) : undefined;
+      if (used === undefined || used * HEADROOM > change.after.maxmemory) return false;
+      return `${mebibytes(used)} in use, maxmemory ${mebibytes(change.after.maxmemory)}`;
+    },
+  },
+  {
+    id: 'memory-unknown',
+    title: 'Lower the memory limit, with unknown memory usage',
+    props: MEMORY,
+    verdict: 'steps',
+    steps: ['check-memory', 'apply', 'wait'],
+    why: 'Whether the data still fits cannot be known from manifests, only from a running member.',
+    when: (change) =>
+      lowersMemory(change) &&
+      change.cluster?.usedMemory(change.before) === undefined &&
+      `maxmemory ${mebibytes(change.before.maxmemory)} -> ${mebibytes(change.after.maxmemory)}`,
+  },
+  {
+    id: 'memory-below-data',
+    title: 'Lower the memory limit below the data',
+    props: MEMORY,
+    verdict: 'impossible',
+    why: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
+    instead: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
+    when: (change) => {
+      const used = lowersMemory(change) ? change.cluster?.usedMemory(change.before) : undefined;
+      if (used === undefined || used * HEADROOM <= change.after.maxmemory) return false;
+      return `${mebibytes(used)} in use, maxmemory ${mebibytes(change.after.maxmemory)}`;
+    },
+  },
+  {
+    id: 'add-module',
+    title: 'Add a module',
+    props: ['modules', 'redisConfig'],
+    verdict: 'rolls',
+    why: "Do not use the module's commands until the rollout has finished.",
+    when: ({ before, after }) => modulesOnlyIn(after, before),
+  },
+  {
+    id: 'remove-module',
+    title: 'Remove a module',
+    props: ['modules', 'redisConfig'],
+    verdict: 'impossible',
+    why: 'A server without the module cannot load any data that the module has written, and manifests do not show whether there is any.',
+    instead: `Keep the module. Or delete its keys first, then: ${COPY}`,
+    when: ({ before, after }) => modulesOnlyIn(before, after),
+  },
+  {
+    id: 'fewer-databases',
+    title: 'Lower `databases`',
+    props: ['redisConfig'],
+    verdict: 'steps',
+    steps: ['empty-databases', 'rewrite-aof', 'apply', 'wait'],
+    why: 'A server cannot load data that refers to a database that it does not have.',
+    when: ({ before, after }) =>
+      after.databases < before.databases && `${before.databases} -> ${after.databases}`,
+  },
+  {
+    id: 'rename-command',
+    title: 'Rename or disable a write command',
+    props: ['redisConfig'],
+    verdict: 'steps',
+    steps: ['stop-commands', 'rewrite-aof', 'apply', 'wait'],
+    why: 'A server cannot replay or replicate a command under a name that it does not know.',
+    when: (change) => renamedCommands(change).join(', ').toUpperCase(),
+  },
+  {
+    id: 'persistence',
+    title: 'Turn persistence on, or switch between append-only file and snapshots',
+    props: ['redisConfig'],
+    verdict: 'rolls',
+    why: 'Each new pod copies the data from the master. Do not delete all pods during this rollout. Snapshots alone lose the latest writes when all pods crash.',
+    when: (change) =>
+      changesPersistence(change) && change.after.persistence !== 'none' && change.after.members > 1,
+  },
+  {
+    id: 'persistence-single',
+    title: 'Turn persistence on or switch it, with one member',
+    props: ['redisConfig'],
+    verdict: 'steps',
+    steps: ['switch-persistence', 'apply', 'wait'],
+    why: 'The new pod loads a file that the old one does not write, and has no master to copy from.',
+    when: (change) =>
+      changesPersistence(change) && change.after.isDurable && change.after.members === 1,
+  },
+  {
+    id: 'persistence-off',
+    title: 'Turn persistence off',
+    props: ['redisConfig'],
+    verdict: 'steps',
+    steps: ['backup', 'apply', 'wait'],
+    why: 'The data survives the rollout, but from then on it is lost whenever all pods are down at once.',
+    when: (change) => changesPersistence(change) && change.after.persistence === 'none',
+  },
+  {
+    id: 'volatile',
+    title: 'Stop all pods of a release that has no persistent data',
+    props: ['storage.emptyDir', 'development', 'members'],
+    verdict: 'impossible',
+    why: 'With an emptyDir or without persistence, the data exists only while a member runs. Replacing the only pod, or all pods at once, loses it.',
+    instead: `If the data is disposable, apply and delete all pods. Otherwise: ${COPY}`,
+    when: (change) => {
+      const { before, after } = change;
+      const isLast = after.members === 1 && replacesPods(change);
+      const stops = isLast || replicasOf(after.statefulSet) === 0 || restartsAll(change);
+      return stops && !after.isDurable && replicasOf(before.statefulSet) > 0;
+    },
+  },
+
+  // Engine
+  {
+    id: 'engine',
+    title: 'Change to an engine with the same data format',
+    props: ['engine'],
+    verdict: 'rolls',
+    why: 'This covers patch releases, other images of one version, and downgrades within one format: docs/reference/engines.md.',
+  },
+  {
+    id: 'engine-upgrade',
+    title: 'Upgrade to an engine with a newer data format',
+    props: ['engine'],
+    verdict: 'rolls',
+    why: 'Take a backup first. Once the master runs the new engine there is no rollback, because the old engine cannot read its data.',
+    when: (change) =>
+      canRead(change.after, change.before) &&
+      !canRead(change.before, change.after) &&
+      engines(change),
+  },
+  {
+    id: 'engine-unreadable',
+    title: 'Change to an engine that cannot read the data',
+    props: ['engine'],
+    verdict: 'impossible',
+    why: 'The rollout stops at the first pod. This applies to most downgrades, and from Redis 7.4 or newer to Valkey.',
+    instead: `${COPY} To undo an upgrade, see docs/how-to/operate.md#roll-back.`,
+    when: (change) => !canRead(change.after, change.before) && engines(change),
+  },
+
+  // Members
+  {
+    id: 'more-members',
+    title: 'Add members',
+    props: ['members', 'development'],
+    verdict: 'rolls',
+    why: 'The new members start first, then the old pods are replaced. Writes can pause for several seconds.',
+    when: ({ before, after }) =>
+      after.members > before.members && `${before.members} -> ${after.members}`,
+  },
+  {
+    id: 'fewer-members',
+    title: 'Remove members',
+    props: ['members', 'development'],
+    verdict: 'steps',
+    steps: ['switchover', 'lower-min-replicas', 'scale-down', 'apply', 'wait', 'delete-members'],
+    why: 'With an apply alone, the master waits for replicas that are gone and rejects writes, and Sentinels keep counting the removed members.',
+    when: ({ before, after }) =>
+      after.members < before.members && `${before.members} -> ${after.members}`,
+  },
+  {
+    id: 'combined',
+    title: 'Combine changes that each need a rollout of their own',
+    props: ['members', 'placement.antiAffinity', 'development'],
+    verdict: 'impossible',
+    why: 'Changing `members`, changing persistence, ending a migration or standby, and restarting all pods each rely on the others staying as they are. New members also cannot be scheduled against the anti-affinity of the old pods.',
+    instead: 'Make one change at a time, and wait for each rollout.',
+    when: (change) => {
+      const parts = Object.entries({
+        members: changesMembers(change),
+        persistence: changesPersistence(change),
+        'migration or standby': differs(change, (each) => each.follows),
+        'a restart of all pods': restartsAll(change),
+        'anti-affinity':
+          change.after.members > change.before.members &&
+          requiresOwnNode(change.before) &&
+          !requiresOwnNode(change.after),
+      }).flatMap(([part, isChanged]) => (isChanged ? [part] : []));
+      return parts.length > 1 && parts.join(', ');
+    },
+  },
+
+  // Storage
+  {
+    id: 'larger-volumes',
+    title: 'Enlarge the volumes',
+    props: ['storage.persistentVolumeClaim.size'],
+    verdict: 'steps',
+    steps: ['expand-volumes', 'orphan-pods', 'apply', 'wait'],
+    why: 'The PVC template of a StatefulSet is immutable.',
+    when: isExpansion,
+  },
+  {
+    id: 'other-volumes',
+    title: 'Shrink the volumes, or change their class, access modes or type',
+    props: [
+      'storage.persistentVolumeClaim.{size,storageClassName,accessModes}',
+      'storage.emptyDir',
+      'development',
+    ],
+    verdict: 'impossible',
+    why: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
+    instead: `Keep the old value. Or: ${COPY}`,
+    when: (change) =>
+      rejected(change, 'StatefulSet').some(
+        ({ path }) =>
+          path.startsWith('volumeClaimTemplates') &&
+          !(path.endsWith('.requests.storage') && isExpansion(change)),
+      ),
+  },
+  {
+    id: 'file-owner',
+    title: 'Run the members as another user, with PVCs',
+    props: ['pod.securityContext.{runAsUser,assignedByPlatform}'],
+    verdict: 'impossible',
+    why: 'The files on the volumes belong to the old user, and the new one may not be able to write to them.',
+    instead: `Keep the old user. Or: ${COPY}`,
+    when: (change) =>
+      change.before.claimTemplate !== undefined &&
+      differs(change, ({ pod }) => pod.securityContext?.runAsUser),
+  },
+
+  // Restore, migration and standby
+  {
+    id: 'add-restore',
+    title: 'Add `restore` to an installed release',
+    props: ['restore'],
+    verdict: 'impossible',
+    why: 'A restore only fills a new release. Here it would replace all pods and restore nothing.',
+    instead:
+      'Restore into a second release, or delete the StatefulSet and its PVCs first: docs/how-to/back-up.md#restore.',
+    when: ({ before, after }) => after.restores && !before.restores,
+  },
+  {
+    id: 'remove-restore',
+    title: 'Remove `restore`',
+    props: ['restore'],
+    verdict: 'rolls',
+    why: 'Do this once the restore has completed.',
+    when: ({ before, after }) => before.restores && !after.restores,
+  },
+  {
+    id: 'add-source',
+    title: 'Add `migration` or `standby` to an installed release',
+    props: ['{migration,standby}'],
+    verdict: 'impossible',
+    why: 'Only a new release can follow another server. This one has a master and data of its own.',
+    instead:
+      'Create a second release, or delete the StatefulSet and its PVCs first: docs/how-to/keep-a-standby.md#go-back.',
+    when: ({ before, after }) => !before.follows && after.follows !== undefined,
+  },
+  {
+    id: 'other-source',
+    title: 'Follow another source',
+    props: ['{migration,standby}.from'],
+    verdict: 'steps',
+    steps: ['check-source', 'apply', 'wait'],
+    why: 'Each new pod replaces its data with that of the new source.',
+    when: (change) =>
+      Boolean(change.before.follows && change.after.follows) &&
+      differs(change, ({ files }) => files['source.env']),
+  },
+  {
+    id: 'end-migration',
+    title: 'Remove `migration`',
+    props: ['migration'],
+    verdict: 'steps',
+    steps: ['take-over', 'apply', 'wait'],
+    why: 'Until it has taken over, the release has no master.',
+    when: ({ before, after }) => before.follows === 'migration' && !after.follows,
+  },
+  {
+    id: 'end-standby',
+    title: 'Remove `standby`',
+    props: ['standby'],
+    verdict: 'steps',
+    steps: ['promote', 'apply', 'wait'],
+    why: 'Until it is promoted, the release has no master.',
+    when: ({ before, after }) => before.follows === 'standby' && !after.follows,
+  },
+
+  // Other immutable fields
+  {
+    id: 'job',
+    title: 'Change the pod of an existing Job',
+    props: [
+      'restore.{image,from,backup,release}',
+      'copy.{from,caSecret}',
+      'verification.annotations',
+      'engine',
+    ],
+    verdict: 'steps',
+    steps: ['delete-jobs', 'apply', 'wait'],
+    why: 'The pod template of a Job is immutable. It also depends on the engine, authentication and TLS of the release.',
+    when: (change) =>
+      changedJobs(change)
+        .map(({ metadata }) => metadata.name)
+        .join(', '),
+  },
+  {
+    id: 'load-balancer-class',
+    title: 'Change the class of a load balancer',
+    props: ['services.{client,master,replicas,proxy}.loadBalancerClass'],
+    verdict: 'steps',
+    steps: ['delete-services', 'apply', 'update-clients'],
+    why: 'The field is immutable while the Service is of type LoadBalancer.',
+    when: (change) => reclassedServices(change).length > 0,
+  },
+  {
+    id: 'ip-family',
+    title: 'Change the primary IP family',
+    props: ['services.ipFamilies'],
+    verdict: 'impossible',
+    why: 'The primary family of a Service is immutable, and members know each other by the addresses of their Services.',
+    instead: `Add the new family in second place. Or: ${COPY}`,
+    when: ({ pairs }) =>
+      pairs.some(({ before, after }) => {
+        const family = after.spec?.ipFamilies?.[0];
+        return family !== undefined && family !== (before.spec?.ipFamilies?.[0] ?? 'IPv4');
+      }),
+  },
+  {
+    id: 'selector',
+    title: 'Change a selector, `serviceName` or `podManagementPolicy`',
+    props: [],
+    verdict: 'impossible',
+    why: 'These fields are immutable. No prop changes them, but a JSON patch or a tool that adds labels can.',
+    instead: `Keep the old value. Or: ${COPY}`,
+    when: (change) =>
+      [...rejected(change, 'StatefulSet'), ...rejected(change, 'Deployment')].some(
+        ({ path }) => !path.startsWith('volumeClaimTemplates'),
+      ),
+  },
+];
+
+/** The file names of the modules that only the first release loads. */
+function modulesOnlyIn(release: Facts, other: Facts): string {
+  const [own, others] = [release, other].map((each) =>
+    each.directives('loadmodule').map((line) => line.split(' ')[0].replaceAll(/.*\/|["']/g, '')),
+  );
+  return own.filter((file) => !others.includes(file)).join(', ');
+}
+
+function requiresOwnNode({ pod }: Facts): boolean {
+  return pod.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.length > 0;
+}
+
+/** The paths that a row names, with the braces expanded. */
+export function propsOf({ props }: Row): string[] {
+  const expand = (path: string): string[] => {
+    const [, head, choices, tail] = /^(.*?)\{(.*?)\}(.*)$/.exec(path) ?? [];
+    return choices ? choices.split(',').flatMap((each) => expand(head + each + tail)) : [path];
+  };
+  return props.flatMap(expand);
+}

@@ -1,0 +1,150 @@
+import type { Effect } from './effects';
+import type { Facts, SecretKey } from './facts';
+import type { Changes } from './index';
+import { type Manifest, referenceOf, titleOf } from './manifest';
+import type { Plan } from './plan';
+import type { Action } from './steps';
+
+const WIDTH = 80;
+
+const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be done" };
+
+/**
+ * The output of `diff`.
+ *
+ * @param file the new manifests, for the commands that apply them
+ */
+export function textOf(changes: Changes, file: string): string {
+  const { plans, pods, objects, added, taken, left } = changes;
+  const isImpossible = plans.some(({ verdict }) => verdict === 'impossible');
+  const effects = [
+    section('Pods:', pods.flatMap(effectLines)),
+    section('Other changes:', objects.flatMap(effectLines)),
+    section('New:', wrapped(added.map(titleOf).join(', '), 2)),
+    section('Taken from another owner:', takenLines(taken)),
+    // Nobody should delete the objects of a release that is to stay as it is.
+    section('Left behind, because an apply deletes nothing:', isImpossible ? [] : leftLines(left)),
+  ].filter((lines) => lines.length > 0);
+  const paragraphs = [
+    ...plans.flatMap(inProgress),
+    ...(effects.length === 0 ? [['No change for any release.']] : effects),
+    // The verdict comes last, where it stays on the screen.
+    ...(effects.length === 0 ? [] : plans.flatMap((plan) => planParagraphs(plan, file))),
+  ];
+  return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+}
+
+const section = (title: string, lines: string[]) => (lines.length === 0 ? [] : [title, ...lines]);
+
+function effectLines({ what, details = [] }: Effect): string[] {
+  return [`  ${what}`, ...details.flatMap((detail) => wrapped(detail, 4, 6))];
+}
+
+function takenLines(taken: readonly Manifest[]): string[] {
+  if (taken.length === 0) return [];
+  const advice =
+    "Apply with --server-side --force-conflicts. A client-side apply would keep the old owner's selector labels.";
+  return [...wrapped(taken.map(titleOf).join(', '), 2), ...wrapped(advice, 2)];
+}
+
+const leftLines = (left: readonly Manifest[]) =>
+  left.map((each) => `  ${kubectl(each.metadata.namespace)} delete ${referenceOf(each)}`);
+
+function inProgress({ change: { before } }: Plan): string[][] {
+  const { currentRevision, updateRevision } = before.statefulSet.status ?? {};
+  if (currentRevision === updateRevision) return [];
+  const text = `A rollout of ${before.name} has not finished. This comparison starts from its target, which some pods do not run yet. To undo it, see docs/how-to/operate.md#roll-back.`;
+  return [wrapped(text, 0)];
+}
+
+function planParagraphs({ change: { before, after }, verdict, rows, steps }: Plan, file: string) {
+  const place = before.namespace === undefined ? '' : ` in ${before.namespace}`;
+  const reasons = rows.flatMap(({ row, detail }) => [
+    ...wrapped(`${row.title}${detail ? ` (${detail})` : ''}: ${VERDICTS[row.verdict]}`, 2),
+    ...wrapped(row.why, 4),
+    ...(row.verdict === 'impossible' ? wrapped(row.instead, 4) : []),
+  ]);
+  const numbered = steps.flatMap(({ text, actions }, index) => [
+    ...wrapped(`${index + 1}. ${text}`, 2, 5),
+    ...actions.flatMap((action) => commandsOf(action, after, file)).map((line) => `       ${line}`),
+  ]);
+  const downtime =
+    verdict === 'rolls' && after.members === 1
+      ? wrapped('With one member, the release is down whenever its pod is replaced.', 2)
+      : [];
+  return [
+    [`The change to ${before.name}${place} ${VERDICTS[verdict]}.`, ...reasons, ...downtime],
+    ...(verdict === 'steps' ? [section('Steps:', numbered)] : []),
+  ];
+}
+
+const kubectl = (namespace?: string) => (namespace ? `kubectl -n ${namespace}` : 'kubectl');
+
+const quoted = (word: string) =>
+  /^[\w./:=@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+
+const keyText = ({ secret, key }: SecretKey) => `Secret ${secret}${key ? `, key ${key}` : ''}`;
+
+/** An action as lines for a shell. */
+function commandsOf(action: Action, release: Facts, file: string): string[] {
+  const { name, namespace } = release;
+  const k = kubectl(namespace);
+  const script = (pod: string, path: string) =>
+    `${k} exec ${pod} -c redis -- sh /etc/redis/${path}`;
+  switch (action.kind) {
+    case 'apply':
+      return [
+        `${k} apply ${action.serverSide ? '--server-side --force-conflicts ' : ''}-f ${quoted(file)}`,
+      ];
+    case 'await-rollout':
+      return [`${k} rollout status statefulset/${name} --timeout=15m`];
+    case 'delete-pods': {
+      const labels = Object.entries(release.statefulSet.spec?.selector?.matchLabels ?? {})
+        .filter(([label]) => !/^app\.kubernetes\.io\/(name|instance)$/.test(label))
+        .map((label) => label.join('='));
+      return [`${k} delete pods -l ${labels.join(',')}`];
+    }
+    case 'delete':
+      return [`${k} delete --ignore-not-found ${action.objects.join(' ')}`];
+    case 'orphan-pods':
+      return [`${k} delete statefulset ${name} --cascade=orphan`];
+    case 'scale':
+      return [
+        `${k} scale statefulset ${name} --replicas=${action.replicas}`,
+        `${k} wait --for=delete --timeout=5m pod ${action.removes.join(' ')}`,
+      ];
+    case 'expand': {
+      const patch = { spec: { resources: { requests: { storage: action.size } } } };
+      return [`${k} patch pvc ${action.claim} -p ${quoted(JSON.stringify(patch))}`];
+    }
+    case 'switchover':
+      return [
+        `npx cdk8s-redis-ha switchover ${name} --to ${action.to}${namespace ? ` -n ${namespace}` : ''} --yes`,
+      ];
+    case 'script':
+      return [script(action.pod, action.file)];
+    case 'redis':
+      return [`${script(action.pod, 'cli.sh')} ${action.command.map(quoted).join(' ')}`];
+    case 'await-rewrite':
+      return [
+        `while ${script(action.pod, 'cli.sh')} INFO persistence |`,
+        "  grep -qE 'aof_rewrite_(in_progress|scheduled):1'; do sleep 1; done",
+      ];
+    case 'secret':
+      return [
+        `# ${keyText(action.key)}${action.sameAs ? `: same as ${keyText(action.sameAs)}` : ''}`,
+      ];
+  }
+}
+
+/** Prose as indented lines. A word that is longer than a line stays whole. */
+function wrapped(text: string, indent: number, hanging = indent): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ').filter((each) => each !== '')) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + word.length < WIDTH)
+      lines[lines.length - 1] += ` ${word}`;
+    else lines.push(' '.repeat(last === undefined ? indent : hanging) + word);
+  }
+  return lines;
+}
