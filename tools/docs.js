@@ -7,6 +7,7 @@
 
 const fs = require('node:fs');
 const path = require('node:path');
+const changes = require('./changes');
 const dashboard = require('./dashboard');
 const { inSourceOrder, library, propsOf, types } = require('./assembly');
 const engines = require('./engines');
@@ -125,3 +126,4 @@ settle(dashboard.file, dashboard.page());
 settle(propsTypes.file, propsTypes.text());
 settle(releaseSchema.file, releaseSchema.text());
 settle(engines.file, engines.page());
+settle(changes.file, changes.page());

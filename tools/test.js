@@ -81,7 +81,16 @@ function quick() {
 }
 
 /** Files of test/servers that `npm test` leaves to `--only servers`, which CI runs. */
-const SLOW = ['backup', 'credentials', 'elections', 'follow', 'random', 'restore', 'storage'];
+const SLOW = [
+  'backup',
+  'changes',
+  'credentials',
+  'elections',
+  'follow',
+  'random',
+  'restore',
+  'storage',
+];
 
 function quickServers() {
   servers(SLOW);

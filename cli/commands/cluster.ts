@@ -96,13 +96,9 @@ export function liveCluster(): Cluster {
   return {
     usedMemory(release) {
       const command = ['--container=redis', '--', 'sh', '/etc/redis/cli.sh', 'INFO'];
-      const sizes = podNames(release.name, 0, release.members).flatMap((pod) => {
-        const info = ask(release, 'exec', pod, ...command) ?? '';
-        const field = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
-        // A member that is still loading or copying has only part of the data.
-        const isComplete = field('loading') === 0 && /role:master|link_status:up/.test(info);
-        return isComplete ? [field('used_memory') - field('mem_not_counted_for_evict')] : [];
-      });
+      const sizes = podNames(release.name, 0, release.members).flatMap(
+        (pod) => usedMemoryIn(ask(release, 'exec', pod, ...command) ?? '') ?? [],
+      );
       return sizes.length === 0 ? undefined : Math.max(...sizes);
     },
     hasSecret(release, { secret, key }) {
@@ -112,6 +108,13 @@ export function liveCluster(): Cluster {
       return keys && (key === undefined || keys.includes(key));
     },
   };
+}
+
+/** The bytes that count towards `maxmemory`, unless the member has only part of the data yet. */
+export function usedMemoryIn(info: string): number | undefined {
+  const field = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
+  const isComplete = field('loading') === 0 && /role:master|link_status:up/.test(info);
+  return isComplete ? field('used_memory') - field('mem_not_counted_for_evict') : undefined;
 }
 
 function attempt(args: readonly string[]): string | undefined {

@@ -12,7 +12,7 @@ export type Action =
   | { readonly kind: 'scale'; readonly replicas: number; readonly removes: readonly string[] }
   | { readonly kind: 'expand'; readonly claim: string; readonly size: string }
   | { readonly kind: 'switchover'; readonly to: string }
-  | { readonly kind: 'script'; readonly pod: string; readonly file: string }
+  | { readonly kind: 'exec'; readonly pod: string; readonly command: readonly string[] }
   | { readonly kind: 'redis'; readonly pod: string; readonly command: readonly string[] }
   /** Waits until `INFO persistence` shows no rewrite of the append-only file. */
   | { readonly kind: 'await-rewrite'; readonly pod: string }
@@ -37,6 +37,7 @@ const removedOf = ({ before, after }: Change) =>
   podNames(after.name, after.members, before.members);
 const claimOf = ({ before }: Change, pod: string) =>
   `${before.claimTemplate?.metadata.name}-${pod}`;
+const exec = (pod: string, ...command: string[]): Action => ({ kind: 'exec', pod, command });
 const redis = (pod: string, ...command: string[]): Action => ({ kind: 'redis', pod, command });
 
 /** All steps, in the order in which they run when one apply needs those of several rows. */
@@ -67,11 +68,11 @@ export const STEPS = {
   },
   'take-over': {
     text: 'Make this release the master, unless you already have. See docs/how-to/move-a-running-redis.md.',
-    actions: ({ before }) => [{ kind: 'script', pod: `${before.name}-0`, file: 'take-over.sh' }],
+    actions: ({ before }) => [exec(`${before.name}-0`, 'sh', '/etc/redis/take-over.sh')],
   },
   promote: {
     text: 'Promote the standby, unless you already have. See docs/how-to/keep-a-standby.md.',
-    actions: ({ before }) => [{ kind: 'script', pod: `${before.name}-0`, file: 'promote.sh' }],
+    actions: ({ before }) => [exec(`${before.name}-0`, 'sh', '/etc/redis/promote.sh')],
   },
   'rewrite-aof': {
     text: 'Rewrite the append-only file of every member, so that it holds no old commands.',
@@ -83,14 +84,21 @@ export const STEPS = {
   },
   'switch-persistence': {
     text: 'Switch the running server first, so that it writes the file that the new pod loads.',
-    actions: ({ after: { name, persistence } }) =>
+    actions: ({ before, after: { name, persistence } }) =>
       persistence === 'aof'
         ? [
             redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'yes'),
             { kind: 'await-rewrite', pod: `${name}-0` },
           ]
         : // With any save point, the server writes a snapshot when it stops.
-          [redis(`${name}-0`, 'CONFIG', 'SET', 'save', '3600 1'), redis(`${name}-0`, 'SAVE')],
+          [
+            redis(`${name}-0`, 'CONFIG', 'SET', 'save', '3600 1', 'appendonly', 'no'),
+            redis(`${name}-0`, 'SAVE'),
+            // A member does not start from a snapshot while an append-only file may be newer.
+            ...(before.persistence === 'aof'
+              ? [exec(`${name}-0`, 'mv', '/data/appendonlydir', '/data/appendonlydir.old')]
+              : []),
+          ],
   },
   switchover: {
     text: 'Make the first member the master, unless it already is.',

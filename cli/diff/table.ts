@@ -95,8 +95,8 @@ export const TABLE: readonly Row[] = [
     props: [
       'networkPolicy.{enabled,allowFrom,allowMetricsFrom}',
       'services.ipFamilyPolicy',
-      'services.{client,headless,members,metrics,master,replicas,proxy}.{labels,annotations}',
-      'services.{client,master,replicas,proxy}.{type,loadBalancerSourceRanges,nodePort,externalTrafficPolicy}',
+      'services.{client,members,master,replicas}.{labels,annotations}',
+      'services.{client,master,replicas}.{type,loadBalancerSourceRanges,nodePort,externalTrafficPolicy}',
       'storage.persistentVolumeClaim.{retentionWhenDeleted,retentionWhenScaled}',
       'metrics.serviceMonitor.{enabled,namespace,labels,interval,scrapeTimeout,honorLabels,relabelings,metricRelabelings}',
       'metrics.alerts.{enabled,namespace,labels,format,alertLabels,scrapeInterval,runbooks}',
@@ -383,7 +383,7 @@ export const TABLE: readonly Row[] = [
     props: ['storage.emptyDir', 'development', 'members'],
     verdict: 'impossible',
     why: 'With an emptyDir or without persistence, the data exists only while a member runs. Replacing the only pod, or all pods at once, loses it.',
-    instead: `If the data is disposable, apply and delete all pods. Otherwise: ${COPY}`,
+    instead: `If the data is disposable, apply, and delete all pods and any PVCs. Otherwise: ${COPY}`,
     when: (change) => {
       const { before, after } = change;
       const isLast = after.members === 1 && replacesPods(change);
@@ -583,7 +583,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'load-balancer-class',
     title: 'Change the class of a load balancer',
-    props: ['services.{client,master,replicas,proxy}.loadBalancerClass'],
+    props: ['services.{client,master,replicas}.loadBalancerClass'],
     verdict: 'steps',
     steps: ['delete-services', 'apply', 'update-clients'],
     why: 'The field is immutable while the Service is of type LoadBalancer.',

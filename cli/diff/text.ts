@@ -89,8 +89,10 @@ const keyText = ({ secret, key }: SecretKey) => `Secret ${secret}${key ? `, key 
 function commandsOf(action: Action, release: Facts, file: string): string[] {
   const { name, namespace } = release;
   const k = kubectl(namespace);
-  const script = (pod: string, path: string) =>
-    `${k} exec ${pod} -c redis -- sh /etc/redis/${path}`;
+  const exec = (pod: string, command: readonly string[]) =>
+    `${k} exec ${pod} -c redis -- ${command.map(quoted).join(' ')}`;
+  const cli = (pod: string, ...command: string[]) =>
+    exec(pod, ['sh', '/etc/redis/cli.sh', ...command]);
   switch (action.kind) {
     case 'apply':
       return [
@@ -121,13 +123,13 @@ function commandsOf(action: Action, release: Facts, file: string): string[] {
       return [
         `npx cdk8s-redis-ha switchover ${name} --to ${action.to}${namespace ? ` -n ${namespace}` : ''} --yes`,
       ];
-    case 'script':
-      return [script(action.pod, action.file)];
+    case 'exec':
+      return [exec(action.pod, action.command)];
     case 'redis':
-      return [`${script(action.pod, 'cli.sh')} ${action.command.map(quoted).join(' ')}`];
+      return [cli(action.pod, ...action.command)];
     case 'await-rewrite':
       return [
-        `while ${script(action.pod, 'cli.sh')} INFO persistence |`,
+        `while ${cli(action.pod, 'INFO', 'persistence')} |`,
         "  grep -qE 'aof_rewrite_(in_progress|scheduled):1'; do sleep 1; done",
       ];
     case 'secret':

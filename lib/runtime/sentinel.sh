@@ -49,7 +49,9 @@ print_config() {
   done
   list_members | grep -vxF "$1" | sed "s/.*/sentinel known-replica $MASTER_NAME & 6379/"
 
-  grep -sE '^sentinel (current|config|leader)-epoch ' "$SAVED_CONF"
+  # The saved epochs may be under an earlier masterName.
+  grep -sE '^sentinel (current|config|leader)-epoch ' "$SAVED_CONF" |
+    sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
   echo "# members $MEMBERS"
 }
 

@@ -48,11 +48,11 @@ export class LocalRelease {
   readonly network = new Network();
   readonly folder = mkdtempSync(join(tmpdir(), 'redis-release-'));
   readonly name: string;
-  readonly members: number;
   readonly secrets: Record<string, Record<string, string>>;
   readonly client: { username?: string; password?: string; tls?: TlsOptions };
   readonly pods: (Pod | undefined)[] = [];
-  private manifests: Manifest[];
+  manifests: Manifest[];
+  private engine: InstalledEngine;
   private proxy?: Pod;
   private readonly loads: Load[] = [];
   private number = 0;
@@ -63,12 +63,21 @@ export class LocalRelease {
     const hasPassword = JSON.stringify(props.redis?.auth) !== JSON.stringify(Auth.none());
     this.secrets = props.secrets ?? { redis: { 'redis-password': `${PASSWORD}\n` } };
     this.client = props.client ?? (hasPassword ? { password: PASSWORD } : {});
+    this.engine = props.engine;
     this.manifests = this.render(props.redis);
-    this.members = this.statefulSet.spec.replicas;
+  }
+
+  get members(): number {
+    return this.statefulSet.spec.replicas;
+  }
+
+  get masterName(): string {
+    return /sentinel monitor (\S+)/.exec(JSON.stringify(this.manifests))?.[1] ?? 'redis';
   }
 
   /** Other settings, for the pods that start from now on. */
-  apply(redis: RedisProps): void {
+  apply(redis: RedisProps, engine = this.engine): void {
+    this.engine = engine;
     this.manifests = this.render(redis);
   }
 
@@ -76,7 +85,7 @@ export class LocalRelease {
     const chart = new Chart(new App(), 'test', { namespace: this.props.namespace ?? 'shop' });
     const jobs = this.props.jobs?.(this.network);
     new Redis(chart, this.name, {
-      engine: this.props.engine.engine,
+      engine: this.engine.engine,
       masterName: 'redis',
       ...jobs,
       ...redis,
@@ -117,7 +126,7 @@ export class LocalRelease {
         folder,
         volumes: { ...claims, ...volumes },
         environment: this.services(),
-        path: [this.props.programs, this.props.engine.programs, '/usr/sbin:/usr/bin:/sbin:/bin']
+        path: [this.props.programs, this.engine.programs, '/usr/sbin:/usr/bin:/sbin:/bin']
           .filter(Boolean)
           .join(':'),
         graceSeconds: spec.terminationGracePeriodSeconds ?? 30,
@@ -276,7 +285,9 @@ export class LocalRelease {
   /** The ordinal of the master that a sentinel names. */
   async named(ordinal: number): Promise<number> {
     return this.ordinalOf(
-      ((await this.askSentinel(ordinal, 'GET-MASTER-ADDR-BY-NAME', 'redis')) as string[])[0],
+      (
+        (await this.askSentinel(ordinal, 'GET-MASTER-ADDR-BY-NAME', this.masterName)) as string[]
+      )[0],
     );
   }
 
@@ -326,7 +337,7 @@ export class LocalRelease {
       if (seen.length > 1) return undefined;
       // All sentinels, because any of them may lead the next failover.
       const replicas = await Promise.all(
-        up.map((ordinal) => this.askSentinel(ordinal, 'REPLICAS', 'redis')),
+        up.map((ordinal) => this.askSentinel(ordinal, 'REPLICAS', this.masterName)),
       );
       const ready = replicas.map(
         (list) =>
@@ -336,7 +347,7 @@ export class LocalRelease {
       seen.push(`the sentinels could promote ${ready}`);
       // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
       const peers = await Promise.all(
-        up.map((ordinal) => this.askSentinel(ordinal, 'SENTINELS', 'redis')),
+        up.map((ordinal) => this.askSentinel(ordinal, 'SENTINELS', this.masterName)),
       );
       const isComplete = (list: unknown) => (list as unknown[]).length >= up.length - 1;
       const hasStaleVotes = up.length === this.members && String(peers).includes('master_down');
@@ -358,7 +369,7 @@ export class LocalRelease {
         host: this.network.address(ordinal),
         port: 26379,
       })),
-      masterName: 'redis',
+      masterName: this.masterName,
       ...{ username, password, tls, sentinelUsername: username, sentinelPassword: password },
     };
   }

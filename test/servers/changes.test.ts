@@ -1,0 +1,227 @@
+// Plays the table of changes on releases with data, under writes, and holds each verdict of `diff`
+// against what happens. `npm run changes` plays all stories; otherwise a sample runs, on redis-8.2.
+
+import { usedMemoryIn } from '../../cli/commands/cluster';
+import { changesOf, type Plan, TABLE } from '../../cli/diff';
+import type { RedisProps } from '../../lib';
+import { type Load, readBack } from '../load';
+import { Authority } from './certificates';
+import { type Move, STORIES, type Stage, type Story, stopsAtFirstPod } from './change-stories';
+import { Controller } from './controller';
+import { type InstalledEngine, installedEngine } from './engines';
+import { SourceServers } from './follow-source';
+import { until } from './poll';
+import { LocalRelease } from './release';
+
+function engineOf(name: string): InstalledEngine {
+  const engine = installedEngine(name);
+  if (engine === undefined) throw new Error(`TEST_ENGINES="${name}=/folder" is needed`);
+  return engine;
+}
+
+class Play implements Stage {
+  readonly release: LocalRelease;
+  readonly controller: Controller;
+  private engine: InstalledEngine;
+  private props: RedisProps = {};
+  private source?: SourceServers;
+  private readonly authorities = new Map<string, Authority>();
+  /** The writers of all moves so far: each move must keep the data of the earlier ones. */
+  private readonly loads: Load[] = [];
+
+  constructor(private readonly story: Story) {
+    this.engine = engineOf(story.engine);
+    this.release = new LocalRelease({ engine: this.engine });
+    this.controller = new Controller(this.release);
+  }
+
+  async start(): Promise<void> {
+    const { release, story } = this;
+    if (story.follows) this.source = new SourceServers(release, this.engine, true);
+    const props = this.propsAfter(story.props ?? {});
+    if (props.tls) this.certify('redis-tls', 'first');
+    // The tests of the restore Job cover how such a release gets its data.
+    release.apply({ ...props, restore: undefined });
+    this.updateClients();
+    await this.controller.roll();
+    release.apply(props);
+    await this.controller.roll();
+    this.props = props;
+  }
+
+  async close(): Promise<void> {
+    await this.release.close();
+    await this.source?.close();
+  }
+
+  async play(move: Move): Promise<void> {
+    const { release, controller } = this;
+    await this.write();
+    await move.prepare?.(this);
+    const props = this.propsAfter(move.to);
+    const engine = move.engine ? engineOf(move.engine) : this.engine;
+    const plan = await this.planOf(move, props, engine);
+    const rows = TABLE.filter(({ id }) => move.rows.includes(id));
+    expect(rows.map(({ verdict }) => verdict)).toEqual(rows.map(() => plan.verdict));
+    expect(plan.rows.map(({ row }) => row.id)).toEqual(
+      expect.arrayContaining(rows.filter(({ when }) => when).map(({ id }) => id)),
+    );
+
+    if (move.withoutSteps) {
+      release.apply(props, engine);
+      await move.withoutSteps(this);
+      if (plan.verdict === 'impossible' && move === this.story.moves.at(-1)) return;
+      await this.rollBack(move.rows.includes('engine-upgrade'));
+      await this.write();
+    }
+    const load = this.loads[this.loads.length - 1];
+    for (const { id, actions } of plan.steps) {
+      if (id === 'restart-all') await stopsAtFirstPod(this);
+      if (id === 'update-clients') this.updateClients();
+      await move.byHand?.[id]?.(this);
+      for (const action of actions)
+        if (action.kind === 'apply') release.apply(props, engine);
+        else await controller.perform(action);
+    }
+    if (plan.verdict !== 'impossible') Object.assign(this, { props, engine });
+
+    const reconnects = plan.steps.some(({ id }) => id === 'restart-all' || id === 'promote');
+    if (reconnects) await this.write();
+    await this.verify();
+    await move.check?.(this);
+    const { milliseconds } = load.ledger.longestStall();
+    process.stderr.write(
+      `figure: ${this.story.name}, ${move.rows}: ${load.ledger.acknowledged} writes, longest pause ${Math.round(milliseconds)} ms\n`,
+    );
+    if (!reconnects && release.members > 1)
+      expect(milliseconds).toBeLessThan((move.pause ?? 3) * 1000);
+  }
+
+  private propsAfter(to: Move['to']): RedisProps {
+    return { ...this.props, ...(typeof to === 'function' ? to(this.release) : to) };
+  }
+
+  private async planOf(move: Move, props: RedisProps, engine: InstalledEngine): Promise<Plan> {
+    const { release } = this;
+    const before = release.manifests;
+    release.apply(props, engine);
+    const after = release.manifests;
+    release.apply(this.props, this.engine);
+    const info = move.live ? await this.controller.redis('redis-0', 'INFO') : '';
+    const cluster = { usedMemory: () => usedMemoryIn(info), hasSecret: () => undefined };
+    return changesOf(before, after, cluster).plans[0];
+  }
+
+  /** "Roll back" in docs/how-to/operate.md, for a rollout that has replaced its first pod. */
+  private async rollBack(needsNewVolume: boolean): Promise<void> {
+    const { release } = this;
+    release.apply(this.props, this.engine);
+    await release.stop(release.members - 1);
+    if (needsNewVolume) await release.loseVolume(release.members - 1);
+    await this.controller.roll();
+  }
+
+  /** Gives the clients the password and the TLS settings of the applied manifests. */
+  private updateClients(): void {
+    const { release } = this;
+    const { after } = changesOf(release.manifests, release.manifests).plans[0].change;
+    const own = after.passwords.get('default');
+    release.client.password = own && release.secrets[own.secret][own.key ?? ''].trimEnd();
+    release.client.tls = after.certificate && this.authority('first').client('redis.shop.svc');
+  }
+
+  /** Starts new writers, in place of the last ones. */
+  private async write(): Promise<void> {
+    await this.loads.at(-1)?.stop();
+    const { migration, standby } = this.props;
+    const hosts = migration || standby ? this.source?.hosts : undefined;
+    const sentinels = hosts?.map((host) => ({ host, port: 26379 }));
+    const { connection } = this.release;
+    const load = await this.release.load({
+      writers: 2,
+      pauseMilliseconds: 20,
+      // The Service of a migration leads to the old Sentinels first, and to the new ones later.
+      sentinels: [...(sentinels ?? []), ...(standby ? [] : connection.sentinels)],
+    });
+    this.loads.push(load);
+    await load.steady();
+  }
+
+  /** The release takes writes, every member has every acknowledged one, and knows its peers. */
+  private async verify(): Promise<void> {
+    const { release } = this;
+    await this.loads.at(-1)?.steady();
+    await this.loads.at(-1)?.stop();
+    await this.allHaveAllWrites();
+    if (this.props.standby) return;
+    await release.settled();
+    for (let ordinal = 0; ordinal < release.members; ordinal++)
+      expect(await release.askSentinel(ordinal, 'SENTINELS', release.masterName)).toHaveLength(
+        release.members - 1,
+      );
+  }
+
+  private async allHaveAllWrites(): Promise<void> {
+    for (let ordinal = 0; ordinal < this.release.members; ordinal++) {
+      const lost = () => this.lostOn(ordinal);
+      const describe = async () => `${await lost()} are missing`;
+      await until(`all writes on redis-${ordinal}`, 5, async () => (await lost()) === 0, describe);
+    }
+  }
+
+  async lostOn(ordinal: number): Promise<number> {
+    const { network, connection } = this.release;
+    const address = { host: network.address(ordinal), port: 6379 };
+    await this.loads.at(-1)?.stop();
+    const reports = await Promise.all(
+      this.loads.map(({ ledger }) => readBack(ledger, address, connection)),
+    );
+    return reports.reduce((sum, { lost }) => sum + lost, 0);
+  }
+
+  async call(name: string, ...words: string[]): Promise<unknown> {
+    return this.release.ask(await this.release.settled(), (redis) => redis.call(name, ...words));
+  }
+
+  certify(secret: string, ca: string): void {
+    this.release.secrets[secret] = {
+      ...this.authority(ca).sign({ name: 'redis.shop.svc', serial: 1 }),
+    };
+  }
+
+  private authority(name: string): Authority {
+    const authority = this.authorities.get(name) ?? new Authority(this.release.folder, name);
+    this.authorities.set(name, authority);
+    return authority;
+  }
+
+  async stopSource(): Promise<void> {
+    await this.allHaveAllWrites();
+    await this.source?.close();
+  }
+}
+
+const stories = STORIES.filter(({ sample }) => sample || process.env.CHANGES === 'all');
+
+test.each(stories)(
+  '$name',
+  async (story) => {
+    const play = new Play(story);
+    let current = 'the start';
+    try {
+      await play.start();
+      for (const move of story.moves) {
+        current = `move ${story.moves.indexOf(move) + 1}, ${move.rows}`;
+        await play.play(move);
+      }
+    } catch (error) {
+      process.stderr.write(
+        `${story.name} failed at ${current}: ${error}\n${play.release.logs()}\n`,
+      );
+      throw error;
+    } finally {
+      await play.close();
+    }
+  },
+  600_000,
+);

@@ -1,0 +1,57 @@
+// Generates docs/reference/changes.md from the table of changes that `diff` uses.
+
+const path = require('node:path');
+const { STEPS, TABLE } = require('../build/cli/diff');
+
+const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md');
+
+const INTRODUCTION = `# Changes to an installed release
+
+Every change to a prop either **rolls**, **needs steps**, or **can't be done**. \`diff\` finds the rows
+that apply to your manifests, prints their steps with the commands for your release, and exits with
+code 2 unless the change rolls. See [Change the configuration](../how-to/operate.md#change-the-configuration).
+
+A change that rolls needs only \`kubectl apply\`, and loses no acknowledged write. With three or five
+members, writes pause briefly for each failover. With one member, the release is down while its pod
+is replaced.
+
+\`npm run generate\` generates this page from [\`cli/diff/table.ts\`](../../cli/diff/table.ts).
+\`npm run changes\` plays the rows on real servers, under writes. The verdicts that depend on the API
+server, the scheduler or file ownership are only checked on manifests.`;
+
+const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be done" };
+
+/** @param {string} text */
+const linked = (text) => text.replaceAll(/docs\/([\w/-]+\/([\w-]+)\.md(#[\w-]+)?)/g, '[$2](../$1)');
+
+/** @param {string} title */
+const anchor = (title) =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\w -]/g, '')
+    .replaceAll(' ', '-');
+
+/** @param {import('../build/cli/diff').Row} row */
+function section(row) {
+  const verdict = VERDICTS[row.verdict];
+  const steps = Object.entries(STEPS)
+    .filter(([id]) => row.verdict === 'steps' && row.steps.some((each) => each === id))
+    .map(([, { text }], index) => `${index + 1}. ${text}`);
+  const props = row.props.map((each) => `\`${each.replaceAll(',', ', ')}\``);
+  return [
+    `## ${row.title}`,
+    `**${verdict[0].toUpperCase()}${verdict.slice(1)}.** ${row.why}`,
+    row.verdict === 'impossible' ? row.instead : steps.join('\n'),
+    props.length > 0 ? `Props: ${props.join(', ')}` : '',
+  ].filter((paragraph) => paragraph !== '');
+}
+
+function page() {
+  const overview = TABLE.map(
+    ({ title, verdict }) => `| [${title}](#${anchor(title)}) | ${VERDICTS[verdict]} |`,
+  );
+  const table = ['| Change | Verdict |', '|---|---|', ...overview].join('\n');
+  return `${[INTRODUCTION, table, ...TABLE.flatMap(section).map(linked)].join('\n\n')}\n`;
+}
+
+module.exports = { file, page };
