@@ -1,7 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import fc from 'fast-check';
+import { parseAllDocuments } from 'yaml';
 import { run } from '../../cli';
+import type { Json } from '../support';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
 afterEach(() => jest.restoreAllMocks());
@@ -15,109 +18,213 @@ function manifests(name: string, release: string): string {
   return output;
 }
 
-const childProcess = jest.requireActual<typeof import('node:child_process')>('node:child_process');
+let files = 0;
 
-/** Answers instead of kubectl, by the first word of its arguments. An error stands for a kubectl that fails. */
-function kubectl(answers: { readonly [word: string]: string | Error }): void {
-  jest.spyOn(childProcess, 'execFileSync').mockImplementation((_, words) => {
-    const answer = answers[words?.[0] ?? ''];
-    if (answer instanceof Error) throw answer;
-    return answer;
-  });
+/** Compares the manifests of two release files. */
+function diff(before: string, after: string) {
+  const [old, next] = [before, after].map((text) =>
+    manifests(`${files++}`, `namespace: shop\n${text}`),
+  );
+  const { output = '', code } = run(['diff', old, next]);
+  return { output: output.replaceAll(next, 'new.yaml'), code };
 }
 
-/** What Node throws for a program that fails. */
-const failed = (stderr: string) => Object.assign(new Error('Command failed'), { stderr });
+function written(text: string): string {
+  const file = join(folder, `${files++}.yaml`);
+  writeFileSync(file, text);
+  return file;
+}
 
-const old = manifests('old', 'members: 5\nnamespace: shop');
+const objectsIn = (file: string): Json[] =>
+  parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS());
 
-test('says what an apply does, and ends with 0', () => {
-  const { output, code } = run(['diff', old, manifests('new', 'namespace: shop')]);
-  expect(output).toMatch(
-    /^Pods:\n {2}redis-2, redis-1 and redis-0 are replaced, .*\n {6}the master hands over /,
-  );
-  expect(output).toMatch(
-    /\n\nLeft behind, because an apply deletes nothing:\n {2}Service redis-3, Service redis-4\n/,
-  );
-  expect(code).toBe(0);
+const plain = manifests('plain', 'namespace: shop');
+
+test('shows the directives that change, and ends with 0 if the change rolls', () => {
+  expect(
+    diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
+  ).toEqual({
+    output: `Pods:
+  replaced: redis-0, redis-1, redis-2
+    redis.conf: hz 20 -> 30
+    redis.conf: - timeout 5
+    redis.conf: + loglevel warning
+
+The change to redis in shop rolls.
+`,
+    code: 0,
+  });
 });
 
 test('says so when nothing changes', () => {
-  expect(run(['diff', old, old])).toEqual({ output: 'No change for any release.\n', code: 0 });
+  expect(diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
 });
 
-test('ends with 2 when something does not work', () => {
-  const next = manifests('empty', 'members: 5\nnamespace: shop\nstorage: { emptyDir: {} }');
-  const { output, code } = run(['diff', old, next]);
-  expect(output).toMatch(/^Does not work:\n {2}StatefulSet redis: volumeClaimTemplates\n/);
-  expect(output).toContain('\n\nPods, once this is solved:\n');
+test('a first password ends with 2, and with the commands in their order', () => {
+  const { output, code } = diff('auth: { none: {} }', '');
+  expect(output).toMatch(
+    /# Secret redis, key redis-password\n.*kubectl -n shop apply -f new.yaml\n.*kubectl -n shop delete pods -l \S*component=database,\S*release=redis\n.*rollout status/s,
+  );
   expect(code).toBe(2);
 });
 
+test('an impossible change ends with 2, and with no command', () => {
+  const { output, code } = diff('proxy: {}', 'storage: { emptyDir: {} }');
+  expect(output).toContain("The change to redis in shop can't be done.");
+  expect(output).not.toContain('kubectl');
+  expect(code).toBe(2);
+});
+
+test('two files cannot tell whether the data fits into less memory', () => {
+  const { output, code } = diff('maxmemory: 200Mi', 'maxmemory: 100Mi');
+  expect(output).toContain('redis.conf: maxmemory 200mb -> 100mb');
+  expect(output).toContain('cannot be known');
+  expect(code).toBe(2);
+});
+
+test('lists what an apply leaves behind', () => {
+  expect(diff('proxy: {}', '').output).toContain('kubectl -n shop delete deployment/redis-proxy\n');
+});
+
+test('compares the data of a ConfigMap that no pod mounts', () => {
+  const alerts = (team: string) =>
+    `metrics: { alerts: { format: ConfigMap, alertLabels: { team: ${team} } } }`;
+  expect(diff(alerts('shop'), alerts('platform')).output).toMatch(
+    /^Other changes:\n {2}ConfigMap /,
+  );
+});
+
+test('warns once of an engine upgrade without rollback, also with a verification Job', () => {
+  const { output } = diff('verification: {}', "verification: {}\nengine: { redis: '8.6' }");
+  expect(output.match(/rollback/g)).toHaveLength(1);
+});
+
+test('only commands are wider than 80 columns', () => {
+  const backup = (to: string) => `backup: { schedule: '0 2 * * *', to: ${to} }\n`;
+  const { output } = diff(
+    `${backup('{ volume: backups }')}members: 5`,
+    backup('{ s3: { bucket: backups, secret: store } }'),
+  );
+  expect(
+    output.split('\n').filter((line) => line.length > 80 && !/kubectl|npx/.test(line)),
+  ).toEqual([]);
+});
+
 describe('with the cluster', () => {
-  test('compares with what the API server would make of the manifests', () => {
-    const objects = (replicas: number) => {
-      const spec = {
-        replicas,
-        serviceName: 'redis-headless',
-        template: { spec: { dnsPolicy: 'ClusterFirst' } },
-      }; // with a default of the API server
-      const labels = { 'redis-sentinel/release': 'redis' };
-      return JSON.stringify({
-        items: [
-          { kind: 'StatefulSet', metadata: { name: 'redis', namespace: 'shop', labels }, spec },
-        ],
-      });
-    };
-    kubectl({ 'api-resources': 'pods\nstatefulsets.apps\n', get: objects(3), apply: objects(5) });
-    const { output } = run(['diff', old]);
-    expect(output).toContain('redis-3 and redis-4 are added');
-    expect(output).not.toContain('replaced');
-    const words = jest
-      .mocked(childProcess.execFileSync)
-      .mock.calls.map(([, arguments_]) => arguments_?.join(' '));
-    expect(words[1]).toMatch(
-      /^get statefulsets.apps --selector=.*release in \(redis\) --output=json --namespace=shop$/,
+  const childProcess =
+    jest.requireActual<typeof import('node:child_process')>('node:child_process');
+
+  /** Stands in for kubectl on a cluster with these objects. An error is a kubectl that fails. */
+  function cluster(items: Json[], answers: { readonly [words: string]: string | Error } = {}) {
+    const withDefaults = (json: string) =>
+      json.replaceAll('"enableServiceLinks"', '"dnsPolicy":"ClusterFirst","enableServiceLinks"');
+    jest.spyOn(childProcess, 'execFileSync').mockImplementation((_, words, options) => {
+      const line = words?.join(' ') ?? '';
+      const all = {
+        ...answers,
+        '^api-resources': 'statefulsets.apps\n',
+        '^get statefulsets': withDefaults(JSON.stringify({ items })),
+        '^get --ignore-not-found': '',
+        '^apply --dry-run=server': withDefaults(String(options?.input)),
+      };
+      const [, answer] = Object.entries(all).find(([each]) => line.match(each)) ?? [];
+      if (typeof answer !== 'string') throw answer ?? new Error('Forbidden');
+      return answer;
+    });
+  }
+
+  const failed = (stderr: string) => Object.assign(new Error('Command failed'), { stderr });
+
+  test('the defaults of the API server are no change', () => {
+    cluster(objectsIn(plain));
+    expect(run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
+  });
+
+  const info = (mebibytes: number, loading = 0) =>
+    `loading:${loading}\r\nrole:master\r\nused_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;
+
+  test.each([
+    [info(50), 'rolls', 0],
+    [info(95), "can't be done", 2],
+    [info(50, 1), 'needs steps', 2],
+    [failed('Forbidden'), 'needs steps', 2],
+  ])('a lower maxmemory is compared with the memory in use (%#)', (answer, verdict, code) => {
+    const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
+    cluster(objectsIn(plain), { '^exec --namespace=shop redis-1 ': answer });
+    expect(run(['diff', smaller])).toEqual({
+      output: expect.stringContaining(`shop ${verdict}.`),
+      code,
+    });
+  });
+
+  test.each([
+    ['internal-password proxy-password ', 0],
+    ['internal-password ', 2],
+  ])('a new Secret key is looked up (%s)', (keys, code) => {
+    const [before, after] = ['', 'proxy: {}'].map((text, index) =>
+      manifests(`acl-${index}`, `auth: { acl: {} }\n${text}`),
     );
-    expect(words[2]).toMatch(/^get --ignore-not-found /);
-    expect(words[3]).toMatch(/^apply --dry-run=server /);
+    cluster(objectsIn(before), { '^get secret redis ': keys });
+    expect(run(['diff', after]).code).toBe(code);
+  });
+
+  test('an unfinished rollout is named', () => {
+    const status = { currentRevision: 'a', updateRevision: 'b' };
+    cluster(objectsIn(plain).map((each) => ({ ...each, status })));
+    expect(run(['diff', plain]).output).toMatch(/^A rollout of redis has not finished/);
+  });
+
+  test("a chart's object with the same name needs a server-side apply", () => {
+    cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
+    expect(run(['diff', plain]).output).toMatch(
+      /another owner:\n {2}Service redis\n.*--server-side/,
+    );
   });
 
   test('fails with 2 and the reasons of the API server', () => {
-    const message =
-      'for: "STDIN": error when patching "STDIN": Service "redis" is invalid: spec.clusterIPs[0]: wrong';
-    kubectl({ 'api-resources': 'services', get: '{"items":[]}', apply: failed(message) });
-    expect(run(['diff', old])).toEqual({
-      stderr:
-        'cdk8s-redis-ha: Kubernetes refuses:\n  Service "redis" is invalid: spec.clusterIPs[0]: wrong\n',
+    const reason = 'Service "redis" is invalid: spec.clusterIPs[0]: wrong';
+    cluster([], { '^apply': failed(`for: "STDIN": error when patching "STDIN": ${reason}`) });
+    expect(run(['diff', plain])).toEqual({
+      stderr: `cdk8s-redis-ha: Kubernetes refuses:\n  ${reason}\n`,
       code: 2,
     });
   });
 
   test('fails with what kubectl says', () => {
-    kubectl({ 'api-resources': failed('error: no context\n') });
-    expect(run(['diff', old])).toEqual({
+    cluster([], { '^api': failed('error: no context\n') });
+    expect(run(['diff', plain])).toEqual({
       stderr: 'cdk8s-redis-ha: kubectl: error: no context\n',
       code: 1,
     });
   });
 });
 
+const BOMB = Array.from({ length: 9 }, (_, n) => `k${n + 1}: &k${n + 1} [${`*k${n},`.repeat(9)}]`);
+
 test.each<[string, () => string[], RegExp]>([
   ['no file', () => [], /diff needs one or two files of manifests/],
-  ['three files', () => [old, old, old], /diff needs one or two files of manifests/],
-  [
-    'a release file',
-    () => [old, join(folder, 'old.yaml')],
-    /old.yaml has no object of a release; synth makes manifests of a release file/,
-  ],
-  ['a file that is not YAML', () => [old, broken()], /broken.yaml: .*/],
-])('fails with %s', (_, files, message) => {
+  ['three files', () => [plain, plain, plain], /diff needs one or two files of manifests/],
+  ['a release file', () => [plain, written('members: 3')], /synth makes manifests of a release/],
+  ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml: .*\n$/],
+  ['an unknown alias', () => [plain, written('name: *nope')], /\d\.yaml: .*nope\n$/],
+  ['an anchor that contains itself', () => [plain, written('a: &a [*a]')], /\d\.yaml: .*\n$/],
+  ['an alias bomb', () => [plain, written(['k0: &k0 x', ...BOMB].join('\n'))], /\d\.yaml: .*\n$/],
+  ['a merge of a number', () => [plain, written('%YAML 1.1\n---\n<<: 5')], /\d\.yaml: .*\n$/],
+])('fails in one line with %s', (_, files, message) => {
   expect(run(['diff', ...files()])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
 });
 
-function broken(): string {
-  const file = join(folder, 'broken.yaml');
-  writeFileSync(file, 'kind: [Service');
-  return file;
-}
+test('no value in any field gives a stack trace', () => {
+  const objects = objectsIn(plain).map(({ data: _, ...rest }) => rest);
+  const items = JSON.stringify({ kind: 'List', items: objects });
+  const before = written(items);
+  const values = fc.constantFrom<unknown>(null, 1e12, 'constructor', [null], {}, { toString: 1 });
+  fc.assert(
+    fc.property(fc.nat(items.split('":').length), values, (position, value) => {
+      let field = 0;
+      const after = JSON.parse(items, (_, each) => (field++ === position ? value : each));
+      run(['diff', before, written(JSON.stringify(after))]);
+    }),
+    { numRuns: 40 },
+  );
+});

@@ -1,0 +1,224 @@
+import { changesOf, type Manifest, propsOf, TABLE } from '../../cli/diff';
+import { CLASSES, STRUCTS } from '../../imports/props';
+import {
+  AccessMode,
+  AntiAffinity,
+  Auth,
+  BackupStore,
+  ClaimRetention,
+  Engine,
+  ExternalRedis,
+  IpFamily,
+  Peer,
+  ProxyTls,
+  RedisModule,
+  type RedisProps,
+  RedisServiceType,
+  RedisStorage,
+  Tls,
+} from '../../lib';
+import { STORIES } from '../servers/change-stories';
+import { type Json, render } from '../support';
+
+const objectsOf = (props: RedisProps): Manifest[] => render(props, 'redis', 'shop').objects;
+const planOf = (before: RedisProps, after: RedisProps) =>
+  changesOf(objectsOf(before), objectsOf(after)).plans[0];
+const idsOf = (before: RedisProps, after: RedisProps) =>
+  planOf(before, after).rows.map(({ row }) => row.id);
+
+describe('the table and the props', () => {
+  /** Values that change as a whole: an engine, a location, a reference. */
+  const WHOLE = [
+    'Engine',
+    'BackupStore',
+    'ExternalRedis',
+    'Peer',
+    'AclAccess',
+    'INamedSecret',
+    'SecretKeyReference',
+    'IssuerReference',
+    'RelabelingProps',
+  ];
+
+  /** The paths of all settings, as a release file spells them. */
+  function pathsOf(path: string, type: string): string[] {
+    const name = type.replaceAll(/[^\w |]/g, '');
+    const below = (fields: object) =>
+      Object.entries(fields).flatMap(([field, each]) =>
+        pathsOf(field === 'props' ? path : `${path}.${field}`, each),
+      );
+    if (WHOLE.includes(name)) return [path];
+    if (name in STRUCTS) return below(STRUCTS[name]);
+    if (!(name in CLASSES)) return [path];
+    return Object.entries(CLASSES[name]).flatMap(([factory, parameters]) => {
+      const paths = below(parameters).map((each) => each.replace(path, `${path}.${factory}`));
+      return paths.length > 0 ? paths : [`${path}.${factory}`];
+    });
+  }
+
+  const paths = pathsOf('', 'RedisProps').map((path) => path.slice(1));
+  const named = TABLE.flatMap(propsOf);
+
+  test('every prop has a row in cli/diff/table.ts', () => {
+    expect(paths).toContain('auth.acl.users.keys');
+    expect(paths.filter((path) => !named.includes(path))).toEqual([]);
+  });
+
+  test('every prop that a row names exists', () => {
+    const exists = (name: string) => paths.some((path) => `${path}.`.startsWith(`${name}.`));
+    expect(named.filter((name) => !exists(name))).toEqual([]);
+  });
+});
+
+const claim = (props: object) => ({
+  storage: RedisStorage.persistentVolumeClaim({ size: '8Gi', ...props }),
+});
+const balanced = (loadBalancerClass: string): RedisProps => ({
+  proxy: {},
+  services: { master: { type: RedisServiceType.LOAD_BALANCER, loadBalancerClass } },
+});
+const proxied = (tls: ProxyTls) => ({ tls: Tls.fromSecret('redis-tls'), proxy: { tls } });
+const issued = (name: string) => ({ tls: Tls.certManager({ issuerRef: { name } }) });
+const backup = (schedule: string) => ({ backup: { schedule, to: BackupStore.volume('backups') } });
+const restore = (props: object) => ({ restore: { from: BackupStore.volume('b'), ...props } });
+const from = ExternalRedis.server({ host: 'old.shop.svc' });
+const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
+
+/** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
+const ON_MANIFESTS: [row: string, before: RedisProps, after: RedisProps][] = [
+  ['larger-volumes', {}, claim({ size: '20Gi' })],
+  ['larger-volumes', claim({ size: '9G' }), claim({ size: '9Gi' })],
+  ['other-volumes', claim({ size: '20Gi' }), claim({ size: '10Gi' })],
+  ['other-volumes', {}, claim({ storageClassName: 'fast' })],
+  ['other-volumes', {}, claim({ accessModes: [AccessMode.READ_WRITE_ONCE_POD] })],
+  ['other-volumes', {}, { storage: RedisStorage.emptyDir() }],
+  ['other-volumes', { storage: RedisStorage.emptyDir() }, {}],
+  ['file-owner', {}, { pod: { securityContext: { runAsUser: 1001 } } }],
+  ['file-owner', {}, { pod: { securityContext: { assignedByPlatform: true } } }],
+  ['name', {}, { name: 'cache' }],
+  ['job', { verification: {} }, { verification: {}, engine: Engine.redis('8.4') }],
+  ['job', restore({}), restore({ backup: 'dump.rdb' })],
+  ['load-balancer-class', balanced('example.com/one'), balanced('example.com/other')],
+  ['ip-family', {}, { services: { ipFamilies: [IpFamily.IPV6] } }],
+  ['proxy-tls', proxied(ProxyTls.PASSTHROUGH), proxied(ProxyTls.ORIGINATE)],
+];
+
+/** Further ways into rows, beside those of the stories. */
+const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
+  ['combined more-members', {}, { members: 5, placement: { antiAffinity: AntiAffinity.NONE } }],
+  ['combined master-name persistence', {}, { masterName: 'other', ...snapshots }],
+  ['combined password fewer-members', {}, { members: 1, auth: Auth.none() }],
+  ['volatile', { development: true }, { development: true, redisConfig: { hz: 20 } }],
+  ['volatile persistence-off', { members: 1 }, { members: 1, redisConfig: { appendonly: 'no' } }],
+  ['remove-module', { modules: [RedisModule.JSON] }, {}],
+  ['add-source', {}, { migration: { from } }],
+  ['add-source', {}, { standby: { from } }],
+  ['other-source', { migration: { from } }, { standby: { from } }],
+  ['certificate-source', issued('one'), issued('other')],
+  ['tls', {}, issued('one')],
+  ['new-secret', { auth: Auth.acl() }, { auth: Auth.acl(), proxy: {} }],
+  ['password-source', { auth: Auth.acl() }, { auth: Auth.acl({ internalKey: 'other' }) }],
+  ['discovery', { auth: Auth.acl() }, { auth: Auth.acl({ passwordlessDiscovery: true }) }],
+  ['memory-unknown', {}, { maxmemory: '100Mi' }],
+  ['', { redisConfig: { 'rename-command FLUSHALL': '' } }, {}],
+  ['', claim({ size: '8192Mi' }), {}],
+  ['', {}, { proxy: {} }],
+  ['', {}, { services: { ipFamilies: [IpFamily.IPV4] } }],
+];
+
+test.each([...ON_MANIFESTS, ...SIBLINGS])('%s is found in manifests (%#)', (ids, before, after) => {
+  expect(idsOf(before, after).join(' ')).toBe(ids);
+});
+
+test.each<[RedisProps, RedisProps]>([
+  [{}, { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
+  [{}, { services: { client: { annotations: { team: 'shop' } } } }],
+  [{}, claim({ retentionWhenDeleted: ClaimRetention.DELETE })],
+  [{}, { metrics: { alerts: {}, serviceMonitor: {}, dashboard: {} } }],
+  [backup('0 2 * * *'), backup('0 3 * * *')],
+])('objects: a change to other objects rolls, and replaces no member (%#)', (before, after) => {
+  const { plans, pods, objects, added } = changesOf(objectsOf(before), objectsOf(after));
+  expect([plans[0].verdict, pods]).toEqual(['rolls', []]);
+  expect(objects.length + added.length).toBeGreaterThan(0);
+});
+
+test.each([
+  ['StatefulSet', 'selector'],
+  ['StatefulSet', 'serviceName'],
+  ['StatefulSet', 'podManagementPolicy'],
+  ['Deployment', 'selector'],
+])("selector: a patch of a %s's %s can't be applied", (kind, field) => {
+  const objects = objectsOf({ proxy: {} });
+  const patched = objects.map((each) =>
+    each.kind === kind ? { ...each, spec: { ...each.spec, [field]: 'other' } } : each,
+  );
+  expect(changesOf(objects, patched).plans[0].rows).toMatchObject([{ row: { id: 'selector' } }]);
+});
+
+test('every row is played on servers, or checked here', () => {
+  const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
+  const checked = ['objects', 'selector', 'combined', ...ON_MANIFESTS.map(([id]) => id)];
+  expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...played, ...checked])].sort());
+});
+
+test('the steps of several rows run in one order, with one apply', () => {
+  const { steps } = planOf(
+    { verification: {} },
+    { verification: {}, auth: Auth.acl(), ...claim({ size: '20Gi' }) },
+  );
+  expect(steps.map(({ id }) => id)).toEqual([
+    'create-secrets',
+    'expand-volumes',
+    'orphan-pods',
+    'delete-jobs',
+    'apply',
+    'restart-all',
+    'update-clients',
+    'wait',
+  ]);
+  expect(steps[1].actions).toContainEqual({ kind: 'expand', claim: 'data-redis-2', size: '20Gi' });
+});
+
+test('each release of a file has its own verdict', () => {
+  const other = (props: RedisProps) => render(props, 'redis', 'staging').objects;
+  const { plans } = changesOf(
+    [...objectsOf({}), ...other({})],
+    [...objectsOf({}), ...other({ masterName: 'other' })],
+  );
+  expect(plans.map(({ verdict }) => verdict)).toEqual(['rolls', 'steps']);
+});
+
+describe('what the API server adds to objects is no change', () => {
+  const NONE = { pods: [], objects: [], added: [], left: [], plans: [{ verdict: 'rolls' }] };
+
+  test('the ConfigMaps of earlier revisions', () => {
+    const earlier = render({ redisConfig: { hz: 20 } }, 'redis', 'shop').configMap;
+    expect(changesOf([earlier, ...objectsOf({})], objectsOf({}))).toMatchObject(NONE);
+  });
+
+  test('the Jobs of the backup CronJob', () => {
+    const objects: Json[] = objectsOf(backup('0 2 * * *'));
+    const { metadata, spec } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate;
+    const job = {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { ...metadata, name: 'now' },
+      spec,
+    };
+    expect(changesOf([job, ...objects], objects)).toMatchObject(NONE);
+  });
+
+  test('the defaults of a Job and of a PVC template', () => {
+    const objects = objectsOf({ verification: {} });
+    const live: Json[] = JSON.parse(JSON.stringify(objects));
+    const [job, set] = ['Job', 'StatefulSet'].map((kind) =>
+      live.find((each) => each.kind === kind),
+    );
+    job.metadata.uid = '1';
+    job.spec.selector = { matchLabels: {} };
+    job.spec.template.spec.dnsPolicy = 'ClusterFirst';
+    set.spec.volumeClaimTemplates[0].status = { phase: 'Pending' };
+    set.spec.volumeClaimTemplates[0].metadata.creationTimestamp = null;
+    expect(changesOf(live, objects)).toMatchObject(NONE);
+  });
+});
