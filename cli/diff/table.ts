@@ -37,12 +37,14 @@ export type Row = {
 
 const RESTART: StepId[] = ['create-secrets', 'apply', 'restart-all', 'update-clients', 'wait'];
 const COPY = 'Create a second release and copy the data: docs/how-to/copy-data.md.';
+const DEFAULT_SIZE =
+  'Without a `storage` prop, the size follows the memory limit: set `storage` to the current size to keep it.';
 
 const CONTAINER =
   '{cpuRequest,cpuLimit,memoryRequest,memoryLimit,ephemeralStorageRequest,ephemeralStorageLimit}';
 const PLACEMENT =
   '{antiAffinity,zoneSpread,topologySpreadConstraints,nodeSelector,tolerations,affinity,priorityClassName}';
-const MEMORY = ['maxmemory', 'resources.redis.{memoryLimit,memoryRequest}'];
+const MEMORY = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
 /** A server needs room above its data for client buffers and the replication backlog. */
 const HEADROOM = 1.1;
@@ -79,7 +81,7 @@ export const TABLE: readonly Row[] = [
       'maxmemory',
       `resources.{redis,sentinel,exporter}.${CONTAINER}`,
       'pod.{labels,annotations,imagePullSecrets,imagePullPolicy,terminationGracePeriod}',
-      'pod.{env,volumes,volumeMounts,initContainers,sidecars}',
+      'pod.{env,volumes,volumeMounts,initContainers,sidecars,serviceAccountName}',
       'pod.securityContext.runAsGroup',
       `placement.${PLACEMENT}`,
       'storage.emptyDir.{sizeLimit,medium}',
@@ -94,8 +96,9 @@ export const TABLE: readonly Row[] = [
     title: 'Change objects other than the members',
     props: [
       'networkPolicy.{enabled,allowFrom,allowMetricsFrom}',
+      'networkPolicy.allowTo.{to,ports,udpPorts}',
       'services.ipFamilyPolicy',
-      'services.{client,members,master,replicas}.{labels,annotations}',
+      'services.{client,master,replicas}.{labels,annotations}',
       'services.{client,master,replicas}.{type,loadBalancerSourceRanges,nodePort,externalTrafficPolicy}',
       'storage.persistentVolumeClaim.{retentionWhenDeleted,retentionWhenScaled}',
       'metrics.serviceMonitor.{enabled,namespace,labels,interval,scrapeTimeout,honorLabels,relabelings,metricRelabelings}',
@@ -105,7 +108,9 @@ export const TABLE: readonly Row[] = [
       'proxy.{enabled,replicas,image}',
       `proxy.resources.${CONTAINER}`,
       `proxy.placement.${PLACEMENT}`,
-      'backup.{image,schedule,to,retention,pushgateway}',
+      'backup.{image,schedule,to,retention,pushgateway,serviceAccountName}',
+      `backup.{resources,rcloneResources}.${CONTAINER}`,
+      'backup.scratchVolume.{size,storageClassName}',
       '{copy,verification}',
     ],
     verdict: 'rolls',
@@ -137,7 +142,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'password',
     title: 'Set a first password, or remove it',
-    props: ['auth.none', 'development'],
+    props: ['auth.none'],
     verdict: 'steps',
     steps: RESTART,
     why: 'Members with and without a password reject each other, so a rolling update stops at the first pod.',
@@ -380,7 +385,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'volatile',
     title: 'Stop all pods of a release that has no persistent data',
-    props: ['storage.emptyDir', 'development', 'members'],
+    props: ['storage.emptyDir', 'redisConfig', 'members'],
     verdict: 'impossible',
     why: 'With an emptyDir or without persistence, the data exists only while a member runs. Replacing the only pod, or all pods at once, loses it.',
     instead: `If the data is disposable, apply, and delete all pods and any PVCs. Otherwise: ${COPY}`,
@@ -425,7 +430,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'more-members',
     title: 'Add members',
-    props: ['members', 'development'],
+    props: ['members'],
     verdict: 'rolls',
     why: 'The new members start first, then the old pods are replaced. Writes can pause for several seconds.',
     when: ({ before, after }) =>
@@ -434,7 +439,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'fewer-members',
     title: 'Remove members',
-    props: ['members', 'development'],
+    props: ['members'],
     verdict: 'steps',
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'apply', 'wait', 'delete-members'],
     why: 'With an apply alone, the master waits for replicas that are gone and rejects writes, and Sentinels keep counting the removed members.',
@@ -444,7 +449,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'combined',
     title: 'Combine changes that each need a rollout of their own',
-    props: ['members', 'placement.antiAffinity', 'development'],
+    props: ['members', 'placement.antiAffinity', 'redisConfig'],
     verdict: 'impossible',
     why: 'Changing `members`, changing persistence, ending a migration or standby, and restarting all pods each rely on the others staying as they are. New members also cannot be scheduled against the anti-affinity of the old pods.',
     instead: 'Make one change at a time, and wait for each rollout.',
@@ -467,10 +472,10 @@ export const TABLE: readonly Row[] = [
   {
     id: 'larger-volumes',
     title: 'Enlarge the volumes',
-    props: ['storage.persistentVolumeClaim.size'],
+    props: ['storage.persistentVolumeClaim.size', ...MEMORY],
     verdict: 'steps',
     steps: ['expand-volumes', 'orphan-pods', 'apply', 'wait'],
-    why: 'The PVC template of a StatefulSet is immutable.',
+    why: `The PVC template of a StatefulSet is immutable. ${DEFAULT_SIZE}`,
     when: isExpansion,
   },
   {
@@ -479,10 +484,10 @@ export const TABLE: readonly Row[] = [
     props: [
       'storage.persistentVolumeClaim.{size,storageClassName,accessModes}',
       'storage.emptyDir',
-      'development',
+      ...MEMORY,
     ],
     verdict: 'impossible',
-    why: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
+    why: `The API server rejects these changes to a StatefulSet and to its PVCs. ${DEFAULT_SIZE}`,
     instead: `Keep the old value. Or: ${COPY}`,
     when: (change) =>
       rejected(change, 'StatefulSet').some(
@@ -570,6 +575,10 @@ export const TABLE: readonly Row[] = [
       'restore.{image,from,backup,release}',
       'copy.{from,caSecret}',
       'verification.annotations',
+      '{restore,copy,verification}.serviceAccountName',
+      `{restore,copy,verification}.resources.${CONTAINER}`,
+      `restore.rcloneResources.${CONTAINER}`,
+      'restore.scratchVolume.{size,storageClassName}',
       'engine',
     ],
     verdict: 'steps',

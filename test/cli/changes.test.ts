@@ -82,6 +82,7 @@ const issued = (name: string) => ({ tls: Tls.certManager({ issuerRef: { name } }
 const backup = (schedule: string) => ({ backup: { schedule, to: BackupStore.volume('backups') } });
 const restore = (props: object) => ({ restore: { from: BackupStore.volume('b'), ...props } });
 const from = ExternalRedis.server({ host: 'old.shop.svc' });
+const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
 const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
 
 /** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
@@ -96,7 +97,7 @@ const ON_MANIFESTS: [row: string, before: RedisProps, after: RedisProps][] = [
   ['file-owner', {}, { pod: { securityContext: { runAsUser: 1001 } } }],
   ['file-owner', {}, { pod: { securityContext: { assignedByPlatform: true } } }],
   ['name', {}, { name: 'cache' }],
-  ['job', { verification: {} }, { verification: {}, engine: Engine.redis('8.4') }],
+  ['job', { verification: {} }, { verification: {}, engine: Engine.redis('8.2.11-alpine') }],
   ['job', restore({}), restore({ backup: 'dump.rdb' })],
   ['load-balancer-class', balanced('example.com/one'), balanced('example.com/other')],
   ['ip-family', {}, { services: { ipFamilies: [IpFamily.IPV6] } }],
@@ -108,7 +109,7 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['combined more-members', {}, { members: 5, placement: { antiAffinity: AntiAffinity.NONE } }],
   ['combined master-name persistence', {}, { masterName: 'other', ...snapshots }],
   ['combined password fewer-members', {}, { members: 1, auth: Auth.none() }],
-  ['volatile', { development: true }, { development: true, redisConfig: { hz: 20 } }],
+  ['volatile', ephemeral, { ...ephemeral, redisConfig: { hz: 20 } }],
   ['volatile persistence-off', { members: 1 }, { members: 1, redisConfig: { appendonly: 'no' } }],
   ['remove-module', { modules: [RedisModule.JSON] }, {}],
   ['add-source', {}, { migration: { from } }],
@@ -134,7 +135,7 @@ test.each<[RedisProps, RedisProps]>([
   [{}, { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
   [{}, { services: { client: { annotations: { team: 'shop' } } } }],
   [{}, claim({ retentionWhenDeleted: ClaimRetention.DELETE })],
-  [{}, { metrics: { alerts: {}, serviceMonitor: {}, dashboard: {} } }],
+  [{}, { metrics: { sentinel: false, serviceMonitor: {} } }],
   [backup('0 2 * * *'), backup('0 3 * * *')],
 ])('objects: a change to other objects rolls, and replaces no member (%#)', (before, after) => {
   const { plans, pods, objects, added } = changesOf(objectsOf(before), objectsOf(after));

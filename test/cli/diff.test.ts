@@ -95,7 +95,7 @@ test('compares the data of a ConfigMap that no pod mounts', () => {
 });
 
 test('warns once of an engine upgrade without rollback, also with a verification Job', () => {
-  const { output } = diff('verification: {}', "verification: {}\nengine: { redis: '8.6' }");
+  const { output } = diff('verification: {}', "verification: {}\nengine: { redis: '8.12' }");
   expect(output.match(/rollback/g)).toHaveLength(1);
 });
 

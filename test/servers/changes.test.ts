@@ -5,6 +5,7 @@ import { usedMemoryIn } from '../../cli/commands/cluster';
 import { changesOf, type Plan, TABLE } from '../../cli/diff';
 import type { RedisProps } from '../../lib';
 import { type Load, readBack } from '../load';
+import { now } from '../load/ledger';
 import { Authority } from './certificates';
 import { type Move, STORIES, type Stage, type Story, stopsAtFirstPod } from './change-stories';
 import { Controller } from './controller';
@@ -75,6 +76,7 @@ class Play implements Stage {
       await this.write();
     }
     const load = this.loads[this.loads.length - 1];
+    const begin = now();
     for (const { id, actions } of plan.steps) {
       if (id === 'restart-all') await stopsAtFirstPod(this);
       if (id === 'update-clients') this.updateClients();
@@ -89,9 +91,14 @@ class Play implements Stage {
     if (reconnects) await this.write();
     await this.verify();
     await move.check?.(this);
-    const { milliseconds } = load.ledger.longestStall();
+    const pauses = load.ledger.stalls(200).filter(({ from }) => from > begin);
+    const milliseconds = Math.max(0, ...pauses.map((pause) => pause.milliseconds));
+    const figures = pauses.map(
+      (pause) =>
+        `${Math.round(pause.milliseconds)} ms at ${new Date(pause.from).toISOString().slice(11, 19)}`,
+    );
     process.stderr.write(
-      `figure: ${this.story.name}, ${move.rows}: ${load.ledger.acknowledged} writes, longest pause ${Math.round(milliseconds)} ms\n`,
+      `figure: ${this.story.name}, ${move.rows}: ${load.ledger.acknowledged} writes, pauses: ${figures.join(', ')}\n`,
     );
     if (!reconnects && release.members > 1)
       expect(milliseconds).toBeLessThan((move.pause ?? 3) * 1000);
