@@ -45,6 +45,7 @@ export {
   type IConnectionSecret,
   IpFamily,
   IpFamilyPolicy,
+  type MasterServiceProps,
   Peer,
   type RedisNetworkPolicyProps,
   type RedisServiceProps,

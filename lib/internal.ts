@@ -1,6 +1,6 @@
 // What the command line needs beyond the public API. The package does not export this module.
 export { checkType, meant } from './checks';
-export { maintainedVersion } from './engine';
+export { maintainedVersion, newestVersion } from './engine';
 export { runbookOf } from './metrics';
 export { type Refusal, refusalOf, refuse } from './refusal';
 export { RELEASE_LABEL } from './release';

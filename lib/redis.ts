@@ -8,6 +8,7 @@ import {
   Connection,
   type ConnectProps,
   clientService,
+  directMasterService,
   headlessService,
   type IConnection,
   memberService,
@@ -56,6 +57,8 @@ export class Redis extends Construct implements IRedis {
   public readonly memberServices: ApiObject[];
   /** The Service `<name>` for clients; undefined with `migration` or `standby`. */
   public readonly clientService?: ApiObject;
+  /** The Service `<name>-master` of a single member; undefined without `services.master`, and with a proxy. */
+  public readonly masterService?: ApiObject;
   /** The Service `<name>-metrics`; undefined without metrics, and with `migration`. */
   public readonly metricsService?: ApiObject;
   /** The ServiceMonitor `<name>`; undefined without `metrics.serviceMonitor`, and with `migration`. */
@@ -135,6 +138,7 @@ export class Redis extends Construct implements IRedis {
         new ApiObject(members, String(ordinal), memberService(release, member, services.members)),
     );
     this.clientService = object('ClientService', client && clientService(release, client));
+    this.masterService = object('MasterService', directMasterService(release, services));
 
     this.metricsService = object('MetricsService', monitoring.service);
     this.serviceMonitor = object('ServiceMonitor', monitoring.serviceMonitor);

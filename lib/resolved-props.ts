@@ -95,7 +95,11 @@ export function resolveProps(
   // The members.
   const placement = resolvePlacement(release, props.placement, development);
   const pod = resolvePod(release, props.pod);
-  const encryption = resolveEncryption(release, props.tls, proxyProps && release.proxyServiceNames);
+  const { master } = props.services ?? {};
+  const serviceNames = proxyProps
+    ? release.proxyServiceNames
+    : master && [master.name ?? release.masterServiceName];
+  const encryption = resolveEncryption(release, props.tls, serviceNames);
   const metrics = resolveMetrics(release, encryption, props.metrics);
   const credentials = resolveCredentials(release, props.auth, {
     exporterKeys: metrics.readableKeys,

@@ -2,7 +2,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { refusalOf } from '../../lib/internal';
 import { type Command, CommandError, type Options } from '../command';
-import { CHARTS, importValues, releaseFile, reportOf, typescriptApp } from '../import';
+import { CHARTS, importValues, printable, releaseFile, reportOf, typescriptApp } from '../import';
 
 const FORMS: { readonly [form: string]: typeof releaseFile } = {
   file: releaseFile,
@@ -80,6 +80,6 @@ function attempt<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw refusalOf(error) ? new CommandError((error as Error).message) : error;
+    throw refusalOf(error) ? new CommandError(printable((error as Error).message)) : error;
   }
 }

@@ -3,6 +3,9 @@ import type { Path } from './tree';
 
 /** Comments for lines that the import adds to keep a default of the chart, by prop. Users may delete these lines. */
 const DEFAULT_COMMENTS: readonly (readonly [prop: RegExp, text: string])[] = [
+  [/^members$/, 'A single server. Without the line: three members with failover.'],
+  [/^services\.master$/, "The chart's Service for clients, <name>-master."],
+  [/^storage\.emptyDir/, 'No PVC: the data is lost with its pod. Without the lines: a PVC.'],
   [/^masterName$/, 'The name by which clients ask Sentinel for the master.'],
   [
     /^failover\.downAfter$/,
@@ -41,7 +44,10 @@ const DEFAULT_COMMENTS: readonly (readonly [prop: RegExp, text: string])[] = [
     /^networkPolicy/,
     'Every pod of the cluster may connect. Without the lines: only pods of the namespace.',
   ],
-  [/^engine/, 'The newest server of the chart, because it reads the data of every older one.'],
+  [
+    /^engine/,
+    'The newest version, which reads the data of older ones. The default engine may not.',
+  ],
   [/clientAuthentication/, 'Clients present a certificate. Without the line: they need none.'],
   [/^tls/, "The certificates of the chart's Secret."],
 ];

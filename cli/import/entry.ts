@@ -11,7 +11,7 @@ export type Outcome =
   | 'without effect'
   | 'not needed'
   | 'not possible'
-  /** Data or clients may be lost: the user accepts the key by name. */
+  /** Data, clients or a protection may be lost: the user accepts the key by name. */
   | 'dangerous'
   | 'accepted'
   /** The key is in the file, but it is not one of the chart's values. */

@@ -1,3 +1,4 @@
+import { refuse } from '../../lib/internal';
 import { allMerged, isTree, type Path, type Tree, valueAt } from './tree';
 
 /** Values of a chart in a document. */
@@ -42,6 +43,27 @@ export function releasesIn(document: Tree, parse: Parse): HelmRelease[] {
   return [{ sections: [{ values: document, path: [] }], words: '' }];
 }
 
+/** @throws if a document is the custom resource of an operator, or the values of a chart for one */
+export function refuseOperators(documents: readonly Tree[]): void {
+  for (const document of documents) {
+    const { apiVersion, kind } = document;
+    const isResource =
+      /\..*\//.test(text(apiVersion) ?? '') &&
+      /redis|valkey|dragonfly|keydb/i.test(`${text(apiVersion)} ${text(kind)}`);
+    const section = ['redisStandalone', 'redisReplication', 'redisSentinel', 'redisCluster'].find(
+      (key) => isTree(document[key]),
+    );
+    if (isResource || section !== undefined)
+      refuse({
+        prop: 'values',
+        reason: 'resources of operators are not supported',
+        got: isResource ? kind : section,
+        allowed: 'the values of a Helm chart that runs the servers itself',
+        fix: 'start a release file with `cdk8s-redis-ha init`, and copy the settings by hand',
+      });
+  }
+}
+
 function ofFlux(document: Tree): HelmRelease {
   const at = (path: string) => text(valueAt(document, path.split('.')));
   return {
@@ -69,7 +91,7 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
     const variables = valueAt(source, ['plugin', 'env']);
     const sections = [
       ...(Array.isArray(variables)
-        ? variables.map((each) => sectionOf(parsed(tree(each).value, parse), 'plugin.env'))
+        ? variables.map((each) => sectionOf(parsed(valuesIn(tree(each)), parse), 'plugin.env'))
         : []),
       sectionOf(parsed(helm.values, parse), 'helm.values'),
       sectionOf(helm.valuesObject, 'helm.valuesObject'),
@@ -89,12 +111,20 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
   });
 }
 
+/** Other variables of a plugin hold options, not YAML. */
+function valuesIn({ name, value }: Tree): unknown {
+  return /values/i.test(String(name)) && /:\s/.test(String(value)) ? value : undefined;
+}
+
 function ofK3s(document: Tree, parse: Parse): HelmRelease {
   const spec = tree(document.spec);
   return {
     sections: [
       sectionOf(parsed(spec.valuesContent, parse), 'spec.valuesContent'),
-      sectionOf(spec.set, 'spec.set'),
+      sectionOf(
+        parameters(Object.entries(tree(spec.set)).map(([name, value]) => ({ name, value }))),
+        'spec.set',
+      ),
     ],
     words: `${text(spec.repo)} ${text(spec.chart)}`,
     chart: text(spec.chart),
@@ -141,7 +171,11 @@ function parameters(given: unknown): Tree {
       const steps = String(name)
         .split(/(?<!\\)\./)
         .map((step) => step.replaceAll('\\.', '.'));
-      return steps.reduceRight<unknown>((below, step) => ({ [step]: below }), value);
+      // As in --set, these two words are booleans.
+      const typed = value === 'true' || value === 'false' ? value === 'true' : value;
+      return steps
+        .filter((step) => !(step in {}))
+        .reduceRight<unknown>((below, step) => ({ [step]: below }), typed);
     }),
   );
 }

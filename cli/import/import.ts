@@ -1,10 +1,13 @@
 import { refuse } from '../../lib/internal';
 import { documentsOf, YamlFileError } from '../release-file';
+import { reportLostRestrictions } from './access';
 import type { Chart, VersionRange } from './charts';
 import { removeDefaults } from './defaults';
 import type { Entry } from './entry';
-import { type HelmRelease, releasesIn, type ValuesSection } from './helm-releases';
+import { type HelmRelease, refuseOperators, releasesIn, type ValuesSection } from './helm-releases';
 import { props } from './props';
+import { failoverSteps } from './props/members';
+import { passwordsIn, removeCredentials, secretSteps } from './props/secrets';
 import { recognize } from './recognition';
 import { repair } from './repair';
 import { type EntryDetails, Translation } from './translation';
@@ -60,7 +63,7 @@ export function importValues(
   const last = <T>(field: (release: HelmRelease) => T | undefined) =>
     releases.map(field).reduce((one, other) => other ?? one, undefined);
   const content = allMerged(sections.map((section) => section.values));
-  const { chart, range, path, values } = recognize(
+  const { chart, range, path, values, alternatives } = recognize(
     content,
     {
       words: [...releases.map(({ words }) => words), ...files.map(({ name }) => name)].join(' '),
@@ -84,7 +87,7 @@ export function importValues(
     inFile,
     unknownKeys(chart, range, path.length > 0),
   );
-  const oldName = props(
+  const { oldName, password } = props(
     translation,
     chart,
     range,
@@ -95,17 +98,30 @@ export function importValues(
     },
     keepNames,
   );
+  removeCredentials(translation, passwordsIn(content));
   const manifests = repair(translation);
-  translation.steps.unshift(memoryStep(manifests));
-  translation.steps.push(DATA);
+  reportLostRestrictions(translation);
+  const secret = { name: `${oldName}${chart.secretSuffix ?? ''}`, key: chart.secretKey };
+  const steps = [
+    ...(alternatives.length > 0 ? [assumptionStep(chart, alternatives)] : []),
+    memoryStep(manifests),
+    ...failoverSteps(translation),
+    ...translation.steps,
+    ...secretSteps(translation, secret, password),
+    chart.family === 'redis' ? `${DATA} ${MODULES}` : DATA,
+  ];
   removeDefaults(translation, manifests);
-  translation.end(accepted);
+  translation.end();
   return {
     chart,
     range,
     release: translation.release,
-    entries: everyKey(translation, contents.flat(), sections),
-    steps: translation.steps,
+    entries: everyKey(translation, contents.flat(), sections).map((entry) =>
+      entry.outcome === 'dangerous' && accepted.includes(entry.key)
+        ? { ...entry, outcome: 'accepted' }
+        : entry,
+    ),
+    steps,
     oldName,
   };
 }
@@ -133,8 +149,8 @@ function everyKey(
 function besideValues(key: string, sections: readonly ValuesSection[]): EntryDetails {
   if (/(^|\.)(valuesFrom|valueFiles|valuesFile|additionalValuesFiles)$/.test(key))
     return {
-      outcome: 'not possible',
-      why: 'the import does not see the values there: name them after this file',
+      outcome: 'dangerous',
+      why: 'import does not see these values, which may restrict access: pass them as further files',
     };
   const hasValues = sections.some(({ path }) => `${path.join('.')}[`.startsWith(`${key}[`));
   return hasValues
@@ -142,6 +158,12 @@ function besideValues(key: string, sections: readonly ValuesSection[]): EntryDet
     : { outcome: 'not a value' };
 }
 
+function assumptionStep({ name }: Chart, others: readonly Chart[]): string {
+  const names = others.map((chart) => chart.name).join(' or ');
+  return `These values fit several charts, and are read as those of ${name}. If \`helm list\` shows ${names}, import again with --chart.`;
+}
+
+const MODULES = 'If it has JSON, search, Bloom or time series data, set `modules` first.';
 const DATA =
   'The release starts without data. To take over that of the running server, read docs/how-to/move-a-running-redis.md.';
 
@@ -155,6 +177,11 @@ const VALUES = { kind: 'a file with values', empty: 'the file has no values' };
 
 function contentsOf({ name, text }: ValuesFile): Tree[] {
   return documentsOf(text, VALUES).map(({ content, fault, positionOf }) => {
+    const reserved = reservedKeyIn(content);
+    if (reserved !== undefined)
+      throw new YamlFileError([
+        { file: name, ...positionOf(''), text: `no chart has the key ${reserved}: remove it` },
+      ]);
     if (isTree(content)) return content;
     const problem = fault ?? {
       ...positionOf(''),
@@ -164,6 +191,15 @@ function contentsOf({ name, text }: ValuesFile): Tree[] {
   });
 }
 
+/** A key that would change how JavaScript treats its map. */
+function reservedKeyIn(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  return (
+    ['__proto__', 'constructor', 'toString'].find((key) => Object.hasOwn(value, key)) ??
+    Object.values(value).map(reservedKeyIn).find(Boolean)
+  );
+}
+
 /** The release of Redis or Valkey in a file, which may have others beside it. */
 function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
   const all = contents
@@ -171,6 +207,7 @@ function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
     .filter(({ sections }) => sections.some(({ values }) => Object.keys(values).length > 0));
   const likely = all.filter(({ words }) => /redis|valkey/i.test(words));
   const found = likely.length > 0 ? likely : all;
+  if (likely.length === 0) refuseOperators(contents);
   if (found.length === 1) return found[0];
   return refuse({
     prop: 'values',
@@ -185,7 +222,8 @@ function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
   });
 }
 
-/** YAML in a text of another YAML. */
+/** Values in a string of another document. Ignoring broken ones could drop a password. */
 function embedded(text: string): unknown {
-  return documentsOf(text)[0].content;
+  const isBlank = text.split('\n').every((line) => /^\s*(#|$)/.test(line));
+  return isBlank ? {} : contentsOf({ name: 'the embedded values', text })[0];
 }

@@ -1,7 +1,6 @@
 import { refuse } from '../../lib/internal';
-import { CHARTS, type Chart, type VersionRange } from './charts';
-import { isOn } from './props/copied';
-import { allMerged, isTree, leavesOf, type Path, type Tree, valueAt } from './tree';
+import { CHARTS, type Chart, type Keys, type VersionRange } from './charts';
+import { allMerged, isEmpty, isTree, leavesOf, type Path, type Tree, valueAt } from './tree';
 import { versionOf } from './version';
 
 /** What a file says about the chart besides the values. */
@@ -21,6 +20,8 @@ export interface Recognized {
   /** The path of the values in the file. */
   readonly path: Path;
   readonly values: Tree;
+  /** The charts that the values fit as well, if the chart is an assumption. */
+  readonly alternatives: readonly Chart[];
 }
 
 /** The score of a distinctive key, or of the chart's name in the file; any other known key scores 1. */
@@ -48,18 +49,26 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
     })),
   );
   const best = Math.max(...candidates.map(({ score }) => score));
-  const found = candidates.filter(({ score }) => score === best);
-  const likely = found.filter(
-    ({ chart, path, values }) =>
-      chart.family === familyIn(`${words} ${path.join()} ${JSON.stringify(values)}`),
-  );
+  const short = best === 0 ? candidates.filter((each) => isShort(each, words)) : [];
+  const found = short.length > 0 ? short : candidates.filter(({ score }) => score === best);
+  const familyOf = ({ path, values }: (typeof found)[number]) =>
+    familyIn(`${words} ${path.join()} ${JSON.stringify(values)}`);
+  const likely = found.filter((each) => each.chart.family === (familyOf(each) ?? 'redis'));
   const [first, ...others] = likely.length > 0 ? likely : found;
-  if (best === 0 && name === undefined)
+  if (best === 0 && short.length === 0 && name === undefined)
     return refuseChart(
       'these values have no key of a chart that the import knows',
       Object.keys(content),
     );
-  if (others.some(({ chart }) => chart !== first.chart)) {
+  const alternatives = CHARTS.filter(
+    (chart) =>
+      chart !== first.chart &&
+      found.some(
+        (each) => each.chart === chart && chart.family === (familyOf(each) ?? chart.family),
+      ),
+  );
+  // Most values are for Bitnami's charts, whose defaults are also the strictest.
+  if (others.some(({ chart }) => chart !== first.chart) && !first.chart.hasCustomImages) {
     const names = [...new Set([first, ...others].map(({ chart }) => chart.name))];
     return refuseChart('the keys of these values fit several charts', names, names);
   }
@@ -92,26 +101,91 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
     isWhole || !isTree(content.global)
       ? first.values
       : allMerged([first.values, { global: content.global }]);
-  return withoutSentinel({
-    ...first,
-    values,
-    range: rangeOf(first.chart, values, version ?? (isWhole ? hints.version : undefined)),
+  refuseUnknownKeys(first.chart, first.values);
+  const major = versionOf(version ?? (isWhole ? hints.version : undefined) ?? '')?.major;
+  const range = {
+    ...rangeOf(first.chart, values, major),
+    hasOlderServer: major !== undefined && major < (first.chart.olderServerBefore ?? 0),
+  };
+  const recognized = { ...first, values, range, alternatives };
+  const variant = range.variant?.(range, values);
+  if (variant === undefined) return recognized;
+  const { renamed, ...changes } = variant;
+  return {
+    ...recognized,
+    chart: { ...first.chart, renamed },
+    range: { ...range, ...changes, name: `${range.name}, ${variant.name}` },
+  };
+}
+
+/** A key of the chart below `redis`, as if an umbrella chart read the file. */
+function isMisplaced(keys: Keys, [first, ...below]: Path): boolean {
+  return /^(redis|valkey)$/.test(first) && isKnown(keys, below);
+}
+
+/** The keys of the values that no version of the chart has. */
+function foreignKeys({ ranges }: Chart, values: Tree): string[] {
+  const tables = ranges.map(({ keys }) => keys);
+  return settingsIn(values)
+    .filter((path) => !tables.some((keys) => isKnown(keys, path) || isMisplaced(keys, path)))
+    .map((path) => path.join('.'));
+}
+
+/** The paths of the values that say something, without those that only an umbrella chart reads. */
+function settingsIn(values: Tree): Path[] {
+  return leavesOf(values)
+    .filter(({ path, value }) => !isEmpty(value) && !/^(enabled|global|common)$/.test(path[0]))
+    .map(({ path }) => path);
+}
+
+/** The fewest unknown keys that speak for another chart, which knows nearly all of them. */
+const FEW = 5;
+
+/** @throws if the values are evidently not for this chart: its defaults would replace them */
+function refuseUnknownKeys(chart: Chart, values: Tree): void {
+  const unknown = foreignKeys(chart, values);
+  const all = settingsIn(values).length;
+  if (unknown.length < FEW && unknown.length * 2 <= all) return;
+  const [better] = CHARTS.map((other) => ({ other, count: foreignKeys(other, values).length }))
+    .filter(({ count }) => count * 10 <= unknown.length)
+    .sort((one, other) => one.count - other.count);
+  if (better === undefined && unknown.length * 2 <= all) return;
+  refuse({
+    prop: 'chart',
+    reason: `${chart.name} does not have ${unknown.length} of the ${all} keys in these values`,
+    got: unknown,
+    allowed: `the values of ${CHARTS.map(({ name }) => name).join(', ')}`,
+    fix: better
+      ? `they fit another chart: --chart ${better.other.name}`
+      : 'if the chart is right, it ignores these keys: remove them, or move them to where it reads them',
   });
 }
 
-/** What is different if the values switch Sentinel off, or have no key below `sentinel`. */
-function withoutSentinel(found: Recognized): Recognized {
-  const { chart, range, values } = found;
-  const sentinel = isTree(values.sentinel) ? values.sentinel : {};
-  const hasSentinel =
-    sentinel.enabled === undefined ? Object.keys(sentinel).length > 0 : isOn(sentinel.enabled);
-  if (hasSentinel || range.withoutSentinel === undefined) return found;
-  const { renamed, ...changes } = range.withoutSentinel();
-  return {
-    ...found,
-    chart: { ...chart, renamed },
-    range: { ...range, ...changes, name: `${range.name}, without Sentinel` },
-  };
+/**
+ * Whether values with no distinctive key are for this chart: it has nearly all of their keys, and
+ * something speaks for Redis or Valkey. Charts for other databases have `auth` and `primary` too.
+ */
+function isShort(
+  { chart, path, values }: Pick<Recognized, 'chart' | 'path' | 'values'>,
+  words: string,
+): boolean {
+  const family = familyIn(
+    `${path.length > 0 ? path.join() : words} ${JSON.stringify(values.image)}`,
+  );
+  const all = settingsIn(values);
+  const isTypical =
+    path.length === 0 &&
+    values.primary === undefined &&
+    ['architecture', 'master', 'replica', 'auth', 'usePassword'].some((key) => key in values);
+  const isLikely = family === undefined ? isTypical : family === chart.family;
+  // Without Sentinel, Bitnami's tables list the keys below `master`, so that a foreign one counts.
+  const known = Math.max(
+    ...chart.ranges.map((range) => {
+      const { keys } = range.variant?.(range, values) ?? range;
+      return all.filter((each) => isKnown(keys, each)).length;
+    }),
+  );
+  return isLikely && known > 0 && known * 4 >= all.length * 3;
 }
 
 function refuseChart(
@@ -143,10 +217,13 @@ function sectionsOf(content: Tree, path: Path = []): [Path, Tree][] {
 }
 
 function scoreOf(chart: Chart, path: Path, values: Tree, words: string): number {
-  const distinctive = chart.distinctiveKeys.filter(
-    (key) => valueAt(values, key.split('.')) !== undefined,
-  ).length;
-  const isNamed = new RegExp(chart.name.split('/')[0], 'i').test(words);
+  const count = (keys: readonly string[] = []) =>
+    keys.filter((key) => valueAt(values, key.split('.')) !== undefined).length;
+  const exclusive = count(chart.exclusiveKeys);
+  // Only with a key of its own does such a chart compete for the keys that it shares.
+  const distinctive =
+    chart.exclusiveKeys && exclusive === 0 ? 0 : count(chart.distinctiveKeys) + 2 * exclusive;
+  const isNamed = chart.origin.test(words);
   // Charts of other software have keys like `image`, `persistence` and `primary` too.
   if (
     distinctive < 2 &&
@@ -158,10 +235,12 @@ function scoreOf(chart: Chart, path: Path, values: Tree, words: string): number 
   return known === 0 ? 0 : known + DISTINCTIVE_KEY_SCORE * (distinctive + (isNamed ? 1 : 0));
 }
 
+function isKnown(keys: Keys, path: Path): boolean {
+  return path.some((_, length) => Object.hasOwn(keys, path.slice(0, length + 1).join('.')));
+}
+
 function knownKeys({ keys }: VersionRange, values: Tree): number {
-  return leavesOf(values).filter(({ path }) =>
-    path.some((_, length) => Object.hasOwn(keys, path.slice(0, length + 1).join('.'))),
-  ).length;
+  return leavesOf(values).filter(({ path }) => isKnown(keys, path)).length;
 }
 
 /** Values for Valkey often mention Redis, and values for Redis do not mention Valkey. */
@@ -170,8 +249,7 @@ function familyIn(words: string): string | undefined {
 }
 
 /** The version range by the version of the chart, or else by the keys, or else by the version of the server. */
-function rangeOf({ ranges }: Chart, values: Tree, version?: string): VersionRange {
-  const major = versionOf(version ?? '')?.major;
+function rangeOf({ ranges }: Chart, values: Tree, major?: number): VersionRange {
   const byVersion = ranges.find(({ since }) => major !== undefined && major >= since);
   if (byVersion) return byVersion;
   const most = Math.max(...ranges.map((range) => knownKeys(range, values)));

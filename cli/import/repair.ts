@@ -1,5 +1,6 @@
-import type { Refusal } from '../../lib/internal';
+import { type Refusal, refuse } from '../../lib/internal';
 import { stepsOf } from '../release-file';
+import { restrictsAccess } from './access';
 import { synthesize } from './synthesis';
 import type { Translation } from './translation';
 import { isTree } from './tree';
@@ -30,14 +31,45 @@ export function repair(translation: Translation): string {
     const outcome = refusal.reserved ? 'not needed' : 'not possible';
     // A repair that did not help is not tried again: the value goes, and if that does not help either, the whole prop.
     const changes = times === 0 ? changesFor(refusal, translation) : {};
-    if (times > 1) translation.drop(path.slice(0, 1), { outcome, why });
+    if (path.length === 0) refuse(refusal);
+    if (restrictsAccess(translation, path) || path[0] === 'engine')
+      keepClosed(translation, times > 1 ? path.slice(0, 1) : path, why);
+    else if (times > 1) translation.drop(path.slice(0, 1), { outcome, why });
     else if (refusal.reserved) translation.drop(path, { outcome, why });
     else if (Object.keys(changes).length === 0) remove(translation, path, why);
     else
       for (const [prop, value] of Object.entries(changes))
         translation.change(prop, value, why, path);
   }
-  throw new Error('the import finds no release that works');
+  return refuse({
+    prop: 'values',
+    reason: `more than ${MOST} values are invalid`,
+    allowed: 'the values of a chart that runs',
+    fix: 'pass the output of `helm get values`',
+  });
+}
+
+/**
+ * Removes a value that restricts access, and reports it as dangerous. Where the default would admit
+ * more clients, the release gets a value that admits none.
+ */
+function keepClosed(translation: Translation, path: readonly string[], problem: string): void {
+  const [prop, second] = path;
+  const danger = (why: string) => ({ outcome: 'dangerous', why: `${problem}, so ${why}` }) as const;
+  const list = path.slice(0, prop === 'auth' ? 3 : 2);
+  const elements = translation.get(list);
+  if (Array.isArray(elements) && elements.length > 0) {
+    const index = Number(path[list.length] ?? Number.NaN);
+    const part = Number.isInteger(index) ? `element ${index + 1}` : undefined;
+    translation.addPart(list, { part, ...danger('it is left out, and its clients are refused') });
+    translation.set(list, part === undefined ? [] : elements.filter((_, at) => at !== index));
+  } else if (prop === 'tls' && second !== undefined) {
+    const isName = (path[2] ?? 'secret') === 'secret';
+    translation.drop(isName ? 'tls.fromSecret.secret' : path, danger('check the prop tls'));
+    if (isName) translation.set('tls.fromSecret.secret', 'name-your-secret');
+  } else if (prop === 'services') {
+    translation.drop(list, danger('the Service is not exposed'));
+  } else translation.drop(path, danger('the release does not have it'));
 }
 
 /** Whether the release would work in a known namespace. */

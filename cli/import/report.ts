@@ -1,12 +1,16 @@
 import { defaultComment } from './default-comments';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
+import { printable } from './terminal';
 import { propText } from './translation';
-import { type Tree, valueAt } from './tree';
+import { type Path, type Tree, valueAt } from './tree';
 
 /** The outcomes in the order of the report, each with its title. */
 const SECTIONS: readonly (readonly [Outcome, string])[] = [
-  ['dangerous', 'Dangerous: data or clients may be lost. Accept each key by --accept KEY'],
+  [
+    'dangerous',
+    'Dangerous: data, clients or a protection may be lost. Accept each key with --accept KEY',
+  ],
   ['accepted', 'Dangerous, and accepted'],
   ['changed', 'Changed to the nearest value that works'],
   ['not possible', 'Not possible'],
@@ -23,7 +27,9 @@ const WIDTH = 110;
 /** The report of an import: what to do first, and every key of the values with what becomes of it. */
 export function reportOf(imported: ImportedRelease): string {
   const { chart, range, release, entries, steps } = imported;
-  const given = entries.filter(({ isChartDefault }) => !isChartDefault);
+  const given = entries.filter(
+    ({ isChartDefault, outcome }) => !isChartDefault || /dangerous|accepted/.test(outcome),
+  );
   const sections = SECTIONS.map(([outcome, title]): [string, string[]] => {
     const matching = given.filter((entry) => entry.outcome === outcome);
     return [`${title} (${matching.length})`, grouped(matching, release)];
@@ -43,7 +49,9 @@ export function reportOf(imported: ImportedRelease): string {
       grouped(chartDefaults.map(defaultEntry(release)), release),
     ),
     '',
-  ].join('\n');
+  ]
+    .map(printable)
+    .join('\n');
 }
 
 function section(title: string, lines: readonly string[]): string[] {
@@ -68,7 +76,7 @@ function grouped(entries: readonly Entry[], release: Tree): string[] {
     if (prop) {
       const value = valueAt(release, prop);
       lines.push(
-        `${name} -> ${propText(prop)}${value === undefined ? ': the default' : shown(value)}`,
+        `${name} -> ${propText(prop)}${value === undefined ? ': the default' : isPrivate(prop) ? '' : shown(value)}`,
         ...(why === '' ? [] : wrapped(why.split(' '), ' ').map((line) => `    ${line}`)),
       );
     } else if (reasons.get(why)?.push(name) === undefined) reasons.set(why, [name]);
@@ -78,6 +86,11 @@ function grouped(entries: readonly Entry[], release: Tree): string[] {
     lines.push(...wrapped(names, ', ').map((line) => (why === '' ? line : `    ${line}`)));
   }
   return lines;
+}
+
+/** Free text may hold a password, and the new name of a command is one. */
+function isPrivate(prop: Path): boolean {
+  return prop.includes('annotations') || prop.some((key) => key.startsWith('rename-command'));
 }
 
 /** A value that fits into a line. */

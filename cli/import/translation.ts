@@ -1,6 +1,6 @@
 import type { InputName, Rule, VersionRange } from './charts';
 import type { Entry } from './entry';
-import { isEmpty, isTree, leavesOf, type Path, put, type Tree, valueAt } from './tree';
+import { isEmpty, isTree, type Leaf, leavesOf, type Path, put, type Tree, valueAt } from './tree';
 
 /** A value of the chart, from the file or a default, that one rule is about, with all keys below it. */
 export interface ChartValue {
@@ -32,6 +32,8 @@ export class Translation {
   public entries: Entry[] = [];
   /** What the user does before the release is applied. */
   public readonly steps: string[] = [];
+  /** The values that the chart does not have, each with its key in the file. */
+  public readonly unknownValues: (Leaf & { readonly key: string })[] = [];
 
   /**
    * @param range the keys of the chart and its defaults
@@ -40,7 +42,7 @@ export class Translation {
    * @param unknown the entry for a key that the chart does not have
    */
   public constructor(
-    range: VersionRange,
+    private readonly range: VersionRange,
     values: Tree,
     inFile: (path: Path) => string,
     unknown: (path: Path) => EntryDetails,
@@ -56,10 +58,11 @@ export class Translation {
         found.set(key, { path: ruled, leaves: [...(found.get(key)?.leaves ?? []), leaf] });
       } else {
         const isGroup = Object.keys(range.keys).some((key) => key.startsWith(`${path.join('.')}.`));
-        this.addEntry(
-          inFile(path),
-          isGroup && isEmpty(value) ? { outcome: 'default' } : unknown(path),
-        );
+        const details: EntryDetails =
+          isGroup && isEmpty(value) ? { outcome: 'default' } : unknown(path);
+        this.addEntry(inFile(path), details);
+        if (details.outcome === 'without effect')
+          this.unknownValues.push({ key: inFile(path), path, value });
       }
     }
     this.chartValues = Object.entries(range.keys).flatMap(([key, rule]) => {
@@ -74,6 +77,11 @@ export class Translation {
           : [{ key, rule, value: missing, leaves: [{ key, below: [] }], isChartDefault: true }]),
       ];
     });
+  }
+
+  /** Whether the chart has a key for an input, set or not. */
+  public hasInput(input: InputName): boolean {
+    return Object.values(this.range.keys).includes(input);
   }
 
   /** The values of an input. Empty ones are reported, and left out. */
@@ -125,6 +133,22 @@ export class Translation {
     });
   }
 
+  /** Adds an entry for a part of the values that a prop comes from. */
+  public addPart(prop: PropPath, details: EntryDetails): void {
+    const from = this.entries.filter((entry) => isBelow(entry, prop));
+    for (const key of new Set(from.map((entry) => entry.key))) this.addEntry(key, details);
+  }
+
+  /** Adds a step, once. */
+  public addStep(text: string): void {
+    if (!this.steps.includes(text)) this.steps.push(text);
+  }
+
+  /** Reports the values of a prop as those of another one. */
+  public move(prop: PropPath, to: PropPath): void {
+    this.updateEntries(prop, { prop: stepsOf(to) });
+  }
+
   /** The value of a prop. */
   public get(prop: PropPath): unknown {
     return valueAt(this.release, stepsOf(prop));
@@ -157,10 +181,8 @@ export class Translation {
   /**
    * Ends the translation: a value whose prop was removed gets the outcome `default`, and each value without an entry
    * gets one.
-   *
-   * @param accepted the dangerous keys that the user accepts
    */
-  public end(accepted: readonly string[]): void {
+  public end(): void {
     const reported = new Set(this.entries.map(({ key }) => key));
     const open = this.chartValues.filter(
       ({ isChartDefault, leaves }) =>
@@ -170,24 +192,33 @@ export class Translation {
       this.addEntries(each, { outcome: 'without effect', why: 'other values decide about it' });
     const isGone = ({ outcome, prop }: Entry) =>
       outcome === 'taken over' && prop !== undefined && this.get(prop) === undefined;
-    this.entries = this.entries.map((entry) => {
-      if (entry.outcome === 'dangerous' && accepted.includes(entry.key))
-        return { ...entry, outcome: 'accepted' };
-      return isGone(entry) ? { ...entry, outcome: 'default', prop: undefined } : entry;
-    });
+    // A value that is dangerous as a whole needs no milder entry.
+    const id = ({ key, part }: Entry) => JSON.stringify([key, part]);
+    const dangers = new Set(this.entries.filter(({ outcome }) => outcome === 'dangerous').map(id));
+    const unique = new Map(this.entries.map((entry) => [JSON.stringify(entry, FIELDS), entry]));
+    const needed = [...unique.values()].filter(
+      (entry) => entry.outcome === 'dangerous' || entry.prop || !dangers.has(id(entry)),
+    );
+    this.entries = needed.map((entry) =>
+      isGone(entry) ? { ...entry, outcome: 'default', prop: undefined } : entry,
+    );
   }
 
   private updateEntries(
     prop: PropPath,
     details: Partial<Pick<Entry, 'outcome' | 'why' | 'prop'>>,
   ): void {
-    const path = stepsOf(prop);
-    const isFromThere = (entry: Entry) =>
-      entry.prop !== undefined && path.every((step, index) => entry.prop?.[index] === step);
     this.entries = this.entries.map((entry) =>
-      isFromThere(entry) ? { ...entry, ...details } : entry,
+      isBelow(entry, prop) ? { ...entry, ...details } : entry,
     );
   }
+}
+
+/** The fields that tell entries apart, in a fixed order. */
+const FIELDS = ['key', 'part', 'outcome', 'prop', 'why', 'isChartDefault'];
+
+function isBelow(entry: Entry, prop: PropPath): boolean {
+  return entry.prop !== undefined && stepsOf(prop).every((step, at) => entry.prop?.[at] === step);
 }
 
 /** The key without its section: of `master.persistence.size` and `replica.persistence.size`, it is the same. */

@@ -2,5 +2,5 @@ export { defaultEngine, engineWarning, upgradeOf } from './advice';
 export { closestLines } from './capabilities';
 export { Engine, EngineFamily, type EngineProps } from './engine';
 export { checkKnown, type Server, warnUnverified } from './known-names';
-export { maintainedVersion } from './maintained-version';
+export { maintainedVersion, newestVersion } from './maintained-version';
 export { moduleFiles, RedisModule } from './modules';

@@ -16,5 +16,19 @@ export function maintainedVersion(family: string, version: string): string {
       (each.major > major || (each.major === major && each.minor >= minor)),
   );
   const isItself = line === undefined || (line.major === major && line.minor === minor);
-  return isItself && patch >= (line?.fixedIn ?? 0) ? version : `${line?.major}.${line?.minor}`;
+  return isItself && patch >= (line?.securePatch ?? line?.fixedIn ?? 0)
+    ? version
+    : `${line?.major}.${line?.minor}`;
+}
+
+/**
+ * The newest known version of a family, which reads the data of all older ones.
+ *
+ * @param major only consider the lines of this major version, if there are any
+ */
+export function newestVersion(family: string, major?: number): string {
+  const lines = LINES.filter((each) => each.family === family);
+  const ofMajor = lines.filter((each) => each.major === major);
+  const [line] = (ofMajor.length > 0 ? ofMajor : lines).slice(-1);
+  return `${line.major}.${line.minor}.${line.securePatch ?? line.fixedIn}`;
 }

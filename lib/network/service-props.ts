@@ -97,6 +97,17 @@ export interface RedisServiceProps {
   readonly externalTrafficPolicy?: TrafficPolicy;
 }
 
+/** The settings of the Service for writes. */
+export interface MasterServiceProps extends RedisServiceProps {
+  /**
+   * The name of the Service, to keep the address of the single server that the release replaces.
+   *
+   * @default - `<name>-master`
+   * @constraint only with `members: 1`
+   */
+  readonly name?: string;
+}
+
 /** The settings of the Services. For other fields and Services, use a JSON patch. */
 export interface ServicesProps {
   /**
@@ -119,8 +130,13 @@ export interface ServicesProps {
 
   /** The Service `<name>` for clients that speak Sentinel. @default - a ClusterIP */
   readonly client?: RedisServiceProps;
-  /** The Service `<name>-master` of the proxy. @default - a ClusterIP */
-  readonly master?: RedisServiceProps;
+  /**
+   * The Service `<name>-master` for clients without Sentinel support. It selects the proxy. With
+   * `members: 1`, which needs no proxy, setting it creates a Service that selects the member.
+   *
+   * @default - a ClusterIP with a proxy, otherwise no Service
+   */
+  readonly master?: MasterServiceProps;
   /** The Service `<name>-replicas` of the proxy. @default - a ClusterIP */
   readonly replicas?: RedisServiceProps;
 }

@@ -1,4 +1,4 @@
-import { type k8s, type StringMap, userAnnotations, userLabels } from '../kubernetes';
+import { dnsLabel, type k8s, type StringMap, userAnnotations, userLabels } from '../kubernetes';
 import { firstRepeated, refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { checkCidr } from './peer';
@@ -24,6 +24,8 @@ type ServiceName = 'client' | 'master' | 'replicas' | 'headless' | 'members' | '
 export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, ServiceSettings>>> {
   readonly members: ServiceSettings;
   readonly ipFamilies?: string[];
+  /** The name of `master`, if it selects the only member and not a proxy. */
+  readonly directMaster?: string;
 }
 
 /** A port of the nodes, with the path of its prop. */
@@ -37,12 +39,15 @@ type NodePort = [path: string, port: number];
  * have the same port of the nodes, or the release does not have the Service
  */
 export function resolveServices(
-  { reservedLabels: reserved }: Release,
+  release: Release,
   proxies: ServiceName[],
   props: ServicesProps = {},
 ): ServicesSettings {
+  const reserved = release.reservedLabels;
+  const directMaster = directMasterName(release, props);
   for (const name of ['master', 'replicas'] as const) {
     if (props[name] === undefined || proxies.includes(name)) continue;
+    if (name === 'master' && directMaster !== undefined) continue;
     refuse({
       prop: `services.${name}`,
       reason: 'the release has no such Service',
@@ -66,7 +71,29 @@ export function resolveServices(
     metrics: internal(families),
     master: forClients('master', 1),
     replicas: forClients('replicas', 1),
+    directMaster,
   };
+}
+
+/** Only a single member is always the master, so that a Service can select it without a proxy. */
+function directMasterName(release: Release, { master }: ServicesProps): string | undefined {
+  const prop = 'services.master.name';
+  if (master?.name === undefined)
+    return master && release.members === 1 ? release.masterServiceName : undefined;
+  const { name, memberNames, headlessServiceName, metricsServiceName } = release;
+  const taken = [name, ...memberNames, headlessServiceName, metricsServiceName];
+  if (release.members > 1 || taken.includes(master.name))
+    refuse({
+      prop,
+      reason:
+        release.members > 1
+          ? "the name of the proxy's Service is fixed"
+          : 'the release already has a Service of this name',
+      got: master.name,
+      allowed: `with members: 1, any name but ${taken.join(', ')}`,
+      fix: `leave it out, and connect to ${release.masterServiceName}`,
+    });
+  return dnsLabel(prop, master.name, 63, 'the name of a Service');
 }
 
 /** Refuses two Services with the same port of the nodes. */

@@ -1,7 +1,7 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
-import type { ServiceSettings } from './service-settings';
+import type { ServiceSettings, ServicesSettings } from './service-settings';
 
 /** The Service `<name>-headless`, which the StatefulSet needs for the DNS names of its pods. */
 export function headlessService(release: Release, settings: ServiceSettings): ApiObjectProps {
@@ -42,6 +42,16 @@ export function memberSelector({ selectorLabels }: Release, member: string): Str
 /** The Service `<name>` for clients: the redis and the Sentinel of every member that is ready. */
 export function clientService(release: Release, settings: ServiceSettings): ApiObjectProps {
   return memberServiceOf(release, release.name, release.selectorLabels, {}, settings);
+}
+
+/** The Service for writes of a release with one member, which needs no proxy to find the master. */
+export function directMasterService(
+  release: Release,
+  { directMaster: name, master }: ServicesSettings,
+): ApiObjectProps | undefined {
+  if (name === undefined || master === undefined) return undefined;
+  const ports = [clientPort('tcp-redis', release.redisPort)];
+  return service(release.metadata(name), { selector: release.selectorLabels, ports }, master);
 }
 
 function memberServiceOf(

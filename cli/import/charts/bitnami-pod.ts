@@ -52,7 +52,7 @@ export const POD: Keys = {
   extraFlags: 'flags',
   ...sameRule('command args preExecCmds lifecycleHooks', impossible(reasons.START)),
   extraEnvVars: 'env',
-  ...sameRule('extraEnvVarsCM extraEnvVarsSecret', impossible(reasons.ENV_FROM)),
+  ...sameRule('extraEnvVarsCM extraEnvVarsSecret', dangerous(reasons.ENV_FROM)),
   externalMaster: dangerous(reasons.NO_COPY),
   containerPorts: 'port',
   ...PROBES,

@@ -1,8 +1,19 @@
+import { isOff, isOn } from '../switch';
+import { isTree, type Tree, valueAt } from '../tree';
 import { POD } from './bitnami-pod';
 import { PROXY, RETENTION, roleService } from './bitnami-sentinel';
-import type { VersionRange } from './chart';
+import type { Variant, VersionRange } from './chart';
 import * as reasons from './reasons';
-import { impossible, ineffective, type Keys, sameRule, seconds, underKey, unneeded } from './rule';
+import {
+  impossible,
+  ineffective,
+  type Keys,
+  sameRule,
+  seconds,
+  switches,
+  underKey,
+  unneeded,
+} from './rule';
 
 /**
  * Adds the keys and defaults that these chart versions have without Sentinel: separate ones for master and replicas. In
@@ -18,34 +29,62 @@ export function addKeysWithoutSentinel(
   range: VersionRange,
   pod = POD,
 ): VersionRange {
-  const { keys, defaults } = range;
-  const isOther = (key: string) => ![master, replica, 'sentinel'].includes(key.split('.')[0]);
-  const withoutSentinel: VersionRange['withoutSentinel'] = () => ({
-    keys: {
-      // An invented key, because the chart always has this Service.
-      [`${master}.service.enabled`]: PROXY,
-      ...underKey(master, { ...role('master', pod), count: unneeded('one member is the master') }),
-      ...underKey(replica, { ...role('replicas', pod), replicaCount: 'replicas' }),
-      ...Object.fromEntries(Object.entries(keys).filter(([key]) => isOther(key))),
-      'sentinel.enabled': 'sentinel',
-      sentinel: ineffective('the chart has no Sentinel, because sentinel.enabled is not true'),
-      ...(Object.hasOwn(keys, 'cluster.slaveCount')
-        ? { 'cluster.slaveCount': 'replicas' as const }
-        : {}),
-    },
-    defaults: {
-      ...Object.fromEntries(
-        Object.entries(defaults).filter(([key]) => !key.startsWith('sentinel.')),
-      ),
-      [`${master}.service.enabled`]: true,
-    },
-    renamed: [
-      [`-${master}-N`, '-N'],
-      [`-${replica === 'slave' ? 'slave' : 'replicas'}-N`, '-N'],
-      ...(master === 'primary' ? [['-primary', '-master'] as const] : []),
-    ],
-  });
-  return { ...range, withoutSentinel };
+  const variant = ({ keys, defaults }: VersionRange, values: Tree): Variant | undefined => {
+    const at = (key: string) => valueAt(values, key.split('.'));
+    const isOld = replica === 'slave';
+    const isSingle = isOld ? isOff(at('cluster.enabled')) : at('architecture') === 'standalone';
+    if (!isSingle && hasSentinel(values)) return undefined;
+    const count = isOld ? 'cluster.slaveCount' : 'replica.replicaCount';
+    const isStandalone = isSingle || String(at(count)) === '0';
+    const isOther = (key: string) => ![master, replica, 'sentinel'].includes(key.split('.')[0]);
+    // The defaults are written for the replicas. The master has the same, and its own commands count.
+    const keyOf = (key: string) =>
+      isStandalone || key.endsWith('.disableCommands')
+        ? key.replace(`${replica}.`, `${master}.`)
+        : key;
+    const isRead = (key: string) =>
+      !key.startsWith('sentinel.') && !(isStandalone && key.endsWith('.podAntiAffinityPreset'));
+    return {
+      name: isStandalone ? 'standalone' : 'without Sentinel',
+      isStandalone,
+      masterSuffix: isStandalone && master === 'primary' ? '-primary' : undefined,
+      keys: {
+        // An invented key, because the chart always has this Service.
+        [`${master}.service.enabled`]: isStandalone ? switches('services.master') : PROXY,
+        ...underKey(master, {
+          ...role('master', pod),
+          count: unneeded('one member is the master'),
+        }),
+        ...(isStandalone
+          ? { [replica]: ineffective('the chart runs no replicas') }
+          : underKey(replica, role('replicas', pod))),
+        ...Object.fromEntries(Object.entries(keys).filter(([key]) => isOther(key))),
+        [count]: isSingle ? ineffective('the chart runs no replicas') : 'replicas',
+        'sentinel.enabled': 'sentinel',
+        sentinel: ineffective('the chart runs no Sentinel'),
+      },
+      defaults: {
+        ...Object.fromEntries(
+          Object.entries(defaults).flatMap(([key, value]) =>
+            isRead(key) ? [[keyOf(key), value]] : [],
+          ),
+        ),
+        [`${master}.service.enabled`]: true,
+      },
+      renamed: [
+        [`-${master}-N`, '-N'],
+        ...(isStandalone ? [] : [[`-${isOld ? 'slave' : 'replicas'}-N`, '-N'] as const]),
+        ...(master === 'primary' && !isStandalone ? [['-primary', '-master'] as const] : []),
+      ],
+    };
+  };
+  return { ...range, variant };
+}
+
+/** An overlay may have settings for Sentinel without the switch. */
+export function hasSentinel({ sentinel }: Tree): boolean {
+  if (!isTree(sentinel)) return false;
+  return sentinel.enabled === undefined ? Object.keys(sentinel).length > 0 : isOn(sentinel.enabled);
 }
 
 function role(name: 'master' | 'replicas', pod: Keys): Keys {

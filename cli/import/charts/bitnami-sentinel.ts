@@ -38,6 +38,12 @@ export function roleService(role: 'master' | 'replicas'): Keys {
   };
 }
 
+/**
+ * The Service of a chart without Sentinel. Its settings go to `<name>-master`, which has one port:
+ * on the client Service, a load balancer would also expose Sentinel.
+ */
+export const ONLY_SERVICE: Keys = underKey('service', roleService('master'));
+
 /** What becomes of the claims of a StatefulSet. */
 export const RETENTION: Keys = underKey('persistentVolumeClaimRetentionPolicy', {
   whenDeleted: enumValue('storage.persistentVolumeClaim.retentionWhenDeleted'),
@@ -90,10 +96,8 @@ export const SENTINEL: Keys = {
   ),
   ...sameRule('podSecurityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
   extraEnvVars: 'sentinelEnv',
-  ...sameRule(
-    'extraEnvVarsCM extraEnvVarsSecret extraVolumeMounts',
-    impossible(reasons.patch('statefulSet')),
-  ),
+  ...sameRule('extraEnvVarsCM extraEnvVarsSecret', dangerous(reasons.ENV_FROM)),
+  extraVolumeMounts: impossible(reasons.patch('statefulSet')),
   extraVolumes: list('pod.volumes'),
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
   ...sameRule('enableServiceLinks annotations', unneeded(reasons.FIXED)),

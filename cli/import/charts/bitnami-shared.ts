@@ -31,9 +31,9 @@ const POLICY: Keys = {
   ingressNSPodMatchLabels: 'clientPods',
   extraIngress: 'ingress',
   ...sameRule('allowExternalEgress extraEgress', unneeded(reasons.EGRESS)),
-  metrics: unneeded(
-    'a Prometheus that the Prometheus Operator runs may connect: for another one set networkPolicy.allowMetricsFrom',
-  ),
+  'metrics.allowExternal': 'openMetrics',
+  'metrics.ingressNSMatchLabels': 'metricsNamespaces',
+  'metrics.ingressNSPodMatchLabels': 'metricsPods',
 };
 
 /** The keys that all versions have. */

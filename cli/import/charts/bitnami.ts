@@ -76,6 +76,7 @@ const SINCE_14: Keys = {
 const DEFAULTS = {
   'sentinel.downAfterMilliseconds': 60000,
   'networkPolicy.allowExternal': true,
+  'networkPolicy.metrics.allowExternal': true,
   'tls.authClients': true,
 };
 const NO_FLUSH = ['FLUSHDB', 'FLUSHALL'];
@@ -113,9 +114,12 @@ const REDIS_SINCE_14: Keys = {
 
 export const BITNAMI_REDIS: Chart = {
   name: 'bitnami/redis',
+  origin: /bitnami/i,
   family: 'redis',
   chart: 'redis',
   secretKey: 'redis-password',
+  // Version 23 has Redis 8.2, and later the tag `latest`.
+  olderServerBefore: 23,
   hasCustomImages: true,
   distinctiveKeys: [
     ...DISTINCTIVE_KEYS,
@@ -164,6 +168,7 @@ export const BITNAMI_REDIS: Chart = {
 
 export const BITNAMI_VALKEY: Chart = {
   name: 'bitnami/valkey',
+  origin: /bitnami/i,
   family: 'valkey',
   chart: 'valkey',
   secretKey: 'valkey-password',

@@ -1,6 +1,9 @@
+import type { Tree } from '../tree';
 import { METRICS } from './bitnami-metrics';
 import { PROBES } from './bitnami-pod';
-import type { Chart } from './chart';
+import { hasSentinel } from './bitnami-roles';
+import { ONLY_SERVICE, PROXY } from './bitnami-sentinel';
+import type { Chart, Variant, VersionRange } from './chart';
 import * as reasons from './reasons';
 import {
   dangerous,
@@ -8,6 +11,7 @@ import {
   enumValue,
   enumValues,
   impossible,
+  ineffective,
   type Keys,
   list,
   milliseconds,
@@ -35,7 +39,7 @@ const SENTINEL: Keys = {
   monitorTarget: dangerous('the release watches its own members only, and copies no other server'),
   port: 'port',
   'service.port': 'port',
-  'service.type': enumValue('services.client.type', reasons.OUTSIDE_SENTINEL),
+  'service.type': impossible(reasons.OUTSIDE_SENTINEL),
   service: impossible(
     'set the families of all Services in services.ipFamilies and services.ipFamilyPolicy',
   ),
@@ -53,6 +57,7 @@ function master(key: string): Keys {
       enabled: switches('proxy', 'services.master', 'services.replicas'),
       type: enumValue('services.master.type'),
       annotations: stringMap('services.master.annotations'),
+      loadBalancerSourceRanges: list('services.master.loadBalancerSourceRanges'),
     }),
     [key]: unneeded('the release chooses this setting of the proxy'),
   };
@@ -83,6 +88,7 @@ const KEYS: Keys = {
   ipFamily: impossible('set services.ipFamilies'),
   'service.annotations': stringMap('services.client.annotations'),
   'service.type': enumValue('services.client.type', reasons.OUTSIDE_SENTINEL),
+  'service.loadBalancerSourceRanges': list('services.client.loadBalancerSourceRanges'),
   ...sameRule('service.port service.targetPort', 'port'),
   'service.ipFamilies': enumValues('services.ipFamilies'),
   'service.ipFamilyPolicy': enumValue('services.ipFamilyPolicy'),
@@ -180,10 +186,35 @@ const DEFAULTS = {
   'persistence.size': '8Gi',
   'tls.authClients': true,
   'networkPolicy.enabled': false,
+  'networkPolicy.allowExternal': true,
 };
+
+/** Without Sentinel, the chart runs a single server unless `architecture` asks for replicas. */
+function variant({ keys, defaults }: VersionRange, values: Tree): Variant | undefined {
+  const { architecture } = values;
+  if (architecture !== 'standalone' && hasSentinel(values)) return undefined;
+  const isStandalone = (architecture ?? 'standalone') === 'standalone';
+  const withoutSentinel = <T>(table: { readonly [key: string]: T }) =>
+    Object.fromEntries(Object.entries(table).filter(([key]) => !key.startsWith('sentinel.')));
+  return {
+    name: isStandalone ? 'standalone' : 'without Sentinel',
+    isStandalone,
+    keys: {
+      ...withoutSentinel(keys),
+      'sentinel.enabled': 'sentinel',
+      sentinel: ineffective('the chart runs no Sentinel'),
+      ...(isStandalone
+        ? { ...ONLY_SERVICE, replicaCount: ineffective('the chart runs no replicas') }
+        : { 'implied.proxy': PROXY }),
+    },
+    defaults: { ...withoutSentinel(defaults), 'implied.proxy': true },
+    renamed: [],
+  };
+}
 
 export const CLOUDPIRATES_REDIS: Chart = {
   name: 'cloudpirates/redis',
+  origin: /cloudpirates/i,
   family: 'redis',
   chart: 'redis',
   secretKey: 'redis-password',
@@ -197,8 +228,8 @@ export const CLOUDPIRATES_REDIS: Chart = {
       defaults: {
         ...DEFAULTS,
         'config.content': 'appendonly no\nsave 3600 1 300 100 60 10000',
-        'image.tag': '8.10',
       },
+      variant,
     },
   ],
   renamed: [['-sentinel', '']],
@@ -206,6 +237,7 @@ export const CLOUDPIRATES_REDIS: Chart = {
 
 export const CLOUDPIRATES_VALKEY: Chart = {
   name: 'cloudpirates/valkey',
+  origin: /cloudpirates/i,
   family: 'valkey',
   chart: 'valkey',
   secretKey: 'password',
@@ -228,6 +260,7 @@ export const CLOUDPIRATES_VALKEY: Chart = {
         'config.maxMemoryPolicy': 'allkeys-lru',
         'config.save': '900 1 300 10 60 10000',
       },
+      variant,
     },
   ],
   renamed: [['-sentinel', '']],

@@ -2,6 +2,7 @@ import { BITNAMI_REDIS, BITNAMI_VALKEY } from './bitnami';
 import type { Chart } from './chart';
 import { CLOUDPIRATES_REDIS, CLOUDPIRATES_VALKEY } from './cloudpirates';
 import { REDIS_HA } from './redis-ha';
+import { VALKEY } from './valkey';
 
 export type { Chart, VersionRange } from './chart';
 export type { Copied, Directive, InputName, Keys, Omitted, Rule, Switch } from './rule';
@@ -10,6 +11,7 @@ export type { Copied, Directive, InputName, Keys, Omitted, Rule, Switch } from '
 export const CHARTS: readonly Chart[] = [
   BITNAMI_REDIS,
   BITNAMI_VALKEY,
+  VALKEY,
   REDIS_HA,
   CLOUDPIRATES_REDIS,
   CLOUDPIRATES_VALKEY,

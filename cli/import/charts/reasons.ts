@@ -7,10 +7,12 @@ export const EGRESS = 'the members connect to each other and to DNS only';
 export const OWN_CLAIMS =
   'the release gives each member a claim of its own, and starts without the data of this one';
 export const UNSEEN =
-  'the import does not see the settings in this ConfigMap: write them into redisConfig';
+  'import does not see these settings, which may restrict access: write them into redisConfig and auth';
 export const ADDRESSES = 'Sentinel announces IP addresses, which never change';
 export const MONITOR = 'the ServiceMonitor finds the ports of the exporters';
-export const ENV_FROM = 'list the variables in pod.env, each with valueFrom';
+export const ENV_FROM =
+  'import does not see these variables, which may set a password: list the others in pod.env';
+export const OWN_USER = 'members and Sentinel log in as the user default';
 export const LABELS = 'the labels of a release are for every object: set `labels`';
 export const ONE_SERVICE =
   'with Sentinel, the chart has one Service for all pods, by sentinel.service';
@@ -33,7 +35,7 @@ export const OTHER_OBJECTS =
   'a release file holds the release only; keep these objects in a file of their own';
 export const EXTERNAL =
   'clients outside of the cluster connect through the proxy: set proxy, and services.master.type (docs/how-to/reach-from-outside.md)';
-export const OUTSIDE_SENTINEL = `Sentinel tells addresses inside of the cluster, which clients outside do not reach; ${EXTERNAL}`;
+export const OUTSIDE_SENTINEL = `this Service exposes the server and Sentinel, and Sentinel returns addresses that only work inside the cluster; ${EXTERNAL}`;
 
 /** What a release file cannot say, and a JSON patch in TypeScript can. */
 export const patch = (object: string): string =>
@@ -41,3 +43,5 @@ export const patch = (object: string): string =>
 
 export const EXPORTER =
   'the release has an exporter image of its own; for another registry set metrics.image';
+export const OPEN_METRICS =
+  'passwords are not copied, so the metrics need none: set the variables for basic auth in metrics.env, from a Secret';

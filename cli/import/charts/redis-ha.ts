@@ -84,7 +84,7 @@ const REDIS: Keys = {
   podAnnotations: stringMap('pod.annotations'),
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
   extraVolumeMounts: list('pod.volumeMounts'),
-  envFrom: impossible(reasons.ENV_FROM),
+  envFrom: dangerous(reasons.ENV_FROM),
   lifecycle: unneeded(reasons.SCRIPTS),
   ...sameRule('customCommand customArgs', impossible(reasons.START)),
   ...PROBES,
@@ -96,11 +96,8 @@ const SENTINEL: Keys = {
   quorum: number('failover.quorum'),
   config: 'sentinelConf',
   customConfig: 'sentinelConf',
-  auth: 'sentinelAuth',
-  ...sameRule(
-    'password existingSecret',
-    impossible('Sentinel has the password of redis: applications send the same one to both'),
-  ),
+  auth: 'sentinelPasswordEnabled',
+  ...sameRule('password existingSecret', 'sentinelPassword'),
   authKey: unneeded('Sentinel has the password of redis'),
   ...underKey('resources', resources('resources.sentinel')),
   authClients: 'tlsClients',
@@ -249,6 +246,7 @@ const DEFAULTS = {
 
 export const REDIS_HA: Chart = {
   name: 'redis-ha',
+  origin: /redis-ha/i,
   family: 'redis',
   chart: 'redis-ha',
   secretKey: 'auth',

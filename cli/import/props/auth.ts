@@ -1,95 +1,200 @@
+import { isNotOff, isOn } from '../switch';
 import type { ChartValue, EntryDetails, Translation } from '../translation';
-import { isTree, type Tree } from '../tree';
-import { isOff, isOn, text } from './copied';
+import { isEmpty } from '../tree';
+import type { Configuration } from './configuration';
+import type { Line } from './lines';
+import {
+  type ChartUser,
+  declaredUsers,
+  isPassword,
+  listedUsers,
+  mappedUsers,
+  userProps,
+} from './users';
 
-/** The passwords and the users. The name and the key of the Secret were set by `copied`. */
-export function auth(translation: Translation): void {
+/**
+ * Where the password of the user `default` comes from, unless an existing Secret has it: from the
+ * Secret that the chart created, from the user, or from a generator.
+ */
+export type PasswordSource = 'chart' | 'typed' | 'new';
+
+const NOT_COPIED: EntryDetails = {
+  outcome: 'not possible',
+  why: 'passwords are not copied from your file: put it into the Secret as shown above',
+};
+const FROM_SECRET: EntryDetails = {
+  outcome: 'without effect',
+  why: 'the chart reads the password from the Secret that the values name',
+};
+
+/**
+ * The passwords and the users. `copied` has set the name and the key of the Secret. The release has
+ * no password only if nothing in the values sets one.
+ */
+export function auth(translation: Translation, configuration: Configuration): PasswordSource {
   const enabled = translation.one('auth');
-  const sentinel = translation.one('sentinelAuth');
-  const passwords = translation.all('password');
-  const users = (['acl', 'aclUsers', 'aclSecret'] as const).flatMap((input) =>
-    translation.all(input),
-  );
-  if (enabled && !isOn(enabled.value)) {
-    const why = `the chart has no passwords, because ${enabled.key} is not true`;
+  const isEnabled = enabled === undefined || isNotOff(enabled.value);
+  const required = passwordLines(configuration.redis);
+  const ofSentinel = sentinelPasswords(translation, configuration);
+  const declared = declaredUsers(configuration.redis);
+  const hasAclFile = configuration.redis.some(({ name }) => name === 'aclfile');
+  if (!isEnabled) {
+    const why = `${enabled.key} is not true`;
     translation.drop('auth', { outcome: 'without effect', why });
-    translation.set('auth.none', {}, enabled);
-    translation.addEntries(sentinel, { outcome: 'default' });
-    for (const each of [...passwords, ...users])
-      translation.addEntries(each, { outcome: 'without effect', why });
-    return;
+    for (const input of ['password', 'acl', ...USER_INPUTS] as const)
+      for (const each of translation.all(input))
+        translation.addEntries(each, { outcome: 'without effect', why });
+    if (required.length + ofSentinel.length + declared.length === 0 && !hasAclFile) {
+      translation.set('auth.none', {}, enabled);
+      return 'new';
+    }
+    translation.addEntries(enabled, {
+      outcome: 'changed',
+      why: 'other values set a password, so the release requires one',
+    });
+  } else {
+    translation.addEntries(enabled, { outcome: 'default' });
+    const hasSecret = translation.get('auth.fromSecret.secret') !== undefined;
+    for (const each of translation.all('password'))
+      translation.addEntries(each, hasSecret ? FROM_SECRET : NOT_COPIED);
   }
-  const details: EntryDetails =
-    translation.get('auth.fromSecret.secret') === undefined
-      ? {
-          outcome: 'not possible',
-          why: 'no password is copied from your file: it belongs into the Secret, by the commands above',
-        }
-      : {
-          outcome: 'without effect',
-          why: 'the chart reads the password from the Secret that the values name',
-        };
-  for (const password of passwords) translation.addEntries(password, details);
-  translation.addEntries(enabled, { outcome: 'default' });
-  const acl = translation.one('acl');
-  if (acl && isOn(acl.value)) aclUsers(translation, acl);
-  else for (const each of users) translation.addEntries(each, { outcome: 'default' });
-  if (sentinel && !isOn(sentinel.value)) {
-    const path = translation.get('auth.acl') === undefined ? 'auth.fromSecret' : 'auth.acl';
-    translation.set(`${path}.passwordlessDiscovery`, true, sentinel);
-  } else translation.addEntries(sentinel, { outcome: 'default' });
+  for (const { chartValue, part } of required)
+    translation.addEntries(chartValue, { part, ...NOT_COPIED });
+  const hasChartPassword = isEnabled && translation.hasInput('password');
+  const hasPassword = hasChartPassword || required.length > 0;
+  for (const { chartValue, part } of ofSentinel)
+    translation.addEntries(chartValue, {
+      part,
+      outcome: 'dangerous',
+      why:
+        isEnabled || hasPassword
+          ? 'Sentinel has no password of its own: clients send it the credentials that they send to the server'
+          : 'only Sentinel had a password, and a release has one for both: clients must now send it to the server too',
+    });
+  const users = [...(isEnabled ? chartUsers(translation) : []), ...declared];
+  const source = hasChartPassword ? 'chart' : 'typed';
+  const result = users.length > 0 ? acl(translation, users, hasPassword, source) : source;
+  discovery(translation, ofSentinel.length > 0);
+  return result;
 }
 
-/** Users with separate rights. */
-function aclUsers(translation: Translation, acl: ChartValue): void {
-  const [secret, ...others] = translation.all('aclSecret');
-  const users = translation.one('aclUsers');
-  const list = Array.isArray(users?.value)
-    ? users.value.filter(isTree).filter((user) => !isOff(user.enabled))
-    : [];
-  if (list.length === 0) {
-    const why =
-      'the import reads users only from a list: write them into auth.acl.users, or they cannot log in';
-    translation.addEntries(acl, { outcome: 'dangerous', why });
-    for (const each of [secret, ...others, users])
-      translation.addEntries(each, { outcome: 'not possible', why });
-    return;
-  }
-  const why =
-    'the user default is disabled: an application that sends no user name cannot log in, so give it a user in auth.acl.users';
-  translation.drop('auth', { outcome: 'not needed', why: 'every user has a password of its own' });
-  const made = list.map((user) => ({
-    name: text(user.username),
-    ...(secret ? { secret: text(secret.value), key: text(user.username) } : {}),
-    ...rights(user),
-  }));
-  translation.set('auth.acl.users', made, users, secret);
-  translation.addEntries(acl, { outcome: 'dangerous', why });
+const USER_INPUTS = ['aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'] as const;
+
+function passwordLines(lines: readonly Line[]): Line[] {
+  return lines.filter(({ name, args }) => name === 'requirepass' && !/^(""|'')$/.test(args));
 }
 
-/** The rights of a user, from the syntax of the server. */
-function rights({ commands, keys, channels }: Tree): Tree {
-  const words = (value: unknown) =>
-    String(value ?? '')
-      .split(/\s+/)
-      .filter((word) => word !== '');
-  const patterns = (value: unknown, prefix: string) =>
-    words(value).flatMap((word) => (word.startsWith(prefix) ? [word.slice(prefix.length)] : []));
-  const [rules, writable, readable, heard] = [
-    words(commands),
-    patterns(keys, '~'),
-    patterns(keys, '%R~'),
-    patterns(channels, '&'),
+/** The values that give Sentinel a password of its own. */
+function sentinelPasswords(
+  translation: Translation,
+  { sentinel }: Configuration,
+): Pick<Line, 'chartValue' | 'part'>[] {
+  const own = translation.all('sentinelPassword');
+  const enabled = translation.chartValues.find(({ rule }) => rule === 'sentinelPasswordEnabled');
+  const isEnabled = enabled === undefined || (!isEmpty(enabled.value) && isNotOff(enabled.value));
+  const given = own.filter(({ isChartDefault }) => !isChartDefault);
+  const values = given.length > 0 ? given : [...own, ...(enabled ? [enabled] : [])];
+  return [
+    ...(isEnabled ? values : []).map((chartValue) => ({ chartValue })),
+    ...passwordLines(sentinel),
   ];
-  if (rules.join() === '+@all' && writable.includes('*') && heard.includes('*'))
-    return { access: { unrestricted: {} } };
-  return {
-    ...(rules.length > 0 ? { access: { commands: rules } } : {}),
-    // The chart gives a user without rules all keys and channels.
-    ...(writable.length > 0 || readable.length === 0
-      ? { keys: writable.length > 0 ? writable : ['*'] }
-      : {}),
-    ...(readable.length > 0 ? { readableKeys: readable } : {}),
-    channels: heard.length > 0 ? heard : ['*'],
-  };
+}
+
+/** Clients may ask Sentinel without a password if the chart let them. */
+function discovery(translation: Translation, hasOwnPassword: boolean): void {
+  const sentinel = translation.one('sentinelAuth') ?? translation.one('sentinelPasswordEnabled');
+  if (sentinel === undefined || (hasOwnPassword && sentinel.rule !== 'sentinelAuth')) return;
+  if (isNotOff(sentinel.value) || hasOwnPassword) {
+    translation.addEntries(sentinel, { outcome: 'default' });
+    return;
+  }
+  const path = translation.get('auth.acl') === undefined ? 'auth.fromSecret' : 'auth.acl';
+  translation.set(`${path}.passwordlessDiscovery`, true, sentinel);
+}
+
+/** The users in the chart's own values for ACLs. */
+function chartUsers(translation: Translation): ChartUser[] {
+  const enabled = translation.one('acl');
+  const [list, map, file, secret] = USER_INPUTS.map((input) => translation.all(input));
+  const hasSwitch = translation.hasInput('acl');
+  if (hasSwitch && !isOn(enabled?.value)) {
+    for (const each of [enabled, ...list, ...secret])
+      translation.addEntries(each, { outcome: 'default' });
+    return [];
+  }
+  const name = secretName(translation, secret[0]);
+  const users = [
+    ...listedUsers(list[0], name),
+    ...mappedUsers(map[0], name),
+    ...declaredUsers([], file[0]),
+  ];
+  for (const { key } of map[0]?.leaves.filter(isPassword) ?? [])
+    translation.addEntry(key, name === undefined ? NOT_COPIED : FROM_SECRET);
+  const given = [enabled, ...list, ...map, ...file, ...secret];
+  if (users.length === 0) {
+    const why =
+      "import can't see the users and their permissions, and the release's one password allows everything: write them into auth.acl.users";
+    for (const each of given) translation.addEntries(each, { outcome: 'dangerous', why });
+    return [];
+  }
+  for (const each of name === undefined ? [enabled] : [enabled, ...secret])
+    translation.addEntries(each, { outcome: 'taken over', prop: 'auth' });
+  return users;
+}
+
+/** The name of the existing Secret with the passwords of the users. */
+function secretName(translation: Translation, secret?: ChartValue): string | undefined {
+  if (secret === undefined) return undefined;
+  if (/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(String(secret.value))) return String(secret.value);
+  translation.addEntries(secret, {
+    outcome: 'not possible',
+    why: 'not the name of a Secret: import again with the name that the template produces',
+  });
+  return undefined;
+}
+
+/**
+ * Sets `auth` for a chart with users. An unrestricted user `default` keeps its password, which
+ * becomes that of the release itself, so that clients without a user name still log in.
+ */
+function acl(
+  translation: Translation,
+  users: readonly ChartUser[],
+  hasPassword: boolean,
+  source: PasswordSource,
+): PasswordSource {
+  const defaults = users.filter(({ name }) => name === 'default');
+  const [given] = defaults;
+  // Without a line for `default`, it has the chart's password, or none.
+  const isKept =
+    given === undefined
+      ? hasPassword
+      : defaults.length === 1 && given.isEnabled && given.isUnrestricted && !given.isOpen;
+  const isOpen = !isKept && (given === undefined || (given.isOpen && given.isUnrestricted));
+  if (isOpen)
+    translation.addEntries((given ?? users[0]).from, {
+      part: 'user default',
+      outcome: 'dangerous',
+      why: 'clients without a password had all permissions, and must now log in as a user',
+    });
+  if (given && isKept)
+    translation.addEntries(given.from, {
+      part: 'user default',
+      outcome: 'taken over',
+      prop: 'auth',
+    });
+  const others = users.filter((user) => user !== given || !(isKept || isOpen));
+  const props = userProps(translation, others);
+  const existing = given ? given.password : translation.get('auth.fromSecret');
+  const { secret, key } = (existing ?? {}) as { secret?: string; key?: string };
+  const kept = given === undefined ? source : given.isInChartSecret ? 'chart' : 'typed';
+  if (isKept && props.length === 0) {
+    if (given) translation.set('auth', given.password && { fromSecret: given.password });
+    return kept;
+  }
+  const own =
+    isKept && secret !== undefined ? { secret, internalKey: key ?? 'redis-password' } : {};
+  translation.move('auth.fromSecret', 'auth.acl');
+  translation.set('auth', { acl: { ...own, users: props } });
+  return isKept ? kept : 'new';
 }

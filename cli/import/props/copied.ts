@@ -1,4 +1,5 @@
 import type { Copied, Keys, Rule } from '../charts/rule';
+import { isOn } from '../switch';
 import type { ChartValue, Translation } from '../translation';
 import { isEmpty, isTree } from '../tree';
 
@@ -76,6 +77,7 @@ function isDefault(rule: Rule, value: unknown): boolean {
   return (
     value === 'ClusterIP' ||
     value === 'Cluster' ||
+    (value === 0 && (rule as Copied).prop.endsWith('nodePort')) ||
     ((rule as Copied).type === 'flag' && !isOn(value))
   );
 }
@@ -119,18 +121,4 @@ export function enumName(value: unknown): string {
   return String(value)
     .replaceAll(/([a-z0-9])([A-Z])/g, '$1_$2')
     .toUpperCase();
-}
-
-/** Whether a value switches something off: `false`, also in quotes. */
-export function isOff(value: unknown): boolean {
-  return value === false || (typeof value === 'string' && /^(false|no|off)$/i.test(value));
-}
-
-/** Whether a value switches something on: `true`, also in quotes, or a number other than 0. */
-export function isOn(value: unknown): boolean {
-  return (
-    value === true ||
-    (typeof value === 'number' && value !== 0) ||
-    (typeof value === 'string' && /^(true|yes|on)$/i.test(value))
-  );
 }

@@ -1,6 +1,6 @@
-import type { Directive } from '../charts/rule';
-import type { ChartValue, EntryDetails, PropPath, Translation } from '../translation';
-import { flagsOf, joinedSaves, type Line, linesOf } from './lines';
+import type { EntryDetails, PropPath, Translation } from '../translation';
+import type { Configuration } from './configuration';
+import { joinedSaves, type Line } from './lines';
 
 /** Directives with a prop of their own. */
 const PROPS: { readonly [directive: string]: string } = {
@@ -23,36 +23,58 @@ const OF_PROCESS =
   /^(loglevel|log-|syslog|port$|bind|dir$|daemonize|pidfile|logfile|protected-mode|tls-|aclfile|user$|requirepass|include$|maxclients|timeout$|tcp-)/;
 
 /** The directives of redis.conf and sentinel.conf. A later one counts, as in the files. */
-export function directives(translation: Translation): void {
-  // The defaults of the chart first.
-  const common = translation.all('redisConf').reverse().flatMap(linesOf);
-  const redis = [
-    ...serverDefaults(common),
-    ...common,
-    ...argumentsOf(translation),
-    ...translation.all('memberConf').flatMap(linesOf),
-    ...translation.all('flags').flatMap(flagsOf),
-    ...translation.all('disabledCommands').flatMap(disabled),
-  ];
-  for (const line of joinedSaves(redis))
+export function directives(translation: Translation, { redis, sentinel }: Configuration): void {
+  // `auth` has reported the passwords and the users.
+  const isOther = (line: Line) => line.name !== 'requirepass' && !reported(translation, line);
+  for (const line of joinedSaves(redis.filter(({ name }) => name !== 'user')).filter(isOther))
     if (!hasNoEffect(line, redis)) redisDirective(translation, line);
-  for (const line of translation.all('sentinelConf').flatMap(linesOf))
-    sentinelDirective(translation, line);
+  for (const line of sentinel.filter(isOther)) sentinelDirective(translation, line);
 }
 
-/**
- * A text of the user's own replaces that of the chart: directives missing from it get the server's defaults, not the
- * chart's.
- */
-function serverDefaults(common: readonly Line[]): Line[] {
-  const [first] = common;
-  const appends = common.find(({ name }) => name === 'appendonly')?.args;
-  if (first === undefined || first.chartValue.isChartDefault || appends === 'yes') return [];
-  const missingLines = [
-    ...(appends === undefined ? ['appendonly no'] : []),
-    ...(common.some(({ name }) => name === 'save') ? [] : ['save 3600 1 300 100 60 10000']),
-  ];
-  return linesOf({ ...first.chartValue, value: missingLines.join('\n'), isChartDefault: true });
+/** Reports a line that can't become a prop, and says whether it is one. */
+function reported(translation: Translation, line: Line): boolean {
+  const { chartValue, part, name, args } = line;
+  const isComputed = /[`$]|{{/.test(args);
+  const danger = dangerOf(translation, line, isComputed);
+  if (danger !== undefined)
+    translation.addEntries(chartValue, { part, outcome: 'dangerous', why: danger });
+  else if (isComputed || !/^[a-z]/.test(name) || name in {})
+    translation.addEntries(chartValue, {
+      part,
+      outcome: 'not possible',
+      why: isComputed
+        ? 'the value is computed by a shell or a template: write the result into the release file'
+        : 'not a directive',
+    });
+  else return false;
+  return true;
+}
+
+/** Why the release may allow more than the chart, because it can't have this line. */
+function dangerOf(
+  translation: Translation,
+  { name, args }: Line,
+  isComputed: boolean,
+): string | undefined {
+  const hasTls = translation.get('tls') !== undefined;
+  const isOff = /^["']?(no|false|0)["']?$/i.test(args);
+  if (name === 'include' || (name === '' && /^[{$`]/.test(args)))
+    return 'import does not see these directives, which may restrict access: write them into redisConfig and auth';
+  if (name === 'aclfile' || name === 'user')
+    return "import can't take over these users, and the release's one password allows everything: write them into auth.acl.users";
+  if (name === 'rename-command' && isComputed)
+    return 'the new name is computed, so the command keeps its name and every client may send it';
+  if (name.startsWith('tls-') && !isOff && !(hasTls && /-(file|port|replication)$/.test(name)))
+    return hasTls
+      ? 'the release takes no TLS directives: check the prop tls, above all clientAuthentication'
+      : 'the release has no TLS: set the prop tls';
+  const isLocal =
+    (name === 'bind' && !/(^|\s)["']?-?(0\.0\.0\.0|\*|::\*?)["']?(\s|$)/.test(args)) ||
+    (name === 'port' && isOff && !hasTls) ||
+    (name === 'protected-mode' && !isOff && translation.get('auth.none') !== undefined);
+  return isLocal
+    ? 'the release accepts connections on every address of its pods: restrict them with networkPolicy'
+    : undefined;
 }
 
 /** Whether a line has no effect: without a limit, the chart's default maxmemory-policy has none. */
@@ -64,34 +86,9 @@ function hasNoEffect(line: Line, lines: readonly Line[]): boolean {
   );
 }
 
-function argumentsOf(translation: Translation): Line[] {
-  const chartValues = translation.nonEmpty(
-    translation.chartValues.filter(({ rule }) => typeof rule === 'object' && 'directive' in rule),
-  );
-  return chartValues.map((each) => ({
-    chartValue: each,
-    name: (each.rule as Directive).directive,
-    args: String(each.value),
-  }));
-}
-
-function disabled(chartValue: ChartValue): Line[] {
-  const commands = Array.isArray(chartValue.value) ? chartValue.value : [];
-  return commands.map((command) => ({
-    chartValue,
-    part: String(command),
-    name: 'rename-command',
-    args: `${command} ""`,
-  }));
-}
-
 function redisDirective(translation: Translation, line: Line): void {
-  const { chartValue, name, args } = line;
-  if (/[`$]|{{/.test(args)) {
-    const why =
-      'the value is computed by a shell or a template: write the result into the release file';
-    translation.addEntries(chartValue, { part: line.part, outcome: 'not possible', why });
-  } else if (name === 'loadmodule') loadModule(translation, line);
+  const { name, args } = line;
+  if (name === 'loadmodule') loadModule(translation, line);
   else if (name === 'maxmemory') maxmemory(translation, line);
   else if (PROPS[name])
     put(translation, line, PROPS[name], `${args.replaceAll(/["']/g, '')}${UNITS[name] ?? ''}`);
@@ -108,8 +105,12 @@ const MODULES: { readonly [file: string]: string } = {
 
 function loadModule(translation: Translation, { chartValue, part, args }: Line): void {
   const module = MODULES[/(\w+)\.so/.exec(args)?.[1] ?? ''];
-  const { redis = '8.6', ...others } = (translation.get('engine') ?? {}) as { redis?: unknown };
-  if (module && Object.keys(others).length === 0 && Number.parseInt(String(redis), 10) >= 8) {
+  const { redis = '8', ...others } = (translation.get('engine') ?? {}) as { redis?: unknown };
+  if (
+    typeof module === 'string' &&
+    Object.keys(others).length === 0 &&
+    Number.parseInt(String(redis), 10) >= 8
+  ) {
     translation.set('modules', [
       ...new Set([...((translation.get('modules') as string[] | undefined) ?? []), module]),
     ]);
@@ -120,6 +121,8 @@ function loadModule(translation: Translation, { chartValue, part, args }: Line):
     'the official image has no such module, and without it the server cannot read its data types: set engine.fromImage to an image with it';
   translation.addEntries(chartValue, { part, outcome: 'dangerous', why });
 }
+
+const SUFFIXES = new Map(Object.entries({ kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }));
 
 function maxmemory(translation: Translation, line: Line): void {
   const size = quantity(line.args);
@@ -144,7 +147,7 @@ function maxmemory(translation: Translation, line: Line): void {
 function quantity(size: string): string | undefined {
   const [, digits, unit = ''] = /^["']?(\d+)([a-z]*)["']?$/i.exec(size) ?? [];
   if (digits === undefined) return size;
-  const suffix = { kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }[unit.toLowerCase()] ?? '';
+  const suffix = SUFFIXES.get(unit.toLowerCase()) ?? '';
   if (Number(digits) === 0) return undefined;
   if (suffix !== '') return `${digits}${suffix}`;
   return Number(digits) % 1e6 === 0
@@ -160,7 +163,8 @@ function sentinelDirective(translation: Translation, line: Line): void {
       ? { ...line, part: first, name: first, args: others.join(' ') }
       : line;
   const { name, args } = normalized;
-  if (PROPS[name]) put(translation, normalized, PROPS[name], `${args}${UNITS[name] ?? ''}`);
+  if (Object.hasOwn(PROPS, name))
+    put(translation, normalized, PROPS[name], `${args}${UNITS[name] ?? ''}`);
   else
     directive(
       translation,
@@ -174,10 +178,13 @@ function directive(translation: Translation, line: Line, prop: string): void {
   const [, first, rest] = /^(\S+)\s+(.*)$/.exec(line.args) ?? [];
   const isRepeatable =
     ['rename-command', 'client-output-buffer-limit'].includes(line.name) && first !== undefined;
+  // A command can only be renamed once, however it is spelled.
+  const word =
+    line.name === 'rename-command' ? first?.replaceAll(/["']/g, '').toUpperCase() : first;
   put(
     translation,
     line,
-    [prop, isRepeatable ? `${line.name} ${first}` : line.name],
+    [prop, isRepeatable ? `${line.name} ${word}` : line.name],
     isRepeatable ? rest : line.args,
   );
 }
@@ -188,9 +195,11 @@ function put(
   prop: PropPath,
   args: string,
 ): void {
-  const value =
-    { yes: true, no: false }[args] ??
-    (/^\d{1,15}$/.test(args) && prop !== 'maxmemory' ? Number(args) : args);
+  const value = /^(yes|no)$/.test(args)
+    ? args === 'yes'
+    : /^\d{1,15}$/.test(args) && prop !== 'maxmemory'
+      ? Number(args)
+      : args;
   translation.set(prop, value);
   const details: EntryDetails =
     fault === undefined ? { outcome: 'taken over' } : { outcome: 'changed', why: fault };

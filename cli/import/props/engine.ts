@@ -1,13 +1,21 @@
-import { maintainedVersion } from '../../../lib/internal';
-import type { Chart } from '../charts';
+import { maintainedVersion, newestVersion } from '../../../lib/internal';
+import type { Chart, VersionRange } from '../charts';
+import { synthesize } from '../synthesis';
 import type { ChartValue, Translation } from '../translation';
 import { type Version, versionOf } from '../version';
 
-/** The versions for values without one: they read the data of every older version of their family. */
-const DEFAULT_VERSIONS = { redis: '8.6', valkey: '9.1' };
+const OFFICIAL =
+  /^(docker\.io\/?|public\.ecr\.aws\/docker\/)?(library\/redis|redis|valkey\/valkey)?$/;
 
-/** The server, its version and its image. */
-export function engine(translation: Translation, { family, hasCustomImages }: Chart): void {
+/**
+ * The server, its version and its image. The engine always reads the chart's data: where the values
+ * don't give the version, it is the newest of its family, not the default.
+ */
+export function engine(
+  translation: Translation,
+  { family: usual, hasCustomImages }: Chart,
+  { hasOlderServer }: VersionRange,
+): void {
   const registry = translation.one('imageRegistry');
   const repository = translation.one('imageRepository');
   const tag = translation.one('imageTag');
@@ -17,67 +25,80 @@ export function engine(translation: Translation, { family, hasCustomImages }: Ch
     .join('/');
   // redis-ha 2 has the whole image in one value.
   const [, path = '', inPath] = /^(.*?)(?::([^/:]+))?$/.exec(image) ?? [];
+  // A chart for Redis also runs the image of Valkey.
+  const family = /(redis|valkey)[^/]*$/.exec(repository ? path : '')?.[1] ?? usual;
+  // YAML reads an unquoted 8.10 as 8.1, a version that Redis does not have.
+  const tagText = tag?.value === 8.1 && family === 'redis' ? '8.10' : (tag?.value ?? inPath ?? '');
   const [, written = '', pinned = digest?.value] =
-    /^([^@]*)@?(sha256:.*)?$/.exec(String(tag?.value ?? inPath ?? '')) ?? [];
-  const isOfServer = /(^|[/-])(redis|valkey|docker\.io)$|^$/.test(path);
+    /^([^@]*)@?(sha256:.*)?$/.exec(String(tagText)) ?? [];
+  const isOfServer = repository === undefined || /(^|[/-])(redis|valkey)$/.test(path);
   const versioned = tag ?? (inPath === undefined ? undefined : repository);
   const names = [registry, repository].filter((each) => each !== versioned);
   const given = isOfServer ? versionOf(written) : undefined;
-  const version = given && maintainedVersion(family, given.text);
-  const isOfficial =
-    /^(docker\.io\/?|public\.ecr\.aws\/docker\/)?(library\/redis|redis|valkey\/valkey)?$/.test(
-      path,
-    );
-  const chosen = `${family} ${version ?? DEFAULT_VERSIONS[family]}`;
+  const major = isOfServer ? Number(/^(\d+)(-|$)/.exec(written)?.[1]) : undefined;
+  const version = given ? maintainedVersion(family, given.text) : newestVersion(family, major);
+  const isOfficial = OFFICIAL.test(path);
+  const prop = `engine.${family}`;
+  if (given === undefined && !(hasOlderServer && !repository && !tag && !digest))
+    translation.addStep(unknownVersionStep(family, version));
+  else if (given === undefined) {
+    bitnami(translation, registry, repository, digest);
+    return;
+  }
 
   if (hasCustomImages) bitnami(translation, registry, repository, digest);
   else if (isOfficial)
     for (const each of names) translation.addEntries(each, { outcome: 'default' });
-  else if (given === undefined || version === given.text) {
-    const reference = `${path}:${written || DEFAULT_VERSIONS[family]}${pinned === undefined ? '' : `@${pinned}`}`;
-    translation.set('engine.fromImage', {
-      image: reference,
-      family,
-      version: given?.text ?? DEFAULT_VERSIONS[family],
-    });
-    const why = given
-      ? undefined
-      : `the values do not tell the version: check that the registry has ${reference}`;
-    for (const each of [registry, repository, tag, digest])
-      translation.addEntries(each, { outcome: 'taken over', prop: 'engine', why });
-    return;
-  } else {
-    const why = `the image has ${family} ${given.text}, which is too old: copy that of ${chosen} into your registry, and set engine.fromImage`;
+  else {
+    const full = repository ? path : `${path}/${family === 'redis' ? 'library' : family}/${family}`;
+    const reference = `${full}:${written || version}${pinned === undefined ? '' : `@${pinned}`}`;
+    const fromImage = { image: reference, family: family.toUpperCase(), version };
+    const result = synthesize({ engine: { fromImage } });
+    const isCurrent = given === undefined || version === given.text;
+    if (isCurrent && typeof result === 'string') {
+      translation.set('engine.fromImage', fromImage);
+      const why = written === '' ? `check that the registry has ${reference}` : undefined;
+      for (const each of [registry, repository, tag, digest])
+        translation.addEntries(each, { outcome: 'taken over', prop: 'engine', why });
+      return;
+    }
+    const problem = isCurrent ? 'not a valid image' : `${family} ${given?.text} is too old`;
+    const why = `${problem}: copy the image of ${family} ${version} into your registry, and set engine.fromImage`;
     for (const each of names.length > 0 ? names : [repository])
       translation.addEntries(each, { outcome: 'not possible', why });
   }
 
-  if (version === undefined) {
-    translation.steps.push(
-      `The values do not tell the version of the server, so the release has ${chosen}, which reads the data of every older version. If yours is newer, set engine.`,
-    );
-  }
-  const prop = `engine.${family}`;
   if (isOfficial && !hasCustomImages && pinned !== undefined && version === given?.text) {
-    translation.set(prop, { version: written, digest: pinned }, versioned, digest);
-    return;
+    const exact = { version: written, digest: pinned };
+    if (typeof synthesize({ engine: { [family]: exact } }) === 'string') {
+      translation.set(prop, exact, versioned, digest);
+      return;
+    }
   }
-  if (version !== undefined || versioned !== undefined || family === 'valkey')
-    translation.set(prop, version ?? DEFAULT_VERSIONS[family]);
+  translation.set(prop, version);
   if (!hasCustomImages)
     translation.addEntries(digest, {
       outcome: 'not possible',
-      why: `the digest is not that of ${chosen}`,
+      why: `the digest is not that of ${family} ${version}`,
     });
-  if (given?.text === version && version !== undefined)
+  if (versioned === undefined)
+    translation.addEntry('image.tag', { outcome: 'taken over', prop }, true);
+  else if (given?.text === version)
     translation.addEntries(versioned, { outcome: 'taken over', prop });
-  else {
+  else
     translation.addEntries(versioned, {
       outcome: 'changed',
       prop,
-      why: given ? newer(given, version) : 'the tag does not tell the version of the server',
+      why: given ? newer(given, version) : 'the tag does not give the exact version of the server',
     });
-  }
+}
+
+function unknownVersionStep(family: string, version: string): string {
+  const advice =
+    family === 'redis'
+      ? ' If it is 8.4 or older, you can delete `engine` to get the default, which has long-term support.'
+      : '';
+  return `The values don't give the exact server version, so the release has ${family} ${version}, which reads the data of older versions. Check with \`${family}-cli info server\`: if yours is newer, set engine.${advice}`;
 }
 
 /** Why the release has a newer version than the values. */
@@ -106,7 +127,7 @@ function bitnami(
       why: `${why}; for an image of your own, built on the official one, set engine.fromImage`,
     });
   translation.addEntries(digest, { outcome: 'not needed', why });
-  if (registry === undefined || registry.value === 'docker.io')
+  if (registry === undefined || /^(registry-1\.)?docker\.io$/.test(String(registry.value)))
     translation.addEntries(registry, { outcome: 'default' });
   else if (isCopy && translation.get('imageRegistry') === undefined)
     translation.set('imageRegistry', registry.value, registry);

@@ -1,4 +1,4 @@
-import { EXPORTER } from '../charts/reasons';
+import { EXPORTER, OPEN_METRICS } from '../charts/reasons';
 import { synthesize } from '../synthesis';
 import type { Translation } from '../translation';
 import { isTree } from '../tree';
@@ -12,7 +12,7 @@ export function exporter(translation: Translation): void {
   options(translation);
 }
 
-/** The image, if it is redis_exporter in a version that exports all that the alerts need. */
+/** The image, if it is redis_exporter 1.83 or newer: older ones serve key values to any scraper. */
 function image(translation: Translation): void {
   const registry = translation.one('exporterRegistry');
   const repository = translation.one('exporterRepository');
@@ -37,26 +37,33 @@ function options(translation: Translation): void {
     );
   const taken: string[] = [];
   for (const { chartValue, part, name, args } of all) {
-    const [option] = name.split('=');
     const written = `--${name}${args === '' ? '' : `=${args}`}`;
     const refusal = synthesize({ metrics: { args: [written] } });
-    if (typeof refusal !== 'string') {
+    if (
+      /^(basic-auth|web\.config|tls-server)/.test(name) &&
+      (isSecret(name) || typeof refusal !== 'string')
+    ) {
+      const why = isSecret(name)
+        ? OPEN_METRICS
+        : 'the release sets how the metrics are served: check metrics.tls';
+      translation.addEntries(chartValue, { part, outcome: 'dangerous', why });
+    } else if (typeof refusal !== 'string') {
       translation.addEntries(chartValue, {
-        part: part && option,
+        part,
         outcome: 'not needed',
         why: refusal.reason,
       });
-    } else if (isSecret(option)) {
+    } else if (isSecret(name)) {
       const why =
         'the import copies no password: put it into a Secret, and the variable of this option into metrics.env';
-      translation.addEntries(chartValue, { part: part && option, outcome: 'not possible', why });
+      translation.addEntries(chartValue, { part, outcome: 'not possible', why });
     } else {
       taken.push(written);
       const why = name.startsWith('check-')
         ? 'with ACL users, the exporter may only read the keys in metrics.readableKeys: list them there'
         : undefined;
       translation.addEntries(chartValue, {
-        part: part && option,
+        part,
         outcome: 'taken over',
         prop: 'metrics.args',
         why,

@@ -1,6 +1,7 @@
 import type { Chart, VersionRange } from '../charts';
 import type { Translation } from '../translation';
-import { auth } from './auth';
+import { auth, type PasswordSource } from './auth';
+import { configurationOf } from './configuration';
 import { copied } from './copied';
 import { directives } from './directives';
 import { engine } from './engine';
@@ -11,7 +12,6 @@ import { network, ports } from './network';
 import { omitted } from './omitted';
 import { placement } from './placement';
 import { pods } from './pods';
-import { secretStep } from './secrets';
 import { storage } from './storage';
 import { switches } from './switches';
 import { tls } from './tls';
@@ -21,7 +21,7 @@ export type { Names } from './name';
 /**
  * Makes the props of a release from the values of a chart.
  *
- * @returns the name that the chart's objects begin with
+ * @returns the name that the chart's objects begin with, and where the password comes from
  */
 export function props(
   translation: Translation,
@@ -29,22 +29,24 @@ export function props(
   range: VersionRange,
   names: Names,
   keepNames: boolean,
-): string {
+): { oldName: string; password: PasswordSource } {
   omitted(translation);
   copied(translation, range.keys);
   const old = name(translation, chart, names, keepNames);
-  members(translation);
-  engine(translation, chart);
-  auth(translation);
-  secretStep(translation, { name: old, key: chart.secretKey });
+  members(translation, range);
+  engine(translation, chart, range);
+  const configuration = configurationOf(translation);
+  const password = auth(translation, configuration);
   exporter(translation);
   pods(translation);
   switches(translation, range.keys);
+  if (range.masterSuffix !== undefined && keepNames)
+    translation.set('services.master.name', `${old}${range.masterSuffix}`);
   tls(translation, old);
   storage(translation);
-  directives(translation);
+  directives(translation, configuration);
   placement(translation);
   network(translation, old);
   ports(translation);
-  return old;
+  return { oldName: old, password };
 }

@@ -21,11 +21,14 @@ const COMMENT =
 export function linesOf(chartValue: ChartValue): Line[] {
   const { value } = chartValue;
   if (isTree(value)) {
-    return Object.entries(value).map(([name, args]) => {
+    return Object.entries(value).flatMap(([name, given]) => {
       const leaves = chartValue.isChartDefault
         ? chartValue.leaves
         : chartValue.leaves.filter(({ below }) => below[0] === name);
-      return { ...line({ ...chartValue, leaves }, `${name} ${args ?? ''}`), part: undefined };
+      return [given].flat().map((args) => ({
+        ...line({ ...chartValue, leaves }, `${name} ${args ?? ''}`),
+        part: undefined,
+      }));
     });
   }
   return (Array.isArray(value) ? value.join('\n') : String(value))
@@ -33,6 +36,8 @@ export function linesOf(chartValue: ChartValue): Line[] {
     .map((each) => each.trim())
     .filter((each) => each !== '' && !each.startsWith('#'))
     .map((each) => {
+      // In ACL rules, # begins the hash of a password.
+      if (/^user\s/i.test(each)) return line(chartValue, each);
       const [directive] = /^(?:"(?:\\.|[^"\\])*"|'[^']*'|(?!\s#).)*/s.exec(each) ?? [each];
       return line(chartValue, directive, directive.length < each.length ? COMMENT : undefined);
     });
@@ -54,7 +59,9 @@ const modern = (name: string) => name.toLowerCase().replace('slave', 'replica');
 
 function line(chartValue: ChartValue, directive: string, fault?: string): Line {
   const [, name = '', args = ''] = /^(\S+)\s*(.*)$/s.exec(directive) ?? [];
-  return { chartValue, part: name, name: modern(name), args: args.trim(), fault };
+  // The report prints the name, and what follows an equals sign may be a password.
+  const [, word = '', rest = ''] = /^["']?([\w.-]*)["'=:]?(.*)$/s.exec(name) ?? [];
+  return { chartValue, part: word, name: modern(word), args: `${rest} ${args}`.trim(), fault };
 }
 
 /** Several `save` lines add up: one prop has all of them. `save ""` removes the ones before it. */

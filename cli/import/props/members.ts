@@ -1,5 +1,7 @@
+import type { VersionRange } from '../charts';
+import { isOn } from '../switch';
 import type { Translation } from '../translation';
-import { isOn } from './copied';
+import { valueAt } from '../tree';
 
 /** The memory limits of bitnami's presets: common, templates/_resources.tpl. */
 const PRESETS: { readonly [preset: string]: string } = {
@@ -13,7 +15,7 @@ const PRESETS: { readonly [preset: string]: string } = {
 };
 
 /** The number of members, and their memory where the values name a preset. */
-export function members(translation: Translation): void {
+export function members(translation: Translation, { isStandalone }: VersionRange): void {
   const count = translation.one('members');
   if (count) translation.set('members', Number(count.value), count);
   const replicas = translation.one('replicas');
@@ -26,7 +28,7 @@ export function members(translation: Translation): void {
       'if every Sentinel must agree, a failed master is never replaced, because the Sentinel in its pod is gone too',
     );
   const preset = translation.one('preset');
-  const limit = PRESETS[String(preset?.value)];
+  const [, limit] = Object.entries(PRESETS).find(([name]) => name === preset?.value) ?? [];
   if (translation.get('resources.redis') !== undefined) {
     translation.addEntries(preset, {
       outcome: 'without effect',
@@ -34,13 +36,35 @@ export function members(translation: Translation): void {
     });
   } else if (limit === undefined) translation.addEntries(preset, { outcome: 'default' });
   else translation.set('resources.redis.memoryLimit', limit, preset);
-  for (const each of [translation.one('architecture'), translation.one('sentinel')]) {
-    const isOther = each && !isOn(each.value) && each.value !== 'replication';
-    if (!isOther) translation.addEntries(each, { outcome: 'default' });
+  const [architecture, sentinel] = [translation.one('architecture'), translation.one('sentinel')];
+  if (isStandalone) {
+    translation.set('members', 1, architecture);
+    translation.addEntries(sentinel, { outcome: 'default' });
+    if (!architecture && !replicas)
+      translation.addEntry('members', { outcome: 'taken over', prop: 'members' }, true);
+    return;
+  }
+  for (const each of [architecture, sentinel]) {
+    if (each?.value === 'cluster')
+      translation.addEntries(each, {
+        outcome: 'dangerous',
+        why: 'Redis Cluster is not supported: the release has one master, and cluster clients cannot connect',
+      });
+    else if (!each || isOn(each.value) || each.value === 'replication')
+      translation.addEntries(each, { outcome: 'default' });
     else
       translation.addEntries(each, {
         outcome: 'changed',
         why: 'every release has Sentinel, and members that replace each other',
       });
   }
+}
+
+/** How a release with one member gets failover. */
+export function failoverSteps({ release }: Translation): string[] {
+  if (release.members !== 1) return [];
+  const isNamed = valueAt(release, ['services', 'master', 'name']) !== undefined;
+  return [
+    `The release has one member, like the chart: it has no failover, and each restart means downtime. For failover, set \`members: 3\` and \`proxy: {}\`${isNamed ? ', and delete `services.master.name`' : ''}. Clients without Sentinel support then connect to ${release.name}-master.`,
+  ];
 }

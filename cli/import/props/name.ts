@@ -1,4 +1,5 @@
 import type { Chart } from '../charts';
+import { shellWord } from '../terminal';
 import type { Translation } from '../translation';
 
 /** What a file tells about the release besides its values. */
@@ -34,7 +35,7 @@ export function name(
     translation.set('namespace', namespace);
   if (keep && full === undefined && release === undefined) {
     translation.steps.push(
-      `The values do not tell the name of the objects. \`kubectl get services\` does: correct \`name\` if it is not ${old}.`,
+      `The values do not tell the name of the objects. \`kubectl get services\` does: correct \`name\` if it is not ${shellWord(old)}.`,
     );
   }
   if (keep) return old;

@@ -1,73 +1,105 @@
-import type { Translation } from '../translation';
-import { isTree, type Tree } from '../tree';
-import { isOn } from './copied';
+import { isNotOff, isOn } from '../switch';
+import type { ChartValue, Translation } from '../translation';
+import { isEmpty, isTree, type Tree } from '../tree';
+import { text } from './copied';
 
 const USUAL_PORTS = [6379, 26379];
 
-/** Who may connect. */
+/** Who may connect. Where the chart has a NetworkPolicy, the release admits no other peers. */
 export function network(translation: Translation, name: string): void {
   const enabled = translation.one('policy');
   const open = translation.one('openPolicy');
-  const namespaces = translation.one('clientNamespaces');
-  const pods = translation.one('clientPods');
+  const clients = [translation.one('clientNamespaces'), translation.one('clientPods')];
   const ingress = translation.all('ingress');
-  const all = [open, namespaces, pods, ...ingress];
-  if (enabled && !isOn(enabled.value)) {
+  const openMetrics = translation.one('openMetrics');
+  const scrapers = [translation.one('metricsNamespaces'), translation.one('metricsPods')];
+  if (enabled && !isNotOff(enabled.value)) {
     translation.set('networkPolicy.enabled', false, enabled);
-    for (const each of all)
-      translation.addEntries(each, {
-        outcome: 'without effect',
-        why: `${enabled.key} is ${enabled.value}`,
-      });
+    for (const each of [open, ...clients, ...ingress, openMetrics, ...scrapers])
+      translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no policy' });
     return;
   }
   translation.addEntries(enabled, { outcome: 'default' });
-  const rules = ingress
-    .flatMap(({ value }) => (Array.isArray(value) ? value : []))
-    .flatMap(peersOf);
-  const isOpen = open !== undefined && isOn(open.value);
-  const allowFrom = isOpen
-    ? [
-        { podsAnywhere: {} },
-        ...(isReachedFromOutside(translation) ? [{ addresses: '0.0.0.0/0' }] : []),
-      ]
-    : [
-        ...(open ? [{ pods: { [`${name}-client`]: 'true' } }] : []),
-        ...(namespaces
-          ? [
-              {
-                podsInNamespaces: {
-                  namespaceLabels: namespaces.value,
-                  ...(pods ? { labels: pods.value } : {}),
-                },
-              },
-            ]
-          : []),
-        ...rules.map((peer) => ({ of: peer })),
-      ];
+  const isOpen = isOn(open?.value);
+  const rules = ingress.flatMap(({ value }) => (Array.isArray(value) ? value : [])).filter(isTree);
+  const anybody = [
+    { podsAnywhere: {} },
+    ...(isReachedFromOutside(translation) ? [{ addresses: '0.0.0.0/0' }] : []),
+  ];
+  const peersAt = (port: number, names: RegExp) =>
+    rules.filter((rule) => opens(rule, port, names)).flatMap((rule) => peersOf(rule) ?? anybody);
   if (isOpen) {
-    translation.set('networkPolicy.allowFrom', allowFrom, open);
-    for (const each of [namespaces, pods, ...ingress])
+    translation.set('networkPolicy.allowFrom', anybody, open);
+    for (const each of [...clients, ...ingress])
       translation.addEntries(each, {
         outcome: 'without effect',
-        why: `${open.key} lets every pod in`,
+        why: `${open?.key} lets every pod in`,
       });
-  } else if (allowFrom.length > 0) translation.set('networkPolicy.allowFrom', allowFrom, ...all);
-  else for (const each of all) translation.addEntries(each, { outcome: 'default' });
+  } else {
+    const allowFrom = [
+      ...(open ? [{ pods: { [`${name}-client`]: 'true' } }] : []),
+      ...selected(clients),
+      ...peersAt(serverPort(translation), /^(tcp|(tcp-)?(redis|valkey))$/),
+    ];
+    translation.set('networkPolicy.allowFrom', allowFrom, open, ...clients, ...ingress);
+    if (allowFrom.length === 0)
+      translation.addStep('The values admit no client: list them in networkPolicy.allowFrom.');
+  }
+  const hasMetrics =
+    translation.get('metrics.enabled') !== false || translation.get('proxy') !== undefined;
+  if (hasMetrics && !(openMetrics ? isOn(openMetrics.value) : isOpen)) {
+    const port = Number(translation.get('metrics.port') ?? 9121);
+    const peers = [...selected(scrapers), ...peersAt(port, /metrics|exporter/)];
+    translation.set('networkPolicy.allowMetricsFrom', peers, openMetrics, ...scrapers, ...ingress);
+  } else
+    for (const each of [openMetrics, ...scrapers])
+      translation.addEntries(each, { outcome: 'default' });
+}
+
+/** The peer for labels of namespaces and labels of pods. */
+function selected([namespaces, pods]: readonly (ChartValue | undefined)[]): Tree[] {
+  const labels = (each?: ChartValue) => each && stringMapOf(each.value);
+  if (namespaces === undefined) return pods ? [{ pods: labels(pods) }] : [];
+  const namespaceLabels = labels(namespaces);
+  return [{ podsInNamespaces: { namespaceLabels, ...(pods ? { labels: labels(pods) } : {}) } }];
+}
+
+/** What is not a map stays as it is, and the library refuses it: an empty map would select all. */
+function stringMapOf(value: unknown): unknown {
+  if (!isTree(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, text(each)]));
+}
+
+/** The port of the chart's server. */
+function serverPort({ chartValues }: Translation): number {
+  const given = chartValues
+    .filter(({ key, rule }) => rule === 'port' && !/sentinel|tls|haproxy/.test(key))
+    .flatMap(({ value }) => numbersIn(value));
+  return given[0] ?? 6379;
+}
+
+/** Whether an ingress rule applies to a TCP port, given by its number or its names. */
+function opens({ ports }: Tree, number: number, names: RegExp): boolean {
+  if (isEmpty(ports)) return true;
+  return (Array.isArray(ports) ? ports : []).filter(isTree).some(({ port, endPort, protocol }) => {
+    if ((protocol ?? 'TCP') !== 'TCP') return false;
+    if (port === undefined || names.test(String(port))) return true;
+    return Number(port) <= number && number <= Number(endPort ?? port);
+  });
+}
+
+/** The peers of an ingress rule, or of redis-ha's `selectors`; undefined if it admits everybody. */
+function peersOf({ from, selectors, ...others }: Tree): Tree[] | undefined {
+  const peers = from ?? selectors ?? [];
+  if (!Array.isArray(peers)) return [];
+  if (peers.length > 0) return peers.filter(isTree).map((peer) => ({ of: peer }));
+  return Object.keys(others).every((key) => key === 'ports') ? undefined : [];
 }
 
 /** Whether a Service has an address outside of the cluster: its clients are no pods. */
 function isReachedFromOutside(translation: Translation): boolean {
   return ['client', 'master', 'replicas'].some((service) =>
     /LOAD_BALANCER|NODE_PORT/.test(String(translation.get(`services.${service}.type`))),
-  );
-}
-
-/** The peers of a rule of a NetworkPolicy, or of redis-ha's `selectors`. Rules for certain ports are for all ports here. */
-function peersOf(rule: unknown): Tree[] {
-  if (!isTree(rule)) return [];
-  return [rule.from, rule.selectors].flatMap((each) =>
-    Array.isArray(each) ? each.filter(isTree) : [],
   );
 }
 

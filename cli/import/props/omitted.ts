@@ -1,7 +1,7 @@
 import type { Omitted, Rule } from '../charts';
+import { isOff } from '../switch';
 import type { Translation } from '../translation';
 import { isEmpty, isTree, valueAt } from '../tree';
-import { isOff } from './copied';
 
 /** Reports each value that the release does not take over, with the reason. */
 export function omitted(translation: Translation): void {
@@ -33,5 +33,7 @@ function isEmptyOrOff(value: unknown): boolean {
       isOff(value.create) ||
       Object.values(value).every(isEmptyOrOff)
     );
-  return isEmpty(value) || isOff(value) || value === 'None' || value === 'auto';
+  return (
+    isEmpty(value) || isOff(value) || ['None', 'auto', 'ClusterIP', 0].includes(value as string)
+  );
 }

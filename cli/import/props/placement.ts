@@ -1,6 +1,6 @@
+import { isOn } from '../switch';
 import type { ChartValue, EntryDetails, Translation } from '../translation';
 import { isEmpty, isTree, type Path, type Tree } from '../tree';
-import { isOn } from './copied';
 
 const HOST = 'kubernetes.io/hostname';
 const ZONE = 'topology.kubernetes.io/zone';

@@ -1,8 +1,8 @@
-import { BUDGET, patch } from '../charts/reasons';
+import { BUDGET, OPEN_METRICS, patch } from '../charts/reasons';
+import { isOff, isOn } from '../switch';
 import type { ChartValue, Translation } from '../translation';
 import { isTree, type Tree } from '../tree';
-import { isOff, isOn, text } from './copied';
-import { isSecret } from './secrets';
+import { text } from './copied';
 
 /** The ids of the processes, the Secrets of registries, the environment. */
 export function pods(translation: Translation): void {
@@ -44,20 +44,27 @@ function budget(translation: Translation, chartValue: ChartValue): void {
   }
 }
 
-/** Environment variables. Passwords stay where they are, and what only the scripts of the chart read is left out. */
+/** The variables from which an image makes directives. */
+const SETTINGS =
+  /^(REDIS|VALKEY)_(SENTINEL_)?(PASSWORD(_FILE)?|ACLFILE|TLS_.*|EXTRA_FLAGS|ARGS|DISABLE_COMMANDS)$/;
+
+/** The environment variables of a list, or of a map from names to values. */
+export function variablesOf({ value }: ChartValue): Tree[] {
+  if (Array.isArray(value)) return value.filter(isTree);
+  return Object.entries(isTree(value) ? value : {}).map(([name, given]) =>
+    isTree(given) ? { name, ...given } : { name, value: given ?? '' },
+  );
+}
+
+/** Environment variables. Those that only the scripts of the chart read are left out. */
 function env(translation: Translation, all: readonly ChartValue[], prop?: string): void {
   for (const chartValue of all) {
-    const variables: Tree[] = Array.isArray(chartValue.value)
-      ? chartValue.value.filter(isTree)
-      : [];
     const taken: Tree[] = [];
-    for (const each of variables) {
+    for (const each of variablesOf(chartValue)) {
       const name = String(each.name);
-      if (each.value !== undefined && isSecret(name)) {
-        const why =
-          'the import copies no password: put it into a Secret, and the variable into the release with valueFrom';
-        translation.addEntries(chartValue, { part: name, outcome: 'not possible', why });
-      } else if (
+      // `configurationOf` has made directives of these.
+      if (prop !== 'metrics.env' && SETTINGS.test(name)) continue;
+      if (
         /^(REDIS|VALKEY|BITNAMI|ALLOW_EMPTY)_/.test(name) &&
         !name.startsWith('REDIS_EXPORTER_')
       ) {
@@ -66,6 +73,8 @@ function env(translation: Translation, all: readonly ChartValue[], prop?: string
           outcome: 'not needed',
           why: 'only the images of the chart read this variable',
         });
+      } else if (/BASIC_AUTH/.test(name) && each.value !== undefined) {
+        translation.addEntries(chartValue, { part: name, outcome: 'dangerous', why: OPEN_METRICS });
       } else if (prop === undefined) {
         translation.addEntries(chartValue, {
           part: name,

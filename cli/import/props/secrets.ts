@@ -1,50 +1,145 @@
+import { shellWord } from '../terminal';
 import type { Translation } from '../translation';
-import { isTree } from '../tree';
+import { isTree, leavesOf, type Path, type Tree } from '../tree';
+import type { PasswordSource } from './auth';
+
+const SECRET_NAME =
+  /pass(word|wd|phrase)?(?![a-z])|pwd|(^|_)pw$|secret|token|credential|(private|api|access)[_-]?key|auth$/i;
 
 /** Whether a variable or an option with this name has a password as its value. */
 export function isSecret(name: string): boolean {
-  return /pass(word|wd)?|secret|token|credential|private_?key|api_?key/i.test(name);
+  return SECRET_NAME.test(name) || /password/i.test(name);
 }
 
-/** The names of the chart's objects. */
-export interface OldNames {
-  /** The name that all objects begin with. */
+/** Literal credentials in a text. A value that begins with `$`, `{` or `%` is a reference. */
+const CREDENTIALS = [
+  /:\/\/[^\s/:@]*:[^\s$%{][^\s]*@/,
+  /(pass(word|wd)?|pwd|secret|token|api[_-]?key|_auth)\\?["']?\s*[=:]\s*\\?["']?[^\s"'\\$%{/]/i,
+  /(\s-a|--[\w.-]*pass(word)?|requirepass|masterauth|\bAUTH)\s+["']?[^\s"'$%{-]/,
+];
+
+/** Whether a text contains a password: one that the values set elsewhere, or by its syntax. */
+function hasCredentials(text: string, passwords: readonly string[]): boolean {
+  return (
+    passwords.some((password) => text.includes(password)) ||
+    CREDENTIALS.some((pattern) => pattern.test(text))
+  );
+}
+
+/** The passwords in the values. A short one, such as `redis`, would match harmless text. */
+export function passwordsIn(values: Tree): string[] {
+  return leavesOf(values)
+    .filter(({ path }) => /password$/i.test(path[path.length - 1] ?? ''))
+    .map(({ value }) => (typeof value === 'string' ? value : ''))
+    .filter((password) => password.length >= 8 && !/^(password|redis-password)$/.test(password));
+}
+
+const REMOVED =
+  'it contains a password, which import does not copy: put that into a Secret, and add the rest to the release yourself';
+
+/** Removes the variables, containers, arguments, labels and annotations that contain a password. */
+export function removeCredentials(translation: Translation, passwords: readonly string[]): void {
+  const contains = (value: unknown) => hasCredentials(textOf(value), passwords);
+  const keptVariables = (env: unknown[], prop: Path) =>
+    env.filter((each) => {
+      if (!isTree(each) || each.value === undefined) return true;
+      const isReference = /^(\$\(\w+\)|true|false|)$/.test(String(each.value));
+      const isPath = /_(FILE|PATH|DIR)$/.test(String(each.name));
+      if (isReference || !((isSecret(String(each.name)) && !isPath) || contains(each.value)))
+        return true;
+      translation.addPart(prop, { part: String(each.name), outcome: 'not possible', why: REMOVED });
+      return false;
+    });
+  for (const { path, value } of leavesOf(translation.release)) {
+    const [key, above] = [...path].reverse();
+    if (!Array.isArray(value)) {
+      const isMetadata = /^(labels|annotations)$/.test(above ?? '');
+      const isNamed = /(pass(word|wd)?|pwd|token|api[_-]?key|[^/]secret)$/i.test(key);
+      const isLiteral = isMetadata && isNamed && !/^(true|false)$/.test(String(value));
+      if (isLiteral || ((isMetadata || /Config$/.test(path[0])) && contains(value)))
+        translation.drop(path, { outcome: 'not possible', why: REMOVED });
+    } else if (path[0] === 'pod' || path[0] === 'metrics') {
+      const kept = (key === 'env' ? keptVariables(value, path) : value).flatMap((each) => {
+        if (key === 'env') return [each];
+        const { env, name, image, ...rest } = isTree(each) ? each : ({ each } as Tree);
+        if (!contains(rest))
+          return [Array.isArray(env) ? { ...each, env: keptVariables(env, path) } : each];
+        const part = String(name ?? String(each).split('=')[0]);
+        translation.addPart(path, { part, outcome: 'not possible', why: REMOVED });
+        return [];
+      });
+      if (kept.length > 0) translation.set(path, kept);
+      else translation.drop(path, { outcome: 'not possible', why: REMOVED });
+    }
+  }
+}
+
+/** All strings in a value, as the words of a command. */
+function textOf(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  return Object.values(value).map(textOf).join(' ');
+}
+
+/** The Secret that the chart creates, and the key of the password in it. */
+export interface ChartSecret {
   readonly name: string;
-  /** The key of the password in the Secret that the chart makes. */
   readonly key: string;
 }
 
-/** The command that makes the Secret of the release, if the chart made the one before. No password is in it. */
-export function secretStep(translation: Translation, old: OldNames): void {
-  const name = String(translation.get('name'));
-  const namespace =
-    translation.get('namespace') === undefined ? '' : ` -n ${translation.get('namespace')}`;
-  const create = `kubectl create secret generic ${name}${namespace}`;
-  const users = translation.get('auth.acl.users');
-  if (Array.isArray(users)) {
-    const typed = users
-      .filter((user) => isTree(user) && user.secret === undefined)
-      .map((user) => `${user.name}-password="$(cat)"`);
-    const literals = ['internal-password="$(openssl rand -hex 32)"', ...typed]
-      .map((each) => ` --from-literal=${each}`)
-      .join('');
-    translation.steps.push(
-      `Make the Secret ${name}. Type the password of each user, then Enter and Ctrl+D:\n${create}${literals}`,
-    );
-    return;
+/** The commands that create the Secret of the finished release. No password is in an argument. */
+export function secretSteps(
+  translation: Translation,
+  old: ChartSecret,
+  source: PasswordSource,
+): string[] {
+  if (translation.get('auth.none') !== undefined) return [];
+  const acl = translation.get('auth.acl') as Tree | undefined;
+  const existing = translation.get(acl ? 'auth.acl.secret' : 'auth.fromSecret.secret');
+  const name = shellWord(existing ?? translation.get('name'));
+  const namespace = translation.get('namespace');
+  const scope = namespace === undefined ? '' : ` -n ${shellWord(namespace)}`;
+  const create = `kubectl create secret generic ${name}${scope}`;
+  const read = `kubectl get secret ${shellWord(old.name)}${scope} -o jsonpath='{.data.${old.key}}' | base64 -d`;
+  const isReplaced = existing === undefined && source === 'chart' && name === old.name;
+  const intro = isReplaced
+    ? `helm uninstall deletes the chart's Secret ${name}. Read the password before, and create the Secret afterwards`
+    : undefined;
+  const fromChart = (write: string) =>
+    isReplaced
+      ? [`password=$(${read})`, `printf %s "$password" | ${write}`]
+      : [`${read} | ${write}`];
+  const step = (text: string, commands: readonly string[]) => [
+    [`${text}:`, ...commands].join('\n'),
+  ];
+  if (acl === undefined) {
+    if (existing !== undefined) return [];
+    const key = shellWord(translation.get('auth.fromSecret.key') ?? 'redis-password');
+    const write = `${create} --from-file=${key}=/dev/stdin`;
+    return source === 'chart'
+      ? step(intro ?? "Copy the password from the chart's Secret", fromChart(write))
+      : step(`Create the Secret ${name}. Type the password, then Enter and Ctrl+D`, [write]);
   }
-  if (
-    translation.get('auth.none') !== undefined ||
-    translation.get('auth.fromSecret.secret') !== undefined
-  )
-    return;
-  const key = String(translation.get('auth.fromSecret.key') ?? 'redis-password');
-  const read = `kubectl get secret ${old.name}${namespace} -o jsonpath='{.data.${old.key}}' | base64 -d`;
-  const write = `${create} --from-file=${key}=/dev/stdin`;
-  if (name === old.name) {
-    translation.steps.push(
-      `helm uninstall deletes the Secret ${name} of the chart. Read the password before, and make the Secret again afterwards:\npassword=$(${read})\nprintf %s "$password" | ${write}`,
-    );
-  } else
-    translation.steps.push(`Copy the password from the Secret of the chart:\n${read} | ${write}`);
+  const generate = (key: string) => `openssl rand -hex 32 | tr -d '\\n' | add ${key}`;
+  const internal = {
+    chart: fromChart('add internal-password'),
+    typed: ['add internal-password # the password of the user default'],
+    new: [generate('internal-password')],
+  };
+  const commands = [
+    ...(existing === undefined ? internal[source] : []),
+    ...(translation.get('metrics.enabled') === false ? [] : [generate('exporter-password')]),
+    ...(translation.get('proxy') === undefined ? [] : [generate('proxy-password')]),
+    ...((acl.users ?? []) as Tree[])
+      .filter((user) => user.secret === undefined)
+      .map((user) => `add ${shellWord(`${user.name}-password`)}`),
+  ];
+  if (commands.length === 0) return [];
+  const typing = commands.some((command) => command.startsWith('add '))
+    ? ". Where add waits, type the user's password, then Enter and Ctrl+D"
+    : '';
+  return step(`${intro ?? `Add the missing keys to the Secret ${name}`}${typing}`, [
+    `add() { ${create} --from-file="$1=/dev/stdin" --dry-run=client -o yaml |`,
+    `  kubectl apply --server-side --field-manager="$1" -f -; }`,
+    ...commands,
+  ]);
 }

@@ -1,5 +1,5 @@
+import { isOn } from '../switch';
 import type { Translation } from '../translation';
-import { isOn } from './copied';
 
 const CLAIM = 'storage.persistentVolumeClaim';
 
@@ -17,7 +17,7 @@ export function storage(translation: Translation): void {
   const retention = translation.one('retention');
   if (retention && isOn(retention.value))
     translation.addEntries(retention, { outcome: 'taken over', prop: CLAIM });
-  else {
+  else if (translation.hasInput('retention')) {
     translation.addEntries(retention, { outcome: 'default' });
     const why = 'the chart keeps the claims without persistentVolumeClaimRetentionPolicy.enabled';
     for (const prop of ['retentionWhenDeleted', 'retentionWhenScaled'])

@@ -1,6 +1,7 @@
 import type { Keys, Rule, Switch } from '../charts/rule';
+import { isNotOff, isOn } from '../switch';
 import type { Translation } from '../translation';
-import { isOn } from './copied';
+import { isEmpty } from '../tree';
 
 /** Props that are on by default. */
 const ON_BY_DEFAULT = ['metrics'];
@@ -15,13 +16,15 @@ export function switches(translation: Translation, keys: Keys): void {
     const chartValues = translation.chartValues.filter(({ key }) =>
       rulesOfProp.some(([each]) => each === key),
     );
-    const on = chartValues.find(({ value }) => isOn(value));
+    const isEnabled = (value: unknown) =>
+      prop === 'tls' ? !isEmpty(value) && isNotOff(value) : isOn(value);
+    const on = chartValues.find(({ value }) => isEnabled(value));
     if (on && translation.get(prop) === undefined) translation.set(prop, {});
     const isOff = !on && ON_BY_DEFAULT.includes(prop);
     for (const each of isOff ? [] : chartValues)
       translation.addEntries(
         each,
-        isOn(each.value) ? { outcome: 'taken over', prop } : { outcome: 'default' },
+        isEnabled(each.value) ? { outcome: 'taken over', prop } : { outcome: 'default' },
       );
     if (on) continue;
     const [[key, { switches: all }]] = rulesOfProp;

@@ -1,15 +1,15 @@
+import { isNotOff, isOn } from '../switch';
 import type { Translation } from '../translation';
-import { isOn } from './copied';
 
 /** The certificates. The name of the Secret and its keys were set by `copied`. */
 export function tls(translation: Translation, name: string): void {
   const port = translation.one('tlsPort');
-  const clients = translation.one('tlsClients');
+  const clients = translation.all('tlsClients');
   const generated = translation.one('tlsGenerated');
-  if (port && !isOn(port.value))
+  if (port && (!isNotOff(port.value) || port.value === '0'))
     translation.drop('tls', { outcome: 'without effect', why: `${port.key} is not set` });
   if (translation.get('tls') === undefined) {
-    for (const each of [port, clients, generated])
+    for (const each of [port, ...clients, generated])
       translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no TLS' });
     return;
   }
@@ -18,11 +18,14 @@ export function tls(translation: Translation, name: string): void {
     ? undefined
     : `clients find redis at 6379 with TLS too: change ${port?.value} in the applications`;
   translation.addEntries(port, { outcome: 'taken over', prop: 'tls', why });
-  if (clients)
+  // One setting is for the server and Sentinel: the stricter one counts.
+  const asked = clients.map(({ value }) => value).filter(isNotOff);
+  const optional = asked.length > 0 ? 'OPTIONAL' : 'NONE';
+  if (clients.length > 0)
     translation.set(
       'tls.fromSecret.clientAuthentication',
-      isOn(clients.value) ? 'REQUIRED' : 'NONE',
-      clients,
+      asked.some((value) => value !== 'optional') ? 'REQUIRED' : optional,
+      ...clients,
     );
   if (translation.get('tls.fromSecret.secret') !== undefined) {
     translation.addEntries(

@@ -77,7 +77,7 @@ test.each<[string, string, string, string, string]>([
 ])(
   'defaults that a user copied from the chart change nothing: %s',
   (_, chart, text, key, outcome) => {
-    const on = 'sentinel: { enabled: true }';
+    const on = chart === 'redis-ha' ? 'replicas: 3' : 'sentinel: { enabled: true }';
     const found = imported([text, on], { chart });
     expect(outcomesOf(found, key)).toEqual([outcome]);
     expect(found.release).toEqual(imported(on, { chart }).release);
@@ -250,7 +250,7 @@ describe('metrics', () => {
     );
     expect(found.release.metrics).toEqual({ args: ['--include-system-metrics=true'] });
     expect(outcomesOf(found, 'metrics.extraArgs.redis.addr')).toEqual(['not needed']);
-    expect(outcomesOf(found, 'metrics.extraArgs.basic-auth-password')).toEqual(['not possible']);
+    expect(outcomesOf(found, 'metrics.extraArgs.basic-auth-password')).toEqual(['dangerous']);
     expect(metrics('extraArgs: [--check-keys, "db0=a"]').release.metrics).toEqual({
       args: ['--check-keys=db0=a'],
     });
@@ -302,7 +302,7 @@ sentinel_password: battery-staple
         ],
       },
     });
-    expect(reportOf(found)).toContain('--from-literal=shop-password="$(cat)"');
+    expect(reportOf(found)).toContain('add shop-password\n');
     expect(reportOf(found)).not.toContain('correct-horse');
   });
 

@@ -109,7 +109,7 @@ postgresql: { auth: { existingSecret: a }, primary: { persistence: { size: 9Gi }
       `kind: HelmRelease\nspec: { valuesFrom: [{ kind: ConfigMap, name: shop }], values: { ${bitnami.trim()} } }`,
     );
     expect([outcomesOf(found, 'spec.valuesFrom'), outcomesOf(found, 'kind')]).toEqual([
-      ['not possible'],
+      ['dangerous'],
       ['not a value'],
     ]);
   });
@@ -127,7 +127,7 @@ postgresql: { auth: { existingSecret: a }, primary: { persistence: { size: 9Gi }
 test.each<[string, string | readonly string[], RegExp]>([
   [
     'keys that fit several charts',
-    'architecture: replication\nsentinel: { enabled: true }',
+    'valkey: { persistence: { enabled: true, size: 8Gi } }',
     /^chart: the keys of these values fit several charts .*--chart /,
   ],
   [
@@ -183,6 +183,12 @@ test.each<[string, string | readonly string[], RegExp]>([
   ],
 ])('fails for %s', (_, text, message) => {
   expect(refusal(() => imported(text))).toMatch(message);
+});
+
+test("values that fit several charts are taken for Bitnami's, and the report says so", () => {
+  const { chart, steps } = imported('architecture: replication\nsentinel: { enabled: true }');
+  expect(chart.name).toBe('bitnami/redis');
+  expect(steps[0]).toMatch(/cloudpirates\/redis.*--chart/);
 });
 
 test('fails for a chart that the import does not know', () => {
@@ -244,7 +250,7 @@ describe('the chart and its version range', () => {
   test('--chart decides where the keys do not', () => {
     const text = 'sentinel: { enabled: true }\nreplica: { replicaCount: 3 }';
     expect(imported(text, { chart: 'bitnami/valkey' }).release).toMatchObject({
-      engine: { valkey: '9.1' },
+      engine: { valkey: expect.any(String) },
       masterName: 'myprimary',
     });
     expect(imported(text, { chart: 'bitnami/redis' }).release).toMatchObject({

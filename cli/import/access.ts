@@ -1,0 +1,78 @@
+import { START } from './charts/reasons';
+import { isOff } from './switch';
+import type { Translation } from './translation';
+import { isEmpty, leavesOf, type Path } from './tree';
+
+/** Whether the release allows more without the prop at this path. */
+export function restrictsAccess({ release }: Translation, path: Path): boolean {
+  const isExposed = /LOAD_BALANCER/.test(JSON.stringify(release.services ?? {}));
+  return (
+    /^(auth|tls|networkPolicy)$/.test(path[0]) ||
+    /^rename-command/.test(path[1] ?? '') ||
+    // Annotations make a load balancer internal.
+    (isExposed && path[0] === 'services' && /^(loadBalancer|annotations|$)/.test(path[2] ?? ''))
+  );
+}
+
+/** What restricts access, in a script, a configuration or a manifest that is left out. */
+const RESTRICTION =
+  /aclfile|rename-command|\bacl\s+setuser|--user\b|--tls-|NetworkPolicy|AuthorizationPolicy|PeerAuthentication|tcp-request\s+\w+\s+reject/i;
+
+/** The switches of protections. */
+const SWITCHES = /^(auth|sentinelAuth|sentinelPasswordEnabled|acl|policy|tlsClients)$/;
+
+/**
+ * Marks as dangerous each value that may have restricted access and that the release does not have.
+ * This is the safety net below the rules of the charts: it goes by the value, whatever its key.
+ */
+export function reportLostRestrictions(translation: Translation): void {
+  const { release } = translation;
+  const isOpen = translation.get('auth.none') !== undefined;
+  const isExposed = /LOAD_BALANCER/.test(JSON.stringify(release.services ?? {}));
+  for (const chartValue of translation.chartValues) {
+    const { key, rule, value, isChartDefault } = chartValue;
+    if (isChartDefault || isEmpty(value)) continue;
+    const warn = (why: string) => translation.addEntries(chartValue, { outcome: 'dangerous', why });
+    const isSwitch = typeof rule === 'string' ? SWITCHES.test(rule) : key === 'tls.enabled';
+    // Unquoted, `yes` and `no` are booleans for Helm, and strings here.
+    if (
+      isSwitch &&
+      typeof value !== 'boolean' &&
+      !/^(true|yes|no|on|off|optional|\d+)$/i.test(String(value))
+    )
+      warn('not a boolean, and Helm treats any string as true: write true or false');
+    if (typeof rule !== 'object' || !('omitted' in rule) || rule.omitted === 'without effect')
+      continue;
+    const text = JSON.stringify(value);
+    if (RESTRICTION.test(text))
+      warn('it restricts access, and the release does not have it: set auth, tls or networkPolicy');
+    else if (isOpen && rule.why === START)
+      warn("the release has no password, and import can't tell whether this sets one");
+    else if (isExposed && hasSourceRanges(key, value))
+      warn('the load balancer accepts every address: set loadBalancerSourceRanges in services');
+  }
+  // The chart may be another one, or newer than its table.
+  const missing = [
+    ...(isOpen ? [/pass|secret|auth|acl/i] : []),
+    ...(release.tls === undefined ? [/tls|ssl/i] : []),
+    ...(isPolicyOpen(translation) ? [/networkPolic/i] : []),
+  ];
+  for (const { key, path, value } of translation.unknownValues)
+    if (!isEmpty(value) && !isOff(value) && missing.some((each) => each.test(path.join('.'))))
+      translation.addEntry(key, {
+        outcome: 'dangerous',
+        why: 'import does not know this key, and the release lacks the protection that it seems to ask for',
+      });
+}
+
+function hasSourceRanges(key: string, value: unknown): boolean {
+  return leavesOf(value, [key]).some(
+    (leaf) => /loadBalancerSourceRanges$/.test(leaf.path.join()) && !isEmpty(leaf.value),
+  );
+}
+
+function isPolicyOpen(translation: Translation): boolean {
+  return /"enabled":false|"podsAnywhere":\{\}/.test(
+    JSON.stringify(translation.get('networkPolicy') ?? {}),
+  );
+}

@@ -1,0 +1,95 @@
+import type { Directive } from '../charts/rule';
+import type { ChartValue, Translation } from '../translation';
+import { flagsOf, type Line, linesOf } from './lines';
+import { variablesOf } from './pods';
+
+/** The directives that the chart gives its servers, from all values. A later one wins. */
+export interface Configuration {
+  readonly redis: readonly Line[];
+  readonly sentinel: readonly Line[];
+}
+
+export function configurationOf(translation: Translation): Configuration {
+  const lines = (value: ChartValue) => linesOf(value);
+  // The defaults of the chart first.
+  const common = translation.all('redisConf').reverse().flatMap(lines);
+  const variables = (input: 'env' | 'sentinelEnv') =>
+    translation.chartValues.filter(({ rule }) => rule === input).flatMap(ofVariables);
+  return {
+    redis: [
+      ...serverDefaults(common),
+      ...argumentsOf(translation).filter(({ chartValue }) => chartValue.isChartDefault),
+      ...common,
+      ...argumentsOf(translation).filter(({ chartValue }) => !chartValue.isChartDefault),
+      ...translation.all('memberConf').flatMap(lines),
+      ...translation.all('flags').flatMap(flagsOf),
+      ...variables('env'),
+      ...translation.all('disabledCommands').flatMap(disabled),
+      ...translation.chartValues.flatMap(ofCommand),
+    ],
+    sentinel: [...translation.all('sentinelConf').flatMap(lines), ...variables('sentinelEnv')],
+  };
+}
+
+/**
+ * A user's own configuration replaces the chart's, so a directive that it lacks gets the default of
+ * the server, not of the chart.
+ */
+function serverDefaults(common: readonly Line[]): Line[] {
+  const [first] = common;
+  const appends = common.find(({ name }) => name === 'appendonly')?.args;
+  if (first === undefined || first.chartValue.isChartDefault || appends === 'yes') return [];
+  const missingLines = [
+    ...(appends === undefined ? ['appendonly no'] : []),
+    ...(common.some(({ name }) => name === 'save') ? [] : ['save 3600 1 300 100 60 10000']),
+  ];
+  return linesOf({ ...first.chartValue, value: missingLines.join('\n'), isChartDefault: true });
+}
+
+function argumentsOf(translation: Translation): Line[] {
+  return translation.chartValues.flatMap((chartValue) => {
+    const { directive } = chartValue.rule as Partial<Directive>;
+    const args = String(chartValue.value ?? '');
+    return directive === undefined || args === '' ? [] : [{ chartValue, name: directive, args }];
+  });
+}
+
+/** A list of commands, or a string with commas. */
+function disabled(chartValue: ChartValue): Line[] {
+  const commands =
+    [chartValue.value]
+      .flat()
+      .join()
+      .match(/[^\s,]+/g) ?? [];
+  return commands.map((command) => ({
+    chartValue,
+    part: command,
+    name: 'rename-command',
+    args: `${command} ""`,
+  }));
+}
+
+/** The directives that the entrypoint of an image makes from environment variables. */
+function ofVariables(chartValue: ChartValue): Line[] {
+  return variablesOf(chartValue).flatMap(({ name: variable, value }): Line[] => {
+    const part = String(variable);
+    const [, setting = ''] = /^(?:REDIS|VALKEY)_(?:SENTINEL_)?(.*)/.exec(part) ?? [];
+    const line = (name: string) => [{ chartValue, part, name, args: String(value ?? 'unseen') }];
+    if (value === '') return [];
+    if (/^PASSWORD(_FILE)?$/.test(setting)) return line('requirepass');
+    if (setting === 'ACLFILE') return line('aclfile');
+    if (setting.startsWith('TLS_')) return line(setting.toLowerCase().replaceAll('_', '-'));
+    if (!/^(EXTRA_FLAGS|ARGS|DISABLE_COMMANDS)$/.test(setting)) return [];
+    // A value from a Secret or ConfigMap is as invisible as an included file.
+    if (value === undefined) return line('include');
+    return (setting === 'DISABLE_COMMANDS' ? disabled : flagsOf)({ ...chartValue, value });
+  });
+}
+
+/** The release does not run a custom command or script, but keeps a password that one sets. */
+function ofCommand(chartValue: ChartValue): Line[] {
+  const isCommand = /(command|args|preExecCmds|lifecycle(Hooks)?|customScripts)$/i;
+  return isCommand.test(chartValue.key) && /requirepass/i.test(JSON.stringify(chartValue.value))
+    ? [{ chartValue, part: 'requirepass', name: 'requirepass', args: 'unseen' }]
+    : [];
+}
