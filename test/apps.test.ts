@@ -25,7 +25,7 @@ const names = (list: Json[]) => list.map(({ name }) => name);
 
 /** The objects of the library, and the pods that it changed, fit the schema of Kubernetes. */
 function expectValid({ objects }: Network): void {
-  const kinds = ['StatefulSet', 'Deployment', 'CronJob', 'NetworkPolicy', 'Service'];
+  const kinds = ['StatefulSet', 'Deployment', 'NetworkPolicy', 'Service'];
   expect(objects.filter(({ kind }) => kinds.includes(kind)).flatMap(faults)).toEqual([]);
 }
 

@@ -74,6 +74,7 @@ const CONTEXT: [RegExp, Json][] = [
     /^services\.(\w+)\.(loadBalancer|external)/,
     (name: string) => ({ services: { [name]: { type: 'LoadBalancer' } } }),
   ],
+  [/\.s3\(\)/, { pod: { serviceAccountName: 'redis' } }],
   [/^metrics\.readableKeys/, { auth: library.Auth.acl() }],
   [/^copy\.caSecret/, { copy: { from: library.ExternalRedis.server({ host: 'old', tls: true }) } }],
 ];

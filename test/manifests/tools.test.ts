@@ -50,6 +50,7 @@ function withTool(tool: string, tests: () => void): void {
 }
 
 let plain: string;
+let expected: Json;
 beforeAll(() => {
   write(
     'main.js',
@@ -61,7 +62,9 @@ readReleases(require('node:fs').readFileSync(file, 'utf8'), file, app);
 app.synth();`,
   );
   run(process.execPath, 'main.js');
-  plain = [...read('plain', join(folder, 'dist')).files.values()].join('---\n');
+  const { files, objects } = read('plain', join(folder, 'dist'));
+  plain = [...files.values()].join('---\n');
+  expected = byName(objects);
 }, 30_000);
 
 test('the releases of these tests set every prop', () => {
@@ -72,7 +75,7 @@ test('the releases of these tests set every prop', () => {
 
 withTool('helm', () => {
   const expectSameObjects = (chart: string) =>
-    expect(byName(objectsOf(run('helm', 'template', chart)))).toEqual(byName(objectsOf(plain)));
+    expect(byName(objectsOf(run('helm', 'template', chart)))).toEqual(expected);
 
   test('renders the same objects after cdk8s synth --format helm', () => {
     const cdk8s = join(root, 'node_modules', '.bin', 'cdk8s');
@@ -109,7 +112,7 @@ withTool('kustomize', () => {
 
   test('builds the same objects', () => {
     const built = build('resources: [dist/redis.k8s.yaml]', plain);
-    expect(byName(built)).toEqual(byName(objectsOf(plain)));
+    expect(byName(built)).toEqual(expected);
   }, 30_000);
 
   test('adds a readiness probe to every container', () => {

@@ -83,10 +83,9 @@ describe('allowFrom', () => {
     expect(allowFrom).toEqual([]);
   });
 
-  it('changes nothing where there is no policy', () => {
+  it('is refused where there is no policy', () => {
     const { redis } = render({ networkPolicy: { enabled: false } });
-    redis.allowFrom(shop);
-    expect(JSON.stringify(new Rendered(redis).objects)).not.toContain('shop');
+    expect(() => redis.allowFrom(shop)).toThrow(/the NetworkPolicy is disabled/);
   });
 
   it('is about one release, not about its neighbour', () => {
