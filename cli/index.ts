@@ -33,14 +33,23 @@ export function run(args: readonly string[]): CommandResult {
     if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
     if (error instanceof CommandError)
       return { stderr: `cdk8s-redis-ha: ${error.message}\n`, code: error.exitCode };
-    // Node's errors for unknown options, and for files that can't be read or written, have a code.
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === undefined) throw error;
-    return {
-      stderr: `cdk8s-redis-ha: ${message.replace(/\. To specify a positional .*/s, '')}\n`,
-      code: 1,
-    };
+    return { stderr: `cdk8s-redis-ha: ${messageOf(error as NodeJS.ErrnoException)}\n`, code: 1 };
   }
+}
+
+const FILE_ERRORS: { readonly [code: string]: string } = {
+  EEXIST: 'already exists, and was not changed; name another file',
+  ENOENT: 'no such file or directory',
+  ENOTDIR: 'no such file or directory',
+  EISDIR: 'is a directory, not a file',
+  EACCES: 'permission denied',
+};
+
+function messageOf({ code, path, message }: NodeJS.ErrnoException): string {
+  // Node's errors for unknown options, and for files that can't be read or written, have a code.
+  if (code === undefined) return `internal error, please report it: ${message}`;
+  if (path !== undefined && code in FILE_ERRORS) return `${path}: ${FILE_ERRORS[code]}`;
+  return message.replace(/\. To specify a positional .*/s, '');
 }
 
 function resultOf([name, ...args]: readonly string[]): CommandResult {

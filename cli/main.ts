@@ -9,7 +9,11 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 // The library prints warnings with examples in TypeScript.
 const { warn } = console;
-console.warn = (warning: string) => warn(inYaml(warning));
+const warned = new Set<string>();
+console.warn = (warning: string) => {
+  if (!warned.has(warning)) warn(inYaml(warning));
+  warned.add(warning);
+};
 
 const { output = '', stderr = '', code = 0 } = run(process.argv.slice(2));
 // On a terminal the positions are bold.

@@ -2,5 +2,5 @@
 export { checkType, meant } from './checks';
 export { maintainedVersion, newestVersion } from './engine';
 export { runbookOf } from './metrics';
-export { type Refusal, refusalOf, refuse } from './refusal';
+export { type Refusal, refusalOf, refusalParts, refuse } from './refusal';
 export { RELEASE_LABEL } from './release';

@@ -29,10 +29,21 @@ export interface Refusal {
   readonly reserved?: boolean;
 }
 
-// Directives whose value contains a password. The release refuses them, and the text of the refusal may be kept in the
-// log of a pipeline.
-const SECRET =
+// Messages end up in the logs of pipelines, so they leave out what may be a password.
+
+/** Directives whose value contains a password. It may be in the key too. */
+const SECRET_DIRECTIVE =
   /^((?:redis|sentinel)Config\[' *(?:sentinel +)?(?:requirepass|(?:master|primary)auth|user|auth-pass|sentinel-pass|tls-[a-z-]*key-file-pass)\b).*/is;
+/** Props where people write a password by mistake, or a text that contains one. */
+const SECRET_PROP =
+  /^auth(\.\w+)?(\.users)?(\[\d+\])?$|^(redis|sentinel)Config$|(secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
+/** Passwords within a text: in a URL, in an option or a directive, and in an ACL rule. */
+const SECRET_PARTS = [
+  /(:\/\/).*(@)/s,
+  /^()[^@:]*:.*(@)(?!sha256:)/s,
+  /((?:pass(?:word)?|pwd|secret|token|(?:master|primary)auth)[= ]+).+()/is,
+  /((?:^|\s)[<>])\S+()/g,
+];
 
 /**
  * Whether a value contains an AWS CDK token: a placeholder for a string, list or number that only
@@ -77,15 +88,40 @@ export function warn(release: string, text: string): void {
 }
 
 /** The text of a refusal: `prop: reason (got ..., allowed: ...); fix`. */
-export function refusalText({ prop, reason, got, sensitive, allowed, fix }: Refusal): string {
-  const [, secret] = SECRET.exec(prop) ?? [];
-  const where = secret === undefined ? prop : `${secret}']`;
-  const shownAt = where.replaceAll(/\['(.{100}).+?'\]/gs, "['$1...']");
-  // A text for `auth` is usually a password.
+export function refusalText(refusal: Refusal): string {
+  const { where, what } = refusalParts(refusal);
+  return `${where}: ${what}`;
+}
+
+/** The prop and the rest of the text of a refusal, both without passwords. */
+export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Refusal): {
+  readonly where: string;
+  readonly what: string;
+} {
+  const [, directive] = SECRET_DIRECTIVE.exec(prop) ?? [];
+  const where =
+    directive === undefined
+      ? prop.replaceAll(/\['(.*?)'\](?=[.[]|$)/gs, (_, key) => `['${shortened(masked(key))}']`)
+      : `${directive}']`;
+  // Of an object, a message only shows the keys.
+  const hasText = typeof got !== 'object' ? got !== undefined : Array.isArray(got);
   const isSecret =
-    sensitive || secret !== undefined || (prop === 'auth' && typeof got === 'string');
-  const what = isSecret ? 'a value that is not shown' : show(got);
-  return `${shownAt}: ${reason} (got ${what}, allowed: ${allowed}); ${fix}`;
+    sensitive ||
+    directive !== undefined ||
+    (SECRET_PROP.test(prop) && hasText && reason !== 'unknown field');
+  const text = typeof got === 'string' || typeof got === 'number' ? String(got) : '';
+  const advice = fix
+    .split(`'${text}'`)
+    .join(`'${isSecret && text ? '...' : shortened(masked(text))}'`);
+  const value = isSecret ? 'a value that is not shown' : show(got);
+  return {
+    where: where.length > 3 * LONGEST ? shortened(where) : where,
+    what: `${reason} (got ${value}, allowed: ${allowed}); ${advice}`,
+  };
+}
+
+function masked(text: string): string {
+  return SECRET_PARTS.reduce((each, part) => each.replace(part, '$1***$2'), text.slice(0, 1000));
 }
 
 /** The whole numbers that a prop accepts, and the reasons against other numbers. */
@@ -135,7 +171,8 @@ export function wholeNumber(
 
 /** The index of the first value that repeats an earlier one; -1 if every value occurs once. */
 export function firstRepeated(values: (string | number)[]): number {
-  return values.findIndex((value, index) => values.indexOf(value) < index);
+  const seen = new Set<string | number>();
+  return values.findIndex((value) => seen.size === seen.add(value).size);
 }
 
 /** The most characters that a refusal shows of a value. */
@@ -143,7 +180,7 @@ const LONGEST = 100;
 
 /** The value as text of a limited length. Strings are in quotes, which make empty strings and blanks visible. */
 function show(value: unknown): string {
-  if (typeof value === 'string') return shortened(JSON.stringify(value));
+  if (typeof value === 'string') return shortened(JSON.stringify(masked(value)));
   if (Array.isArray(value))
     return shortened(
       `[${value.slice(0, 10).map(show).join(', ')}${value.length > 10 ? ', ...' : ''}]`,
@@ -152,7 +189,9 @@ function show(value: unknown): string {
   if (typeof value !== 'object' || value === null) return shortened(String(value));
   // The names of the fields, not their values, which may be passwords.
   const keys = Object.keys(value);
-  return keys.length === 0 ? '{}' : shortened(`an object with ${keys.join(', ')}`);
+  return keys.length === 0
+    ? '{}'
+    : shortened(`an object with ${keys.slice(0, 20).map(masked).join(', ')}`);
 }
 
 const shortened = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}...` : text);

@@ -4,8 +4,11 @@
 const path = require('node:path');
 const { parse } = require('yaml');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
-const { inYaml } = require('../build/cli/release-file/notation');
+/** @type {{ [name: string]: any }} */
+const compiled = require('../build/lib');
+const { inYaml, spellings } = require('../build/cli/release-file/notation');
 const { compactType, factoriesOf, isText, library, propsOf, typeNamed } = require('./assembly');
+const { limitsOf, TYPES } = require('./schema-limits');
 
 /** @typedef {import('./assembly').Item} Item */
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
@@ -21,6 +24,7 @@ function valueSchema(type) {
   if (type.endsWith('{}'))
     return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
   if (type === 'any') return {};
+  if (type in TYPES) return TYPES[type];
   if (isText(type)) return { type: 'string' };
   if (type.startsWith("'")) return { enum: type.split(' | ').map((each) => each.slice(1, -1)) };
   if (type.includes(' | ')) return { type: type.split(' | ') };
@@ -39,7 +43,12 @@ function typeSchema(type) {
   if (type.kind === 'enum')
     return {
       description: choicesOf(type),
-      enum: type.members.map((/** @type {Item} */ { name }) => name),
+      enum: [
+        ...new Set([
+          ...spellings(type.name).values(),
+          ...Object.entries(compiled[type.name]).flat(),
+        ]),
+      ],
     };
   // Quantity and IntOrString of Kubernetes.
   return type.fqn.includes('.k8s.') ? { type: ['string', 'number'] } : instanceSchema(type);
@@ -52,7 +61,11 @@ function structSchema(struct) {
     sentences(struct),
     props.map((prop) => [
       prop.name,
-      { ...valueSchema(compactType(prop.type)), ...aboutProp(prop) },
+      {
+        ...valueSchema(compactType(prop.type)),
+        ...limitsOf(struct.name, prop.name),
+        ...aboutProp(prop),
+      },
     ]),
     props.filter(({ optional }) => !optional).map(({ name }) => name),
   );
@@ -117,7 +130,10 @@ function argumentsSchema({ parameters = [] }) {
       : [[each.name, { ...valueSchema(compactType(each.type)), description: sentences(each) }]],
   );
   const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
-  const forms = [valueSchema(type)];
+  // An empty map is read as the names of parameters, and so lacks a required one.
+  const size = type.endsWith('{}') && required.length > 0 ? { minProperties: 1 } : {};
+  /** @type {Schema[]} */
+  const forms = [{ ...valueSchema(type), ...size }];
   if (!isStruct) forms.push(objectSchema('', byName, required));
   if (required.length === 0) forms.push({ type: 'null' });
   return forms.length === 1 ? forms[0] : { anyOf: forms };
@@ -132,7 +148,8 @@ const choicesOf = (type) =>
   [
     sentences(type),
     ...type.members.map(
-      (/** @type {Item} */ member) => `- \`${member.name}\`: ${sentences(member)}`,
+      (/** @type {Item} */ member) =>
+        `- \`${spellings(type.name).get(member.name)}\`: ${sentences(member)}`,
     ),
   ].join('\n');
 
@@ -155,7 +172,7 @@ function aboutProp(prop) {
 /** The schema as text, a line for each prop and each type. */
 function text() {
   const namespace = {
-    type: 'string',
+    ...limitsOf('RedisProps', 'namespace'),
     description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
   };
   const { properties, ...release } = structSchema(typeNamed('RedisProps'));

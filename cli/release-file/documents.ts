@@ -1,4 +1,5 @@
 import type { Document, LineCounter } from 'yaml';
+import { plainContent, YamlFault } from './plain';
 import { offsetOf, yaml } from './positions';
 
 /** A line and a column of a file, as editors count them: from 1. */
@@ -25,12 +26,29 @@ export interface YamlDocument {
 /** Kubernetes stores no object above 1.5 MB, and the parser takes seconds for 10 MB. */
 const MOST_CHARACTERS = 1_000_000;
 
+/** Only plain data. `plainContent` merges maps and finds repeated keys. */
+const OPTIONS = {
+  prettyErrors: false,
+  schema: 'core',
+  resolveKnownTags: false,
+  merge: false,
+  uniqueKeys: false,
+};
+
+/** The parser's messages that quote nothing of the text, which may be a password. */
+const SAFE =
+  /^(TAB_AS_INDENT|BAD_INDENT|MISSING_CHAR|BLOCK_AS_IMPLICIT_KEY|MULTILINE_IMPLICIT_KEY)$/;
+const OTHERWISE =
+  'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
+
 /** What messages call a file. */
 export interface FileWords {
   /** What the file is. */
   readonly kind: string;
   /** What is wrong with an empty file. */
   readonly empty: string;
+  /** The most characters that it may have. */
+  readonly limit?: number;
 }
 
 const RELEASE_FILE: FileWords = {
@@ -43,24 +61,24 @@ const template = ({ kind }: FileWords) =>
 
 /** The documents of a YAML file. Empty documents are left out, unless all of them are empty. */
 export function documentsOf(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
-  if (text.length > MOST_CHARACTERS)
+  const { limit = MOST_CHARACTERS } = words;
+  if (text.length > limit)
     return [
-      withFault(
-        `${words.kind} has at most ${MOST_CHARACTERS} characters, and this one ${text.length}`,
-      ),
+      withFault(`${words.kind} has at most ${limit} characters, and this one ${text.length}`),
     ];
   const lines = new yaml.LineCounter();
   let parsed: Document.Parsed[];
   try {
     parsed = [
-      ...yaml.parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, merge: true }),
+      ...yaml.parseAllDocuments(text, { ...OPTIONS, lineCounter: lines }),
     ] as Document.Parsed[];
   } catch (error) {
     if (error instanceof RangeError) return [withFault('the YAML is nested too deeply')];
     throw error;
   }
+  const hasBraces = text.includes('{{');
   const documents = parsed
-    .map((each) => documentOf(each, lines, text, words))
+    .map((each) => documentOf(each, lines, hasBraces, words))
     .filter(({ content }) => content !== null);
   return documents.length > 0 ? documents : [withFault(words.empty)];
 }
@@ -74,7 +92,7 @@ function withFault(text: string): YamlDocument {
 function documentOf(
   parsed: Document.Parsed,
   lines: LineCounter,
-  text: string,
+  hasBraces: boolean,
   words: FileWords,
 ): YamlDocument {
   const positionAt = (offset: number): Position => {
@@ -83,42 +101,19 @@ function documentOf(
   };
   const begin = parsed.contents?.range[0] ?? parsed.range[0];
   const positionOf = (path: string) => positionAt(offsetOf(parsed, path) ?? begin);
+  const failed = (offset: number, message: string) => ({
+    fault: { ...positionAt(offset), text: message },
+    positionOf,
+  });
   const [error] = [...parsed.errors, ...parsed.warnings];
   if (error) {
-    const [key] = /[^\s:]*/.exec(text.slice(error.pos[0])) ?? [];
-    const message =
-      error.code === 'DUPLICATE_KEY'
-        ? `the key ${key} is here a second time; keep one of them`
-        : error.message;
-    return {
-      fault: {
-        ...positionAt(error.pos[0]),
-        text: text.includes('{{') ? `${message}; ${template(words)}` : message,
-      },
-      positionOf,
-    };
+    const message = SAFE.test(error.code) ? error.message : OTHERWISE;
+    return failed(error.pos[0], hasBraces ? `${message}; ${template(words)}` : message);
   }
-  const key = keyInBraces(parsed);
-  if (key !== undefined)
-    return { fault: { ...positionAt(key), text: template(words) }, positionOf };
   try {
-    return { content: parsed.toJS(), positionOf };
+    return { content: plainContent(parsed.contents, template(words)), positionOf };
   } catch (cause) {
-    // An alias without an anchor, or so many copies of one that the content would fill the memory.
-    if (!(cause instanceof ReferenceError)) throw cause;
-    return { fault: { ...positionAt(begin), text: cause.message }, positionOf };
+    if (!(cause instanceof YamlFault)) throw cause;
+    return failed(cause.offset, cause.message);
   }
-}
-
-/** The position of a key that is a map or a list: `name: {{ .Values.name }}` is valid YAML. */
-function keyInBraces(parsed: Document.Parsed): number | undefined {
-  let offset: number | undefined;
-  yaml.visit(parsed, {
-    Pair: (_, { key }) => {
-      if (!yaml.isCollection(key)) return undefined;
-      offset = key.range?.[0];
-      return yaml.visit.BREAK;
-    },
-  });
-  return offset;
 }

@@ -1,10 +1,12 @@
-import { App, Chart } from 'cdk8s';
-import { STRUCTS } from '../../imports/props';
+import { ApiObject, App, Chart } from 'cdk8s';
 import { Redis, type RedisProps } from '../../lib';
-import { checkType, refusalOf, refuse } from '../../lib/internal';
-import { documentsOf, type Fault } from './documents';
+import { type Refusal, refusalParts, refuse } from '../../lib/internal';
+import { documentsOf, type Fault, type YamlDocument } from './documents';
 import { inYaml } from './notation';
-import { isMap, propValue } from './values';
+import { filePath, withFactories } from './paths';
+import { isMap, type PlainMap } from './plain';
+import { stepsOf } from './positions';
+import { MOST_REFUSALS, Reader } from './values';
 
 /** A release that a document of a file describes. */
 export interface FileRelease {
@@ -19,11 +21,9 @@ export interface FileRelease {
 /** What is wrong at a position of a YAML file. */
 export interface Problem extends Fault {
   readonly file: string;
-  /** The refusal of the library; undefined for a file that is not valid YAML. */
-  readonly cause?: Error;
 }
 
-/** The problems of YAML files. The message has one line for each: file, line, column and what is wrong. */
+/** The problems of YAML files. The message has a line for each: file, line, column and text. */
 export class YamlFileError extends Error {
   public constructor(public readonly problems: readonly Problem[]) {
     super(
@@ -34,106 +34,120 @@ export class YamlFileError extends Error {
   }
 }
 
-/** The fields of a document. */
-interface DocumentFields extends RedisProps {
-  readonly namespace?: string;
-}
-
-/** The fields of a document that are not props of the release itself. */
-const OTHER_FIELDS: { readonly [field: string]: string } = { namespace: 'string' };
-
 /**
  * The releases of a YAML file, one for each document.
  *
  * @param text the content of the file
  * @param file the name of the file, for messages
  * @param app the app that the releases become part of
- * @throws YamlFileError with what is wrong with each field, or, if the fields are right, with each release
+ * @throws YamlFileError with what is wrong with each field, or else with each release
  */
 export function readReleases(text: string, file: string, app: App = new App()): FileRelease[] {
-  const problems: Problem[] = [];
+  const faults: Fault[] = [];
   const releases: FileRelease[] = [];
-  for (const { content, fault, positionOf } of documentsOf(text)) {
-    if (fault) problems.push({ file, ...fault });
-    if (content === undefined) continue;
-    const attempt = (work: () => void) => {
-      try {
-        work();
-      } catch (error) {
-        const cause = error as Error;
-        const refusal = refusalOf(cause);
-        if (refusal === undefined) throw error;
-        problems.push({ file, ...positionOf(refusal.prop), text: inYaml(cause.message), cause });
-      }
-    };
-    const earlier = problems.length;
-    const fields: { [name: string]: unknown } = {};
-    for (const part of partsOf(content)) {
-      attempt(() => {
-        if (isKubernetes(part)) {
-          refuse({
-            prop: 'kind',
-            reason: 'an object of Kubernetes, and not a release',
-            got: part.kind,
-            allowed: 'documents with the props of a release',
-            fix: 'apply this object with kubectl, and leave it out here',
-          });
-        }
-        Object.assign(fields, checked(part));
-      });
+  for (const document of documentsOf(text)) {
+    if (faults.length >= MOST_REFUSALS) break;
+    if (document.fault) {
+      faults.push(document.fault);
+      continue;
     }
-    if (problems.length === earlier) attempt(() => releases.push(release(app, fields)));
+    const reader = new Reader();
+    const fields = reader.attempt(() => reader.release(checkIsRelease(document.content)));
+    if (fields && reader.refusals.length === 0) releases.push(...build(app, fields, reader));
+    faults.push(...reader.refusals.map((refusal) => faultOf(refusal, document, reader)));
   }
-  if (problems.length > 0) throw new YamlFileError(problems);
+  if (faults.length > 0) throw new YamlFileError(faults.map((fault) => ({ file, ...fault })));
   return releases;
 }
 
-/** Each field alone, so that a wrong one does not hide the others. An object of Kubernetes is wrong as a whole. */
-function partsOf(content: unknown): unknown[] {
-  if (!isMap(content) || isKubernetes(content)) return [content];
-  return Object.entries(content).map((field) => Object.fromEntries([field]));
+function faultOf(refusal: Refusal, document: YamlDocument, { factories }: Reader): Fault {
+  const { path, isSet } = filePath(refusal.prop, document.content, factories);
+  const { where, what } = refusalParts({ ...refusal, prop: path });
+  const subject = path === '' ? 'the release' : `${where}${isSet ? '' : ' (not set)'}`;
+  const text = `${subject}: ${withFactories(inYaml(what), factories)}`;
+  // A key can have line breaks and escape sequences for the terminal.
+  return { ...document.positionOf(path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
 }
 
-/** A field with its value as an app would write it. */
-function checked(part: unknown): object {
-  const [[field, given]] = isMap(part) ? [...Object.entries(part), ['', part]] : [['', part]];
-  if (Object.hasOwn(OTHER_FIELDS, field)) {
-    const value = propValue(OTHER_FIELDS[field], given, field);
-    checkType(OTHER_FIELDS[field], field, value);
-    return { [field]: value };
+function checkIsRelease(content: unknown): PlainMap {
+  if (isMap(content) && !('apiVersion' in content && 'kind' in content)) return content;
+  const allowed = 'a map with the fields of a release';
+  return refuse(
+    isMap(content)
+      ? {
+          prop: 'kind',
+          reason: 'a Kubernetes object, not a release',
+          got: content.kind,
+          allowed,
+          fix: 'apply this object with kubectl, and leave it out here',
+        }
+      : {
+          prop: '',
+          reason: 'must be a map',
+          // It may be a redis.conf.
+          sensitive: true,
+          allowed,
+          fix: "begin with 'name: redis', and separate releases with ---",
+        },
+  );
+}
+
+/**
+ * Makes a release, or records why it cannot. The library stops at its first refusal, so a refused
+ * directive is left out for another attempt: people paste a whole redis.conf.
+ */
+function build(app: App, fields: PlainMap, reader: Reader): FileRelease[] {
+  const release = reader.attempt(() => newRelease(app, fields));
+  if (release !== undefined) return [release];
+  let rest = withoutDirective(fields, reader.refusals[0]);
+  while (rest !== undefined) {
+    const [remaining, earlier] = [rest, reader.refusals.length];
+    reader.attempt(() => newRelease(new App(), remaining));
+    rest = withoutDirective(remaining, reader.refusals[earlier]);
+    // Another refusal may only be the result of the missing directives.
+    if (rest === undefined) reader.refusals.length = earlier;
   }
-  const made = propValue('RedisProps', part, '') as object;
-  checkType('RedisProps', '', made);
-  const known = Object.keys(STRUCTS.RedisProps);
-  if (field === '' || known.includes(field)) return made;
-  // Classes that wrap the construct may have more props; a file does not.
-  return refuse({
-    prop: field,
-    reason: 'unknown field',
-    got: field,
-    allowed: known.join(', '),
-    fix: 'correct the name, or leave the field out',
-  });
+  return [];
 }
 
-const isKubernetes = (content: unknown): content is { kind: unknown } =>
-  isMap(content) && 'apiVersion' in content && 'kind' in content;
+/** The fields without the directive that a refusal is about; undefined if it is about none. */
+function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undefined {
+  const [prop, key] = stepsOf(refusal?.prop ?? '');
+  const directives = /^(redis|sentinel)Config$/.test(prop) ? fields[prop] : undefined;
+  if (!isMap(directives) || !Object.hasOwn(directives, key)) return undefined;
+  const others = Object.entries(directives).filter(([other]) => other !== key);
+  return { ...fields, [prop]: Object.fromEntries(others) };
+}
 
-/** The release in the chart of its namespace: the objects of a chart have different names. */
-function release(app: App, { namespace, ...props }: DocumentFields): FileRelease {
-  const id = namespace === undefined ? 'releases' : `releases in ${namespace}`;
-  const chart =
-    (app.node.tryFindChild(id) as Chart | undefined) ?? new Chart(app, id, { namespace });
-  const name = props.name || 'redis';
-  if (chart.node.tryFindChild(name)) {
+function newRelease(app: App, fields: PlainMap): FileRelease {
+  const { namespace, ...props } = fields as RedisProps & { readonly namespace?: string };
+  const chart = new Chart(app, `release ${app.node.children.length}`, { namespace });
+  const redis = new Redis(chart, 'redis', props);
+  checkNamesAreFree(app, redis);
+  return { namespace, props, redis };
+}
+
+/** The release that has each object of an app. */
+const owners = new WeakMap<App, Map<string, Redis>>();
+
+/** `redis` with a proxy has a Service `redis-master`, and so has a release `redis-master`. */
+function checkNamesAreFree(app: App, redis: Redis): void {
+  const taken = owners.get(app) ?? new Map<string, Redis>();
+  owners.set(app, taken);
+  for (const object of redis.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]) {
+    const identity = [object.kind, object.metadata.namespace, object.name].join(' ');
+    const other = taken.get(identity)?.name;
+    taken.set(identity, redis);
+    if (other === undefined) continue;
     refuse({
       prop: 'name',
-      reason: 'another release of this namespace has this name, and one would replace the other',
-      got: name,
-      allowed: 'every name once in a namespace',
+      reason:
+        other === redis.name
+          ? 'another release of this namespace has this name, and one would replace the other'
+          : `the release ${other} also has a ${object.kind} ${object.name}, and one would replace the other`,
+      got: redis.name,
+      allowed: 'releases whose objects have different names',
       fix: 'give one of them another name or namespace',
     });
   }
-  const redis = new Redis(chart, name, props);
-  return { namespace, props, redis };
 }

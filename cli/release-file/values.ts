@@ -1,16 +1,13 @@
 import { K8S_FIELDS } from '../../imports/k8s-fields';
-import { CLASSES, ENUMS, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
+import { CLASSES, ENUMS, EXAMPLES, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
 import * as library from '../../lib';
-import { meant, refusalOf, refuse } from '../../lib/internal';
+import { checkType, meant, type Refusal, refusalOf, refuse } from '../../lib/internal';
+import { isMap, type PlainMap } from './plain';
 
 /** The classes of the library by their names. */
 const named = library as unknown as {
-  readonly [name: string]: { readonly [member: string]: unknown };
+  readonly [name: string]: { readonly [factory: string]: (...values: unknown[]) => unknown };
 };
-
-interface Map {
-  readonly [key: string]: unknown;
-}
 
 /** The types of the fields of a struct, or of the parameters of a factory. */
 interface Types {
@@ -20,139 +17,192 @@ interface Types {
 /** The type of a field or a parameter. A required one has an exclamation mark in the table. */
 const typeOf = (types: Types, name: string) => types[name].replace('!', '');
 
-/** Whether a plain value has keys. */
-export const isMap = (value: unknown): value is Map =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+/** cdk8s spells a few fields of Kubernetes differently: `hostIP` is `hostIp`. */
+const WRITTEN = new Map(Object.entries(K8S_SPELLINGS).map(([written, name]) => [name, written]));
+
+/** Nobody reads more, and a file can have thousands. */
+export const MOST_REFUSALS = 50;
 
 /**
- * The value of a prop, made from the plain value in a file. A value of another form stays as it is: the library refuses
- * it when the release is made.
+ * The value of a prop, made from the plain value in a file.
  *
  * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`
  * @param path of the value in the file
- * @throws if a factory refuses its arguments
+ * @throws the first refusal, if the value has another form or a factory refuses its arguments
  */
 export function propValue(type: string, given: unknown, path: string): unknown {
-  if (type.endsWith('[]')) {
+  const reader = new Reader();
+  const value = reader.value(type, given, path);
+  return reader.refusals.length > 0 ? refuse(reader.refusals[0]) : value;
+}
+
+/** Makes props from plain values, and goes on after a wrong one to find the others. */
+export class Reader {
+  public readonly refusals: Refusal[] = [];
+  /** The factory that the file has at a path. The library leaves it out of its own paths. */
+  public readonly factories = new Map<string, string>();
+
+  /** Runs some work, and records its refusal. */
+  public attempt<T>(work: () => T): T | undefined {
+    if (this.refusals.length >= MOST_REFUSALS) return undefined;
+    try {
+      return work();
+    } catch (error) {
+      const refusal = refusalOf(error);
+      if (refusal === undefined) throw error;
+      this.refusals.push(refusal);
+      return undefined;
+    }
+  }
+
+  /** The props of a release, and its namespace. */
+  public release(given: PlainMap): PlainMap {
+    return this.fields({ namespace: 'string', ...STRUCTS.RedisProps }, given, '');
+  }
+
+  public value(type: string, given: unknown, path: string): unknown {
+    return this.attempt(() => {
+      if (Object.hasOwn(CLASSES, type)) return this.instance(type, given, path);
+      const earlier = this.refusals.length;
+      const value = this.converted(type, given, path);
+      if (this.refusals.length === earlier) checkType(type, path, value);
+      return value;
+    });
+  }
+
+  /** A value of another form stays as it is, and `checkType` refuses it. */
+  private converted(type: string, given: unknown, path: string): unknown {
     const element = type.slice(0, -2);
-    return Array.isArray(given)
-      ? given.map((each, index) => propValue(element, each, `${path}[${index}]`))
-      : given;
+    if (type.endsWith('[]') && Array.isArray(given))
+      return given.map((each, index) => this.value(element, each, `${path}[${index}]`));
+    if (type.endsWith('{}') && isMap(given))
+      return Object.fromEntries(
+        Object.entries(given).map(([key, each]) => [
+          key,
+          this.value(element, each, `${path}['${key}']`),
+        ]),
+      );
+    if (type === 'Quantity' || type === 'IntOrString') return { value: scalar(given, path) };
+    if (Object.hasOwn(ENUMS, type))
+      return typeof given === 'string' && Object.hasOwn(ENUMS[type], given)
+        ? ENUMS[type][given]
+        : given;
+    const fields = STRUCTS[type] ?? K8S_FIELDS[type];
+    if (fields !== undefined) return isMap(given) ? this.fields(fields, given, path) : given;
+    // Where TypeScript takes an object or a string, such as a Secret or a size, a file has the string.
+    if (/^[A-Z]\w*$/.test(type) && isMap(given)) checkType('string', path, given);
+    return given;
   }
-  if (type.endsWith('{}')) {
-    const each = (key: string, fieldValue: unknown) => [
-      key,
-      propValue(type.slice(0, -2), fieldValue, `${path}['${key}']`),
-    ];
-    return isMap(given)
-      ? Object.fromEntries(Object.entries(given).map(([key, fieldValue]) => each(key, fieldValue)))
-      : given;
+
+  private fields(types: Types, given: PlainMap, path: string): PlainMap {
+    const names = new Map(Object.keys(types).map((name) => [WRITTEN.get(name) ?? name, name]));
+    const entries = Object.entries(given).map(([written, value]) => {
+      const [name, at] = [names.get(written), path === '' ? written : `${path}.${written}`];
+      if (name !== undefined) return [name, this.value(typeOf(types, name), value, at)];
+      return [written, this.attempt(() => refuseKey(path, written, [...names.keys()]))];
+    });
+    return Object.fromEntries(entries);
   }
-  if (type === 'Quantity' || type === 'IntOrString')
-    return ['string', 'number'].includes(typeof given) ? { value: given } : given;
-  if (Object.hasOwn(CLASSES, type))
-    return isMap(given) && Object.keys(given).length > 0 ? instanceOf(type, given, path) : given;
-  const fields = STRUCTS[type] ?? K8S_FIELDS[type];
-  if (fields !== undefined) return isMap(given) ? structOf(fields, given, path) : given;
-  const members = ENUMS[type] ?? {};
-  return Object.hasOwn(members, String(given)) ? members[String(given)] : given;
+
+  /** The result of the factory that is the one key of a map. */
+  private instance(type: string, given: unknown, path: string): unknown {
+    const factories = Object.keys(CLASSES[type]);
+    const [factory, ...others] = isMap(given) ? Object.keys(given) : [];
+    const unknown = [factory, ...others].find((name) => !factories.includes(name));
+    if (unknown !== undefined) refuseKey(path, unknown, factories);
+    if (!isMap(given) || factory === undefined || others.length > 0) {
+      return refuse({
+        prop: path,
+        reason: 'must be a map with exactly one key',
+        got: given,
+        allowed: `one of the keys ${factories.join(', ')}`,
+        fix: others.length > 0 ? 'keep one of them' : `write it like ${EXAMPLES[type]}`,
+      });
+    }
+    this.factories.set(path, factory);
+    const earlier = this.refusals.length;
+    const values = this.parameters(CLASSES[type][factory], given[factory], `${path}.${factory}`);
+    if (this.refusals.length > earlier || earlier >= MOST_REFUSALS) return undefined;
+    try {
+      return named[type][factory](...values);
+    } catch (error) {
+      // A factory does not know where its result goes: `peer.cidr` is `allowFrom[0].cidr`.
+      const refusal = refusalOf(error);
+      if (refusal === undefined) throw error;
+      const { prop } = refusal;
+      const at = prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`;
+      return refuse({ ...refusal, prop: at });
+    }
+  }
+
+  /**
+   * The arguments of a factory: the fields of its only struct, a map from the names of its
+   * parameters, or the value of its first parameter alone.
+   */
+  private parameters(parameters: Types, given: unknown, path: string): unknown[] {
+    const [first] = Object.keys(parameters);
+    const required = Object.keys(parameters).filter((name) => parameters[name].endsWith('!'));
+    const isEmpty = given === null || (isMap(given) && Object.keys(given).length === 0);
+    if (isEmpty && required.length === 0) return [];
+    if (first === undefined) {
+      const fix = `write ${path.replace(/.*\./, '')}: {}`;
+      refuse({ prop: path, reason: 'takes no value', got: given, allowed: '{}', fix });
+    }
+    if (!isMap(given) || !hasParameterNames(parameters, given))
+      return [this.value(typeOf(parameters, first), given, path)];
+    const { props, ...leading } = parameters;
+    const types = { ...leading, ...(props && STRUCTS[typeOf(parameters, 'props')]) };
+    const earlier = this.refusals.length;
+    const fields = this.fields(types, given, path);
+    const missing = required.find((name) => !Object.hasOwn(given, name));
+    if (missing !== undefined && this.refusals.length === earlier) {
+      refuse({
+        prop: `${path}.${missing}`,
+        reason: 'a required field is missing',
+        allowed: `a map with the fields ${Object.keys(types).join(', ')}`,
+        fix: `add ${missing}`,
+      });
+    }
+    return positional(parameters, fields);
+  }
 }
 
-/** A struct. cdk8s spells a few fields of Kubernetes otherwise: `hostIp` is `hostIP` in YAML. */
-function structOf(fields: Types, given: Map, path: string): Map {
-  const entries = Object.entries(given).map(([written, fieldValue]) => {
-    const name =
-      !Object.hasOwn(fields, written) && Object.hasOwn(K8S_SPELLINGS, written)
-        ? K8S_SPELLINGS[written]
-        : written;
-    return [
-      name,
-      propValue(
-        Object.hasOwn(fields, name) ? typeOf(fields, name) : 'any',
-        fieldValue,
-        path === '' ? written : `${path}.${written}`,
-      ),
-    ];
-  });
-  return Object.fromEntries(entries);
+function scalar(given: unknown, path: string): unknown {
+  if (typeof given === 'string' || Number.isFinite(given)) return given;
+  const allowed = 'a string or a number';
+  const fix = 'write it as in a Kubernetes manifest';
+  return refuse({ prop: path, reason: `must be ${allowed}`, got: given, allowed, fix });
 }
 
-/** Refuses a key that is not one of the names. */
-function checkNames(names: readonly string[], path: string, given: Map): void {
-  const wrong = Object.keys(given).find((name) => !names.includes(name));
-  if (wrong === undefined) return;
-  const near = meant(wrong, names);
-  refuse({
-    prop: `${path}.${wrong}`,
+/** What Helm charts call a field. */
+const CHART_NAMES = new Map([
+  ['replicas', 'members'],
+  ['replicaCount', 'members'],
+  ['persistence', 'storage'],
+  ['storageClass', 'storageClassName'],
+]);
+
+function refuseKey(path: string, key: string, names: readonly string[]): never {
+  const near = meant(key, names) ?? names.find((name) => name === CHART_NAMES.get(key));
+  const step = /^[\w-]+$/.test(key) ? `${path && '.'}${key}` : `['${key}']`;
+  return refuse({
+    prop: `${path}${step}`,
     reason: 'unknown field',
-    got: wrong,
+    got: key,
     allowed: names.join(', '),
-    fix: near === undefined ? 'use one of these' : `write ${near}`,
+    fix: near ? `write ${near}` : 'correct the name, or leave the field out',
   });
-}
-
-/** The result of the factory that is the one key of a map. */
-function instanceOf(type: string, given: Map, path: string): unknown {
-  const factories = CLASSES[type];
-  const [factory, ...others] = Object.keys(given);
-  checkNames(Object.keys(factories), path, given);
-  if (others.length > 0) {
-    refuse({
-      prop: path,
-      reason: `more than one kind of ${type}`,
-      got: Object.keys(given),
-      allowed: `one of ${Object.keys(factories).join(', ')}`,
-      fix: 'keep one of them',
-    });
-  }
-  const values = argumentsOf(factories[factory], given[factory], `${path}.${factory}`);
-  try {
-    return (named[type][factory] as (...values: unknown[]) => unknown)(...values);
-  } catch (error) {
-    // A factory does not know where its result goes: it refuses `peer.cidr`, and the file has `networkPolicy.allowFrom[0]`.
-    const refusal = refusalOf(error);
-    if (refusal === undefined) throw error;
-    const { prop } = refusal;
-    return refuse({
-      ...refusal,
-      prop: prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`,
-    });
-  }
-}
-
-/**
- * The arguments of a factory: the fields of its only struct, a map from the names of its parameters, or the value of its
- * first parameter alone.
- */
-function argumentsOf(parameters: Types, given: unknown, path: string): unknown[] {
-  const names = Object.keys(parameters);
-  const isOptional = !Object.values(parameters).some((type) => type.endsWith('!'));
-  if (given === null || (isMap(given) && Object.keys(given).length === 0 && isOptional)) return [];
-  if (names.length === 0)
-    refuse({
-      prop: path,
-      reason: 'takes no value',
-      got: given,
-      allowed: '{}',
-      fix: `write ${path.replace(/.*\./, '')}: {}`,
-    });
-  if (!isMap(given) || !hasParameterNames(parameters, given))
-    return [propValue(typeOf(parameters, names[0]), given, path)];
-  const { props, ...leading } = parameters;
-  const fields = { ...leading, ...(props && STRUCTS[typeOf(parameters, 'props')]) };
-  checkNames(Object.keys(fields), path, given);
-  return positional(parameters, structOf(fields, given, path));
 }
 
 /** The arguments of a factory in their order. The fields of `props` stand beside the others. */
-export function positional(parameters: Types, given: Map): unknown[] {
+export function positional(parameters: Types, given: PlainMap): unknown[] {
   const others = Object.entries(given).filter(([name]) => !Object.hasOwn(parameters, name));
   const props = others.length > 0 ? Object.fromEntries(others) : undefined;
   return Object.keys(parameters).map((name) => (name === 'props' ? props : given[name]));
 }
 
-/** Whether the keys of a map are the names of parameters, and not those of the first parameter's value. */
-export function hasParameterNames(parameters: Types, given: Map): boolean {
+/** Whether the keys of a map are the names of parameters, and not of the first one's fields. */
+export function hasParameterNames(parameters: Types, given: PlainMap): boolean {
   const [first, ...others] = Object.keys(parameters).map((name) => typeOf(parameters, name));
   if (first.endsWith('{}'))
     return Object.entries(given).every(

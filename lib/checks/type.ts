@@ -166,8 +166,19 @@ function checkMap(type: string, path: string, value: unknown): void {
     'an object of keys and values',
     "write it like { key: 'value' }",
   );
-  for (const [key, each] of Object.entries(given))
+  for (const [key, each] of Object.entries(given)) {
+    // cdk8s crashes on the first of these keys, and drops the second.
+    if (key === 'constructor' || key === '__proto__') {
+      refuse({
+        prop: `${path}['${key}']`,
+        reason: 'this key cannot be written to a manifest',
+        got: key,
+        allowed: 'any key but constructor and __proto__',
+        fix: 'use another key',
+      });
+    }
     checkType(type.slice(0, -2), `${path}['${key}']`, each);
+  }
 }
 
 /** Knows a class by its factories, because an app may have two copies of this package. */

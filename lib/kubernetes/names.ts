@@ -114,6 +114,7 @@ export function secretKey(prop: string, key: string): string {
     prop,
     reason: 'not a valid key of a Secret',
     got: key,
+    sensitive: true,
     allowed: '1 to 253 letters, digits, dashes, underscores and dots',
     fix: 'write the key as kubectl describe secret shows it',
   });

@@ -150,7 +150,7 @@ function refuseEmpty(prop: string, selectAll: string): never {
     reason: 'an empty selector matches everything',
     got: {},
     allowed: 'at least one label',
-    fix: `add a label, or pass the workload to redis.allowFrom(); to allow all of them, ${selectAll}`,
+    fix: `add a label; to allow all of them, ${selectAll}`,
   });
 }
 

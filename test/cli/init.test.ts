@@ -37,7 +37,7 @@ test('fails for a file that exists, and leaves it as it is', () => {
   const file = join(project, 'mine.yaml');
   writeFileSync(file, 'name: mine');
   expect(run(['init', file])).toMatchObject({
-    stderr: expect.stringMatching(/EEXIST: file already exists, .*mine.yaml/),
+    stderr: expect.stringMatching(/mine.yaml: already exists, and was not changed/),
     code: 1,
   });
   expect(readFileSync(file, 'utf8')).toBe('name: mine');

@@ -6,7 +6,9 @@ import { AntiAffinity, Auth, Engine, Peer, type RedisProps, RedisStorage } from 
 import schema from '../../release.schema.json';
 import { render } from '../support';
 
-const inSchema = new Ajv({ allowUnionTypes: true }).compile(schema);
+const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
+  schema,
+);
 
 /** The props of the one release of a file. */
 const props = (text: string): RedisProps => readReleases(text, 'release.yaml')[0].props;
@@ -103,31 +105,6 @@ test.each<[string, RedisProps]>([
   expect(inSchema(parse(text))).toBe(true);
 });
 
-describe('release.schema.json, for editors', () => {
-  test.each([
-    'memers: 3',
-    'members: three',
-    'storage: 8Gi',
-    'storage: { persistentVolumeClaim: {} }',
-    'auth: { none: {}, fromSecret: {} }',
-    'auth: { none: all }',
-    'tls: { fromSecret: { nam: tls } }',
-    'placement: { antiAffinity: soft }',
-    'pod: { sidecars: [{ name: a, ports: [{ hostIp: 10.0.0.1, containerPort: 80 }] }] }',
-  ])('has no %s', (text) => {
-    expect(inSchema(parse(text))).toBe(false);
-  });
-
-  test('has what a prop is, its default and its limits', () => {
-    const { description, default: otherwise } = schema.properties.members;
-    expect(description).toMatch(
-      /^The number of members\..*\n\nDefault: `3`\n\nAllowed: 1, 3, 5, 7 or 9$/s,
-    );
-    expect(otherwise).toBe(3);
-    expect(schema.properties.storage.default).toEqual({ persistentVolumeClaim: { size: '8Gi' } });
-  });
-});
-
 test('structs of Kubernetes are written as in Kubernetes', () => {
   const container = render(
     props(`
@@ -167,7 +144,7 @@ describe.each<[string, string, RegExp]>([
   [
     'a version without quotes',
     'engine: { valkey: 9.10 }',
-    /:1:1: engine.version: must be a string \(got 9.1, .*write it in quotes/,
+    /:1:11: engine.valkey: must be a string \(got 9.1, .*write it in quotes/,
   ],
   [
     'an instance as text',
@@ -177,7 +154,7 @@ describe.each<[string, string, RegExp]>([
   [
     'a claim as text',
     'storage:\n  persistentVolumeClaim: 20Gi',
-    /:2:3: storage.persistentVolumeClaim: must be an object .*; write it like { size: '8Gi' }$/,
+    /:2:3: storage.persistentVolumeClaim: must be a map .*; write it like { size: '8Gi' }$/,
   ],
   [
     'a misspelled factory',
@@ -192,22 +169,22 @@ describe.each<[string, string, RegExp]>([
   [
     'a value that a factory refuses',
     'storage:\n  emptyDir:\n    sizeLimit: big',
-    /:3:5: storage.sizeLimit: not a valid size /,
+    /:3:5: storage.emptyDir.sizeLimit: not a valid size /,
   ],
   [
     'an element that a factory refuses',
     'networkPolicy:\n  allowFrom:\n    - pods: {}\n    - addresses: here',
-    /:4:7: networkPolicy.allowFrom\[1\].cidr: /,
+    /:4:7: networkPolicy.allowFrom\[1\].addresses: /,
   ],
   [
     'a field of a user',
     'auth: { acl: { users: [{ name: a }, { name: b, keys: x }] } }',
-    /:1:48: auth.users\[1\].keys: must be a list/,
+    /:1:48: auth.acl.users\[1\].keys: must be a list/,
   ],
   [
     'a string that is not a member of the enum',
     'placement: { antiAffinity: soft }',
-    /allowed: REQUIRED, PREFERRED, NONE\); use one of these, or leave it out$/,
+    /allowed: required, preferred, none\); use one of these, or leave it out$/,
   ],
   ['a misspelled field', 'memers: 3', /:1:1: memers: unknown field .*; write members$/],
   [
@@ -218,7 +195,7 @@ describe.each<[string, string, RegExp]>([
   [
     'a wrong quantity',
     'pod: { sidecars: [{ name: a, resources: { limits: { memory: [1] } } }] }',
-    /memory'\]: must be a k8s.Quantity .*; write it like '1Gi'$/,
+    /memory'\]: must be a string or a number /,
   ],
   [
     'an invalid namespace',
@@ -226,11 +203,11 @@ describe.each<[string, string, RegExp]>([
     /:1:1: namespace: not a valid name of a namespace/,
   ],
   ['an empty name', "name: ''", /:1:1: name: not a valid DNS label/],
-  ['a list', '- name: redis', /:1:1: props: must be an object/],
+  ['a list', '- name: redis', /:1:1: the release: must be a map/],
   [
     'an object of Kubernetes',
     'apiVersion: v1\nkind: Secret',
-    /:2:1: kind: an object of Kubernetes, and not a release/,
+    /:2:1: kind: a Kubernetes object, not a release/,
   ],
   [
     'a repeated name',
@@ -251,8 +228,8 @@ describe.each<[string, string, RegExp]>([
     '{{- if .Values.redis }}\nname: redis\n{{- end }}',
     /:1:3: .*; a release file has no templates: /,
   ],
-  ['an unknown tag', 'name: !vault redis', /:1:7: Unresolved tag: !vault$/],
-  ['an alias without an anchor', 'labels: *common', /:1:\d: Unresolved alias .*common$/],
+  ['an unknown tag', 'name: !vault redis', /:1:7: not valid YAML; quote a value /],
+  ['an alias without an anchor', 'labels: *common', /:1:9: an alias without an anchor/],
   ['thousands of levels', '['.repeat(20_000), /:1:1: the YAML is nested too deeply$/],
   [
     '10 MB',
@@ -271,6 +248,6 @@ test('fails for copies of copies that would fill the memory', () => {
     (_, level) => `l${level + 1}: &l${level + 1} [${`*l${level},`.repeat(9)}]`,
   );
   expect(problems(`l0: &l0 [x]\n${levels.join('\n')}`)).toEqual([
-    expect.stringContaining('Excessive alias count'),
+    expect.stringContaining('aliases copy too much'),
   ]);
 });

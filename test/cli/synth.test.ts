@@ -63,7 +63,7 @@ test('fails with the problems of all files, and writes nothing', () => {
 
 test.each<[string, string[], RegExp]>([
   ['no file', [], /^cdk8s-redis-ha: synth needs a release file; npx cdk8s-redis-ha init /],
-  ['a missing file', ['nowhere.yaml'], /^cdk8s-redis-ha: ENOENT: no such file .*nowhere.yaml/],
+  ['a missing file', ['nowhere.yaml'], /^cdk8s-redis-ha: nowhere.yaml: no such file/],
   [
     'a folder without a release file',
     [join(__dirname, '..', '..', 'dist')],
@@ -72,7 +72,7 @@ test.each<[string, string[], RegExp]>([
   [
     'an output that is a folder',
     [file('release.yaml', 'name: a'), '--output', folder],
-    /^cdk8s-redis-ha: EISDIR: /,
+    /^cdk8s-redis-ha: .*: is a directory/,
   ],
 ])('fails with %s', (_, words, message) => {
   expect(run(['synth', ...words])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
