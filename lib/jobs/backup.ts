@@ -1,5 +1,5 @@
-import type { k8s } from '../kubernetes';
-import { hasToken, refuse, wholeNumber } from '../refusal';
+import { cronSchedule, type k8s } from '../kubernetes';
+import { wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
@@ -23,22 +23,12 @@ export function resolveBackup(
   members: { readonly memoryLimit: number; readonly isStandby: boolean },
 ): JobManifests {
   const { schedule: cron, to, retention = 14, pushgateway } = props;
-  const schedule = typeof cron === 'string' ? cron : cron.expressionString;
+  const schedule = cronSchedule(
+    'backup.schedule',
+    typeof cron === 'string' ? cron : cron.expressionString,
+  );
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
-  if (
-    !hasToken(schedule) &&
-    !/^(\S+ ){4}\S+$/.test(schedule) &&
-    !/^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/.test(schedule)
-  )
-    refuse({
-      prop: 'backup.schedule',
-      reason: 'not a schedule of a CronJob',
-      got: schedule,
-      allowed:
-        'minute, hour, day of the month, month and day of the week, with a blank between them',
-      fix: "write it like '0 2 * * *', which is every night at two",
-    });
   return jobManifests(release, inputs, {
     ...storeJob('backup', inputs, props, to, members.memoryLimit),
     env: members.isStandby ? [{ name: 'STANDBY', value: 'yes' }] : [],

@@ -12,4 +12,5 @@ export * from './names';
 export * from './optional-object';
 export type { PodPart } from './pod-part';
 export * from './quantity';
+export { cronSchedule } from './schedule';
 export * from './secret';

@@ -69,15 +69,19 @@ test('the tarball has every module, the docs, and nothing else', () => {
     'release.schema.json',
   ];
   // The assembly is there after `npm run build:jsii`, which `npm pack` runs and this test skips.
-  const paths = packed.files.map(({ path }) => path).filter((path) => !path.startsWith('.jsii'));
+  const paths = packed.files
+    .map(({ path }) => path)
+    .filter((path) => !/^(\.jsii|node_modules\/cron-validator\/)/.test(path));
   expect(paths.sort()).toEqual([...modules, ...files, ...others].sort());
   expect(packed.unpackedSize).toBeLessThan(5_000_000);
 });
 
-test('it brings no other package than its peers', () => {
+test('it brings its peers, and one bundled package without dependencies', () => {
   const { packages } = JSON.parse(readFileSync(join(app, 'package-lock.json'), 'utf8'));
-  expect(packages[`node_modules/${name}`].dependencies).toBeUndefined();
-  expect(Object.keys(packages).length).toBeLessThanOrEqual(7);
+  expect(Object.keys(packages[`node_modules/${name}`].dependencies)).toEqual(['cron-validator']);
+  const bundled = packages[`node_modules/${name}/node_modules/cron-validator`];
+  expect([bundled.inBundle, bundled.dependencies]).toEqual([true, undefined]);
+  expect(Object.keys(packages).length).toBeLessThanOrEqual(8);
 });
 
 describe.each(['commonjs', 'module'])('a ten-line app of the type %s', (type) => {

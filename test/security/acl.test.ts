@@ -118,6 +118,22 @@ test('a user without keys reads and writes nothing, and a warning says so', () =
   );
 });
 
+test.each([
+  [['+@read', '+@write'], /flushall.*keys/],
+  [['+@connection'], /client\|pause/],
+  [['+@all', '-flushall'], /config\|get/],
+  [['-@dangerous', '+@read'], /keys/],
+  [['+@all', '-@dangerous', '+keys'], undefined],
+  [['+@list', '+@hash', '+flushdb'], undefined],
+])('the rules %p warn of dangerous commands that they do not name: %p', (rules, expected) => {
+  const warn = jest
+    .spyOn(console, 'warn')
+    .mockReset()
+    .mockImplementation(() => undefined);
+  shop({ keys: ['a'], access: AclAccess.commands(rules) });
+  expect(warn.mock.calls).toEqual(expected ? [[expect.stringMatching(expected)]] : []);
+});
+
 describe('the channel that sentinels trust', () => {
   const channels = (pattern: string) =>
     Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] });
