@@ -15,7 +15,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   ProxyProps: {"enabled":"boolean","replicas":"number","image":"string","tls":"ProxyTls","resources":"RedisContainerResources","placement":"PlacementProps"},
   ServicesProps: {"ipFamilies":"IpFamily[]","ipFamilyPolicy":"IpFamilyPolicy","client":"RedisServiceProps","master":"MasterServiceProps","replicas":"RedisServiceProps"},
   BackupProps: {"resources":"RedisContainerResources","serviceAccountName":"string","image":"string","rcloneResources":"RedisContainerResources","scratchVolume":"ScratchVolumeProps","schedule":"Cron!","to":"BackupStore!","retention":"number","pushgateway":"string"},
-  RestoreProps: {"resources":"RedisContainerResources","serviceAccountName":"string","image":"string","rcloneResources":"RedisContainerResources","scratchVolume":"ScratchVolumeProps","from":"BackupStore!","backup":"string","release":"string"},
+  RestoreProps: {"resources":"RedisContainerResources","serviceAccountName":"string","image":"string","rcloneResources":"RedisContainerResources","scratchVolume":"ScratchVolumeProps","from":"BackupStore!","backup":"string","namespace":"string","release":"string"},
   CopyProps: {"resources":"RedisContainerResources","serviceAccountName":"string","from":"ExternalRedis!","caSecret":"SecretKeyReference"},
   VerificationProps: {"resources":"RedisContainerResources","serviceAccountName":"string","annotations":"string{}"},
   MigrationProps: {"from":"ExternalRedis!"},

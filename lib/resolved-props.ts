@@ -156,7 +156,8 @@ export function resolveProps(
   });
 
   // The Jobs.
-  const shared = { pod, placement, security, network, files };
+  const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
+  const shared = { pod, placement, security, network, files, extras, modules: settings.modules };
   const { memoryLimit } = resources;
   const backup =
     props.backup && resolveBackup(release, shared, props.backup, { memoryLimit, isStandby });
@@ -170,7 +171,7 @@ export function resolveProps(
     credentials.part,
     encryption.part,
     resolveExporters(release, metrics, security, resources.exporter, pod.imagePullPolicy),
-    resolveExtras(props.pod, [...release.ports, ...metrics.ports]),
+    extras,
     following?.part ?? {},
     restore?.part ?? {},
   ];

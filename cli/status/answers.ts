@@ -6,7 +6,7 @@ export const QUESTIONS = `
 . /etc/redis/release.env
 ask() { timeout 2 sh /etc/redis/cli.sh "$@" 2>&1; }
 echo '=== members'; echo "$MEMBERS"
-echo '=== source'; if [ -e /etc/redis/source.sh ]; then (. /etc/redis/source.sh; find_source && ask_source $SOURCE INFO replication); fi
+echo '=== source'; if [ -e /etc/redis/source.sh ]; then (. /etc/redis/source.sh; address=$(live_source) && ask_source $address INFO replication); fi
 echo '=== info'; ask INFO
 echo '=== sentinel'; ask -p 26379 SENTINEL MASTER "$MASTER_NAME"
 echo '=== quorum'; ask -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"

@@ -176,9 +176,16 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts
       runbookOf('RedisCertificateExpires'),
     ],
     [
-      backups?.last !== undefined && members.every(({ keys }) => keys === 0),
+      backups?.last !== undefined &&
+        backups.result?.keys !== 0 &&
+        members.every(({ keys }) => keys === 0),
       'the release has no keys, and there are backups',
       RESTORE,
+    ],
+    [
+      backups?.result?.lastGood !== undefined,
+      `the last backup has lost most keys: ${backups?.result?.keys} are left. Restore ${backups?.result?.lastGood}, or accept the loss`,
+      'docs/how-to/back-up.md#when-a-backup-has-lost-most-keys',
     ],
     [
       backup?.state === 'failed',

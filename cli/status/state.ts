@@ -28,6 +28,8 @@ export interface ReleaseState {
       readonly keys: number;
       readonly bytes: number;
       readonly seconds: number;
+      /** Set if the backup is suspect: it has less than half the keys of this earlier one. */
+      readonly lastGood?: string;
     };
     readonly suspended: boolean;
     /** The newest Job. */

@@ -1,28 +1,61 @@
 #!/bin/sh
-# Starts redis as a replica of the source. After the takeover, starts it by init.sh, as in every release.
+# Called by: Kubernetes, as the command of the container "redis" in a standby or a migration.
+# Changes:   as init.sh, but runs Redis as a replica of the source. Once the release has taken
+#            over, it just runs init.sh.
 . /etc/redis/source.sh
-cd /data || exit 1
-lock_folder
 
-until is_watched || [ -n "$(find_master)" ]; do
-  # A standby must also run when the source is lost.
-  if find_source || [ -n "$STANDBY" ]; then
-    log "following $SOURCE"
-    {
-      users redis
-      fill_template /etc/redis/redis.conf
-      echo "replicaof $SOURCE"
-      setting masterauth "$(source_password)"
-      # The sentinels of the source never promote this replica, and do not name it to clients.
-      echo 'replica-priority 0'
-      echo 'replica-announced no'
-      # A replica that becomes master shows a standby to the sentinels there for a moment. They ignore one without an address.
-      if [ -n "$STANDBY" ]; then echo "replica-announce-ip $POD_NAME.standby.invalid"; fi
-    } > /run/redis/redis.conf
-    touch /run/redis/fixed-priority   # for ready.sh
-    exec "$SERVER" /run/redis/redis.conf
+has_taken_over() {
+  is_monitored || [ -n "$(agreed_master)" ]
+}
+
+# A standby must also run while the source is lost: that is when it is needed.
+source_to_follow() {
+  if [ "$STANDBY" = yes ]; then
+    source_address
+  else
+    live_source
   fi
-  if [ "$reason" != "$previous" ]; then log "cannot follow: $reason"; previous=$reason; fi
-  sleep 1
-done
-exec sh /etc/redis/init.sh
+}
+
+# print_config SOURCE
+print_config() {
+  print_template '' /etc/redis/redis.conf
+  print_users redis
+  print_setting masterauth "$(source_password)"
+  echo "replicaof $1"
+  # Held back: the Sentinels of the source neither promote this replica nor name it to clients.
+  echo 'replica-priority 0'
+  echo 'replica-announced no'
+  if [ "$STANDBY" = yes ]; then
+    # They see a standby when the replica that it follows is promoted, but ignore this address.
+    echo "replica-announce-ip $POD_NAME.standby.invalid"
+    # A harmless setting that promote.sh can read from any pod.
+    echo "proc-title-template \"{title} {listen-addr} disk $(disk_state) $(last_write)\""
+  fi
+}
+
+# follow SOURCE
+follow() {
+  log "starting Redis as a replica of $1"
+  clean_up_after_last_run
+  remember_last_write
+  print_config "$1" > "$REDIS_CONF"
+  prepare_disk
+  run_redis
+}
+
+main() {
+  local source logged=''
+  prepare_container /data
+  until has_taken_over; do
+    if source=$(source_to_follow); then
+      follow "$source"
+    fi
+    [ "$source" = "$logged" ] || log "waiting: $source"
+    logged=$source
+    sleep "$BUSY_SECONDS"
+  done
+  exec sh /etc/redis/init.sh
+}
+
+main

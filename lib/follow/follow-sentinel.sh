@@ -1,15 +1,37 @@
 #!/bin/sh
-# Starts Sentinel when a member of this release is master. Until then the sentinels of the source decide.
+# Called by: Kubernetes, as the command of the container "sentinel" in a standby or a migration.
+# Changes:   waits until a member is the master, resets SENTINEL_FILE, and runs sentinel.sh.
+#            Until then this release has no Sentinels, and no failover of its own.
 . /etc/redis/source.sh
-if ! is_watched; then
-  rm -f /data/sentinel/sentinel.conf
-  while :; do
-    role=$(ask_redis 127.0.0.1 ROLE)   # master, or: slave ADDRESS
-    set -- $role
-    if [ "$1" = master ]; then MASTER=$SELF; else MASTER=$2; fi
-    case " $MEMBERS " in *" $MASTER "*) break ;; esac
-    sleep 0.5
-  done
-  export MASTER
-fi
-exec sh /etc/redis/sentinel.sh
+
+# Prints this member if it is the master, or the member that it replicates from. Fails otherwise.
+member_master() {
+  local info
+  info=$(redis_info "$LOCALHOST")
+  if is_master "$info"; then
+    echo "$SELF"
+  else
+    follows_member "$info" && field "$info" master_host
+  fi
+}
+
+# The takeover counts as the first election. A Sentinel that starts without a file assumes that
+# pod 0 is the master, in epoch 0, and only a later epoch corrects it.
+record_takeover() {
+  mkdir -p "${SENTINEL_FILE%/*}"
+  printf '%s\n' 'sentinel current-epoch 1' "sentinel config-epoch $MASTER_NAME 1" > "$SENTINEL_FILE"
+}
+
+main() {
+  trap exit TERM # PID 1 ignores signals that it has no handler for
+  if ! is_monitored; then
+    until INITIAL_MASTER=$(member_master); do
+      sleep "$BUSY_SECONDS"
+    done
+    export INITIAL_MASTER
+    record_takeover
+  fi
+  exec sh /etc/redis/sentinel.sh
+}
+
+main

@@ -5,6 +5,7 @@ import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
 import type { MigrationProps, StandbyProps } from './follow-props';
+import { migrationReadme, standbyReadme } from './readme';
 import type { SourceSettings } from './source';
 
 /** What a release has while it follows another server. */
@@ -113,12 +114,13 @@ export function resolveFollow(
         ? [{ name: 'SOURCE_HOSTS', value: source.hosts.join(' ') }]
         : [],
       files: {
-        README: readme(source, standby),
+        README: (standby ? standbyReadme : migrationReadme)(release, source),
         'source.env': sourceEnv(source, standby, encryption),
         ...Object.fromEntries(
-          [...SCRIPTS, ...(standby ? ['promote.sh'] : ['take-over.sh', 'go-back.sh'])].map(
-            (name) => [name, textFile('follow', name)],
-          ),
+          [
+            ...SCRIPTS,
+            ...(standby ? ['promote.sh'] : ['handover.sh', 'take-over.sh', 'go-back.sh']),
+          ].map((name) => [name, textFile('follow', name)]),
         ),
       },
     },
@@ -126,26 +128,6 @@ export function resolveFollow(
 }
 
 const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
-
-/** The first file of the ConfigMap: what happens in the pods while they follow. It replaces the usual README. */
-function readme({ hosts: given, masterName }: SourceSettings, standby: boolean): string {
-  const hosts = hasToken(given) ? ['$SOURCE_HOSTS'] : given;
-  const source =
-    masterName === undefined
-      ? `the server at ${hosts[0]}`
-      : `the master ${masterName} that the sentinels at ${hosts.join(', ')} name`;
-  return `This release follows ${source}, and has no master of its own.
-
-follow-redis.sh     starts each redis as a replica of that server
-follow-sentinel.sh  waits until this release has taken over, and then starts Sentinel
-${
-  standby
-    ? 'promote.sh          for people: makes this release master when the other side is lost or was stopped. If that comes back empty before, it overwrites this copy'
-    : `take-over.sh        for people: makes this release master. The other server becomes its replica
-go-back.sh          for people: the way back, until the prop migration is removed`
-}
-`;
-}
 
 /** The file `source.env`: what the scripts need to know of the source, as shell variables. */
 function sourceEnv(

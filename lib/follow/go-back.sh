@@ -1,29 +1,87 @@
 #!/bin/sh
-# For people: makes the source master again, with all writes since take-over.sh. Run it in the pod of the master, before the prop follow is removed.
-. /etc/redis/source.sh
+# Called by: operators, in the master's pod, after take-over.sh and before "migration" is removed.
+# Usage:     go-back.sh [HOST PORT]   the old master; needed if several external replicas exist
+# Changes:   makes the old master the master again, with every write since the takeover, and all
+#            members its replicas. Resumes its Sentinels, and stops those of this release.
+. /etc/redis/handover.sh
 
-# The source is the replica that is no member.
-SOURCE=$(ask_redis 127.0.0.1 ROLE | sed 1,2d | while read -r address && read -r port && read -r _; do
-  case " $MEMBERS " in *" $address "*) ;; *) echo "$address $port" ;; esac
-done | head -n 1)
-if [ -z "$SOURCE" ]; then log "nothing has changed: no other server follows $POD_NAME"; exit 1; fi
+# Prints the ADDRESS of each replica that is not a member, a backup or a standby.
+external_replicas() {
+  local host port
+  redis_info "$LOCALHOST" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),port=\([0-9]*\),.*/\1 \2/p' |
+    while read -r host port; do
+      has "$MEMBERS" "$host" || [ "${host%.invalid}" != "$host" ] || echo "$host $port"
+    done
+}
 
-trap '' HUP INT PIPE   # as in take-over.sh
-# The sentinels of this release forget the master. At the end they restart, and follow-sentinel.sh looks which member is master.
-for member in $MEMBERS; do
-  answer=$(ask_sentinel "$member" SENTINEL REMOVE "$MASTER_NAME")
-  if [ "$answer" != OK ]; then reason="the sentinel at $member: $answer"; fi
-done
-old_sentinels=$(find_old_sentinels "$SELF 6379")
-if [ -z "$reason" ] && hand_over "$SELF 6379" "$SOURCE"; then
-  for sentinel in $old_sentinels; do redirect_sentinel "$sentinel" "$SOURCE" yes & done
-  for member in $MEMBERS; do ask_redis "$member" CONFIG SET replica-priority 0 replica-announced no > /dev/null; done
-  for member in $OTHERS; do ask_redis "$member" REPLICAOF $SOURCE > /dev/null; done
-  ask_source $SOURCE CONFIG SET replica-priority 100 > /dev/null
+# old_master [ADDRESS]: prints its ADDRESS. Fails, and prints why, rather than choose among several.
+old_master() {
+  local replicas
+  replicas=$(external_replicas)
+  if [ -z "$replicas" ]; then
+    echo "no external server replicates from $POD_NAME"
+  elif [ $# = 0 ] && [ "$(echo "$replicas" | grep -c .)" = 1 ]; then
+    echo "$replicas"
+    return 0
+  elif echo "$replicas" | grep -xF -e "$*"; then
+    return 0
+  else
+    echo "pass the host and port of the old master, one of: $(echo "$replicas" | paste -s -d , -)"
+  fi
+  return 1
+}
+
+# Otherwise our Sentinels would undo the handover. Prints what went wrong.
+stop_monitoring() {
+  local member reply
+  for member in $MEMBERS; do
+    reply=$(ask 26379 "$member" SENTINEL REMOVE "$MASTER_NAME")
+    if [ "$reply" != OK ]; then
+      echo "the Sentinel in $(pod_at "$member"): ${reply:-no answer}"
+      return 1
+    fi
+  done
+}
+
+# Its container restarts, and follow-sentinel.sh looks again at who the master is.
+restart_sentinel() {
+  ask 26379 "$1" SHUTDOWN > /dev/null
+}
+
+redirect_back() {
+  redirect_sentinel "$1" "$2"
+  resume_sentinel "$1"
+}
+
+# detach_member HOST SOURCE: in one step, or reconcile.sh could release it again in between.
+detach_member() {
+  printf '%s\n' MULTI 'CONFIG SET replica-priority 0 replica-announced no' "REPLICAOF $2" EXEC |
+    redis "$1" > /dev/null
+}
+
+main() {
+  local source sentinels reason
+  is_master "$(redis_info "$LOCALHOST")" || refuse "$POD_NAME is not the master"
+  source=$(old_master "$@") || refuse "$source"
+
+  ignore_interrupts
+  if ! reason=$(stop_monitoring); then
+    in_parallel "$MEMBERS" restart_sentinel
+    refuse "$reason"
+  fi
+  sentinels=$(old_sentinels_of "$SELF 6379") # only now, when ours have disconnected
+  if ! reason=$(hand_over "$SELF 6379" "$source"); then
+    in_parallel "$MEMBERS" restart_sentinel
+    refuse "$reason"
+  fi
+
+  in_parallel "$sentinels" redirect_back "$source" &
+  in_parallel "$MEMBERS" detach_member "$source"
+  ask_source $source CONFIG SET replica-priority 100 > /dev/null
   wait
-  ask_redis 127.0.0.1 CLIENT KILL TYPE normal > /dev/null
-  result="$SOURCE is master again, and this release follows it"
-fi
-for member in $MEMBERS; do ask_sentinel "$member" SHUTDOWN > /dev/null; done
-log "${result:-nothing has changed: $reason}"
-[ -n "$result" ]
+  redis "$LOCALHOST" CLIENT KILL TYPE normal > /dev/null # clients reconnect, and find the master
+  in_parallel "$MEMBERS" restart_sentinel
+  log "$source is the master again, and this release replicates from it"
+}
+
+main "$@"

@@ -1,24 +1,114 @@
 #!/bin/sh
-# For people: makes this standby master, when the other side is lost or was stopped. Run it in any pod.
+# Called by: operators, in any pod of a standby, when the primary site is lost or was stopped.
+# Usage:     promote.sh [--two-masters] [POD]
+# Changes:   makes one member the master. Its data then OVERWRITES all other members.
+# Without POD it acts only if one copy provably contains all others: every member answers, and all
+# have followed the same replication stream since they started. Otherwise it shows the copies.
 . /etc/redis/source.sh
 
-if is_watched; then log 'nothing has changed: this release has a master already'; exit 1; fi
-if [ "$1" != --two-masters ] && find_source; then
-  log "nothing has changed: the other side has a master, and clients there would go on writing. Stop it first, or add --two-masters: then each side has its own data."
-  exit 1
-fi
-number=0
-for member in $MEMBERS; do
-  offset=$(ask_redis "$member" INFO replication | tr -d '\r' | sed -n 's/^slave_repl_offset://p')
-  if [ "${offset:-0}" -gt "${most:-0}" ]; then most=$offset MASTER=$member name=${POD_NAME%-*}-$number; fi
-  number=$((number + 1))
-done
-if [ -z "$MASTER" ]; then log 'nothing has changed: no member has a copy'; exit 1; fi
+# describe HOST: prints pod, host, state, keys, replication stream, offset, and "data as of".
+describe() {
+  local info state stream=- offset=0 as_of=0
+  if ! info=$(redis_info "$1"); then
+    state=down
+  elif is_loading "$info"; then
+    state=loading
+  elif is_master "$info"; then
+    state=master
+  elif is_linked "$info" || [ "$(field "$info" master_link_down_since_seconds)" -ge 0 ]; then
+    state=synced
+    stream=$(field "$info" master_replid)
+    offset=$(field "$info" slave_repl_offset)
+    as_of=$(field "$info" master_link_down_since_seconds)
+    as_of=$(($(now) - ${as_of:-0}))
+  else
+    # It has not synced since it started, so its offset means nothing. See follow-redis.sh.
+    set -- "$1" $(redis "$1" CONFIG GET proc-title-template | sed -n 's/.* disk //p')
+    state=${2:-unknown}
+    as_of=${3:-0}
+  fi
+  echo "$(pod_at "$1") $1 $state $(key_count "$info") $stream $offset $as_of"
+}
 
-ask_redis "$MASTER" REPLICAOF NO ONE > /dev/null
-for member in $MEMBERS; do
-  ask_redis "$member" CONFIG SET replica-announce-ip "$member" replica-announced yes replica-priority 100 > /dev/null
-  printf '%s' "$REDISCLI_AUTH" | ask_redis "$member" -x CONFIG SET masterauth > /dev/null   # until now the password of the other side
-  if [ "$member" != "$MASTER" ]; then ask_redis "$member" REPLICAOF "$MASTER" 6379 > /dev/null; fi
-done
-log "$name is master. Now apply the release without the prop 'follow'."
+# print_table COPIES
+print_table() {
+  local format='%-20s %10s  %-20s %s\n' pod state keys as_of time
+  # shellcheck disable=SC2059
+  printf "$format" POD KEYS 'DATA AS OF (UTC)' COPY
+  echo "$1" | while read -r pod _ state keys _ _ as_of; do
+    time='?'
+    [ "$as_of" = 0 ] || time=$(date -u -d "@$as_of" '+%F %T')
+    case $state in
+      down | loading) keys='?' ;;
+      complete | incomplete | empty) state="restarted, $state on disk" ;;
+    esac
+    # shellcheck disable=SC2059
+    printf "$format" "$pod" "$keys" "$time" "$state"
+  done
+}
+
+# certain_choice COPIES: prints a pod, or nothing. Equal offsets in one stream are identical copies.
+certain_choice() {
+  echo "$1" | sort -k 6,6nr -k 1,1 | awk '
+    NR == 1 { pod = $1; keys = $4; stream = $5 }
+    $3 != "synced" || $5 != stream { doubt = 1 }
+    END { if (!doubt && keys > 0) print pod }'
+}
+
+# objection COPIES POD: prints why that pod must not become the master, or nothing.
+objection() {
+  echo "$1" | awk -v pod="$2" '
+    $1 == pod { state = $3; keys = $4 }
+    $1 != pod && ($4 > 0 || $3 == "loading") { other = $1 }
+    $1 != pod && $3 == "master" { master = $1 }
+    END {
+      if (master) print master " is the master already"
+      else if (!state) print pod " is not a member"
+      else if (state == "down" || state == "loading") print pod " is " state
+      else if (!keys && other) print pod " has no keys, and would erase those of " other
+    }'
+}
+
+# attach HOST MASTER: until now the member had the password and the address of a standby.
+attach() {
+  printf '%s' "${REDISCLI_AUTH:-}" | redis_ok "$1" -x CONFIG SET masterauth &&
+    redis_ok "$1" CONFIG SET replica-announce-ip "$1" &&
+    { [ "$1" = "$2" ] || redis_ok "$1" REPLICAOF "$2" 6379; } && return
+  log "$(pod_at "$1") does not answer. Delete the pod, and it rejoins as a replica."
+}
+
+# promote HOST: follow-sentinel.sh then starts Sentinel, and reconcile.sh releases the replicas.
+promote() {
+  trap '' HUP INT PIPE # finish even if kubectl is interrupted
+  redis_ok "$1" REPLICAOF NO ONE || die "$(pod_at "$1") did not answer. Run this again."
+  in_parallel "$MEMBERS" attach "$1"
+}
+
+main() {
+  local argument pod='' allows_two_masters=no copies reason
+  for argument in "$@"; do
+    case $argument in
+      --two-masters) allows_two_masters=yes ;;
+      *) pod=$argument ;;
+    esac
+  done
+  ! is_monitored || refuse 'this release has a master already'
+  if [ "$allows_two_masters" = no ] && live_source > /dev/null; then
+    refuse 'the primary site has a master, and its clients would go on writing. Stop it first,' \
+      'or add --two-masters: each site then has its own data.'
+  fi
+
+  copies=$(in_parallel "$MEMBERS" describe | sort)
+  print_table "$copies"
+  pod=${pod:-$(certain_choice "$copies")}
+  [ -n "$pod" ] ||
+    refuse 'no copy is certain to be the best. Choose the newest complete one that has your keys;' \
+      "it OVERWRITES the others. Then run: sh $0 ${*:+$* }POD"
+  reason=$(objection "$copies" "$pod")
+  [ -z "$reason" ] || refuse "$reason"
+
+  promote "$(echo "$copies" | awk -v pod="$pod" '$1 == pod { print $2 }')"
+  log "$pod is the master. Now apply the release without \"standby\"."
+}
+
+main "$@"

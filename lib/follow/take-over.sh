@@ -1,35 +1,69 @@
 #!/bin/sh
-# For people: makes the redis in this pod master in place of the source. kubectl exec redis-0 -c redis -- sh /etc/redis/take-over.sh
-. /etc/redis/source.sh
+# Called by: operators, in the pod that is to become the master.
+# Changes:   makes this pod's Redis the master, and the source and the other members its replicas.
+#            Suspends the Sentinels of the source, and has them name the new master to clients.
+. /etc/redis/handover.sh
 
-# Every error up to and including the hand-over ends here.
-stop() {
-  for sentinel in $paused_sentinels; do allow_failover "$sentinel" yes; done
-  log "nothing has changed: $*"
-  exit 1
+# require_all_in_sync SOURCE
+require_all_in_sync() {
+  local member role
+  for member in $MEMBERS; do
+    role=$(redis "$member" ROLE | head -n 4 | paste -s -d ' ' -)
+    [ "$role" = "slave $1 connected" ] ||
+      refuse "$(pod_at "$member") is not in sync with $1: ${role:-no answer}"
+  done
 }
 
-find_source || stop "$reason"
-number=0
-for member in $MEMBERS; do
-  state=$(ask_redis "$member" ROLE | head -n 4 | tr '\n' ' ')
-  if [ "$state" != "slave $SOURCE connected " ]; then stop "${POD_NAME%-*}-$number is not in sync with $SOURCE: ${state:-no answer}"; fi
-  number=$((number + 1))
-done
-answer=$(ask_source "$SELF" 6379 PING)
-if [ "$answer" != PONG ]; then stop "this release does not accept the password of the source: $answer"; fi
+require_same_password() {
+  local reply
+  reply=$(ask_source "$SELF" 6379 PING)
+  [ "$reply" = PONG ] || refuse "this release does not accept the password of the source: $reply"
+}
 
-trap '' HUP INT PIPE   # from here on, this script goes on when kubectl ends
-for sentinel in $(find_old_sentinels "$SOURCE"); do
-  paused_sentinels="$paused_sentinels $sentinel"
-  allow_failover "$sentinel" no || stop "the sentinel at $sentinel refuses SENTINEL SET. Sentinels watch the old server, so set follow.sentinel in the release file."
-done
-hand_over "$SOURCE" "$SELF 6379" || stop "$reason"
+# roll_back SENTINELS REASON
+roll_back() {
+  in_parallel "$1" resume_sentinel
+  refuse "$2"
+}
 
-for sentinel in $paused_sentinels; do redirect_sentinel "$sentinel" "$SELF 6379" no & done
-ask_source $SOURCE CONFIG SET replica-priority 0 > /dev/null   # the sentinels of this release must not promote it
-for member in $OTHERS; do ask_redis "$member" REPLICAOF "$SELF" 6379 > /dev/null; done
-for member in $MEMBERS; do ask_redis "$member" CONFIG SET replica-priority 100 replica-announced yes > /dev/null; done
-wait
-ask_source $SOURCE CLIENT KILL TYPE normal > /dev/null   # clients connect again, and look for the master
-log "$POD_NAME is master, and $SOURCE its replica. Now apply the release without the prop 'follow'. Until then, go-back.sh is the way back."
+# suspend_all SENTINELS
+suspend_all() {
+  local sentinel
+  for sentinel in $1; do
+    suspend_sentinel "$sentinel" || roll_back "$1" "the Sentinel at $sentinel does not accept\
+ SENTINEL SET. Sentinels monitor the source, so name them in migration.from.sentinel."
+  done
+}
+
+redirect_here() {
+  redirect_sentinel "$1" "$SELF 6379"
+  suspend_sentinel "$1"
+}
+
+# It was in sync a moment ago, so Sentinel may promote it from the start.
+attach_member() {
+  redis_ok "$1" REPLICAOF "$SELF" 6379 &&
+    redis_ok "$1" CONFIG SET replica-priority 100 replica-announced yes
+}
+
+main() {
+  local source sentinels reason
+  source=$(live_source) || refuse "$source"
+  require_all_in_sync "$source"
+  require_same_password
+  sentinels=$(old_sentinels_of "$source")
+
+  ignore_interrupts
+  suspend_all "$sentinels"
+  reason=$(hand_over "$source" "$SELF 6379") || roll_back "$sentinels" "$reason"
+
+  in_parallel "$sentinels" redirect_here &
+  ask_source $source CONFIG SET replica-priority 0 > /dev/null # our Sentinels must not promote it
+  in_parallel "$OTHERS" attach_member
+  wait
+  ask_source $source CLIENT KILL TYPE normal > /dev/null # clients reconnect, and find the master
+  log "$POD_NAME is the master, and $source its replica. Now apply the release without" \
+    '"migration". Until then, go-back.sh reverts this.'
+}
+
+main

@@ -1,4 +1,4 @@
-import { cronSchedule, type k8s } from '../kubernetes';
+import { cronSchedule, envFromField } from '../kubernetes';
 import { wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
@@ -6,10 +6,13 @@ import type { BackupProps } from './job-props';
 import { checkUrl } from './store';
 import { rclone, storeJob } from './store-job';
 
-const NAMESPACE: k8s.EnvVar = {
-  name: 'NAMESPACE',
-  valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } },
-};
+const TRIES = 3;
+
+/**
+ * A backup that hangs, or whose pod never starts, keeps all later ones from starting. So it fails
+ * after 30 minutes, plus 2 for each GiB of the memory limit.
+ */
+const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryLimit / 2 ** 30);
 
 /**
  * The CronJob that makes backups.
@@ -29,17 +32,20 @@ export function resolveBackup(
   );
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
+  const deadline = deadlineSeconds(members.memoryLimit);
   return jobManifests(release, inputs, {
     ...storeJob('backup', inputs, props, to, members.memoryLimit),
-    env: members.isStandby ? [{ name: 'STANDBY', value: 'yes' }] : [],
+    env: [
+      { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
+      ...(members.isStandby ? [{ name: 'STANDBY', value: 'yes' }] : []),
+    ],
     schedule,
-    files: ['backup.sh', 'server.sh', 'upload.sh'],
-    // A backup that never ends would keep all later ones from starting.
-    spec: { backoffLimit: 2, activeDeadlineSeconds: 6 * 3600 },
+    files: ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'],
+    spec: { backoffLimit: TRIES - 1, activeDeadlineSeconds: deadline },
     after: [
       rclone(release, inputs, 'backup', to, props, [
         {
-          name: 'KEEP',
+          name: 'RETENTION',
           value: String(
             wholeNumber('backup.retention', retention, {
               minimum: 1,
@@ -47,8 +53,10 @@ export function resolveBackup(
             }),
           ),
         },
+        envFromField('NAMESPACE', 'metadata.namespace'),
         { name: 'RELEASE', value: release.name },
-        ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }, NAMESPACE] : []),
+        envFromField('POD_NAME', 'metadata.name'),
+        ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
       ]),
     ],
   });

@@ -4,7 +4,7 @@
 -- server, a database, a cursor, the number of keys so far, and large keys that are not finished. The answer is a line with the position for the next call, and
 -- then commands for the release: those of `copy` write the keys, and those of `compare` run this script there.
 --
--- On the release it compares keys. ARGV is the SHA and a database, and then the name, type, time of expiry and digest of each key on the source.
+-- On the release it compares keys. ARGV is the SHA, a database and the horizon of `digest`, and then the name, type, time of expiry and digest of each key on the source.
 local call = redis.call
 local size = 0        -- bytes that this call has read
 local PART = 250000   -- bytes that a call reads: they block the source for a few milliseconds
@@ -65,7 +65,10 @@ function types.hash(key, at, count)
     local times = redis.pcall('HPEXPIRETIME', key, 'FIELDS', #fields, unpack(fields))
     if times.err then break end   -- before Redis 7.4 and Valkey 9.0, fields do not expire
     for index, time in ipairs(times) do
-      if time > 0 then commands[#commands + 1] = { 'HPEXPIREAT', key, whole(time), 'FIELDS', '1', fields[index] } end
+      if time ~= -1 then   -- -2: it has just expired
+        local at = whole(math.max(time, 1))
+        commands[#commands + 1] = { 'HPEXPIREAT', key, at, 'FIELDS', '1', fields[index] }
+      end
     end
   end
   return commands, after
@@ -99,12 +102,44 @@ local function look(key)
   return call('TYPE', key).ok, left > 0 and (tonumber(redis.pcall('PEXPIRETIME', key)) or now() + left) or 0
 end
 
--- The same data has the same digest on every version. For a large key it is only the number of elements. For a type of a module it is always 0.
-local function digest(key, kind)
+-- Whether any hash in the current database has fields that expire.
+local function fields_expire(database)
+  local line = call('INFO', 'keyspace'):match('db' .. database .. ':[^\n]*') or ''
+  return line:find('subexpiry=[1-9]') or line:find('volatile_items=[1-9]')
+end
+
+-- The commands that write a hash, without the fields that expire before the horizon: those may be
+-- gone from one server by the time that the other is read.
+local function lasting_fields(commands, horizon)
+  local fleeting, lasting = {}, { { 'HSET', commands[1][2] } }
+  for index = 2, #commands do
+    local command = commands[index]
+    if tonumber(command[3]) < horizon then fleeting[command[6]] = true
+    else lasting[#lasting + 1] = command end
+  end
+  for index = 3, #commands[1], 2 do
+    local field, value = commands[1][index], commands[1][index + 1]
+    if not fleeting[field] then append(lasting[1], { field, value }) end
+  end
+  return lasting
+end
+
+-- The same data has the same digest on every version. For a large key it is only the number of
+-- elements. For a type of a module it is always 0. It is FLEETING for a hash that cannot be compared
+-- because its fields expire.
+local FLEETING = 'fleeting'
+local function digest(key, kind, database, horizon)
   local count = ({ list = 'LLEN', set = 'SCARD', hash = 'HLEN', zset = 'ZCARD', stream = 'XLEN' })[kind]
   local elements, sum = count and call(count, key) or 0, 0
-  if elements > LARGE then return elements .. ' elements' end
-  for _, command in ipairs(types[kind] and types[kind](key, '0', LARGE + 1) or {}) do
+  if elements > LARGE then
+    return kind == 'hash' and fields_expire(database) and FLEETING or elements .. ' elements'
+  end
+  local commands = types[kind] and types[kind](key, '0', LARGE + 1) or {}
+  if kind == 'hash' then
+    commands = lasting_fields(commands, horizon)
+    if #commands[1] == 2 then return FLEETING end
+  end
+  for _, command in ipairs(commands) do
     -- The order of these elements means nothing, and servers differ in it.
     local together = ({ SADD = 1, HSET = 2, ZADD = 2 })[command[1]]
     for index = together and 3 or 1, together and #command or 1, together or 1 do
@@ -120,13 +155,14 @@ end
 -- --- on the release ---
 if #ARGV > 2 then
   local different = {}
-  for index = 3, #ARGV, 4 do
+  for index = 4, #ARGV, 4 do
     local key, kind, expires, theirs = unpack(ARGV, index, index + 3)
     local our_kind, our_expires = look(key)
     local expired = our_kind == 'none' and tonumber(expires) > 0 and tonumber(expires) <= now()
     local what = our_kind ~= kind and 'type here: ' .. our_kind
-      or digest(key, kind) ~= theirs and 'value' or math.abs(our_expires - expires) > 5000 and 'time of expiry'
-    if what and not expired then
+      or digest(key, kind, ARGV[2], tonumber(ARGV[3])) ~= theirs and 'value'
+      or math.abs(our_expires - expires) > 5000 and 'time of expiry'
+    if what and not expired and theirs ~= FLEETING then
       local name = key:gsub('[%c"\\\127-\255]', function(byte) return string.format('\\x%02x', byte:byte()) end)
       different[#different + 1] = kind .. ' "' .. name .. '" (' .. what .. ')'
     end
@@ -182,18 +218,19 @@ call('SELECT', database)
 for at, key in unfinished:gmatch(' (%S+)/(%x*)') do
   copy(key:gsub('%x%x', function(digits) return string.char(tonumber(digits, 16)) end), at)
 end
+local horizon = now() + 60000
 while cursor ~= 'end' and size < PART do
   local page = call('SCAN', cursor, 'COUNT', 10)
-  local compare = { 'EVALSHA', sha, '0', sha, database }
+  local compare = { 'EVALSHA', sha, '0', sha, database, whole(horizon) }
   for _, key in ipairs(page[2]) do
     if task == 'compare' then
       local kind, expires = look(key)
-      append(compare, { key, kind, whole(expires), digest(key, kind) })
+      append(compare, { key, kind, whole(expires), digest(key, kind, database, horizon) })
     else
       copy(key, '0')
     end
   end
-  if #compare > 5 then write(compare) end
+  if #compare > 6 then write(compare) end
   cursor, count = page[1] == '0' and 'end' or page[1], count + #page[2]
 end
 

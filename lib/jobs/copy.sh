@@ -1,77 +1,202 @@
 #!/bin/sh
-# The Job that copies all keys of another server, which it only reads, into the release, and then compares them. After an error Kubernetes starts it again, and
-# it continues from the position saved in the key cdk8s-redis-ha:copy.
-# The Job sets SOURCE_HOSTS, SOURCE_PORT, SOURCE_OPTIONS (of redis-cli), and SOURCE_MASTER_NAME, if sentinels name the source.
-. /etc/redis/library.sh
-lua=$(cat /etc/redis/copy.lua)
-try_again() { log "$*"; exit 1; }
-give_up() { log "$*"; exit 3; }   # after exit code 3, Kubernetes does not start the Job again
-keys() { echo "$progress" | cut -d ' ' -f 5; }   # how many are copied or compared so far
+# Called by: Kubernetes, as the command of the copy Job.
+# Changes:   copies all keys of the source, which it only reads, into an empty release, and then
+#            compares them. The key PROGRESS_KEY lets the next pod resume after an error.
+# The Job sets SOURCE_HOSTS, SOURCE_PORT, SOURCE_OPTIONS (for the CLI), and SOURCE_MASTER_NAME if
+# the hosts are Sentinels. copy.lua does the work on both servers, and explains a POSITION.
+. /etc/redis/job.sh
 
-ask_release() { timeout 300 "$CLI" $CLI_OPTIONS -h "$MASTER" -p 6379 "$@" 2>&1; }
-ask_source() (
+LUA=$(cat /etc/redis/copy.lua)
+readonly PROGRESS_KEY=cdk8s-redis-ha:copy
+readonly NEXT_POSITION=/run/redis/next-position
+readonly SOURCE_PASSWORD=/run/secrets/source/password
+
+readonly DISCOVERY_SECONDS=10
+readonly COMMAND_SECONDS=300
+readonly MASTER_WAIT_SECONDS=120 # the release may have been applied together with this Job
+readonly LOG_INTERVAL_SECONDS=10
+
+# Set once by `connect`: "HOST PORT", the run id of that server, and the master of the release.
+SOURCE=''
+RUN_ID=''
+MASTER=''
+
+# ask_external SECONDS HOST PORT COMMAND...
+ask_external() (
+  seconds=$1
+  host=$2
+  port=$3
+  shift 3
   unset REDISCLI_AUTH
-  if [ -e /run/secrets/source/password ]; then REDISCLI_AUTH=$(head -n 1 /run/secrets/source/password); export REDISCLI_AUTH; fi
-  timeout 300 "$CLI" $SOURCE_OPTIONS -h "${SOURCE% *}" -p "${SOURCE#* }" "$@" 2>&1
+  if [ -e "$SOURCE_PASSWORD" ]; then
+    IFS= read -r REDISCLI_AUTH < "$SOURCE_PASSWORD"
+    export REDISCLI_AUTH
+  fi
+  timeout "$seconds" "$CLI" $SOURCE_OPTIONS -h "$host" -p "$port" "$@" 2>&1
 )
 
-# --- both servers ---
-for host in $SOURCE_HOSTS; do
-  SOURCE="$host $SOURCE_PORT"
-  if [ -n "$SOURCE_MASTER_NAME" ]; then SOURCE=$(ask_source SENTINEL GET-MASTER-ADDR-BY-NAME "$SOURCE_MASTER_NAME" | tail -n 2 | paste -s -d ' '); fi
-  run_id=$(ask_source INFO server | tr -d '\r' | sed -n 's/^run_id://p')
-  if [ -n "$run_id" ]; then break; fi
-done
-if [ -z "$run_id" ]; then try_again "no answer from the source at $SOURCE_HOSTS: $(ask_source INFO server)"; fi
-case $(ask_source CLUSTER INFO) in *cluster_size:[2-9]* | *cluster_size:1[0-9]*) give_up 'The source is a cluster: each server has only a part of the keys.' ;; esac
-tries=0   # a release that was applied together with this Job needs a moment
-until MASTER=$(find_master); answer=$(ask_release INFO replication); case $answer in *role:master*) true ;; *) false ;; esac; do
-  tries=$((tries + 1))
-  if [ $tries = 120 ]; then try_again "The release has no master: $answer"; fi
-  sleep 1
-done
-sha=$(ask_release SCRIPT LOAD "$lua")
+ask_source() {
+  ask_external "$COMMAND_SECONDS" $SOURCE "$@"
+}
 
-progress=$(ask_release GET cdk8s-redis-ha:copy)
-case $progress in
-  "copy $run_id "*) log "going on after $(keys) keys" ;;
-  'copy '*) log 'the source has restarted: copying everything again'; progress="copy $run_id 0 0 0" ;;
-  '')
-    if [ "$(ask_release INFO keyspace | tr -d '\r')" != '# Keyspace' ]; then give_up 'Nothing was changed: the release has keys already, and this Job writes only into an empty one.'; fi
-    progress="copy $run_id 0 0 0" ;;
-  *) try_again "the master of the release answered: $progress" ;;
-esac
+ask_release() {
+  timeout "$COMMAND_SECONDS" "$CLI" $CLI_OPTIONS -h "$MASTER" -p 6379 "$@" 2>&1
+}
 
-# --- the keys ---
-# page: copies or compares some keys, and writes the new position into the file `next`
-page() {
-  ask_source EVAL "$lua" 0 "$sha" "$progress" | {
+# A Sentinel without a password complains about ours first, and then answers.
+source_named_by() {
+  ask_external "$DISCOVERY_SECONDS" "$1" "$SOURCE_PORT" \
+    SENTINEL GET-MASTER-ADDR-BY-NAME "$SOURCE_MASTER_NAME" | tail -n 2 | paste -s -d ' ' -
+}
+
+# Prints "HOST PORT". Fails, and prints their replies, unless the Sentinels that answer agree.
+find_source() {
+  local replies
+  if [ -z "$SOURCE_MASTER_NAME" ]; then
+    echo "$SOURCE_HOSTS $SOURCE_PORT"
+    return
+  fi
+  replies=$(in_parallel "$SOURCE_HOSTS" source_named_by | sort -u)
+  if [ "$(echo "$replies" | grep -Ecx '[^ ]+ [0-9]+')" != 1 ]; then
+    echo "$replies" | paste -s -d ';' -
+    return 1
+  fi
+  echo "$replies" | grep -Ex '[^ ]+ [0-9]+'
+}
+
+is_sharded() {
+  ask_source CLUSTER INFO | grep -Eq '^cluster_size:([2-9]|1[0-9])'
+}
+
+connect() {
+  local info
+  SOURCE=$(find_source) || die "the Sentinels of the source do not name one master: $SOURCE"
+  info=$(ask_external "$DISCOVERY_SECONDS" $SOURCE INFO server | tr -d '\r')
+  RUN_ID=$(field "$info" run_id)
+  [ -n "$RUN_ID" ] || die "no answer from the source at $SOURCE: $info"
+  ! is_sharded || give_up 'The source is a cluster: each server has only some of the keys.'
+  retry "$MASTER_WAIT_SECONDS" has_master
+  MASTER=$(running_master) || die 'the release has no master'
+}
+
+# Prints the position to start from. Exits if there is none.
+first_position() {
+  local saved
+  saved=$(ask_release GET "$PROGRESS_KEY")
+  case $saved in
+    "copy $RUN_ID "*)
+      log "resuming after $(keys_at "$saved") keys"
+      echo "$saved"
+      return
+      ;;
+    'copy '*) log 'the source has restarted: copying everything again' ;;
+    '')
+      [ "$(ask_release INFO keyspace | tr -d '\r')" = '# Keyspace' ] ||
+        give_up 'Nothing changed: the release has keys already, and this Job needs an empty one.'
+      ;;
+    *) die "the master of the release answered: $saved" ;;
+  esac
+  echo "copy $RUN_ID 0 0 0"
+}
+
+# keys_at POSITION: how many keys come before it.
+keys_at() {
+  echo "$1" | cut -d ' ' -f 5
+}
+
+# run_page SHA POSITION: copies or compares some keys, and writes NEXT_POSITION. Prints errors.
+run_page() {
+  ask_source EVAL "$LUA" 0 "$1" "$2" | {
     IFS= read -r next
-    echo "$next" > /run/redis/next
-    case $next in 'copy '* | 'compare '*) ask_release --pipe ;; *) echo "the source answered: $next"; cat > /dev/null; false ;; esac
+    echo "$next" > "$NEXT_POSITION"
+    case $next in
+      'copy '* | 'compare '*) ask_release --pipe ;;
+      *)
+        echo "the source answered: $next"
+        cat > /dev/null
+        false
+        ;;
+    esac
   }
 }
 
-logged_at=$(date +%s) different=''
-log "copying from $SOURCE to $MASTER"
-while :; do
-  # Try twice: a key may expire after one server is read, and before the other one is.
-  if ! problems=$(page) && ! problems=$(page); then
-    problems=$(echo "$problems" | grep -v -e '^All data transferred' -e '^Last reply received' -e '^errors: ')
-    case $problems in DIFFERENT*) log "$problems"; different=yes ;; *) try_again "$(echo "$problems" | sort -u | head -n 5)" ;; esac
-  fi
-  read -r progress < /run/redis/next
-  if [ $(($(date +%s) - logged_at)) -ge 10 ]; then log "${progress%% *}: $(keys) keys"; logged_at=$(date +%s); fi
-  case $progress in
-    'copy '*' end 0 '*) log "copied $(keys) keys, comparing them"; progress="compare $run_id 0 0 0" ;;
-    'compare '*' end 0 '*) break ;;
-  esac
-done
+# process_page SHA POSITION: fails if keys differ, and exits after any other error.
+process_page() {
+  local errors
+  # Twice, because a key may expire after one server is read and before the other is.
+  errors=$(run_page "$@") || errors=$(run_page "$@") || {
+    errors=$(echo "$errors" | grep -Ev '^(All data transferred|Last reply received|errors: )')
+    case $errors in
+      DIFFERENT*) log "$errors" ;;
+      *) die "$(echo "$errors" | sort -u | head -n 5)" ;;
+    esac
+    return 1
+  }
+}
 
-# The comparison does not find keys that the source has deleted meanwhile, but the numbers of keys do. Keys that expire vanish by themselves.
-count_without_expiry() { tr -d '\r' | awk -F '[:=,]' '/^db/ && $3 > $5 { print $1 ": " $3 - $5 " keys" }'; }
-theirs=$(ask_source INFO keyspace | count_without_expiry) ours=$(ask_release INFO keyspace | count_without_expiry)
-if [ "$theirs" != "$ours" ]; then log "DIFFERENT numbers of keys without an expiry: the source has ${theirs:-none}; the release has ${ours:-none}"; different=yes; fi
-ask_release DEL cdk8s-redis-ha:copy > /dev/null
-if [ -n "$different" ]; then give_up 'The release is not equal to the source. Stop everything that writes to them, empty the release, and start the Job again.'; fi
-log "The release is equal to the source: $(keys) keys."
+is_at_end() {
+  [ "$(echo "$1" | cut -d ' ' -f 3)" = end ]
+}
+
+# process_all POSITION: fails if any keys differ.
+process_all() {
+  local position="$1" sha logged_at result=0
+  sha=$(ask_release SCRIPT LOAD "$LUA")
+  logged_at=$(now)
+  until is_at_end "$position"; do
+    process_page "$sha" "$position" || result=1
+    read -r position < "$NEXT_POSITION"
+    if is_at_end "$position" || [ $(($(now) - logged_at)) -ge "$LOG_INTERVAL_SECONDS" ]; then
+      log "${position%% *}: $(keys_at "$position") keys"
+      logged_at=$(now)
+    fi
+  done
+  return "$result"
+}
+
+# Reads INFO keyspace, and prints "DATABASE MIN MAX" for the number of keys that cannot vanish by
+# themselves. It is a range because a hash with expiring fields may have a TTL of its own too.
+count_lasting_keys() {
+  tr -d '\r' | awk -F '[:=,]' '/^db/ {
+    hashes = 0
+    for (i = 6; i < NF; i += 2) if ($i ~ /subexpiry|volatile/) hashes = $(i + 1)
+    print $1, $3 - $5 - hashes, $3 - $5
+  }'
+}
+
+# The comparison misses keys that only the release has, but their number gives them away.
+print_different_counts() {
+  {
+    ask_source INFO keyspace | count_lasting_keys | sed 's/^/source /'
+    ask_release INFO keyspace | count_lasting_keys | sed 's/^/release /'
+  } | awk '
+    { databases[$2] = 1 }
+    $1 == "source" { source_min[$2] = $3; source[$2] = $4 }
+    $1 == "release" { release_min[$2] = $3; release[$2] = $4 }
+    END {
+      for (db in databases)
+        if (source_min[db] + 0 > release[db] + 0 || release_min[db] + 0 > source[db] + 0)
+          printf "%s: %d in the source, %d in the release. ", db, source[db], release[db]
+    }'
+}
+
+main() {
+  local position counts is_equal=yes
+  prepare_job
+  connect
+  position=$(first_position) || exit
+  log "copying from $SOURCE to $MASTER"
+  process_all "$position"
+  process_all "compare $RUN_ID 0 0 0" || is_equal=no
+
+  counts=$(print_different_counts)
+  [ -z "$counts" ] || log "DIFFERENT numbers of keys without an expiry. $counts"
+  ask_release DEL "$PROGRESS_KEY" > /dev/null
+  if [ "$is_equal" = no ] || [ -n "$counts" ]; then
+    give_up 'The release differs from the source. Stop all writers, empty the release, and' \
+      'start the Job again.'
+  fi
+  log "The release is equal to the source: $(keys_at "$(cat "$NEXT_POSITION")") keys."
+}
+
+main

@@ -90,7 +90,9 @@ export interface BackupProps extends StoreClientProps {
   readonly to: BackupStore;
 
   /**
-   * How many backups stay. An old one is deleted only after a new one has been loaded and stored.
+   * How many backups of this release, in this namespace and cluster, are kept. An old one is
+   * deleted only after a new one was test-restored and stored, and has at least half as many keys
+   * as the last good one.
    *
    * @default 14
    * @constraint at least 1
@@ -106,9 +108,25 @@ export interface RestoreProps extends StoreClientProps {
   /** Where the backups are. */
   readonly from: BackupStore;
 
-  /** The name of its file, or `latest`. @default 'latest' */
+  /**
+   * The name of a file in the store, or `latest`: the newest backup that was made in this cluster.
+   * The Job fails and lists the candidates if there is none, or if it has lost most of its keys.
+   *
+   * @default 'latest'
+   */
   readonly backup?: string;
 
-  /** The name of the release whose latest backup is restored. @default - the name of this release */
+  /**
+   * The namespace of the release whose latest backup is restored.
+   *
+   * @default - the namespace of this release
+   */
+  readonly namespace?: string;
+
+  /**
+   * The name of the release whose latest backup is restored.
+   *
+   * @default - the name of this release
+   */
   readonly release?: string;
 }

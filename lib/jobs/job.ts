@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { textFile } from '../files';
-import { k8s, objectName, type StringMap, UNCHANGED_BY_FLUX } from '../kubernetes';
+import { k8s, objectName, type PodPart, type StringMap, UNCHANGED_BY_FLUX } from '../kubernetes';
 import { type JobReach, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
   CONFIG_MOUNT,
@@ -38,6 +38,10 @@ export interface JobSettings {
   readonly security: SecuritySettings;
   /** The files of the members. A Job has some of them too. */
   readonly files: StringMap;
+  /** The paths of the modules that the members load. */
+  readonly modules: readonly string[];
+  /** What the user adds to the members. */
+  readonly extras: PodPart;
 }
 
 /** What differs between the Jobs. */
@@ -63,6 +67,8 @@ export interface JobTemplate {
   /** Volumes besides those that all Jobs have, and their mounts. */
   readonly volumes?: k8s.Volume[];
   readonly mounts?: k8s.VolumeMount[];
+  /** The commands that it sends to the members, besides those that every release keeps. */
+  readonly commands?: readonly string[];
   /** What it connects to. */
   readonly reach: JobReach;
 }
@@ -78,6 +84,7 @@ export function jobManifests(
   plan: JobTemplate,
 ): JobManifests {
   const name = jobName(release, plan);
+  checkCommands(inputs, plan);
   const podLabels = release.componentLabels(plan.component);
   const base = release.metadata(name);
   const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
@@ -87,7 +94,7 @@ export function jobManifests(
   ]);
   const data = Object.fromEntries([
     ...shared,
-    ...plan.files.map((file) => [file, textFile('jobs', file)]),
+    ...[...plan.files, 'job.sh'].map((file) => [file, textFile('jobs', file)]),
   ]);
   const configMap = k8s.KubeConfigMap.manifest({
     metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
@@ -114,6 +121,20 @@ export function jobManifests(
     jobTemplate: { spec: job.spec },
   };
   return { configMap, networkPolicy, job: { ...job, kind: 'CronJob', spec } };
+}
+
+function checkCommands({ files }: JobSettings, { component, commands = [] }: JobTemplate): void {
+  const renamed = [...files['redis.conf'].matchAll(/^rename-command "?(\w+)/gm)]
+    .map(([, command]) => command.toUpperCase())
+    .find((command) => commands.includes(command));
+  if (renamed === undefined) return;
+  refuse({
+    prop: component,
+    reason: 'its Job sends a command that redisConfig renames or disables',
+    got: `rename-command ${renamed}`,
+    allowed: `renaming any command but ${commands.join(', ')}`,
+    fix: `remove that directive for as long as the release has ${component}`,
+  });
 }
 
 const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);

@@ -1,21 +1,37 @@
 #!/bin/sh
-# The second container of a restore: a server loads the backup, and offers it until the release has a master. The first member takes it by take-backup.sh.
-. /etc/redis/library.sh
+# Called by: Kubernetes, as the second container of a restore, after download.sh has succeeded.
+# Changes:   nothing in the release. A private Redis loads the backup and serves it until the
+#            release has a master. A member fetches it from there with take-backup.sh.
+. /etc/redis/job.sh
 . /etc/redis/server.sh
-cd /backup || exit 1
-give_up() { log "$*"; exit 3; }   # after exit code 3, Kubernetes does not start the Job again
 
-fail() { give_up "The backup is damaged, or of an engine that this one can't read, and nothing was changed: $*"; }
-start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"
-wait_until says PONG PING
-count=$(keys | cut -d ' ' -f 2)
-log "loaded $count keys, waiting for the first member to take them"
+# `cdk8s-redis-ha status` shows this message.
+report() {
+  if [ -e /dev/termination-log ]; then
+    echo "$*" > /dev/termination-log
+  fi
+}
 
-fail() { log "The server with the backup has ended: $*"; exit 1; }
-has_master() { master=$(find_master); [ -n "$master" ] && [ "$(ask_redis "$master" ROLE | head -n 1)" = master ]; }
-wait_until has_master
-if says sync_full:0 INFO stats; then
-  give_up 'Nothing was changed, because the release is not new. To keep its data, remove the setting restore, and delete this Job.'
-fi
-log "The release has started with the backup: $count keys."
-if [ -e /dev/termination-log ]; then echo "$count keys from $(cat name)" > /dev/termination-log; fi   # for `cdk8s-redis-ha status`
+was_fetched() {
+  ! has "$(private_slow INFO stats | tr -d '\r')" sync_full:0
+}
+
+main() {
+  local keys
+  prepare_job
+  cd /backup || exit 1
+  start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"
+  wait_for has_loaded ||
+    give_up "Nothing changed: the backup is damaged, or this engine can't read it: $(last_warnings)"
+  keys=$(private_key_count)
+
+  log "loaded $keys keys; waiting for a member to fetch them"
+  wait_for has_master || die "the server with the backup has exited: $(last_warnings)"
+  was_fetched ||
+    give_up 'Nothing changed: the release is not new. To keep its data, remove "restore" and' \
+      'delete this Job.'
+  log "the release has started with the backup: $keys keys"
+  report "$keys keys from $(cat /backup/name)"
+}
+
+main

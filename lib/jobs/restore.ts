@@ -1,8 +1,9 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { textFile } from '../files';
-import { k8s, objectName, type PodPart } from '../kubernetes';
+import { envFromField, k8s, type PodPart } from '../kubernetes';
 import { egressTo } from '../network';
 import { addressOf } from '../pods';
+import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { RestoreProps } from './job-props';
@@ -27,13 +28,12 @@ export function resolveRestore(
   props: RestoreProps,
   memoryLimit: number,
 ): RestoreSettings {
-  const { from, backup = 'latest' } = props;
-  const of =
-    props.release === undefined ? release.name : objectName('restore.release', props.release);
+  const { from } = props;
+  const template = storeJob('restore', inputs, props, from, memoryLimit);
   const manifests = jobManifests(release, inputs, {
-    ...storeJob('restore', inputs, props, from, memoryLimit),
+    ...template,
     env: [],
-    files: ['restore.sh', 'server.sh', 'download.sh'],
+    files: ['restore.sh', 'server.sh', 'download.sh', 'store.sh'],
     // The scripts end with exit code 3 if another try would not help.
     spec: {
       podFailurePolicy: {
@@ -41,10 +41,8 @@ export function resolveRestore(
       },
     },
     before: [
-      rclone(release, inputs, 'restore', from, props, [
-        { name: 'BACKUP', value: backup },
-        { name: 'RELEASE', value: of },
-      ]),
+      ...template.before,
+      rclone(release, inputs, 'restore', from, props, selection(release, props)),
     ],
   });
   const metadata = manifests.job.metadata as k8s.ObjectMeta;
@@ -53,7 +51,10 @@ export function resolveRestore(
     selector,
     ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
   };
-  const readme = `${inputs.files.README}restore           If no member has data, redis does not start empty: the first one takes the backup from the Job ${metadata.name}. If that Job has failed or ended, redis is down until you delete it and apply again.\n`;
+  const job = `job/${metadata.name}`;
+  const readme = `RESTORE PENDING? While no member has data, Redis waits for a backup. If the Job has ended, read
+kubectl logs ${job} --all-containers, then kubectl delete ${job}, and apply again.
+${inputs.files.README}`;
   const scripts = ['server.sh', 'take-backup.sh'].map((file) => [file, textFile('jobs', file)]);
   return {
     ...manifests,
@@ -65,4 +66,45 @@ export function resolveRestore(
       egress: egressTo(selector, [release.redisPort]),
     },
   };
+}
+
+/** The environment variables by which download.sh finds the file. */
+function selection(
+  { name }: Release,
+  { backup = 'latest', release, namespace }: RestoreProps,
+): k8s.EnvVar[] {
+  if (!/^\w[\w.:+=@-]*$/.test(backup) && !hasToken(backup))
+    refuse({
+      prop: 'restore.backup',
+      reason: 'not the name of a file in the store',
+      got: backup,
+      allowed: 'latest, or a name of letters, digits and . : + = @ - _, without a directory',
+      fix: "copy the name from the log of a backup; a directory goes into the store's prefix",
+    });
+  for (const [field, value] of Object.entries({ release, namespace })) {
+    if (value === undefined) continue;
+    if (backup !== 'latest')
+      refuse({
+        prop: `restore.${field}`,
+        reason: 'it selects whose latest backup is restored, but restore.backup names a file',
+        got: value,
+        allowed: `restore.${field} or restore.backup`,
+        fix: `remove restore.${field}`,
+      });
+    if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(value) && !hasToken(value))
+      refuse({
+        prop: `restore.${field}`,
+        reason: `not the name of a ${field}`,
+        got: value,
+        allowed: 'up to 63 lower-case letters, digits and dashes',
+        fix: "take it from a backup's file name, which begins with NAMESPACE.RELEASE",
+      });
+  }
+  return [
+    { name: 'BACKUP', value: backup },
+    namespace === undefined
+      ? envFromField('NAMESPACE', 'metadata.namespace')
+      : { name: 'NAMESPACE', value: namespace },
+    { name: 'RELEASE', value: release ?? name },
+  ];
 }

@@ -1,35 +1,108 @@
-# Functions for scripts that start a redis of their own, with its files in the current folder.
+# Sourced by: backup.sh, restore.sh and take-backup.sh, after library.sh.
+# Changes:    nothing by itself. These functions run a private Redis, one at a time, with its files
+#             in the current directory. It is not a member, and Sentinel never monitors it.
 
-# start_server LINE...: with the settings and the password of the members, and these lines of redis.conf
+readonly PRIVATE_CONF=/run/redis/private.conf
+readonly PRIVATE_SOCKET=/run/redis/socket
+readonly PRIVATE_REPLY_SECONDS=5
+
+# Nothing listens here. A replica of this address keeps its data exactly as it is, whereas a master
+# would delete keys and hash fields as they expire.
+readonly NO_MASTER='127.0.0.1 1'
+
+# Set by start_server.
+server_pid=''
+
+# The members' settings, so that it loads the same modules and understands the replication stream.
+# It keeps the commands that these scripts send, even if the members have them renamed or disabled.
+print_inherited_config() {
+  sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf | # Sentinel ignores an invalid address
+    grep -viE '^rename-command "?(eval|exists|save|scan|select|type)"? '
+}
+
+print_private_config() {
+  if grep -q '^tls-port' /etc/redis/redis.conf; then
+    echo 'tls-port 0'
+  fi
+  cat << CONF
+port 0
+unixsocket $PRIVATE_SOCKET
+appendonly no
+save ""
+rdb-del-sync-files no
+maxmemory 0
+repl-timeout 60
+replica-serve-stale-data yes
+replica-priority 0
+replica-announced no
+shutdown-on-sigterm nosave force now
+CONF
+  if [ -n "${REDISCLI_AUTH:-}" ]; then
+    print_setting masterauth "$REDISCLI_AUTH"
+    print_setting requirepass "$REDISCLI_AUTH"
+  fi
+}
+
+# start_server DIRECTIVE...
 start_server() {
   {
-    sed 's/@SELF@/127.0.0.1/' /etc/redis/redis.conf
-    if grep -q '^tls-port' /etc/redis/redis.conf; then echo 'tls-port 0'; fi
-    printf '%s\n' 'port 0' 'unixsocket /run/redis/socket' 'dbfilename dump.rdb' 'appendonly no' 'rdb-del-sync-files no' 'maxmemory 0' "$@"   # without a limit, it evicts no key
-    if [ -n "$REDISCLI_AUTH" ]; then setting masterauth "$REDISCLI_AUTH"; setting requirepass "$REDISCLI_AUTH"; fi
-  } > /run/redis/redis.conf
-  "$SERVER" /run/redis/redis.conf > log 2>&1 &
-  server=$!
+    print_inherited_config
+    print_private_config
+    printf '%s\n' "$@"
+  } > "$PRIVATE_CONF"
+  "$SERVER" "$PRIVATE_CONF" > server.log 2>&1 &
+  server_pid=$!
 }
 
-# start_replica ADDRESS: a replica that Sentinel does not see. It copies straight into memory, because a member may share the disk.
-start_replica() { start_server "replicaof $1 6379" 'replica-announced no' 'replica-priority 0' 'repl-diskless-load swapdb'; }
+# start_replica HOST: loads straight into memory, because a member may share the disk.
+start_replica() {
+  start_server "replicaof $1 6379" 'repl-diskless-load swapdb'
+}
 
-stop_server() { ask_here SHUTDOWN NOSAVE > /dev/null; wait $server; }
+# By a signal, because SHUTDOWN may be disabled.
+stop_server() {
+  kill "$server_pid"
+  wait "$server_pid"
+}
 
-# wait_until COMMAND...: until it succeeds. Calls `fail` if the server ends before.
-wait_until() {
+is_server_running() {
+  kill -0 "$server_pid" 2> /dev/null
+}
+
+# wait_for COMMAND...: repeats the command until it succeeds. Fails if the server exits.
+wait_for() {
   until "$@"; do
-    if ! kill -0 $server 2> /dev/null; then fail "$(last_warnings)"; fi
-    sleep 0.5
+    is_server_running || return 1
+    sleep "$BUSY_SECONDS"
   done
 }
-last_warnings() { grep ' # ' log | tail -n 2 | sed 's/^[^#]*# //' | uniq | tr '\n' ' '; }
 
-# keys: how many never expire, and how many there are
-keys() { ask_here INFO keyspace | tr -d '\r' | awk -F '[:=,]' '/^db/ { lasting += $3 - $5; all += $3 } END { print lasting + 0, all + 0 }'; }
+last_warnings() {
+  grep ' # ' server.log | grep -v 'for SYNC' | tail -n 2 | sed 's/^[^#]*# //' | paste -s -d ' ' -
+}
 
-# says TEXT COMMAND...: whether the server's answer contains the text
-says() { text=$1; shift; case $(ask_here "$@") in *"$text"*) true ;; *) false ;; esac; }
+# private COMMAND...
+private() {
+  timeout "$PRIVATE_REPLY_SECONDS" "$CLI" -s "$PRIVATE_SOCKET" "$@" 2>&1 | tr -d '\r'
+}
 
-ask_here() { "$CLI" -s /run/redis/socket "$@" 2>&1; }
+# private_slow COMMAND...: for a command whose duration depends on the amount of data.
+private_slow() {
+  "$CLI" -s "$PRIVATE_SOCKET" "$@" 2>&1
+}
+
+has_loaded() {
+  [ "$(private PING)" = PONG ]
+}
+
+has_synced() {
+  is_linked "$(private INFO replication)"
+}
+
+stop_replicating() {
+  [ "$(private_slow REPLICAOF $NO_MASTER)" = OK ]
+}
+
+private_key_count() {
+  key_count "$(private_slow INFO keyspace)"
+}

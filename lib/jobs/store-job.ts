@@ -5,11 +5,14 @@ import { refuse } from '../refusal';
 import type { Release } from '../release';
 import type { JobSettings, JobTemplate } from './job';
 import type { StoreClientProps } from './job-props';
+import { moduleVolumes } from './modules';
 import type { BackupStore } from './store';
 
 // What the Jobs of a backup and of a restore have in common.
 
 const MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
+/** The cluster's CA certificate, by which store.sh tells this cluster's backups from others'. */
+const CLUSTER: k8s.VolumeMount = { name: 'cluster', mountPath: '/run/cluster', readOnly: true };
 const RCLONE = defaultImage('rclone');
 
 type Component = 'backup' | 'restore';
@@ -22,11 +25,11 @@ type Component = 'backup' | 'restore';
  */
 export function storeJob(
   component: Component,
-  { pod }: JobSettings,
+  { pod, modules, extras }: JobSettings,
   props: StoreClientProps,
   { _settings: store }: BackupStore,
   memoryLimit: number,
-): Omit<JobTemplate, 'env' | 'files' | 'spec'> {
+): Omit<JobTemplate, 'env' | 'files' | 'spec'> & { readonly before: k8s.Container[] } {
   const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
   const { scratchVolume: scratch, resources } = props;
   const sizes = {
@@ -54,15 +57,23 @@ export function storeJob(
       allowed: 'the name of a ServiceAccount that may access the bucket',
       fix: 'set it, or give the store a secret',
     });
+  const forModules = moduleVolumes(component, modules, extras);
   return {
     component,
+    before: forModules.initContainers,
     props,
     memberFiles: ['redis.conf'],
     // Keeps the token that EKS injects out of the container that has the password of redis.
     podAnnotations: store.usesPodIdentity ? { 'eks.amazonaws.com/skip-containers': component } : {},
     resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
-    volumes: [scratchVolume(component, props), ...store.volumes],
-    mounts: [MOUNT],
+    volumes: [
+      scratchVolume(component, props),
+      // Kubernetes publishes this ConfigMap in every namespace.
+      { name: CLUSTER.name, configMap: { name: 'kube-root-ca.crt' } },
+      ...store.volumes,
+      ...forModules.volumes,
+    ],
+    mounts: [MOUNT, ...forModules.mounts],
     reach: { memberPorts: [], anywhere: true, serves: component === 'restore' },
   };
 }
@@ -115,6 +126,6 @@ export function rclone(
     ),
     securityContext: containerSecurityContext(),
     terminationMessagePath: `${MOUNT.mountPath}/result`,
-    volumeMounts: [CONFIG_MOUNT, MOUNT, ...mounts],
+    volumeMounts: [CONFIG_MOUNT, MOUNT, CLUSTER, ...mounts],
   };
 }

@@ -91,10 +91,12 @@ export class BackupStore {
     check(
       'store.prefix',
       prefix,
-      /^([\w.-]+(\/[\w.-]+)*)?$/,
-      'names of letters, digits and . - _, with / between them',
+      /^(?!(.*\/)?\.\.?(\/|$))([\w.-]+(\/[\w.-]+)*)?$/,
+      'names of letters, digits and . - _, with / between them, but not . or ..',
       'redis/shop',
     );
+    if (region !== undefined)
+      check('store.region', region, /^\w[\w.-]*$/, 'letters, digits and . - _', 'eu-west-1');
     if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
     const login = s3Login(props);
     const ca = authority && {

@@ -1,51 +1,99 @@
 #!/bin/sh
-# Runs before init.sh in a release with a restore. If no member has data, and only then, the one that the sentinels name takes the backup. In a new
-# release that is the first member. The pod sets RESTORE: the address of the Job that has loaded the backup.
-. /etc/redis/library.sh
+# Called by: Kubernetes, as the command of the container "redis" in a release with a restore.
+# Changes:   if no member has data, and only then, the member that the Sentinels name copies the
+#            backup from the restore Job (at RESTORE) to its volume. Then runs init.sh.
+. /etc/redis/startup.sh
 . /etc/redis/server.sh
-start_redis() { cd /; rm -rf /data/restore; exec sh /etc/redis/init.sh; }
-fail() { log "could not take the backup: $*"; exit 1; }
-if [ -e "/data/$DATA_FILES" ] || [ -e "/data/$OTHER_FILES" ]; then start_redis; fi
 
-# An empty member never gets to init.sh as the master, which would start the release without the backup.
-told=''
-while :; do
-  master=$(find_master) reason=''
-  case $master in '') reason='the sentinels name no master yet' ;; "$SELF") ;; *) start_redis ;; esac
+# A directory of its own, so that init.sh never finds half a backup.
+readonly STAGING=/data/restore
+readonly REMINDER_SECONDS=60
+
+run_init() {
+  cd /
+  rm -rf "$STAGING"
+  exec sh /etc/redis/init.sh
+}
+
+# reason_to_wait MASTER: prints nothing if all other members are up and empty.
+reason_to_wait() {
+  local member info
+  if [ -z "$1" ]; then
+    echo 'the Sentinels do not agree on a master, or too few of them are up'
+    return
+  fi
   for member in $OTHERS; do
-    case $(ask_redis "$member" INFO) in
-      *:keys=* | *loading:1* | *role:master*) reason="$member has data, which no backup replaces: /etc/redis/README says how it becomes master"; break ;;
-      *slave_priority:0*) ;;
-      *) reason=${reason:-"$member does not wait as an empty replica yet"} ;;
-    esac
+    info=$(redis_info "$member")
+    if [ "$(key_count "$info")" != 0 ] || is_loading "$info" || is_master "$info"; then
+      echo "$member has data, which a backup never replaces; see /etc/redis/README"
+    elif ! has_priority_zero "$info"; then
+      echo "$member is not waiting as an empty replica yet"
+    fi
   done
-  if [ -z "$reason" ]; then break; fi
-  if [ "$reason" != "$told" ]; then log "waiting: $reason"; told=$reason; fi
-  sleep 0.5
-done
-case $RESTORE in *'$('*) fail "Kubernetes does not know the Service of the Job: $RESTORE" ;; esac
-
-tries=0
-has_copied() {
-  tries=$((tries + 1))
-  if [ $((tries % 120)) = 0 ]; then log "still waiting. If the Job has ended, delete it and apply again. $(last_warnings)"; fi
-  says master_link_status:up INFO replication
-}
-has_written() {
-  if says aof_last_bgrewrite_status:err INFO persistence; then fail "$(last_warnings)"; fi
-  case $(ask_here INFO persistence) in *aof_enabled:1*aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*) true ;; *) false ;; esac
 }
 
-# In a folder of its own, so that init.sh never finds half a backup.
-mkdir -p /data/restore; cd /data/restore || exit 1
-lock_folder
-rm -rf appendonlydir ./*.rdb temp-*   # of an earlier try
-log 'waiting for the backup from the Job'
-start_replica "$RESTORE"
-wait_until has_copied
-ask_here REPLICAOF NO ONE > /dev/null
-if [ "$DATA_FILES" = dump.rdb ]; then says OK SAVE; else says OK CONFIG SET appendonly yes && wait_until has_written; fi || fail "$(last_warnings)"
-stop_server
-mv "$DATA_FILES" /data || exit 1
-log 'the backup is on the volume'
-start_redis
+# Fails if another member is the master. An empty member must not reach init.sh as the master,
+# because it would start the release without the backup.
+wait_for_turn() {
+  local master reason logged=''
+  while true; do
+    master=$(agreed_master)
+    [ "${master:-$SELF}" = "$SELF" ] || return 1
+    reason=$(reason_to_wait "$master")
+    [ -n "$reason" ] || return 0
+    [ "$reason" = "$logged" ] || log "waiting: $reason"
+    logged=$reason
+    sleep "$BUSY_SECONDS"
+  done
+}
+
+has_synced_or_exited() {
+  has_synced || ! is_server_running
+}
+
+fetch_backup() {
+  case $RESTORE in
+    *SERVICE_HOST*) die "the Service of the restore Job is missing: $RESTORE" ;;
+  esac
+  log 'waiting for the backup from the restore Job'
+  start_replica "$RESTORE"
+  until retry "$REMINDER_SECONDS" has_synced_or_exited; do
+    log "still waiting. If the Job has ended, delete it and apply again. $(last_warnings)"
+  done
+  stop_replicating
+}
+
+is_aof_finished() {
+  local info
+  info=$(private INFO persistence)
+  has "$info" aof_last_bgrewrite_status:err ||
+    { has "$info" aof_enabled:1 && ! is_rewriting "$info"; }
+}
+
+# Writes the data in the form that this member loads at its start.
+write_backup() {
+  if [ "$PERSISTENCE" = aof ]; then
+    [ "$(private_slow CONFIG SET appendonly yes)" = OK ] && wait_for is_aof_finished &&
+      has "$(private INFO persistence)" aof_last_bgrewrite_status:ok &&
+      stop_server && mv appendonlydir /data
+  else
+    [ "$(private_slow SAVE)" = OK ] && stop_server && mv dump.rdb /data
+  fi
+}
+
+main() {
+  [ "$(disk_state)" = empty ] || run_init
+  prepare_container /data
+  # Again, because a previous pod may have written until it released the lock.
+  [ "$(disk_state)" = empty ] || run_init
+  wait_for_turn || run_init
+
+  rm -rf "$STAGING"
+  mkdir "$STAGING" && cd "$STAGING" || exit 1
+  fetch_backup || die "could not fetch the backup: $(last_warnings)"
+  write_backup || die "could not write the backup: $(last_warnings)"
+  log 'the backup is on the volume'
+  run_init
+}
+
+main

@@ -1,52 +1,69 @@
 #!/bin/sh
-# Called by: Kubernetes, as an init container of an app. Waits until a Sentinel names a master
-#            that answers.
-# Changes:   nothing.
-#
-#   always                     REDIS_SENTINELS (host:port,host:port), REDIS_SENTINEL_MASTER
-#   with a password            REDIS_PASSWORD, REDIS_SENTINEL_PASSWORD
-#   with users                 REDIS_USERNAME, REDIS_SENTINEL_USERNAME
-#   with TLS                   REDIS_TLS_CA: the CA certificate
-#   with client certificates   REDIS_TLS_DIR: the directory with tls.crt and tls.key
-#
-# This text is part of the app's manifest, where Flux may replace variables that have braces.
+# Called by: Kubernetes, as an init container of an application.
+# Changes:   nothing. Exits when a Sentinel names a master that answers.
+# Reads:     REDIS_SENTINELS (host:port,host:port) and REDIS_SENTINEL_MASTER; if the release needs
+#            them, REDIS_[SENTINEL_]USERNAME, REDIS_[SENTINEL_]PASSWORD, REDIS_TLS_CA (the CA
+#            certificate itself) and REDIS_TLS_DIR (the directory with tls.crt and tls.key).
+# This text is part of the application's manifest, where Flux may substitute variables in braces.
+# So it has none.
 
-cli=$(command -v redis-cli || command -v valkey-cli)
-
-# The CLI reads the CA from a file, and there may be no writable directory: it goes through stdin.
-options=
-if [ -n "$REDIS_TLS_CA" ]; then
-  options='--tls --cacert /dev/stdin'
-fi
-if [ -n "$REDIS_TLS_DIR" ]; then
-  options="$options --cert $REDIS_TLS_DIR/tls.crt --key $REDIS_TLS_DIR/tls.key"
-fi
+print_tls_options() {
+  if [ -n "$REDIS_TLS_CA" ]; then
+    echo '--tls --cacert /dev/stdin' # there may be no writable directory for a file
+  fi
+  if [ -n "$REDIS_TLS_DIR" ]; then
+    echo "--cert $REDIS_TLS_DIR/tls.crt --key $REDIS_TLS_DIR/tls.key"
+  fi
+}
 
 # ask USER PASSWORD HOST PORT COMMAND...
 ask() (
-  [ -z "$1" ] || options="--user $1 $options"
-  password=$(printf '%s' "$2") # drops trailing newlines
-  [ -z "$password" ] || export REDISCLI_AUTH="$password"
+  user=$1
+  password=$(printf '%s' "$2") # without a trailing newline
   host=$3
   port=$4
   shift 4
-  timeout 2 "$cli" $options -h "$host" -p "$port" "$@" 2>&1 << CA
-$REDIS_TLS_CA
-CA
+  if [ -n "$user" ]; then
+    set -- --user "$user" "$@"
+  fi
+  if [ -n "$password" ]; then
+    export REDISCLI_AUTH="$password"
+  fi
+  cli=$(command -v redis-cli || command -v valkey-cli)
+  # shellcheck disable=SC2046 # several options
+  printf '%s\n' "$REDIS_TLS_CA" |
+    timeout 2 "$cli" $(print_tls_options) -h "$host" -p "$port" "$@" 2>&1
 )
 
-while true; do
-  for sentinel in $(printf '%s' "$REDIS_SENTINELS" | tr ',' ' '); do
-    host=$(echo "$sentinel" | sed 's/:[^:]*$//')
-    port=$(echo "$sentinel" | sed 's/.*://')
-    set -- $(ask "$REDIS_SENTINEL_USERNAME" "$REDIS_SENTINEL_PASSWORD" "$host" "$port" \
-      SENTINEL GET-MASTER-ADDR-BY-NAME "$REDIS_SENTINEL_MASTER")
-    [ $# = 2 ] || continue
-    if [ "$(ask "$REDIS_USERNAME" "$REDIS_PASSWORD" "$1" "$2" ROLE | head -n 1)" = master ]; then
+# master_named_by HOST:PORT: prints the host and the port of the master, or an error.
+master_named_by() {
+  ask "$REDIS_SENTINEL_USERNAME" "$REDIS_SENTINEL_PASSWORD" \
+    "$(echo "$1" | sed 's/:[^:]*$//')" "$(echo "$1" | sed 's/.*://')" \
+    SENTINEL GET-MASTER-ADDR-BY-NAME "$REDIS_SENTINEL_MASTER"
+}
+
+# is_master HOST PORT
+is_master() {
+  [ $# = 2 ] && [ "$(ask "$REDIS_USERNAME" "$REDIS_PASSWORD" "$@" ROLE | head -n 1)" = master ]
+}
+
+print_master() {
+  for sentinel in $(echo "$REDIS_SENTINELS" | tr ',' ' '); do
+    # shellcheck disable=SC2046 # a host and a port
+    set -- $(master_named_by "$sentinel")
+    if is_master "$@"; then
       echo "master at $1:$2"
-      exit 0
+      return 0
     fi
   done
-  echo 'waiting for a master'
-  sleep 1
-done
+  return 1
+}
+
+main() {
+  until print_master; do
+    echo 'waiting for a master'
+    sleep 1
+  done
+}
+
+main

@@ -4,19 +4,6 @@
 #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
 . /etc/redis/startup.sh
 
-clean_up_after_last_run() {
-  # Safety: after a crash, Sentinel could promote us on what it read from the previous process.
-  [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
-  rm -f "$REDIS_CONF" "$STOPPING"
-  rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
-}
-
-# A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
-# keeps the original mtime until the member gets writes again, when reconcile.sh deletes it.
-remember_last_write() {
-  [ -e "$LAST_WRITE" ] || [ -z "$(data_file)" ] || touch -r "$(data_file)" "$LAST_WRITE"
-}
-
 # Each of them answers, and has priority 0.
 no_other_is_promotable() {
   local member

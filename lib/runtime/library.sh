@@ -29,7 +29,7 @@ set -u
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
 STOPPING=/run/redis/stopping     # stop-redis.sh has begun: do not release this member
-LAST_WRITE=/data/last-write      # see remember_last_write in init.sh
+LAST_WRITE=/data/last-write      # see remember_last_write in startup.sh
 SECRET=/run/secrets/redis
 PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
 LOCALHOST=127.0.0.1

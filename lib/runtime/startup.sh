@@ -44,6 +44,19 @@ lock_directory() {
   done
 }
 
+clean_up_after_last_run() {
+  # Safety: after a crash, Sentinel could promote us on what it read from the previous process.
+  [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
+  rm -f "$REDIS_CONF" "$STOPPING"
+  rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
+}
+
+# A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
+# keeps the original mtime until the member gets writes again, when reconcile.sh deletes it.
+remember_last_write() {
+  [ -e "$LAST_WRITE" ] || [ -z "$(data_file)" ] || touch -r "$(data_file)" "$LAST_WRITE"
+}
+
 # print_template MASTER FILE...
 print_template() {
   local master="$1"

@@ -189,6 +189,21 @@ test.each<[string, Cluster, RegExp]>([
     /the last backup failed: the reason .*#redisbackupfails/,
   ],
   [
+    'a backup that has lost most keys',
+    {
+      backups: { lastSuccessfulTime: '2026-12-24T02:00:10Z' },
+      job: {
+        component: 'backup',
+        status: { succeeded: 1 },
+        pod: {
+          phase: 'Succeeded',
+          containerStatuses: ended(0, '{"keys":1,"bytes":9,"seconds":1,"lastGood":"good.rdb"}'),
+        },
+      },
+    },
+    /the last backup has lost most keys: 1 are left. Restore good.rdb.*#when-a-backup-has-lost/,
+  ],
+  [
     'a restore without its Secret',
     {
       job: {

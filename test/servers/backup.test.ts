@@ -8,7 +8,9 @@ import { text } from 'node:stream/consumers';
 import { BackupStore, MaxmemoryPolicy } from '../../lib';
 import { notRun } from '../not-run';
 import { Authority } from './certificates';
+import { vanishingHashes } from './copied-data';
 import { programFolder } from './engines';
+import { type JobOptions, type JobResult, runJob, startJob } from './job';
 import { writeFiles } from './kubelet';
 import { until } from './poll';
 import { JOB, type LocalRelease, type LocalReleaseProps } from './release';
@@ -27,51 +29,11 @@ const KEYS = {
   'secret-access-key': 'a-secret-of-some-length',
 };
 
-/** Runs a container of a Job until it ends, and returns what it says. `interfere` is asked again and again until it has done its part. */
-async function run(
-  release: LocalRelease,
-  job: string,
-  name: string,
-  files?: string,
-  interfere: (log: string) => boolean = () => true,
-): Promise<string> {
-  const template =
-    job === 'redis-backup'
-      ? release.manifest('CronJob', job).spec.jobTemplate
-      : release.manifest('Job', job);
-  const { spec } = template.spec.template;
-  const containers = [...spec.initContainers, ...spec.containers].filter(
-    (each) => each.name === name,
-  );
-  // The containers of a pod share the folder with the file.
-  const volumes = spec.volumes.filter(
-    (each: { name: string }) => files === undefined || each.name !== 'backup',
-  );
-  const pod = release.run(
-    `${job}-x7k2p`,
-    JOB,
-    { ...spec, containers, volumes },
-    files === undefined ? {} : { backup: files },
-  );
-  const container = pod.container(name);
-  container.shouldRestart = false;
-  await until('the moment to interfere', 20, () => interfere(container.log), undefined, 10);
-  await until(
-    `the end of ${name}`,
-    60,
-    () => !container.isUp,
-    () => container.log,
-  );
-  await pod.crash();
-  return `${container.log}\n${pod.volume('backup')}`;
-}
+const backUp = (release: LocalRelease, options?: JobOptions) => runJob(release, 'backup', options);
 
-/** The two containers of a backup, one after the other. */
-async function backUp(release: LocalRelease): Promise<string> {
-  const saved = await run(release, 'redis-backup', 'backup');
-  return saved.includes('ended with 0')
-    ? run(release, 'redis-backup', 'upload', saved.split('\n').at(-1))
-    : saved;
+/** Expects that a backup fails for this reason. */
+async function failsWith(reason: RegExp, job: Promise<JobResult>): Promise<void> {
+  expect(await job).toMatchObject({ code: 1, log: expect.stringMatching(reason) });
 }
 
 function backups(): void {
@@ -81,8 +43,8 @@ function backups(): void {
   afterEach(() => server?.kill());
 
   /** Starts the store. With a limit, it can't write a larger file, as if its disk were full. */
-  function startStore(release: LocalRelease, limit = 'unlimited'): void {
-    server?.kill();
+  async function startStore(release: LocalRelease, limit = 'unlimited'): Promise<void> {
+    server?.kill('SIGKILL');
     const address = `${release.network.address(253)}:9000`;
     const certificate = authority.sign({ name: release.network.address(253), serial: 1 });
     const files = writeFiles(join(folder, 'certificate'), { ...certificate });
@@ -107,6 +69,14 @@ function backups(): void {
       folder,
       ...options,
     ]);
+    let said = '';
+    server.stderr?.on('data', (data) => (said += data));
+    await until(
+      'the store listens',
+      20,
+      () => said.includes('Starting s3 server'),
+      () => said,
+    );
   }
 
   async function withStore(
@@ -138,102 +108,117 @@ function backups(): void {
       authority: { certificate: authority.certificate },
     };
     await withRelease(
-      'redis-8.6',
-      { redis, jobs, secrets, client: { password: 'password' }, programs: rclone },
+      'redis-8.2',
+      { redis, jobs, secrets, client: { password: 'password' } },
       async (release) => {
-        startStore(release);
+        await startStore(release);
         await play(release);
       },
     );
   }
 
-  test('a backup is stored, the oldest goes, and whatever fails, the others stay', async () => {
+  test('whatever fails, earlier backups stay', async () => {
     await withStore(async (release) => {
       const master = await release.settled();
-      await release.ask(master, (redis) => redis.set('greeting', 'hello'));
-      for (let count = 0; count < 3; count++)
-        expect(await backUp(release)).toContain('ended with 0');
+      await release.ask(master, (redis) => redis.set('noise', randomBytes(100_000)));
+      const backup = mkdtempSync(join(folder, 'dump-'));
+      const upload = () => backUp(release, { volumes: { backup }, only: ['upload'] });
+      expect(await backUp(release, { volumes: { backup } })).toMatchObject({ code: 0 });
       const stored = readdirSync(bucket);
-      expect(stored).toHaveLength(2);
+      expect(stored).toHaveLength(1);
 
       release.secrets.redis = { 'redis-password': 'wrong' };
-      expect(await backUp(release)).toMatch(/No backup: .*WRONGPASS/);
+      await failsWith(/No backup: .*WRONGPASS/, backUp(release));
       release.secrets.redis = { 'redis-password': 'password' };
       release.secrets.store = { ...KEYS, 'secret-access-key': 'wrong' };
-      expect(await backUp(release)).toContain('No backup: the store did not take the file');
+      await failsWith(/No backup: .*the store/, upload());
       release.secrets.store = { ...KEYS };
-      expect(readdirSync(bucket)).toEqual(stored);
 
-      // A store that takes connections, and answers nothing
+      // A store that accepts connections, and never answers.
       server.kill('SIGSTOP');
-      expect(await backUp(release).finally(() => server.kill('SIGCONT'))).toContain(
-        'No backup: the store did not take the file',
+      await failsWith(
+        /No backup: .*the store/,
+        upload().finally(() => server.kill('SIGCONT')),
       );
 
-      startStore(release, '1');
-      await release.ask(master, (redis) => redis.set('noise', randomBytes(100_000)));
-      expect(await backUp(release)).toContain('No backup: the store did not take the file');
+      await startStore(release, '1');
+      await failsWith(/No backup: the store did not accept the file/, upload());
+
+      await release.ask(master, (redis) => redis.set('cdk8s-redis-ha:copy', 'copy'));
+      await failsWith(/No backup: a copy/, backUp(release));
       expect(readdirSync(bucket)).toEqual(stored);
-      startStore(release);
-
-      // The Job loses the member that it copies.
-      for (let part = 0; part < 100; part++)
-        await release.ask(master, (redis) => redis.set(`noise:${part}`, randomBytes(1_000_000)));
-      const lost = await run(release, 'redis-backup', 'backup', undefined, (log) => {
-        const source = /copying (\S+)/.exec(log)?.[1];
-        const member = [0, 1, 2].find((ordinal) => release.network.address(ordinal) === source);
-        if (member !== undefined) release.network.cut(JOB, [member]);
-        return member !== undefined;
-      });
-      expect(lost).toMatch(/No backup: \S+ does not answer any more/);
-      expect(await backUp(release)).toContain('ended with 0');
-      release.network.heal();
-
-      await release.ask(master, (redis) => redis.flushall());
-      expect(await backUp(release)).toContain('No backup: the release has no keys');
-      await release.ask(master, (redis) => redis.set('greeting', 'hello'));
-      server.kill();
-      expect(await backUp(release)).toContain('No backup: the store did not take the file');
     });
-  }, 240_000);
+  }, 120_000);
 
-  test('a backup tells its figures, a restore fetches it, and no backup is made of half a copy', async () => {
+  test('a backup has the newest writes although a replica is stale, and reports its figures', async () => {
     await withStore(async (release) => {
       const master = await release.settled();
       const call = (command: string, ...words: (string | number)[]) =>
         release.ask(master, (redis) => redis.call(command, ...words));
-      restores = true;
-      release.apply({});
-      expect(await run(release, 'redis-restore', 'download')).toMatch(
-        /The store has no backup.*It has: nothing\n.*ended with 3/,
-      );
+      // Until its timeout, this replica still says that its link is up.
+      release.network.cut(master === 2 ? 1 : 2, [master]);
       await call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
-      await call('EXPIRE', 'vectors', 900);
-      const saved = await run(release, 'redis-backup', 'backup');
-      expect(saved).toContain('1 vectorset; 1 of them expire');
       let pushed = '';
       const gateway = createServer(async (request, response) => {
         pushed = `${request.method} ${request.url}\n${await text(request)}`;
         response.end();
       });
       gateway.listen(9091, release.network.address(253)).unref();
-      const [result] = /^\{.*/m.exec(
-        await run(release, 'redis-backup', 'upload', saved.split('\n').at(-1)),
-      ) ?? [''];
+      const { message, log } = await backUp(release).finally(() => gateway.close());
+      expect(log).toContain('1 vectorset');
       const [file] = readdirSync(bucket);
       const bytes = statSync(join(bucket, file)).size;
-      gateway.close();
-      expect(JSON.parse(result)).toMatchObject({ keys: 1, file, bytes });
+      expect(JSON.parse(String(message))).toMatchObject({ keys: 1, file, bytes });
       expect(pushed).toContain(
         `POST /metrics/job/redis-backup/namespace/shop\nredis_backup_keys 1\nredis_backup_size_bytes ${bytes}\n`,
       );
-      await call('SET', 'cdk8s-redis-ha:copy', 'copy');
-      expect(await backUp(release)).toContain('No backup: a copy');
 
-      const fetched = String((await run(release, 'redis-restore', 'download')).split('\n').at(-1));
-      expect(readFileSync(join(fetched, 'dump.rdb'))).toEqual(readFileSync(join(bucket, file)));
+      restores = true;
+      release.apply({});
+      const backup = mkdtempSync(join(folder, 'dump-'));
+      await runJob(release, 'restore', { volumes: { backup }, only: ['download'] });
+      expect(readFileSync(join(backup, 'dump.rdb'))).toEqual(readFileSync(join(bucket, file)));
+
+      await call('FLUSHALL');
+      const flushed = JSON.parse(String((await backUp(release)).message));
+      expect(flushed).toMatchObject({ keys: 0, lastGood: file });
+      expect(readdirSync(bucket)).toEqual([file, flushed.file]);
     });
   }, 120_000);
+
+  test.each(['redis-8.2', 'valkey-9.1'])(
+    '%s: a backup copes with disabled commands, vanishing hashes and a stalled source, and Sentinel never sees it',
+    async (engine) => {
+      const disabled = ['SHUTDOWN', 'SAVE', 'EVAL', 'SCAN', 'TYPE', 'EXISTS'];
+      const redis = {
+        members: 1,
+        backup: { schedule: '@daily', to: BackupStore.volume('backups') },
+        redisConfig: {
+          ...Object.fromEntries(disabled.map((name) => [`rename-command ${name}`, '""'])),
+          save: '900 1',
+        },
+      };
+      await withRelease(engine, { redis }, async (release) => {
+        await release.ask(0, (client) => vanishingHashes(client, 20));
+        const saved = await backUp(release, { only: ['backup'] });
+        expect(saved).toMatchObject({ code: 0, log: expect.stringMatching(/\d+ hash/) });
+
+        // The source answers, and takes ten seconds for each key.
+        await release.askSentinel(0, 'DEBUG', 'info-period', '100');
+        await release.ask(0, (client) => client.config('SET', 'rdb-key-save-delay', 10_000_000));
+        const env = { SYNC_TIMEOUT_SECONDS: '3' };
+        await failsWith(/did not send its data/, backUp(release, { env }));
+        expect(String(await release.askSentinel(0, 'MASTER', 'redis'))).toContain('num-slaves,0,');
+        if (engine !== 'redis-8.2') return;
+
+        const job = startJob(release, 'backup');
+        await until('the sync', 20, () => job.log().includes('copying'));
+        release.network.cut(JOB, [0]);
+        await failsWith(/stopped answering/, job.ended);
+      });
+    },
+    120_000,
+  );
 
   test('a backup of a cache evicts nothing, even if somebody has raised the limit of the members while they run', async () => {
     await withStore(
@@ -245,7 +230,7 @@ function backups(): void {
           "for key = 1, 2000 do redis.call('SET', ARGV[1] .. ':' .. key, string.rep('x', 100)) end";
         for (let part = 0; part < 80; part++)
           await release.ask(master, (client) => client.eval(fill, 0, part));
-        expect(await run(release, 'redis-backup', 'backup')).toContain(
+        expect((await backUp(release, { only: ['backup'] })).log).toContain(
           'saved and loaded 160000 keys',
         );
       },

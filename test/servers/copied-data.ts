@@ -104,3 +104,14 @@ const contents: Record<string, (client: Redis, key: Buffer) => Promise<unknown>>
     ];
   },
 };
+
+/** Writes hashes without a TTL whose only field expires: 100 of them vanish in each second. */
+export async function vanishingHashes(client: Redis, seconds: number): Promise<void> {
+  const commands = client.pipeline();
+  for (let index = 1; index <= seconds * 100; index++)
+    commands
+      .hset(`vanishing:${index}`, 'field', 'value')
+      .call('HPEXPIRE', `vanishing:${index}`, index * 10, 'FIELDS', 1, 'field');
+  const errors = (await commands.exec())?.flatMap(([error]) => error ?? []);
+  if (errors?.length) throw errors[0];
+}

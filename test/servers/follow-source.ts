@@ -14,6 +14,8 @@ export class SourceServers {
   /** What a standby follows. */
   readonly replicas: ExternalRedis;
   private readonly pods: Pod[];
+  /** Starts one more server as a replica of a host, and returns its address. */
+  readonly addReplica: (host: string) => string;
 
   constructor(release: LocalRelease, { name, programs }: InstalledEngine, withSentinels: boolean) {
     const numbers = withSentinels ? [100, 101, 102] : [100];
@@ -45,6 +47,11 @@ export class SourceServers {
         containers.push(container('sentinel', sentinelConf(host, master), '--sentinel'));
       return release.run(`source-${index}`, numbers[index], { containers, volumes: [] });
     });
+    this.addReplica = (host) => {
+      const containers = [container('redis', redisConf(host))];
+      this.pods.push(release.run('stranger', 110, { containers, volumes: [] }));
+      return release.network.address(110);
+    };
   }
 
   get logs(): string {

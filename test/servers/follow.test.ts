@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describeReport, type Load, type LoadOptions, openPlainWriter, type Writer } from '../load';
 import { installedEngine } from './engines';
 import { SourceServers } from './follow-source';
@@ -36,11 +37,11 @@ async function end(): Promise<void> {
 }
 
 /** Runs a script in the first member, and returns what it says. */
-async function run(script: string): Promise<string> {
+async function run(script: string, ...args: string[]): Promise<string> {
   const { output } = await release
     .pod(0)
     .container('redis')
-    .exec(['sh', `/etc/redis/${script}`]);
+    .exec(['sh', `/etc/redis/${script}`, ...args]);
   process.stderr.write(`figure: ${script}: ${output}`);
   return output;
 }
@@ -66,8 +67,8 @@ async function nothingLost(name: string, load: Load, seconds = 2): Promise<void>
   expect(report.longestStallMs - report.longestClientPauseMs).toBeLessThan(seconds * 1000);
 }
 
-describe('redis 8.6 follows a master with three sentinels', () => {
-  beforeAll(() => start('redis-8.6', 'redis-8.6', true), 60_000);
+describe('redis 8.2 follows a master with three sentinels', () => {
+  beforeAll(() => start('redis-8.2', 'redis-8.2', true), 60_000);
   afterAll(end);
 
   const sentinels = () => servers.hosts.map((host) => ({ host, port: 26379 }));
@@ -114,13 +115,13 @@ describe('redis 8.6 follows a master with three sentinels', () => {
     const load = await release.load({ sentinels: sentinels() });
     const [master] = await masters();
     release.pod(2).container('redis').signal('STOP');
-    expect(await run('take-over.sh')).toContain('nothing has changed');
+    expect(await run('take-over.sh')).toContain('nothing changed');
     release.pod(2).container('redis').signal('CONT');
     // The old master stops taking writes, and then cannot log in here.
     const logInAs = (user: string) =>
       release.askAt(String(master), 6379, (redis) => redis.config('SET', 'masteruser', user));
     await logInAs('nobody');
-    expect(await run('take-over.sh')).toContain('nothing has changed');
+    expect(await run('take-over.sh')).toContain('nothing changed');
     await logInAs('');
     expect(await masters()).toEqual([master]);
     await canFailOver(servers.hosts[0]);
@@ -182,9 +183,14 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
     await load.steady();
     await run('take-over.sh');
     await load.steady();
+    // Somebody else's replica: go-back.sh must not guess which one was the old master.
+    const stranger = servers.addReplica(release.network.address(0));
+    const replicas = () => release.ask(0, (redis) => redis.info('replication'));
+    await until('a fourth replica', 20, async () => (await replicas()).includes(`ip=${stranger},`));
+    expect(await run('go-back.sh')).toMatch(new RegExp(`nothing changed.*${stranger} 6379`));
     // The master stops taking writes, and then cannot log in at the source.
     await release.ask(0, (redis) => redis.config('SET', 'masteruser', 'nobody'));
-    expect(await run('go-back.sh')).toContain('nothing has changed');
+    expect(await run('go-back.sh', servers.hosts[0], '6379')).toContain('could not hand over');
     expect(await masters()).toEqual([0]);
     await release.settled();
     await nothingLost('redis 7.0 to valkey 9.1', load, 6);
@@ -199,7 +205,7 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     const sentinels = servers.hosts.map((host) => ({ host, port: 26379 }));
     const load = await release.load({ sentinels });
     await load.steady();
-    expect(await run('promote.sh')).toContain('nothing has changed');
+    expect(await run('promote.sh')).toContain('nothing changed');
 
     // The sentinels there don't see the standby. Each looks for replicas every ten seconds, and can promote only those that it knows.
     for (const host of servers.hosts) {
@@ -227,13 +233,73 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     // As if the other side had another password than the standby
     for (const ordinal of [0, 1, 2])
       await release.ask(ordinal, (redis) => redis.config('SET', 'masterauth', 'another'));
-    await until('the promotion', 30, async () => (await run('promote.sh')).includes('is master'));
+    await until('the promotion', 30, async () =>
+      (await run('promote.sh')).includes('is the master'),
+    );
     const master = await release.settled();
-    expect(await run('promote.sh')).toContain('nothing has changed'); // a second time
+    expect(await run('promote.sh')).toContain('nothing changed'); // a second time
     expect(await release.ask(master, (redis) => redis.dbsize())).toBe(keys);
 
     release.apply({});
     for (const ordinal of [2, 1, 0]) await release.restart(ordinal);
     expect(await release.ask(await release.settled(), (redis) => redis.dbsize())).toBe(keys);
   }, 150_000);
+});
+
+describe('a standby whose pods restart after the source is lost', () => {
+  beforeAll(() => start('redis-8.2', 'redis-8.2', false, true), 60_000);
+  afterAll(end);
+
+  const all = [0, 1, 2];
+  const sizes = () => Promise.all(all.map((each) => release.ask(each, (redis) => redis.dbsize())));
+  const have = (keys: number[]) =>
+    until(
+      `the members have ${keys} keys`,
+      30,
+      async () => String(await sizes()) === String(keys),
+      () => release.logs(),
+    );
+  const write = (...keys: string[]) =>
+    release.askAt(servers.hosts[0], 6379, (redis) => redis.mset(keys.flatMap((key) => [key, 1])));
+
+  test('promotes no member by itself, shows all copies, and takes a name', async () => {
+    await write('one');
+    await have([1, 1, 1]);
+    await release.stop(1);
+    await sleep(1000); // the table shows whole seconds
+    await write('two', 'three');
+    await until(
+      'the writes',
+      10,
+      async () => (await release.ask(2, (redis) => redis.dbsize())) === 3,
+    );
+    await servers.close();
+    await Promise.all([release.stop(0), release.stop(2)]);
+    await release.loseVolume(0);
+    release.start();
+    await have([0, 1, 3]);
+
+    const refusal = await run('promote.sh');
+    const rows = [...refusal.matchAll(/^redis-(\d) +(\d+) +(\?|\S+ \S+) /gm)];
+    expect(rows.map(([, , keys]) => Number(keys))).toEqual([0, 1, 3]);
+    expect(Date.parse(rows[2][3])).toBeGreaterThan(Date.parse(rows[1][3]));
+    await run('promote.sh', 'redis-0');
+    await run('promote.sh', 'redis-7');
+    expect(await release.masters()).toEqual([]);
+
+    await run('promote.sh', 'redis-2');
+    expect(await release.settled()).toBe(2);
+    expect(await sizes()).toEqual([3, 3, 3]);
+
+    // A Sentinel that starts alone and without a file assumes pod 0. The others must correct it.
+    release.apply({});
+    await release.crash(0);
+    await release.loseVolume(0);
+    release.network.cut(0, [1, 2]);
+    release.start(0);
+    await until('the wrong guess', 20, async () => (await release.named(0)) === 0);
+    release.network.heal();
+    expect(await release.settled()).toBe(2);
+    expect(await sizes()).toEqual([3, 3, 3]);
+  }, 120_000);
 });

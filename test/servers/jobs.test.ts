@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
 import { Auth, ExternalRedis, Tls } from '../../lib';
 import { Authority } from './certificates';
-import { fill, picture } from './copied-data';
+import { fill, picture, vanishingHashes } from './copied-data';
 import { type InstalledEngine, installedEngine } from './engines';
+import { type Component, startJob } from './job';
 import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
@@ -45,7 +46,7 @@ interface Case {
 }
 
 const cases: Case[] = [
-  { release: 'redis-8.6', source: 'redis-7.0', props: {} },
+  { release: 'redis-8.2', source: 'redis-7.0', props: {} },
   {
     release: 'valkey-9.1',
     source: 'redis-8.6',
@@ -136,23 +137,12 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
   });
 
   /** Starts a Job, which runs once. */
-  function start(job: string) {
-    const spec = structuredClone(release.manifest('Job', `redis-${job}`).spec.template.spec);
-    const wait = spec.containers[0].env.find(
-      ({ name }: { name: string }) => name === 'WAIT_SECONDS',
-    );
-    if (wait && release.pods.includes(undefined)) wait.value = '1';
-    const pod = release.run(`redis-${job}-x7k2p`, 10, spec);
-    const container = pod.container(job);
-    container.shouldRestart = false;
+  function start(component: Component) {
+    const env = release.pods.includes(undefined) ? { WAIT_SECONDS: '1' } : undefined;
+    const job = startJob(release, component, { env });
     return {
-      pod,
-      end: async () => {
-        const isOver = () => !container.isUp;
-        await until('the Job ends', 40, isOver, () => container.log, 20);
-        await pod.crash();
-        return container.log;
-      },
+      crash: () => job.crash().then(() => job.ended),
+      end: async () => (await job.ended).log,
     };
   }
 
@@ -165,7 +155,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
 
   /** Empties the release, as docs/how-to/copy-data.md says it. */
   async function empty(): Promise<void> {
-    const command = '. /etc/redis/library.sh; ask_redis "$(find_master)" FLUSHALL';
+    const command = '. /etc/redis/library.sh; redis "$(agreed_master)" FLUSHALL';
     expect((await release.pod(1).container('redis').exec(['sh', '-c', command])).output).toBe(
       'OK\n',
     );
@@ -192,7 +182,15 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       expect(await release.ask(0, (client) => client.get(''))).toBe('');
     });
 
-  if (each.release !== 'redis-8.6') return;
+  if (each.source !== 'redis-7.0')
+    test('copies hashes that vanish meanwhile, and finds both sides equal', async () => {
+      await empty();
+      await asked((client) => client.flushall());
+      await asked((client) => vanishingHashes(client, 20));
+      expect(await start('copy').end()).toEqual(succeeded);
+    });
+
+  if (each.release !== 'redis-8.2') return;
 
   test('fails to copy into a release that has keys', async () => {
     await empty();
@@ -227,14 +225,14 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       const log = await end();
       expect(log).toContain(`"${one}" (value)`);
       expect(log).toContain(`"${other}" (time of expiry)`);
-      expect(log).toMatch(/the release has db0: 2 keys[\s\S]*ended with 3 at/);
+      expect(log).toMatch(/db0: 0 in the source, 2 in the release[\s\S]*ended with 3 at/);
     });
 
     test('a copy goes on after an interruption', async () => {
       await asked((client) => client.config('RESETSTAT'));
-      const { pod } = start('copy');
+      const { crash } = start('copy');
       await arrives(1000);
-      await pod.crash();
+      await crash();
       expect(await size()).toBeLessThan(2000);
       expect(await start('copy').end()).toEqual(succeeded);
       expect(await size()).toBe(2000);

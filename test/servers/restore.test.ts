@@ -8,8 +8,9 @@ import { Auth, BackupStore, Tls } from '../../lib';
 import { Authority } from './certificates';
 import { fill, picture } from './copied-data';
 import { installedEngine } from './engines';
+import { runJob } from './job';
 import { until } from './poll';
-import { JOB, type LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
+import { type LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
 import { withStartingRelease } from './with-release';
 
 // A new release starts with a backup. The file is in the folder of the Job already: backup.test.ts has the way there.
@@ -64,18 +65,15 @@ async function withNewRelease(
 
 /** Runs the Job until it ends, and returns its log. */
 async function restore(release: LocalRelease, files: string): Promise<string> {
-  const { spec } = release.manifest('Job', 'redis-restore').spec.template;
-  const volumes = spec.volumes.filter(({ name }: { name: string }) => name !== 'backup');
-  const pod = release.run('redis-restore-x7k2p', JOB, { ...spec, volumes }, { backup: files });
-  const container = pod.container('restore');
-  container.shouldRestart = false;
-  const ended = () => !container.isUp;
-  await until('the end of the Job', 40, ended, () => container.log).finally(() => pod.crash());
-  return container.log;
+  return (await runJob(release, 'restore', { volumes: { backup: files }, only: ['restore'] })).log;
 }
 
 test.each<[string, string, Partial<LocalReleaseProps>]>([
-  ['redis-7.0', 'one member and no password', { redis: { members: 1, auth: Auth.none() } }],
+  [
+    'redis-7.0',
+    'one member and no password',
+    { redis: { members: 1, auth: Auth.none(), redisConfig: { 'rename-command SHUTDOWN': '""' } } },
+  ],
   [
     'redis-8.0',
     'users and TLS',
@@ -98,7 +96,10 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
   [
     'redis-8.2',
     'snapshots only, and busybox',
-    { redis: { redisConfig: { appendonly: false, save: '3600 1' } }, programs: busybox },
+    {
+      redis: { redisConfig: { appendonly: false, save: '3600 1', 'rename-command SAVE': '""' } },
+      programs: busybox,
+    },
   ],
   [
     'valkey-8.1',
@@ -125,11 +126,9 @@ test('nothing starts with a file that is cut short or of another engine, and the
   const file = join(short.files, 'dump.rdb');
   truncateSync(file, statSync(file).size - 100);
   await withNewRelease('valkey-9.1', {}, async (release) => {
-    expect(await restore(release, short.files)).toMatch(
-      /can't read, and nothing was changed: .+\n.*ended with 3/,
-    );
+    expect(await restore(release, short.files)).toMatch(/can't read it: .+\n.*ended with 3/);
     expect(await restore(release, foreign.files)).toMatch(
-      /can't read, and nothing was changed: .*version.*\n.*ended with 3/,
+      /can't read it: .*version.*\n.*ended with 3/,
     );
     await sleep(4000); // a release without a restore has a master by now
     expect(await release.masters()).toEqual([]);
@@ -139,7 +138,7 @@ test('nothing starts with a file that is cut short or of another engine, and the
 });
 
 test('a restore has functions and the types of modules, and never replaces newer data', async () => {
-  const { files } = await backupOf('redis-8.6', async (client) => {
+  const { files } = await backupOf('redis-8.2', async (client) => {
     await client.call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
     await client.call(
       'FUNCTION',
@@ -147,7 +146,7 @@ test('a restore has functions and the types of modules, and never replaces newer
       "#!lua name=shop\nredis.register_function('answer', function() return 42 end)",
     );
   });
-  await withNewRelease('redis-8.6', {}, async (release) => {
+  await withNewRelease('redis-8.2', {}, async (release) => {
     expect(await restore(release, files)).toContain('ended with 0');
     const master = await release.settled();
     expect(
@@ -165,15 +164,15 @@ test('a restore has functions and the types of modules, and never replaces newer
     await release.crash(0);
     await release.loseVolume(0);
     release.start(0);
-    expect(await restore(release, files)).toMatch(/Nothing was changed.*\n.*ended with 3/);
+    expect(await restore(release, files)).toMatch(/Nothing changed.*\n.*ended with 3/);
     await release.settled();
     expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('newer');
   });
 });
 
 test('a release that loses its volumes one after the other starts with the backup, and not empty', async () => {
-  const { files, keys } = await backupOf('redis-8.6');
-  await withNewRelease('redis-8.6', {}, async (release) => {
+  const { files, keys } = await backupOf('redis-8.2');
+  await withNewRelease('redis-8.2', {}, async (release) => {
     await restore(release, files);
     await release.settled();
     await release.restart(0); // the sentinels now name another member than the first

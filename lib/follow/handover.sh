@@ -1,0 +1,92 @@
+# Sourced by: take-over.sh and go-back.sh.
+# Changes:    nothing by itself. These are the steps of moving the master role between the source
+#             and this release, and of taking the Sentinels of the source along.
+. /etc/redis/source.sh
+
+# Writes wait this long for the new master to catch up. Then the old master resumes by itself.
+readonly CATCH_UP_MS=1500
+
+# It does not resume if it can't connect to the new master or log in, so we abort after these polls.
+readonly POLL_COUNT=35
+readonly POLL_SECONDS=0.05
+
+# More votes than there are Sentinels.
+readonly UNREACHABLE_QUORUM=1000
+
+# replication_info ADDRESS
+replication_info() {
+  ask_source $1 INFO replication | tr -d '\r'
+}
+
+# wait_for_failover ADDRESS: fails if its FAILOVER is still in progress after all polls.
+wait_for_failover() {
+  local polls=0
+  until has "$(replication_info "$1")" master_failover_state:no-failover; do
+    [ $((polls += 1)) -lt "$POLL_COUNT" ] || return 1
+    sleep "$POLL_SECONDS"
+  done
+}
+
+# hand_over FROM TO: the master at the ADDRESS FROM pauses writes until its replica TO has them
+# all, and they swap roles. On failure FROM takes writes again, and this prints why.
+hand_over() {
+  local reply
+  source_password | ask_source $1 -x CONFIG SET masterauth > /dev/null
+  reply=$(ask_source $1 FAILOVER TO $2 TIMEOUT "$CATCH_UP_MS")
+  if ! wait_for_failover "$1"; then
+    ask_source $1 FAILOVER ABORT > /dev/null
+    wait_for_failover "$1"
+  fi
+  has "$(replication_info "$1")" role:slave && return 0
+
+  ask_source $2 REPLICAOF $1 > /dev/null # it may have promoted itself just before the abort
+  echo "$1 could not hand over to $2 (FAILOVER: ${reply:-no answer}); see its log"
+  return 1
+}
+
+# Once roles start to change, the script must finish even if kubectl is interrupted.
+ignore_interrupts() {
+  trap '' HUP INT PIPE
+}
+
+# old_sentinels_of ADDRESS: the Sentinels that monitor it, found by the names of their connections.
+old_sentinels_of() {
+  ask_source $1 CLIENT LIST |
+    sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | sort -u
+}
+
+# old_settings SENTINEL: prints name:value lines.
+old_settings() {
+  ask_old_sentinel "$1" MASTER "$SOURCE_MASTER_NAME" | paste -d : - -
+}
+
+# set_quorum SENTINEL EXTRA_VOTES PUBLISH_COMMAND
+set_quorum() {
+  local quorum
+  quorum=$(field "$(old_settings "$1")" quorum)
+  [ -n "$quorum" ] && [ "$(ask_old_sentinel "$1" SET "$SOURCE_MASTER_NAME" \
+    quorum $((quorum % UNREACHABLE_QUORUM + $2)) rename-command PUBLISH "$3")" = OK ]
+}
+
+# A suspended Sentinel still names the master to clients, but starts no failover. It publishes
+# nothing either, so the Sentinels of this release do not discover it.
+suspend_sentinel() {
+  set_quorum "$1" "$UNREACHABLE_QUORUM" NOTHING
+}
+
+resume_sentinel() {
+  set_quorum "$1" 0 PUBLISH
+}
+
+# redirect_sentinel SENTINEL ADDRESS: has it monitor another master with the same settings.
+redirect_sentinel() {
+  local settings
+  settings=$(old_settings "$1" | grep -E '^(quorum|down-after|failover-timeout|parallel)' |
+    tr ':\n' '  ')
+  {
+    echo "SENTINEL REMOVE $SOURCE_MASTER_NAME"
+    echo "SENTINEL MONITOR $SOURCE_MASTER_NAME $2 $UNREACHABLE_QUORUM"
+    echo 'CLIENT KILL TYPE pubsub' # subscribed clients reconnect, and ask for the master
+    print_setting "SENTINEL SET $SOURCE_MASTER_NAME $settings auth-pass" "$(source_password)"
+  } | ask_source "$1" "$SOURCE_PORT" > /dev/null
+}
