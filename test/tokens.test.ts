@@ -98,6 +98,7 @@ const inContext = (path: string, props: Json) =>
 const NEEDED = new RegExp(
   [
     '^(name|masterName|redisConfig|sentinelConfig|metrics.image|metrics.readableKeys)$',
+    '^services.master.name$',
     '^engine.*version$',
     'users.(name|keys|readableKeys|channels|access.*)$',
     '^(migration|standby).*(username|masterName)$',

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { App } from 'cdk8s';
 import { type Command, CommandError } from '../command';
 import { type Problem, readReleases, YamlFileError } from '../release-file';
@@ -17,7 +17,7 @@ export const synth: Command = {
       throw new CommandError(
         'synth needs a release file; npx cdk8s-redis-ha init writes a first one',
       );
-    const manifests = manifestsOf(files.flatMap(releaseFiles));
+    const manifests = manifestsOf(files.flatMap(releaseFiles), dirname(String(output ?? '.')));
     if (output === undefined) return { output: manifests };
     writeFileSync(String(output), manifests);
     return {};
@@ -37,8 +37,9 @@ function releaseFiles(path: string): string[] {
   return files.sort().map((name) => join(path, name));
 }
 
-function manifestsOf(files: readonly string[]): string {
-  const app = new App();
+/** @param outdir where the manifests go: those for the templates of a Helm chart are escaped */
+function manifestsOf(files: readonly string[], outdir: string): string {
+  const app = new App({ outdir });
   const problems: Problem[] = [];
   for (const file of files) {
     try {

@@ -6,7 +6,7 @@ const app = new App();
 const chart = new Chart(app, 'orders', { namespace: 'shop' });
 new Redis(chart, 'orders', {
   members: 5,
-  storage: RedisStorage.persistentVolumeClaim({ size: '40Gi', storageClassName: 'fast' }),
+  storage: RedisStorage.persistentVolumeClaim({ size: '48Gi', storageClassName: 'fast' }),
   auth: Auth.fromSecret('orders-redis'),
   resources: {
     redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: '14Gi', memoryLimit: '14Gi' },

@@ -3,7 +3,7 @@
 name: orders
 namespace: shop
 members: 5
-storage: { persistentVolumeClaim: { size: 40Gi, storageClassName: fast } }
+storage: { persistentVolumeClaim: { size: 48Gi, storageClassName: fast } }
 auth: { fromSecret: orders-redis }
 resources:
   redis: { cpuRequest: '1', cpuLimit: '2', memoryRequest: 14Gi, memoryLimit: 14Gi }

@@ -84,6 +84,14 @@ withTool('helm', () => {
     expectSameObjects('./chart');
   }, 60_000);
 
+  test('renders the same objects after synth --output into its templates', () => {
+    write('direct/Chart.yaml', '{ apiVersion: v2, name: direct, version: 1.0.0 }');
+    write('direct/templates/redis.yaml', '');
+    const cli = join(root, 'build', 'cli', 'main.js');
+    run(process.execPath, cli, 'synth', releases, '--output', 'direct/templates/redis.yaml');
+    expectSameObjects('./direct');
+  }, 30_000);
+
   test('renders the same objects from a file of the chart', () => {
     write('own/Chart.yaml', '{ apiVersion: v2, name: own, version: 1.0.0 }');
     write('own/files/redis.k8s.yaml', plain);

@@ -98,6 +98,15 @@ describe.each(WORKLOADS)('%s', (_, make) => {
   });
 });
 
+test('a JSON patch gives the init container of a cdk8s-plus workload a CPU limit', () => {
+  const { app, redis, chart } = setUp();
+  const web = new kplus.Deployment(chart, 'web', plus('web'));
+  redis.connect(web);
+  const limit = '/spec/template/spec/initContainers/0/resources/limits/cpu';
+  ApiObject.of(web).addJsonPatch(JsonPatch.add(limit, k8s.Quantity.fromString('100m')));
+  expect(rendered(app).initContainers[0].resources.limits).toEqual({ cpu: '100m', memory: '32Mi' });
+});
+
 describe('the password', () => {
   const holders = (app: App) => {
     const pod = rendered(app);
