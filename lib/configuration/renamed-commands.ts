@@ -10,12 +10,13 @@ export interface Senders {
 /** The commands that must keep their names, by who sends them. A test compares the scripts. */
 const NEEDED: { readonly [sender: string]: string } = {
   Sentinel:
-    'auth client config exec failover hello info multi ping publish replicaof script slaveof subscribe',
+    'auth client config exec failover info multi ping publish replicaof script slaveof subscribe',
   replication: 'psync replconf select sync',
   // The server rewrites other commands, expiry and eviction as these. A replica or an
   // append-only file that cannot replay one of them loses the write.
-  'replication, in place of other commands,': `del hdel hpexpireat hset lmove lpop persist pexpireat rpop
-    rpoplpush set srem unlink xclaim xgroup zpopmax zpopmin`,
+  'replication, in place of other commands,': `del hdel hmset hpersist hpexpireat hset hsetex lmove
+    lpop persist pexpireat rpop rpoplpush rpush sadd set srem unlink xadd xclaim xgroup xsetid zadd
+    zpopmax zpopmin`,
   'a script of the release': 'get role',
   'the proxy': 'quit',
 };
@@ -24,8 +25,7 @@ const OF_EXPORTER = { 'the exporter': 'latency slowlog' };
 
 const OF_COPY = {
   'the copy Job': `dump echo eval evalsha hlen hpexpiretime hscan llen lrange pexpiretime pttl restore
-    rpush sadd scan scard sscan time type xadd xinfo xlen xpending xrange xread xsetid zadd zcard
-    zscan`,
+    scan scard sscan time type xinfo xlen xpending xrange xread zcard zscan`,
 };
 
 /** Who needs a command under its own name; undefined if nobody does. */

@@ -1,13 +1,16 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Client from 'ioredis';
 import { AclAccess, type AclUserProps, Auth, MaxmemoryPolicy } from '../../lib';
 import { checkPolicy } from '../../lib/configuration';
-import { modern, splitArguments } from '../../lib/configuration/directives';
+import { line, modern, splitArguments } from '../../lib/configuration/directives';
 import { checkDirective } from '../../lib/configuration/types';
-import { userRedisDirectives } from '../../lib/configuration/user-directives';
+import {
+  userRedisDirectives,
+  userSentinelDirectives,
+} from '../../lib/configuration/user-directives';
 import { closestLines } from '../../lib/engine';
 import { refusalOf } from '../../lib/refusal';
 import { type InstalledEngine, installedEngine } from './engines';
@@ -129,6 +132,40 @@ describe.each(ENGINES)('%s', (name) => {
     expect(wronglyRefused.map(({ line }) => line)).toEqual([]);
   }, 60_000);
 
+  test('starts as a Sentinel with all that synth accepts in sentinelConfig', async () => {
+    const [{ directives }] = closestLines(server.engine).lines;
+    const ofMaster = ['parallel-syncs', 'master-reboot-down-after-period', 'can-failover'];
+    const keys = [...directives.keys(), ...ofMaster.map((each) => `sentinel ${each}`)];
+    const lines = keys
+      .filter((key) => !OF_THE_BUILD.test(key) && !key.includes('cpulist'))
+      .flatMap((key) =>
+        ['-1', '1mb', 'yes', '0', '1', '100'].flatMap((value) => {
+          const parsed = () => userSentinelDirectives({ [key]: value }, server, 'redis');
+          return isAccepted(parsed) ? parsed().map(line) : [];
+        }),
+      );
+    expect(lines).toContain('sentinel parallel-syncs redis 1');
+    const file = join(folder, `${name}.conf`);
+    // Without a port, it exits where it would begin to listen.
+    writeFileSync(
+      file,
+      [
+        'port 0',
+        'sentinel monitor redis 127.0.0.1 1 1',
+        ...lines,
+        'loglevel notice',
+        'io-threads 1',
+        '',
+      ].join('\n'),
+    );
+    const program = join(installed.programs, server.engine.server);
+    const { stdout, stderr } = spawnSync(program, [file, '--sentinel'], {
+      cwd: folder,
+      timeout: 20_000,
+    });
+    expect(`${stdout}${stderr}`).toContain('not listen anywhere');
+  }, 30_000);
+
   test('has the eviction policies that synth accepts', async () => {
     for (const policy of Object.values(MaxmemoryPolicy)) {
       const known = await redis
@@ -206,3 +243,23 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
   },
   90_000,
 );
+
+test('a release fails over without all the commands that synth lets a user disable', async () => {
+  const { engine } = installedEngine('redis-8.2') as InstalledEngine;
+  const server = { release: 'redis', engine, modules: [] };
+  const disabled = [...closestLines(engine).lines[0].commands]
+    .filter((command) => command !== 'setex')
+    .map((command) => ({ [`rename-command ${command}`]: '' }))
+    .filter((each) =>
+      isAccepted(() => userRedisDirectives(each, server, { exporter: false, copy: false })),
+    );
+  const redis = { redisConfig: Object.assign({}, ...disabled), metrics: { enabled: false } };
+  await withRelease('redis-8.2', { redis }, async (release) => {
+    const first = await release.settled();
+    await release.ask(first, (client) => client.setex('key', 600, 'value'));
+    await release.restart(first);
+    const second = await release.settled();
+    expect(second).not.toBe(first);
+    expect(await release.ask(second, (client) => client.get('key'))).toBe('value');
+  });
+}, 120_000);
