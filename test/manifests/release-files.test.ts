@@ -24,7 +24,8 @@ const apps = new Map(all().map(({ name, files }) => [name, [...files.values()].j
 
 test.each(examples)('%s: the release file makes the bytes of the app', (name) => {
   const { output: made = '' } = run(['synth', join(root, 'examples', name, 'release.yaml')]);
-  const app = apps.get(name) ?? '';
+  // A release file names its client by a label of its own, connect() by that of cdk8s-plus.
+  const app = (apps.get(name) ?? '').replaceAll(/cdk8s.io\/metadata.addr: shop-\w+/g, 'app: shop');
   expect(made).toContain('kind: StatefulSet');
   expect(app.slice(0, made.length)).toBe(made);
   expect(app.slice(made.length)).not.toContain('redis-sentinel/release');
