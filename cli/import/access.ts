@@ -48,6 +48,8 @@ export function reportLostRestrictions(translation: Translation): void {
       warn('it restricts access, and the release does not have it: set auth, tls or networkPolicy');
     else if (isOpen && rule.why === START)
       warn("the release has no password, and import can't tell whether this sets one");
+    else if (key.endsWith('networkPolicy.enabled') && !isOff(value) && isPolicyOpen(translation))
+      warn('the release has one policy for members and proxies, which is off: set networkPolicy');
     else if (isExposed && hasSourceRanges(key, value))
       warn('the load balancer accepts every address: set loadBalancerSourceRanges in services');
   }

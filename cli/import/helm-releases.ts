@@ -1,5 +1,5 @@
 import { refuse } from '../../lib/internal';
-import { allMerged, isTree, type Path, type Tree, valueAt } from './tree';
+import { allMerged, isEmpty, isTree, type Path, type Tree, valueAt } from './tree';
 
 /** Values of a chart in a document. */
 export interface ValuesSection {
@@ -14,6 +14,8 @@ export interface ValuesSection {
  */
 export interface HelmRelease {
   readonly sections: readonly ValuesSection[];
+  /** The keys that refer to further values, which are not in the document. */
+  readonly references: readonly string[];
   /** The name of the chart, if the document tells it. */
   readonly chart?: string;
   /** The name of the chart and its repository. */
@@ -40,7 +42,7 @@ export function releasesIn(document: Tree, parse: Parse): HelmRelease[] {
   if (Array.isArray(helmCharts)) return helmCharts.filter(isTree).map(ofKustomize);
   if (Array.isArray(releases)) return releases.filter(isTree).map(ofHelmfile);
   if (kind !== undefined && document.apiVersion !== undefined) return [];
-  return [{ sections: [{ values: document, path: [] }], words: '' }];
+  return [{ sections: [{ values: document, path: [] }], references: [], words: '' }];
 }
 
 /** @throws if a document is the custom resource of an operator, or the values of a chart for one */
@@ -68,6 +70,10 @@ function ofFlux(document: Tree): HelmRelease {
   const at = (path: string) => text(valueAt(document, path.split('.')));
   return {
     sections: [sectionOf(valueAt(document, ['spec', 'values']), 'spec.values')],
+    references: [
+      ...referencesIn(document.spec, 'spec'),
+      ...referencesIn(valueAt(document, ['spec', 'chart', 'spec']), 'spec.chart.spec'),
+    ],
     words: ['spec.chart.spec.chart', 'spec.chart.spec.sourceRef.name', 'spec.chartRef.name']
       .map(at)
       .join(' '),
@@ -101,6 +107,7 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
     return [
       {
         sections: sections.map(({ values, path }) => ({ values, path: [...at, key, ...path] })),
+        references: referencesIn(helm, [...at, key, 'helm'].join('.')),
         words: [source.repoURL, source.chart, source.path].map(text).join(' '),
         chart: text(source.chart),
         version: text(source.targetRevision),
@@ -126,6 +133,7 @@ function ofK3s(document: Tree, parse: Parse): HelmRelease {
         'spec.set',
       ),
     ],
+    references: referencesIn(spec, 'spec'),
     words: `${text(spec.repo)} ${text(spec.chart)}`,
     chart: text(spec.chart),
     version: text(spec.version),
@@ -137,6 +145,7 @@ function ofK3s(document: Tree, parse: Parse): HelmRelease {
 function ofKustomize(chart: Tree, index: number): HelmRelease {
   return {
     sections: [sectionOf(chart.valuesInline, `helmCharts[${index}].valuesInline`)],
+    references: referencesIn(chart, `helmCharts[${index}]`),
     words: `${text(chart.repo)} ${text(chart.name)}`,
     chart: text(chart.name),
     version: text(chart.version),
@@ -152,12 +161,25 @@ function ofHelmfile(release: Tree, index: number): HelmRelease {
       sectionOf(inline, `releases[${index}].values`),
       sectionOf(parameters(release.set), `releases[${index}].set`),
     ],
+    references: [
+      ...referencesIn(release, `releases[${index}]`),
+      ...([release.values].flat().some(text) ? [`releases[${index}].values`] : []),
+    ],
     words: `${text(release.chart)}`,
     chart: text(release.chart),
     version: text(release.version),
     name: text(release.name),
     namespace: text(release.namespace),
   };
+}
+
+const REFERENCE =
+  /^(values?Files?|additionalValuesFiles|valuesFrom|valuesSecrets|fileParameters|secrets)$/;
+
+function referencesIn(map: unknown, path: string): string[] {
+  return Object.entries(tree(map))
+    .filter(([key, value]) => REFERENCE.test(key) && !isEmpty(value))
+    .map(([key]) => `${path}.${key}`);
 }
 
 function sectionOf(values: unknown, path: string): ValuesSection {

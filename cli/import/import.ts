@@ -101,6 +101,11 @@ export function importValues(
   removeCredentials(translation, passwordsIn(content));
   const manifests = repair(translation);
   reportLostRestrictions(translation);
+  for (const key of releases.flatMap(({ references }) => references))
+    translation.addEntry(key, {
+      outcome: 'dangerous',
+      why: 'import does not see these values, which may restrict access: pass them as further files',
+    });
   const secret = { name: `${oldName}${chart.secretSuffix ?? ''}`, key: chart.secretKey };
   const steps = [
     ...(alternatives.length > 0 ? [assumptionStep(chart, alternatives)] : []),
@@ -147,11 +152,6 @@ function everyKey(
 
 /** The entry for a key that is not one of the values. */
 function besideValues(key: string, sections: readonly ValuesSection[]): EntryDetails {
-  if (/(^|\.)(valuesFrom|valueFiles|valuesFile|additionalValuesFiles)$/.test(key))
-    return {
-      outcome: 'dangerous',
-      why: 'import does not see these values, which may restrict access: pass them as further files',
-    };
   const hasValues = sections.some(({ path }) => `${path.join('.')}[`.startsWith(`${key}[`));
   return hasValues
     ? { outcome: 'taken over', why: 'each value in it is listed separately' }

@@ -176,7 +176,9 @@ function isShort(
   const isTypical =
     path.length === 0 &&
     values.primary === undefined &&
-    ['architecture', 'master', 'replica', 'auth', 'usePassword'].some((key) => key in values);
+    ['architecture', 'master', 'replica', 'auth', 'usePassword', 'commonConfiguration'].some(
+      (key) => key in values,
+    );
   const isLikely = family === undefined ? isTypical : family === chart.family;
   // Without Sentinel, Bitnami's tables list the keys below `master`, so that a foreign one counts.
   const known = Math.max(

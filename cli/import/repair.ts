@@ -67,8 +67,10 @@ function keepClosed(translation: Translation, path: readonly string[], problem: 
     const isName = (path[2] ?? 'secret') === 'secret';
     translation.drop(isName ? 'tls.fromSecret.secret' : path, danger('check the prop tls'));
     if (isName) translation.set('tls.fromSecret.secret', 'name-your-secret');
-  } else if (prop === 'services') {
-    translation.drop(list, danger('the Service is not exposed'));
+  } else if (prop === 'services' && second !== undefined) {
+    for (const key of Object.keys(isTree(elements) ? elements : {}))
+      if (key !== 'name') translation.drop([...list, key], danger('the Service is not exposed'));
+    translation.set(list, translation.get(list) ?? {});
   } else translation.drop(path, danger('the release does not have it'));
 }
 

@@ -61,7 +61,7 @@ export function addKeysWithoutSentinel(
         ...Object.fromEntries(Object.entries(keys).filter(([key]) => isOther(key))),
         [count]: isSingle ? ineffective('the chart runs no replicas') : 'replicas',
         'sentinel.enabled': 'sentinel',
-        sentinel: ineffective('the chart runs no Sentinel'),
+        ...sameRule('sentinel auth.sentinel', ineffective('the chart runs no Sentinel')),
       },
       defaults: {
         ...Object.fromEntries(
@@ -81,10 +81,12 @@ export function addKeysWithoutSentinel(
   return { ...range, variant };
 }
 
-/** An overlay may have settings for Sentinel without the switch. */
+/** An overlay may have settings for Sentinel without the switch. Many set all images, used or not. */
 export function hasSentinel({ sentinel }: Tree): boolean {
   if (!isTree(sentinel)) return false;
-  return sentinel.enabled === undefined ? Object.keys(sentinel).length > 0 : isOn(sentinel.enabled);
+  return sentinel.enabled === undefined
+    ? Object.keys(sentinel).some((key) => key !== 'image')
+    : isOn(sentinel.enabled);
 }
 
 function role(name: 'master' | 'replicas', pod: Keys): Keys {

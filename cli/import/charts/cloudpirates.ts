@@ -202,9 +202,10 @@ function variant({ keys, defaults }: VersionRange, values: Tree): Variant | unde
     keys: {
       ...withoutSentinel(keys),
       'sentinel.enabled': 'sentinel',
-      sentinel: ineffective('the chart runs no Sentinel'),
+      ...sameRule('sentinel auth.sentinel', ineffective('the chart runs no Sentinel')),
+      ...ONLY_SERVICE,
       ...(isStandalone
-        ? { ...ONLY_SERVICE, replicaCount: ineffective('the chart runs no replicas') }
+        ? { replicaCount: ineffective('the chart runs no replicas') }
         : { 'implied.proxy': PROXY }),
     },
     defaults: { ...withoutSentinel(defaults), 'implied.proxy': true },

@@ -52,12 +52,7 @@ const HAPROXY: Keys = {
     'image imagePullSecrets',
     unneeded('the release has a proxy image of its own; for another registry set proxy.image'),
   ),
-  ...sameRule(
-    'tls',
-    impossible(
-      'the proxy passes TLS on to the members, or ends it for clients without TLS: set proxy.tls',
-    ),
-  ),
+  tls: dangerous('the proxy does not terminate TLS: set the prop tls, and it passes TLS through'),
   ...sameRule(
     'customConfig extraConfig',
     impossible('the release writes haproxy.cfg, because its checks depend on it'),
@@ -92,7 +87,8 @@ const REDIS: Keys = {
 };
 
 const SENTINEL: Keys = {
-  ...sameRule('port tlsPort', 'port'),
+  port: 'port',
+  tlsPort: 'sentinelTlsPort',
   quorum: number('failover.quorum'),
   config: 'sentinelConf',
   customConfig: 'sentinelConf',

@@ -63,6 +63,7 @@ export type InputName =
   | 'tlsGenerated'
   | 'tlsClients'
   | 'tlsPort'
+  | 'sentinelTlsPort'
   | 'persistence'
   | 'storageClass'
   | 'retention'

@@ -24,7 +24,7 @@ const NOT_COPIED: EntryDetails = {
 };
 const FROM_SECRET: EntryDetails = {
   outcome: 'without effect',
-  why: 'the chart reads the password from the Secret that the values name',
+  why: 'the password is read from the Secret that the values name, which must have its key',
 };
 
 /**
@@ -131,6 +131,10 @@ function chartUsers(translation: Translation): ChartUser[] {
   for (const { key } of map[0]?.leaves.filter(isPassword) ?? [])
     translation.addEntry(key, name === undefined ? NOT_COPIED : FROM_SECRET);
   const given = [enabled, ...list, ...map, ...file, ...secret];
+  if (users.length === 0 && given.every((each) => each === enabled)) {
+    translation.addEntries(enabled, { outcome: 'default' });
+    return [];
+  }
   if (users.length === 0) {
     const why =
       "import can't see the users and their permissions, and the release's one password allows everything: write them into auth.acl.users";

@@ -15,7 +15,7 @@ export function isSecret(name: string): boolean {
 const CREDENTIALS = [
   /:\/\/[^\s/:@]*:[^\s$%{][^\s]*@/,
   /(pass(word|wd)?|pwd|secret|token|api[_-]?key|_auth)\\?["']?\s*[=:]\s*\\?["']?[^\s"'\\$%{/]/i,
-  /(\s-a|--[\w.-]*pass(word)?|requirepass|masterauth|\bAUTH)\s+["']?[^\s"'$%{-]/,
+  /(-cli\s(?:[^;|&]{0,200}\s)?-a|--(?:[\w.-]*[.-])?pass(word)?|requirepass|masterauth|\bAUTH)\s+["']?[^\s"'$%{-]/,
 ];
 
 /** Whether a text contains a password: one that the values set elsewhere, or by its syntax. */
@@ -44,7 +44,7 @@ export function removeCredentials(translation: Translation, passwords: readonly 
     env.filter((each) => {
       if (!isTree(each) || each.value === undefined) return true;
       const isReference = /^(\$\(\w+\)|true|false|)$/.test(String(each.value));
-      const isPath = /_(FILE|PATH|DIR)$/.test(String(each.name));
+      const isPath = /_(FILE|PATH|DIR|NAME)$/.test(String(each.name));
       if (isReference || !((isSecret(String(each.name)) && !isPath) || contains(each.value)))
         return true;
       translation.addPart(prop, { part: String(each.name), outcome: 'not possible', why: REMOVED });
@@ -56,7 +56,8 @@ export function removeCredentials(translation: Translation, passwords: readonly 
       const isMetadata = /^(labels|annotations)$/.test(above ?? '');
       const isNamed = /(pass(word|wd)?|pwd|token|api[_-]?key|[^/]secret)$/i.test(key);
       const isLiteral = isMetadata && isNamed && !/^(true|false)$/.test(String(value));
-      if (isLiteral || ((isMetadata || /Config$/.test(path[0])) && contains(value)))
+      const isDirective = /Config$/.test(path[0]) && !key.startsWith('rename') && isSecret(key);
+      if (isLiteral || isDirective || ((isMetadata || /Config$/.test(path[0])) && contains(value)))
         translation.drop(path, { outcome: 'not possible', why: REMOVED });
     } else if (path[0] === 'pod' || path[0] === 'metrics') {
       const kept = (key === 'env' ? keptVariables(value, path) : value).flatMap((each) => {

@@ -8,6 +8,7 @@ export function tls(translation: Translation, name: string): void {
   const generated = translation.one('tlsGenerated');
   if (port && (!isNotOff(port.value) || port.value === '0'))
     translation.drop('tls', { outcome: 'without effect', why: `${port.key} is not set` });
+  sentinelPort(translation);
   if (translation.get('tls') === undefined) {
     for (const each of [port, ...clients, generated])
       translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no TLS' });
@@ -42,6 +43,25 @@ export function tls(translation: Translation, name: string): void {
     prop: 'tls',
     why: `the release uses the Secret ${name}-crt that the chart made: helm uninstall deletes it, and nothing renews its certificate, so set tls.certManager`,
   });
+}
+
+/** A release has TLS for both the server and Sentinel, or for neither. */
+function sentinelPort(translation: Translation): void {
+  const port = translation.one('sentinelTlsPort');
+  if (port === undefined) return;
+  const isOff = !isNotOff(port.value) || port.value === '0';
+  if (!isOff && translation.get('tls') === undefined)
+    translation.addEntries(port, {
+      outcome: 'dangerous',
+      why: 'only Sentinel had TLS, and the release has none: set the prop tls for both',
+    });
+  else if (isOff || Number(port.value) === 26379)
+    translation.addEntries(port, { outcome: 'default' });
+  else
+    translation.addEntries(port, {
+      outcome: 'not possible',
+      why: `clients find Sentinel at 26379 with TLS too: change ${port.value} in the applications`,
+    });
 }
 
 const SECRET_FIRST = 'the chart makes no certificate where the values name a Secret with one';

@@ -124,6 +124,9 @@ test.each<[string, string, unknown, Tree?]>([
   ['bitnami/redis', 'metrics.extraArgs.basic-auth-password', 'a', at('metrics.enabled', true)],
   ['bitnami/redis', 'sentinel.configuration', 'requirepass a', sentinel],
   ['redis-ha', 'password', 'a', { replicas: 3 }],
+  ['redis-ha', 'sentinel.tlsPort', 26379],
+  ['redis-ha', 'haproxy.tls.enabled', true, at('haproxy.enabled', true)],
+  ['redis-ha', 'haproxy.networkPolicy.enabled', true, at('haproxy.enabled', true)],
   ['valkey-io/valkey', 'tls.volume.projected', 'a', at('tls.enabled', true)],
   ['valkey-io/valkey', 'auth.aclUsers.default.permissions', '~* +@read', at('auth.enabled', true)],
 ])('%s: %s is dangerous', (chart, key, value, base = {}) => {
@@ -131,6 +134,31 @@ test.each<[string, string, unknown, Tree?]>([
   expect(dangers(found)).toContain(key);
   if (key.startsWith('tls')) expect(found.release).toHaveProperty('tls');
   expect(JSON.stringify(objectsOf(found))).not.toContain('LoadBalancer');
+});
+
+test.each([
+  [
+    'helmCharts: [{ name: redis, valuesFile: a.yaml, valuesInline: $ }]',
+    'helmCharts[0].valuesFile',
+  ],
+  ['releases: [{ chart: bitnami/redis, values: [a.yaml, $] }]', 'releases[0].values'],
+  [
+    '{ kind: Application, spec: { sources: [{ helm: { valueFiles: [a], valuesObject: $ } }] } }',
+    'spec.sources[0].helm.valueFiles',
+  ],
+])('values in another file are dangerous: %s', (text, key) => {
+  expect(dangers(imported(text.replace('$', JSON.stringify(sentinel))))).toEqual([key]);
+});
+
+test('broken values in a string are refused, not skipped', () => {
+  const helm = { values: 'auth: a: b', valuesObject: sentinel };
+  const text = JSON.stringify({ kind: 'Application', spec: { source: { helm } } });
+  expect(refusal(() => imported(text))).toMatch(/^the embedded values:1:/);
+});
+
+test('a chart without Sentinel gets no Sentinel without a password', () => {
+  const { release } = of('bitnami/redis', { auth: { sentinel: false } });
+  expect(release).not.toHaveProperty('auth');
 });
 
 test('client certificates stay required if the server or Sentinel asked for them', () => {
@@ -212,7 +240,7 @@ test('no credential reaches the release file or the report', () => {
       initContainers: [
         container('one', { command: ['sh', '-c', `redis-cli -a ${PASSWORD}4 ping`] }),
         container('two', { args: [`--password=${PASSWORD}5`] }),
-        container('kept', { command: ['sh', '-c', 'redis-cli -a "$PASSWORD" ping'] }),
+        container('kept', { command: ['sh', '-c', 'redis-cli -a "$PASSWORD" ping; cp -a a b'] }),
       ],
       podAnnotations: {
         'example.com/password': `${PASSWORD}6`,
@@ -221,6 +249,7 @@ test('no credential reaches the release file or the report', () => {
       },
     },
     metrics: { enabled: true, extraEnvVars: env },
+    commonConfiguration: `masterauth ${PASSWORD}8\nrequirepassword ${PASSWORD}9`,
   });
   expect(texts(found)).not.toContain(PASSWORD);
   expect(found.release.pod).toMatchObject({
@@ -232,7 +261,7 @@ test('no credential reaches the release file or the report', () => {
   for (const name of ['DB_PWD', 'one', 'two']) expect(reportOf(found)).toContain(`(${name})`);
 });
 
-test.each(['"\\q', '@', '`', '%'])(
+test.each(['*', '!', '|', '>', '&a *', '"\\q', '@', '`', '%'])(
   'a parser error does not show a password that begins with %s',
   (start) => {
     const text = `${bitnami}auth:\n  password: ${start}${PASSWORD}\n`;
@@ -266,6 +295,8 @@ test.each([
   'replica: { sidecars: [null, 1, [a]], podLabels: { __proto__: { a: b } } }',
   'fullnameOverride: { toString: 1 }',
   'fullnameOverride: constructor',
+  'commonLabels: &a { x: *a }',
+  '<<: 5',
 ])('odd values give a release or a message, not a stack trace: %s', (text) => {
   const outcome = () => {
     imported(bitnami + text);

@@ -69,6 +69,17 @@ test.each<[string, string, string]>([
   expect(found.steps.join()).toContain('For failover, set `members: 3` and `proxy: {}`');
 });
 
+test.each([
+  'auth: { enabled: false }',
+  'auth: { password: a }\nmetrics: { enabled: true }',
+  'commonConfiguration: hz 20',
+  'master: { persistence: { size: 8Gi } }\nsentinel: { image: { repository: a/redis-sentinel } }',
+])('short Bitnami values keep the Service redis-master: %j', (text) => {
+  const found = imported(text);
+  expect(found.chart.name).toBe('bitnami/redis');
+  expect(objectsOf(found).map(({ metadata }) => metadata.name)).toContain('redis-master');
+});
+
 test('the load balancer of a single server does not expose Sentinel', () => {
   const found = imported('valkeyLogLevel: notice\nservice: { type: LoadBalancer }');
   const exposed = objectsOf(found).filter(({ spec }) => spec?.type === 'LoadBalancer');
