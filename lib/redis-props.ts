@@ -191,7 +191,8 @@ export interface RedisProps extends ReleaseProps {
    * Services. The script `take-over.sh` promotes a member.
    *
    * @default - the release has a master of its own
-   * @constraint the engine of the release must be able to read that server's data format
+   * @constraint the engine of the release must be able to read that server's data format; not
+   * together with `backup`, `restore`, `copy` or `verification`
    */
   readonly migration?: MigrationProps;
 
@@ -201,7 +202,7 @@ export interface RedisProps extends ReleaseProps {
    * script `promote.sh` promotes a member.
    *
    * @default - the release has a master of its own
-   * @constraint not together with `migration`
+   * @constraint not together with `migration`, `restore`, `copy` or `verification`; `backup` works
    */
   readonly standby?: StandbyProps;
 }

@@ -100,7 +100,7 @@ export function resolveProps(
     ? release.proxyServiceNames
     : master && [master.name ?? release.masterServiceName];
   const encryption = resolveEncryption(release, props.tls, serviceNames);
-  const metrics = resolveMetrics(release, encryption, props.metrics);
+  const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
   const credentials = resolveCredentials(release, props.auth, {
     exporterKeys: metrics.readableKeys,
     proxy: hasProxy,

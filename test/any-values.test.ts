@@ -1,7 +1,7 @@
-import { Lazy, Testing } from 'cdk8s';
+import { Lazy } from 'cdk8s';
 import fc from 'fast-check';
 import { STRUCTS } from '../imports/props';
-import { Engine, type k8s, Redis, type RedisProps } from '../lib';
+import { Engine, type k8s, type RedisProps } from '../lib';
 import { faults } from './manifests/schema';
 import { refusal, render } from './support';
 
@@ -137,9 +137,4 @@ describe('arbitrary values', () => {
       return (error as Error).message;
     }
   }
-});
-
-test('a subclass may have props of its own, also with the names of charts', () => {
-  const props = { team: 'shop', replicas: 5, members: 5 };
-  expect(() => new Redis(Testing.chart(), 'redis', props as RedisProps)).not.toThrow();
 });

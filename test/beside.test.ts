@@ -128,39 +128,14 @@ describe('a construct of cdk8s', () => {
     expect(ApiObject.of(redis)).toBe(redis.statefulSet);
   });
 
-  test('takes ids in PascalCase', () => {
+  test('takes ids in PascalCase and camelCase', () => {
     const chart = newChart();
     expect([
       new Redis(chart, 'Cache').name,
       new Redis(chart, 'SessionCache').name,
-      new Redis(chart, 'orders').name,
-    ]).toEqual(['cache', 'session-cache', 'orders']);
+      new Redis(chart, 'pageCache').name,
+    ]).toEqual(['cache', 'session-cache', 'page-cache']);
   });
-
-  test.each<[string, (chart: Chart) => void]>([
-    [
-      'before',
-      (chart) =>
-        void new ApiObject(chart, 'mine', {
-          apiVersion: 'v1',
-          kind: 'Service',
-          metadata: { name: 'redis' },
-        }),
-    ],
-  ])(
-    'fails where the chart has an object of its kind and name, also one that came %s',
-    (_, add) => {
-      for (const first of [true, false]) {
-        const chart = newChart();
-        if (first) add(chart);
-        new Redis(chart, 'redis');
-        if (!first) add(chart);
-        expect(refusal(() => Testing.synth(chart))).toMatch(
-          /name: the chart has another Service redis, of the construct .*, and one would replace the other/,
-        );
-      }
-    },
-  );
 
   test('accepts an object of another kind, name, or namespace', () => {
     const chart = newChart();

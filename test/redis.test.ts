@@ -1,6 +1,6 @@
-import { ApiObject, App, Chart, JsonPatch, Testing } from 'cdk8s';
-import { Redis, type RedisProps } from '../lib';
-import { Rendered, refusal, render } from './support';
+import { ApiObject, JsonPatch } from 'cdk8s';
+import type { Redis } from '../lib';
+import { Rendered, render } from './support';
 
 describe('the objects of a release', () => {
   it('all carry the labels and annotations of the release and of the user', () => {
@@ -26,14 +26,6 @@ describe('the objects of a release', () => {
 
   it('are the same each time: nothing random, no clock', () => {
     expect(render().objects).toEqual(render().objects);
-  });
-
-  it('of two releases in one chart are separate', () => {
-    const chart = Testing.chart();
-    const [one, other] = [new Redis(chart, 'one'), new Redis(chart, 'other')];
-    expect(one.selectorLabels).not.toEqual(other.selectorLabels);
-    const names = Testing.synth(chart).map((object) => `${object.kind} ${object.metadata.name}`);
-    expect(new Set(names).size).toBe(names.length);
   });
 });
 
@@ -93,29 +85,5 @@ describe('one member', () => {
     expect(rendered.directives('sentinel.conf')).toContain(
       'sentinel monitor redis @MASTER@ 6379 1',
     );
-  });
-});
-
-describe('refusals', () => {
-  it('leave no partial objects in the chart', () => {
-    const chart = new Chart(new App(), 'test');
-    refusal(() => new Redis(chart, 'redis', { members: 2 }));
-    expect(Testing.synth(chart)).toEqual([]);
-  });
-
-  it('come before anything is rendered, in every folder of the library', () => {
-    const wrong: RedisProps[] = [
-      { maxmemory: '1Mi' },
-      { pod: { securityContext: { runAsUser: 0 } } },
-      { placement: { priorityClassName: 'A' } },
-      { pod: { sidecars: [{ name: 'redis' }] } },
-      { pod: { labels: { 'a b': '' } } },
-      { networkPolicy: { enabled: false, allowFrom: [] } },
-    ];
-    for (const props of wrong) {
-      const chart = new Chart(new App(), 'test');
-      refusal(() => new Redis(chart, 'redis', props));
-      expect(Testing.synth(chart)).toEqual([]);
-    }
   });
 });

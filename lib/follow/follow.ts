@@ -1,7 +1,8 @@
 import { textFile } from '../files';
 import type { PodPart } from '../kubernetes';
-import { egressAnywhere, type ServicesSettings } from '../network';
-import { hasToken, refuse } from '../refusal';
+import type { MetricsProps } from '../metrics';
+import { egressAnywhere, type ServicesProps, type ServicesSettings } from '../network';
+import { hasToken, refuse, warn } from '../refusal';
 import type { Release } from '../release';
 import { cliOptions, type EncryptionSettings } from '../security';
 import type { MigrationProps, StandbyProps } from './follow-props';
@@ -22,6 +23,8 @@ interface FollowProps
   extends Partial<Record<'backup' | 'restore' | 'copy' | 'verification', object>> {
   readonly migration?: MigrationProps;
   readonly standby?: StandbyProps;
+  readonly services?: ServicesProps;
+  readonly metrics?: MetricsProps;
 }
 
 const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
@@ -29,7 +32,7 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
 /**
  * Resolves the props `migration` and `standby`; undefined without either.
  *
- * @throws if only the source or only the release has TLS, or the source has a username
+ * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a username
  */
 export function resolveFollow(
   release: Release,
@@ -87,6 +90,17 @@ export function resolveFollow(
       allowed: 'no username: the user default',
       fix: 'give the password of the user default, or copy the data: docs/how-to/copy-data.md',
     });
+  // Not refused: the release file stays the same through the promotion, except for this prop.
+  const deferred = Object.entries({
+    services: props.services,
+    'metrics.serviceMonitor': !standby && props.metrics?.serviceMonitor,
+    'metrics.alerts': !standby && props.metrics?.alerts,
+  }).flatMap(([name, given]) => (given ? [name] : []));
+  if (deferred.length > 0)
+    warn(
+      release.name,
+      `the objects of ${deferred.join(', ')} are left out until ${prop} is removed`,
+    );
   const { passwordSecret: secret } = source;
   // The proxy of a release in the same cluster has its replicas on a port of their own.
   const ports = [source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])];

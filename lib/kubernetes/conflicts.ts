@@ -17,17 +17,18 @@ export function conflictsOf(construct: Construct): Refusal[] {
       reason: `there is another ${other.kind} ${other.name} in this namespace, and one would replace the other`,
       got: other.node.path,
       allowed: 'every kind and name once in a namespace',
-      fix: 'give one of them another name or namespace; for another cluster, synthesize it separately',
+      fix: 'give one of them another name or namespace, or an App of its own if it is for another cluster',
     };
   });
 }
 
-// Two versioned ConfigMaps with one name have the same files, so neither is lost.
+// Two versioned ConfigMaps with one name have the same files, so neither is lost. Not by instanceof,
+// which cdk8s makes true for every ApiObject.
 function objectsIn(scope: Construct): ApiObject[] {
   return scope.node
     .findAll()
     .filter(ApiObject.isApiObject)
-    .filter((each) => !(each instanceof VersionedConfigMap)) as ApiObject[];
+    .filter((each) => each.constructor !== VersionedConfigMap) as ApiObject[];
 }
 
 function identity({ apiGroup, kind, name, metadata }: ApiObject): string {

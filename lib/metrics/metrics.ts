@@ -8,6 +8,7 @@ import {
   parseDuration,
   SECONDS,
 } from '../kubernetes';
+import type { RedisContainerResources } from '../pods';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { checkPatterns, type EncryptionSettings } from '../security';
@@ -73,6 +74,7 @@ export function resolveMetrics(
   release: Release,
   encryption: EncryptionSettings,
   props: MetricsProps = {},
+  resources?: RedisContainerResources,
 ): MetricsSettings {
   const [serviceMonitor, alerts, dashboard] = [
     ifEnabled(props.serviceMonitor),
@@ -86,6 +88,14 @@ export function resolveMetrics(
     : undefined;
   const image = release.pulled(exporterImage(props.image ?? EXPORTER));
   const enabled = props.enabled ?? true;
+  if (!enabled && resources !== undefined)
+    refuse({
+      prop: 'resources.exporter',
+      reason: 'metrics are disabled, so there is no exporter',
+      got: 'metrics.enabled: false',
+      allowed: 'resources.exporter with metrics enabled',
+      fix: 'enable metrics, or leave resources.exporter out',
+    });
   if ((alerts ?? dashboard) !== undefined && !hasSentinel)
     refuse({
       prop: 'metrics.sentinel',

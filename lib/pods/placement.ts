@@ -153,7 +153,8 @@ function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefi
       fix: 'set antiAffinity to AntiAffinity.NONE, or leave podAntiAffinity out',
     });
   }
-  if (rule === AntiAffinity.NONE || group.size === 1) return props.affinity;
+  if (rule === AntiAffinity.NONE || (group.size === 1 && !props.antiAffinity))
+    return props.affinity;
   const term = { labelSelector: { matchLabels: group.selectorLabels }, topologyKey: HOST };
   const podAntiAffinity =
     rule === AntiAffinity.REQUIRED
@@ -173,7 +174,7 @@ function spread(
   const whenUnsatisfiable = rule === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway';
   const { matchLabelKeys } = group;
   const zones =
-    rule === ZoneSpread.NONE || group.size === 1
+    rule === ZoneSpread.NONE || (group.size === 1 && !props.zoneSpread)
       ? []
       : [{ maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable, labelSelector, matchLabelKeys }];
   const all = [

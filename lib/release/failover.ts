@@ -54,6 +54,14 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
     },
   );
   if (minReplicasToWrite > 0) checkLag(lag, downAfterMilliseconds, props);
+  else if (props.minReplicasMaxLag !== undefined)
+    refuse({
+      prop: 'failover.minReplicasMaxLag',
+      reason: 'the master accepts writes without any replica, so their lag would have no effect',
+      got: durationText(lag),
+      allowed: 'minReplicasMaxLag with minReplicasToWrite of at least 1',
+      fix: 'leave it out',
+    });
   return {
     quorum,
     downAfterMilliseconds,

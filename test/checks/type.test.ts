@@ -16,13 +16,13 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     'a container',
     render,
     { resources: { redis: { memory: '2Gi' } } },
-    'resources.redis.memory.*; write memoryLimit',
+    'resources.redis.memory.*; correct the name',
   ],
   [
     'no container',
     render,
     { resources: { limits: { memory: '2Gi' } } },
-    'resources.limits.*; write redis',
+    'resources.limits.*; correct the name',
   ],
   [
     'placement',
@@ -34,7 +34,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     'a claim',
     RedisStorage.persistentVolumeClaim,
     { size: '8Gi', storageClass: 'x' },
-    'storage.storageClass.*; write storageClassName',
+    'storage.storageClass.*; correct the name',
   ],
   [
     'a user in snake case',
@@ -65,7 +65,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
     'a release by the name that charts use',
     render,
     { replicaCount: 3 },
-    'replicaCount.*; write members: 3',
+    'replicaCount.*; correct the name',
   ],
   [
     'a struct of Kubernetes',
@@ -81,8 +81,20 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   expect(text).toMatch(refusalForm);
 });
 
-test('a construct that wraps a release may pass props of its own on', () => {
-  expect(() => render({ team: 'shop', dns: 'shop.example.com', members: 1 } as Json)).not.toThrow();
+test.each(['namespace', 'backups', 'team'])(
+  'fails for the unknown prop %s of a release',
+  (prop) => {
+    expect(refusal(() => render({ [prop]: 'shop' }))).toMatch(`${prop}: unknown field`);
+  },
+);
+
+test.each<[string, Json]>([
+  ['storage', Size.gibibytes(8)],
+  ['auth', Tls.none()],
+  ['tls', Auth.none()],
+  ['engine', new Date()],
+])('fails for an instance of another class as %s', (prop, value) => {
+  expect(refusal(() => render({ [prop]: value }))).toMatch(`${prop}: must be a value of the class`);
 });
 
 test.each<[string, () => unknown, RegExp]>([

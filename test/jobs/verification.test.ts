@@ -73,7 +73,7 @@ test.each<[string, RedisProps, VerificationProps, RegExp]>([
     'a release that follows another server',
     { migration: { from: ExternalRedis.server({ host: 'old' }) } },
     {},
-    /^verification: the release follows/,
+    /^verification: the release replicates from/,
   ],
   [
     'a name that is too long for a Job',
