@@ -100,12 +100,11 @@ export class ExistingRelease extends Construct implements IRedis {
   private readonly access: Access;
 
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
-    super(scope, id);
     checkType('RedisAttributes', '', attributes);
     const { name, members, masterName, engine, imageRegistry } = attributes;
     const namespace =
       attributes.namespace === undefined
-        ? Chart.of(this).namespace
+        ? Chart.of(scope).namespace
         : namespaceName('namespace', attributes.namespace);
     const release = new Release(id, namespace, {
       name,
@@ -114,6 +113,8 @@ export class ExistingRelease extends Construct implements IRedis {
       engine,
       imageRegistry,
     });
+    const ids = resolveUserIds('securityContext', attributes.securityContext);
+    super(scope, id);
     this.name = release.name;
     const security = {
       credentials: resolveCredentials(release, attributes.auth),
@@ -121,13 +122,7 @@ export class ExistingRelease extends Construct implements IRedis {
     };
     const proxyProps = ifEnabled(attributes.proxy);
     const proxy = proxyProps && resolveProxy(release, security, proxyProps);
-    this.connection = new Connection(
-      this,
-      release,
-      security,
-      resolveUserIds('securityContext', attributes.securityContext),
-      proxy,
-    );
+    this.connection = new Connection(this, release, security, ids, proxy);
     this.access = new Access(release, this.connection);
     this.access.exposePorts(this);
   }
