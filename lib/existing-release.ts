@@ -114,14 +114,14 @@ export class ExistingRelease extends Construct implements IRedis {
       imageRegistry,
     });
     const ids = resolveUserIds('securityContext', attributes.securityContext);
-    super(scope, id);
-    this.name = release.name;
     const security = {
       credentials: resolveCredentials(release, attributes.auth),
       encryption: resolveEncryption(release, attributes.tls),
     };
     const proxyProps = ifEnabled(attributes.proxy);
     const proxy = proxyProps && resolveProxy(release, security, proxyProps);
+    super(scope, id);
+    this.name = release.name;
     this.connection = new Connection(this, release, security, ids, proxy);
     this.access = new Access(release, this.connection);
     this.access.exposePorts(this);

@@ -188,7 +188,9 @@ function output(props: Json): string | undefined {
     expect(chart.node.children).toEqual([]);
     return undefined;
   }
-  return JSON.stringify(chart.node.findAll().map((child: Json) => child.toJson?.()));
+  // What the objects were given: rendering thousands of releases would take twice as long.
+  const objects = chart.node.findAll().map((child: Json) => child.props);
+  return JSON.stringify([objects, objects.map((object) => object?.spec?.ingress?.produce())]);
 }
 
 test('undefined is the default of every prop', () => {

@@ -9,17 +9,19 @@ import { VersionedConfigMap } from './config-map';
  */
 export function conflictsOf(construct: Construct): Refusal[] {
   const own = objectsIn(construct);
-  const byIdentity = new Map(own.map((object) => [identity(object), object]));
-  return objectsIn(construct.node.root).flatMap((other) => {
-    if (!byIdentity.has(identity(other)) || own.includes(other)) return [];
-    return {
+  const names = new Set(own.map(({ name }) => name));
+  const isConflict = (other: ApiObject) =>
+    names.has(other.name) &&
+    own.some((each) => each !== other && identity(each) === identity(other));
+  return objectsIn(construct.node.root)
+    .filter(isConflict)
+    .map((other) => ({
       prop: 'name',
       reason: `there is another ${other.kind} ${other.name} in this namespace, and one would replace the other`,
       got: other.node.path,
       allowed: 'every kind and name once in a namespace',
       fix: 'give one of them another name or namespace, or an App of its own if it is for another cluster',
-    };
-  });
+    }));
 }
 
 // Two versioned ConfigMaps with one name have the same files, so neither is lost. Not by instanceof,
