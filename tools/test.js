@@ -84,6 +84,7 @@ function quick() {
 const SLOW = [
   'backup',
   'changes',
+  'configuration',
   'credentials',
   'elections',
   'follow',
