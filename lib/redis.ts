@@ -179,8 +179,9 @@ export class Redis extends Construct implements IRedis {
   }
 
   /**
-   * Allows more clients through the NetworkPolicy, in addition to `networkPolicy.allowFrom` (by
-   * default, every pod in the release's namespace).
+   * Allows clients through the NetworkPolicy, exactly as if they were in `networkPolicy.allowFrom`.
+   * Once either names a client, the default ends: add `Peer.pods()` to keep allowing every pod in
+   * the release's namespace. Workloads passed to `connect()` are always allowed.
    *
    * @param peers each one a `Peer`, a workload as for `connect()`, or a peer of cdk8s-plus such as
    * `Pods`, `Namespace` or `NetworkPolicyIpBlock`

@@ -10,8 +10,8 @@ import { objectOf, Workload } from './workload';
 
 /** The peers that may connect as clients. The NetworkPolicies read them at synth. */
 export class Clients {
-  private readonly added: Peer[] = [];
-  private readonly named?: Peer[];
+  private named?: Peer[];
+  private readonly connected: { readonly peer: Peer; readonly isLocal: boolean }[] = [];
 
   /** @param named the prop `networkPolicy.allowFrom` */
   public constructor(named?: Peer[]) {
@@ -19,7 +19,8 @@ export class Clients {
   }
 
   /**
-   * Adds peers, the pods of workloads, and whatever cdk8s-plus accepts as a peer.
+   * Adds peers, the pods of workloads, and whatever cdk8s-plus accepts as a peer. As with the
+   * prop, naming peers ends the default.
    *
    * @throws if a value is none of these, or its namespace is unknown
    */
@@ -29,18 +30,19 @@ export class Clients {
       checkType('Peer', `allowFrom[${index}]`, peer);
       return [peer as Peer];
     });
-    this.added.push(...all);
+    this.named = [...(this.named ?? []), ...all];
   }
 
-  /** Adds the pods of a workload, unless the default already covers them. */
+  /** Adds the pods of a workload that `connect()` was called with. The default stays. */
   public allowWorkload(release: Release, workload: Workload): void {
-    const isCovered = !this.named && workload.object.metadata.namespace === release.namespace;
-    if (!isCovered) this.added.push(peerOf(release, workload));
+    const isLocal = workload.object.metadata.namespace === release.namespace;
+    this.connected.push({ peer: peerOf(release, workload), isLocal });
   }
 
   /** The default is the release's namespace, because any pod there can mount the Secret anyway. */
   public peers(): Peer[] {
-    return [...(this.named ?? [Peer.pods()]), ...this.added];
+    const uncovered = this.connected.filter(({ isLocal }) => this.named || !isLocal);
+    return [...(this.named ?? [Peer.pods()]), ...uncovered.map(({ peer }) => peer)];
   }
 }
 

@@ -15,9 +15,10 @@ export interface RedisNetworkPolicyProps {
   readonly enabled?: boolean;
 
   /**
-   * The peers that may connect to redis and Sentinel as clients. `redis.allowFrom` and `redis.connect` add others.
+   * The clients that may connect to Redis and Sentinel. `redis.allowFrom` adds to this list.
+   * Workloads passed to `redis.connect` are always allowed.
    *
-   * @default - every pod of the release's namespace, because a pod there can mount the Secret with the password anyway
+   * @default - every pod in the release's namespace, until this list or `redis.allowFrom` names clients
    * @constraint only with the policy enabled
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */

@@ -53,7 +53,7 @@ export interface RedisServiceProps {
 
   /**
    * How the Service is reached. Clients outside of the cluster also need a rule of the NetworkPolicy:
-   * `redis.allowFrom(Peer.addresses('192.0.2.0/24'))`.
+   * `Peer.addresses('192.0.2.0/24')` in `networkPolicy.allowFrom`.
    *
    * @default RedisServiceType.CLUSTER_IP
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types

@@ -4,6 +4,10 @@ import { RESERVED_VOLUMES } from './mounts';
 import type { RedisPodProps } from './pod-props';
 import { restrictedContext } from './security-context';
 
+// Before Kubernetes 1.34, the API server does not validate the pod template of a StatefulSet. It
+// accepts an invalid one, and the rollout deletes a member that it then cannot recreate. That is
+// why this folder repeats checks that Kubernetes makes for a pod.
+
 // The variables that the scripts read: another value would lead them to other members.
 const RESERVED_ENV = ['MEMBERS', 'POD_NAME'];
 // The variables of redis-cli and valkey-cli begin with these texts. VALKEYCLI_AUTH, for example, would override the

@@ -1,4 +1,5 @@
 import { App, Chart, Lazy } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-27';
 import { Peer, Redis, type RedisNetworkPolicyProps, type RedisProps } from '../../lib';
 import { type Json, Rendered, render } from '../support';
 
@@ -22,7 +23,7 @@ it('is written in an app that has another copy of cdk8s than the library', () =>
     const written = other.Testing.synth(chart).find(
       (object: Json) => object.kind === 'NetworkPolicy',
     );
-    expect(written.spec).toEqual(policy({ networkPolicy: { allowFrom: [Peer.pods(), shop] } }));
+    expect(written.spec).toEqual(policy({ networkPolicy: { allowFrom: [shop] } }));
   });
 });
 
@@ -64,13 +65,24 @@ describe('allowFrom', () => {
       .slice(1)
       .flatMap(({ from }: Json) => from);
 
-  it('lets in more clients, besides those of the namespace', () => {
+  it('ends the default, as the prop does', () => {
     const { redis } = render();
     redis.allowFrom(Peer.podsIn('billing'), Peer.addresses('192.0.2.7/32'));
     expect(clients(redis)).toEqual([
-      { podSelector: {} },
       Peer.podsIn('billing')._toKube(),
       { ipBlock: { cidr: '192.0.2.7/32' } },
+    ]);
+  });
+
+  it('keeps a workload that was connected while the default still covered it', () => {
+    const { redis } = render();
+    const web = new kplus.Deployment(Chart.of(redis), 'web', { containers: [{ image: 'web' }] });
+    redis.connect(web);
+    expect(clients(redis)).toEqual([{ podSelector: {} }]);
+    redis.allowFrom(shop);
+    expect(clients(redis)).toEqual([
+      shop._toKube(),
+      { podSelector: { matchLabels: web.matchLabels } },
     ]);
   });
 
@@ -92,7 +104,7 @@ describe('allowFrom', () => {
     const chart = new Chart(new App(), 'test');
     const [one, other] = [new Redis(chart, 'one'), new Redis(chart, 'other')];
     one.allowFrom(shop);
-    expect(clients(one)).toEqual([{ podSelector: {} }, shop._toKube()]);
+    expect(clients(one)).toEqual([shop._toKube()]);
     expect(clients(other)).toEqual([{ podSelector: {} }]);
   });
 });
