@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type Command, CommandError } from '../command';
 import { changesOf, isOfRelease, type Manifest, textOf } from '../diff';
-import { yaml } from '../release-file';
+import { documentsOf, YamlFileError } from '../release-file';
 import { liveCluster, onCluster } from './cluster';
 
 /** Says what an apply would do. */
@@ -47,16 +47,17 @@ function manifestsIn(file: string, namespace: string | undefined): Manifest[] {
   return objects.map((each) => ({ ...each, metadata: { namespace, ...each.metadata } }));
 }
 
+const MANIFESTS = {
+  kind: 'a file of manifests',
+  empty: 'the file has no manifests',
+  limit: 50_000_000,
+};
+
 function objectsIn(file: string): Manifest[] {
   const text = readFileSync(file === '-' ? 0 : file, 'utf8');
-  try {
-    return [...yaml.parseAllDocuments(text, { logLevel: 'error' })].flatMap((document) => {
-      if (document.errors.length > 0) throw document.errors[0];
-      // An alias can make an object contain itself, which JSON rejects.
-      const object = JSON.parse(JSON.stringify(document.toJS()));
-      return object?.kind === 'List' ? object.items : [object];
-    });
-  } catch (error) {
-    throw new CommandError(`${file}: ${(error as Error).message.replace(/:?\n.*/s, '')}`);
-  }
+  return documentsOf(text, MANIFESTS).flatMap(({ content, fault }) => {
+    if (fault) throw new YamlFileError([{ file, ...fault }]);
+    const { kind, items } = Object(content);
+    return kind === 'List' ? items : [content];
+  });
 }

@@ -8,6 +8,6 @@ export {
   type UserDirectives,
 } from './directives';
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
-export { clientMemory, dataStored } from './memory';
+export { clientMemory } from './memory';
 export * from './settings';
 export type { GivenSizes, GivenVolume } from './sizes';

@@ -1,5 +1,5 @@
 import { dnsLabel, type k8s, type StringMap, userAnnotations, userLabels } from '../kubernetes';
-import { firstRepeated, refuse, wholeNumber } from '../refusal';
+import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { checkCidr } from './peer';
 import {
@@ -28,15 +28,12 @@ export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, S
   readonly directMaster?: string;
 }
 
-/** A port of the nodes, with the path of its prop. */
-type NodePort = [path: string, port: number];
-
 /**
  * Resolves the prop `services`.
  *
  * @param proxies the Services of the proxy; empty without a proxy
- * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of Service, two Services
- * have the same port of the nodes, or the release does not have the Service
+ * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of Service,
+ * or the release does not have the Service
  */
 export function resolveServices(
   release: Release,
@@ -62,7 +59,6 @@ export function resolveServices(
     const service = settings(name, reserved, ports, props[name] ?? {});
     return { ...service, spec: { ...families, ...service.spec } };
   };
-  checkNodePorts(props);
   return {
     ipFamilies: families.ipFamilies,
     client: forClients('client', 2),
@@ -96,25 +92,6 @@ function directMasterName(release: Release, { master }: ServicesProps): string |
   return dnsLabel(prop, master.name, 63, 'the name of a Service');
 }
 
-/** Refuses two Services with the same port of the nodes. */
-function checkNodePorts(props: ServicesProps): void {
-  const all = (['client', 'master', 'replicas'] as const).flatMap((name): NodePort[] => {
-    const port = props[name]?.nodePort;
-    return port === undefined ? [] : [[`services.${name}.nodePort`, port]];
-  });
-  const ports = all.map(([, port]) => port);
-  const index = firstRepeated(ports);
-  if (index < 0) return;
-  const [[path, port], [other]] = [all[index], all[ports.indexOf(ports[index])]];
-  refuse({
-    prop: path,
-    reason: `${other} is the same port, and a port of the nodes leads to one Service`,
-    got: port,
-    allowed: 'every port of the nodes once',
-    fix: 'choose another port',
-  });
-}
-
 /**
  * The families of the Services for clients and metrics, and the one family of the Services by which members know each
  * other: redis and Sentinel name a member by one address.
@@ -123,26 +100,8 @@ function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
   families: k8s.ServiceSpec;
   oneFamily: k8s.ServiceSpec;
 } {
-  if (ipFamilies === undefined) return { families: { ipFamilyPolicy }, oneFamily: {} };
+  if (!ipFamilies?.length) return { families: { ipFamilyPolicy }, oneFamily: {} };
   const two = ipFamilies.length === 2;
-  const repeated = firstRepeated(ipFamilies);
-  if (repeated >= 0 || ipFamilies.length === 0)
-    refuse({
-      prop: 'services.ipFamilies',
-      reason:
-        repeated >= 0 ? 'a family occurs twice' : 'a Service has an address of at least one family',
-      got: ipFamilies,
-      allowed: 'IPv4, IPv6, or both in any order',
-      fix: 'write each family once, or leave it out',
-    });
-  if (two && ipFamilyPolicy === IpFamilyPolicy.SINGLE_STACK)
-    refuse({
-      prop: 'services.ipFamilyPolicy',
-      reason: 'a Service with two families cannot have one address',
-      got: ipFamilyPolicy,
-      allowed: 'PREFER_DUAL_STACK or REQUIRE_DUAL_STACK with two families',
-      fix: 'leave it out, or write one family',
-    });
   return {
     families: {
       ipFamilies,

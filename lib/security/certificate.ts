@@ -172,7 +172,6 @@ export function certificate(
   release: Release,
   props: CertManagerProps,
   services: string[],
-  hosts: string[],
 ): ApiObjectProps {
   const name = release.certificateName;
   return Certificate.manifest({
@@ -193,17 +192,10 @@ export function certificate(
       dnsNames: [
         ...new Set([
           ...namesOf(release, props.clusterDomain ?? CLUSTER_DOMAIN, services),
-          ...hosts.filter((host) => isIP(host) === 0),
           ...(props.dnsNames ?? []),
         ]),
       ],
-      ipAddresses: [
-        ...new Set([
-          '127.0.0.1',
-          ...hosts.filter((host) => isIP(host) !== 0),
-          ...(props.ipAddresses ?? []),
-        ]),
-      ],
+      ipAddresses: [...new Set(['127.0.0.1', ...(props.ipAddresses ?? [])])],
     },
   });
 }

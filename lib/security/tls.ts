@@ -108,7 +108,7 @@ export class Tls {
    *
    * @internal
    */
-  public _encryption(release: Release, services: string[], hosts: string[]): EncryptionSettings {
+  public _encryption(release: Release, services: string[]): EncryptionSettings {
     const { keys, props } = this;
     const clientAuthentication = props.clientAuthentication ?? ClientAuthentication.NONE;
     const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
@@ -126,7 +126,7 @@ export class Tls {
       clientAuthentication,
       acceptsRemoteCodeExecution,
       authority: { name, key: caKey },
-      certificate: this.request && certificate(release, this.request, services, hosts),
+      certificate: this.request && certificate(release, this.request, services),
       part: {
         volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
         memberMounts: [TLS_MOUNT],
@@ -156,15 +156,13 @@ export interface EncryptionSettings {
  * Resolves the prop `tls`.
  *
  * @param services the names of Services besides those of the members
- * @param hosts the names and IP addresses outside of the cluster
  */
 export function resolveEncryption(
   release: Release,
   tls: Tls = Tls.none(),
   services: string[] = [],
-  hosts: string[] = [],
 ): EncryptionSettings {
-  return tls._encryption(release, services, hosts);
+  return tls._encryption(release, services);
 }
 
 /**

@@ -13,6 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const COMMANDS = {
   synth: ['synth', file],
   import: ['import', file, '--chart', 'bitnami/redis'],
+  diff: ['diff', file, file],
 };
 
 /** Runs a command, which may fail, but only with a message of its own. */

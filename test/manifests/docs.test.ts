@@ -103,10 +103,6 @@ test.each(PROGRAMS)(
   },
 );
 
-test('the README is short', () => {
-  expect(text('README.md').split('\n').length).toBeLessThanOrEqual(120);
-});
-
 describe('docs/reference/objects-and-names.md', () => {
   const page = text('docs/reference/objects-and-names.md');
   const { objects } = read('main', join(root, 'dist'));

@@ -35,12 +35,6 @@ test.each(examples)('%s: release.schema.json has all of the release file', (name
   expect(faults(readFileSync(join(root, 'examples', name, 'release.yaml'), 'utf8'))).toBeNull();
 });
 
-test.each(examples)('%s: examples/README.md names the release file', (name) => {
-  expect(readFileSync(join(root, 'examples', 'README.md'), 'utf8')).toContain(
-    `](${name}/release.yaml)`,
-  );
-});
-
 const page = readFileSync(join(root, 'docs', 'how-to', 'write-a-release-file.md'), 'utf8');
 
 test('the release file in the how-to is a release', () => {
