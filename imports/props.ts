@@ -39,7 +39,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   SecretKeyReference: {"secret":"Secret!","key":"string!"},
   AclUserProps: {"name":"string!","secret":"Secret","key":"string","access":"AclAccess","keys":"string[]","readableKeys":"string[]","channels":"string[]"},
   IssuerReference: {"name":"string!","kind":"string","group":"string"},
-  RelabelingProps: {"sourceLabels":"string[]","separator":"string","regex":"string","modulus":"number","targetLabel":"string","replacement":"string","action":"string"},
+  RelabelingProps: {"sourceLabels":"string[]","separator":"string","regex":"string","modulus":"number","targetLabel":"string","replacement":"string","action":"RelabelAction"},
   S3Props: {"bucket":"string!","prefix":"string","endpoint":"string","region":"string","secret":"Secret","roleArn":"string","caSecret":"SecretKeyReference"},
   ExternalServerProps: {"username":"string","passwordSecret":"SecretKeyReference","tls":"boolean","host":"string!","port":"number"},
   ExternalSentinelProps: {"username":"string","passwordSecret":"SecretKeyReference","tls":"boolean","hosts":"string[]!","port":"number","masterName":"string"},
@@ -74,6 +74,7 @@ export const ENUMS: { readonly [name: string]: { readonly [member: string]: stri
   AlertFormat: {"PROMETHEUS_RULE":"PrometheusRule","CONFIG_MAP":"ConfigMap"},
   RedisServiceType: {"CLUSTER_IP":"ClusterIP","NODE_PORT":"NodePort","LOAD_BALANCER":"LoadBalancer"},
   TrafficPolicy: {"CLUSTER":"Cluster","LOCAL":"Local"},
+  RelabelAction: {"REPLACE":"replace","KEEP":"keep","DROP":"drop","KEEP_EQUAL":"keepequal","DROP_EQUAL":"dropequal","HASH_MOD":"hashmod","LABEL_MAP":"labelmap","LABEL_DROP":"labeldrop","LABEL_KEEP":"labelkeep","LOWERCASE":"lowercase","UPPERCASE":"uppercase"},
 };
 /** Valid values, as a user writes them, by class or by the required field of a struct. */
 export const EXAMPLES: { readonly [name: string]: string } = {

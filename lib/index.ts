@@ -34,6 +34,7 @@ export {
   type DashboardProps,
   type MetricsProps,
   type MonitoringObjectProps,
+  RelabelAction,
   type RelabelingProps,
   type ServiceMonitorProps,
 } from './metrics';

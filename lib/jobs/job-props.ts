@@ -53,7 +53,7 @@ export interface CopyProps extends RedisJobProps {
   readonly from: ExternalRedis;
 
   /**
-   * The certificate of the authority that has signed the certificate of the source, for a source with TLS.
+   * The CA certificate that has signed the certificate of the source, for a source with TLS.
    *
    * @default - the authorities that the image of the server trusts
    */

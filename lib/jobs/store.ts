@@ -47,14 +47,14 @@ export interface S3Props {
   readonly roleArn?: string;
 
   /**
-   * The certificate of the authority that has signed the certificate of the server.
+   * The CA certificate that has signed the certificate of the server.
    *
    * @default - the authorities that the image of rclone trusts
    */
   readonly caSecret?: SecretKeyReference;
 }
 
-/** The certificate of the server's authority. */
+/** The certificate of the server's CA. */
 const AUTHORITY: k8s.VolumeMount = {
   name: 'authority',
   mountPath: '/run/secrets/authority',

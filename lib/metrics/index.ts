@@ -7,3 +7,4 @@ export type { MetricsProps } from './metrics-props';
 export { metricsSpec, REDIS_ENDPOINT } from './metrics-service';
 export type { MonitoringObjectProps } from './monitoring-object';
 export type { RelabelingProps, ServiceMonitorProps } from './service-monitor';
+export { RelabelAction } from './service-monitor';

@@ -29,18 +29,44 @@ export interface RelabelingProps {
   readonly replacement?: string;
 
   /**
-   * The action: `replace`, `keep`, `drop`, `labeldrop` and others.
+   * What the rule does.
    *
-   * @default 'replace'
+   * @default RelabelAction.REPLACE
    * @see https://prometheus.io/docs/prometheus/latest/configuration/configuration/#relabel_config
    */
-  readonly action?: string;
+  readonly action?: RelabelAction;
+}
+
+/** The action of a relabeling rule. */
+export enum RelabelAction {
+  /** Write `replacement` to the target label if the regex matches. */
+  REPLACE = 'replace',
+  /** Keep only the targets or samples that match. */
+  KEEP = 'keep',
+  /** Drop the targets or samples that match. */
+  DROP = 'drop',
+  /** Keep those whose source labels equal the target label. */
+  KEEP_EQUAL = 'keepequal',
+  /** Drop those whose source labels equal the target label. */
+  DROP_EQUAL = 'dropequal',
+  /** Write a hash of the source labels, modulo `modulus`, to the target label. */
+  HASH_MOD = 'hashmod',
+  /** Copy the labels whose names match to new names. */
+  LABEL_MAP = 'labelmap',
+  /** Remove the labels whose names match. */
+  LABEL_DROP = 'labeldrop',
+  /** Remove the labels whose names do not match. */
+  LABEL_KEEP = 'labelkeep',
+  /** Write the source labels in lowercase to the target label. */
+  LOWERCASE = 'lowercase',
+  /** Write the source labels in uppercase to the target label. */
+  UPPERCASE = 'uppercase',
 }
 
 /**
  * A ServiceMonitor, by which the Prometheus Operator scrapes the exporters. The cluster needs the
  * CustomResourceDefinition ServiceMonitor. With TLS and in another namespace than the release, Prometheus reads the
- * certificate of the authority from a Secret of the same name there, which you copy; or set `metrics.tls` to false.
+ * CA certificate from a Secret of the same name there, which you copy; or set `metrics.tls` to false.
  */
 export interface ServiceMonitorProps extends MonitoringObjectProps {
   /**
@@ -78,7 +104,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
 const OF_SENTINEL: RelabelingProps = {
   sourceLabels: ['__name__'],
   regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
-  action: 'keep',
+  action: RelabelAction.KEEP,
 };
 
 /**

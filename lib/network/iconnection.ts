@@ -9,7 +9,7 @@ export enum EnvStyle {
    * - `REDIS_SENTINEL_HOST` and `REDIS_SENTINEL_PORT` for clients that take one address;
    * - with a password, `REDIS_PASSWORD` and `REDIS_SENTINEL_PASSWORD` from the Secret;
    * - with users, `REDIS_USERNAME` and `REDIS_SENTINEL_USERNAME`;
-   * - with TLS, `REDIS_TLS` (`true`), `REDIS_TLS_SERVERNAME`, and `REDIS_TLS_CA`, the certificate of the authority as
+   * - with TLS, `REDIS_TLS` (`true`), `REDIS_TLS_SERVERNAME`, and `REDIS_TLS_CA`, the CA certificate as
    *   text.
    */
   SENTINEL = 'sentinel',
@@ -23,7 +23,7 @@ export enum EnvStyle {
   PROXY = 'proxy',
   /**
    * The variables that Spring Boot reads: `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`, with a password both
-   * passwords, with users both user names, and with TLS an SSL bundle `redis` with the certificate of the authority.
+   * passwords, with users both user names, and with TLS an SSL bundle `redis` with the CA certificate.
    */
   SPRING = 'spring',
 }
@@ -126,7 +126,7 @@ export interface IConnection {
   /** The Secret with the password for redis and Sentinel; undefined without a password. */
   readonly passwordSecret?: ConnectionSecretKey;
   /**
-   * The Secret with the certificate of the authority, by which clients verify redis and Sentinel; undefined without
+   * The Secret with the CA certificate, by which clients verify redis and Sentinel; undefined without
    * TLS.
    */
   readonly caSecret?: ConnectionSecretKey;

@@ -32,8 +32,8 @@ export interface IssuerReference {
 /** The settings of a Certificate of cert-manager. */
 export interface CertManagerProps extends TlsProps {
   /**
-   * The issuer. Its authority should sign certificates for this release only, because members trust every certificate
-   * of this authority.
+   * The issuer. Its CA should sign certificates for this release only, because members trust every certificate
+   * of this CA.
    *
    * @see https://cert-manager.io/docs/usage/certificate/
    */

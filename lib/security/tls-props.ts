@@ -5,7 +5,7 @@ export enum ClientAuthentication {
   /** A client may present a certificate. An invalid certificate is rejected. */
   OPTIONAL = 'optional',
   /**
-   * Clients of redis and Sentinel must present a certificate of the same authority. Members present their own
+   * Clients of redis and Sentinel must present a certificate of the same CA. Members present their own
    * certificate. The exporter does not ask for a certificate: the NetworkPolicy limits its clients.
    */
   REQUIRED = 'yes',

@@ -35,13 +35,13 @@ export interface TlsFromSecretProps extends TlsProps {
  * The encryption of all connections: of clients, replicas, Sentinel, probes and hooks, and of the metrics. With TLS, no
  * port accepts plain text.
  *
- * All members have the same certificate. Members verify that a certificate is signed by their authority, and not the
- * names in it. So use a private authority, not a public one.
+ * All members have the same certificate. Members verify that a certificate is signed by their CA, and not the
+ * names in it. So use a private CA, not a public one.
  */
 export class Tls {
   /**
    * A certificate from a Secret in the namespace of the release, as `kubectl create secret tls` and cert-manager create
-   * it, and with the certificate of the authority. The pods wait until the Secret exists. A renewed certificate takes
+   * it, and with the CA certificate. The pods wait until the Secret exists. A renewed certificate takes
    * effect while the release runs.
    *
    * @param secret the Secret or its name
@@ -64,8 +64,8 @@ export class Tls {
         prop: 'tls.caKey',
         reason: 'the same key as privateKeyKey, so applications would receive the private key',
         got: keys[2],
-        allowed: "the key of the authority's certificate",
-        fix: "add the authority's certificate to the Secret under a key of its own, like 'ca.crt'",
+        allowed: 'the key of the CA certificate',
+        fix: "add the CA certificate to the Secret under a key of its own, like 'ca.crt'",
       });
     return new Tls(props, keys, name);
   }
@@ -142,7 +142,7 @@ export interface EncryptionSettings {
   readonly clientAuthentication: ClientAuthentication;
   /** Whether the user accepts a server with a known vulnerability. */
   readonly acceptsRemoteCodeExecution: boolean;
-  /** The key with the certificate of the authority; undefined without TLS. */
+  /** The key with the CA certificate; undefined without TLS. */
   readonly authority?: SecretReference;
   /** The manifest of the Certificate; undefined without cert-manager. */
   readonly certificate?: ApiObjectProps;

@@ -1,4 +1,4 @@
-import { type ServiceMonitorProps, Tls } from '../../lib';
+import { RelabelAction, type ServiceMonitorProps, Tls } from '../../lib';
 import { render } from '../support';
 
 it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone can say', () => {
@@ -12,7 +12,7 @@ it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone c
         { port: 'http-metrics', interval: '30s', scrapeTimeout: '10s' },
         {
           port: 'http-sentinel',
-          metricRelabelings: [{ sourceLabels: ['__name__'], action: 'keep' }],
+          metricRelabelings: [{ sourceLabels: ['__name__'], action: RelabelAction.KEEP }],
         },
       ],
     },
@@ -50,7 +50,7 @@ it('renders every prop', () => {
     modulus: 2,
     targetLabel: 'first',
     replacement: 'yes',
-    action: 'replace',
+    action: RelabelAction.REPLACE,
   };
   const allProps: Required<ServiceMonitorProps> = {
     enabled: true,
@@ -60,7 +60,7 @@ it('renders every prop', () => {
     labels: { release: 'prometheus' },
     honorLabels: true,
     relabelings: [relabeling],
-    metricRelabelings: [{ regex: 'os', action: 'labeldrop' }],
+    metricRelabelings: [{ regex: 'os', action: RelabelAction.LABEL_DROP }],
   };
   const monitor = render(
     { metrics: { sentinel: true, serviceMonitor: allProps } },
