@@ -52,6 +52,7 @@ const FIELDS = {
   runAsGroup: whole(1),
   port: PORT,
   nodePort: PORT,
+  modulus: whole(1),
   ports: { items: PORT },
   udpPorts: { items: PORT },
   sentinelPort: whole(1024, 65535),

@@ -1,7 +1,7 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
 import { durationText, parseDuration, SECONDS } from '../kubernetes';
-import { refuse } from '../refusal';
+import { refuse, wholeNumber } from '../refusal';
 import { METRICS_LABEL, type Release } from '../release';
 import type { EncryptionSettings } from '../security';
 import type { MetricsSettings } from './metrics';
@@ -135,6 +135,10 @@ export function serviceMonitor(
       allowed: `at most the interval, ${interval}`,
       fix: 'lower it, or raise the interval',
     });
+  }
+  for (const list of ['relabelings', 'metricRelabelings'] as const) {
+    for (const [index, { modulus = 1 }] of (props[list] ?? []).entries())
+      wholeNumber(`${path}.${list}[${index}].modulus`, modulus, { minimum: 1 });
   }
   const metadata = monitoringMetadata(release, path, props);
   const { honorLabels, relabelings, metricRelabelings } = props;
