@@ -38,7 +38,6 @@ export function run(args: readonly string[]): CommandResult {
 }
 
 const FILE_ERRORS: { readonly [code: string]: string } = {
-  EEXIST: 'already exists, and was not changed; name another file',
   ENOENT: 'no such file or directory',
   ENOTDIR: 'no such file or directory',
   EISDIR: 'is a directory, not a file',

@@ -40,7 +40,8 @@ const SECRET_PROP =
 /** Passwords within a text: in a URL, in an option or a directive, and in an ACL rule. */
 const SECRET_PARTS = [
   /(:\/\/).*(@)/s,
-  /^()[^@:]*:.*(@)(?!sha256:)/s,
+  /^()[\w:]\S*(@)(?!sha256:)/,
+  /(\?[\w-]+=).+()/s,
   /((?:pass(?:word)?|pwd|secret|token|(?:master|primary)auth)[= ]+).+()/is,
   /((?:^|\s)[<>])\S+()/g,
 ];

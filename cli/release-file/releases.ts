@@ -56,6 +56,7 @@ export function readReleases(text: string, file: string, app: App = new App()): 
     if (fields && reader.refusals.length === 0) releases.push(...build(app, fields, reader));
     faults.push(...reader.refusals.map((refusal) => faultOf(refusal, document, reader)));
   }
+  faults.sort((one, other) => one.line - other.line || one.column - other.column);
   if (faults.length > 0) throw new YamlFileError(faults.map((fault) => ({ file, ...fault })));
   return releases;
 }

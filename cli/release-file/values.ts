@@ -174,16 +174,17 @@ function scalar(given: unknown, path: string): unknown {
   return refuse({ prop: path, reason: `must be ${allowed}`, got: given, allowed, fix });
 }
 
-/** What Helm charts call a field. */
-const CHART_NAMES = new Map([
+/** What Helm charts and manifests call a field. */
+const OTHER_NAMES = new Map([
   ['replicas', 'members'],
   ['replicaCount', 'members'],
+  ['name', 'secret'],
   ['persistence', 'storage'],
   ['storageClass', 'storageClassName'],
 ]);
 
 function refuseKey(path: string, key: string, names: readonly string[]): never {
-  const near = meant(key, names) ?? names.find((name) => name === CHART_NAMES.get(key));
+  const near = meant(key, names) ?? names.find((name) => name === OTHER_NAMES.get(key));
   const step = /^[\w-]+$/.test(key) ? `${path && '.'}${key}` : `['${key}']`;
   return refuse({
     prop: `${path}${step}`,

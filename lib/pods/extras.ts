@@ -37,6 +37,7 @@ export function resolveExtras(props: RedisPodProps = {}, ports: number[] = []): 
   const userContainers = { sidecars: containers, initContainers };
   checkPortNumbers(userContainers);
   checkPorts(userContainers, ports);
+  checkImages(userContainers);
   return { redisEnv: props.env, redisMounts: mounts, volumes, initContainers, containers };
 }
 
@@ -56,6 +57,20 @@ function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Contai
     allowed: 'every name once',
     fix: 'rename one of them',
   });
+}
+
+function checkImages(containers: UserContainers): void {
+  for (const prop of ['initContainers', 'sidecars'] as const) {
+    const index = containers[prop].findIndex(({ image }) => !image);
+    if (index < 0) continue;
+    refuse({
+      prop: `pod.${prop}[${index}].image`,
+      reason: 'Kubernetes cannot create a pod with a container that has no image',
+      got: containers[prop][index].image,
+      allowed: 'an image',
+      fix: "add it, like image: 'registry.example.com/agent:1.0'",
+    });
+  }
 }
 
 function checkClientEnv(variables: k8s.EnvVar[]): void {

@@ -207,9 +207,21 @@ test.each<[string, () => string[], RegExp]>([
   ['a release file', () => [plain, written('members: 3')], /synth makes manifests of a release/],
   ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml:\d+:\d+: .*\n$/],
   ['an unknown alias', () => [plain, written('name: *nope')], /\d\.yaml:\d+:\d+: .*\n$/],
-  ['an anchor that contains itself', () => [plain, written('a: &a [*a]')], /\d\.yaml:\d+:\d+: .*\n$/],
-  ['an alias bomb', () => [plain, written(['k0: &k0 x', ...BOMB].join('\n'))], /\d\.yaml:\d+:\d+: .*\n$/],
-  ['a merge of a number', () => [plain, written('%YAML 1.1\n---\n<<: 5')], /\d\.yaml:\d+:\d+: .*\n$/],
+  [
+    'an anchor that contains itself',
+    () => [plain, written('a: &a [*a]')],
+    /\d\.yaml:\d+:\d+: .*\n$/,
+  ],
+  [
+    'an alias bomb',
+    () => [plain, written(['k0: &k0 x', ...BOMB].join('\n'))],
+    /\d\.yaml:\d+:\d+: .*\n$/,
+  ],
+  [
+    'a merge of a number',
+    () => [plain, written('%YAML 1.1\n---\n<<: 5')],
+    /\d\.yaml:\d+:\d+: .*\n$/,
+  ],
 ])('fails in one line with %s', (_, files, message) => {
   expect(run(['diff', ...files()])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
 });

@@ -71,6 +71,7 @@ test.each([
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
   ['backups: {}', /allowed: namespace, .*\bbackup, .*; write backup$/],
   ['namespce: shop', /; write namespace$/],
+  ['auth: { fromSecret: { name: a } }', /; write secret$/],
   ['replicas: 3', /; write members\b/],
   ['maxmemoryPolicy: allkeys_lru', /; write allkeys-lru$/],
 ])('%s', (file, message) => {
@@ -91,11 +92,9 @@ test('one run reports every refused directive, and nothing that follows from lea
   const file = `
     redisConfig: { port: 1, hz: 20, bind: 0.0.0.0, timeout: 5m, daemonize: yes }
     sentinelConfig: { dir: /tmp }`;
-  expect(
-    problemsOf(file)
-      .map((message) => stepsOf(message.split(':')[0])[1])
-      .sort(),
-  ).toEqual('bind daemonize dir port timeout'.split(' '));
+  expect(problemsOf(file).map((message) => stepsOf(message.split(':')[0])[1])).toEqual(
+    'port bind timeout daemonize dir'.split(' '),
+  );
 });
 
 describe('no message repeats a password', () => {
@@ -106,6 +105,8 @@ describe('no message repeats a password', () => {
     'https://key:Hunter2@host',
     'redis://:Hunter/2@@host:6379',
     'admin:Hunter2@host',
+    'Hunter2@host',
+    'host/?signature=Hunter2',
     'requirepass Hunter2',
     '--masterauth=Hunter2 x',
     'user shop on >Hunter2 ~*',
