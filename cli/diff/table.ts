@@ -572,7 +572,7 @@ export const TABLE: readonly Row[] = [
     id: 'job',
     title: 'Change the pod of an existing Job',
     props: [
-      'restore.{image,from,backup,release}',
+      'restore.{image,from,backup,namespace,release}',
       'copy.{from,caSecret}',
       'verification.annotations',
       '{restore,copy,verification}.serviceAccountName',

@@ -13,31 +13,29 @@ readonly POLL_SECONDS=0.05
 # More votes than there are Sentinels.
 readonly UNREACHABLE_QUORUM=1000
 
-# replication_info ADDRESS
-replication_info() {
-  ask_source $1 INFO replication | tr -d '\r'
-}
-
-# wait_for_failover ADDRESS: fails if its FAILOVER is still in progress after all polls.
-wait_for_failover() {
-  local polls=0
-  until has "$(replication_info "$1")" master_failover_state:no-failover; do
+# role_after_failover ADDRESS: waits until its FAILOVER is over. Fails if it is not after all polls.
+role_after_failover() {
+  local info polls=0
+  while true; do
+    info=$(ask_source $1 INFO replication | tr -d '\r')
+    has "$info" master_failover_state:no-failover && break
     [ $((polls += 1)) -lt "$POLL_COUNT" ] || return 1
     sleep "$POLL_SECONDS"
   done
+  field "$info" role
 }
 
 # hand_over FROM TO: the master at the ADDRESS FROM pauses writes until its replica TO has them
 # all, and they swap roles. On failure FROM takes writes again, and this prints why.
 hand_over() {
-  local reply
+  local reply role
   source_password | ask_source $1 -x CONFIG SET masterauth > /dev/null
   reply=$(ask_source $1 FAILOVER TO $2 TIMEOUT "$CATCH_UP_MS")
-  if ! wait_for_failover "$1"; then
+  if ! role=$(role_after_failover "$1"); then
     ask_source $1 FAILOVER ABORT > /dev/null
-    wait_for_failover "$1"
+    role=$(role_after_failover "$1")
   fi
-  has "$(replication_info "$1")" role:slave && return 0
+  [ "$role" != slave ] || return 0
 
   ask_source $2 REPLICAOF $1 > /dev/null # it may have promoted itself just before the abort
   echo "$1 could not hand over to $2 (FAILOVER: ${reply:-no answer}); see its log"

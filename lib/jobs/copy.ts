@@ -6,12 +6,6 @@ import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { CopyProps } from './job-props';
 
-/** What copy.sh and copy.lua send to the release. */
-const COMMANDS =
-  `DEL ECHO EVAL EVALSHA GET HLEN HPEXPIREAT HPEXPIRETIME HSCAN HSET LLEN LRANGE PEXPIREAT
-  PTTL RPUSH SADD SCARD SELECT SET SSCAN TIME TYPE UNLINK XADD XCLAIM XGROUP XINFO XLEN XPENDING
-  XRANGE XREAD XSETID ZADD ZCARD ZSCAN`.split(/\s+/);
-
 /** The password of the source, and the certificate of its authority. */
 const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
@@ -42,7 +36,6 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
     component: 'copy',
     props,
     files: ['copy.sh', 'copy.lua'],
-    commands: COMMANDS,
     // After an error or the loss of its node, the next pod goes on. The script ends with exit code 3 if that would not help.
     spec: {
       podFailurePolicy: {

@@ -67,8 +67,6 @@ export interface JobTemplate {
   /** Volumes besides those that all Jobs have, and their mounts. */
   readonly volumes?: k8s.Volume[];
   readonly mounts?: k8s.VolumeMount[];
-  /** The commands that it sends to the members, besides those that every release keeps. */
-  readonly commands?: readonly string[];
   /** What it connects to. */
   readonly reach: JobReach;
 }
@@ -84,7 +82,6 @@ export function jobManifests(
   plan: JobTemplate,
 ): JobManifests {
   const name = jobName(release, plan);
-  checkCommands(inputs, plan);
   const podLabels = release.componentLabels(plan.component);
   const base = release.metadata(name);
   const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
@@ -121,20 +118,6 @@ export function jobManifests(
     jobTemplate: { spec: job.spec },
   };
   return { configMap, networkPolicy, job: { ...job, kind: 'CronJob', spec } };
-}
-
-function checkCommands({ files }: JobSettings, { component, commands = [] }: JobTemplate): void {
-  const renamed = [...files['redis.conf'].matchAll(/^rename-command "?(\w+)/gm)]
-    .map(([, command]) => command.toUpperCase())
-    .find((command) => commands.includes(command));
-  if (renamed === undefined) return;
-  refuse({
-    prop: component,
-    reason: 'its Job sends a command that redisConfig renames or disables',
-    got: `rename-command ${renamed}`,
-    allowed: `renaming any command but ${commands.join(', ')}`,
-    fix: `remove that directive for as long as the release has ${component}`,
-  });
 }
 
 const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);

@@ -17,7 +17,7 @@ server_pid=''
 # It keeps the commands that these scripts send, even if the members have them renamed or disabled.
 print_inherited_config() {
   sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf | # Sentinel ignores an invalid address
-    grep -viE '^rename-command "?(eval|exists|save|scan|select|type)"? '
+    grep -viE '^rename-command "?(eval|exists|save|scan|type)"? '
 }
 
 print_private_config() {

@@ -52,6 +52,8 @@ has_synced_or_exited() {
 }
 
 fetch_backup() {
+  # shellcheck disable=SC2034 # for `retry`: this wait may be long
+  local RETRY_SECONDS="$BUSY_SECONDS"
   case $RESTORE in
     *SERVICE_HOST*) die "the Service of the restore Job is missing: $RESTORE" ;;
   esac

@@ -22,7 +22,6 @@ export function resolveVerification(
     component: 'verification',
     props,
     files: ['verify.sh'],
-    commands: ['DEL', 'GET', 'SET'],
     annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
     // A second try would hide what the first one has found.
     spec: { backoffLimit: 0 },

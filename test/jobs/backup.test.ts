@@ -125,3 +125,47 @@ test('fails for a name that is too long for a CronJob', () => {
   expect(add(45)).not.toThrow();
   expect(add(46)).toThrow('at most 45 characters with a backup');
 });
+
+test('a backup of the default release fails within an hour, even if its pod never starts', () => {
+  const { objects } = render({ backup: { schedule: '@daily', to } });
+  const { spec } = find(objects, 'CronJob', 'redis-backup').spec.jobTemplate;
+  expect(spec.activeDeadlineSeconds).toBeLessThan(3600);
+});
+
+test("a restore takes its own namespace's backups, unless it is given another", () => {
+  const variable = (namespace?: string) =>
+    find(
+      objects({ restore: { from: to, namespace } }),
+      'Job',
+      'redis-restore',
+    ).spec.template.spec.initContainers[0].env.find(({ name }: Json) => name === 'NAMESPACE');
+  expect(variable().valueFrom).toEqual({ fieldRef: { fieldPath: 'metadata.namespace' } });
+  expect(variable('prod').value).toBe('prod');
+});
+
+test('the Jobs get the volume of a module and the init container that fills it, and no others', () => {
+  const mount = (name: string) => ({ name, mountPath: `/${name}` });
+  const filler = (name: string) => ({ name, image: 'files:1', volumeMounts: [mount(name)] });
+  const names = ['modules', 'mod'];
+  const all = objects({
+    backup: { schedule: '@daily', to },
+    restore: { from: to },
+    redisConfig: { loadmodule: '/modules/json.so' },
+    pod: {
+      volumes: names.map((name) => ({ name, emptyDir: {} })),
+      volumeMounts: names.map(mount),
+      initContainers: names.map(filler),
+    },
+  });
+  const users = (list: Json[]) =>
+    list.map(({ name }) => name).filter((each) => names.includes(each));
+  for (const [job, { spec }] of [
+    ['backup', find(all, 'CronJob', 'redis-backup').spec.jobTemplate.spec.template],
+    ['restore', find(all, 'Job', 'redis-restore').spec.template],
+  ]) {
+    const server = [...spec.initContainers, ...spec.containers].find(({ name }) => name === job);
+    for (const list of [spec.volumes, spec.initContainers, server.volumeMounts])
+      expect(users(list)).toEqual(['modules']);
+    expect(spec.initContainers[0].name).toBe('modules');
+  }
+});

@@ -1,4 +1,4 @@
-import { Auth, type RedisProps, RedisStorage, Tls } from '../../lib';
+import { Auth, BackupStore, ExternalRedis, type RedisProps, RedisStorage, Tls } from '../../lib';
 import { render } from '../support';
 
 const card = (props: RedisProps = {}) => render(props).files.README;
@@ -24,12 +24,28 @@ const RELEASES: RedisProps[] = [
   { failover: { allowMinorityWrites: true, minReplicasToWrite: 0, downAfter: '30s' } },
 ];
 
-it.each(RELEASES)('is the first file, with at most 30 lines of 100 columns: %#', (props) => {
-  expect(Object.keys(render(props).files)[0]).toBe('README');
-  const lines = card(props).trimEnd().split('\n');
-  expect(lines.length).toBeLessThanOrEqual(30);
-  expect(lines.filter((line) => line.length > 100)).toEqual([]);
+const WITH_OTHER_CARDS: RedisProps[] = [
+  { ...RELEASES[2], restore: { from: BackupStore.volume('backups') } },
+  { standby: { from: ExternalRedis.server({ host: 'redis-replicas.east.example.com' }) } },
+  { migration: { from: ExternalRedis.sentinel({ hosts: ['redis.shop.svc'] }) } },
+];
+
+it.each(WITH_OTHER_CARDS)('names only scripts that the release has: %#', (props) => {
+  const { files } = render(props);
+  expect(Object.keys(files)).toEqual(
+    expect.arrayContaining([...(files.README.match(/[\w-]+\.sh\b/g) ?? ['a script'])]),
+  );
 });
+
+it.each([...RELEASES, ...WITH_OTHER_CARDS])(
+  'is the first file, with at most 30 lines of 100 columns: %#',
+  (props) => {
+    expect(Object.keys(render(props).files)[0]).toBe('README');
+    const lines = card(props).trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(30);
+    expect(lines.filter((line) => line.length > 100)).toEqual([]);
+  },
+);
 
 it('has the names of the release in its commands', () => {
   const { README } = render({ masterName: 'primary' }, 'orders').files;

@@ -48,7 +48,7 @@ export class SourceServers {
       return release.run(`source-${index}`, numbers[index], { containers, volumes: [] });
     });
     this.addReplica = (host) => {
-      const containers = [container('redis', redisConf(host))];
+      const containers = [container('redis', `${redisConf(host)}replica-priority 0\n`)];
       this.pods.push(release.run('stranger', 110, { containers, volumes: [] }));
       return release.network.address(110);
     };
