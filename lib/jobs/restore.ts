@@ -52,8 +52,8 @@ export function resolveRestore(
     ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
   };
   const job = `job/${metadata.name}`;
-  const readme = `RESTORE PENDING? While no member has data, Redis waits for a backup. If the Job has ended, read
-kubectl logs ${job} --all-containers, then kubectl delete ${job}, and apply again.
+  const readme = `RESTORE PENDING? While no member has data, Redis waits for a backup. If its Job has ended, run
+kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again
 ${inputs.files.README}`;
   const scripts = ['server.sh', 'take-backup.sh'].map((file) => [file, textFile('jobs', file)]);
   return {

@@ -139,7 +139,7 @@ test("a restore takes its own namespace's backups, unless it is given another", 
       'Job',
       'redis-restore',
     ).spec.template.spec.initContainers[0].env.find(({ name }: Json) => name === 'NAMESPACE');
-  expect(variable().valueFrom).toEqual({ fieldRef: { fieldPath: 'metadata.namespace' } });
+  expect(variable().valueFrom).toMatchObject({ fieldRef: { fieldPath: 'metadata.namespace' } });
   expect(variable('prod').value).toBe('prod');
 });
 

@@ -21,9 +21,11 @@ it('no script or conf template has a line of more than 100 columns', () => {
   expect(long).toEqual([]);
 });
 
-it('each script of the runtime begins with who calls it and what it changes', () => {
-  for (const [name, text] of ALL.filter(([name]) => /^runtime\/.*\.sh$/.test(name)))
-    expect(`${name}\n${text}`).toMatch(/^.*\n(#.*\n)?# (Called|Sourced) by: .*\n# Changes: /);
+it('each script begins with who calls it and what it changes', () => {
+  for (const [name, text] of ALL.filter(([name]) => name.endsWith('.sh')))
+    expect(`${name}\n${text}`).toMatch(
+      /^.*\n(#.*\n)?# (Called|Sourced) by: .*\n(# Usage: .*\n)?# Changes: /,
+    );
 });
 
 it('the default release has at most 17,000 characters of shell code', () => {

@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { BackupStore } from '../../lib';
 import { describeReport, type Load, type LoadOptions, openPlainWriter, type Writer } from '../load';
 import { installedEngine } from './engines';
 import { SourceServers } from './follow-source';
+import { runJob } from './job';
 import { until } from './poll';
 import { LocalRelease } from './release';
 
@@ -262,9 +264,13 @@ describe('a standby whose pods restart after the source is lost', () => {
   const write = (...keys: string[]) =>
     release.askAt(servers.hosts[0], 6379, (redis) => redis.mset(keys.flatMap((key) => [key, 1])));
 
-  test('promotes no member by itself, shows all copies, and takes a name', async () => {
+  test('is backed up; promotes no member by itself, shows all copies, and takes a name', async () => {
     await write('one');
     await have([1, 1, 1]);
+    const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+    release.apply({ standby: { from: servers.replicas }, backup });
+    expect((await runJob(release, 'backup', { only: ['backup'] })).log).toContain('1 string');
+
     await release.stop(1);
     await sleep(1000); // the table shows whole seconds
     await write('two', 'three');
