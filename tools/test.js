@@ -89,6 +89,7 @@ const SLOW = [
   'elections',
   'follow',
   'random',
+  'recovery',
   'restore',
   'storage',
 ];

@@ -341,8 +341,10 @@ export class LocalRelease {
       );
       const ready = replicas.map(
         (list) =>
-          (list as string[][]).filter((fields) => fieldOf(fields, 'slave-priority') === '100')
-            .length,
+          (list as string[][]).filter(
+            (fields) =>
+              fieldOf(fields, 'flags') === 'slave' && fieldOf(fields, 'slave-priority') === '100',
+          ).length,
       );
       seen.push(`the sentinels could promote ${ready}`);
       // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
