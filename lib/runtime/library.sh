@@ -21,7 +21,7 @@
 #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
 #              report-disk.sh  always           tells status.sh in other pods what is on this disk
 #
-# A single member has no failover, and none of its scripts. timing.sh lists every wait.
+# timing.sh lists every wait. A release with one member carries no scripts for failover.
 set -u
 . /etc/redis/release.env
 . /etc/redis/timing.sh

@@ -76,8 +76,15 @@ function powerCut({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): str
   return /everysec/i.test(appendFsync) ? 'the last 2 s' : 'the last 30 s or so';
 }
 
-function chores({ name }: Release, { durable }: ReadmeSettings): string[] {
+function chores({ name, failover }: Release, { durable }: ReadmeSettings): string[] {
+  const promotionSeconds = 32 + Math.floor(failover.downAfterMilliseconds / 500); // timing.sh
   return [
+    ...(durable
+      ? [
+          `After a full restart, the last master first waits up to ${promotionSeconds} s for any pod that is missing.`,
+        ]
+      : []),
+    "A dead node's pod stays down until the node returns or you delete the node.",
     `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.`,
     ...(durable
       ? [
@@ -92,7 +99,7 @@ function oneMember({ name }: Release, settings: ReadmeSettings): string[] {
     'REDIS IS DOWN? There is one member and no failover: Redis is down whenever its pod is.',
     `See what it waits for (add -n NAMESPACE):  kubectl logs ${name}-0`,
     settings.durable
-      ? `A restart loses no writes. Writes lost in a power cut: ${powerCut(settings)}.`
+      ? `A planned restart loses nothing. Lost in a ${settings.appendOnly ? '' : 'crash or '}power cut: ${powerCut(settings)}.`
       : 'The data is not persisted: a new pod starts empty.',
   ];
 }

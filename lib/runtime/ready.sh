@@ -1,6 +1,8 @@
 #!/bin/sh
 # Called by: the kubelet, as the startup and readiness probe of the container "redis".
 # Changes:   nothing.
+# The startup probe allows a day, because a member may wait for a master or load a large file.
+# The liveness probes are a plain PING without a login: any reply, even NOAUTH, counts as alive.
 . /etc/redis/library.sh
 
 if ! info=$(redis_info "$LOCALHOST"); then

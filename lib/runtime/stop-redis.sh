@@ -6,7 +6,8 @@
 # hook short after a second; Redis then waits for its replicas by itself until it is killed.
 . /etc/redis/library.sh
 
-DEADLINE=$(($(now) + STOP_SECONDS))
+START=$(now)
+DEADLINE=$((START + STOP_SECONDS))
 
 # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
 insist() {
@@ -53,7 +54,7 @@ has_connected_member() {
 # catch_up OFFSET REPLICAS: the slow path. REPLICAS is the output of classify.
 catch_up() {
   local replicas="$2" stale
-  log 'not every replica can take over: rejecting writes until one can'
+  log 'rejecting writes until a replica can take over'
   # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
   insist redis_ok "$LOCALHOST" CONFIG SET min-replicas-to-write 99 &&
     insist redis_ok "$LOCALHOST" CLIENT UNPAUSE
@@ -80,7 +81,7 @@ hand_over() {
   refresh_sentinel
   if ! is_good_moment; then
     log 'waiting for a replica that the next master needs'
-    retry "$SPARE_REPLICA_SECONDS" is_good_moment
+    retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
     refresh_sentinel
   fi
   redis_ok "$LOCALHOST" CONFIG SET hz 100 # notice SIGTERM within 10 ms, not 100

@@ -61,6 +61,7 @@ describe('timing.sh', () => {
       /^(\w+_(?:MS|SECONDS))=\$?(.*)$/gm,
     );
     for (const [, name, value] of assignments) values[name] = evaluate(value);
+    expect(files.README).toContain(`up to ${values.PROMOTION_SECONDS} s for`);
     const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];
     expect(requirements.length).toBeGreaterThan(5);
     expect(requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each]))).toEqual([]);
