@@ -2,7 +2,7 @@ import { ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
 import { Backup, RedisJob, Restore } from './jobs';
-import { conflictsOf, escapeForHelm, optionalObject, VersionedConfigMap } from './kubernetes';
+import { escapeForHelm, optionalObject, refuseConflicts, VersionedConfigMap } from './kubernetes';
 import {
   Access,
   Connection,
@@ -18,7 +18,6 @@ import {
 import { memberDisruptionBudget, statefulSet } from './pods';
 import { RedisProxy } from './proxy';
 import type { RedisProps } from './redis-props';
-import { refusalText } from './refusal';
 import { resolveProps } from './resolved-props';
 
 /**
@@ -173,9 +172,9 @@ export class Redis extends Construct implements IRedis {
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && Backup._create(this, 'Backup', backup);
 
+    refuseConflicts(this);
     escapeForHelm(this);
     this.node.defaultChild = this.statefulSet;
-    this.node.addValidation({ validate: () => conflictsOf(this).map(refusalText) });
   }
 
   /**

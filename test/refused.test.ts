@@ -16,7 +16,7 @@ function synthesize(input: string, chart: Chart): void {
   if (/^\w+: /.test(input))
     readReleases(input.replaceAll('\\n', '\n'), 'release.yaml', App.of(chart));
   else new Function(...Object.keys(names), code)(...Object.values(names));
-  const [message] = chart.node.findAll().flatMap(({ node }) => node.validate());
+  const [message] = chart.node.root.node.findAll().flatMap(({ node }) => node.validate());
   if (message !== undefined) throw new Error(message);
 }
 

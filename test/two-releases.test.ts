@@ -114,6 +114,6 @@ test.each(['before', 'after'])(
     if (when === 'before') mine();
     new Redis(chart, 'redis');
     if (when === 'after') mine();
-    expect(refusal(() => chart.toJson())).toMatch(/another Service redis .*got "test\/mine"/);
+    expect(refusal(() => chart.toJson())).toMatch(/another Service redis .*"test\/mine"/);
   },
 );

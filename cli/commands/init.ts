@@ -12,8 +12,6 @@ export const init: Command = {
   ],
   run: ([file = 'release.yaml', ...others]) => {
     if (others.length > 0) throw new CommandError('init writes one file');
-    if (existsSync(file))
-      throw new CommandError(`${file} already exists; edit it, or name another file: init FILE`);
     writeFileSync(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`, {
       flag: 'wx',
     });

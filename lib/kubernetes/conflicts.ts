@@ -1,38 +1,39 @@
 import { ApiObject } from 'cdk8s';
-import type { Construct } from 'constructs';
-import type { Refusal } from '../refusal';
+import type { IConstruct } from 'constructs';
+import { refusalText } from '../refusal';
 import { VersionedConfigMap } from './config-map';
 
+/** The releases, and the apps that have one. */
+const watched = new WeakSet<IConstruct>();
+
 /**
- * A refusal for each object of the app that has the kind, namespace and name of an object inside
- * this construct. The one applied last would replace the other.
+ * Fails the synth if an object of this release has the kind, namespace and name of another object
+ * of the app. The one applied last would replace the other.
  */
-export function conflictsOf(construct: Construct): Refusal[] {
-  const own = objectsIn(construct);
-  const names = new Set(own.map(({ name }) => name));
-  const isConflict = (other: ApiObject) =>
-    names.has(other.name) &&
-    own.some((each) => each !== other && identity(each) === identity(other));
-  return objectsIn(construct.node.root)
-    .filter(isConflict)
-    .map((other) => ({
+export function refuseConflicts(release: IConstruct): void {
+  const { root } = release.node;
+  // One validation for all releases, because cdk8s validates the whole app for each chart.
+  if (!watched.has(root)) root.node.addValidation({ validate: () => conflictsIn(root) });
+  watched.add(root).add(release);
+}
+
+function conflictsIn(root: IConstruct): string[] {
+  const isOfRelease = ({ node }: ApiObject) =>
+    node.scopes.slice(1).some((each) => watched.has(each));
+  const seen = new Map<string, ApiObject>();
+  return (root.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]).flatMap((object) => {
+    // With one name they have the same files. cdk8s makes instanceof true for every ApiObject.
+    if (object.constructor === VersionedConfigMap) return [];
+    const identity = [object.apiGroup, object.kind, object.metadata.namespace, object.name].join();
+    const other = seen.get(identity);
+    seen.set(identity, object);
+    if (other === undefined || ![object, other].some(isOfRelease)) return [];
+    return refusalText({
       prop: 'name',
-      reason: `there is another ${other.kind} ${other.name} in this namespace, and one would replace the other`,
-      got: other.node.path,
+      reason: `there is another ${object.kind} ${object.name} in this namespace, and one would replace the other`,
+      got: [other.node.path, object.node.path],
       allowed: 'every kind and name once in a namespace',
       fix: 'give one of them another name or namespace, or an App of its own if it is for another cluster',
-    }));
-}
-
-// Two versioned ConfigMaps with one name have the same files, so neither is lost. Not by instanceof,
-// which cdk8s makes true for every ApiObject.
-function objectsIn(scope: Construct): ApiObject[] {
-  return scope.node
-    .findAll()
-    .filter(ApiObject.isApiObject)
-    .filter((each) => each.constructor !== VersionedConfigMap) as ApiObject[];
-}
-
-function identity({ apiGroup, kind, name, metadata }: ApiObject): string {
-  return [apiGroup, kind, metadata.namespace, name].join(' ');
+    });
+  });
 }

@@ -8,7 +8,7 @@ import type { SecuritySettings } from '../security';
 import { proxyDeployment } from './deployment';
 import { haproxyCfg } from './haproxy-cfg';
 import type { ProxySettings } from './proxy';
-import { masterService, proxyMetricsService, replicasService } from './services';
+import { proxyMetricsService, roleService } from './services';
 
 /** What the proxy shares with the members. */
 interface SharedSettings {
@@ -68,12 +68,12 @@ export class RedisProxy extends Construct {
     this.masterService = optionalObject(
       this,
       'MasterService',
-      master && masterService(release, master),
+      master && roleService(release, 'master', master),
     );
     this.replicasService = optionalObject(
       this,
       'ReplicasService',
-      replicas && replicasService(release, replicas),
+      replicas && roleService(release, 'replicas', replicas),
     );
     this.metricsService = optionalObject(
       this,

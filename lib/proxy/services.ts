@@ -1,29 +1,18 @@
 import type { ApiObjectProps } from 'cdk8s';
-import type { k8s } from '../kubernetes';
 import { metricsSpec, REDIS_ENDPOINT } from '../metrics';
 import { clientPort, type ServiceSettings, service } from '../network';
 import { METRICS_LABEL, type Release } from '../release';
 import type { ProxySettings } from './proxy';
 
-/** The Service `<name>-master` for writes: every proxy that is ready. */
-export function masterService(release: Release, settings: ServiceSettings): ApiObjectProps {
-  const ports = [clientPort('tcp-redis', release.redisPort, 'tcp-master')];
-  return proxyServiceOf(release, release.masterServiceName, ports, settings);
-}
-
-/** The Service `<name>-replicas` for reads: every proxy that is ready. */
-export function replicasService(release: Release, settings: ServiceSettings): ApiObjectProps {
-  const ports = [clientPort('tcp-redis', release.redisPort, 'tcp-replicas')];
-  return proxyServiceOf(release, release.replicasServiceName, ports, settings);
-}
-
-function proxyServiceOf(
+/** The Service `<name>-master` for writes or `<name>-replicas` for reads: every ready proxy. */
+export function roleService(
   release: Release,
-  name: string,
-  ports: k8s.ServicePort[],
+  role: 'master' | 'replicas',
   settings: ServiceSettings,
 ): ApiObjectProps {
-  return service(release.proxyMetadata(name), { selector: release.proxyLabels, ports }, settings);
+  const ports = [clientPort('tcp-redis', release.redisPort, `tcp-${role}`)];
+  const metadata = release.proxyMetadata(release[`${role}ServiceName`]);
+  return service(metadata, { selector: release.proxyLabels, ports }, settings);
 }
 
 /** The Service `<name>-proxy-metrics` of all proxies. The ServiceMonitor of the release selects it too. */

@@ -160,7 +160,7 @@ export function synthesize(choices: Case, source?: string): Synthesized[] | stri
   console.warn = () => undefined; // about engines past their end of life
   try {
     const releases = readReleases(releaseFile(choices, source), 'release.yaml');
-    const [conflict] = releases.flatMap(({ redis }) => redis.node.validate());
+    const [conflict] = releases[0].redis.node.root.node.validate();
     return conflict ?? releases;
   } catch (error) {
     return (error as Error).message;

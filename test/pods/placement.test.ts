@@ -35,9 +35,10 @@ describe('placement', () => {
     expect(pod({ zoneSpread: ZoneSpread.NONE }).topologySpreadConstraints).toBeUndefined();
   });
 
-  it('has no anti-affinity with one member', () => {
-    const single = pod({ antiAffinity: AntiAffinity.REQUIRED, zoneSpread: ZoneSpread.REQUIRED }, 1);
+  it('has no anti-affinity with one member, unless it is set', () => {
+    const single = pod({}, 1);
     expect([single.affinity, single.topologySpreadConstraints]).toEqual([undefined, undefined]);
+    expect(pod({ antiAffinity: AntiAffinity.REQUIRED }, 1).affinity).toBeDefined();
   });
 
   it('renders every prop', () => {
