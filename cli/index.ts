@@ -42,6 +42,7 @@ const FILE_ERRORS: { readonly [code: string]: string } = {
   ENOTDIR: 'no such file or directory',
   EISDIR: 'is a directory, not a file',
   EACCES: 'permission denied',
+  EEXIST: 'already exists, and was not changed',
 };
 
 function messageOf({ code, path, message }: NodeJS.ErrnoException): string {
