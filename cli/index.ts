@@ -1,7 +1,14 @@
-import { parseArgs } from 'node:util';
+import { Writable } from 'node:stream';
+import { Command as Commander, CommanderError, Option } from 'commander';
 import { PACKAGE } from '../imports/files';
-import { meant } from '../lib/internal';
-import { type Command, CommandError, type CommandResult } from './command';
+import {
+  type Command,
+  CommandError,
+  type CommandGroup,
+  type CommandResult,
+  type Options,
+  PROGRAM,
+} from './command';
 import { diff } from './commands/diff';
 import { importCommand } from './commands/import';
 import { init } from './commands/init';
@@ -9,32 +16,134 @@ import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { YamlFileError } from './release-file';
+import { Session } from './session';
+import { type Streams, Terminal, wrapped } from './terminal';
 
-const COMMANDS: { readonly [name: string]: Command } = {
-  init,
-  import: importCommand,
-  synth,
-  diff,
-  status,
-  switchover,
+const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
+  'Write a release:': [init, importCommand, synth],
+  'Change a release:': [diff, switchover],
+  'Inspect a release:': [status],
 };
 
-const COMMON = { help: { type: 'boolean', short: 'h' }, version: { type: 'boolean' } } as const;
+const HELP_WIDTH = 80;
+
+const EXIT_CODES = `
+Exit codes:
+  0    done
+  1    not done; standard error says why
+  2    needs your decision: a dangerous value, a change that does not simply
+       roll, or a problem of the release
+  130  interrupted; run the same command again to continue`;
 
 /**
  * Runs a command line.
  *
  * @param args the arguments after `cdk8s-redis-ha`
+ * @param streams for prompts and progress; without them, progress becomes part of the result
  */
-export function run(args: readonly string[]): CommandResult {
-  try {
-    return resultOf(args);
-  } catch (error) {
-    if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
-    if (error instanceof CommandError)
-      return { stderr: `cdk8s-redis-ha: ${error.message}\n`, code: error.exitCode };
-    return { stderr: `cdk8s-redis-ha: ${messageOf(error as NodeJS.ErrnoException)}\n`, code: 1 };
+export async function run(args: readonly string[], streams?: Streams): Promise<CommandResult> {
+  const printed = { output: '', stderr: '' };
+  const into = (name: keyof typeof printed) =>
+    new Writable({
+      write(chunk, _, done) {
+        printed[name] += chunk;
+        done();
+      },
+    });
+  const terminal = new Terminal(streams ?? { stdout: into('output'), stderr: into('stderr') });
+  const result = await resultOf(args, terminal).catch(failureOf);
+  return {
+    ...result,
+    ...(printed.output && { output: printed.output + (result.output ?? '') }),
+    ...(printed.stderr && { stderr: printed.stderr + (result.stderr ?? '') }),
+  };
+}
+
+async function resultOf(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
+  let result: CommandResult = {};
+  const program = programOf(terminal, async (command, operands, options) => {
+    const passed =
+      command.passesOn && args.includes('--') ? args.length - args.indexOf('--') - 1 : 0;
+    const own = operands.slice(0, operands.length - passed);
+    const rest = operands.slice(own.length);
+    result = await command.run(own, { ...options, rest }, new Session(terminal, options));
+  });
+  await program.parseAsync(args, { from: 'user' });
+  return result;
+}
+
+type Action = (command: Command, operands: string[], options: Options) => Promise<void>;
+
+function programOf(terminal: Terminal, action: Action): Commander {
+  const program = new Commander(PROGRAM)
+    .description('Install and operate Redis and Valkey with Sentinel on Kubernetes.')
+    .option('-n, --namespace <name>', 'the namespace of the release')
+    .option('--context <name>', 'the kubeconfig context to use')
+    .option('--kubeconfig <file>', 'the kubeconfig file to use')
+    .version(PACKAGE.version, '--version', 'print the version')
+    .helpOption('-h, --help', 'show help; each command has its own')
+    .commandsGroup('Help:')
+    .helpCommand('help [command]', 'Show the help of a command')
+    .addHelpText('after', EXIT_CODES)
+    .configureHelp({
+      helpWidth: HELP_WIDTH,
+      showGlobalOptions: true,
+      subcommandTerm: (command) => command.name(),
+    })
+    .configureOutput({
+      writeOut: (text) => terminal.print(text),
+      writeErr: (text) => terminal.streams.stderr.write(text),
+      outputError: (text, write) =>
+        write(text.replace(/^error:/, `${PROGRAM}:`).replace('\n(Did', ' (did')),
+    })
+    .exitOverride();
+  for (const [heading, commands] of Object.entries(COMMANDS))
+    for (const command of commands) add(program, command, action).helpGroup(heading);
+  return program;
+}
+
+function add(parent: Commander, command: Command | CommandGroup, action: Action): Commander {
+  const added = parent
+    .command(command.name)
+    .summary(command.summary)
+    .description(command.description);
+  if ('commands' in command) {
+    for (const each of command.commands) add(added, each, action);
+    return added;
   }
+  for (const [notation, text] of Object.entries(command.arguments ?? {}))
+    added.argument(notation, text);
+  for (const [flags, given] of Object.entries(command.options ?? {})) {
+    const { description, choices, repeatable } =
+      typeof given === 'string'
+        ? { description: given, choices: undefined, repeatable: false }
+        : given;
+    const option = new Option(flags, description);
+    if (choices) option.choices(choices);
+    if (repeatable) option.argParser((value, values: string[] = []) => [...values, value]);
+    added.addOption(option);
+  }
+  if (command.changes)
+    added
+      .option('-y, --yes', 'do not ask for confirmation')
+      .option('--dry-run', 'show what would be done, and change nothing');
+  if (command.usage) added.usage(command.usage);
+  const examples = Object.entries(command.examples).map(
+    ([purpose, line]) => `${wrapped(purpose, HELP_WIDTH, '  # ')}\n  ${PROGRAM} ${line}`,
+  );
+  return added
+    .allowExcessArguments(command.passesOn === true)
+    .addHelpText('after', `\nExamples:\n${examples.join('\n\n')}`)
+    .action(() => action(command, added.args, added.optsWithGlobals()));
+}
+
+function failureOf(error: unknown): CommandResult {
+  // Commander has printed its help or its message.
+  if (error instanceof CommanderError) return error.exitCode === 0 ? {} : { code: 1 };
+  if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
+  if (error instanceof CommandError)
+    return { stderr: `${PROGRAM}: ${error.message}\n`, code: error.exitCode };
+  return { stderr: `${PROGRAM}: ${messageOf(error as NodeJS.ErrnoException)}\n`, code: 1 };
 }
 
 const FILE_ERRORS: { readonly [code: string]: string } = {
@@ -46,44 +155,7 @@ const FILE_ERRORS: { readonly [code: string]: string } = {
 };
 
 function messageOf({ code, path, message }: NodeJS.ErrnoException): string {
-  // Node's errors for unknown options, and for files that can't be read or written, have a code.
+  // Node's errors for files that can't be read or written have a code.
   if (code === undefined) return `internal error, please report it: ${message}`;
-  if (path !== undefined && code in FILE_ERRORS) return `${path}: ${FILE_ERRORS[code]}`;
-  return message.replace(/\. To specify a positional .*/s, '');
-}
-
-function resultOf([name, ...args]: readonly string[]): CommandResult {
-  if (name === undefined) return { stderr: help(), code: 1 };
-  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-  const { values, positionals } = parseArgs({
-    args: [...(command ? args : [name, ...args])],
-    options: { ...COMMON, ...command?.options },
-    allowPositionals: true,
-  });
-  if (values.help || name === 'help') return { output: help() };
-  if (values.version) return { output: `${version()}\n` };
-  if (command) return command.run(positionals, values);
-  const near = meant(name, Object.keys(COMMANDS));
-  throw new CommandError(
-    `there is no command ${name}; ${near === undefined ? 'cdk8s-redis-ha --help lists all' : `write ${near}`}`,
-  );
-}
-
-function version(): string {
-  return PACKAGE.version;
-}
-
-function help(): string {
-  const commands = Object.values(COMMANDS).map(({ usage, help }) =>
-    [`  cdk8s-redis-ha ${usage}`, ...help.map((line) => `      ${line}`)].join('\n'),
-  );
-  return `Redis and Valkey with Sentinel on Kubernetes: manifests from a release file, and what you do with an installed release.
-
-${commands.join('\n\n')}
-
-  --help, --version
-
-Exit codes: 0, done; 1, not done, and the standard error output says why; 2, something needs your decision: import found a danger in the
-values, diff a change that does not simply roll, or status a problem.
-`;
+  return path !== undefined && code in FILE_ERRORS ? `${path}: ${FILE_ERRORS[code]}` : message;
 }

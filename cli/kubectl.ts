@@ -1,34 +1,219 @@
-import { execFileSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { CommandError } from './command';
 
-/**
- * Runs the user's kubectl, and returns what it prints.
- *
- * @throws if it fails; the exit code is 2 if Kubernetes refuses an object
- */
-export function kubectl(
-  args: readonly string[],
-  { input, seconds }: { input?: string; seconds?: number } = {},
-): string {
-  try {
-    const timeout = seconds === undefined ? undefined : seconds * 1000;
-    return execFileSync('kubectl', args, {
-      encoding: 'utf8',
-      input,
-      timeout,
-      maxBuffer: 2 ** 28,
-      stdio: 'pipe',
-    });
-  } catch (error) {
-    const { stderr, message, code } = error as { stderr?: string; message: string; code?: string };
-    if (code === 'ETIMEDOUT') throw new CommandError(`no answer within ${seconds} seconds`);
-    // The API server refuses objects. kubectl prints the whole objects, then the reason.
-    const refused = [...(stderr ?? '').matchAll(/\w+ "[^"]*" is invalid: .*/g)];
-    if (refused.length > 0)
-      throw new CommandError(
-        `Kubernetes refuses:\n${refused.map(([reason]) => `  ${reason}`).join('\n')}`,
-        2,
-      );
-    throw new CommandError(`kubectl: ${(stderr || message).trim()}`);
+// biome-ignore lint/suspicious/noExplicitAny: objects of Kubernetes, as kubectl prints them
+export type Json = any;
+
+export interface RunOptions {
+  readonly input?: string | Buffer | Readable;
+  /** Gets standard output, which is then not returned. It is ended with the command. */
+  readonly output?: Writable;
+  /** Called with each line of standard output as it arrives. */
+  readonly onLine?: (line: string) => void;
+  /** The time limit; `Infinity` for none. @default 60 */
+  readonly seconds?: number;
+  /** Stops kubectl. */
+  readonly signal?: AbortSignal;
+}
+
+export type Failure =
+  | 'no kubectl'
+  | 'unreachable'
+  | 'timeout'
+  | 'forbidden'
+  | 'not found'
+  | 'invalid'
+  /** The command of an `exec` ran, and failed. */
+  | 'command'
+  | 'other';
+
+/** A failure of kubectl, with one sentence as its message. */
+export class KubectlError extends CommandError {
+  public constructor(
+    public readonly failure: Failure,
+    message: string,
+    public readonly stderr = '',
+    public readonly stdout = '',
+  ) {
+    super(message, failure === 'invalid' ? 2 : 1);
   }
+}
+
+const running = new Set<ChildProcess>();
+
+/** Stops every kubectl that this process has started. */
+export function stopKubectl(): void {
+  for (const child of running) child.kill();
+}
+
+/** The user's kubectl, for one cluster and namespace. Every method throws a KubectlError. */
+export class Kubectl {
+  public constructor(
+    public readonly flags: {
+      readonly context?: string;
+      readonly kubeconfig?: string;
+      readonly namespace?: string;
+    } = {},
+  ) {}
+
+  /** The same cluster with another namespace; undefined for that of the context. */
+  public in(namespace: string | undefined): Kubectl {
+    return new Kubectl({ ...this.flags, namespace });
+  }
+
+  /** The context and the namespace that commands go to. */
+  public async target(): Promise<{ readonly context: string; readonly namespace: string }> {
+    // In a pod, kubectl uses the service account and has no context.
+    const config = await this.json(['config', 'view', '--minify']).catch(unless('other'));
+    const [{ name = 'in-cluster', context = {} } = {}] = config?.contexts ?? [];
+    return { context: name, namespace: this.flags.namespace ?? context.namespace ?? 'default' };
+  }
+
+  /** The objects of one or more kinds, as in `list('pods,services', '--selector=app=shop')`. */
+  public async list(kinds: string, ...flags: string[]): Promise<Json[]> {
+    return itemsOf(await this.json(['get', kinds, ...flags]));
+  }
+
+  /** One object, or undefined if it does not exist. */
+  public get(kind: string, name: string): Promise<Json | undefined> {
+    return this.json(['get', kind, name, '--ignore-not-found']);
+  }
+
+  /** Applies objects, and returns them as the API server has them. */
+  public async apply(items: readonly object[], ...flags: string[]): Promise<Json[]> {
+    const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+    return itemsOf(await this.json(['apply', ...flags, '--filename=-'], { input }));
+  }
+
+  /** Deletes objects such as `pod/redis-0`, if they exist. Waits, unless `--wait=false`. */
+  public async delete(references: readonly string[], ...flags: string[]): Promise<void> {
+    if (references.length === 0) return;
+    await this.run(['delete', ...references, '--ignore-not-found', ...flags], { seconds: 600 });
+  }
+
+  /** Runs a command in a container, by default `redis`, and returns its standard output. */
+  public exec(
+    pod: string,
+    command: readonly string[],
+    { container = 'redis', ...options }: RunOptions & { readonly container?: string } = {},
+  ): Promise<string> {
+    const stdin = options.input === undefined ? [] : ['--stdin'];
+    return this.run(['exec', pod, `--container=${container}`, ...stdin, '--', ...command], options);
+  }
+
+  public logs(pod: string, container: string, ...flags: string[]): Promise<string> {
+    return this.run(['logs', pod, `--container=${container}`, ...flags]);
+  }
+
+  /** What kubectl prints with `--output=json`; undefined if it prints nothing. */
+  public async json(args: readonly string[], options?: RunOptions): Promise<Json> {
+    const text = await this.run([...args, '--output=json'], options);
+    return text.trim() === '' ? undefined : JSON.parse(text);
+  }
+
+  /** Runs kubectl, and returns its standard output. */
+  public async run(args: readonly string[], options: RunOptions = {}): Promise<string> {
+    const { input, output, onLine, signal, seconds = 60 } = options;
+    const child = spawn('kubectl', this.withFlags(args));
+    const stop = () => child.kill();
+    const [stdout, stderr]: Buffer[][] = [[], []];
+    child.stderr.on('data', (chunk) => stderr.push(chunk));
+    if (output === undefined) child.stdout.on('data', (chunk) => stdout.push(chunk));
+    if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
+
+    // If kubectl stops reading, its exit code says why. A failure at our end must not pass for EOF.
+    let streamError: unknown;
+    const fail = (error: unknown) => {
+      streamError = error;
+      stop();
+    };
+    child.stdin.on('error', () => {});
+    if (typeof input === 'object' && 'pipe' in input) input.on('error', fail).pipe(child.stdin);
+    else child.stdin.end(input);
+    const written = output && pipeline(child.stdout, output).catch(fail);
+
+    let isLate = false;
+    const expire = () => {
+      isLate = true;
+      stop();
+    };
+    const timer = Number.isFinite(seconds) ? setTimeout(expire, seconds * 1000) : undefined;
+    signal?.addEventListener('abort', stop);
+    const code = await exitOf(child).finally(() => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', stop);
+    });
+    await written;
+    if (streamError) throw streamError;
+    const [out, errors] = [stdout, stderr].map((chunks) => Buffer.concat(chunks).toString());
+    if (code === 0) return out;
+    const [failure, message]: [Failure, string] = isLate
+      ? ['timeout', `kubectl ${args[0]} got no answer within ${seconds} seconds`]
+      : explained(errors);
+    throw new KubectlError(failure, message, errors, out);
+  }
+
+  /** Runs kubectl on the standard streams of this process, and returns its exit code. */
+  public attach(args: readonly string[]): Promise<number> {
+    return exitOf(spawn('kubectl', this.withFlags(args), { stdio: 'inherit' }));
+  }
+
+  private withFlags(args: readonly string[]): string[] {
+    const flags = Object.entries(this.flags).filter(([, value]) => value !== undefined);
+    return [...flags.map(([name, value]) => `--${name}=${value}`), ...args];
+  }
+}
+
+/** For `catch`: turns these failures of kubectl into undefined, or all of them if none is named. */
+export const unless =
+  (...failures: Failure[]) =>
+  (error: unknown): undefined => {
+    if (!(error instanceof KubectlError)) throw error;
+    if (failures.length > 0 && !failures.includes(error.failure)) throw error;
+    return undefined;
+  };
+
+const itemsOf = (answer: Json): Json[] => (answer === undefined ? [] : (answer.items ?? [answer]));
+
+function exitOf(child: ChildProcess): Promise<number> {
+  running.add(child);
+  return new Promise<number>((resolve, reject) => {
+    child.on('close', (code) => resolve(code ?? 1));
+    child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      const missing = 'kubectl is not in the PATH: see https://kubernetes.io/docs/tasks/tools/';
+      reject(new KubectlError('no kubectl', code === 'ENOENT' ? missing : message));
+    });
+  }).finally(() => running.delete(child));
+}
+
+function explained(stderr: string): [Failure, string] {
+  // kubectl logs each retry before it prints its conclusion.
+  const lines = stderr.split('\n').filter((line) => line.trim() && !/^[EIW]\d{4} /.test(line));
+  const last = (lines.at(-1) ?? 'it failed without a message').trim();
+  const exit = /^command terminated with exit code (\d+)/.exec(last);
+  if (exit) return ['command', lines.at(-2) ?? `the command in the pod exited with ${exit[1]}`];
+
+  // For objects that the API server refuses, kubectl prints the whole objects, then the reason.
+  const refused = [...stderr.matchAll(/\w+ "[^"]*" is invalid: .*/g)].map(([text]) => `  ${text}`);
+  if (refused.length > 0) return ['invalid', `Kubernetes refuses:\n${refused.join('\n')}`];
+
+  const denied = /User "([^"]*)" cannot (\w+) resource "([^"]*)"(?:.* namespace "([^"]*)")?/;
+  const [, user, verb, resource, namespace] = denied.exec(stderr) ?? [];
+  if (user !== undefined) {
+    const where = namespace ? ` in the namespace ${namespace}` : '';
+    return ['forbidden', `${user} is not allowed to ${verb} ${resource}${where}`];
+  }
+  const reason = last.replace(/^(error|Error from server( \(\w+\))?): /, '');
+  if (/\(Forbidden\)/.test(last)) return ['forbidden', reason];
+  if (/\(NotFound\)/.test(last)) return ['not found', reason];
+  if (/You must be logged in/.test(last))
+    return ['unreachable', 'the cluster rejects your credentials: log in again'];
+  if (/Unable to connect to the server|connection to the server .* was refused/.test(last)) {
+    const cause = reason.replace(/^Unable to connect to the server: | - did you specify.*/g, '');
+    return ['unreachable', `cannot reach the cluster (${cause}): check --context and --kubeconfig`];
+  }
+  return ['other', `kubectl: ${reason}`];
 }

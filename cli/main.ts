@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { run } from '.';
+import { stopKubectl } from './kubectl';
 import { inYaml } from './release-file';
+
+const INTERRUPTED = 130;
 
 // A reader such as `head` may end before everything is written.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -15,12 +18,21 @@ console.warn = (warning: string) => {
   warned.add(warning);
 };
 
-const { output = '', stderr = '', code = 0 } = run(process.argv.slice(2));
-// On a terminal the positions are bold.
-process.stderr.write(
-  process.stderr.hasColors?.()
-    ? stderr.replaceAll(/^\S+:\d+:\d+:/gm, '\u001b[1m$&\u001b[0m')
-    : stderr,
-);
-process.stdout.write(output);
-process.exitCode = code;
+// A spinner swallows signals, and reads Ctrl-C as a key, on which it exits with 0.
+let exitCode = INTERRUPTED;
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(INTERRUPTED));
+process.on('exit', (code) => {
+  stopKubectl();
+  process.exitCode = code || exitCode;
+});
+
+run(process.argv.slice(2), process).then(({ output = '', stderr = '', code = 0 }) => {
+  // On a terminal the positions are bold.
+  process.stderr.write(
+    process.stderr.hasColors?.()
+      ? stderr.replaceAll(/^\S+:\d+:\d+:/gm, '\u001b[1m$&\u001b[0m')
+      : stderr,
+  );
+  process.stdout.write(output);
+  exitCode = code;
+});

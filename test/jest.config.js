@@ -12,11 +12,13 @@ const tiers = ['manifests', 'alerts', 'package', 'languages', 'servers', 'cluste
 const common = {
   rootDir,
   testEnvironment: 'node',
-  moduleFileExtensions: ['ts', 'js', 'json', 'node'],
+  moduleFileExtensions: ['ts', 'js', 'mjs', 'json', 'node'],
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/'],
   moduleNameMapper: { '^cdk8s-redis-ha$': '<rootDir>/lib' },
+  // These packages are ES modules, which Jest can't require as they are.
+  transformIgnorePatterns: ['/node_modules/(?!commander/|@clack/|sisteransi/|fast-(string|wrap)-)'],
   transform: {
-    '\\.ts$': /** @type {[string, any]} */ ([
+    '\\.ts$|node_modules/.*\\.m?js$': /** @type {[string, any]} */ ([
       '@swc/jest',
       { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' }, module: { type: 'commonjs' } },
     ]),

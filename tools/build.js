@@ -3,6 +3,7 @@
 const { execFileSync } = require('node:child_process');
 const fs = require('node:fs');
 const path = require('node:path');
+const bundle = require('./bundle');
 const embed = require('./embed');
 
 const root = path.dirname(__dirname);
@@ -16,4 +17,5 @@ try {
 } catch {
   process.exit(1); // the compiler has printed the errors
 }
-fs.chmodSync(path.join(root, 'build', 'cli', 'main.js'), 0o755);
+// Only this file of build/cli is published; the tools use the others.
+bundle(path.join(root, 'build', 'cli', 'main.js'));

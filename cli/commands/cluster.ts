@@ -1,6 +1,8 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import {
+  type Changes,
   type Cluster,
+  changesOf,
   type Facts,
   type Manifest,
   pairsOf,
@@ -9,23 +11,8 @@ import {
   withImmutableFields,
   without,
 } from '../diff';
-import { kubectl } from '../kubectl';
-
-/** The kinds that a release can have. The last three need Prometheus or cert-manager. */
-const KINDS = [
-  'configmaps',
-  'services',
-  'serviceaccounts',
-  'statefulsets.apps',
-  'deployments.apps',
-  'jobs.batch',
-  'cronjobs.batch',
-  'networkpolicies.networking.k8s.io',
-  'poddisruptionbudgets.policy',
-  'servicemonitors.monitoring.coreos.com',
-  'prometheusrules.monitoring.coreos.com',
-  'certificates.cert-manager.io',
-];
+import { type Kubectl, unless } from '../kubectl';
+import { kindsOn } from '../release';
 
 /**
  * The installed releases before and after an apply. The new objects come from a server-side dry
@@ -33,18 +20,20 @@ const KINDS = [
  *
  * @throws if kubectl fails
  */
-export function onCluster(next: readonly Manifest[]): [before: Manifest[], after: Manifest[]] {
-  const before = installed(next);
+export async function onCluster(
+  kubectl: Kubectl,
+  next: readonly Manifest[],
+): Promise<[before: Manifest[], after: Manifest[]]> {
+  // The manifests name their namespaces, which may differ.
+  const anywhere = kubectl.in(undefined);
+  const before = await installed(anywhere, next);
   const pairs = pairsOf(before, next);
   // With a change that the API server refuses, kubectl would show no object at all.
   const accepted = next.map((each) => {
     const pair = pairs.find(({ after }) => after === each);
     return pair === undefined ? each : withImmutableFields(each, pair.before);
   });
-  const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: accepted });
-  const applied = objects(
-    kubectl(['apply', '--dry-run=server', '--output=json', '--filename=-'], { input: list }),
-  );
+  const applied = await anywhere.apply(accepted, '--dry-run=server');
   return [
     before,
     pairsOf(next, applied).map((pair) => withImmutableFields(pair.after, pair.before)),
@@ -52,47 +41,50 @@ export function onCluster(next: readonly Manifest[]): [before: Manifest[], after
 }
 
 /** The objects of these releases on the cluster, and those of other owners with the same names. */
-function installed(manifests: readonly Manifest[]): Manifest[] {
-  const known = kubectl(['api-resources', '--verbs=list', '--namespaced', '--output=name']).split(
-    '\n',
-  );
-  const kinds = KINDS.filter((kind) => known.includes(kind)).join(',');
+async function installed(kubectl: Kubectl, manifests: readonly Manifest[]): Promise<Manifest[]> {
+  const kinds = (await kindsOn(kubectl)).join(',');
   const names = new Set(manifests.map(releaseOf));
   const selector = `${RELEASE_LABEL} in (${[...names].join(',')})`;
   const namespaces = new Set(manifests.map(({ metadata }) => metadata.namespace));
-  const ofReleases = [...namespaces].flatMap((each) => {
-    const namespace = each === undefined ? [] : [`--namespace=${each}`];
-    return objects(
-      kubectl(['get', kinds, `--selector=${selector}`, '--output=json', ...namespace]),
-    );
-  });
-  // Objects of others with the same names, which kubectl finds by the manifests.
-  const list = JSON.stringify({
-    apiVersion: 'v1',
-    kind: 'List',
-    items: without(manifests, ofReleases),
-  });
-  const others = objects(
-    kubectl(['get', '--ignore-not-found', '--output=json', '--filename=-'], { input: list }),
+  const lists = [...namespaces].map((each) =>
+    kubectl.in(each).list(kinds, `--selector=${selector}`),
   );
-  return [...ofReleases, ...others];
+  const ofReleases = (await Promise.all(lists)).flat();
+  // Objects of others with the same names, which kubectl finds by the manifests.
+  const items = without(manifests, ofReleases);
+  const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+  const others = await kubectl.json(['get', '--ignore-not-found', '--filename=-'], { input });
+  return [...ofReleases, ...(others?.items ?? (others ? [others] : []))];
 }
 
-function objects(json: string): Manifest[] {
-  if (json.trim() === '') return [];
-  const answer = JSON.parse(json);
-  return answer.items ?? [answer];
-}
-
-/** Asks the cluster what manifests do not show. Without the permission, the answer is unknown. */
-export function liveCluster(): Cluster {
+/**
+ * Compares, and asks the cluster what manifests do not show. Without the permission, the answer is
+ * unknown. The comparison is synchronous, so it is repeated until it has no new question.
+ */
+export async function liveChanges(
+  kubectl: Kubectl,
+  before: readonly Manifest[],
+  after: readonly Manifest[],
+): Promise<Changes> {
   const answers = new Map<string, string | undefined>();
-  const ask = ({ namespace }: Facts, verb: string, ...rest: string[]) => {
-    const args = [verb, ...(namespace === undefined ? [] : [`--namespace=${namespace}`]), ...rest];
-    const question = args.join(' ');
-    if (!answers.has(question)) answers.set(question, attempt(args));
-    return answers.get(question);
-  };
+  for (;;) {
+    const pending: Promise<unknown>[] = [];
+    const cluster = clusterOf(({ namespace }, ...args) => {
+      const question = [namespace, ...args].join(' ');
+      if (!answers.has(question)) {
+        answers.set(question, undefined);
+        const answer = kubectl.in(namespace).run(args, { seconds: 10 }).catch(unless());
+        pending.push(answer.then((text) => answers.set(question, text)));
+      }
+      return answers.get(question);
+    });
+    const changes = changesOf(before, after, cluster);
+    if (pending.length === 0) return changes;
+    await Promise.all(pending);
+  }
+}
+
+function clusterOf(ask: (release: Facts, ...args: string[]) => string | undefined): Cluster {
   return {
     usedMemory(release) {
       const command = ['--container=redis', '--', 'sh', '/etc/redis/cli.sh', 'INFO'];
@@ -115,12 +107,4 @@ export function usedMemoryIn(info: string): number | undefined {
   const field = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
   const isComplete = field('loading') === 0 && /role:master|link_status:up/.test(info);
   return isComplete ? field('used_memory') - field('mem_not_counted_for_evict') : undefined;
-}
-
-function attempt(args: readonly string[]): string | undefined {
-  try {
-    return kubectl(args, { seconds: 10 });
-  } catch {
-    return undefined;
-  }
 }

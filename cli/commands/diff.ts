@@ -2,24 +2,30 @@ import { readFileSync } from 'node:fs';
 import { type Command, CommandError } from '../command';
 import { changesOf, isOfRelease, type Manifest, textOf } from '../diff';
 import { documentsOf, YamlFileError } from '../release-file';
-import { liveCluster, onCluster } from './cluster';
+import { liveChanges, onCluster } from './cluster';
 
 /** Says what an apply would do. */
 export const diff: Command = {
-  usage: 'diff [OLD] NEW [--namespace NAME]',
-  help: [
-    "shows what applying the manifests NEW changes, and whether the change rolls, needs steps, or can't be done",
-    'compares with the manifests OLD, or else with the cluster, in the namespace NAME where the manifests have none',
-  ],
-  options: { namespace: { type: 'string', short: 'n' } },
-  run: (files, options) => {
+  name: 'diff',
+  summary: 'Show what applying manifests would change',
+  description:
+    'Show what applying manifests would change, and whether the change rolls, needs steps, or cannot be done. The exit code is 2 unless it rolls.',
+  usage: '[options] [old] <new>',
+  arguments: {
+    '[manifests...]': 'files that synth has written; a single file is compared with the cluster',
+  },
+  examples: {
+    'Compare with the cluster': 'diff redis.k8s.yaml -n shop',
+    'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
+  },
+  run: async (files, options, { kubectl }) => {
     if (files.length < 1 || files.length > 2)
       throw new CommandError('diff needs one or two files of manifests');
     const namespace = options.namespace as string | undefined;
     const [first, second] = files.map((file) => manifestsIn(file, namespace));
-    const [before, after] = second ? [first, second] : onCluster(first);
+    const [before, after] = second ? [first, second] : await onCluster(kubectl, first);
     try {
-      const changes = changesOf(before, after, second ? undefined : liveCluster());
+      const changes = second ? changesOf(before, after) : await liveChanges(kubectl, before, after);
       const rolls = changes.plans.every(({ verdict }) => verdict === 'rolls');
       return { output: textOf(changes, files[files.length - 1]), code: rolls ? 0 : 2 };
     } catch (error) {

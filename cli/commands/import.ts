@@ -1,7 +1,8 @@
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { refusalOf } from '../../lib/internal';
-import { type Command, CommandError, type Options } from '../command';
+import { type Command, CommandError } from '../command';
+import { checkOutput, writeOutput } from '../files';
 import { CHARTS, importValues, printable, releaseFile, reportOf, typescriptApp } from '../import';
 
 const FORMS: { readonly [form: string]: typeof releaseFile } = {
@@ -11,46 +12,59 @@ const FORMS: { readonly [form: string]: typeof releaseFile } = {
 
 /** Makes a release from the values of a chart. */
 export const importCommand: Command = {
-  usage:
-    'import VALUES... [--chart NAME] [--names keep|new] [--namespace NAME] [--as file|typescript] [--accept KEY]',
-  help: [
-    'makes a release file from the values of a Helm chart, and reports to the standard error output what becomes of each key',
-    'VALUES are files as Helm reads them: a later file overrides earlier ones; also a HelmRelease, an Application, or - for the standard input',
-    `--chart    ${CHARTS.map(({ name }) => name).join(', ')}; also with the version: bitnami/redis@18.4.0; by default recognized by the keys`,
-    '--names    keep: the names of the Services, the master and the Secret, so that applications change nothing; or new',
-    '--namespace   the namespace of the release, if the values do not tell it',
-    '--accept   a key that the report calls dangerous, as often as needed; the exit code is 2 until all are accepted',
-    '--output FILE, --report FILE   write to files instead',
-  ],
-  options: {
-    chart: { type: 'string' },
-    names: { type: 'string' },
-    namespace: { type: 'string' },
-    as: { type: 'string' },
-    accept: { type: 'string', multiple: true },
-    output: { type: 'string', short: 'o' },
-    report: { type: 'string' },
+  name: 'import',
+  summary: 'Convert the values of a Helm chart to a release file',
+  description: `Convert the values of a Helm chart to a release file, and report on standard error what becomes of each key. The exit code is 2 until every dangerous key is accepted.
+
+Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
+  usage: '[options] <values...>',
+  arguments: {
+    '[values...]':
+      'values files, of which later ones override earlier ones; a HelmRelease; an Application; or - for standard input',
   },
-  run: (files, options) => {
+  options: {
+    '--chart <name>':
+      'the chart, optionally with its version, as in bitnami/redis@18.4.0 (default: recognized by its keys)',
+    '--names <which>': {
+      description:
+        'by default, keep the names of the Services, the master and the Secret, so that applications change nothing',
+      choices: ['keep', 'new'],
+    },
+    '--as <form>': { description: 'what to write', choices: Object.keys(FORMS) },
+    '--accept <key>': { description: 'accept a dangerous key; repeatable', repeatable: true },
+    '-o, --output <file>': 'write the release to this new file',
+    '--report <file>': 'write the report to this file',
+  },
+  examples: {
+    'Convert the values that helm get values has written':
+      'import values.yaml --output release.yaml',
+    'Write a cdk8s app instead': 'import values.yaml --as typescript --output main.ts',
+  },
+  run: async (files, options) => {
     if (files.length === 0)
       throw new CommandError('import needs a file with values, as helm get values writes it');
-    const names = choice(options, 'names', ['keep', 'new']);
-    const form = choice(options, 'as', Object.keys(FORMS));
     const accepted = (options.accept ?? []) as string[];
     const imported = attempt(() =>
       importValues(
         files.map((file) => ({ name: basename(file), text: textOf(file) })),
         {
           chart: options.chart as string | undefined,
-          keepNames: names === 'keep',
+          keepNames: options.names !== 'new',
           namespace: options.namespace as string | undefined,
           accepted,
         },
       ),
     );
-    const [text, report] = [FORMS[form](imported), reportOf(imported)];
-    if (options.output !== undefined) writeFileSync(String(options.output), text);
-    if (options.report !== undefined) writeFileSync(String(options.report), report);
+    const [text, report] = [FORMS[String(options.as ?? 'file')](imported), reportOf(imported)];
+    const [releaseTo, reportTo] = [options.output, options.report] as (string | undefined)[];
+    const asReport = {
+      inputs: [...files, releaseTo ?? '-'],
+      replaces: () => !/\.(ya?ml|json|ts)$/.test(reportTo ?? ''),
+    };
+    if (reportTo !== undefined) checkOutput(reportTo, asReport);
+    if (releaseTo !== undefined)
+      writeOutput(releaseTo, text, { inputs: files, replaces: (existing) => existing === text });
+    if (reportTo !== undefined) writeOutput(reportTo, report, asReport);
     return {
       output: options.output === undefined ? text : '',
       stderr: options.report === undefined ? report : '',
@@ -67,12 +81,6 @@ function textOf(file: string): string {
   const bytes = readFileSync(file === '-' ? 0 : file);
   // PowerShell writes `helm get values redis > values.yaml` in UTF-16.
   return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
-}
-
-function choice(options: Options, name: string, allowed: readonly string[]): string {
-  const given = String(options[name] ?? allowed[0]);
-  if (allowed.includes(given)) return given;
-  throw new CommandError(`--${name} is ${allowed.join(' or ')}, not ${given}`);
 }
 
 /** A refusal is the user's to change. */

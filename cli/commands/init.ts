@@ -1,20 +1,19 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { type Command, CommandError } from '../command';
+import type { Command } from '../command';
+import { writeOutput } from '../files';
 
 const SCHEMA = 'node_modules/cdk8s-redis-ha/release.schema.json';
 
 /** Writes a first release file. */
 export const init: Command = {
-  usage: 'init [FILE]',
-  help: [
-    'writes a first release file, with the settings that people change; FILE is release.yaml by default',
-  ],
-  run: ([file = 'release.yaml', ...others]) => {
-    if (others.length > 0) throw new CommandError('init writes one file');
-    writeFileSync(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`, {
-      flag: 'wx',
-    });
+  name: 'init',
+  summary: 'Write a first release file',
+  description: 'Write a release file with the settings that people change most, at their defaults.',
+  arguments: { '[file]': 'the file to write (default: release.yaml)' },
+  examples: { 'Write release.yaml': 'init' },
+  run: async ([file = 'release.yaml']) => {
+    writeOutput(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`);
     return {
       stderr: `${file} is written. Next: npx cdk8s-redis-ha synth ${file} --output redis.k8s.yaml\n`,
     };

@@ -1,31 +1,37 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App } from 'cdk8s';
 import { type Command, CommandError } from '../command';
+import { writeOutput } from '../files';
 import { type Problem, readReleases, YamlFileError } from '../release-file';
 
 /** Writes the manifests of release files. */
 export const synth: Command = {
-  usage: 'synth FILE... [--output FILE]',
-  help: [
-    'writes the manifests of releases to the standard output, or to a file',
-    'FILE is a release file, a folder of them, or - for the standard input',
-  ],
-  options: { output: { type: 'string', short: 'o' } },
-  run: (files, { output }) => {
+  name: 'synth',
+  summary: 'Render release files to Kubernetes manifests',
+  description: 'Render release files to plain manifests, for kubectl apply or GitOps.',
+  usage: '[options] <file...>',
+  arguments: { '[file...]': 'a release file, a folder of them, or - for standard input' },
+  options: { '-o, --output <file>': 'write to this file, not to standard output' },
+  examples: { 'Render a release for Git': 'synth release.yaml --output redis.k8s.yaml' },
+  run: async (files, { output }) => {
     if (files.length === 0)
       throw new CommandError(
         'synth needs a release file; npx cdk8s-redis-ha init writes a first one',
       );
-    const manifests = manifestsOf(files.flatMap(releaseFiles), dirname(String(output ?? '.')));
+    const inputs = files.flatMap(releaseFiles);
+    const manifests = manifestsOf(inputs, dirname(String(output ?? '.')));
     if (output === undefined) return { output: manifests };
-    writeFileSync(String(output), manifests);
+    writeOutput(String(output), manifests, {
+      inputs,
+      replaces: (text) => /^apiVersion:/m.test(text),
+    });
     return {};
   },
 };
 
 /** The file itself, or the release files in a folder. */
-function releaseFiles(path: string): string[] {
+export function releaseFiles(path: string): string[] {
   if (path === '-' || !statSync(path).isDirectory()) return [path];
   const files = readdirSync(path).filter(
     (name) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name),
@@ -38,7 +44,7 @@ function releaseFiles(path: string): string[] {
 }
 
 /** @param outdir where the manifests go: those for the templates of a Helm chart are escaped */
-function manifestsOf(files: readonly string[], outdir: string): string {
+export function manifestsOf(files: readonly string[], outdir: string): string {
   const app = new App({ outdir });
   const problems: Problem[] = [];
   for (const file of files) {

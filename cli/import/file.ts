@@ -1,5 +1,5 @@
+import * as yaml from 'yaml';
 import { STRUCTS } from '../../imports/props';
-import { yaml } from '../release-file';
 import { defaultComment } from './default-comments';
 import type { ImportedRelease } from './import';
 import type { Path, Tree } from './tree';

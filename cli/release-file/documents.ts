@@ -1,6 +1,7 @@
 import type { Document, LineCounter } from 'yaml';
+import * as yaml from 'yaml';
 import { plainContent, YamlFault } from './plain';
-import { offsetOf, yaml } from './positions';
+import { offsetOf } from './positions';
 
 /** A line and a column of a file, as editors count them: from 1. */
 export interface Position {

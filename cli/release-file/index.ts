@@ -1,5 +1,5 @@
 export { documentsOf } from './documents';
 export { inYaml } from './notation';
-export { stepsOf, yaml } from './positions';
+export { stepsOf } from './positions';
 export { type FileRelease, type Problem, readReleases, YamlFileError } from './releases';
 export { hasParameterNames, positional, propValue } from './values';

@@ -1,5 +1,5 @@
 import type { Alias, ParsedNode, YAMLMap } from 'yaml';
-import { yaml } from './positions';
+import * as yaml from 'yaml';
 
 /** What is wrong at an offset of the text. It never quotes a value, which may be a password. */
 export class YamlFault extends Error {

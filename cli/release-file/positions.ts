@@ -1,11 +1,5 @@
-import { createRequire } from 'node:module';
 import type { Document, Node, ParsedNode } from 'yaml';
-
-/**
- * The YAML parser of cdk8s, which writes the manifests: it is in memory already, and users install no further package.
- * It knows the positions of keys and values.
- */
-export const yaml = createRequire(require.resolve('cdk8s'))('yaml') as typeof import('yaml');
+import * as yaml from 'yaml';
 
 /** A key or a list element that a step of a path leads to. */
 interface Child {

@@ -1,41 +1,33 @@
-import { RELEASE_LABEL } from '../../lib/internal';
-import { CommandError } from '../command';
-import { kubectl } from '../kubectl';
+import { type Json, KubectlError } from '../kubectl';
+import type { InstalledRelease } from '../release';
 import { type Answers, answersIn, QUESTIONS, replicasIn } from './answers';
-import { backupState, conditionOf, isLost, type Json, jobState, podState } from './objects';
+import { backupState, conditionOf, isLost, jobState, podState } from './objects';
 import { NODES, problemsOf } from './problems';
 import type { MemberState, ReleaseState } from './state';
 
 /**
  * The state of a release, as far as the user's rights go.
  *
- * @param name undefined: the only release of the namespace
- * @throws if there is no such release, or kubectl can't read its pods
+ * @throws if kubectl can't read its pods
  */
-export function look(name: string | undefined, namespace: string | undefined): ReleaseState {
-  const inNamespace = namespace === undefined ? [] : ['--namespace', namespace];
-  const get = (...what: string[]): Json[] =>
-    JSON.parse(kubectl(['get', ...what, ...inNamespace, '--output', 'json'])).items;
-  const set = chosen(get('statefulsets.apps'), name);
-  const release = set.metadata.name;
+export async function look(installed: InstalledRelease): Promise<ReleaseState> {
+  const { name: release, statefulSet: set, pods: names, kubectl, selector } = installed;
   const unseen: string[] = [];
-  const attempt = <T>(what: string, read: () => T): T | undefined => {
-    try {
-      return read();
-    } catch (error) {
-      unseen.push(`${what}: ${(error as Error).message.split('\n')[0]}`);
+  const attempt = <T>(what: string, reading: Promise<T>): Promise<T | undefined> =>
+    reading.catch((error) => {
+      if (!(error instanceof KubectlError)) throw error;
+      unseen.push(`${what}: ${error.message}`);
       return undefined;
-    }
-  };
+    });
 
-  const ofRelease = `${RELEASE_LABEL}=${release}`;
-  const pods = get('pods', '--selector', ofRelease);
-  const nodes = attempt(NODES, () => get('nodes')) ?? [];
-  const proxy = attempt('the proxies', () => get('deployments.apps', '--selector', ofRelease))?.[0];
-  const cronJob = attempt('the backups', () => get('cronjobs.batch', '--selector', ofRelease))?.[0];
-  const jobs = attempt('the Jobs', () => get('jobs.batch', '--selector', ofRelease)) ?? [];
-  const services = attempt('the Services', () => get('services', '--selector', ofRelease));
-  const names = Array.from({ length: set.spec.replicas }, (_, ordinal) => `${release}-${ordinal}`);
+  const [pods, nodes = [], [proxy] = [], [cronJob] = [], jobs = [], services] = await Promise.all([
+    kubectl.list('pods', selector),
+    attempt(NODES, kubectl.list('nodes')),
+    attempt('the proxies', kubectl.list('deployments.apps', selector)),
+    attempt('the backups', kubectl.list('cronjobs.batch', selector)),
+    attempt('the Jobs', kubectl.list('jobs.batch', selector)),
+    attempt('the Services', kubectl.list('services', selector)),
+  ]);
   const placed = names.map((member) => {
     const pod = pods.find(({ metadata }) => metadata.name === member);
     return {
@@ -44,21 +36,15 @@ export function look(name: string | undefined, namespace: string | undefined): R
       node: nodes.find(({ metadata }) => metadata.name === pod?.spec.nodeName),
     };
   });
-  const answers = placed.map(({ member, pod, node }) => {
-    if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
-    const command = [
-      'exec',
-      member,
-      ...inNamespace,
-      '--container',
-      'redis',
-      '--',
-      'sh',
-      '-c',
-      QUESTIONS,
-    ];
-    return attempt(member, () => answersIn(kubectl(command, { seconds: 10 })));
-  });
+  const answers = await Promise.all(
+    placed.map(({ member, pod, node }) => {
+      if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
+      return attempt(
+        member,
+        kubectl.exec(member, ['sh', '-c', QUESTIONS], { seconds: 15 }).then(answersIn),
+      );
+    }),
+  );
 
   const master = majority(answers.map((each) => each?.sentinel.get('ip')));
   const agreeing = answers.filter(
@@ -115,29 +101,6 @@ export function look(name: string | undefined, namespace: string | undefined): R
     unseen,
   };
   return { ...state, problems: problemsOf(state) };
-}
-
-/** The StatefulSet of the release. */
-function chosen(sets: readonly Json[], name: string | undefined): Json {
-  const ours = sets.filter(({ metadata }) => metadata.labels?.[RELEASE_LABEL] !== undefined);
-  const found = name === undefined ? ours : ours.filter(({ metadata }) => metadata.name === name);
-  if (found.length === 1) return found[0];
-  const list = (all: Json[]) => all.map(({ metadata }) => metadata.name).join(', ');
-  if (found.length > 1)
-    throw new CommandError(`the namespace has several releases; name one of ${list(found)}`);
-  const others = sets.filter(
-    (each) =>
-      !ours.includes(each) &&
-      /\b(redis|valkey)/.test(JSON.stringify(each.spec.template.spec.containers)),
-  );
-  const known = ours.length > 0 ? `; there is ${list(ours)}` : '';
-  const charts =
-    others.length > 0
-      ? `; ${list(others)} was made by something else, such as a chart: import makes a release of its values`
-      : '';
-  throw new CommandError(
-    `no release${name === undefined ? '' : ` ${name}`} of cdk8s-redis-ha in this namespace${known}${charts}`,
-  );
 }
 
 /** What a release follows that has no master of its own: a server that is no member. */

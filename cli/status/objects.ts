@@ -1,9 +1,7 @@
+import type { Json } from '../kubectl';
 import type { JobState, ReleaseState } from './state';
 
 // What the objects of Kubernetes say of a release.
-
-// biome-ignore lint/suspicious/noExplicitAny: objects of Kubernetes, as kubectl prints them
-export type Json = any;
 
 export const conditionOf = (object: Json, name: string) =>
   (object?.status?.conditions ?? []).find(({ type }: Json) => type === name);

@@ -1,4 +1,5 @@
 import { styleText } from 'node:util';
+import { size, table } from '../terminal';
 import { isHidden, isWell } from './problems';
 import type { JobState, MemberState, ReleaseState, Share } from './state';
 
@@ -138,25 +139,8 @@ function rowOf({
   ];
 }
 
-function table(rows: readonly string[][]): string[] {
-  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
-  const shown = widths.map((_, column) => rows.slice(1).some((row) => row[column] !== ''));
-  return rows.map((row) =>
-    row
-      .flatMap((cell, column) => (shown[column] ? [cell.padEnd(widths[column])] : []))
-      .join('  ')
-      .trimEnd(),
-  );
-}
-
 const share = (value: Share | undefined) =>
   value === undefined ? '' : `${size(value.used)} of ${size(value.limit)}`;
-
-function size(bytes: number): string {
-  const unit = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), 4);
-  const number = bytes / 1024 ** unit;
-  return `${number < 10 && unit > 0 ? number.toFixed(1) : Math.round(number)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][unit]}`;
-}
 
 function duration(seconds: number): string {
   const units: [number, string][] = [

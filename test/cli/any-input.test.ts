@@ -17,9 +17,9 @@ const COMMANDS = {
 };
 
 /** Runs a command, which may fail, but only with a message of its own. */
-function outcome(args: readonly string[], text: string) {
+async function outcome(args: readonly string[], text: string) {
   writeFileSync(file, text);
-  const { stderr = '', code = 0 } = run(args);
+  const { stderr = '', code = 0 } = await run(args);
   expect(stderr).not.toMatch(/internal error|Unknown option|\n\s+at /);
   return { stderr, code };
 }
@@ -39,11 +39,14 @@ const BROKEN = {
 };
 
 describe.each(Object.entries(COMMANDS))('%s', (_, args) => {
-  test.each(Object.entries(BROKEN))('refuses %s at its position', (_, text) => {
-    expect(outcome(args, text)).toEqual({ stderr: expect.stringMatching(/:\d+:\d+: /), code: 1 });
+  test.each(Object.entries(BROKEN))('refuses %s at its position', async (_, text) => {
+    expect(await outcome(args, text)).toEqual({
+      stderr: expect.stringMatching(/:\d+:\d+: /),
+      code: 1,
+    });
   });
 
-  test('answers any sequence of YAML tokens', () => {
+  test('answers any sequence of YAML tokens', async () => {
     const token = fc.constantFrom(
       ...'name|labels|pod|__proto__|<<|&a |*a|!!set |!x |? |: |- |, |{|}|[|]|"|#|~|.nan|1'.split(
         '|',
@@ -51,14 +54,16 @@ describe.each(Object.entries(COMMANDS))('%s', (_, args) => {
       ...['\n', '\n  ', '\n---\n', '%YAML 1.1\n---\n', '2001-01-01', '|', '\t', '\0', '\uFEFF'],
     );
     const texts = fc.array(token, { maxLength: 14 }).map((tokens) => tokens.join(''));
-    fc.assert(
-      fc.property(texts, (text) => void outcome(args, text)),
+    await fc.assert(
+      fc.asyncProperty(texts, async (text) => {
+        await outcome(args, text);
+      }),
       { numRuns: 300 },
     );
   });
 });
 
-test('synth answers any value at any place', () => {
+test('synth answers any value at any place', async () => {
   const word = fc.constantFrom(
     'constructor',
     '__proto__',
@@ -77,23 +82,23 @@ test('synth answers any value at any place', () => {
       fc.dictionary(word, tie('value'), { maxKeys: 2 }),
     ),
   }));
-  fc.assert(
-    fc.property(fc.constantFrom(...PLACES), value, (place, given) => {
-      outcome(COMMANDS.synth, JSON.stringify(place.with(given)));
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...PLACES), value, async (place, given) => {
+      await outcome(COMMANDS.synth, JSON.stringify(place.with(given)));
     }),
     { numRuns: 400 },
   );
 });
 
-test("synth takes the names of JavaScript's own properties for ordinary words", () => {
+test("synth takes the names of JavaScript's own properties for ordinary words", async () => {
   const values = ['constructor', { constructor: 'a' }, JSON.parse('{ "__proto__": "a" }')];
   for (const place of PLACES)
-    for (const value of values) outcome(COMMANDS.synth, JSON.stringify(place.with(value)));
-  expect(outcome(COMMANDS.synth, 'name: constructor').code).toBe(0);
+    for (const value of values) await outcome(COMMANDS.synth, JSON.stringify(place.with(value)));
+  expect((await outcome(COMMANDS.synth, 'name: constructor')).code).toBe(0);
 }, 60_000);
 
-test('synth refuses two releases that have an object of one name', () => {
-  expect(outcome(COMMANDS.synth, 'proxy: {}\n---\nname: redis-master')).toEqual({
+test('synth refuses two releases that have an object of one name', async () => {
+  expect(await outcome(COMMANDS.synth, 'proxy: {}\n---\nname: redis-master')).toEqual({
     stderr: expect.stringMatching(/:3:1: name: the release redis also has a Service redis-master/),
     code: 1,
   });
@@ -110,10 +115,10 @@ test.each(
   }),
 )(
   'synth is not slowed down by thousands of %s',
-  (_, text) => {
+  async (_, text) => {
     // CPU time, because other tests run beside this one. Each took over 25 seconds, or could.
     const before = process.cpuUsage();
-    const { stderr } = outcome(COMMANDS.synth, text);
+    const { stderr } = await outcome(COMMANDS.synth, text);
     expect(process.cpuUsage(before).user / 1e6).toBeLessThan(8);
     expect(stderr.length).toBeLessThan(100_000);
   },

@@ -4,28 +4,29 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../cli';
+import { manifestsOf } from '../../cli/commands/synth';
 import type { Json } from '../support';
+import { failed, fakeKubectl } from './kubectl';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
-afterEach(() => jest.restoreAllMocks());
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** The manifests of a release file. */
 function manifests(name: string, release: string): string {
   const [file, output] = [join(folder, `${name}.yaml`), join(folder, `${name}.k8s.yaml`)];
   writeFileSync(file, release);
-  expect(run(['synth', file, '--output', output])).toEqual({});
+  writeFileSync(output, manifestsOf([file], folder));
   return output;
 }
 
 let files = 0;
 
 /** Compares the manifests of two release files. */
-function diff(before: string, after: string) {
+async function diff(before: string, after: string) {
   const [old, next] = [before, after].map((text) =>
     manifests(`${files++}`, `namespace: shop\n${text}`),
   );
-  const { output = '', code } = run(['diff', old, next]);
+  const { output = '', code } = await run(['diff', old, next]);
   return { output: output.replaceAll(next, 'new.yaml'), code };
 }
 
@@ -40,9 +41,9 @@ const objectsIn = (file: string): Json[] =>
 
 const plain = manifests('plain', 'namespace: shop');
 
-test('shows the directives that change, and ends with 0 if the change rolls', () => {
+test('shows the directives that change, and ends with 0 if the change rolls', async () => {
   expect(
-    diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
+    await diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
   ).toEqual({
     output: `Pods:
   replaced: redis-0, redis-1, redis-2
@@ -56,52 +57,54 @@ The change to redis in shop rolls.
   });
 });
 
-test('says so when nothing changes', () => {
-  expect(diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
+test('says so when nothing changes', async () => {
+  expect(await diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
 });
 
-test('a first password ends with 2, and with the commands in their order', () => {
-  const { output, code } = diff('auth: { none: {} }', '');
+test('a first password ends with 2, and with the commands in their order', async () => {
+  const { output, code } = await diff('auth: { none: {} }', '');
   expect(output).toMatch(
     /# Secret redis, key redis-password\n.*kubectl -n shop apply -f new.yaml\n.*kubectl -n shop delete pods -l \S*component=database,\S*release=redis\n.*rollout status/s,
   );
   expect(code).toBe(2);
 });
 
-test('an impossible change ends with 2, and with no command', () => {
-  const { output, code } = diff('proxy: {}', 'storage: { emptyDir: {} }');
+test('an impossible change ends with 2, and with no command', async () => {
+  const { output, code } = await diff('proxy: {}', 'storage: { emptyDir: {} }');
   expect(output).toContain("The change to redis in shop can't be done.");
   expect(output).not.toContain('kubectl');
   expect(code).toBe(2);
 });
 
-test('two files cannot tell whether the data fits into less memory', () => {
-  const { output, code } = diff('maxmemory: 200Mi', 'maxmemory: 100Mi');
+test('two files cannot tell whether the data fits into less memory', async () => {
+  const { output, code } = await diff('maxmemory: 200Mi', 'maxmemory: 100Mi');
   expect(output).toContain('redis.conf: maxmemory 200mb -> 100mb');
   expect(output).toContain('cannot be known');
   expect(code).toBe(2);
 });
 
-test('lists what an apply leaves behind', () => {
-  expect(diff('proxy: {}', '').output).toContain('kubectl -n shop delete deployment/redis-proxy\n');
+test('lists what an apply leaves behind', async () => {
+  expect((await diff('proxy: {}', '')).output).toContain(
+    'kubectl -n shop delete deployment/redis-proxy\n',
+  );
 });
 
-test('compares the data of a ConfigMap that no pod mounts', () => {
+test('compares the data of a ConfigMap that no pod mounts', async () => {
   const alerts = (team: string) =>
     `metrics: { alerts: { format: ConfigMap, alertLabels: { team: ${team} } } }`;
-  expect(diff(alerts('shop'), alerts('platform')).output).toMatch(
+  expect((await diff(alerts('shop'), alerts('platform'))).output).toMatch(
     /^Other changes:\n {2}ConfigMap /,
   );
 });
 
-test('warns once of an engine upgrade without rollback, also with a verification Job', () => {
-  const { output } = diff('verification: {}', "verification: {}\nengine: { redis: '8.12' }");
+test('warns once of an engine upgrade without rollback, also with a verification Job', async () => {
+  const { output } = await diff('verification: {}', "verification: {}\nengine: { redis: '8.12' }");
   expect(output.match(/rollback/g)).toHaveLength(1);
 });
 
-test('only commands are wider than 80 columns', () => {
+test('only commands are wider than 80 columns', async () => {
   const backup = (to: string) => `backup: { schedule: '0 2 * * *', to: ${to} }\n`;
-  const { output } = diff(
+  const { output } = await diff(
     `${backup('{ volume: backups }')}members: 5`,
     backup('{ s3: { bucket: backups, secret: store } }'),
   );
@@ -111,33 +114,26 @@ test('only commands are wider than 80 columns', () => {
 });
 
 describe('with the cluster', () => {
-  const childProcess =
-    jest.requireActual<typeof import('node:child_process')>('node:child_process');
-
   /** Stands in for kubectl on a cluster with these objects. An error is a kubectl that fails. */
   function cluster(items: Json[], answers: { readonly [words: string]: string | Error } = {}) {
     const withDefaults = (json: string) =>
       json.replaceAll('"enableServiceLinks"', '"dnsPolicy":"ClusterFirst","enableServiceLinks"');
-    jest.spyOn(childProcess, 'execFileSync').mockImplementation((_, words, options) => {
-      const line = words?.join(' ') ?? '';
+    fakeKubectl(({ line, input }) => {
       const all = {
         ...answers,
         '^api-resources': 'statefulsets.apps\n',
         '^get statefulsets': withDefaults(JSON.stringify({ items })),
         '^get --ignore-not-found': '',
-        '^apply --dry-run=server': withDefaults(String(options?.input)),
+        '^apply --dry-run=server': withDefaults(input),
       };
       const [, answer] = Object.entries(all).find(([each]) => line.match(each)) ?? [];
-      if (typeof answer !== 'string') throw answer ?? new Error('Forbidden');
-      return answer;
+      return answer ?? failed('Forbidden');
     });
   }
 
-  const failed = (stderr: string) => Object.assign(new Error('Command failed'), { stderr });
-
-  test('the defaults of the API server are no change', () => {
+  test('the defaults of the API server are no change', async () => {
     cluster(objectsIn(plain));
-    expect(run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
+    expect(await run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
   });
 
   const info = (mebibytes: number, loading = 0) =>
@@ -148,10 +144,10 @@ describe('with the cluster', () => {
     [info(95), "can't be done", 2],
     [info(50, 1), 'needs steps', 2],
     [failed('Forbidden'), 'needs steps', 2],
-  ])('a lower maxmemory is compared with the memory in use (%#)', (answer, verdict, code) => {
+  ])('a lower maxmemory is compared with the memory in use (%#)', async (answer, verdict, code) => {
     const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
-    cluster(objectsIn(plain), { '^exec --namespace=shop redis-1 ': answer });
-    expect(run(['diff', smaller])).toEqual({
+    cluster(objectsIn(plain), { '^exec redis-1 ': answer });
+    expect(await run(['diff', smaller])).toEqual({
       output: expect.stringContaining(`shop ${verdict}.`),
       code,
     });
@@ -160,40 +156,40 @@ describe('with the cluster', () => {
   test.each([
     ['internal-password proxy-password ', 0],
     ['internal-password ', 2],
-  ])('a new Secret key is looked up (%s)', (keys, code) => {
+  ])('a new Secret key is looked up (%s)', async (keys, code) => {
     const [before, after] = ['', 'proxy: {}'].map((text, index) =>
       manifests(`acl-${index}`, `auth: { acl: {} }\n${text}`),
     );
     cluster(objectsIn(before), { '^get secret redis ': keys });
-    expect(run(['diff', after]).code).toBe(code);
+    expect((await run(['diff', after])).code).toBe(code);
   });
 
-  test('an unfinished rollout is named', () => {
+  test('an unfinished rollout is named', async () => {
     const status = { currentRevision: 'a', updateRevision: 'b' };
     cluster(objectsIn(plain).map((each) => ({ ...each, status })));
-    expect(run(['diff', plain]).output).toMatch(/^A rollout of redis has not finished/);
+    expect((await run(['diff', plain])).output).toMatch(/^A rollout of redis has not finished/);
   });
 
-  test("a chart's object with the same name needs a server-side apply", () => {
+  test("a chart's object with the same name needs a server-side apply", async () => {
     cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
-    expect(run(['diff', plain]).output).toMatch(
+    expect((await run(['diff', plain])).output).toMatch(
       /another owner:\n {2}Service redis\n.*--server-side/,
     );
   });
 
-  test('fails with 2 and the reasons of the API server', () => {
+  test('fails with 2 and the reasons of the API server', async () => {
     const reason = 'Service "redis" is invalid: spec.clusterIPs[0]: wrong';
     cluster([], { '^apply': failed(`for: "STDIN": error when patching "STDIN": ${reason}`) });
-    expect(run(['diff', plain])).toEqual({
+    expect(await run(['diff', plain])).toEqual({
       stderr: `cdk8s-redis-ha: Kubernetes refuses:\n  ${reason}\n`,
       code: 2,
     });
   });
 
-  test('fails with what kubectl says', () => {
+  test('fails with what kubectl says', async () => {
     cluster([], { '^api': failed('error: no context\n') });
-    expect(run(['diff', plain])).toEqual({
-      stderr: 'cdk8s-redis-ha: kubectl: error: no context\n',
+    expect(await run(['diff', plain])).toEqual({
+      stderr: 'cdk8s-redis-ha: kubectl: no context\n',
       code: 1,
     });
   });
@@ -222,20 +218,23 @@ test.each<[string, () => string[], RegExp]>([
     () => [plain, written('%YAML 1.1\n---\n<<: 5')],
     /\d\.yaml:\d+:\d+: .*\n$/,
   ],
-])('fails in one line with %s', (_, files, message) => {
-  expect(run(['diff', ...files()])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
+])('fails in one line with %s', async (_, files, message) => {
+  expect(await run(['diff', ...files()])).toEqual({
+    stderr: expect.stringMatching(message),
+    code: 1,
+  });
 });
 
-test('no value in any field gives a stack trace', () => {
+test('no value in any field gives a stack trace', async () => {
   const objects = objectsIn(plain).map(({ data: _, ...rest }) => rest);
   const items = JSON.stringify({ kind: 'List', items: objects });
   const before = written(items);
   const values = fc.constantFrom<unknown>(null, 1e12, 'constructor', [null], {}, { toString: 1 });
-  fc.assert(
-    fc.property(fc.nat(items.split('":').length), values, (position, value) => {
+  await fc.assert(
+    fc.asyncProperty(fc.nat(items.split('":').length), values, async (position, value) => {
       let field = 0;
       const after = JSON.parse(items, (_, each) => (field++ === position ? value : each));
-      run(['diff', before, written(JSON.stringify(after))]);
+      await run(['diff', before, written(JSON.stringify(after))]);
     }),
     { numRuns: 40 },
   );

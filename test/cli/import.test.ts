@@ -15,46 +15,48 @@ function file(name: string, content: string | Buffer): string {
 const claim = 'replica: { persistence: { existingClaim: shop } }\n';
 const values = file('values.yaml', `sentinel: { enabled: true, masterSet: shop }\n${claim}`);
 
-test('the release is the standard output, the report the standard error output, and a danger sets the exit code until it is accepted', () => {
-  const { output, stderr, code } = run(['import', values]);
+test('the release is the standard output, the report the standard error output, and a danger sets the exit code until it is accepted', async () => {
+  const { output, stderr, code } = await run(['import', values]);
   expect(output).toContain('masterName: shop\n');
   expect(stderr).toContain('sentinel.masterSet -> masterName: shop\n');
   expect(code).toBe(2);
-  expect(run(['import', values, '--accept', 'replica.persistence.existingClaim']).code).toBe(0);
+  expect(
+    (await run(['import', values, '--accept', 'replica.persistence.existingClaim'])).code,
+  ).toBe(0);
 });
 
-test('release and report go to files, the release as an app in TypeScript', () => {
+test('release and report go to files, the release as an app in TypeScript', async () => {
   const [app, report] = [join(folder, 'main.ts'), join(folder, 'report.txt')];
   expect(
-    run(['import', values, '--as', 'typescript', '--output', app, '--report', report]),
+    await run(['import', values, '--as', 'typescript', '--output', app, '--report', report]),
   ).toEqual({ output: '', stderr: '', code: 2 });
   expect(readFileSync(app, 'utf8')).toContain("masterName: 'shop'");
   expect(readFileSync(report, 'utf8')).toContain('Taken over');
 });
 
-test('the options name the namespace, and new names', () => {
-  const { output } = run(['import', values, '--namespace', 'shop', '--names', 'new']);
+test('the options name the namespace, and new names', async () => {
+  const { output } = await run(['import', values, '--namespace', 'shop', '--names', 'new']);
   expect(output).toContain('name: redis-ha\nnamespace: shop\n');
 });
 
-test('a file of PowerShell is in UTF-16', () => {
+test('a file of PowerShell is in UTF-16', async () => {
   const wide = file('wide.yaml', Buffer.from('\ufeffsentinel: { masterSet: shop }\r\n', 'utf16le'));
-  expect(run(['import', wide]).output).toContain('masterName: shop\n');
+  expect((await run(['import', wide])).output).toContain('masterName: shop\n');
 });
 
 test.each<[string, string[], RegExp]>([
   ['no file', [], /import needs a file with values/],
   ['a folder', [folder], /is a folder: name the files with values in it/],
   ['a file that is not there', [join(folder, 'none.yaml')], /no such file or directory/],
-  ['another form', [values, '--as', 'json'], /--as is file or typescript, not json/],
+  ['another form', [values, '--as', 'json'], /Allowed choices are file, typescript/],
   ['values that are no YAML', [file('broken.yaml', 'a: b: c')], /^broken.yaml:1:4: /],
   [
     'values of another chart',
     [file('web.yaml', 'posts: 3')],
     /chart: these values have no key of a chart that the import knows/,
   ],
-])('fails for %s', (_, words, message) => {
-  const { output, stderr, code } = run(['import', ...words]);
+])('fails for %s', async (_, words, message) => {
+  const { output, stderr, code } = await run(['import', ...words]);
   expect([output, code]).toEqual([undefined, 1]);
   expect(stderr?.replace('cdk8s-redis-ha: ', '')).toMatch(message);
 });

@@ -9,10 +9,10 @@ mkdirSync(installed, { recursive: true });
 writeFileSync(join(installed, 'release.schema.json'), '{}');
 afterAll(() => rmSync(project, { recursive: true }));
 
-test('writes a file that is a release, and in which the lines after # are the defaults', () => {
+test('writes a file that is a release, and in which the lines after # are the defaults', async () => {
   const file = join(project, 'release.yaml');
-  expect(run(['init', file]).stderr).toContain(`npx cdk8s-redis-ha synth ${file}`);
-  const { output } = run(['synth', file]);
+  expect((await run(['init', file])).stderr).toContain(`npx cdk8s-redis-ha synth ${file}`);
+  const { output } = await run(['synth', file]);
   const text = readFileSync(file, 'utf8');
   const whole = join(project, 'whole.yaml');
   writeFileSync(
@@ -20,32 +20,32 @@ test('writes a file that is a release, and in which the lines after # are the de
     text.replace('# namespace', '## namespace').replaceAll(/^# (?=[a-z]+: )/gm, ''),
   );
   expect(readFileSync(whole, 'utf8')).toContain('\nmembers: 3\n');
-  expect(run(['synth', whole]).output).toBe(output);
+  expect((await run(['synth', whole])).output).toBe(output);
 });
 
-test('the first line leads editors to the schema of the installed package', () => {
+test('the first line leads editors to the schema of the installed package', async () => {
   const folder = join(project, 'deploy', 'shop');
   mkdirSync(folder, { recursive: true });
   const file = join(folder, 'redis.yaml');
-  run(['init', file]);
+  await run(['init', file]);
   const line =
     '# yaml-language-server: $schema=../../node_modules/cdk8s-redis-ha/release.schema.json\n';
   expect(readFileSync(file, 'utf8').slice(0, line.length)).toBe(line);
 });
 
-test('fails for a file that exists, and leaves it as it is', () => {
+test('fails for a file that exists, and leaves it as it is', async () => {
   const file = join(project, 'mine.yaml');
   writeFileSync(file, 'name: mine');
-  expect(run(['init', file])).toMatchObject({
-    stderr: expect.stringMatching(/mine.yaml: already exists, and was not changed/),
+  expect(await run(['init', file])).toMatchObject({
+    stderr: expect.stringMatching(/mine.yaml already exists/),
     code: 1,
   });
   expect(readFileSync(file, 'utf8')).toBe('name: mine');
 });
 
-test('fails for two files', () => {
-  expect(run(['init', 'one.yaml', 'other.yaml'])).toMatchObject({
-    stderr: 'cdk8s-redis-ha: init writes one file\n',
+test('fails for two files', async () => {
+  expect(await run(['init', 'one.yaml', 'other.yaml'])).toMatchObject({
+    stderr: expect.stringContaining('too many arguments'),
     code: 1,
   });
 });

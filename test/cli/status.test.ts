@@ -4,11 +4,9 @@ import { join } from 'node:path';
 import { run } from '../../cli';
 import { Authority } from '../servers/certificates';
 import type { Json } from '../support';
+import { failed, fakeKubectl } from './kubectl';
 
 // kubectl answers for a release with three members, of which tests break something.
-
-const childProcess = jest.requireActual<typeof import('node:child_process')>('node:child_process');
-afterEach(() => jest.restoreAllMocks());
 
 const labels = {
   'redis-sentinel/release': 'redis',
@@ -74,8 +72,8 @@ function kubectl({
       ...pods[ordinal],
     },
   });
-  jest.spyOn(childProcess, 'execFileSync').mockImplementation((_, words = []) => {
-    const [verb, what] = words;
+  fakeKubectl(({ args: [verb, what] }) => {
+    if (verb === 'delete') return '';
     const given = {
       'statefulsets.apps': () => statefulSets ?? [set],
       pods: () => [
@@ -109,8 +107,6 @@ function kubectl({
   });
 }
 
-const failed = (stderr: string) => Object.assign(new Error('Command failed'), { stderr });
-
 const ended = (exitCode: number, message: string) => [
   { state: { terminated: { exitCode, message } } },
 ];
@@ -120,9 +116,9 @@ const failedJob = (component: string) => ({
   pod: { initContainerStatuses: ended(1, 'copying\n2026-12-24T02:00:00Z job-x7k2p: the reason\n') },
 });
 
-test('all is well', () => {
+test('all is well', async () => {
   kubectl();
-  const { output, code } = run(['status']);
+  const { output, code } = await run(['status']);
   expect(code).toBe(0);
   expect(output).toMatch(/^master +redis-0, for 2 hours or longer$/m);
   expect(output).toMatch(
@@ -131,18 +127,18 @@ test('all is well', () => {
   expect(output).toMatch(/\nAll is well\.\n$/);
 });
 
-test('a master whose node is lost is no master, though the sentinels still name it', () => {
+test('a master whose node is lost is no master, though the sentinels still name it', async () => {
   kubectl({ nodeIsLost: true });
-  expect(run(['status']).output).toMatch(/^master +none: redis-0 is named/m);
+  expect((await run(['status'])).output).toMatch(/^master +none: redis-0 is named/m);
 });
 
-test('a restore says what it has brought, and there is no master before', () => {
+test('a restore says what it has brought, and there is no master before', async () => {
   const pod = { phase: 'Succeeded', containerStatuses: ended(0, '7 keys from dump.rdb\n') };
   kubectl({ job: { component: 'restore', status: { succeeded: 1 }, pod } });
-  expect(run(['status']).output).toMatch(/^restore +complete: 7 keys from dump\.rdb$/m);
+  expect((await run(['status'])).output).toMatch(/^restore +complete: 7 keys from dump\.rdb$/m);
   const waiting = `${answer(0).replace('role:master', '')}=== restore\nwaits\n`;
   kubectl({ answers: [waiting], job: { component: 'restore', status: { active: 1 } } });
-  expect(run(['status']).output).toMatch(
+  expect((await run(['status'])).output).toMatch(
     /^master +none: redis-0 starts when it has the backup\nrestore +under way$/m,
   );
 });
@@ -252,14 +248,14 @@ test.each<[string, Cluster, RegExp]>([
     { answers: { 0: answer(0, { used: 99 }) } },
     /the memory of redis-0 is nearly full/,
   ],
-])('%s is a problem, with the page that helps', (_, cluster, expected) => {
+])('%s is a problem, with the page that helps', async (_, cluster, expected) => {
   kubectl(cluster);
-  const { output, code } = run(['status', 'redis', '--namespace', 'shop']);
+  const { output, code } = await run(['status', 'redis', '--namespace', 'shop']);
   expect(code).toBe(2);
   expect(output).toMatch(expected);
 });
 
-test('a standby says what it follows, and is well without a master', () => {
+test('a standby says what it follows, and is well without a master', async () => {
   const replica = (ordinal: number) =>
     answer(ordinal, { master: 3 })
       .replace(/(?<==== sentinel\n)[^=]*/, '\n')
@@ -270,12 +266,12 @@ test('a standby says what it follows, and is well without a master', () => {
       )
       .concat('=== source\nmaster_repl_offset:170\r\n');
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
-  expect(run(['status'])).toEqual({
+  expect(await run(['status'])).toEqual({
     output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 seconds ago$/m),
     code: 0,
   });
-  expect(run(['status']).output).toMatch(/^redis-1 +replica +70 B/m);
-  expect(run(['switchover', '--yes']).stderr).toContain(
+  expect((await run(['status'])).output).toMatch(/^redis-1 +replica +70 B/m);
+  expect((await run(['switchover', '--yes'])).stderr).toContain(
     'this release follows redis.example.com:6379',
   );
 
@@ -284,13 +280,13 @@ test('a standby says what it follows, and is well without a master', () => {
       replica(ordinal).replace('link_status:up', 'link_status:down'),
     ),
   });
-  expect(run(['status'])).toEqual({
+  expect(await run(['status'])).toEqual({
     output: expect.stringMatching(/would overwrite this copy .*keep-a-standby/),
     code: 2,
   });
 });
 
-test('a release says how far its standby is behind the master', () => {
+test('a release says how far its standby is behind the master', async () => {
   kubectl({
     answers: {
       1: answer(1).replace(
@@ -299,20 +295,20 @@ test('a release says how far its standby is behind the master', () => {
       ),
     },
   });
-  expect(run(['status']).output).toMatch(
+  expect((await run(['status'])).output).toMatch(
     /^standby +1 of its members connected, at most 40 B behind the master$/m,
   );
 });
 
-test('a backup that is under way is shown, and is no problem', () => {
+test('a backup that is under way is shown, and is no problem', async () => {
   kubectl({ backups: {}, job: { component: 'backup', status: { active: 1 } } });
-  expect(run(['status'])).toEqual({
+  expect(await run(['status'])).toEqual({
     output: expect.stringMatching(/^backup .*a new one is under way$/m),
     code: 0,
   });
 });
 
-test('tells the last backup, and that a release without keys has one', () => {
+test('tells the last backup, and that a release without keys has one', async () => {
   const pod = {
     phase: 'Succeeded',
     containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}'),
@@ -322,63 +318,63 @@ test('tells the last backup, and that a release without keys has one', () => {
     job: { component: 'backup', status: { succeeded: 1 }, pod },
   });
   const line = /^backup +loaded and stored on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
-  expect(run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
+  expect(await run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
   const empty = { 0: answer(0, { keys: 0 }), 1: answer(1, { keys: 0 }), 2: answer(2, { keys: 0 }) };
   kubectl({ answers: empty, backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
-  expect(run(['status'])).toEqual({
+  expect(await run(['status'])).toEqual({
     output: expect.stringContaining('the release has no keys, and there are backups'),
     code: 2,
   });
 });
 
-test('says what the rights of the user do not show', () => {
+test('says what the rights of the user do not show', async () => {
   kubectl({ nodes: failed('Error from server (Forbidden): nodes is forbidden') });
-  const { unseen, members } = JSON.parse(run(['status', '--output', 'json']).output ?? '');
-  expect(unseen).toEqual([expect.stringMatching(/^the zones of the nodes: .*Forbidden/)]);
+  const { unseen, members } = JSON.parse((await run(['status', '--output', 'json'])).output ?? '');
+  expect(unseen).toEqual([expect.stringMatching(/^the zones of the nodes: .*forbidden/)]);
   expect(members).toHaveLength(3);
-  expect(run(['status']).code).toBe(0);
+  expect((await run(['status'])).code).toBe(0);
 });
 
-test('calls nothing wrong that it may not see, and nothing well', () => {
+test('calls nothing wrong that it may not see, and nothing well', async () => {
   const forbidden = failed('Error from server (Forbidden): cannot create resource "pods/exec"');
   kubectl({ answers: [forbidden, forbidden, forbidden] });
-  const { output, code } = run(['status']);
+  const { output, code } = await run(['status']);
   expect(output).toMatch(/^master +not seen$/m);
   expect(output).not.toMatch(/Problems|All is well/);
   expect(code).toBe(2);
 });
 
-test('a full cache is well', () => {
+test('a full cache is well', async () => {
   kubectl({
     answers: [answer(0, { used: 99 }).replace('# Server', 'maxmemory_policy:allkeys-lru')],
   });
-  expect(run(['status']).code).toBe(0);
+  expect((await run(['status'])).code).toBe(0);
 });
 
-test('an authority that ends before its certificate is a problem, and another authority is none', () => {
+test('an authority that ends before its certificate is a problem, and another authority is none', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'authority-'));
   const files = new Authority(folder).sign({ name: 'redis', serial: 1, days: 365 });
   const other = new Authority(folder, 'other').certificate;
   rmSync(folder, { recursive: true });
   kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}`] });
-  expect(run(['status']).code).toBe(0);
+  expect((await run(['status'])).code).toBe(0);
   kubectl({
     answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`],
   });
-  expect(run(['status']).output).toContain('the certificate or its authority ends on');
+  expect((await run(['status'])).output).toContain('the certificate or its authority ends on');
 });
 
-test('fails for a switchover to a replica whose copy is not on its disk yet', () => {
+test('fails for a switchover to a replica whose copy is not on its disk yet', async () => {
   kubectl({ answers: { 1: answer(1).replace('# Server', 'slave_priority:0') } });
-  expect(run(['switchover', '--to', 'redis-1', '--yes']).stderr).toContain(
+  expect((await run(['switchover', '--to', 'redis-1', '--yes'])).stderr).toContain(
     "redis-1 can't be the next master; it can be redis-2",
   );
 });
 
-test('fails for a release of a chart, and says where it can go', () => {
+test('fails for a release of a chart, and says where it can go', async () => {
   const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
   kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
-  expect(run(['status'])).toEqual({
+  expect(await run(['status'])).toEqual({
     stderr: expect.stringMatching(/cache-node was made by something else.*import/),
     code: 1,
   });
@@ -387,11 +383,11 @@ test('fails for a release of a chart, and says where it can go', () => {
 test.each([
   [['--to', 'redis-0'], 'redis-0 is the master already; it can be redis-1 or redis-2'],
   [['--to', 'redis-7'], "redis-7 can't be the next master; it can be redis-1 or redis-2"],
-  [[], 'there is no terminal to ask on: write --yes'],
-])('fails for switchover %j', (words, message) => {
+  [[], 'there is no terminal to ask on: add --yes'],
+])('fails for switchover %j', async (words, message) => {
   kubectl();
-  expect(run(['switchover', ...words])).toEqual({
-    stderr: `cdk8s-redis-ha: ${message}\n`,
+  expect(await run(['switchover', ...words])).toEqual({
+    stderr: expect.stringContaining(`cdk8s-redis-ha: ${message}\n`),
     code: 1,
   });
 });

@@ -17,42 +17,44 @@ function file(name: string, text: string): string {
 
 const kinds = (output = '') => [...output.matchAll(/^kind: (.*)$/gm)].map(([, kind]) => kind);
 
-test('writes the manifests of all releases of all files', () => {
+test('writes the manifests of all releases of all files', async () => {
   const one = file(
     'one.yaml',
     'name: orders\nnamespace: shop\n---\nname: sessions\nnamespace: shop\n',
   );
   const other = file('other.yaml', 'name: cache\n');
-  const { output, stderr, code } = run(['synth', one, other]);
+  const { output, stderr, code } = await run(['synth', one, other]);
   expect(stderr ?? '').toBe('');
   expect(code ?? 0).toBe(0);
   expect(kinds(output)).toHaveLength(3 * render().objects.length);
   expect(output).toContain('name: sessions-config');
 });
 
-test('takes the release files of a folder, in the order of their names, without manifests', () => {
+test('takes the release files of a folder, in the order of their names, without manifests', async () => {
   file('folder/b.yaml', 'name: b');
   file('folder/a.yml', 'name: a');
   file('folder/all.k8s.yaml', 'kind: Service');
   file('folder/notes.txt', 'nothing');
-  const { output } = run(['synth', join(folder, 'folder')]);
+  const { output } = await run(['synth', join(folder, 'folder')]);
   expect(output?.match(/(?<=^ {2}name: )\w+-config/gm)).toEqual(['a-config', 'b-config']);
 });
 
-test('writes the manifests to a file', () => {
+test('writes the manifests to a file', async () => {
   const output = join(folder, 'out.k8s.yaml');
-  expect(run(['synth', file('release.yaml', 'name: a'), '--output', output])).toEqual({});
-  expect(readFileSync(output, 'utf8')).toBe(run(['synth', join(folder, 'release.yaml')]).output);
+  expect(await run(['synth', file('release.yaml', 'name: a'), '--output', output])).toEqual({});
+  expect(readFileSync(output, 'utf8')).toBe(
+    (await run(['synth', join(folder, 'release.yaml')])).output,
+  );
 });
 
-test('fails with the problems of all files, and writes nothing', () => {
+test('fails with the problems of all files, and writes nothing', async () => {
   const output = join(folder, 'none.k8s.yaml');
   const [one, right, other] = [
     file('one.yaml', 'members: 2'),
     file('right.yaml', 'name: a'),
     file('other.yaml', 'memers: 3'),
   ];
-  const { stderr, code } = run(['synth', one, right, other, '-o', output]);
+  const { stderr, code } = await run(['synth', one, right, other, '-o', output]);
   expect(stderr?.trimEnd().split('\n')).toEqual([
     expect.stringMatching(/one.yaml:1:1: members: the loss of one of two/),
     expect.stringMatching(/other.yaml:1:1: memers: unknown field/),
@@ -74,6 +76,9 @@ test.each<[string, string[], RegExp]>([
     [file('release.yaml', 'name: a'), '--output', folder],
     /^cdk8s-redis-ha: .*: is a directory/,
   ],
-])('fails with %s', (_, words, message) => {
-  expect(run(['synth', ...words])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
+])('fails with %s', async (_, words, message) => {
+  expect(await run(['synth', ...words])).toEqual({
+    stderr: expect.stringMatching(message),
+    code: 1,
+  });
 });

@@ -22,8 +22,8 @@ const apps = new Map(all().map(({ name, files }) => [name, [...files.values()].j
 
 // Each example is an app in TypeScript and a release file. An app may have more objects, of an application beside the release.
 
-test.each(examples)('%s: the release file makes the bytes of the app', (name) => {
-  const { output: made = '' } = run(['synth', join(root, 'examples', name, 'release.yaml')]);
+test.each(examples)('%s: the release file makes the bytes of the app', async (name) => {
+  const { output: made = '' } = await run(['synth', join(root, 'examples', name, 'release.yaml')]);
   // A release file names its client by a label of its own, connect() by that of cdk8s-plus.
   const app = (apps.get(name) ?? '').replaceAll(/cdk8s.io\/metadata.addr: shop-\w+/g, 'app: shop');
   expect(made).toContain('kind: StatefulSet');

@@ -39,18 +39,14 @@ beforeAll(() => {
 }, 180_000);
 
 test('the tarball has every module, the docs, and nothing else', () => {
-  const sources = ['lib', 'cli', 'imports'].flatMap((from) =>
+  const sources = ['lib', 'imports'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map(
       (file) => `${from}/${file}`,
     ),
   );
   const modules = sources
     .filter((file) => /(?<!\.d)\.ts$/.test(file))
-    .flatMap((file) =>
-      (file.startsWith('cli/') ? ['.js'] : ['.js', '.d.ts']).map(
-        (end) => `build/${file.replace(/\.ts$/, end)}`,
-      ),
-    );
+    .flatMap((file) => ['.js', '.d.ts'].map((end) => `build/${file.replace(/\.ts$/, end)}`));
   const files = sources.filter((file) => file.endsWith('.json')).map((file) => `build/${file}`);
   const pages = ['docs', 'examples'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, withFileTypes: true })
@@ -59,6 +55,7 @@ test('the tarball has every module, the docs, and nothing else', () => {
   );
   const others = [
     ...pages,
+    'build/cli/main.js',
     'API.md',
     'CHANGELOG.md',
     'CONTRIBUTING.md',

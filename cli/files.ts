@@ -1,0 +1,49 @@
+import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { CommandError } from './command';
+
+export interface WriteOptions {
+  /** The files that the command has read. They are never overwritten, under any name. */
+  readonly inputs?: readonly string[];
+  /** Whether an existing file with this text is earlier output of the command. @default no */
+  readonly replaces?: (existing: string) => boolean;
+  /** The permissions of a new file. */
+  readonly mode?: number;
+}
+
+/** @throws CommandError if writing the file would destroy the user's work */
+export function checkOutput(file: string, { inputs = [], replaces }: WriteOptions = {}): void {
+  const existing = statSync(file, { throwIfNoEntry: false });
+  if (existing === undefined) {
+    statSync(dirname(file));
+    return;
+  }
+  if (existing.isDirectory()) throw new CommandError(`${file}: is a directory, not a file`);
+  if (!existing.isFile() || existing.size === 0) return;
+  const isInput = inputs
+    .map((input) => statSync(input, { throwIfNoEntry: false }))
+    .some((input) => input?.ino === existing.ino && input.dev === existing.dev);
+  if (isInput) throw new CommandError(`${file} is an input of this command; name another file`);
+  if (!replaces?.(readFileSync(file, 'utf8')))
+    throw new CommandError(
+      `${file} already exists and was not changed; delete it or name another file`,
+    );
+}
+
+/** Writes a whole file or nothing, after `checkOutput`. */
+export function writeOutput(file: string, content: string | Buffer, options: WriteOptions = {}) {
+  checkOutput(file, options);
+  const existing = statSync(file, { throwIfNoEntry: false });
+  if (existing && !existing.isFile()) return writeFileSync(file, content); // such as /dev/stdout
+  const target = existing ? realpathSync(file) : file;
+  const partial = partialOf(target);
+  try {
+    writeFileSync(partial, content, { mode: existing?.mode ?? options.mode });
+    renameSync(partial, target);
+  } finally {
+    rmSync(partial, { force: true });
+  }
+}
+
+/** Where a file is written before it gets its name, so that an interrupted one is not mistaken. */
+export const partialOf = (file: string) => join(dirname(file), `.${basename(file)}.partial`);

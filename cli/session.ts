@@ -1,0 +1,47 @@
+import { CommandError, type Options } from './command';
+import { Kubectl } from './kubectl';
+import type { Terminal } from './terminal';
+
+/** What a command works with: the user's cluster, the user's terminal, and the user's consent. */
+export class Session {
+  /** With the context, kubeconfig and namespace of the command line. */
+  public readonly kubectl: Kubectl;
+  public readonly yes: boolean;
+  public readonly dryRun: boolean;
+
+  public constructor(
+    public readonly terminal: Terminal,
+    { context, kubeconfig, namespace, yes, dryRun }: Options,
+  ) {
+    this.kubectl = new Kubectl({ context, kubeconfig, namespace } as Kubectl['flags']);
+    this.yes = yes === true;
+    this.dryRun = dryRun === true;
+  }
+
+  /**
+   * Names the cluster and the namespace, and asks unless --yes is given.
+   *
+   * @param action an imperative without a period, such as `Uninstall redis`
+   * @param typed for a step that deletes data: what the user must type, instead of a yes
+   * @returns false for --dry-run: the command must then end without a change
+   * @throws CommandError if the user declines, or can't be asked
+   */
+  public async confirm(
+    action: string,
+    { namespace, typed }: { readonly namespace?: string; readonly typed?: string } = {},
+  ): Promise<boolean> {
+    const { terminal } = this;
+    const target = await this.kubectl.target();
+    terminal.info(`Cluster:    ${target.context}\nNamespace:  ${namespace ?? target.namespace}`);
+    if (this.dryRun || this.yes) {
+      terminal.info(this.dryRun ? `${action}: dry run, nothing was changed.` : `${action}.`);
+      return !this.dryRun;
+    }
+    const agreed =
+      typed === undefined
+        ? await terminal.agrees(`${action}?`)
+        : (await terminal.text(`${action}? Type ${typed} to confirm.`)).trim() === typed;
+    if (!agreed) throw new CommandError('not confirmed; nothing was changed');
+    return true;
+  }
+}

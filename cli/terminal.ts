@@ -1,0 +1,159 @@
+import type { Readable, Writable } from 'node:stream';
+import * as clack from '@clack/prompts';
+import { CommandError } from './command';
+
+interface Tty {
+  readonly isTTY?: boolean;
+  readonly columns?: number;
+}
+
+export interface Streams {
+  readonly stdin?: Readable & Tty;
+  readonly stdout: Writable & Tty;
+  readonly stderr: Writable & Tty;
+}
+
+/** Prompts and progress, on standard error. Without a terminal: plain lines, and no prompts. */
+export class Terminal {
+  /** Whether there is a user to ask. */
+  public readonly isInteractive: boolean;
+
+  public constructor(public readonly streams: Streams) {
+    this.isInteractive = streams.stdin?.isTTY === true && streams.stderr.isTTY === true;
+  }
+
+  /** The width of standard output. A pipe has no limit. */
+  public get columns(): number {
+    return this.streams.stdout.columns || Number.POSITIVE_INFINITY;
+  }
+
+  /** Writes to standard output now, not when the command ends. */
+  public print(text: string): void {
+    this.streams.stdout.write(text);
+  }
+
+  /** Tells the user something that is not the result of the command. */
+  public info(text: string): void {
+    this.streams.stderr.write(
+      `${wrapped(text, this.streams.stderr.columns || Number.POSITIVE_INFINITY)}\n`,
+    );
+  }
+
+  public warn(text: string): void {
+    this.info(`Warning: ${text}`);
+  }
+
+  /**
+   * Shows a spinner while the work runs. Steps do not nest, and the work must not print or ask.
+   *
+   * @param work can report its progress as often as it likes; only changes are shown
+   */
+  public async step<T>(
+    title: string,
+    work: (progress: (text: string) => void) => Promise<T>,
+  ): Promise<T> {
+    if (!this.isInteractive) {
+      let last: string | undefined;
+      this.info(`${title}...`);
+      return work((text) => {
+        if (text !== last) this.info(`  ${text}`);
+        last = text;
+      });
+    }
+    const interrupted = 'Interrupted. Run the same command again to continue.';
+    const spinner = clack.spinner({
+      ...this.io,
+      indicator: 'timer',
+      cancelMessage: interrupted,
+      errorMessage: interrupted,
+    });
+    // A line that wraps is not erased cleanly.
+    const room = (this.streams.stderr.columns || 80) - 16;
+    const line = (text: string) => (text.length > room ? `${text.slice(0, room - 1)}…` : text);
+    spinner.start(line(title));
+    try {
+      const result = await work((text) => spinner.message(line(`${title}: ${text}`)));
+      spinner.stop(title);
+      return result;
+    } catch (error) {
+      spinner.error(title);
+      throw error;
+    }
+  }
+
+  /** Asks a yes-or-no question. */
+  public agrees(question: string, initialValue = false): Promise<boolean> {
+    return this.answer<boolean>(() =>
+      clack.confirm({ ...this.io, message: question, initialValue }),
+    );
+  }
+
+  /** Asks for a line of text. */
+  public async text(question: string): Promise<string> {
+    return (await this.answer<string>(() => clack.text({ ...this.io, message: question }))) ?? '';
+  }
+
+  /** Lets the user pick a value by its label. */
+  public async select<T>(
+    question: string,
+    choices: readonly { readonly label: string; readonly value: T }[],
+  ): Promise<T> {
+    const options = choices.map(({ label }, value) => ({ label, value }));
+    const index = await this.answer<number>(() =>
+      clack.select({ ...this.io, message: question, options }),
+    );
+    return choices[index].value;
+  }
+
+  private get io() {
+    return { input: this.streams.stdin, output: this.streams.stderr, withGuide: false };
+  }
+
+  private async answer<T>(prompt: () => Promise<T | symbol>): Promise<T> {
+    if (!this.isInteractive) throw new CommandError('there is no terminal to ask on: add --yes');
+    const answer = await prompt();
+    if (typeof answer === 'symbol') throw new CommandError('interrupted', 130);
+    return answer;
+  }
+}
+
+/** Breaks long lines at spaces. A continued line keeps its indentation. */
+export function wrapped(text: string, columns: number, prefix = ''): string {
+  return text
+    .split('\n')
+    .flatMap((line) => {
+      if (prefix.length + line.length <= columns) return [prefix + line];
+      const indent = prefix + line.slice(0, line.length - line.trimStart().length);
+      const lines: string[] = [];
+      for (const word of line.trimStart().split(' ')) {
+        const last = lines.length - 1;
+        if (last >= 0 && lines[last].length + word.length < columns) lines[last] += ` ${word}`;
+        else lines.push(indent + word);
+      }
+      return lines;
+    })
+    .join('\n');
+}
+
+/** Aligns rows under the first one, and leaves out columns that are empty. */
+export function table(rows: readonly (readonly string[])[]): string[] {
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
+  const shown = widths.map((_, column) => rows.slice(1).some((row) => row[column] !== ''));
+  return rows.map((row) =>
+    row
+      .flatMap((cell, column) => (shown[column] ? [cell.padEnd(widths[column])] : []))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+/** For example `1.5 MiB`. */
+export function size(bytes: number): string {
+  const unit = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), 4);
+  const number = bytes / 1024 ** unit;
+  const digits = number < 10 && unit > 0 ? number.toFixed(1) : Math.round(number);
+  return `${digits} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][unit]}`;
+}
+
+/** For example `1 key` and `7 keys`. */
+export const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;

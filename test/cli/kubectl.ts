@@ -1,0 +1,76 @@
+import { EventEmitter } from 'node:events';
+import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
+
+// A scripted stand-in for kubectl.
+
+const childProcess = jest.requireActual<typeof import('node:child_process')>('node:child_process');
+afterEach(() => jest.restoreAllMocks());
+
+export interface Call {
+  /** The arguments without --context, --kubeconfig and --namespace. */
+  readonly args: readonly string[];
+  /** The same, joined by spaces. */
+  readonly line: string;
+  readonly flags: { readonly [name: string]: string | undefined };
+  readonly input: string;
+  /** Writes to standard output before the call ends. */
+  print(text: string): void;
+}
+
+/** Text is printed, an array becomes a List, another object JSON, and an Error a failure. */
+export type Answer = string | Buffer | object | Error | undefined;
+export type Script = (call: Call) => Answer | Promise<Answer>;
+
+export const failed = (stderr: string) => new Error(stderr);
+
+export const forbidden = (verb: string, resource: string) =>
+  failed(
+    `Error from server (Forbidden): ${resource} is forbidden: User "jo" cannot ${verb} resource "${resource}" in API group "" in the namespace "shop"\n`,
+  );
+
+/** Answers one call. The kubeconfig has the context `prod`, with the namespace `shop`. */
+export async function answer(
+  script: Script,
+  words: readonly string[],
+  input: string,
+  print: Call['print'],
+): Promise<{ stdout: string | Buffer; stderr: string; code: number }> {
+  const start = words.findIndex((word) => !/^--(context|kubeconfig|namespace)=/.test(word));
+  const flags = Object.fromEntries(words.slice(0, start).map((word) => word.slice(2).split('=')));
+  const args = words.slice(start);
+  const said =
+    args[0] === 'config'
+      ? { contexts: [{ name: flags.context ?? 'prod', context: { namespace: 'shop' } }] }
+      : await (async () => script({ args, line: args.join(' '), flags, input, print }))().catch(
+          (error) => error,
+        );
+  if (said instanceof Error) return { stdout: '', stderr: said.message, code: 1 };
+  const isText = said === undefined || typeof said === 'string' || Buffer.isBuffer(said);
+  const stdout = isText ? said : JSON.stringify(Array.isArray(said) ? { items: said } : said);
+  return { stdout: stdout ?? '', stderr: '', code: 0 };
+}
+
+/** Lets the script answer every kubectl of this test, and returns the list of the calls. */
+export function fakeKubectl(script: Script): Call[] {
+  const calls: Call[] = [];
+  const recorded: Script = (call) => {
+    calls.push(call);
+    return script(call);
+  };
+  const spawn = (_: string, words: readonly string[], options?: { stdio?: string }) => {
+    const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
+    const events = new EventEmitter();
+    const kill = () => events.emit('close', null);
+    (options?.stdio === 'inherit' ? Promise.resolve('') : text(stdin))
+      .then((input) => answer(recorded, words, input, (line) => stdout.write(line)))
+      .then((result) => {
+        stdout.end(result.stdout);
+        stderr.end(result.stderr);
+        setImmediate(() => events.emit('close', result.code));
+      });
+    return Object.assign(events, { stdin, stdout, stderr, kill });
+  };
+  jest.spyOn(childProcess, 'spawn').mockImplementation(spawn as never);
+  return calls;
+}
