@@ -71,6 +71,17 @@ export class ClusterRelease {
     patch?.(redis);
     this.objects = chart.toJson();
     await this.kubectl('apply --warnings-as-errors --validate=strict -f -', ...this.objects);
+    await this.findSentinels();
+  }
+
+  /** Reads the addresses and the password of a release that something else has installed. */
+  async locate(key = 'redis-password', login: Partial<ConnectionOptions> = {}): Promise<void> {
+    const password = atob(await this.field('secret/redis', `.data.${key}`)).trimEnd();
+    this.connection = { ...this.connection, password, sentinelPassword: password, ...login };
+    await this.findSentinels();
+  }
+
+  private async findSentinels(): Promise<void> {
     const sentinels = await Promise.all(
       MEMBERS.map(async (member) => ({ host: await this.address(member), port: 26379 })),
     );
@@ -176,6 +187,8 @@ export class ClusterRelease {
 
   async delete(): Promise<void> {
     await Promise.all(this.loads.map((load) => load.stop().catch(() => undefined)));
-    await kubectl(`delete namespace ${this.namespace} ${this.outside.namespace} --wait=false`);
+    await kubectl(
+      `delete namespace ${this.namespace} ${this.outside.namespace} --wait=false --ignore-not-found`,
+    );
   }
 }

@@ -1,0 +1,69 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { Engine } from '../../lib';
+import { kubectl } from './command';
+import { admitThisMachine } from './outside';
+import { ClusterRelease } from './release';
+
+const PROGRAM = join(__dirname, '../../build/cli/main.js');
+
+/** One release in an empty namespace, which the steps of a file operate by the command line. */
+export function story() {
+  /** For checks and for load. After an install or new credentials, call `release.locate()`. */
+  const release = new ClusterRelease(Engine.valkey('9.1'));
+  /** The working directory of the commands. */
+  const folder = mkdtempSync(join(tmpdir(), 'story-'));
+  let settings: object = { name: 'redis', engine: { valkey: '9.1' } };
+  let hasFailed = false;
+
+  /** Replaces top-level settings of release.yaml, and returns its path. */
+  function edit(changes: object): string {
+    settings = { ...settings, ...changes };
+    writeFileSync(join(folder, 'release.yaml'), stringify(settings));
+    return join(folder, 'release.yaml');
+  }
+
+  /** Runs the built command line in the namespace, whatever its exit code. */
+  const attempt = (...words: string[]) =>
+    new Promise<{ stdout: string; stderr: string; code: number }>((resolve) => {
+      const args = [PROGRAM, '--namespace', release.namespace, ...words];
+      const options = { cwd: folder, timeout: 280_000 };
+      execFile(process.execPath, args, options, (error, stdout, stderr) =>
+        resolve({ stdout, stderr, code: error ? Number(error.code ?? 1) : 0 }),
+      ).stdin?.end();
+    });
+
+  /** Returns the standard output of a command that must succeed. */
+  async function command(...words: string[]): Promise<string> {
+    const { stdout, stderr, code } = await attempt(...words);
+    if (code !== 0) throw new Error(`${words.join(' ')}: exit code ${code}\n${stdout}${stderr}`);
+    return stdout;
+  }
+
+  /** A test that builds on the ones before it. */
+  function step(title: string, play: () => Promise<void>): void {
+    test(title, async () => {
+      if (hasFailed) throw new Error('an earlier step has failed');
+      await play().catch(async (error) => {
+        hasFailed = true;
+        process.stderr.write(`${error.stack}\n${await release.story()}\n`);
+        throw error;
+      });
+    }, 300_000);
+  }
+
+  beforeAll(async () => {
+    const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+    const metadata = { name: release.namespace, labels };
+    await kubectl('create -f -', { apiVersion: 'v1', kind: 'Namespace', metadata });
+    await admitThisMachine(release.namespace);
+  }, 60_000);
+  afterAll(async () => {
+    rmSync(folder, { recursive: true });
+    await release.delete();
+  }, 60_000);
+  return { release, folder, edit, attempt, command, step };
+}
