@@ -16,5 +16,5 @@ fi
 # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
 printf '%s\n' MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" \
   'CONFIG SET replica-priority 1' EXEC | redis "$LOCALHOST" > /dev/null
-retry "$PROMOTION_SECONDS" is_promoted || die "not promoted yet: see the log of Sentinel"
+retry "$PROMOTION_SECONDS" is_promoted || die "not promoted yet: see Sentinel's log"
 log "$POD_NAME is the master"

@@ -52,7 +52,6 @@ export function memberFiles(release: Release, runtime: RuntimeSettings): StringM
       appendFsync: settings.redis.find(({ name }) => name === 'appendfsync')?.text,
       password: credentials.users[0]?.secret ?? credentials.itself,
       sharedLogin: credentials.secret !== undefined,
-      tls: encryption.enabled,
     }),
     'redis.conf': redisConf(release, settings, encryption),
     'sentinel.conf': sentinelConf(release, runtime),

@@ -30,10 +30,10 @@ reason_to_wait() {
     case $(disk_state) in
       complete)
         no_other_is_promotable || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
-          echo 'giving Sentinel time to promote a member that kept running'
+          echo 'Sentinel may still promote a member that kept running'
         ;;
       empty) others_are_empty || echo 'this disk is empty, so all others must be up and empty' ;;
-      *) echo 'the data on this disk is incomplete, or appendonly was changed' ;;
+      *) echo 'this disk is incomplete, or appendonly was changed' ;;
     esac
   fi
 }

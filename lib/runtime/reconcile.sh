@@ -28,7 +28,7 @@ reconcile() {
     rm "$LAST_WRITE"
   fi
   if is_master "$1" && ! is_master "$2"; then
-    hold_back "$LOCALHOST" && log 'master: held back, in case it returns as a stale replica'
+    hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
   elif is_held_back "$1" && follows_member "$1"; then
     is_in_sync "$1" && [ ! -e "$STOPPING" ] && release "$1"
   fi

@@ -73,7 +73,7 @@ main() {
   master=$(initial_master)
   print_config "$master" > "$NEW_CONF"
   if ! { cp "$NEW_CONF" "$conf.new" && mv "$conf.new" "$conf"; }; then
-    log 'the volume is full: Sentinel will forget what it learns in this run'
+    log 'the volume is full: Sentinel will not persist its state'
     conf=$NEW_CONF
   fi
 

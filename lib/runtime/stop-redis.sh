@@ -102,7 +102,7 @@ main() {
   touch "$STOPPING"
   [ -e "$REDIS_CONF" ] || return 0
 
-  log 'stopping: holding back this member'
+  log 'holding back this member'
   insist hold_back "$LOCALHOST"
   # Safety: until Sentinel has noticed that, it may still promote this replica.
   is_master "$(own_info)" || sleep "$NOTICE_SECONDS"

@@ -11,7 +11,7 @@ import { stage } from './stage';
 
 // The settings of the release, as they change from test to test.
 let settings = { proxy: {}, redisConfig: { 'slowlog-max-len': 128 } };
-const played = stage(Engine.redis('8.6'), settings);
+const played = stage(Engine.redis('8.2.11'), settings);
 const { release, scenario, survives } = played;
 
 /** The setting that a member runs with. */
