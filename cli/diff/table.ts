@@ -98,6 +98,7 @@ export const TABLE: readonly Row[] = [
       'networkPolicy.{enabled,allowFrom,allowMetricsFrom}',
       'networkPolicy.allowTo.{to,ports,udpPorts}',
       'services.ipFamilyPolicy',
+      'services.master.name',
       'services.{client,master,replicas}.{labels,annotations}',
       'services.{client,master,replicas}.{type,loadBalancerSourceRanges,nodePort,externalTrafficPolicy}',
       'storage.persistentVolumeClaim.{retentionWhenDeleted,retentionWhenScaled}',
