@@ -1,10 +1,14 @@
--- Runs on both servers of a copy, and changes nothing.
+-- Called by: copy.sh, on both servers.
+-- Changes:   nothing.
 --
--- On the source it reads some keys, without a command that writes. ARGV is the SHA of this script, and the position: `copy` or `compare`, the run id of the
--- server, a database, a cursor, the number of keys so far, and large keys that are not finished. The answer is a line with the position for the next call, and
--- then commands for the release: those of `copy` write the keys, and those of `compare` run this script there.
+-- On the source it reads some keys, without a command that writes. ARGV is the SHA of this script,
+-- and the position: `copy` or `compare`, the run id of the server, a database, a cursor, the number
+-- of keys so far, and large keys that are not finished. The answer is a line with the position for
+-- the next call, and then commands for the release: those of `copy` write the keys, and those of
+-- `compare` run this script there.
 --
--- On the release it compares keys. ARGV is the SHA, a database and the horizon of `digest`, and then the name, type, time of expiry and digest of each key on the source.
+-- On the release it compares keys. ARGV is the SHA, a database and the horizon of `digest`, and
+-- then the name, type, time of expiry and digest of each key on the source.
 local call = redis.call
 local size = 0        -- bytes that this call has read
 local PART = 250000   -- bytes that a call reads: they block the source for a few milliseconds
@@ -29,8 +33,8 @@ local function named(list)
   return found
 end
 
--- types.TYPE(key, at, count) reads about `count` elements from the position `at` on. It returns the commands that write them, and the next position, or nil at
--- the end.
+-- types.TYPE(key, at, count) reads about `count` elements from the position `at` on. It returns the
+-- commands that write them, and the next position, or nil at the end.
 local types = {}
 function types.string(key) return { { 'SET', key, call('GET', key) } } end
 
@@ -76,19 +80,26 @@ end
 
 function types.stream(key, at, count)
   -- The group creates the stream, which may have no entries.
-  local commands = at == '0' and { { 'XGROUP', 'CREATE', key, '-', '0', 'MKSTREAM' }, { 'XGROUP', 'DESTROY', key, '-' } } or {}
+  local commands = at ~= '0' and {}
+    or { { 'XGROUP', 'CREATE', key, '-', '0', 'MKSTREAM' }, { 'XGROUP', 'DESTROY', key, '-' } }
   local answer = call('XREAD', 'COUNT', count, 'STREAMS', key, at)
   local entries = answer and answer[1][2] or {}
-  for _, entry in ipairs(entries) do commands[#commands + 1] = append({ 'XADD', key, entry[1] }, entry[2]) end
+  for _, entry in ipairs(entries) do
+    commands[#commands + 1] = append({ 'XADD', key, entry[1] }, entry[2])
+  end
   if #entries == count then return commands, entries[count][1] end
-  commands[#commands + 1] = { 'XSETID', key, named(call('XINFO', 'STREAM', key))['last-generated-id'] }
+  local last_id = named(call('XINFO', 'STREAM', key))['last-generated-id']
+  commands[#commands + 1] = { 'XSETID', key, last_id }
   for _, each in ipairs(call('XINFO', 'GROUPS', key)) do
     local group = named(each)
     commands[#commands + 1] = { 'XGROUP', 'CREATE', key, group.name, group['last-delivered-id'] }
     for _, pending in ipairs(call('XPENDING', key, group.name, '-', '+', group.pending + 1)) do
       local id, consumer, _, deliveries = unpack(pending)
       if #call('XRANGE', key, id, id) > 0 then   -- else the entry was deleted
-        commands[#commands + 1] = { 'XCLAIM', key, group.name, consumer, '0', id, 'RETRYCOUNT', whole(deliveries), 'FORCE', 'JUSTID' }
+        commands[#commands + 1] = {
+          'XCLAIM', key, group.name, consumer, '0', id,
+          'RETRYCOUNT', whole(deliveries), 'FORCE', 'JUSTID',
+        }
       end
     end
   end
@@ -99,7 +110,8 @@ end
 local function look(key)
   local left = call('PTTL', key)
   -- Servers before Redis 7.0 don't know PEXPIRETIME.
-  return call('TYPE', key).ok, left > 0 and (tonumber(redis.pcall('PEXPIRETIME', key)) or now() + left) or 0
+  local expires = left > 0 and (tonumber(redis.pcall('PEXPIRETIME', key)) or now() + left) or 0
+  return call('TYPE', key).ok, expires
 end
 
 -- Whether any hash in the current database has fields that expire.
@@ -125,11 +137,12 @@ local function lasting_fields(commands, horizon)
 end
 
 -- The same data has the same digest on every version. For a large key it is only the number of
--- elements. For a type of a module it is always 0. It is FLEETING for a hash that cannot be compared
--- because its fields expire.
+-- elements. For a type of a module it is always 0. It is FLEETING for a hash that cannot be
+-- compared because its fields expire.
 local FLEETING = 'fleeting'
 local function digest(key, kind, database, horizon)
-  local count = ({ list = 'LLEN', set = 'SCARD', hash = 'HLEN', zset = 'ZCARD', stream = 'XLEN' })[kind]
+  local counts = { list = 'LLEN', set = 'SCARD', hash = 'HLEN', zset = 'ZCARD', stream = 'XLEN' }
+  local count = counts[kind]
   local elements, sum = count and call(count, key) or 0, 0
   if elements > LARGE then
     return kind == 'hash' and fields_expire(database) and FLEETING or elements .. ' elements'
@@ -163,18 +176,22 @@ if #ARGV > 2 then
       or digest(key, kind, ARGV[2], tonumber(ARGV[3])) ~= theirs and 'value'
       or math.abs(our_expires - expires) > 5000 and 'time of expiry'
     if what and not expired and theirs ~= FLEETING then
-      local name = key:gsub('[%c"\\\127-\255]', function(byte) return string.format('\\x%02x', byte:byte()) end)
+      local name = key:gsub('[%c"\\\127-\255]', function(byte)
+        return string.format('\\x%02x', byte:byte())
+      end)
       different[#different + 1] = kind .. ' "' .. name .. '" (' .. what .. ')'
     end
   end
   if #different == 0 then return end
-  return redis.error_reply('DIFFERENT in database ' .. ARGV[2] .. ': ' .. table.concat(different, ', '))
+  local names = table.concat(different, ', ')
+  return redis.error_reply('DIFFERENT in database ' .. ARGV[2] .. ': ' .. names)
 end
 
 -- --- on the source ---
-local sha, task, run_id, database, cursor, count, unfinished = ARGV[1], ARGV[2]:match('(%S+) (%S+) (%S+) (%S+) (%S+)(.*)')
+local sha, task, run_id, database, cursor, count, unfinished =
+  ARGV[1], ARGV[2]:match('(%S+) (%S+) (%S+) (%S+) (%S+)(.*)')
 if call('INFO', 'server'):match('run_id:(%x+)') ~= run_id then
-  return redis.error_reply('ERR the source has restarted, or several servers answer at its address')
+  return redis.error_reply('ERR the source has restarted, or several servers share its address')
 end
 
 -- The answer is in the protocol of the servers, because keys and values may have any bytes.
@@ -203,7 +220,8 @@ local function copy(key, at)
     end
   end
   if at and types[kind] then
-    later[#later + 1] = ' ' .. at .. '/' .. key:gsub('.', function(byte) return string.format('%02x', byte:byte()) end)
+    local hex = key:gsub('.', function(byte) return string.format('%02x', byte:byte()) end)
+    later[#later + 1] = ' ' .. at .. '/' .. hex
   elseif expires > 0 then
     write({ 'PEXPIREAT', key, whole(expires) })
   end
@@ -211,7 +229,8 @@ end
 
 if task == 'copy' then
   write({ 'SELECT', '0' })
-  write({ 'SET', 'cdk8s-redis-ha:copy', ARGV[2], 'EX', '86400' })   -- all keys before this position have arrived
+  -- All keys before this position have arrived.
+  write({ 'SET', 'cdk8s-redis-ha:copy', ARGV[2], 'EX', '86400' })
 end
 write({ 'SELECT', database })
 call('SELECT', database)
@@ -241,5 +260,6 @@ if cursor == 'end' and #later == 0 then
     if database == 'end' and tonumber(number) > last then database = number end
   end
 end
-answer[1] = table.concat({ task, run_id, database, cursor, count }, ' ') .. table.concat(later) .. '\n'
+local position = table.concat({ task, run_id, database, cursor, count }, ' ')
+answer[1] = position .. table.concat(later) .. '\n'
 return table.concat(answer)

@@ -15,7 +15,7 @@ const code = (text: string) =>
 const ALL = Object.entries(FILES as Record<string, string>);
 
 it('no script or conf template has a line of more than 100 columns', () => {
-  const long = ALL.filter(([name]) => /\.(sh|conf)$/.test(name)).flatMap(([name, text]) =>
+  const long = ALL.filter(([name]) => /\.(sh|conf|lua)$/.test(name)).flatMap(([name, text]) =>
     text.split('\n').flatMap((line, index) => (line.length > 100 ? [`${name}:${index + 1}`] : [])),
   );
   expect(long).toEqual([]);

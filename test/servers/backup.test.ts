@@ -21,7 +21,8 @@ import { withRelease } from './with-release';
 const rclone = programFolder('rclone');
 
 const folder = mkdtempSync(join(tmpdir(), 'store-'));
-const bucket = join(folder, 'backups');
+/** The prefix does not exist before the first backup. */
+const bucket = join(folder, 'backups', 'redis', 'shop');
 afterAll(() => rmSync(folder, { recursive: true }));
 const authority = new Authority(folder);
 const KEYS = {
@@ -87,6 +88,7 @@ function backups(): void {
     const jobs: LocalReleaseProps['jobs'] = (network) => {
       const store = BackupStore.s3({
         bucket: 'backups',
+        prefix: 'redis/shop',
         endpoint: `https://${network.address(253)}:9000`,
         secret: 'store',
         caSecret: { secret: 'authority', key: 'certificate' },
@@ -100,8 +102,8 @@ function backups(): void {
       };
       return { backup, restore: restores ? { from: store } : undefined };
     };
-    rmSync(bucket, { recursive: true, force: true });
-    mkdirSync(bucket, { recursive: true });
+    rmSync(join(folder, 'backups'), { recursive: true, force: true });
+    mkdirSync(join(folder, 'backups'));
     const secrets = {
       redis: { 'redis-password': 'password' },
       store: { ...KEYS },
