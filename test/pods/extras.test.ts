@@ -39,11 +39,11 @@ describe('additions of users', () => {
     const rendered = render({
       pod: {
         sidecars: [
-          { name: 'a', securityContext: undefined },
-          { name: 'b' },
-          { name: 'c', securityContext: own },
+          { name: 'a', image: 'a:1', securityContext: undefined },
+          { name: 'b', image: 'a:1' },
+          { name: 'c', image: 'a:1', securityContext: own },
         ],
-        initContainers: [{ name: 'prepare', securityContext: undefined }],
+        initContainers: [{ name: 'prepare', image: 'a:1', securityContext: undefined }],
       },
     });
     for (const name of ['prepare', 'a', 'b'])
@@ -59,6 +59,7 @@ describe('additions of users', () => {
           sidecars: [
             {
               name: 'a',
+              image: 'a:1',
               ports: [{ containerPort: 8125, protocol: 'UDP' }, { containerPort: 8125 }],
             },
           ],
@@ -67,11 +68,17 @@ describe('additions of users', () => {
     ],
     [
       'the port of redis by UDP',
-      { pod: { sidecars: [{ name: 'a', ports: [{ containerPort: 6379, protocol: 'UDP' }] }] } },
+      {
+        pod: {
+          sidecars: [
+            { name: 'a', image: 'a:1', ports: [{ containerPort: 6379, protocol: 'UDP' }] },
+          ],
+        },
+      },
     ],
     [
       'the port of redis in an init container, which ends before',
-      { pod: { initContainers: [{ name: 'a', ports: [{ containerPort: 6379 }] }] } },
+      { pod: { initContainers: [{ name: 'a', image: 'a:1', ports: [{ containerPort: 6379 }] }] } },
     ],
     [
       'a volume without a source, which is an empty directory',
@@ -82,7 +89,7 @@ describe('additions of users', () => {
   });
 
   it("can use the exporter's port without an exporter", () => {
-    const sidecars = [{ name: 'own-exporter', ports: [{ containerPort: 9121 }] }];
+    const sidecars = [{ name: 'own-exporter', image: 'a:1', ports: [{ containerPort: 9121 }] }];
     expect(() => render({ pod: { sidecars }, metrics: { enabled: false } })).not.toThrow();
   });
 });

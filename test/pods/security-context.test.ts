@@ -11,8 +11,11 @@ describe('the security context', () => {
     };
     const rendered = render({
       pod: {
-        initContainers: [{ name: 'c' }],
-        sidecars: [{ name: 'a' }, { name: 'b', securityContext: own }],
+        initContainers: [{ name: 'c', image: 'a:1' }],
+        sidecars: [
+          { name: 'a', image: 'a:1' },
+          { name: 'b', image: 'a:1', securityContext: own },
+        ],
       },
     });
     expect(rendered.container('a').securityContext).toEqual(restricted);
