@@ -7,318 +7,573 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
-  name: redis-config-45fc21ba
+    redis-sentinel/release: redis
+  name: redis-config-04e15237
 data:
   README: |
-    Made by cdk8s-redis-ha: use it to change settings, back up and restore. The scripts start and stop the servers. Sentinel chooses the master, if 2 of the 3 pods run. When the master has ended, its pod asks Sentinel for the next one.
-    Clients ask Sentinel, at redis:26379, for the master called redis, and write to the address that it names. The master refuses writes unless a replica is connected. The password is redis-password in the Secret redis: no pod starts without it.
+    NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
+    1. Get at least 2 of the 3 pods running, and read their logs. Do not delete a PVC.
+    2. Compare the copies, from any running pod. This only reads, and prints the command for step 3:
+         kubectl exec redis-0 -- sh /etc/redis/status.sh
+    3. If the last master can't come back with its data, run that command. The copy that you choose
+       OVERWRITES all others, even a master that returns later. Snapshot volumes you may need first.
 
-    first boot        The first member becomes the master when all members are there and none has data. The others copy from it.
-    pod stops         A replica: writes go on. The master: writes pause for about a second, and none is lost. It ends when the replicas in sync have everything, and Sentinel promotes one.
-                      If they lag, writes pause for up to 15 seconds, and what the promoted one lacks then is lost. If none can be promoted, redis may be down until this pod is back.
-    redis crashes     If it was the master, Sentinel promotes a replica, most often within two seconds. Writes that this one did not have yet are lost. The crashed one comes back as a replica, or as master if none could be promoted.
-    node is lost      After about 6 seconds Sentinel replaces its master, with the losses of a crash; so too after a deletion by force, or a hang (Kubernetes restarts a server that stays silent). A master that is cut off refuses writes within 5 seconds, and loses those that it took meanwhile; one that wakes up can lose some seconds of writes too. The pod waits until the node is back or deleted.
-    disk is full      Sentinel replaces such a master as one that hangs, and such a replica crashes. Writes need 2 members with room. Enlarge the claims, if their StorageClass allows it, and writes go on. Then send each member BGREWRITEAOF: its file can have a gap.
-    disk is lost      In one command, delete the claim data-redis-N and the pod, and the node if it is gone for good. The new member copies the master, so no more is lost than in a crash. Keep the other pods running: else one with older data can become master by itself. If all disks are lost, redis starts empty.
-    all pods restart  The sentinels remember the last master. Unless its data is missing or looks half copied, it starts when all are there, or after 40 seconds when more than half are. With appendfsync everysec, a power cut can cost the last two seconds of writes.
-    master is lost    If all replicas restarted and the last master stays away or cannot start, redis is down until you choose a copy. It overwrites all others, a master that returns later too: to keep one, copy its disk first. More than half of the pods must run.
-                      Of the members with keys (DBSIZE), take the one that got data last, by a write or a copy: its log has the newest "last write". If none has this line, all may be incomplete: take the largest. To make it master within half a minute, run in its pod: sh /etc/redis/cli.sh CONFIG SET replica-priority 100
-    bad change        The pod with the highest number gets a new image or ConfigMap first, and the others wait until it is ready: delete neither them nor their ConfigMap. Apply the old YAML to undo it. An older redis may not read the data of a newer one: replace that pod's disk too, or restore a backup if all pods got it.
-    new password      1. Add the new one to the Secret as redis-password-other. 2. Exchange it with redis-password. 3. Move the clients, and delete the old one. After each step: kubectl rollout restart statefulset/redis, and wait for its end. If it was simply overwritten, delete all pods at once.
+    EVENT                        WRITES STOP FOR                          ACKNOWLEDGED WRITES LOST
+    master drained or deleted    ~1 s; up to 50 s if replicas lag         none
+      and no replica catches up  until that pod is back                   none
+    master crashes, OOM-killed   ~2 s                                     writes not yet replicated
+    master deleted with --force  ~2 s                                     writes not yet replicated
+    master's node dies           ~6 s                                     writes not yet replicated
+    master hangs or is cut off   ~6 s                                     unreplicated, plus up to 5 s
+    all pods restart             until the last master and 1 more are up  none
+    power cut on all nodes       until the last master and 1 more are up  the last 2 s
+
+    After a full restart, the last master first waits up to 40 s for any pod that is missing.
+    A dead node's pod stays down until the node returns or you delete the node.
+    MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.
+    DISK LOST? Only while another pod is the master: kubectl delete pvc/data-redis-N pod/redis-N
+
+    PASSWORD: redis-password in the Secret "redis", which must exist. It grants all rights.
+    It is also on each volume, in Sentinel's file. To change redis-password:
+    1. Add NEW as redis-password-other. 2. Swap the two values. 3. Move clients, remove -other.
+    After EACH step: kubectl rollout restart sts/redis && kubectl rollout status sts/redis
+    CLIENTS ask Sentinel at redis:26379 for "redis". redis:6379 is any member, often a replica.
+    Generated by cdk8s-redis-ha; see its runbooks. To review the scripts, start at library.sh.
+  aof.sh: |
+    # Sourced by: startup.sh, reconcile.sh and report-disk.sh.
+    # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
+    # Redis never loads a dump.rdb while appendonly is on, and no script deletes one.
+
+    # After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
+    # first file while it does that. It has none between failed attempts, so we keep the second.
+    AOF_REWRITING=/data/appendonlydir/temp-appendonly.aof.incr
+    AOF_STALLED=/data/aof-stalled
+
+    # The file that gets the writes, or nothing.
+    data_file() {
+      # shellcheck disable=SC2012 # Redis chooses these names
+      ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
+    }
+
+    # Prints whether Redis would load all data that this member had: complete, incomplete or empty.
+    disk_state() {
+      if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
+        echo incomplete
+      elif [ -n "$(data_file)" ]; then
+        echo complete
+      elif [ -e /data/dump.rdb ]; then
+        echo incomplete
+      else
+        echo empty
+      fi
+    }
+
+    # Prints the time of the newest data in seconds since 1970, or 0.
+    last_write() {
+      date -r "$LAST_WRITE" +%s 2> /dev/null || date -r "$(data_file)" +%s 2> /dev/null || echo 0
+    }
+
+    # Runs just before Redis starts, when init.sh has acted on disk_state.
+    prepare_disk() {
+      rm -f "$AOF_REWRITING" "$AOF_STALLED"
+      trim_zeros "$(data_file)"
+    }
+
+    # A power cut can leave zeros at the end of the file, and most versions then refuse to start.
+    # An intact file ends in a newline. Redis itself drops a last command that is cut short.
+    trim_zeros() {
+      local zeros
+      if [ -s "$1" ] && [ "$(tail -c 1 "$1" | tr -c '\0' x | tr '\0' 0)" = 0 ]; then
+        zeros=$(tr -c '\0' '\n' < "$1" | tr '\0' 0 | tail -n 1 | wc -c)
+        log "removing $zeros zero bytes from the end of $1"
+        truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
+      fi
+    }
+
+    is_rewriting() {
+      has "$1" aof_rewrite_in_progress:1 || has "$1" aof_rewrite_scheduled:1
+    }
+
+    is_aof_stalled() {
+      has "$1" aof_enabled:0 && return
+      has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1
+    }
+
+    # reconcile_disk INFO
+    reconcile_disk() {
+      if ! is_aof_stalled "$1"; then
+        [ ! -e "$AOF_STALLED" ] || rm -v "$AOF_STALLED"
+      elif [ ! -e "$AOF_STALLED" ]; then
+        log 'the AOF is not being written: marking it incomplete'
+        touch "$AOF_STALLED"
+      fi
+    }
+  choose-copy.sh: |
+    #!/bin/sh
+    # Called by: operators, in the pod that status.sh names, when there is no master.
+    # Changes:   lets Sentinel promote this pod's Redis. Its data then OVERWRITES all other copies.
+    . /etc/redis/library.sh
+
+    is_promoted() {
+      is_master "$(redis_info "$LOCALHOST")"
+    }
+
+    master=$(agreed_master)
+    if [ -z "$master" ] || is_master "$(redis_info "$master")"; then
+      die 'nothing changed: there is a master, or too few Sentinels are up'
+    fi
+    [ "$(key_count "$(redis_info "$LOCALHOST")")" != 0 ] || die 'nothing changed: no keys in this pod'
+
+    # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
+    printf '%s\n' MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" \
+      'CONFIG SET replica-priority 1' EXEC | redis "$LOCALHOST" > /dev/null
+    retry "$PROMOTION_SECONDS" is_promoted || die "not promoted yet: see Sentinel's log"
+    log "$POD_NAME is the master"
   cli.sh: |
     #!/bin/sh
-    # For people: redis-cli, logged in. For example: kubectl exec redis-0 -- sh /etc/redis/cli.sh INFO replication
-    # With -p 26379 it asks Sentinel.
+    # Called by: operators. This is the CLI, logged in; add -p 26379 to talk to Sentinel.
+    # Changes:   what you tell it to. Example: kubectl exec POD -- sh /etc/redis/cli.sh INFO
     . /etc/redis/library.sh
+
     exec "$CLI" $CLI_OPTIONS "$@"
+  failover.sh: |
+    #!/bin/sh
+    # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
+    # Changes:   sets Sentinel's INFO period. When this pod's Redis exits as master, planned or not,
+    #            orders a failover at once; Sentinel itself would wait DOWN_AFTER_MS and hold a vote.
+    # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
+    # ordered only well before another Sentinel would start one: see timing.sh.
+    . /etc/redis/library.sh
+
+    was_master_until_now() {
+      local info
+      info=$(sentinel_info MASTER)
+      has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
+    }
+
+    # Together with this one, the Sentinels that it has heard from lately are a majority.
+    hears_majority() {
+      local age heard=1
+      for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
+        [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
+      done
+      [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
+    }
+
+    while true; do
+      until retry "$IDLE_SECONDS" set_info_period "$INFO_PERIOD_MS"; do
+        log 'SENTINEL DEBUG info-period fails; safe failovers rely on it'
+      done
+      sleep "$WARM_UP_SECONDS"
+      flock "$REDIS_LOCK" true # blocks until Redis exits
+      if hears_majority && was_master_until_now; then
+        log "master exited; failover: $(ask 26379 "$LOCALHOST" SENTINEL FAILOVER "$MASTER_NAME")"
+      fi
+    done
   init.sh: |
     #!/bin/sh
-    # Starts redis: as a replica of the master that the sentinels name, or as that master.
-    . /etc/redis/library.sh
-    cd /data || exit 1   # redis writes its files into this folder
-    lock_folder          # redis holds this lock until it ends
-    rm -f temp-*         # files that redis was writing when it was killed
+    # Called by: Kubernetes, as the command of the container "redis".
+    # Changes:   deletes Redis's temporary files, writes LAST_WRITE and REDIS_CONF, calls prepare_disk,
+    #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
+    . /etc/redis/startup.sh
 
-    # After a crash, Sentinel could promote this member by what it read of the previous run. It reads again when that is a second old.
-    if [ -e /run/redis/started ]; then sleep 1; fi
-
-    # redis loads DATA_FILES. They may lack data if OTHER_FILES are newer: a copy of the master was cut short, or `appendonly` was changed. A last BGSAVE looks the same.
-    complete=no newest=''
-    for file in appendonlydir/*.incr.aof dump.rdb; do
-      if [ -f "$file" ] && { [ -z "$newest" ] || [ "$file" -nt "$newest" ]; }; then newest=$file; fi
-    done
-    case $newest in
-      "$DATA_FILES"*)
-        complete=yes
-        # For a person who has to choose a copy. A repair by redis changes the time of the file, so `last-write` keeps it until ready.sh deletes that.
-        if [ ! -e last-write ]; then touch -r "$newest" last-write; fi
-        log "last write on this volume: $(date -u -r last-write +%FT%TZ)"
-        ;;
-    esac
-
-    # may_lead: the sentinels name this member as master. May it start with the data on its disk?
-    may_lead() {
-      others_wait=yes others_have_data=no   # waiting: they run, and none can be promoted
+    # Each of them answers, and has priority 0.
+    no_other_is_promotable() {
+      local member
       for member in $OTHERS; do
-        info=$(ask_redis "$member" INFO)
-        case $info in *slave_priority:0*) ;; *) others_wait=no ;; esac   # 0: Sentinel can't promote it
-        case $info in *:keys=* | *loading:1*) others_have_data=yes ;; esac
+        has_priority_zero "$(redis_info "$member")" || return 1
       done
-      if [ $complete = yes ]; then
-        # After a power cut, a member that kept running has newer data. Sentinel gets 40 seconds to promote it.
-        [ $others_wait = yes ] || [ $(($(date +%s) - named_at)) -gt 40 ]
-      else
-        # The first boot
-        [ $others_wait = yes ] && [ $others_have_data = no ] && [ -z "$newest" ]
+    }
+
+    others_are_empty() {
+      local member info
+      for member in $OTHERS; do
+        info=$(redis_info "$member")
+        has_priority_zero "$info" && ! is_loading "$info" || return 1
+        [ "$(key_count "$info")" = 0 ] || return 1
+      done
+    }
+
+    # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
+    # overwrites all other copies, so it needs the most care.
+    reason_to_wait() {
+      if [ -z "$1" ]; then
+        echo 'too few Sentinels are up, or they disagree'
+      elif [ "$1" = "$SELF" ]; then
+        case $(disk_state) in
+          complete)
+            no_other_is_promotable || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
+              echo 'Sentinel may still promote a member that kept running'
+            ;;
+          empty) others_are_empty || echo 'this disk is empty, so all others must be up and empty' ;;
+          *) echo 'this disk is incomplete, or appendonly was changed' ;;
+        esac
       fi
     }
 
-    log 'asking the sentinels who is master'
-    named='' named_at=$(date +%s) told=no
-    while :; do
-      MASTER=$(find_master)
-      if [ "$MASTER" != "$named" ]; then
-        log "they name ${MASTER:-no master}"
-        named=$MASTER named_at=$(date +%s) told=no
-      fi
-      if [ -n "$MASTER" ] && { [ "$MASTER" != "$SELF" ] || may_lead; }; then break; fi
-      if [ $told = no ] && [ $(($(date +%s) - named_at)) -gt 45 ]; then
-        told=yes
-        if [ -z "$MASTER" ]; then log 'the sentinels do not agree on a master. They say:' $(for member in $MEMBERS; do ask_master "$member"; done)
-        elif [ $others_have_data = yes ]; then log 'others have data, and that of this member is missing or incomplete: /etc/redis/README says how to choose another master'
-        elif [ -n "$newest" ]; then log "its data is in $newest: change appendonly back"
-        else log 'it has no data, and the first boot needs all members'; fi
-      fi
-      sleep 0.5
-    done
+    # write_config MASTER
+    write_config() {
+      local role=replica
+      [ "$1" != "$SELF" ] || role=master
+      log "starting Redis as $role; the master is $1"
+      {
+        print_template "$1" /etc/redis/redis.conf "/etc/redis/$role.conf"
+        print_users redis
+        print_setting masterauth "${REDISCLI_AUTH:-}"
+      } > "$REDIS_CONF"
+    }
 
-    if [ "$MASTER" = "$SELF" ]; then role=master; else role=replica; fi
-    log "starting redis with $role.conf"
-    {
-      users redis
-      fill_template /etc/redis/redis.conf "/etc/redis/$role.conf"
-      setting masterauth "$REDISCLI_AUTH"
-    } > /run/redis/redis.conf
-    rm -f /run/redis/fixed-priority; touch /run/redis/started   # for ready.sh and the next start
-    exec "$SERVER" /run/redis/redis.conf
+    main() {
+      local master='' previous named_at=0 reason logged=''
+      prepare_container /data
+      clean_up_after_last_run
+      remember_last_write
+      while true; do
+        previous=$master
+        master=$(agreed_master)
+        [ "$master" = "$previous" ] || named_at=$(now)
+        reason=$(reason_to_wait "$master" $(($(now) - named_at)))
+        [ -n "$reason" ] || break
+        [ "$reason" = "$logged" ] || log "waiting: $reason; see /etc/redis/README"
+        logged=$reason
+        sleep "$BUSY_SECONDS"
+      done
+      prepare_disk
+      write_config "$master"
+      run_redis
+    }
+
+    main
   library.sh: |
-    # Functions and variables for the other scripts. The pod sets POD_NAME, and MEMBERS: the addresses of the members' Services, in the order of the pods.
+    # shellcheck disable=SC2034
+    # Sourced by: every script. Start reading here.
+    # Changes:    nothing outside the shell that sources it.
+    #
+    # Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
+    # member that it names as master may start. They also make pod 0 the first master, ask for a
+    # failover as soon as the master has exited, and demote a master that was replaced.
+    #
+    #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
+    #   released    replica-priority 100, replica-announced yes
+    #
+    # Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0.
+    #
+    #   CONTAINER  SCRIPT          WHEN             WHAT
+    #   redis      init.sh         start            waits until it is safe to start, runs Redis
+    #              reconcile.sh    always           releases a replica in sync, holds back a new master
+    #              ready.sh        probe            only reads
+    #              stop-redis.sh   preStop          a master waits until a replica has every write
+    #   sentinel   sentinel.sh     start            runs Sentinel
+    #              failover.sh     Redis exits      orders a failover if that was the master
+    #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
+    #              report-disk.sh  always           tells status.sh in other pods what is on this disk
+    #
+    # timing.sh lists every wait. A release with one member carries no scripts for failover.
+    set -u
     . /etc/redis/release.env
-    umask 077
-    trap exit TERM   # without this, the first process of a container ignores SIGTERM
-    log() { echo "$(date -u +%FT%TZ) $POD_NAME: $*" >&2; }
-    case $MEMBERS in *'$('*) log "Kubernetes does not know these Services yet, or something has set enableServiceLinks to false: $MEMBERS"; sleep 1; exit 1 ;; esac
+    . /etc/redis/timing.sh
 
-    # redis and Sentinel keep the passwords that their pod started with. A probe may look for them while they are copied, so `mv` comes last.
-    if [ -d /run/secrets/redis ] && [ ! -d /run/redis/passwords ]; then
-      mkdir "/run/redis/$$"; cp /run/secrets/redis/* "/run/redis/$$"; mv "/run/redis/$$" /run/redis/passwords
-    fi
-    if [ -d /run/redis/passwords ]; then IFS= read -r REDISCLI_AUTH < /run/redis/passwords/default; export REDISCLI_AUTH; fi   # redis-cli logs in with it
+    REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
+    REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
+    STOPPING=/run/redis/stopping     # stop-redis.sh has begun: do not release this member
+    LAST_WRITE=/data/last-write      # see remember_last_write in startup.sh
+    SECRET=/run/secrets/redis
+    PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
+    LOCALHOST=127.0.0.1
 
-    COUNT=0 OTHERS=''
+    # The pod sets POD_NAME, and MEMBERS: the addresses of the per-pod Services, in pod order.
+    # In a Job, SELF is empty.
+    ORDINAL="${POD_NAME##*-}"
+    MEMBER_COUNT=0
+    SELF=''
+    OTHERS=''
     for member in $MEMBERS; do
-      if [ "$COUNT" = "${POD_NAME##*-}" ]; then SELF=$member; else OTHERS="$OTHERS $member"; fi
-      COUNT=$((COUNT + 1))
+      if [ "$MEMBER_COUNT" = "$ORDINAL" ]; then
+        SELF=$member
+      else
+        OTHERS="$OTHERS $member"
+      fi
+      MEMBER_COUNT=$((MEMBER_COUNT + 1))
     done
 
-    # lock_folder: waits until no other container runs in this folder. After a forced deletion, the old pod may still use the volume.
-    lock_folder() {
-      if ! error=$(touch lock 2>&1); then log "user $(id -u) can't write to the volume: $error"; sleep 5; exit 1; fi
-      exec 9>> lock
-      if error=$(flock -n 9 2>&1); then return; fi
-      log "waiting for the end of another pod that uses this volume${error:+, or for a volume with locks: $error}"
-      until flock -n 9; do sleep 0.5; done
-    }
-
-    # ask_redis ADDRESS COMMAND..., ask_sentinel ADDRESS COMMAND...: the answer, or an error text, or nothing after a second
-    ask_redis() { ask 6379 "$@"; }
-    ask_sentinel() { ask 26379 "$@"; }
-    ask() {
-      port=$1 address=$2; shift 2
-      timeout 1 "$CLI" $CLI_OPTIONS -h "$address" -p "$port" "$@" 2>&1
-    }
-
-    # ask_master ADDRESS: the address that this sentinel names, or why it does not answer
-    ask_master() { ask_sentinel "$1" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1; }
-
-    # find_master: the address that more than half of all sentinels name as master. Prints nothing if there is none, or if any sentinel names another member.
-    find_master() {
-      answers=$(for member in $MEMBERS; do ask_master "$member" & done; wait)
-      set -- $(echo "$answers" | grep -xF "$(echo "$MEMBERS" | tr ' ' '\n')" | sort | uniq -c)   # how often, and which address
-      if [ $# = 2 ] && [ "$1" -gt $((COUNT / 2)) ]; then echo "$2"; fi
-    }
-
-    # --- for the configuration files ---
-    fill_template() {
-      down_after=$((DOWN_AFTER + 200 * ${POD_NAME##*-}))   # different for each: two sentinels that stand for election at the same time may both lose
-      sed "s/@SELF@/$SELF/; s/@MASTER@/$MASTER/; s/@DOWN_AFTER@/$down_after/" "$@"
-    }
-
-    # setting NAME VALUE: a line of a conf file, with quotes around the value
-    setting() { printf '%s "%s"\n' "$1" "$(printf '%s' "$2" | sed 's/["\\]/\\&/g')"; }
-
-    # users redis|sentinel: who may log in there, with the hashes of the passwords
-    users() {
-      while read -r server user rules; do
-        if [ "$server" != "$1" ]; then continue; fi
-        hashes=''
-        for file in "/run/redis/passwords/$user" "/run/redis/passwords/$user.other"; do
-          # The text in a Secret may end with a line break, which some clients send too.
-          if [ -s "$file" ]; then hashes="$hashes #$(hash < "$file") #$(printf '%s' "$(head -n 1 "$file")" | hash)"; fi
-        done
-        echo "user $user on$hashes $rules"
-      done < /etc/redis/users.acl
-    }
-    hash() { sha256sum | cut -c 1-64; }
-  master.conf: |
-    # 0: Sentinel does not promote this member when it comes back as a replica. ready.sh sets 100 once it is in sync.
-    replica-priority 0
-  pre-stop-redis.sh: |
-    #!/bin/sh
-    # Runs in the container of redis before SIGTERM.
-    . /etc/redis/library.sh
-
-    touch /run/redis/fixed-priority /run/redis/started   # for ready.sh: no other priority, and no new certificate
-    sh /etc/redis/ready.sh > /dev/null                   # deletes the file of a BGSAVE, if there is one
-
-    # A member that stops must not be promoted. Within a second, all sentinels read its new priority.
-    ask_redis 127.0.0.1 CONFIG SET replica-priority 0 > /dev/null
-    sleep 1.2
-    if [ "$(ask_redis 127.0.0.1 ROLE | head -n 1)" != master ]; then exit; fi
-
-    # in_sync [ADDRESS]: whether this replica, or any, gets each write, according to `connected`
-    in_sync() { case $connected in *"${1:+ip=$1,port=6379,}state=online,offset="[1-9]*) true ;; *) false ;; esac; }
-
-    # While all replicas get a copy of the whole data, a failover would lose writes. Wait until one of them has loaded it, for half a minute at most.
-    tries=0
-    while [ $tries -lt 60 ]; do
-      connected=$(ask_redis 127.0.0.1 INFO replication)
-      case $connected in *state=*) in_sync && break ;; *) break ;; esac
-      sleep 0.5; tries=$((tries + 1))
-    done
-
-    # If a replica is in sync, Sentinel must not promote another one, which has old data.
-    for replica in $OTHERS; do
-      if in_sync && ! in_sync "$replica"; then ask_redis "$replica" CONFIG SET replica-priority 0 > /dev/null; fi
-    done
-
-    ask_redis 127.0.0.1 CONFIG SET hz 100 > /dev/null   # redis will see SIGTERM within 10 ms, not 100
-    # Once a second, Sentinel reads who is master now. This moves its next look to just after the promotion, which takes half a second.
-    ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 10 ping-period 400 > /dev/null
-    sleep 0.2
-    ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 1000 > /dev/null
-    sleep 0.4
-
-    # The rest saves time. After SIGTERM alone, redis waits up to a second for the next report of its replicas, and up to ten for one that is not in sync.
-    # Asked directly, those in sync tell at once how much they have: ROLE has the offset of a master in line 2, that of a replica in line 5.
-    ask_redis 127.0.0.1 CLIENT PAUSE 60000 WRITE > /dev/null
-    offset=$(ask_redis 127.0.0.1 ROLE | sed -n 2p)
-    tries=0 connected=$(ask_redis 127.0.0.1 INFO replication)
-    case $connected in *connected_slaves:0*) ;; *) in_sync || exit 0 ;; esac
-    for replica in $OTHERS; do
-      in_sync "$replica" || continue
-      until [ "$(ask_redis "$replica" ROLE | sed -n 5p)" -ge "$offset" ]; do
-        tries=$((tries + 1))
-        if [ $tries = 5 ]; then exit; fi
+    # The CLI logs in with REDISCLI_AUTH, which stays unset in a release without passwords.
+    load_password() {
+      local file
+      for file in "$SECRET/default" "$PASSWORDS/default"; do
+        if [ -e "$file" ]; then
+          IFS= read -r REDISCLI_AUTH < "$file"
+          export REDISCLI_AUTH
+        fi
       done
-    done
-    ask_redis 127.0.0.1 CONFIG SET shutdown-timeout 0 > /dev/null   # Those in sync have everything. SIGTERM follows, and redis ends without waiting for them again.
-  pre-stop-sentinel.sh: |
-    #!/bin/sh
-    # Runs in the container of Sentinel before SIGTERM. If redis was the master, this Sentinel leads the failover (sentinel.sh). So it stays until
-    # the sentinels name the new master, or for three seconds after the end of redis.
-    . /etc/redis/library.sh
-    flock /data/lock true   # waits until redis has ended
+    }
 
-    # When all pods stop, all replicas have priority 0, and there is no failover to wait for.
-    if [ "$(ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME" | sed -n '/^slave-priority$/ { n; p; }' | sort -u)" = 0 ]; then exit; fi
+    log() {
+      printf '%s %s: %s\n' "$(date -u +%FT%TZ)" "${0##*/}" "$*" >&2
+    }
 
-    end=$(($(date +%s) + 3))
-    while [ "$(date +%s)" -le $end ]; do
-      case $(find_master) in '' | "$SELF") sleep 0.1 ;; *) exit ;; esac
-    done
+    die() {
+      log "$*"
+      exit 1
+    }
+
+    now() {
+      date +%s
+    }
+
+    # retry SECONDS COMMAND...: repeats the command until it succeeds. Fails when the time is up.
+    retry() {
+      local deadline=$(($(now) + $1))
+      shift
+      until "$@"; do
+        [ "$(now)" -lt "$deadline" ] || return 1
+        sleep "$RETRY_SECONDS"
+      done
+    }
+
+    # --- Talking to servers. A reply may be an error message, or empty after a timeout.
+
+    # ask PORT HOST COMMAND...
+    ask() {
+      local port="$1" host="$2"
+      shift 2
+      timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -p "$port" -h "$host" "$@" 2>&1
+    }
+
+    # redis HOST COMMAND...
+    redis() {
+      ask 6379 "$@"
+    }
+
+    # redis_ok HOST COMMAND...: succeeds if the reply is OK.
+    redis_ok() {
+      [ "$(redis "$@")" = OK ]
+    }
+
+    # redis_info HOST: prints name:value lines. After an error or a timeout it prints that, and fails.
+    redis_info() {
+      local info
+      info=$(redis "$1" INFO persistence replication keyspace | tr -d '\r')
+      printf '%s\n' "$info"
+      is_master "$info" || has "$info" role:slave
+    }
+
+    # sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
+    sentinel_info() {
+      ask 26379 "$LOCALHOST" SENTINEL "$1" "$MASTER_NAME" | paste -d : - -
+    }
+
+    # master_named_by HOST: the address that this Sentinel gives to clients.
+    master_named_by() {
+      ask 26379 "$1" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+    }
+
+    # Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
+    agreed_master() {
+      in_parallel "$MEMBERS" master_named_by | grep -xF "$(list_members)" | sort | uniq -c |
+        awk -v members="$MEMBER_COUNT" '
+          { votes = $1; address = $2 }
+          END { if (NR == 1 && votes > members / 2) print address }'
+    }
+
+    # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+    in_parallel() (
+      for host in $1; do
+        "$2" "$host" "${3:-}" &
+      done
+      wait
+    )
+
+    list_members() {
+      printf '%s\n' $MEMBERS
+    }
+
+    hold_back() {
+      redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
+    }
+
+    # How often this pod's Sentinel reads INFO from each Redis. See SENTINEL HELP.
+    set_info_period() {
+      [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1")" = OK ]
+    }
+
+    # --- Reading replies. INFO is the output of redis_info or sentinel_info.
+
+    # field INFO NAME: prints the value, or one value per server if INFO describes several.
+    field() {
+      printf '%s\n' "$1" | sed -n "s/^$2://p"
+    }
+
+    # has WORDS WORD: needs no new process, which keeps the probe and reconcile.sh cheap.
+    has() {
+      local word
+      for word in $1; do
+        [ "$word" = "$2" ] && return 0
+      done
+      return 1
+    }
+
+    is_master() {
+      has "$1" role:master
+    }
+
+    is_loading() {
+      has "$1" loading:1
+    }
+
+    is_linked() {
+      has "$1" master_link_status:up
+    }
+
+    is_held_back() {
+      has "$1" replica_announced:0
+    }
+
+    # Held back, or set by an operator: either way, Sentinel will not promote this replica.
+    has_priority_zero() {
+      has "$1" slave_priority:0
+    }
+
+    # Not true of a standby or during a migration, when the master is outside the release.
+    follows_member() {
+      has "$MEMBERS" "$(field "$1" master_host)"
+    }
+
+    # has_offset INFO OFFSET: this replica has applied its master's writes up to OFFSET.
+    has_offset() {
+      is_linked "$1" && [ "$(field "$1" slave_repl_offset)" -ge "$2" ]
+    }
+
+    # key_count INFO: in all databases.
+    key_count() {
+      printf '%s\n' "$1" | awk -F '[=,]' '/^db[0-9]+:/ { keys += $2 } END { print keys + 0 }'
+    }
+
+    # --- Writing configuration. Values go through printf, because dash's echo expands backslashes.
+
+    # print_setting DIRECTIVE VALUE
+    print_setting() {
+      printf '%s "%s"\n' "$1" "$(escape "$2")"
+    }
+
+    escape() {
+      printf '%s\n' "$1" | sed 's/["\\]/\\&/g'
+    }
+
+    load_password
+  master.conf: |
+    # Added to redis.conf on a master. Held back, in case it is replaced and returns with stale data.
+    replica-priority 0
+    replica-announced no
   ready.sh: |
     #!/bin/sh
-    # The startup probe and the readiness probe of redis.
+    # Called by: the kubelet, as the startup and readiness probe of the container "redis".
+    # Changes:   nothing.
+    # The startup probe allows a day, because a member may wait for a master or load a large file.
+    # The liveness probes are a plain PING without a login: any reply, even NOAUTH, counts as alive.
     . /etc/redis/library.sh
 
-    # With TLS: redis reads a renewed certificate at once, Sentinel when it starts again.
-    if [ /run/tls/tls.crt -nt /run/redis/started ] &&
-      [ "$(ask_redis 127.0.0.1 CONFIG SET tls-ca-cert-file /run/tls/ca.crt tls-cert-file /run/tls/tls.crt tls-key-file /run/tls/tls.key)" = OK ]; then
-      touch /run/redis/started
-      ask_sentinel 127.0.0.1 SHUTDOWN > /dev/null
+    if ! info=$(redis_info "$LOCALHOST"); then
+      die "no answer from Redis; see its log. $info"
+    elif is_loading "$info"; then
+      die 'loading its data'
+    elif is_master "$info"; then
+      exit 0
+    elif ! is_linked "$info"; then
+      die 'not connected to the master; if there is none, see /etc/redis/README'
+    elif is_held_back "$info" && follows_member "$info"; then
+      die 'catching up with the master, or writing its copy to disk'
     fi
+  reconcile.sh: |
+    #!/bin/sh
+    # Called by: init.sh. Runs beside Redis for as long as that runs.
+    # Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
+    . /etc/redis/library.sh
+    . "/etc/redis/$PERSISTENCE.sh"
 
-    info=$(ask_redis 127.0.0.1 INFO)
-    case $info in
-      *loading:1*) echo 'loading its data'; exit 1 ;;
-      *role:master*) priority=0 ;;
-      *link_status:up*) priority=100 ;;
-      *) echo 'not in sync with the master; if that one is lost, see /etc/redis/README'; exit 1 ;;
-    esac
+    # is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
+    is_in_sync() {
+      local master info
+      is_linked "$1" && master=$(redis_info "$(field "$1" master_host)") || return 1
+      info=$(redis_info "$LOCALHOST")
+      has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
+    }
 
-    case $info in
-      *aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*role:slave*)
-        # All data is in DATA_FILES. OTHER_FILES are not needed: the copy that the master has sent, the file of a BGSAVE, or the data before a change of `appendonly`.
-        if [ -e "/data/$OTHER_FILES" ]; then rm -rf "/data/$OTHER_FILES"; fi
-        ;;
-      *role:slave*slave_priority:0*) echo 'writing its copy to the disk'; exit 1 ;;
-    esac
+    # release INFO: keeps a priority above 0 that an operator has set meanwhile.
+    release() {
+      local priority=100
+      has_priority_zero "$1" || priority=$(field "$1" slave_priority)
+      redis_ok "$LOCALHOST" CONFIG SET replica-priority "$priority" replica-announced yes &&
+        log 'in sync: released, Sentinel may promote this replica'
+    }
 
-    # After BGSAVE on an idle master, dump.rdb is newer than the append-only file. init.sh would take it for a copy of the master that was not complete.
-    case $OTHER_FILES$info in dump.rdb*aof_enabled:1*aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*role:master*) rm -f /data/dump.rdb ;; esac
+    # reconcile INFO PREVIOUS_INFO: fails if something is left to do.
+    reconcile() {
+      ! is_loading "$1" || return 1
+      reconcile_disk "$1"
+      if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
+        rm "$LAST_WRITE"
+      fi
+      if is_master "$1" && ! is_master "$2"; then
+        hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+      elif is_held_back "$1" && follows_member "$1"; then
+        is_in_sync "$1" && [ ! -e "$STOPPING" ] && release "$1"
+      fi
+    }
 
-    # A replica can be promoted from now on. A master gets priority 0, because it may come back as a replica with old data.
-    case $info in *role:master* | *slave_priority:0*) if [ ! -e /run/redis/fixed-priority ]; then ask_redis 127.0.0.1 CONFIG SET replica-priority $priority > /dev/null; fi ;; esac
-    if [ -e /data/last-write ]; then rm -f /data/last-write; fi   # of init.sh
+    main() {
+      local info previous=''
+      while true; do
+        if info=$(redis_info "$LOCALHOST") && reconcile "$info" "$previous"; then
+          previous=$info
+          sleep "$IDLE_SECONDS"
+        else
+          previous=''
+          sleep "$BUSY_SECONDS"
+        fi
+      done
+    }
 
-    # For Valkey 9.1: a sentinel that heard from another one that the old master was down (master_down) believes it for ever. Cut off later, it would replace a
-    # healthy master. RESET makes it learn all replicas again from the master, and so has to wait until the failover is over and the old master is one of them.
-    case $info in *valkey_version:*) ;; *) exit 0 ;; esac
-    case $(ask_sentinel 127.0.0.1 SENTINEL SENTINELS "$MASTER_NAME") in
-      *master_down*)
-        case $(ask_sentinel 127.0.0.1 SENTINEL MASTER "$MASTER_NAME"; ask_sentinel 127.0.0.1 SENTINEL REPLICAS "$MASTER_NAME") in
-          *s_down* | *master-link-status?err* | *failover_in_progress*) ;;
-          *) ask_sentinel 127.0.0.1 SENTINEL RESET "$MASTER_NAME" > /dev/null ;;
-        esac
-        ;;
-    esac
+    main
   redis.conf: |
-    # What every member has in common. master.conf adds what a master starts with, replica.conf what a replica starts with.
+    # init.sh fills in the address, and adds master.conf or replica.conf, the users and the password.
     port 6379
     protected-mode no
     replica-announce-ip @SELF@
     tcp-keepalive 60
 
-    # Derived from the memory limit of the container: the rest is for buffers, and for changes while a file is written. A master that has reached it refuses
-    # writes, unless the policy lets it delete keys.
+    # The generator fits this into the container's memory limit, leaving room for buffers and forks.
     maxmemory 535mb
     maxmemory-policy noeviction
 
-    # The append-only file has each write, and is flushed to the disk every second. The volume has room for the old file and the next one.
+    # Limits for all client buffers together, for one reply, and for one value. A client that exceeds
+    # them is disconnected, so that the container is not OOM-killed.
+    maxmemory-clients 48mb
+    client-output-buffer-limit normal 48mb 0 0
+    proto-max-bulk-len 48mb
+
+    # Persistence: the append-only file, how often it is synced to disk, and snapshots.
     appendonly yes
     appendfsync everysec
     save ""
     auto-aof-rewrite-percentage 50
     auto-aof-rewrite-min-size 64mb
 
-    # A master refuses writes unless this many replicas have answered in the last seconds: it may be cut off, and another one may be elected.
+    # A master that has not heard from enough replicas lately may have been replaced: it rejects writes.
     min-replicas-to-write 1
     min-replicas-max-lag 3
 
-    # A replica whose connection was broken for a short while gets only what it missed. A replica that starts gets a full copy, without delay.
+    # After a short disconnect a replica gets only what it missed; after a restart, a full sync at once.
     repl-backlog-size 32mb
     client-output-buffer-limit replica 256mb 128mb 60
     repl-diskless-sync-delay 0
     repl-timeout 15
     repl-ping-replica-period 5
 
-    # With `yes`, a copy comes on a second connection, which Sentinel takes for one more replica.
+    # With `yes`, a full sync uses a second connection, which Sentinel takes for another replica.
     repl-rdb-channel no
 
-    # Large keys are freed in the background. Else redis may not answer for seconds, and Sentinel takes that for a crash.
+    # Free large keys in the background. Blocking for seconds would look like a crash to Sentinel.
     lazyfree-lazy-eviction yes
     lazyfree-lazy-expire yes
     lazyfree-lazy-server-del yes
@@ -326,23 +581,41 @@ data:
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
 
-    # SIGTERM ends redis even while it writes its first append-only file.
-    shutdown-on-sigterm force
+    # Exit on SIGTERM even during a rewrite. A last snapshot delays the failover, so it is taken only
+    # if there is no append-only file.
+    shutdown-on-sigterm nosave force
   release.env: |
+    # The settings of this release that the scripts need.
     MASTER_NAME=redis
     SERVER=redis-server
     CLI=redis-cli
     CLI_OPTIONS=''
-    DATA_FILES=appendonlydir
-    OTHER_FILES=dump.rdb   # DATA_FILES with the other setting of appendonly
-    DOWN_AFTER=4000   # milliseconds
+    DOWN_AFTER_MS=4000
+    # The script that knows the data files, and whether the data outlives a pod.
+    PERSISTENCE=aof
+    DURABLE=yes
+    # The next master, and the replicas that it needs to take writes.
+    REPLICAS_FOR_HANDOVER=2
+    # The scripts that run beside Sentinel.
+    HELPERS='failover.sh report-disk.sh'
   replica.conf: |
+    # Added to redis.conf on a replica. Held back until reconcile.sh finds it in sync.
     replicaof @MASTER@ 6379
-
-    # 0: Sentinel does not promote this replica. ready.sh sets 100 once it is in sync.
     replica-priority 0
+    replica-announced no
+  report-disk.sh: |
+    #!/bin/sh
+    # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
+    # Changes:   only the name of its own connection to Sentinel. status.sh reads that from any pod,
+    #            even while this pod's Redis can't start.
+    . /etc/redis/library.sh
+    . "/etc/redis/$PERSISTENCE.sh"
+
+    while sleep "$IDLE_SECONDS"; do
+      echo "CLIENT SETNAME disk:$(disk_state):$(last_write)"
+    done | "$CLI" $CLI_OPTIONS -p 26379 > /dev/null 2>&1
   sentinel.conf: |
-    # What every sentinel starts with. It adds what it learns to its own copy of this file, on the volume.
+    # sentinel.sh fills in the addresses and down-after, and adds the users, passwords and members.
     port 26379
     protected-mode no
     sentinel announce-ip @SELF@
@@ -351,54 +624,461 @@ data:
     sentinel monitor redis @MASTER@ 6379 2
     sentinel down-after-milliseconds redis @DOWN_AFTER@
     sentinel failover-timeout redis 5000
+    sentinel client-reconfig-script redis /etc/redis/step-down.sh
+
+    # Client buffers, with or without a login, stay within the container's memory limit.
+    maxmemory-clients 12mb
+    client-query-buffer-limit 1mb
+    client-output-buffer-limit normal 8mb 0 0
+    proto-max-bulk-len 1mb
   sentinel.sh: |
     #!/bin/sh
-    # Starts Sentinel, which elects the master.
-    . /etc/redis/library.sh
-    mkdir -p /data/sentinel; cd /data/sentinel || exit 1
-    lock_folder
+    # Called by: Kubernetes, as the command of the container "sentinel".
+    # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
+    #            any Sentinel's file, it contains the password. Runs Sentinel and the HELPERS of
+    #            release.env, and stays PID 1 so that SIGTERM can't interrupt a failover.
+    . /etc/redis/startup.sh
 
-    if [ -e sentinel.conf ]; then
-      # The master of the last run. Services that were deleted and created again have new addresses. The line `# members` has the old ones, in the order of MEMBERS,
-      # so the position of the old address leads to the new one.
-      old_address=$(awk '$2 == "monitor" { print $4 }' sentinel.conf)
-      position=$(sed -n 's/^# members //p' sentinel.conf | tr ' ' '\n' | grep -nxF "$old_address" | cut -d : -f 1)
-      if [ -n "$position" ]; then MASTER=$(echo "$MEMBERS" | cut -d ' ' -f "$position"); fi
-    fi
-    if [ -z "$MASTER" ]; then MASTER=$(find_master); fi
-    if [ -z "$MASTER" ]; then MASTER=${MEMBERS%% *}; fi   # nobody knows a master: the first member
+    SAVED_CONF=/data/sentinel/sentinel.conf
+    NEW_CONF=/run/redis/sentinel.conf
 
-    # sentinel_id ADDRESS: the same after each start. With a new id, a sentinel could take a late message of its previous run for one more voter.
-    sentinel_id() { echo "$1" | hash | cut -c 1-40; }
+    # Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
+    # rewrites its file, lists the old ones: the position of the old address gives the new one.
+    remembered_master() {
+      local address position
+      [ -e "$SAVED_CONF" ] || return 0
+      address=$(awk '$2 == "monitor" { print $4 }' "$SAVED_CONF")
+      position=$(sed -n 's/^# members //p' "$SAVED_CONF" | tr ' ' '\n' | grep -nxF "$address")
+      [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
+    }
 
-    {
-      users sentinel
-      fill_template /etc/redis/sentinel.conf
-      if [ -n "$REDISCLI_AUTH" ]; then setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"; setting 'sentinel sentinel-pass' "$REDISCLI_AUTH"; fi
-      # All members are known from the start.
+    # A wrong guess is corrected by any Sentinel that knows of a later election. A standby or a
+    # migration sets INITIAL_MASTER when it takes over.
+    initial_master() {
+      local master
+      master=$(remembered_master)
+      master=${master:-${INITIAL_MASTER:-$(agreed_master)}}
+      echo "${master:-${MEMBERS%% *}}"
+    }
+
+    # Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
+    sentinel_id() {
+      echo "$1" | sha256 | cut -c 1-40
+    }
+
+    # print_config MASTER
+    print_config() {
+      local member
+      print_template "$1" /etc/redis/sentinel.conf
+      print_users sentinel
+      if [ -n "${REDISCLI_AUTH:-}" ]; then
+        print_setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"
+        print_setting 'sentinel sentinel-pass' "$REDISCLI_AUTH"
+      fi
+
+      # Sentinels discover each other through Redis, which waits for them. So list everyone up front.
       echo "sentinel myid $(sentinel_id "$SELF")"
-      for member in $OTHERS; do echo "sentinel known-sentinel $MASTER_NAME $member 26379 $(sentinel_id "$member")"; done
-      for member in $MEMBERS; do if [ "$member" != "$MASTER" ]; then echo "sentinel known-replica $MASTER_NAME $member 6379"; fi; done
-      # Each election has a number, the epoch. Where sentinels disagree, the newest election wins.
-      if [ -e sentinel.conf ]; then grep -e current-epoch -e "-epoch $MASTER_NAME " sentinel.conf; fi
+      for member in $OTHERS; do
+        echo "sentinel known-sentinel $MASTER_NAME $member 26379 $(sentinel_id "$member")"
+      done
+      list_members | grep -vxF "$1" | sed "s/.*/sentinel known-replica $MASTER_NAME & 6379/"
+
+      # The saved epochs may be under an earlier masterName.
+      grep -sE '^sentinel (current|config|leader)-epoch ' "$SAVED_CONF" |
+        sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
       echo "# members $MEMBERS"
-    } > /run/redis/sentinel.conf
-    file=/data/sentinel/sentinel.conf
-    if ! { cp /run/redis/sentinel.conf new && mv new "$file"; }; then file=/run/redis/sentinel.conf; fi   # the volume is full
+    }
 
-    # When redis in this pod ends, planned or not, and was the master, Sentinel promotes a replica at once. By itself it would wait for DOWN_AFTER, at least four
-    # seconds. It is not asked if the last answer of redis is older than 1.5 seconds: another sentinel may start a failover too, and two at once could make two
-    # masters. In its first four seconds it is not asked either: it may not know the last election yet.
-    while sleep 4; do
-      # By itself, Sentinel reads the state of each redis (INFO) every ten seconds. Reading it every second, it knows better which replica has most.
-      ask_sentinel 127.0.0.1 SENTINEL DEBUG info-period 1000 > /dev/null
-      flock /data/lock true   # waits until redis has ended
-      last_answer=$(ask_sentinel 127.0.0.1 SENTINEL MASTER "$MASTER_NAME" | grep -A 1 -x last-ok-ping-reply | tail -n 1)   # milliseconds
-      if [ "${last_answer:-9999}" -lt 1500 ] && [ "$(find_master)" = "$SELF" ]; then log "failover: $(ask_sentinel 127.0.0.1 SENTINEL FAILOVER "$MASTER_NAME")"; fi
-    done &
+    no_failover_in_progress() {
+      ! sentinel_info MASTER | grep -q failover_in_progress
+    }
 
-    log "starting Sentinel; the master is $MASTER"
-    exec "$SERVER" "$file" --sentinel
+    # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
+    exit_after_failover() {
+      flock "$REDIS_LOCK" true
+      sleep "$FAILOVER_START_SECONDS"
+      retry "$FAILOVER_END_SECONDS" no_failover_in_progress
+      exit 0
+    }
+
+    main() {
+      local master helper conf="$SAVED_CONF"
+      prepare_container /data/sentinel
+      master=$(initial_master)
+      print_config "$master" > "$NEW_CONF"
+      if ! { cp "$NEW_CONF" "$conf.new" && mv "$conf.new" "$conf"; }; then
+        log 'the volume is full: Sentinel will not persist its state'
+        conf=$NEW_CONF
+      fi
+
+      log "starting Sentinel; the master is $master"
+      trap exit_after_failover TERM
+      for helper in $HELPERS; do
+        sh "/etc/redis/$helper" &
+      done
+      "$SERVER" "$conf" --sentinel &
+      wait $!
+    }
+
+    main
+  startup.sh: |
+    # Sourced by: init.sh and sentinel.sh.
+    # Changes:    nothing by itself. These are the steps of starting a server.
+    . /etc/redis/library.sh
+    . "/etc/redis/$PERSISTENCE.sh"
+
+    # prepare_container DIRECTORY: the server will keep its files there.
+    prepare_container() {
+      umask 077
+      trap exit TERM # PID 1 ignores signals that it has no handler for
+      # Kubernetes leaves the reference to a variable unexpanded if it does not know the Service.
+      case $MEMBERS in
+        *SERVICE_HOST*) die "a Service is missing, or enableServiceLinks is off: $MEMBERS" ;;
+      esac
+      copy_passwords
+      lock_directory "$1"
+    }
+
+    # A mounted Secret changes under a running pod. The pod keeps the passwords that it started with.
+    copy_passwords() {
+      if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
+        is_password "$SECRET/default" || die 'the password in the Secret is empty'
+        mkdir -p "$PASSWORDS.new"
+        cp -f "$SECRET"/* "$PASSWORDS.new"
+        mv "$PASSWORDS.new" "$PASSWORDS"
+        load_password
+      fi
+    }
+
+    # is_password FILE: a blank first line, as from `echo "$UNSET" | base64`, is never a password.
+    is_password() {
+      [ -e "$1" ] && head -n 1 "$1" | grep -q '[^[:space:]]'
+    }
+
+    # After a forced deletion the old pod may still use the volume. This takes REDIS_LOCK, or its twin
+    # for Sentinel. The kernel frees the lock however the container ends.
+    lock_directory() {
+      mkdir -p "$1"
+      touch "$1/lock" || die "user $(id -u) can't write to the volume"
+      cd "$1" || exit 1
+      exec 9>> lock
+      flock -n 9 || log 'waiting: another pod uses the volume, or it does not support locks'
+      until flock -n 9; do
+        sleep "$BUSY_SECONDS"
+      done
+    }
+
+    clean_up_after_last_run() {
+      # Safety: after a crash, Sentinel could promote us on what it read from the previous process.
+      [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
+      rm -f "$REDIS_CONF" "$STOPPING"
+      rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
+    }
+
+    # A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
+    # keeps the original mtime until the member gets writes again, when reconcile.sh deletes it.
+    remember_last_write() {
+      [ -e "$LAST_WRITE" ] || [ -z "$(data_file)" ] || touch -r "$(data_file)" "$LAST_WRITE"
+    }
+
+    # print_template MASTER FILE...
+    print_template() {
+      local master="$1"
+      shift
+      sed -e "s/@SELF@/$SELF/" -e "s/@MASTER@/$master/" \
+        -e "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/" "$@"
+    }
+
+    # print_users redis|sentinel: a `user` directive for each line of users.acl. Every rule is quoted,
+    # so no key pattern can add a rule or a line.
+    print_users() {
+      grep "^$1 " /etc/redis/users.acl | while read -r _ user rules; do
+        printf 'user %s on' "$user"
+        print_hashes "$PASSWORDS/$user"
+        print_hashes "$PASSWORDS/$user.other"
+        printf ' %s\n' "$(escape "$rules" | sed -E 's/[^ ]+/"&"/g')"
+      done
+    }
+
+    # A Secret often ends in a newline, which some clients send and others strip: both forms are valid.
+    print_hashes() {
+      if is_password "$1"; then
+        printf ' #%s #%s' "$(sha256 < "$1")" "$(head -n 1 "$1" | tr -d '\n' | sha256)"
+      fi
+    }
+
+    sha256() {
+      sha256sum | cut -c 1-64
+    }
+
+    # Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+    # would not reap the orphans that BusyBox's `timeout` leaves behind.
+    run_redis() {
+      sh /etc/redis/reconcile.sh 9>&- &
+      "$SERVER" "$REDIS_CONF" &
+      trap 'kill $!; wait $!; exit' TERM
+      wait $!
+      exit
+    }
+  status.sh: |
+    #!/bin/sh
+    # Called by: operators, in any pod. Shows every member's copy, and which to take without a master.
+    # Changes:   nothing.
+    . /etc/redis/library.sh
+    set -f # "?" is not a file name
+
+    # describe HOST: prints pod, role, keys, last write, state of the disk, and last write in seconds.
+    describe() {
+      local position info role=down keys='?' disk time='?'
+      position=$(list_members | grep -nxF "$1")
+      if info=$(redis_info "$1"); then
+        role=replica
+        is_master "$info" && role=master
+        is_loading "$info" && role=loading
+        keys=$(key_count "$info")
+      fi
+      # From report-disk.sh. Any client can name itself, so only a local one counts.
+      disk=$(ask 26379 "$1" CLIENT LIST | sed -n 's/.* addr=127.0.0.1:.* name=disk:\([^ ]*\).*/\1/p')
+      disk=${disk:-unknown:0}
+      [ "${disk#*:}" = 0 ] || time=$(date -u -d "@${disk#*:}" +%FT%TZ)
+      echo "${POD_NAME%-*}-$((${position%%:*} - 1)) $role $keys $time ${disk%:*} ${disk#*:}"
+    }
+
+    # Reads the lines of `describe`, newest first. Only a running replica with keys can be taken.
+    print_advice() {
+      awk -v tie="$TIE_SECONDS" '
+        $2 == "master" || $2 == "loading" { stop = $1 " is " $2 ": choose nothing now." }
+        copies && $6 && $6 < newest - tie { next }
+        $2 == "down" && $5 != "empty" { note = note "WARNING: " $1 " is down and may be newer.\n" }
+        $2 == "replica" && $3 {
+          if (!copies++) newest = $6
+          commands = commands "\n  kubectl exec " $1 " -- sh /etc/redis/choose-copy.sh"
+        }
+        END {
+          if (stop) print stop
+          else if (!copies) print note "No running member has keys. See the logs."
+          else if (copies == 1) print note "Take the newest running copy:" commands
+          else print note "TIE: no copy is clearly newest. Compare KEYS, then run ONE of:" commands
+        }'
+    }
+
+    members=$(in_parallel "$MEMBERS" describe | sort)
+    printf '%-20s %-8s %10s  %-21s %s%.0s\n' POD REDIS KEYS 'LAST WRITE' 'COPY ON DISK' '' $members
+    echo "$members" | sort -k 6,6nr | print_advice
+  step-down.sh: |
+    #!/bin/sh
+    # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
+    # Changes:   if this pod's Redis was the master and still acts as one, makes it a replica.
+    # Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.
+    . /etc/redis/library.sh
+
+    OLD_MASTER="$4"
+    NEW_MASTER="$6"
+
+    [ "$OLD_MASTER" = "$SELF" ] || exit 0
+
+    # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
+    until info=$(redis_info "$LOCALHOST"); do
+      sleep "$RETRY_SECONDS"
+    done
+
+    if is_master "$info" && [ "$(master_named_by "$LOCALHOST")" = "$NEW_MASTER" ]; then
+      log "replaced by $NEW_MASTER: stepping down"
+      hold_back "$LOCALHOST"
+      redis_ok "$LOCALHOST" REPLICAOF "$NEW_MASTER" 6379
+      # As Sentinel does: clients reconnect, and ask for the master again.
+      redis "$LOCALHOST" CLIENT KILL TYPE normal > /dev/null
+      redis "$LOCALHOST" CLIENT KILL TYPE pubsub > /dev/null
+    fi
+  stop-redis.sh: |
+    #!/bin/sh
+    # Called by: the kubelet, as the preStop hook of the container "redis". SIGTERM follows.
+    # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, holds
+    #            back replicas that lack some, and tunes its own exit and its Sentinel's INFO period.
+    # When Redis has exited, failover.sh has Sentinel promote a replica. A forced deletion cuts this
+    # hook short after a second; Redis then waits for its replicas by itself until it is killed.
+    . /etc/redis/library.sh
+
+    START=$(now)
+    DEADLINE=$((START + STOP_SECONDS))
+
+    # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
+    insist() {
+      retry $((DEADLINE - $(now))) "$@"
+    }
+
+    own_info() {
+      insist redis_info "$LOCALHOST"
+    }
+
+    refresh_sentinel() {
+      set_info_period "$REFRESH_PERIOD_MS"
+      sleep "$REFRESH_SECONDS"
+      set_info_period "$INFO_PERIOD_MS"
+    }
+
+    # A new master needs replicas of its own to take writes, so waiting for one that is restarting
+    # shortens the outage. If none is left, all pods are stopping. Sentinel lists only released
+    # replicas, and the flags of a healthy one are just "slave".
+    is_good_moment() {
+      local healthy
+      healthy=$(sentinel_info REPLICAS | grep -cx flags:slave)
+      [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
+    }
+
+    # classify HOST OFFSET: prints "successor" for a replica that has all writes and may be promoted,
+    # and "stale:HOST" for one that Sentinel might promote although it lacks writes or is silent.
+    classify() {
+      local info
+      info=$(redis_info "$1")
+      if has_priority_zero "$info"; then
+        return
+      elif has "$info" "master_host:$SELF" && has_offset "$info" "$2"; then
+        echo successor
+      else
+        echo "stale:$1"
+      fi
+    }
+
+    has_connected_member() {
+      own_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
+    }
+
+    # catch_up OFFSET REPLICAS: the slow path. REPLICAS is the output of classify.
+    catch_up() {
+      local replicas="$2" stale
+      log 'rejecting writes until a replica can take over'
+      # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
+      insist redis_ok "$LOCALHOST" CONFIG SET min-replicas-to-write 99 &&
+        insist redis_ok "$LOCALHOST" CLIENT UNPAUSE
+      while ! has "$replicas" successor && has_connected_member && [ "$(now)" -lt "$DEADLINE" ]; do
+        sleep "$RETRY_SECONDS"
+        replicas=$(in_parallel "$OTHERS" classify "$1")
+      done
+
+      # Without a successor there is then no master until this pod is back with its data. If its data
+      # does not outlive it, a stale replica is the best that is left.
+      stale=$(field "$replicas" stale)
+      if [ -n "$stale" ] && { has "$replicas" successor || [ "$DURABLE" = yes ]; }; then
+        log 'holding back stale or silent replicas:' $stale
+        in_parallel "$stale" hold_back
+        sleep "$NOTICE_SECONDS"
+      fi
+      refresh_sentinel
+      sleep "$HEAD_START_SECONDS"
+    }
+
+    hand_over() {
+      local offset replicas
+      # Speed: choose the moment. Clients are still served.
+      refresh_sentinel
+      if ! is_good_moment; then
+        log 'waiting for a replica that the next master needs'
+        retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
+        refresh_sentinel
+      fi
+      redis_ok "$LOCALHOST" CONFIG SET hz 100 # notice SIGTERM within 10 ms, not 100
+      sleep "$HEAD_START_SECONDS"
+
+      # Safety: from here on no write is acknowledged. Paused clients are disconnected at the exit.
+      insist redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
+      offset=$(field "$(own_info)" master_repl_offset)
+      replicas=$(in_parallel "$OTHERS" classify "$offset")
+      if ! has "$replicas" successor || [ -n "$(field "$replicas" stale)" ]; then
+        catch_up "$offset" "$replicas"
+      fi
+      redis_ok "$LOCALHOST" CONFIG SET shutdown-timeout 0 # do not wait for the replicas again
+    }
+
+    main() {
+      command exec 2>> /proc/1/fd/2 # log to the container: Kubernetes discards a hook's output
+      touch "$STOPPING"
+      [ -e "$REDIS_CONF" ] || return 0
+
+      log 'holding back this member'
+      insist hold_back "$LOCALHOST"
+      # Safety: until Sentinel has noticed that, it may still promote this replica.
+      is_master "$(own_info)" || sleep "$NOTICE_SECONDS"
+      if is_master "$(own_info)"; then
+        hand_over
+      fi
+    }
+
+    main
+  timing.sh: |
+    # shellcheck disable=SC2034
+    # Sourced by: library.sh.
+    # Changes:    nothing. This is the table of all timing constants.
+    #
+    # Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS (release.env,
+    # at least 4000) and to GRACE_SECONDS (the pod's terminationGracePeriodSeconds, at least 60).
+
+    # --- SAFETY. A wrong value here can lose data.
+
+    # Sentinel reads INFO from each Redis this often. Its default is 10 s.
+    INFO_PERIOD_MS=1000
+
+    # After this long, Sentinel has seen a new priority.
+    # Requires: NOTICE_SECONDS * 1000 > INFO_PERIOD_MS + 100
+    NOTICE_SECONDS=1.2
+
+    # A restarted master gives Sentinel this long to promote a member that kept running.
+    # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
+    PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
+
+    # failover.sh acts only if Redis answered this recently. That leaves 2 s for its failover, which
+    # usually takes less than 1.3 s, before another Sentinel can start one.
+    # Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
+    MAX_SILENCE_MS=2000
+
+    # Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
+    # Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS
+    MAX_HELLO_AGE_MS=3000
+
+    # A new Sentinel counts its own start as a hello, so failover.sh does not trust it yet.
+    # Requires: WARM_UP_SECONDS * 1000 > MAX_HELLO_AGE_MS
+    WARM_UP_SECONDS=4
+
+    # All waits of stop-redis.sh end this long after its start. Its last steps need up to 10 s.
+    # Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
+    STOP_SECONDS=45
+
+    # The write pause of a stopping master lasts until Redis exits.
+    # Requires: PAUSE_MS > (STOP_SECONDS + 10) * 1000
+    PAUSE_MS=60000
+
+    # Clocks differ between nodes, so status.sh treats last writes this close together as a tie.
+    TIE_SECONDS=2
+
+    # --- SPEED. A wrong value here makes an outage longer, or wastes CPU.
+
+    # The timeout of each command.
+    # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
+    REPLY_SECONDS=1
+
+    # The pause between attempts: while clients wait, while a member starts, and at rest.
+    RETRY_SECONDS=0.1
+    BUSY_SECONDS=0.5
+    IDLE_SECONDS=5
+
+    # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
+    STAGGER_MS=200
+
+    # A stopping master keeps serving this long if its successor would have too few replicas.
+    # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS
+    SPARE_REPLICA_SECONDS=15
+
+    # Clients learn of a promotion at Sentinel's next INFO. stop-redis.sh makes Sentinel read INFO now
+    # and stops Redis HEAD_START_SECONDS later, so the next read comes just after the promotion.
+    # Requires: REFRESH_SECONDS * 1000 >= REFRESH_PERIOD_MS + 100
+    # Requires: HEAD_START_SECONDS * 1000 + 500 < INFO_PERIOD_MS
+    REFRESH_PERIOD_MS=50
+    REFRESH_SECONDS=0.15
+    HEAD_START_SECONDS=0.4
+
+    # After Redis has exited, Sentinel stays up for the failover to begin, and then for it to end.
+    FAILOVER_START_SECONDS=0.5
+    FAILOVER_END_SECONDS=3
   users.acl: |
     # Server, user, rights. Members and clients log in as default.
     redis    default ~* &* +@all
@@ -412,8 +1092,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis-headless
 spec:
   clusterIP: None
@@ -433,7 +1113,7 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
+    redis-sentinel/release: redis
 ---
 apiVersion: v1
 kind: Service
@@ -442,8 +1122,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis-0
 spec:
   ports:
@@ -462,7 +1142,7 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
+    redis-sentinel/release: redis
     statefulset.kubernetes.io/pod-name: redis-0
 ---
 apiVersion: v1
@@ -472,8 +1152,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis-1
 spec:
   ports:
@@ -492,7 +1172,7 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
+    redis-sentinel/release: redis
     statefulset.kubernetes.io/pod-name: redis-1
 ---
 apiVersion: v1
@@ -502,8 +1182,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis-2
 spec:
   ports:
@@ -522,7 +1202,7 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
+    redis-sentinel/release: redis
     statefulset.kubernetes.io/pod-name: redis-2
 ---
 apiVersion: v1
@@ -532,8 +1212,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis
 spec:
   ports:
@@ -551,7 +1231,7 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
+    redis-sentinel/release: redis
 ---
 apiVersion: v1
 kind: Service
@@ -560,9 +1240,9 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/metrics-of: redis
+    redis-sentinel/release: redis
   name: redis-metrics
 spec:
   ports:
@@ -576,7 +1256,7 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
+    redis-sentinel/release: redis
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -585,8 +1265,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis
 spec:
   egress:
@@ -601,7 +1281,7 @@ spec:
               app.kubernetes.io/component: database
               app.kubernetes.io/instance: redis
               app.kubernetes.io/name: redis
-              app.kubernetes.io/part-of: redis-sentinel
+              redis-sentinel/release: redis
   ingress:
     - from:
         - podSelector:
@@ -609,7 +1289,7 @@ spec:
               app.kubernetes.io/component: database
               app.kubernetes.io/instance: redis
               app.kubernetes.io/name: redis
-              app.kubernetes.io/part-of: redis-sentinel
+              redis-sentinel/release: redis
       ports:
         - port: 6379
           protocol: TCP
@@ -635,7 +1315,7 @@ spec:
       app.kubernetes.io/component: database
       app.kubernetes.io/instance: redis
       app.kubernetes.io/name: redis
-      app.kubernetes.io/part-of: redis-sentinel
+      redis-sentinel/release: redis
   policyTypes:
     - Ingress
     - Egress
@@ -647,8 +1327,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis
 spec:
   maxUnavailable: 1
@@ -657,7 +1337,7 @@ spec:
       app.kubernetes.io/component: database
       app.kubernetes.io/instance: redis
       app.kubernetes.io/name: redis
-      app.kubernetes.io/part-of: redis-sentinel
+      redis-sentinel/release: redis
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -666,8 +1346,8 @@ metadata:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    app.kubernetes.io/part-of: redis-sentinel
     app.kubernetes.io/version: 8.2.11
+    redis-sentinel/release: redis
   name: redis
 spec:
   minReadySeconds: 10
@@ -682,7 +1362,7 @@ spec:
       app.kubernetes.io/component: database
       app.kubernetes.io/instance: redis
       app.kubernetes.io/name: redis
-      app.kubernetes.io/part-of: redis-sentinel
+      redis-sentinel/release: redis
   serviceName: redis-headless
   template:
     metadata:
@@ -692,8 +1372,8 @@ spec:
         app.kubernetes.io/component: database
         app.kubernetes.io/instance: redis
         app.kubernetes.io/name: redis
-        app.kubernetes.io/part-of: redis-sentinel
         app.kubernetes.io/version: 8.2.11
+        redis-sentinel/release: redis
     spec:
       affinity:
         podAntiAffinity:
@@ -703,7 +1383,7 @@ spec:
                   app.kubernetes.io/component: database
                   app.kubernetes.io/instance: redis
                   app.kubernetes.io/name: redis
-                  app.kubernetes.io/part-of: redis-sentinel
+                  redis-sentinel/release: redis
               topologyKey: kubernetes.io/hostname
       automountServiceAccountToken: false
       containers:
@@ -724,7 +1404,7 @@ spec:
               exec:
                 command:
                   - sh
-                  - /etc/redis/pre-stop-redis.sh
+                  - /etc/redis/stop-redis.sh
           livenessProbe:
             exec:
               command:
@@ -795,8 +1475,9 @@ spec:
             preStop:
               exec:
                 command:
-                  - sh
-                  - /etc/redis/pre-stop-sentinel.sh
+                  - flock
+                  - /data/lock
+                  - "true"
           livenessProbe:
             exec:
               command:
@@ -836,13 +1517,13 @@ spec:
             - mountPath: /run/secrets/redis
               name: auth
               readOnly: true
-        - env:
+        - args:
+            - --disable-scrape-endpoint
+          env:
             - name: REDIS_ADDR
               value: redis://127.0.0.1:6379
             - name: REDIS_EXPORTER_WEB_LISTEN_ADDRESS
               value: :9121
-            - name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT
-              value: "true"
             - name: GOGC
               value: "20"
             - name: GOMAXPROCS
@@ -894,13 +1575,14 @@ spec:
               app.kubernetes.io/component: database
               app.kubernetes.io/instance: redis
               app.kubernetes.io/name: redis
-              app.kubernetes.io/part-of: redis-sentinel
+              redis-sentinel/release: redis
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: redis-config-45fc21ba
+            defaultMode: 365
+            name: redis-config-04e15237
           name: config
         - emptyDir:
             medium: Memory
