@@ -1,6 +1,6 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   sets Sentinel's INFO period. When this pod's Redis exits as master, planned or not,
+# Changes:   calls tune_sentinel. When this pod's Redis exits as master, planned or not,
 #            orders a failover at once; Sentinel itself would wait DOWN_AFTER_MS and hold a vote.
 # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
 # ordered only well before another Sentinel would start one: see timing.sh.
@@ -22,8 +22,8 @@ hears_majority() {
 }
 
 while true; do
-  until retry "$IDLE_SECONDS" set_info_period "$INFO_PERIOD_MS"; do
-    log 'SENTINEL DEBUG info-period fails; safe failovers rely on it'
+  until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
+    log 'SENTINEL DEBUG fails; safe failovers rely on it'
   done
   sleep "$WARM_UP_SECONDS"
   flock "$REDIS_LOCK" true # blocks until Redis exits

@@ -51,7 +51,7 @@ write_config() {
 }
 
 main() {
-  local master='' previous named_at=0 reason logged=''
+  master='' named_at=0 logged=''
   prepare_container /data
   clean_up_after_last_run
   remember_last_write

@@ -144,9 +144,10 @@ hold_back() {
   redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
 }
 
-# How often this pod's Sentinel reads INFO from each Redis. See SENTINEL HELP.
-set_info_period() {
-  [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1")" = OK ]
+# tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
+tune_sentinel() {
+  [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1" \
+    min-link-reconnect-period "$RECONNECT_MS")" = OK ]
 }
 
 # --- Reading replies. INFO is the output of redis_info or sentinel_info.

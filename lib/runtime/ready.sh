@@ -12,7 +12,7 @@ elif is_loading "$info"; then
 elif is_master "$info"; then
   exit 0
 elif ! is_linked "$info"; then
-  die 'not connected to the master; if there is none, see /etc/redis/README'
+  die 'not connected to a master; see /etc/redis/README'
 elif is_held_back "$info" && follows_member "$info"; then
   die 'catching up with the master, or writing its copy to disk'
 fi

@@ -30,12 +30,14 @@ reconcile() {
   if is_master "$1" && ! is_master "$2"; then
     hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
   elif is_held_back "$1" && follows_member "$1"; then
-    is_in_sync "$1" && [ ! -e "$STOPPING" ] && release "$1"
+    # A Sentinel that still takes our master for down would replace it with this replica.
+    is_in_sync "$1" && ! sentinel_info MASTER | grep -q s_down &&
+      [ ! -e "$STOPPING" ] && release "$1"
   fi
 }
 
 main() {
-  local info previous=''
+  previous=''
   while true; do
     if info=$(redis_info "$LOCALHOST") && reconcile "$info" "$previous"; then
       previous=$info

@@ -68,7 +68,7 @@ exit_after_failover() {
 }
 
 main() {
-  local master helper conf="$SAVED_CONF"
+  conf="$SAVED_CONF"
   prepare_container /data/sentinel
   master=$(initial_master)
   print_config "$master" > "$NEW_CONF"

@@ -38,7 +38,7 @@ lock_directory() {
   touch "$1/lock" || die "user $(id -u) can't write to the volume"
   cd "$1" || exit 1
   exec 9>> lock
-  flock -n 9 || log 'waiting: another pod uses the volume, or it does not support locks'
+  flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
   until flock -n 9; do
     sleep "$BUSY_SECONDS"
   done

@@ -2,11 +2,10 @@
 # Called by: operators, in any pod. Shows every member's copy, and which to take without a master.
 # Changes:   nothing.
 . /etc/redis/library.sh
-set -f # "?" is not a file name
 
 # describe HOST: prints pod, role, keys, last write, state of the disk, and last write in seconds.
 describe() {
-  local position info role=down keys='?' disk time='?'
+  local position info role=down keys=- disk time=-
   position=$(list_members | grep -nxF "$1")
   if info=$(redis_info "$1"); then
     role=replica
@@ -35,7 +34,7 @@ print_advice() {
       if (stop) print stop
       else if (!copies) print note "No running member has keys. See the logs."
       else if (copies == 1) print note "Take the newest running copy:" commands
-      else print note "TIE: no copy is clearly newest. Compare KEYS, then run ONE of:" commands
+      else print note "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
     }'
 }
 

@@ -19,9 +19,9 @@ own_info() {
 }
 
 refresh_sentinel() {
-  set_info_period "$REFRESH_PERIOD_MS"
+  tune_sentinel "$REFRESH_PERIOD_MS"
   sleep "$REFRESH_SECONDS"
-  set_info_period "$INFO_PERIOD_MS"
+  tune_sentinel "$INFO_PERIOD_MS"
 }
 
 # A new master needs replicas of its own to take writes, so waiting for one that is restarting

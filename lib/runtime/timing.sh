@@ -14,6 +14,11 @@ INFO_PERIOD_MS=1000
 # Requires: NOTICE_SECONDS * 1000 > INFO_PERIOD_MS + 100
 NOTICE_SECONDS=1.2
 
+# A connection to a Service that still pointed at a deleted pod hangs. By default Sentinel keeps
+# such a connection for 15 s, and would meanwhile replace a healthy master.
+# Requires: RECONNECT_MS * 2 < DOWN_AFTER_MS
+RECONNECT_MS=1000
+
 # A restarted master gives Sentinel this long to promote a member that kept running.
 # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
 PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))

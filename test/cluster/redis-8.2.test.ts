@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { JsonPatch } from 'cdk8s';
 import { Engine } from '../../lib';
 import { findMaster, readBack } from '../load';
 import { notRun } from '../not-run';
@@ -111,7 +112,9 @@ scenario(
   'a change that does not work stops at the first pod, and `kubectl rollout undo` takes it back',
   async () => {
     const report = await release.underLoad('bad change, and undo', async () => {
-      await release.apply({ ...settings, redisConfig: { 'slowlog-max-len': 'many' } });
+      await release.apply(settings, ({ configMap }) =>
+        configMap.addJsonPatch(JsonPatch.replace('/data/replica.conf', 'no-such-directive 1\n')),
+      );
       const state = '.status.containerStatuses[?(@.name=="redis")].state.waiting.reason';
       await until(
         'redis refuses to start',

@@ -190,3 +190,19 @@ test('a master that was replaced during a cut steps down at once, and is not pro
     expect(await release.ask(await release.settled(90), (redis) => redis.dbsize())).toBe(100);
   });
 }, 180_000);
+
+test.each(['redis-8.2', 'valkey-9.1'])(
+  '%s: a healthy master is not replaced because the new connections of the Sentinels hang',
+  async (engine) => {
+    await withRelease(engine, {}, async (release) => {
+      const master = await release.settled();
+      const clients = String(await release.ask(master, (redis) => redis.client('LIST')));
+      const links = [...clients.matchAll(/ addr=([\d.]+):(\d+) .* name=sentinel-\w+-cmd /g)];
+      expect(links).toHaveLength(3);
+      for (const [, address, port] of links) release.network.dropConnection(address, port);
+      await sleep(6500);
+      expect(await release.settled()).toBe(master);
+    });
+  },
+  120_000,
+);

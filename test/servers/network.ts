@@ -89,6 +89,13 @@ export class Network {
       }
   }
 
+  /** Until `heal`, one connection hangs, as when a Service has sent it to a pod that is gone. */
+  dropConnection(address: string, port: string): void {
+    const rule = ['from', address, 'ipproto', 'tcp', 'sport', port, 'blackhole'];
+    this.ip('rule', 'add', ...rule);
+    this.cuts.push(rule);
+  }
+
   heal(): void {
     for (const rule of this.cuts.splice(0)) this.ip('rule', 'del', ...rule);
   }
