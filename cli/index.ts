@@ -9,6 +9,7 @@ import {
   type Options,
   PROGRAM,
 } from './command';
+import { apply } from './commands/apply';
 import { diff } from './commands/diff';
 import { importCommand } from './commands/import';
 import { init } from './commands/init';
@@ -21,7 +22,7 @@ import { type Streams, Terminal, wrapped } from './terminal';
 
 const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],
-  'Change a release:': [diff, switchover],
+  'Change a release:': [apply, diff, switchover],
   'Inspect a release:': [status],
 };
 

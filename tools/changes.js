@@ -7,9 +7,11 @@ const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md
 
 const INTRODUCTION = `# Changes to an installed release
 
-Every change to a prop either **rolls**, **needs steps**, or **can't be done**. \`diff\` finds the rows
-that apply to your manifests, prints their steps with the commands for your release, and exits with
-code 2 unless the change rolls. See [Change the configuration](../how-to/operate.md#change-the-configuration).
+Every change to a prop either **rolls**, **needs steps**, or **can't be done**. \`apply\` finds the rows
+that match your change, and performs their steps. It lists those that only you can do, such as
+updating clients, before it asks. With Argo CD or Flux, follow the steps by hand: \`diff\` prints
+them with the commands for your release, and exits with code 2 unless the change rolls.
+See [Change the configuration](../how-to/operate.md#change-the-configuration).
 
 A change that rolls needs only \`kubectl apply\`, and loses no acknowledged write. With three or five
 members, writes pause briefly for each failover. With one member, the release is down while its pod

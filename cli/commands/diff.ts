@@ -38,8 +38,12 @@ export const diff: Command = {
 };
 
 /** The objects of releases in a file. */
-function manifestsIn(file: string, namespace: string | undefined): Manifest[] {
-  const objects = objectsIn(file).filter(isOfRelease);
+export function manifestsIn(
+  file: string,
+  namespace: string | undefined,
+  text = readFileSync(file === '-' ? 0 : file, 'utf8'),
+): Manifest[] {
+  const objects = objectsIn(file, text).filter(isOfRelease);
   if (objects.length === 0)
     throw new CommandError(
       `${file} has no object of a release; synth makes manifests of a release file`,
@@ -59,8 +63,7 @@ const MANIFESTS = {
   limit: 50_000_000,
 };
 
-function objectsIn(file: string): Manifest[] {
-  const text = readFileSync(file === '-' ? 0 : file, 'utf8');
+export function objectsIn(file: string, text: string): Manifest[] {
   return documentsOf(text, MANIFESTS).flatMap(({ content, fault }) => {
     if (fault) throw new YamlFileError([{ file, ...fault }]);
     const { kind, items } = Object(content);

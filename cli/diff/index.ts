@@ -3,13 +3,24 @@ import type { Cluster } from './facts';
 import { declared, isOfRelease, type Manifest, pairsOf, referenceOf, without } from './manifest';
 import { type Plan, plansOf } from './plan';
 
-export type { Cluster, Facts, SecretKey } from './facts';
-export { withImmutableFields } from './immutable';
-export { isOfRelease, type Manifest, pairsOf, podNames, releaseOf, without } from './manifest';
+export { differences } from './differences';
+export { type Cluster, Facts, isSameKey, type SecretKey } from './facts';
+export { bytes, withImmutableFields } from './immutable';
+export {
+  declared,
+  isOfRelease,
+  isVersioned,
+  type Manifest,
+  pairsOf,
+  podNames,
+  referenceOf,
+  releaseOf,
+  without,
+} from './manifest';
 export type { Plan } from './plan';
-export { type Action, STEPS, type Step } from './steps';
+export { type Action, STEPS, type Step, stepsOf } from './steps';
 export { propsOf, type Row, TABLE } from './table';
-export { textOf } from './text';
+export { summaryOf, textOf } from './text';
 
 /** What an apply of changed manifests does to installed releases. */
 export interface Changes {

@@ -118,7 +118,7 @@ export const STEPS = {
     ],
   },
   'expand-volumes': {
-    text: 'Expand the PVCs. Their StorageClass must have `allowVolumeExpansion`.',
+    text: 'Expand the PVCs. If their StorageClass lacks `allowVolumeExpansion`, replace them one at a time after the rollout instead: docs/how-to/operate.md#replace-the-data-of-a-member.',
     actions: (change) =>
       membersOf(change).map((pod) => ({
         kind: 'expand',

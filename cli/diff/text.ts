@@ -15,12 +15,10 @@ const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be d
  * @param file the new manifests, for the commands that apply them
  */
 export function textOf(changes: Changes, file: string): string {
-  const { plans, pods, objects, added, taken, left } = changes;
+  const { plans, taken, left } = changes;
   const isImpossible = plans.some(({ verdict }) => verdict === 'impossible');
   const effects = [
-    section('Pods:', pods.flatMap(effectLines)),
-    section('Other changes:', objects.flatMap(effectLines)),
-    section('New:', wrapped(added.map(titleOf).join(', '), 2)),
+    ...effectSections(changes),
     section('Taken from another owner:', takenLines(taken)),
     // Nobody should delete the objects of a release that is to stay as it is.
     section('Left behind, because an apply deletes nothing:', isImpossible ? [] : leftLines(left)),
@@ -33,6 +31,22 @@ export function textOf(changes: Changes, file: string): string {
   ];
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
+
+/** The changes and their verdict, for `apply`, which lists the steps itself. */
+export function summaryOf(changes: Changes): string {
+  const taken = wrapped(changes.taken.map(titleOf).join(', '), 2);
+  const effects = [...effectSections(changes), section('Taken from another owner:', taken)].filter(
+    (lines) => lines.length > 0,
+  );
+  const paragraphs = effects.length === 0 ? [] : [...effects, ...changes.plans.map(verdictLines)];
+  return paragraphs.map((lines) => lines.join('\n')).join('\n\n');
+}
+
+const effectSections = ({ pods, objects, added }: Changes) => [
+  section('Pods:', pods.flatMap(effectLines)),
+  section('Other changes:', objects.flatMap(effectLines)),
+  section('New:', wrapped(added.map(titleOf).join(', '), 2)),
+];
 
 const section = (title: string, lines: string[]) => (lines.length === 0 ? [] : [title, ...lines]);
 
@@ -57,24 +71,35 @@ function inProgress({ change: { before } }: Plan): string[][] {
   return [wrapped(text, 0)];
 }
 
-function planParagraphs({ change: { before, after }, verdict, rows, steps }: Plan, file: string) {
+function verdictLines({ change: { before, after }, verdict, rows }: Plan): string[] {
   const place = before.namespace === undefined ? '' : ` in ${before.namespace}`;
   const reasons = rows.flatMap(({ row, detail }) => [
     ...wrapped(`${row.title}${detail ? ` (${detail})` : ''}: ${VERDICTS[row.verdict]}`, 2),
     ...wrapped(row.why, 4),
     ...(row.verdict === 'impossible' ? wrapped(row.instead, 4) : []),
   ]);
-  const numbered = steps.flatMap(({ text, actions }, index) => [
-    ...wrapped(`${index + 1}. ${text}`, 2, 5),
-    ...actions.flatMap((action) => commandsOf(action, after, file)).map((line) => `       ${line}`),
-  ]);
   const downtime =
     verdict === 'rolls' && after.members === 1
       ? wrapped('With one member, the release is down whenever its pod is replaced.', 2)
       : [];
+  return [`The change to ${before.name}${place} ${VERDICTS[verdict]}.`, ...reasons, ...downtime];
+}
+
+function planParagraphs(plan: Plan, file: string): string[][] {
+  if (plan.verdict !== 'steps') return [verdictLines(plan)];
+  const { after } = plan.change;
+  const numbered = plan.steps.flatMap(({ text, actions }, index) => [
+    ...wrapped(`${index + 1}. ${text}`, 2, 5),
+    ...actions.flatMap((action) => commandsOf(action, after, file)).map((line) => `       ${line}`),
+  ]);
+  const command = `npx cdk8s-redis-ha apply ${quoted(file)}${after.namespace ? ` -n ${after.namespace}` : ''}`;
   return [
-    [`The change to ${before.name}${place} ${VERDICTS[verdict]}.`, ...reasons, ...downtime],
-    ...(verdict === 'steps' ? [section('Steps:', numbered)] : []),
+    verdictLines(plan),
+    section('Steps:', numbered),
+    [
+      'Unless Argo CD or Flux manages the release, one command performs these steps:',
+      `  ${command}`,
+    ],
   ];
 }
 

@@ -45,7 +45,8 @@ export async function answer(
       : await (async () => script({ args, line: args.join(' '), flags, input, print }))().catch(
           (error) => error,
         );
-  if (said instanceof Error) return { stdout: '', stderr: said.message, code: 1 };
+  if (said instanceof Error)
+    return { stdout: (said as { stdout?: string }).stdout ?? '', stderr: said.message, code: 1 };
   const isText = said === undefined || typeof said === 'string' || Buffer.isBuffer(said);
   const stdout = isText ? said : JSON.stringify(Array.isArray(said) ? { items: said } : said);
   return { stdout: stdout ?? '', stderr: '', code: 0 };

@@ -1,0 +1,149 @@
+// What stops an apply before it changes anything. Each check throws a CommandError.
+
+import { CommandError } from '../command';
+import { type Facts, type Manifest, podNames } from '../diff';
+import { type Json, type Kubectl, KubectlError, unless } from '../kubectl';
+import { kindsOn, selectorOf } from '../release';
+import { conditionOf } from '../status/objects';
+import { counted } from '../terminal';
+import { waitFor } from '../wait';
+import { isMember, isReady, lostMember, revisionOf, stateOf } from './rollout';
+import type { Context, Task } from './task';
+
+const OWNERS = {
+  'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-(application-)?controller$/,
+  Flux: /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$|^(kustomize|helm)-controller$/,
+  Helm: /^meta\.helm\.sh\/release-name$/,
+};
+
+/** Another tool would revert the apply, or be surprised by it. */
+export function checkOwner({ metadata }: Json): void {
+  const marks = [
+    ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
+    ...(metadata.managedFields ?? []).map(({ manager }: Json) => manager),
+  ];
+  const [owner] = Object.entries(OWNERS).find(([, mark]) => marks.some((m) => mark.test(m))) ?? [];
+  if (owner)
+    throw new CommandError(
+      `${owner} manages ${metadata.name}, so make the change there; diff shows the steps that it needs`,
+      2,
+    );
+}
+
+const OPERATORS = {
+  'monitoring.coreos.com': 'the Prometheus Operator',
+  'cert-manager.io': 'cert-manager',
+};
+
+export async function checkKinds(kubectl: Kubectl, manifests: readonly Manifest[]): Promise<void> {
+  for (const [group, operator] of Object.entries(OPERATORS)) {
+    const custom = manifests.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`));
+    const known = custom.length > 0 ? await kindsOn(kubectl) : [];
+    const unknown = custom.find(({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`));
+    if (unknown)
+      throw new CommandError(
+        `the cluster has no CRD for ${unknown.kind}; install ${operator}, or remove the setting that needs it`,
+      );
+  }
+}
+
+/** Whether there are enough nodes for the required anti-affinity. */
+export async function checkNodes({ kubectl, release }: Context): Promise<void> {
+  const nodes = await kubectl.list('nodes').catch(unless('forbidden'));
+  if (nodes === undefined) return;
+  const usable = nodes.filter((node) => accepts(node, release));
+  const [term] =
+    release.pod.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const domainOf = ({ metadata }: Json) => metadata.labels?.[term.topologyKey] ?? metadata.name;
+  const room = term ? new Set(usable.map(domainOf)).size : usable.length && release.members;
+  if (room >= release.members) return;
+  const unit = term?.topologyKey.endsWith('/zone') ? 'zone' : 'node';
+  const need = term ? counted(release.members, unit) : 'a node';
+  throw new CommandError(
+    `${release.name} needs ${need}, and the cluster has ${room} that can run its pods; add nodes, change placement, or use --force if an autoscaler adds them`,
+  );
+}
+
+function accepts(node: Json, { pod: { nodeSelector = {}, tolerations = [] } }: Facts): boolean {
+  const isTolerated = (taint: Json) =>
+    taint.effect === 'PreferNoSchedule' ||
+    tolerations.some(
+      ({ key, operator, value, effect }: Json) =>
+        (!key || key === taint.key) &&
+        (!effect || effect === taint.effect) &&
+        (operator === 'Exists' || (value ?? '') === (taint.value ?? '')),
+    );
+  return (
+    conditionOf(node, 'Ready')?.status === 'True' &&
+    (node.spec?.taints ?? []).every(isTolerated) &&
+    Object.entries(nodeSelector).every(([key, value]) => node.metadata.labels?.[key] === value)
+  );
+}
+
+export async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
+  const wanted = release.claimTemplate?.spec.storageClassName;
+  if (release.claimTemplate === undefined || wanted === '') return;
+  const classes = await kubectl.list('storageclasses').catch(unless('forbidden'));
+  const fits = ({ metadata }: Json) =>
+    wanted === undefined
+      ? metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'
+      : metadata.name === wanted;
+  if (classes === undefined || classes.some(fits)) return;
+  const names = classes.map(({ metadata }) => metadata.name).join(', ');
+  const fix = names
+    ? `set storage.persistentVolumeClaim.storageClassName to one of: ${names}`
+    : 'install a volume provisioner, or use storage.emptyDir';
+  const lack = wanted === undefined ? 'default StorageClass' : `StorageClass ${wanted}`;
+  throw new CommandError(`the cluster has no ${lack}; ${fix}`);
+}
+
+/** How long a member may take to come back, as after an interrupted switchover, in seconds. */
+const RETURN = 30;
+
+/** Kubernetes stops the last pod even if another one is down, and two down are an outage. */
+export async function checkMembers({ kubectl, release }: Context, set: Json): Promise<void> {
+  const { name } = release;
+  const names = podNames(name, 0, set.spec.replicas);
+  const findDown = async () => {
+    const pods = (await kubectl.list('pods', selectorOf(name))).filter(isMember(name));
+    const ready = pods.filter(isReady);
+    const down = names.filter((each) => !ready.some(({ metadata }) => metadata.name === each));
+    const lost = down.length > 0 && lostMember(await stateOf(kubectl, name));
+    if (lost) throw refusal(`${lost.name} is down (${lost.pod})`);
+    // The apply may be the cure for a release that is down, or for the pods of a stuck rollout.
+    if (ready.length <= names.length / 2) return undefined;
+    const isStuck = (member: string) => {
+      const pod = pods.find(({ metadata }) => metadata.name === member);
+      return pod && !ready.some((each) => revisionOf(each) === revisionOf(pod));
+    };
+    return down.find((each) => each !== names.at(-1) && !isStuck(each));
+  };
+  const refusal = (what: string) =>
+    new CommandError(
+      `${what}, and replacing another pod would stop writes; repair it first, or use --force`,
+    );
+  let down: string | undefined;
+  await waitFor(RETURN, async () => {
+    down = await findDown();
+    return down === undefined;
+  });
+  if (down) throw refusal(`${down} is not ready`);
+}
+
+/** A missing permission must not show halfway through the steps. */
+export async function checkPermissions({ kubectl }: Context, tasks: readonly Task[]) {
+  const needs = [...new Set(tasks.flatMap((task) => task.needs ?? []))];
+  const answers = await Promise.all(
+    needs.map((need) =>
+      kubectl.run(['auth', 'can-i', ...need.split(' ')]).catch((error) => {
+        if (error instanceof KubectlError && error.stdout.startsWith('no')) return 'no';
+        throw error;
+      }),
+    ),
+  );
+  const denied = needs.filter((_, index) => answers[index] === 'no');
+  if (denied.length > 0)
+    throw new CommandError(
+      `this change needs permissions that you lack in the namespace ${kubectl.flags.namespace}: ${denied.join(', ').replace(' --subresource=', '/')}`,
+    );
+}

@@ -1,0 +1,68 @@
+import { isVersioned, type Manifest, referenceOf } from '../diff';
+import type { Json } from '../kubectl';
+import { selectorOf } from '../release';
+import type { Context, Task } from './task';
+import { claimName } from './volumes';
+
+const isFinished = ({ status }: Json) =>
+  ['Succeeded', 'Failed'].includes(status?.phase) ||
+  status?.conditions?.some(({ type }: Json) => type === 'Complete' || type === 'Failed');
+
+/**
+ * What deletes the objects that the file no longer has, once the rollout has finished.
+ *
+ * @param left the objects that the last apply declared and this one does not
+ * @param installed all objects of the release on the cluster
+ */
+export function leftoverTasks(
+  context: Context,
+  left: readonly Manifest[],
+  installed: readonly Json[],
+): Task[] {
+  const { kubectl, release, terminal } = context;
+  // An object in another namespace may belong to another release of this name.
+  const isOurs = ({ metadata }: Manifest) =>
+    metadata.namespace === release.namespace && metadata.ownerReferences === undefined;
+  const objects = left
+    .filter((each) => isOurs(each) && !isVersioned(each))
+    .filter((each) => each.kind !== 'Job' || isFinished(each));
+  // The PVCs go first: the Service of a removed member tells a later run that its PVC is due.
+  const removed = objects
+    .filter(({ kind, metadata }) => kind === 'Service' && /-\d+$/.test(metadata.name))
+    .map(({ metadata }) => claimName(release, metadata.name));
+  const claims = installed.filter(
+    ({ kind, metadata }) => kind === 'PersistentVolumeClaim' && removed.includes(metadata.name),
+  );
+  const references = [...claims, ...objects].map(referenceOf);
+  const configMaps: Manifest[] = installed
+    .filter((each) => isVersioned(each) && isOurs(each))
+    .filter(
+      ({ metadata }) => !release.objects.some((each) => each.metadata.name === metadata.name),
+    );
+
+  const deleteObjects: Task = {
+    text: `Delete what the release no longer has: ${references.join(', ')}.`,
+    needs: [...new Set(references.map((each) => `delete ${each.split('/')[0]}`))],
+    run: () => terminal.step('Deleting unused objects', () => kubectl.delete(references)),
+  };
+  const deleteConfigMaps: Task = {
+    text: 'Delete the ConfigMaps of earlier revisions.',
+    needs: ['delete configmaps'],
+    run: () =>
+      terminal.step('Deleting old ConfigMaps', async () => {
+        // A backup that is running keeps its scripts until the next apply.
+        const users = await kubectl.list('pods,jobs.batch', selectorOf(release.name));
+        const specs = JSON.stringify(
+          users
+            .filter((each) => !isFinished(each) && !each.metadata.deletionTimestamp)
+            .map(({ spec }) => spec),
+        );
+        const unused = configMaps.filter(({ metadata }) => !specs.includes(`"${metadata.name}"`));
+        await kubectl.delete(unused.map(referenceOf));
+      }),
+  };
+  return [
+    ...(references.length > 0 ? [deleteObjects] : []),
+    ...(configMaps.length > 0 ? [deleteConfigMaps] : []),
+  ];
+}

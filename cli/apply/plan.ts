@@ -1,0 +1,159 @@
+import { CommandError } from '../command';
+import { onCluster } from '../commands/cluster';
+import {
+  bytes,
+  type Changes,
+  changesOf,
+  declared,
+  differences,
+  isOfRelease,
+  type Manifest,
+  STEPS,
+  type Step,
+  stepsOf,
+  without,
+} from '../diff';
+import { type Json, unless } from '../kubectl';
+import { selectorOf } from '../release';
+import { taskOf } from './actions';
+import {
+  checkKinds,
+  checkMembers,
+  checkNodes,
+  checkOwner,
+  checkPermissions,
+  checkStorageClass,
+} from './checks';
+import { leftoverTasks } from './leftovers';
+import { awaitRollout, isMember, rolloutOf } from './rollout';
+import { changesFromRunning } from './running';
+import { secretTasks } from './secrets';
+import type { Context, Task } from './task';
+import { claimsOf, sizeOf, volumeTasks } from './volumes';
+
+export interface ApplyPlan {
+  readonly changes: Changes;
+  readonly isInstall: boolean;
+  /** Empty if the release is up to date, or if the change can't be done. */
+  readonly tasks: readonly Task[];
+}
+
+const ORDER = Object.keys(STEPS);
+const isBeforeApply = ({ id }: Step) => ORDER.indexOf(id) < ORDER.indexOf('apply');
+
+/** The steps that follow from the Secrets, the PVCs and the Services on the cluster instead. */
+const OBSERVED: readonly Step['id'][] = [
+  'create-secrets',
+  'copy-passwords',
+  'expand-volumes',
+  'orphan-pods',
+  'apply',
+  'wait',
+  'delete-members',
+];
+
+/**
+ * The tasks that bring a release to its manifests. They follow from the cluster alone, and no
+ * journal is kept: after an interruption, the same call returns what is left to do.
+ *
+ * @throws CommandError if the apply could not succeed, or is not ours to make
+ */
+export async function planOf(
+  context: Context,
+  manifests: readonly Manifest[],
+  createNamespace: boolean,
+): Promise<ApplyPlan> {
+  const { kubectl, release, terminal, seconds, force } = context;
+  const { name } = release;
+  const [namespace, set, objects] = await Promise.all([
+    namespaceTasks(context, createNamespace),
+    kubectl.json(['get', 'statefulset', name, '--ignore-not-found', '--show-managed-fields']),
+    kubectl.list('deployments.apps,pods,persistentvolumeclaims', selectorOf(name)),
+    checkKinds(kubectl, manifests),
+  ]);
+  if (set && !isOfRelease(set))
+    throw new CommandError(
+      `something else has made the StatefulSet ${name}; choose another name, and see docs/how-to/move-a-running-redis.md`,
+      2,
+    );
+  if (set) checkOwner(set);
+
+  const pods = objects.filter(isMember(name));
+  const claims = claimsOf(release, objects);
+  const [before, after] =
+    namespace.length > 0 ? [[], manifests] : await onCluster(kubectl, manifests);
+  const installed = { set, pods, claims: [...claims.values()] };
+  const changes = await changesFromRunning(context, installed, before, after);
+  const [plan] = changes.plans;
+  const isInstall = plan === undefined;
+  if (plan?.verdict === 'impossible') return { changes, isInstall, tasks: [] };
+
+  const next: Json = after.find(({ kind }) => kind === 'StatefulSet');
+  const replacesPods = set && differences(set.spec.template, next.spec.template).length > 0;
+  const [size, nextSize] = [set, next].map((each) => sizeOf(each?.spec.volumeClaimTemplates?.[0]));
+  const recreates = size !== undefined && bytes(size) !== bytes(nextSize);
+  const [secrets, volumes] = await Promise.all([
+    secretTasks(context, plan?.steps ?? []),
+    volumeTasks(context, claims),
+    !force && pods.length < release.members && (!set || replacesPods) && checkNodes(context),
+    !force && claims.size < release.members && checkStorageClass(context),
+  ]);
+  if (!force && set && (replacesPods || volumes.replace.length > 0))
+    await checkMembers(context, set);
+
+  // Once the StatefulSet has the new template, what had to precede that is over.
+  const isDue = (step: Step) =>
+    replacesPods || !isBeforeApply(step) || step.actions[0]?.kind === 'delete';
+  const steps = (plan?.steps ?? []).filter((step) => !OBSERVED.includes(step.id) && isDue(step));
+  const tasksOf = (list: Step[]) => list.map((step) => taskOf(context, step));
+  const serverSide =
+    changes.taken.length > 0 ||
+    plan?.steps.some(({ actions }) => actions.some((a) => a.kind === 'apply' && a.serverSide));
+  const flags = serverSide ? ['--server-side', '--force-conflicts'] : [];
+  const rollout: Task[] = [
+    ...tasksOf(steps.filter(isBeforeApply)),
+    ...volumes.expand,
+    ...(recreates ? tasksOf(stepsOf(['orphan-pods'], plan.change)) : []),
+    {
+      text: STEPS.apply.text,
+      run: () =>
+        terminal.step('Applying the manifests', () =>
+          kubectl.in(undefined).apply(manifests, ...flags),
+        ),
+    },
+    ...tasksOf(steps.filter((step) => !isBeforeApply(step))),
+    { text: STEPS.wait.text, run: () => awaitRollout(terminal, kubectl, name, { seconds }) },
+  ];
+
+  const own = before.filter(isOfRelease);
+  const declaredChanges = changesOf(before, after);
+  const isCurrent =
+    set !== undefined &&
+    rolloutOf(name, [set, ...objects]).text === undefined &&
+    (['pods', 'objects', 'added', 'taken'] as const).every((part) => !declaredChanges[part].length);
+  const tasks = [
+    ...namespace,
+    ...secrets,
+    ...(isCurrent ? volumes.expand : rollout),
+    ...volumes.replace,
+    ...leftoverTasks(context, without(declared(own), after), [...own, ...objects]),
+  ];
+  if (namespace.length === 0) await checkPermissions(context, tasks);
+  return { changes, isInstall, tasks };
+}
+
+async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Task[]> {
+  const { kubectl, terminal } = context;
+  const name = context.release.namespace as string;
+  const isMissing = await kubectl
+    .get('namespace', name)
+    .then((found) => found === undefined, unless('forbidden'));
+  if (!isMissing) return [];
+  if (!mayCreate)
+    throw new CommandError(
+      `${(await kubectl.target()).context} has no namespace ${name}; add --create-namespace to create it`,
+    );
+  const run = () =>
+    terminal.step('Creating the namespace', () => kubectl.run(['create', 'namespace', name]));
+  return [{ text: `Create the namespace ${name}.`, run }];
+}

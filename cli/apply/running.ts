@@ -1,0 +1,72 @@
+import { liveChanges } from '../commands/cluster';
+import { bytes, type Changes, type Manifest } from '../diff';
+import type { Json } from '../kubectl';
+import { selectorOf } from '../release';
+import { isReady, revisionOf } from './rollout';
+import type { Context } from './task';
+import { sizeOf } from './volumes';
+
+export interface Installed {
+  /** Undefined before the first install, and after a run was interrupted while recreating it. */
+  readonly set?: Json;
+  readonly pods: readonly Json[];
+  readonly claims: readonly Json[];
+}
+
+/**
+ * Compares with what the pods run and what the PVCs hold. The StatefulSet only says what the last
+ * apply wanted: it hides the steps that an interrupted one left undone, and makes the way back
+ * from a stuck one look like a downgrade. Of several running revisions, the hardest change counts.
+ */
+export async function changesFromRunning(
+  context: Context,
+  installed: Installed,
+  before: readonly Manifest[],
+  after: readonly Manifest[],
+): Promise<Changes> {
+  const { kubectl, release } = context;
+  const { set, pods, claims } = installed;
+  const isSet = ({ kind }: Manifest) => kind === 'StatefulSet';
+  const templates = await runningTemplates(context, installed);
+  if (templates.length === 0) return liveChanges(kubectl, before, after);
+
+  const base: Json = before.find(isSet) ?? after.find(isSet);
+  const volumeClaimTemplates = base.spec.volumeClaimTemplates?.map((template: Json) => {
+    const [storage] = [template, ...claims].map(sizeOf).sort((a, b) => bytes(a) - bytes(b));
+    return { ...template, spec: { ...template.spec, resources: { requests: { storage } } } };
+  });
+  const replicas = set?.spec.replicas ?? Math.max(pods.length, release.members);
+  const candidates = await Promise.all(
+    templates.map((template) => {
+      const version = template.metadata.labels[VERSION];
+      const labels = { ...base.metadata.labels, ...(version && { [VERSION]: version }) };
+      const spec = { ...base.spec, replicas, template, volumeClaimTemplates };
+      const running = { ...base, metadata: { ...base.metadata, labels }, spec };
+      return liveChanges(kubectl, [running, ...before.filter((each) => !isSet(each))], after);
+    }),
+  );
+  return candidates.sort((one, other) => effortOf(other) - effortOf(one))[0];
+}
+
+const VERSION = 'app.kubernetes.io/version';
+
+function effortOf({ plans: [{ verdict, steps }], pods }: Changes): number {
+  const restarts = steps.some(({ id }) => id === 'restart-all');
+  return verdict === 'impossible' ? 1000 : (restarts ? 100 : 0) + 2 * steps.length + pods.length;
+}
+
+async function runningTemplates({ kubectl, release }: Context, { set, pods }: Installed) {
+  const { currentRevision, updateRevision } = set?.status ?? {};
+  const hasRun = (pod: Json) =>
+    !pod.metadata.deletionTimestamp &&
+    pod.status.phase === 'Running' &&
+    (set === undefined ||
+      (revisionOf(pod) === currentRevision && currentRevision !== updateRevision));
+  const names = new Set(pods.filter((pod) => isReady(pod) || hasRun(pod)).map(revisionOf));
+  const declared: Json[] = set ? [set.spec.template] : [];
+  if ([...names].every((name) => name === updateRevision)) return declared;
+  const templates = (await kubectl.list('controllerrevisions.apps', selectorOf(release.name)))
+    .filter(({ metadata }) => names.has(metadata.name))
+    .map(({ data }): Json => ({ ...data.spec.template, $patch: undefined }));
+  return templates.length > 0 ? templates : declared;
+}

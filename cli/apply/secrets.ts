@@ -1,0 +1,78 @@
+import { randomBytes } from 'node:crypto';
+import { CommandError } from '../command';
+import { isSameKey, type SecretKey, type Step } from '../diff';
+import { type Json, unless } from '../kubectl';
+import type { Context, Task } from './task';
+
+const keyText = ({ secret, key }: SecretKey) =>
+  key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`;
+
+const randomPassword = () => btoa(randomBytes(24).toString('hex'));
+
+/**
+ * What creates the passwords that the members need. An existing key is never changed.
+ *
+ * @throws CommandError if something is missing that cannot be made up, such as a certificate
+ */
+export async function secretTasks(context: Context, steps: readonly Step[]): Promise<Task[]> {
+  const { kubectl, release } = context;
+  const copies = steps
+    .flatMap(({ actions }) => actions)
+    .flatMap((each) => (each.kind === 'secret' && each.sameAs ? [[each.key, each.sameAs]] : []));
+  const names = new Set([...release.secrets, ...copies.flat()].map(({ secret }) => secret));
+  const reading = Promise.all(
+    [...names].map(async (name) => [name, await kubectl.get('secret', name)] as const),
+  );
+  // Many who deploy may not read Secrets. A missing one then shows in the rollout.
+  const found = await (copies.length > 0 ? reading : reading.catch(unless('forbidden')));
+  if (found === undefined) return [];
+  const secrets = new Map<string, Json>(found);
+  const stored = ({ secret, key = '' }: SecretKey): string | undefined =>
+    secrets.get(secret)?.data?.[key];
+
+  for (const [to, from] of copies) {
+    if (stored(from) === undefined) throw new CommandError(`${keyText(from)} does not exist`);
+    if (atob(stored(to) ?? stored(from) ?? '').trimEnd() !== atob(stored(from) ?? '').trimEnd())
+      throw new CommandError(
+        `${keyText(to)} differs from ${keyText(from)}, so old and new pods would reject each other; see docs/how-to/rotate-passwords.md`,
+        2,
+      );
+  }
+  const missing = release.secrets.filter((each) =>
+    each.key === undefined ? !secrets.get(each.secret) : stored(each) === undefined,
+  );
+  const originOf = (key: SecretKey) => copies.find(([to]) => isSameKey(to, key))?.[1];
+  // A migration must have the password of its source.
+  const passwords = release.follows === 'migration' ? [] : [...release.passwords.values()];
+  const foreign = missing.find((key) => !passwords.some((each) => isSameKey(each, key)));
+  if (foreign)
+    throw new CommandError(
+      `${keyText(foreign)} does not exist in the namespace ${release.namespace}; create it first`,
+    );
+
+  return [...new Set(missing.map(({ secret }) => secret))].map((name) => {
+    const keys = missing.filter(({ secret }) => secret === name);
+    const existing = secrets.get(name);
+    const described = keys.map((each) => {
+      const origin = originOf(each);
+      return `${each.key} (${origin ? `a copy of ${keyText(origin)}` : 'a random password'})`;
+    });
+    const added = keys.map((each) => {
+      const origin = originOf(each);
+      return [each.key, origin ? stored(origin) : randomPassword()];
+    });
+    const input = JSON.stringify({
+      ...(existing ?? { apiVersion: 'v1', kind: 'Secret', metadata: { name } }),
+      data: { ...Object.fromEntries(added), ...existing?.data },
+    });
+    return {
+      text: `${existing ? 'Add to' : 'Create'} the Secret ${name}: ${described.join(', ')}.`,
+      needs: [existing ? `update secrets/${name}` : 'create secrets'],
+      // Both verbs fail if somebody else has written the Secret since it was read.
+      run: () =>
+        context.terminal.step(`Writing the Secret ${name}`, () =>
+          kubectl.run([existing ? 'replace' : 'create', '--filename=-'], { input }),
+        ),
+    };
+  });
+}

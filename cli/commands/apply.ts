@@ -1,0 +1,132 @@
+import { readFileSync } from 'node:fs';
+import { type ApplyPlan, awaitWhole, type Context, PATIENCE, planOf, StuckError } from '../apply';
+import { type Command, CommandError, JSON_OPTION, jsonOf, type Options } from '../command';
+import { Facts, isOfRelease, type Manifest, releaseOf, summaryOf } from '../diff';
+import type { Session } from '../session';
+import { counted, wrapped } from '../terminal';
+import { manifestsIn, objectsIn } from './diff';
+import { manifestsOf } from './synth';
+
+/** Installs or changes releases, with all steps that the change needs. */
+export const apply: Command = {
+  name: 'apply',
+  summary: 'Install or change a release, with all steps it needs',
+  description:
+    'Install or change a release: show what changes, ask, apply, and wait for the pods. It performs the steps that a change needs, such as enlarging volumes, removing members, or restarting all pods for users or TLS. It creates missing passwords, and deletes objects that the release no longer has.\n\nIf it is interrupted, run it again to continue. It does not change a release that Argo CD, Flux or Helm manages.',
+  arguments: { '<file>': 'a release file, or manifests from synth or cdk8s' },
+  options: {
+    '--create-namespace': 'create the namespace if it does not exist',
+    '--timeout <seconds>': `give up after this long without progress (default: ${PATIENCE})`,
+    '--force': 'go on although a member is down, or nodes or a StorageClass are missing',
+    ...JSON_OPTION,
+  },
+  changes: true,
+  examples: {
+    'Install a release, or change it after editing the file': 'apply release.yaml -n shop',
+    'Show the changes and their steps': 'apply release.yaml -n shop --dry-run',
+    'Apply the output of a cdk8s app in a pipeline': 'apply dist/redis.k8s.yaml --yes',
+  },
+  run: async ([file], options, session) => {
+    const { terminal, kubectl } = session;
+    const seconds = Number(options.timeout ?? PATIENCE);
+    if (!(seconds > 0)) throw new CommandError('--timeout must be a number of seconds');
+    const force = options.force === true;
+    const manifests = await manifestsToApply(file, session);
+    const sets = manifests.filter(({ kind }) => kind === 'StatefulSet');
+    if (sets.length === 0) throw new CommandError(`${file} has no StatefulSet of a release`);
+
+    const results = [];
+    for (const set of sets) {
+      const release = new Facts(set, manifests);
+      // Monitoring objects can be in another namespace than their release.
+      const isElsewhere = (each: Manifest) =>
+        releaseOf(each) === release.name &&
+        !sets.some((other) => new Facts(other, [each]).objects.length > 0);
+      const own = manifests.filter((each) => release.objects.includes(each) || isElsewhere(each));
+      const context = { terminal, kubectl: kubectl.in(release.namespace), release, seconds, force };
+      results.push(await applyRelease(context, own, options, session));
+    }
+    return options.output ? { output: jsonOf(results) } : {};
+  },
+};
+
+async function manifestsToApply(file: string, { kubectl, terminal }: Session): Promise<Manifest[]> {
+  if (file === '-') throw new CommandError('apply needs a file, not standard input');
+  const source = readFileSync(file, 'utf8');
+  const text = /^apiVersion:|^\s*"apiVersion":/m.test(source) ? source : manifestsOf([file], '.');
+  const manifests = manifestsIn(file, (await kubectl.target()).namespace, text);
+  const others = objectsIn(file, text).filter((each) => each && !isOfRelease(each));
+  if (others.length > 0)
+    terminal.warn(`skipping ${counted(others.length, 'object')} of ${file} outside any release.`);
+  const { namespace } = kubectl.flags;
+  const misplaced = manifests.find(
+    ({ kind, metadata }) => kind === 'StatefulSet' && namespace && metadata.namespace !== namespace,
+  );
+  if (misplaced)
+    throw new CommandError(
+      `${file} names the namespace ${misplaced.metadata.namespace}, but --namespace is ${namespace}`,
+    );
+  return manifests;
+}
+
+async function applyRelease(
+  context: Context,
+  manifests: readonly Manifest[],
+  options: Options,
+  session: Session,
+) {
+  const { terminal, release } = context;
+  const { name, namespace } = release;
+  const say = (text: string) =>
+    options.output ? terminal.info(text) : terminal.print(`${wrapped(text, terminal.columns)}\n`);
+  const plan = await terminal.step(`Comparing ${name} with the cluster`, () =>
+    planOf(context, manifests, options.createNamespace === true),
+  );
+  const { changes, isInstall, tasks } = plan;
+  const ended = (result: string) => ({
+    name,
+    namespace,
+    result,
+    steps: tasks.map(({ text }) => text),
+  });
+  if (changes.plans[0]?.verdict === 'impossible') {
+    say(summaryOf(changes));
+    throw new CommandError(`this change to ${name} can't be done; nothing was changed`, 2);
+  }
+  if (tasks.length === 0) {
+    say(`${name} in ${namespace} is up to date.`);
+    return ended('unchanged');
+  }
+
+  say(textOf(plan));
+  if (!(await session.confirm(`${isInstall ? 'Install' : 'Change'} ${name}`, { namespace })))
+    return ended('dry run');
+  try {
+    for (const { text, run } of tasks) await (run ? run() : terminal.info(`Up to you: ${text}`));
+  } catch (error) {
+    if (!(error instanceof StuckError)) throw error;
+    const wayBack = isInstall
+      ? 'To give up, run uninstall.'
+      : 'To go back, apply the previous file.';
+    const advice = `To continue, fix the cause and run this command again. ${wayBack}`;
+    throw new CommandError(`${error.message}\n${advice}`);
+  }
+  // Ready pods are not yet known to every Sentinel, and the next command may rely on that.
+  if (!release.follows && release.statefulSet.spec?.replicas > 0 && (await mayExec(context)))
+    await terminal.step('Checking replication', () => awaitWhole(context));
+  say(`${name} in ${namespace} is ready.`);
+  return ended(isInstall ? 'installed' : 'changed');
+}
+
+const mayExec = ({ kubectl }: Context) =>
+  kubectl.run(['auth', 'can-i', 'create', 'pods', '--subresource=exec']).then(Boolean, () => false);
+
+function textOf({ changes, tasks }: ApplyPlan): string {
+  const steps = tasks.map(({ text, run }, index) =>
+    wrapped(`${run ? '' : 'Up to you: '}${text}`, 80, '     ').replace(
+      /^ {5}/,
+      `${index + 1}. `.padStart(5),
+    ),
+  );
+  return [summaryOf(changes), ['Steps:', ...steps, ''].join('\n')].filter(Boolean).join('\n\n');
+}

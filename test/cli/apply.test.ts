@@ -1,0 +1,304 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseAllDocuments, stringify } from 'yaml';
+import { run } from '../../cli';
+import type { Json } from '../../cli/kubectl';
+import { type Call, failed, fakeKubectl, forbidden } from './kubectl';
+import { SimulatedCluster } from './simulated-cluster';
+import { CTRL_C, ENTER, inTerminal } from './terminal';
+
+let cluster: SimulatedCluster;
+let calls: Call[];
+let clock = 0;
+/** After this many writes, the command line is as good as killed. */
+let lastWrite = Number.POSITIVE_INFINITY;
+let override: ((call: Call) => Error | false) | undefined;
+
+jest.mock('node:timers/promises', () => ({
+  setTimeout: async () => {
+    clock += 5000;
+    cluster.tick();
+  },
+}));
+jest.mock('../../cli/status/look', () => ({ look: async () => cluster.state }));
+jest.mock('../../cli/commands/switchover', () => ({
+  switchover: {
+    ...jest.requireActual('../../cli/commands/switchover').switchover,
+    run: async (_: string[], { to }: { to: string }) => {
+      cluster.master = to;
+      cluster.writes.push(`switchover ${to}`);
+    },
+  },
+}));
+
+const folder = mkdtempSync(join(tmpdir(), 'apply-'));
+const file = join(folder, 'release.yaml');
+afterAll(() => rmSync(folder, { recursive: true }));
+beforeEach(() => {
+  cluster = new SimulatedCluster();
+  override = undefined;
+  jest.spyOn(Date, 'now').mockImplementation(() => clock);
+  jest.spyOn(console, 'warn').mockImplementation(() => {});
+  calls = fakeKubectl((call) =>
+    cluster.writes.length >= lastWrite
+      ? failed('killed')
+      : override?.(call) || cluster.kubectl(call),
+  );
+});
+
+const sized = (memoryLimit: string, size: string) => ({
+  resources: { redis: { memoryLimit } },
+  storage: { persistentVolumeClaim: { size } },
+});
+const BASE = { name: 'redis', engine: { redis: '8.2.11' }, ...sized('256Mi', '1Gi') };
+const DOUBLED = sized('512Mi', '2Gi');
+const USERS = { auth: { acl: {} } };
+
+function apply(settings: object = {}, flags = ['--yes']) {
+  writeFileSync(file, stringify({ ...BASE, ...settings }));
+  return run(['apply', file, ...flags]);
+}
+
+async function succeed(settings: object = {}, flags?: string[]) {
+  const result = await apply(settings, flags);
+  if (result.code) throw new Error(result.stderr);
+  return result;
+}
+
+async function install(settings: object = {}) {
+  await succeed(settings);
+  cluster.writes.length = 0;
+}
+
+const sizes = () =>
+  cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.resources.requests.storage);
+const secret = () => cluster.find('Secret', 'redis').data;
+
+/** What is on the cluster, without what is random or depends on the way there. */
+const inventory = () =>
+  cluster.objects
+    .filter(({ kind }) => kind !== 'ControllerRevision')
+    .map(({ kind, metadata, spec, data = {} }) =>
+      JSON.stringify([
+        kind,
+        metadata.name,
+        metadata.deletionTimestamp,
+        spec,
+        Object.keys(data).sort(),
+      ]),
+    )
+    .sort();
+
+test('installs with a random password that is neither an argument nor printed', async () => {
+  const { output, stderr } = await succeed();
+  const password = atob(secret()['redis-password']);
+  expect(password).toMatch(/^[0-9a-f]{48}$/);
+  expect(JSON.stringify([output, stderr, calls.map(({ line }) => line)])).not.toMatch(
+    new RegExp(`${password}|${btoa(password).slice(0, 40).replaceAll('+', '\\+')}`),
+  );
+  expect(stderr).toMatch(/Cluster: +prod\nNamespace: +shop/);
+  expect(cluster.state.members.map(({ ready }) => ready)).toEqual([true, true, true]);
+});
+
+test('adds keys to a Secret, and keeps those that it has', async () => {
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old'), other: btoa('x') } });
+  await succeed(USERS);
+  expect(secret()).toMatchObject({ 'redis-password': btoa('old'), other: btoa('x') });
+  expect(secret()['internal-password']).not.toBe(secret()['exporter-password']);
+});
+
+test('copies a password that moves to another Secret', async () => {
+  await install();
+  await succeed({ auth: { fromSecret: { secret: 'moved' } } });
+  expect(cluster.find('Secret', 'moved').data).toEqual(secret());
+});
+
+test('--dry-run, and a missing --yes, change nothing', async () => {
+  await install();
+  const { output = '' } = await succeed(DOUBLED, ['--dry-run', '-o', 'json']);
+  expect(JSON.parse(output)).toMatchObject([{ name: 'redis', result: 'dry run' }]);
+  expect((await apply(DOUBLED, [])).stderr).toContain('add --yes');
+  expect(cluster.writes).toEqual([]);
+});
+
+test('takes manifests as well as a release file', async () => {
+  await install();
+  await run(['synth', file, '--output', join(folder, 'redis.k8s.yaml')]);
+  expect((await run(['apply', join(folder, 'redis.k8s.yaml')])).output).toContain('up to date');
+});
+
+/** Renders the release file once, and without its scripts: a hundred applies then take seconds. */
+async function rendered(): Promise<string> {
+  const { output = '' } = await run(['synth', file]);
+  const items = parseAllDocuments(output).map((each) => each.toJSON());
+  const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, (key, value) =>
+    key.endsWith('.sh') ? undefined : value,
+  );
+  writeFileSync(join(folder, 'manifests.json'), json.replace('{', '{\n'));
+  return join(folder, 'manifests.json');
+}
+
+interface Change {
+  readonly from?: object;
+  readonly to: object;
+  readonly canExpand?: boolean;
+  check(): void;
+}
+
+const CHANGES: { readonly [name: string]: Change } = {
+  'larger volumes, by expansion': {
+    to: DOUBLED,
+    canExpand: true,
+    check: () => {
+      expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
+      expect(cluster.writes.join()).not.toContain('delete persistentvolumeclaim');
+    },
+  },
+  'larger volumes, by replacement': {
+    to: DOUBLED,
+    check: () => expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']),
+  },
+  'fewer members': {
+    from: { members: 5 },
+    to: { members: 3 },
+    check: () => {
+      expect(sizes()).toHaveLength(3);
+      expect(cluster.find('Service', 'redis-3')).toBeUndefined();
+      expect(cluster.writes[0]).toBe('switchover redis-0');
+    },
+  },
+  users: { to: USERS, check: () => expect(secret()).toHaveProperty('internal-password') },
+};
+
+test.each(Object.keys(CHANGES))(
+  '%s: continues after an interruption at any write',
+  async (name) => {
+    const { from, to, canExpand = false, check } = CHANGES[name];
+    await install(from);
+    const installed = JSON.stringify(cluster.objects);
+    const reset = () => {
+      Object.assign(cluster, { objects: JSON.parse(installed), canExpand, master: 'redis-1' });
+      cluster.writes.length = 0;
+    };
+    reset();
+    await succeed(to);
+    check();
+    expect(cluster.all('ConfigMap')).toHaveLength(1);
+    const [expected, writes] = [inventory(), cluster.writes.length];
+    expect((await succeed(to)).output).toContain('up to date');
+
+    const manifests = await rendered();
+    const again = () => run(['apply', manifests, '--yes']);
+    for (let count = 1; count < writes; count++)
+      for (const ticks of [0, 4, 30]) {
+        reset();
+        lastWrite = count;
+        expect((await again()).code).toBe(1);
+        lastWrite = Number.POSITIVE_INFINITY;
+        for (let tick = 0; tick < ticks; tick++) cluster.tick();
+        expect(await again()).not.toHaveProperty('code');
+        cluster.tick();
+        expect([count, ticks, inventory()]).toEqual([count, ticks, expected]);
+      }
+    expect(cluster.harm).toEqual([]);
+  },
+  120_000,
+);
+
+test('deletes no further PVC once another member is down', async () => {
+  await install();
+  override = () => {
+    if (sizes().includes('2Gi')) cluster.lostPod = 'redis-1';
+    return false;
+  };
+  expect(await apply(DOUBLED)).toMatchObject({ code: 1, stderr: expect.stringMatching(/node b/) });
+  expect(sizes().sort()).toEqual(['1Gi', '1Gi', '2Gi']);
+});
+
+test('a stuck upgrade ends with its cause, and the previous file is the way back', async () => {
+  await install();
+  const before = inventory();
+  const { stderr, code } = await apply({ ...DOUBLED, engine: { redis: '8.6.99' } });
+  expect(stderr).toMatch(/stuck at redis-2: no such image\n.*apply the previous file/);
+  expect(code).toBe(1);
+  await succeed();
+  expect(inventory()).toEqual(before);
+});
+
+describe('stops with one sentence, before it changes anything:', () => {
+  const without = (kind: string, kept = 0) => cluster.remove(...cluster.all(kind).slice(kept));
+  const mark = (metadata: Json) => async () => {
+    await install();
+    const set = cluster.find('StatefulSet', 'redis');
+    set.metadata = { ...set.metadata, ...metadata };
+  };
+  const spoiled = (spoil: () => unknown) => async () => {
+    await install();
+    spoil();
+    cluster.tick();
+  };
+  const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
+  const moved = { auth: { fromSecret: { secret: 'moved' } } };
+
+  test.each<[RegExp, () => unknown, object]>([
+    [/prod has no namespace shop/, () => without('Namespace'), {}],
+    [/needs 3 nodes, and the cluster has 2/, () => without('Node', 2), {}],
+    [/no default StorageClass/, () => without('StorageClass'), {}],
+    [/no CRD for Certificate/, () => {}, { tls: { certManager: { issuerRef: { name: 'ca' } } } }],
+    [/Secret certs does not exist/, () => {}, { tls: { fromSecret: { secret: 'certs' } } }],
+    [/Argo CD manages redis/, mark(tracked), DOUBLED],
+    [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
+    [/something else has made/, mark({ labels: {} }), {}],
+    [/can't be done/, install, { engine: { valkey: '9.1' } }],
+    [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
+    [
+      /differs/,
+      spoiled(() => cluster.add('Secret', 'moved', { data: { 'redis-password': 'eA==' } })),
+      moved,
+    ],
+    [
+      /redis-1 is down \(its node/,
+      spoiled(() => Object.assign(cluster, { lostPod: 'redis-1' })),
+      USERS,
+    ],
+    [
+      /lack.*: delete pods$/,
+      spoiled(() => Object.assign(cluster, { denied: /delete pods/ })),
+      DOUBLED,
+    ],
+    [
+      /jo is not allowed to get statefulsets/,
+      () => {
+        override = ({ line }) => line.includes('statefulset') && forbidden('get', 'statefulsets');
+      },
+      {},
+    ],
+  ])('%s', async (message, prepare, settings) => {
+    await prepare();
+    const { stderr = '', code } = await apply(settings);
+    expect(stderr.trimEnd().split('\n').slice(1)).toEqual([expect.stringMatching(message)]);
+    expect(code).toBeGreaterThan(0);
+    expect(cluster.writes).toEqual([]);
+  });
+});
+
+test.each([
+  ['y', 0, ['create', 'apply']],
+  [ENTER, 1, []],
+  [CTRL_C, 130, []],
+])(
+  'asks in a terminal, and takes %j for an answer',
+  async (key, code, verbs) => {
+    writeFileSync(file, stringify(BASE));
+    cluster.denied = /exec/;
+    const kubectl = (call: Call) => {
+      for (let tick = 0; tick < 3; tick++) cluster.tick();
+      return cluster.kubectl(call);
+    };
+    const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
+    expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
+    expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
+  },
+  60_000,
+);
