@@ -53,6 +53,31 @@ jobs:
           name: packages
           path: languages
           if-no-files-found: error
+      - run: node tools/release-assets.js "$RUNNER_TEMP/assets"
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: assets
+          path: ${{ runner.temp }}/assets
+          if-no-files-found: error
+
+  assets:
+    name: Attach the CLI and the manifests
+    needs: pack
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          name: assets
+          path: assets
+      - run: |
+          notes="See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
+          gh release create "$GITHUB_REF_NAME" assets/* --verify-tag --notes "$notes"
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
 
   # Nothing of the repository runs here, beside the credentials.
   publish:
