@@ -28,6 +28,14 @@ updates:
       client:
         patterns: ['ioredis']
 
+  - package-ecosystem: npm
+    directory: /site
+    schedule: { interval: monthly }
+    cooldown: { default-days: 7 }
+    versioning-strategy: increase
+    groups:
+      site: { patterns: ['*'] }
+
   - package-ecosystem: github-actions
     directory: /
     schedule: { interval: weekly }

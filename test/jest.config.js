@@ -13,7 +13,7 @@ const common = {
   rootDir,
   testEnvironment: 'node',
   moduleFileExtensions: ['ts', 'js', 'mjs', 'json', 'node'],
-  modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/'],
+  modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/', '<rootDir>/site/'],
   moduleNameMapper: { '^cdk8s-redis-ha$': '<rootDir>/lib' },
   // These packages are ES modules, which Jest can't require as they are.
   transformIgnorePatterns: ['/node_modules/(?!commander/|@clack/|sisteransi/|fast-(string|wrap)-)'],

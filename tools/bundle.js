@@ -7,7 +7,7 @@ const { buildSync } = require('esbuild');
 const root = path.dirname(__dirname);
 
 /** @param {string} outfile */
-module.exports = function bundle(outfile) {
+function bundle(outfile) {
   const { outputFiles, metafile } = buildSync({
     absWorkingDir: root,
     entryPoints: ['cli/main.ts'],
@@ -21,7 +21,7 @@ module.exports = function bundle(outfile) {
   });
   fs.writeFileSync(outfile, outputFiles[0].text + notices(Object.keys(metafile.inputs)));
   fs.chmodSync(outfile, 0o755);
-};
+}
 
 /**
  * The licenses of the bundled packages, as comments.
@@ -44,3 +44,5 @@ function notices(inputs) {
     )
     .join('');
 }
+
+module.exports = Object.assign(bundle, { notices });

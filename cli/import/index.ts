@@ -3,4 +3,4 @@ export { releaseFile } from './file';
 export { type ImportedRelease, type ImportOptions, importValues, type ValuesFile } from './import';
 export { reportOf } from './report';
 export { printable } from './terminal';
-export { typescriptApp } from './typescript';
+export { typescriptApp, typescriptOfReleases } from './typescript';

@@ -10,17 +10,26 @@ const WIDTH = 100;
 
 /** An app in TypeScript with the release. */
 export function typescriptApp({ chart, release }: ImportedRelease): string {
-  const { name, namespace, ...props } = ordered(release);
+  return `// Made from values of ${chart.name}.\n${typescriptOfReleases([release])}`;
+}
+
+/** An app in TypeScript with the releases of a valid release file. */
+export function typescriptOfReleases(releases: readonly Tree[]): string {
   const used = new Set(['Redis']);
-  const text = code('RedisProps', props, used);
-  const scope = namespace === undefined ? '' : `, { namespace: ${quoted(namespace)} }`;
-  return `// Made from values of ${chart.name}.
-import { App, Chart } from 'cdk8s';
+  const statements = releases.map((release, index) => {
+    const { name = 'redis', namespace, ...props } = ordered(release);
+    const suffix = index === 0 ? '' : index + 1;
+    const scope = namespace === undefined ? '' : `, { namespace: ${quoted(namespace)} }`;
+    // Releases in different namespaces can have the same name.
+    const id = releases.length === 1 ? name : `${index + 1}-${name}`;
+    return `const chart${suffix} = new Chart(app, ${quoted(id)}${scope});
+new Redis(chart${suffix}, ${quoted(name)}, ${code('RedisProps', props, used)});`;
+  });
+  return `import { App, Chart } from 'cdk8s';
 import { ${[...used].sort().join(', ')} } from 'cdk8s-redis-ha';
 
 const app = new App();
-const chart = new Chart(app, ${quoted(name)}${scope});
-new Redis(chart, ${quoted(name)}, ${text});
+${statements.join('\n')}
 app.synth();
 `;
 }

@@ -1,0 +1,90 @@
+import { defineConfig } from 'vitepress';
+import { base, repository, resolve, sourceUrl } from '../links.js';
+import { sidebar } from '../navigation.js';
+import { read } from '../repository.js';
+
+const { name, description } = JSON.parse(read('package.json'));
+
+/** Anchors as GitHub makes them, so that one link works in both places. */
+const slugify = (heading) =>
+  heading
+    .trim()
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
+
+const HTML = /^<(!--|\/?(a|b|br|code|details|em|i|img|kbd|strong|sub|summary|sup)\b)/;
+
+/** The pages are written for GitHub: no Vue templates, and links relative to the repository. */
+function asOnGitHub(markdown) {
+  markdown.core.ruler.push('github', ({ tokens, env }) => {
+    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+      if (token.type === 'html_inline' && !HTML.test(token.content)) token.type = 'text';
+      if (token.type !== 'link_open') continue;
+      const { page, source, hash } = resolve(env.relativePath ?? '', token.attrGet('href'));
+      if (page) token.attrSet('href', page);
+      if (!source) continue;
+      // With a target, VitePress leaves the link alone.
+      token.attrSet('href', sourceUrl(source, hash));
+      token.attrSet('target', '_blank');
+    }
+  });
+  for (const type of ['text', 'code_inline']) {
+    const render = markdown.renderer.rules[type];
+    markdown.renderer.rules[type] = (...all) => render(...all).replaceAll('{{', '{<!---->{');
+  }
+}
+
+/** Of the API reference, only the types are indexed: their members would bury the guides. */
+function searchable(text, env, markdown) {
+  const types = () => text.match(/^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm).join('\n\n');
+  return markdown.render(env.relativePath === 'API.md' ? types() : text, env);
+}
+
+export default defineConfig({
+  title: name,
+  description,
+  base,
+  srcDir: '.pages',
+  // Prefetching would be requests that the playground promises not to make.
+  router: { prefetchLinks: false },
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  // Only in a build: the development server needs its WebSocket.
+  transformHead: () => [
+    [
+      'meta',
+      {
+        'http-equiv': 'Content-Security-Policy',
+        content: "default-src 'self' 'unsafe-inline' data:; connect-src 'none'; form-action 'none'",
+      },
+    ],
+  ],
+  markdown: {
+    anchor: { slugify },
+    attrs: { disable: true },
+    languageAlias: { promql: 'text', conf: 'ini' },
+    config: asOnGitHub,
+  },
+  vite: { build: { chunkSizeWarningLimit: 2500 } },
+  themeConfig: {
+    nav: [
+      { text: 'Docs', link: '/docs/', activeMatch: '^/docs/' },
+      { text: 'Playground', link: '/playground' },
+      { text: 'API', link: '/API' },
+      { text: 'Changelog', link: '/CHANGELOG' },
+    ],
+    sidebar: sidebar(read('docs/README.md')),
+    outline: [2, 3],
+    socialLinks: repository ? [{ icon: 'github', link: repository }] : [],
+    search: {
+      provider: 'local',
+      options: {
+        _render: searchable,
+        detailedView: true,
+        miniSearch: {
+          searchOptions: { boostDocument: (id) => (/\/(API|CHANGELOG)\./.test(id) ? 0.3 : 1) },
+        },
+      },
+    },
+  },
+});

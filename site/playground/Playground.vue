@@ -1,0 +1,141 @@
+<script setup>
+import { computed, onMounted, onUnmounted, ref, shallowRef, watchEffect } from 'vue';
+import engineUrl from '../.pages/engine.js?url';
+import { inputEditor, outputViewer } from './editor.js';
+
+const KINDS = { values: 'Chart values', release: 'Release file' };
+const TITLES = {
+  'report.txt': 'Report',
+  'release.yaml': 'Release file',
+  'main.ts': 'TypeScript',
+  'redis.k8s.yaml': 'Manifests',
+};
+
+const engine = shallowRef();
+const result = shallowRef({ files: {}, problems: [] });
+const kind = ref('values');
+const chart = ref('');
+const chosen = ref();
+const status = ref('Loading the library...');
+const copied = ref();
+const inputElement = ref();
+const outputElement = ref();
+let input;
+let timer;
+
+const names = computed(() => Object.keys(result.value.files));
+const file = computed(() => (names.value.includes(chosen.value) ? chosen.value : names.value[0]));
+const text = computed(() => result.value.files[file.value]);
+
+function convert() {
+  clearTimeout(timer);
+  result.value = engine.value.convert(kind.value, input.text(), chart.value || undefined);
+  input.mark(result.value.problems);
+  status.value = '';
+}
+
+/** Until the next result, Copy and Download are off: they would return the previous one. */
+function convertSoon() {
+  status.value = 'Converting...';
+  clearTimeout(timer);
+  timer = setTimeout(convert, 300);
+}
+
+function loadExample(exampleKind, name) {
+  kind.value = exampleKind;
+  chart.value = '';
+  input.replace(engine.value.examples[exampleKind][name]);
+  convert();
+}
+
+async function copy() {
+  await navigator.clipboard.writeText(text.value);
+  copied.value = text.value;
+}
+
+function download() {
+  const href = URL.createObjectURL(new Blob([text.value]));
+  Object.assign(document.createElement('a'), { href, download: file.value }).click();
+  URL.revokeObjectURL(href);
+}
+
+onMounted(async () => {
+  try {
+    engine.value = await import(/* @vite-ignore */ engineUrl);
+  } catch {
+    status.value = 'The library did not load. Reload the page.';
+    return;
+  }
+  input = inputEditor(inputElement.value, convertSoon);
+  const output = outputViewer(outputElement.value);
+  watchEffect(() => output.show(file.value, text.value));
+  loadExample('values', 'bitnami-redis');
+});
+onUnmounted(() => clearTimeout(timer));
+</script>
+
+<template>
+  <main class="playground" :aria-busy="status !== ''">
+    <h1>Playground</h1>
+    <p>
+      Paste the values of your Helm chart, or a release file. The real library runs in your browser:
+      <strong>nothing you enter is sent anywhere</strong> or stored.
+    </p>
+    <div v-for="(title, key) in KINDS" :key="key" class="examples">
+      <span>{{ title }}:</span>
+      <button
+        v-for="(_, name) in engine?.examples[key]"
+        :key="name"
+        type="button"
+        @click="loadExample(key, name)"
+      >
+        {{ name }}
+      </button>
+    </div>
+    <div class="panes">
+      <section aria-label="Your input">
+        <fieldset class="bar" :disabled="!engine">
+          <label v-for="(title, key) in KINDS" :key="key">
+            <input v-model="kind" type="radio" name="kind" :value="key" @change="convertSoon" />
+            {{ title }}
+          </label>
+          <select v-if="kind === 'values'" v-model="chart" aria-label="Chart" @change="convertSoon">
+            <option value="">Detect the chart</option>
+            <option v-for="name in engine?.charts" :key="name">{{ name }}</option>
+          </select>
+        </fieldset>
+        <div ref="inputElement" class="editor"></div>
+        <ul class="problems" aria-live="polite">
+          <li v-for="(problem, index) in result.problems" :key="index" :class="problem.severity">
+            <button v-if="problem.line" type="button" @click="input.goTo(problem)">
+              Line {{ problem.line }}
+            </button>
+            {{ problem.text }}
+          </li>
+        </ul>
+      </section>
+      <section aria-label="Results">
+        <div class="bar">
+          <button
+            v-for="name in names"
+            :key="name"
+            type="button"
+            class="tab"
+            :aria-pressed="name === file"
+            @click="chosen = name"
+          >
+            {{ TITLES[name] }}
+          </button>
+          <span v-if="!file">{{ status || 'Fix the errors to see the results.' }}</span>
+          <fieldset v-else class="actions" :disabled="status !== ''">
+            <button type="button" @click="copy">{{ copied === text ? 'Copied' : 'Copy' }}</button>
+            <button type="button" @click="download">Download</button>
+          </fieldset>
+        </div>
+        <div ref="outputElement" class="editor"></div>
+      </section>
+    </div>
+  </main>
+</template>
+
+<style src="./playground.css"></style>

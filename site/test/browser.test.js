@@ -1,0 +1,146 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { launch } from '../chromium.js';
+import { examples, read, root } from '../repository.js';
+import { serve } from './server.js';
+
+const require = createRequire(`${root}/`);
+const cwd = mkdtempSync(join(tmpdir(), 'playground-'));
+const site = await serve();
+const browser = await launch();
+after(async () => {
+  await browser.close();
+  rmSync(cwd, { recursive: true });
+});
+
+const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
+const [requests, errors] = [[], []];
+context.on('request', (request) => requests.push(request.url()));
+const page = await context.newPage();
+page.on('websocket', (socket) => requests.push(socket.url()));
+page.on('pageerror', (error) => errors.push(error.message));
+// Also a request that the content security policy has blocked.
+page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+
+const idle = () => page.locator('.playground[aria-busy=false]').waitFor();
+const click = (name) => page.getByRole('button', { name, exact: true }).click();
+
+await page.goto(`${site}playground.html`);
+await idle();
+const whileLoading = requests.splice(0);
+
+function cli(file, text, command, ...options) {
+  writeFileSync(join(cwd, file), text);
+  const words = [join(root, 'build/cli/main.js'), command, file, ...options];
+  return spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
+}
+const synth = (text) => cli('release.yaml', text, 'synth');
+
+async function paste(kind, text) {
+  await page.getByRole('radio', { name: kind }).check();
+  await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), text);
+  await page.getByRole('textbox', { name: 'Input' }).press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+v');
+  await idle();
+}
+
+async function downloaded(tab) {
+  await click(tab);
+  const [download] = await Promise.all([page.waitForEvent('download'), click('Download')]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+async function copied(tab) {
+  await click(tab);
+  await page.getByRole('button', { name: /^Cop(y|ied)$/ }).click();
+  await page.getByRole('button', { name: 'Copied' }).waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+/** The manifests that an app in TypeScript makes with the compiled library. */
+function run(typescript) {
+  const source = typescript.replace('app.synth()', 'return app.synthYaml()');
+  const { code } = require('esbuild').transformSync(
+    source.replaceAll(/^import (.*) from (.*);/gm, 'const $1 = require($2);'),
+    { loader: 'ts' },
+  );
+  return new Function('require', code)(require);
+}
+
+test('pasted chart values give the same bytes as import and synth', async () => {
+  const values = read('test/cli/import/fixtures/bitnami-redis.yaml');
+  await paste('Chart values', values);
+  const { stdout, stderr } = cli('values.yaml', values, 'import');
+  assert.equal(await downloaded('Report'), stderr);
+  assert.equal(await downloaded('Release file'), stdout);
+  assert.equal(await downloaded('Manifests'), synth(stdout).stdout);
+  const app = cli('values.yaml', values, 'import', '--as', 'typescript');
+  assert.equal(await downloaded('TypeScript'), app.stdout);
+});
+
+for (const name of examples)
+  test(`the example ${name} gives the same bytes as synth, and so does its TypeScript`, async () => {
+    await click(name);
+    const { stdout } = synth(read(`examples/${name}/release.yaml`));
+    assert.equal(await copied('Manifests'), stdout);
+    assert.equal(run(await copied('TypeScript')), stdout);
+  });
+
+test('a file with several releases, of the same name', async () => {
+  const file = 'namespace: shop\n---\nnamespace: blog\nmembers: 5\n';
+  await paste('Release file', file);
+  const { stdout } = synth(file);
+  assert.equal(await copied('Manifests'), stdout);
+  assert.equal(run(await copied('TypeScript')), stdout);
+});
+
+test('the examples of chart values convert without a problem', async () => {
+  for (const name of ['bitnami-redis', 'redis-ha']) {
+    await click(name);
+    assert.match(await copied('Manifests'), /kind: StatefulSet/);
+    assert.deepEqual(await page.locator('.problems li').allInnerTexts(), []);
+  }
+});
+
+test("an error has the CLI's text, is marked at its line, and leaves nothing to copy", async () => {
+  const file = 'name: redis\nnamespace: shop\nreplicas: 3\n';
+  await paste('Release file', file);
+  const [, message] = /release\.yaml:3:1: (.*)/.exec(synth(file).stderr);
+  assert.equal(await page.locator('.problems .error').innerText(), `Line 3 ${message}`);
+  const marked = await page.locator('.cm-lintRange-error').allInnerTexts();
+  assert.equal(marked.join(''), 'replicas: 3');
+  assert.equal(await page.getByRole('button', { name: 'Download' }).count(), 0);
+});
+
+test('the playground loads only its own files, then makes no request and stores nothing', async () => {
+  assert.ok(whileLoading.length > 0);
+  assert.deepEqual(
+    whileLoading.filter((url) => !url.startsWith(site)),
+    [],
+  );
+  assert.deepEqual(requests, []);
+  assert.deepEqual(errors, []);
+  assert.doesNotMatch(JSON.stringify(await context.storageState()), /shop/);
+});
+
+test('the playground and the front page fit a phone', async () => {
+  await page.setViewportSize({ width: 375, height: 700 });
+  const width = () => page.evaluate(() => document.documentElement.scrollWidth);
+  assert.equal(await width(), 375);
+  await page.goto(site);
+  assert.equal(await width(), 375);
+});
+
+test('search finds a runbook by the name of its alert', async () => {
+  const [, alert] = /^## (Redis\w+)$/m.exec(read('docs/runbooks/alerts.md'));
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('searchbox').fill(alert);
+  await page.locator(`.result[href$="alerts.html#${alert.toLowerCase()}"]`).click();
+  await page.locator(`h2#${alert.toLowerCase()}`).waitFor();
+  assert.deepEqual(errors, []);
+});
