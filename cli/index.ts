@@ -10,20 +10,23 @@ import {
   PROGRAM,
 } from './command';
 import { apply } from './commands/apply';
+import { cli } from './commands/cli';
 import { diff } from './commands/diff';
 import { importCommand } from './commands/import';
 import { init } from './commands/init';
+import { report } from './commands/report';
 import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
+import { uninstall } from './commands/uninstall';
 import { YamlFileError } from './release-file';
 import { Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';
 
 const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],
-  'Change a release:': [apply, diff, switchover],
-  'Inspect a release:': [status],
+  'Change a release:': [apply, diff, switchover, uninstall],
+  'Inspect a release:': [status, cli, report],
 };
 
 const HELP_WIDTH = 80;

@@ -11,7 +11,7 @@ export interface RunOptions {
   readonly input?: string | Buffer | Readable;
   /** Gets standard output, which is then not returned. It is ended with the command. */
   readonly output?: Writable;
-  /** Called with each line of standard output as it arrives. */
+  /** Gets each line of standard output as it arrives, which is then not returned. */
   readonly onLine?: (line: string) => void;
   /** The time limit; `Infinity` for none. @default 60 */
   readonly seconds?: number;
@@ -121,7 +121,8 @@ export class Kubectl {
     const stop = () => child.kill();
     const [stdout, stderr]: Buffer[][] = [[], []];
     child.stderr.on('data', (chunk) => stderr.push(chunk));
-    if (output === undefined) child.stdout.on('data', (chunk) => stdout.push(chunk));
+    if (output === undefined && onLine === undefined)
+      child.stdout.on('data', (chunk) => stdout.push(chunk));
     if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
 
     // If kubectl stops reading, its exit code says why. A failure at our end must not pass for EOF.

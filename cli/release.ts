@@ -79,6 +79,22 @@ export async function findRelease(kubectl: Kubectl, name?: string): Promise<Inst
   throw new CommandError(`no release${name === undefined ? '' : ` ${name}`} in ${where}; ${hint}`);
 }
 
+const OWNERS = {
+  'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-(application-)?controller$/,
+  Flux: /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$|^(kustomize|helm)-controller$/,
+  Helm: /^meta\.helm\.sh\/release-name$/,
+};
+
+/** The tool that manages an object, which was read with `--show-managed-fields`. */
+export function ownerOf({ metadata }: Json): string | undefined {
+  const marks = [
+    ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
+    ...(metadata.managedFields ?? []).map(({ manager }: Json) => manager),
+  ];
+  const [owner] = Object.entries(OWNERS).find(([, mark]) => marks.some((m) => mark.test(m))) ?? [];
+  return owner;
+}
+
 const isOurs = ({ metadata }: Json) => metadata.labels?.[RELEASE_LABEL] !== undefined;
 
 function releaseOf(kubectl: Kubectl, statefulSet: Json): InstalledRelease {

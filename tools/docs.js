@@ -8,6 +8,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const changes = require('./changes');
+const cli = require('./cli');
 const dashboard = require('./dashboard');
 const { inSourceOrder, library, propsOf, types } = require('./assembly');
 const engines = require('./engines');
@@ -126,4 +127,5 @@ settle(dashboard.file, dashboard.page());
 settle(propsTypes.file, propsTypes.text());
 settle(releaseSchema.file, releaseSchema.text());
 settle(engines.file, engines.page());
+settle(cli.file, cli.page());
 settle(changes.file, changes.page());

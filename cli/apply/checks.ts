@@ -3,26 +3,16 @@
 import { CommandError } from '../command';
 import { type Facts, type Manifest, podNames } from '../diff';
 import { type Json, type Kubectl, KubectlError, unless } from '../kubectl';
-import { kindsOn, selectorOf } from '../release';
+import { kindsOn, ownerOf, selectorOf } from '../release';
 import { conditionOf } from '../status/objects';
 import { counted } from '../terminal';
 import { waitFor } from '../wait';
 import { isMember, isReady, lostMember, revisionOf, stateOf } from './rollout';
 import type { Context, Task } from './task';
 
-const OWNERS = {
-  'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-(application-)?controller$/,
-  Flux: /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$|^(kustomize|helm)-controller$/,
-  Helm: /^meta\.helm\.sh\/release-name$/,
-};
-
 /** Another tool would revert the apply, or be surprised by it. */
 export function checkOwner({ metadata }: Json): void {
-  const marks = [
-    ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
-    ...(metadata.managedFields ?? []).map(({ manager }: Json) => manager),
-  ];
-  const [owner] = Object.entries(OWNERS).find(([, mark]) => marks.some((m) => mark.test(m))) ?? [];
+  const owner = ownerOf({ metadata });
   if (owner)
     throw new CommandError(
       `${owner} manages ${metadata.name}, so make the change there; diff shows the steps that it needs`,

@@ -1,22 +1,56 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { findRelease } from '../release';
-import { isWell, look, textOf } from '../status';
+import {
+  type Command,
+  CommandError,
+  type CommandResult,
+  JSON_OPTION,
+  jsonOf,
+  RELEASE_ARGUMENT,
+} from '../command';
+import { findRelease, findReleases } from '../release';
+import { isWell, look, overviewOf, textOf } from '../status';
 
 /** Shows the state of an installed release. */
 export const status: Command = {
   name: 'status',
   summary: 'Show the master, each member, and what is wrong',
   description:
-    'Show a release on one screen: the master, each member, and the causes of any problems. It only reads. The exit code is 2 if there is a problem.',
+    'Show a release on one screen: the master, each member, and the causes of any problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update; a warning about the version does not count.',
   arguments: RELEASE_ARGUMENT,
-  options: { ...JSON_OPTION, '-w, --watch': 'refresh until Ctrl-C' },
-  examples: { 'Show the release in the namespace shop': 'status -n shop' },
-  run: async ([name], { output, watch }, { kubectl, terminal }) => {
-    const shown = async () => {
-      const state = await look(await findRelease(kubectl, name));
-      return { output: output ? jsonOf(state) : textOf(state), code: isWell(state) ? 0 : 2 };
+  options: {
+    '-A, --all-namespaces': 'show one line for each release on the cluster',
+    '-w, --watch': 'refresh until Ctrl-C',
+    ...JSON_OPTION,
+  },
+  examples: {
+    'Show the release in the namespace shop': 'status -n shop',
+    'List the releases on another cluster': 'status -A --context production',
+  },
+  run: async ([name], { output, watch, allNamespaces }, { kubectl, terminal }) => {
+    const one = async (): Promise<CommandResult> => {
+      const [release, { context }] = await Promise.all([
+        findRelease(kubectl, name),
+        kubectl.target(),
+      ]);
+      const state = await look(release);
+      return {
+        output: output ? jsonOf({ context, ...state }) : textOf(state, context, terminal.columns),
+        code: isWell(state) ? 0 : 2,
+      };
     };
+    const all = async (): Promise<CommandResult> => {
+      const { context } = await kubectl.target();
+      const states = [];
+      for (const release of await findReleases(kubectl, '--all-namespaces'))
+        if (name === undefined || release.name === name) states.push(await look(release));
+      return {
+        output: output
+          ? jsonOf(states.map((state) => ({ context, ...state })))
+          : overviewOf(states, context, terminal.columns),
+        code: states.every(isWell) ? 0 : 2,
+      };
+    };
+    const shown = allNamespaces ? all : one;
     if (!watch) return shown();
     const { stdout } = terminal.streams;
     const clear = stdout.isTTY ? '\u001b[H\u001b[2J' : '';

@@ -8,6 +8,11 @@ ask() { timeout 2 sh /etc/redis/cli.sh "$@" 2>&1; }
 echo '=== members'; echo "$MEMBERS"
 echo '=== source'; if [ -e /etc/redis/source.sh ]; then (. /etc/redis/source.sh; address=$(live_source) && ask_source $address INFO replication); fi
 echo '=== info'; ask INFO
+echo '=== replicas'; ask CONFIG GET min-replicas-to-write | tail -n 1
+echo '=== password'
+accepts() { [ "$(head -n 1 "$2/default")" = "$(head -n 1 "$1/default")" ] || [ "$(head -n 1 "$2/default")" = "$(head -n 1 "$1/default.other")" ]; }
+old=/run/redis/passwords new=/run/secrets/redis
+if [ -e $old/default ] && [ -e $new/default ]; then { accepts $old $new && accepts $new $old; } 2> /dev/null || echo changed; fi
 echo '=== sentinel'; ask -p 26379 SENTINEL MASTER "$MASTER_NAME"
 echo '=== quorum'; ask -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"
 echo '=== restore'; if [ -S /run/redis/socket ]; then echo waits; fi
@@ -27,6 +32,8 @@ export interface Answers {
   /** What Sentinel says of the master; empty if it does not answer. */
   readonly sentinel: ReadonlyMap<string, string>;
   readonly canFailOver: boolean;
+  readonly minReplicas?: number;
+  readonly hasOldPassword: boolean;
   /** Whether it waits for a backup, or copies one, before its redis starts. */
   readonly takesBackup: boolean;
   readonly volume?: Share;
@@ -59,6 +66,8 @@ export function answersIn(text: string): Answers {
       ),
     ),
     canFailOver: part('quorum').startsWith('OK '),
+    minReplicas: /^\d+\s*$/.test(part('replicas')) ? Number(part('replicas')) : undefined,
+    hasOldPassword: part('password').startsWith('changed'),
     takesBackup: part('restore').startsWith('waits'),
     volume: size > 0 ? { used: used * 1024, limit: size * 1024 } : undefined,
     sourceOffset: offset === undefined ? undefined : Number(offset),

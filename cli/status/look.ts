@@ -1,8 +1,16 @@
 import { type Json, KubectlError } from '../kubectl';
 import type { InstalledRelease } from '../release';
 import { type Answers, answersIn, QUESTIONS, replicasIn } from './answers';
+import {
+  engineWarnings,
+  isStuck,
+  lastWords,
+  missingSecrets,
+  smallClaims,
+  updateOf,
+} from './causes';
 import { backupState, conditionOf, isLost, jobState, podState } from './objects';
-import { NODES, problemsOf } from './problems';
+import { CLAIMS, NODES, problemsOf } from './problems';
 import type { MemberState, ReleaseState } from './state';
 
 /**
@@ -20,13 +28,24 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
       return undefined;
     });
 
-  const [pods, nodes = [], [proxy] = [], [cronJob] = [], jobs = [], services] = await Promise.all([
+  const [
+    pods,
+    nodes = [],
+    [proxy] = [],
+    [cronJob] = [],
+    jobs = [],
+    services,
+    claims = [],
+    secrets,
+  ] = await Promise.all([
     kubectl.list('pods', selector),
     attempt(NODES, kubectl.list('nodes')),
     attempt('the proxies', kubectl.list('deployments.apps', selector)),
     attempt('the backups', kubectl.list('cronjobs.batch', selector)),
     attempt('the Jobs', kubectl.list('jobs.batch', selector)),
     attempt('the Services', kubectl.list('services', selector)),
+    attempt(CLAIMS, kubectl.list('persistentvolumeclaims', selector)),
+    missingSecrets(kubectl, set),
   ]);
   const placed = names.map((member) => {
     const pod = pods.find(({ metadata }) => metadata.name === member);
@@ -39,11 +58,17 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
   const answers = await Promise.all(
     placed.map(({ member, pod, node }) => {
       if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
+      // While Redis crashes, its Sentinel still has a vote.
+      const redis = pod.status.containerStatuses?.find(({ name }: Json) => name === 'redis');
+      const container = redis === undefined || redis.state.running ? 'redis' : 'sentinel';
       return attempt(
         member,
-        kubectl.exec(member, ['sh', '-c', QUESTIONS], { seconds: 15 }).then(answersIn),
+        kubectl.exec(member, ['sh', '-c', QUESTIONS], { container, seconds: 15 }).then(answersIn),
       );
     }),
+  );
+  const words = await Promise.all(
+    placed.map(({ pod, node }) => (isLost(node) ? undefined : lastWords(kubectl, pod))),
   );
 
   const master = majority(answers.map((each) => each?.sentinel.get('ip')));
@@ -62,6 +87,9 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
       pod: podState(pod, node),
       asked: answers[ordinal] !== undefined,
       ready: conditionOf(pod, 'Ready')?.status === 'True',
+      stuck: isLost(node) || isStuck(pod, isLoading(answers[ordinal])),
+      lastWords: words[ordinal],
+      hasOldPassword: answers[ordinal]?.hasOldPassword,
       node: pod?.spec.nodeName,
       zone: node?.metadata.labels['topology.kubernetes.io/zone'],
       restarts: (pod?.status.containerStatuses ?? []).reduce(
@@ -71,12 +99,11 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
       ...serverState(answers[ordinal], infoOfMaster, address),
     };
   });
-  const info = answers.find((each) => each?.info.size)?.info;
-  const version = info?.get('valkey_version') ?? info?.get('redis_version');
+  const engines = [...new Set(answers.flatMap((each) => engineOf(each?.info) ?? []))];
   const state = {
     name: release,
     namespace: set.metadata.namespace,
-    engine: version && `${info?.has('valkey_version') ? 'valkey' : 'redis'} ${version}`,
+    engine: engines.join(' and ') || undefined,
     master: names[position],
     masterFor: Math.max(
       ...agreeing.map((each) => Number(each?.sentinel.get('role-reported-time') ?? 0) / 1000),
@@ -98,10 +125,28 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
     backups: cronJob && backupState(cronJob, jobs, pods),
     restore: jobState('restore', jobs, pods),
     takesBackup: answers.some((each) => each?.takesBackup),
+    update: updateOf(
+      set,
+      placed.map(({ pod }) => pod),
+      members,
+    ),
+    missingSecrets: secrets,
+    smallClaims: smallClaims(set, names, claims),
+    warnings: engineWarnings(engines),
     unseen,
   };
   return { ...state, problems: problemsOf(state) };
 }
+
+function engineOf(info: Answers['info'] | undefined): string | undefined {
+  const family = ['valkey', 'redis'].find((each) => info?.has(`${each}_version`));
+  return family && `${family} ${info?.get(`${family}_version`)}`;
+}
+
+const isLoading = (answers: Answers | undefined) =>
+  ['loading', 'master_sync_in_progress', 'aof_rewrite_in_progress'].some(
+    (name) => answers?.info.get(name) === '1',
+  );
 
 /** What a release follows that has no master of its own: a server that is no member. */
 function standby(answers: readonly (Answers | undefined)[]): ReleaseState['follows'] {
@@ -119,7 +164,7 @@ function serverState(
   infoOfMaster: Answers['info'] | undefined,
   address: string,
 ): Partial<MemberState> {
-  const { info, volume, sourceOffset, error } = answers ?? {};
+  const { info, volume, sourceOffset, error, minReplicas } = answers ?? {};
   if (!info?.size) return { volume, error };
   const number = (name: string) => Number(info.get(name) ?? 0);
   const isMaster = info.get('role') === 'master';
@@ -138,8 +183,13 @@ function serverState(
       0,
     ),
     promotable: isMaster ? undefined : info.get('slave_priority') !== '0',
+    priority: isMaster ? undefined : number('slave_priority'),
+    minReplicas,
     evicts: info.get('maxmemory_policy')?.startsWith('allkeys-'),
-    memory: { used: number('used_memory'), limit: number('maxmemory') },
+    memory: {
+      used: number('used_memory') - number('mem_not_counted_for_evict'),
+      limit: number('maxmemory'),
+    },
     volume,
     clients: { used: number('connected_clients'), limit: number('maxclients') },
     persistenceFails: [

@@ -76,7 +76,9 @@ const containerStates = ({ status }: Json): Json[] =>
 function waitsFor(pod: Json): string | undefined {
   return (
     conditionOf(pod, 'PodScheduled')?.message ??
-    containerStates(pod).find(({ waiting }) => waiting?.message)?.waiting.message
+    containerStates(pod).find(
+      ({ waiting }) => waiting?.message && waiting.reason !== 'CrashLoopBackOff',
+    )?.waiting.message
   );
 }
 

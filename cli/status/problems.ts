@@ -4,13 +4,15 @@ import type { MemberState, Problem, ReleaseState, Share } from './state';
 /** Two weeks, in ms. */
 const SOON = 14 * 24 * 3_600_000;
 const ON_CALL = 'docs/runbooks/README.md';
+const SECURITY = 'docs/how-to/secure-a-release.md';
 const RESTORE = 'docs/how-to/back-up.md#restore';
 
 /** How `unseen` names the nodes. Most users may not read them, and a release can be judged without them. */
 export const NODES = 'the zones of the nodes';
+export const CLAIMS = 'the sizes of the PVCs';
 
 type Facts = Omit<ReleaseState, 'problems'>;
-type Check = [applies: boolean, what: string, page: string];
+type Check = [applies: boolean, what: string, page: string, lastWords?: readonly string[]];
 
 /** What is wrong with a release, the worst first. What could not be seen is not called wrong. */
 export function problemsOf(state: Facts): Problem[] {
@@ -21,23 +23,78 @@ export function problemsOf(state: Facts): Problem[] {
         page: 'docs/how-to/operate.md#stop-a-release-and-start-it-again',
       },
     ];
-  const ofMaster = state.follows ? ofSource(state) : isHidden(state) ? [] : ofFailover(state);
+  const { update, missingSecrets } = state;
+  const isDown = ({ pod, ready }: MemberState) => pod !== 'Running' || !ready;
+  const down = state.members.filter(isDown);
+  // Symptoms are left out where their cause is known. A pod that is being replaced is expected.
+  const isExplained = (member: MemberState) =>
+    missingSecrets.length > 0
+      ? /^(Pending|PodInitializing|ContainerCreating|does not exist)$/.test(member.pod)
+      : update !== undefined &&
+        isDown(member) &&
+        !member.pod.startsWith('its node') &&
+        (member.name === update.stuckAt || down.length === 1);
+  const members = state.members.filter((each) => !isExplained(each));
+  const ofMaster = state.follows
+    ? ofSource(state)
+    : isHidden(state) || members.length === 0
+      ? []
+      : ofFailover(state, members.length);
   // A release that waits for its backup has no master, and that is as it should be.
   const checks = [
+    ...ofCauses(state),
     ...ofRestore(state),
     ...(state.takesBackup
       ? []
-      : [...ofMaster, ...state.members.flatMap(ofMember), ...ofOthers(state)]),
+      : [
+          ...ofMaster,
+          ...members.flatMap(ofMember),
+          ...(members.length === 0 ? [] : ofOthers(state)),
+        ]),
   ];
-  return checks.flatMap(([applies, what, page]) => (applies ? [{ what, page }] : []));
+  return checks.flatMap(([applies, what, page, lastWords]) =>
+    applies ? [{ what, page, lastWords }] : [],
+  );
 }
 
-export const isWell = ({ problems, unseen }: ReleaseState) =>
-  problems.length === 0 && unseen.every((each) => each.startsWith(NODES));
+export const isWell = ({ problems, update, unseen }: ReleaseState) =>
+  problems.length === 0 &&
+  update === undefined &&
+  unseen.every((each) => each.startsWith(NODES) || each.startsWith(CLAIMS));
 
 /** Whether most members run and could not be asked, as without the right to `kubectl exec`. */
 export const isHidden = ({ members }: Facts) =>
   members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
+
+function ofCauses({ members, update, missingSecrets, smallClaims }: Facts): Check[] {
+  const stuck = members.find(({ name }) => name === update?.stuckAt);
+  const [claim] = smallClaims;
+  return [
+    ...missingSecrets.map(
+      ({ secret, keys }): Check => [
+        true,
+        `the Secret ${secret} ${keys ? `has no key ${keys.join(' or ')}` : 'does not exist'}, and no pod can start without it`,
+        SECURITY,
+      ],
+    ),
+    [
+      stuck !== undefined,
+      `the update is stuck at ${stuck?.name}: ${stuck?.pod === 'Running' ? 'it does not become ready' : stuck?.pod}`,
+      `${ON_CALL}#an-update-went-wrong`,
+      stuck?.lastWords,
+    ],
+    [
+      members.some(({ hasOldPassword }) => hasOldPassword),
+      'the password in the Secret was replaced in one step, so the next pod that starts cannot join: put the old one back, and rotate it',
+      'docs/how-to/rotate-passwords.md',
+    ],
+    [
+      claim !== undefined,
+      `the release asks for volumes of ${claim?.wanted}, but ${smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ')}`,
+      'docs/how-to/operate.md#change-the-size',
+    ],
+  ];
+}
 
 function ofRestore({ name, restore, takesBackup }: Facts): Check[] {
   return [
@@ -65,7 +122,8 @@ function ofSource({ members, follows }: Facts): Check[] {
   ];
 }
 
-function ofFailover({ members, master, sentinels }: Facts): Check[] {
+/** @param expected how many members should be up */
+function ofFailover({ members, master, sentinels }: Facts, expected: number): Check[] {
   const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
   const several = members.length > 1;
   return [
@@ -91,7 +149,7 @@ function ofFailover({ members, master, sentinels }: Facts): Check[] {
       runbookOf('RedisReplicaDown'),
     ],
     [
-      several && master !== undefined && sentinels.agree < members.length,
+      several && master !== undefined && sentinels.agree < expected,
       `${sentinels.agree} of ${members.length} sentinels name the master`,
       runbookOf('RedisSentinelMissing'),
     ],
@@ -113,6 +171,7 @@ function ofMember(member: MemberState): Check[] {
     volume,
     clients,
     persistenceFails,
+    lastWords,
   } = member;
   const full = (share: Share | undefined, limit: number) =>
     share !== undefined && share.limit > 0 && share.used > limit * share.limit;
@@ -122,6 +181,7 @@ function ofMember(member: MemberState): Check[] {
       pod !== 'Running',
       `${name} does not run: ${pod}`,
       pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookOf('RedisDown'),
+      lastWords,
     ],
     [
       moved,
@@ -132,6 +192,7 @@ function ofMember(member: MemberState): Check[] {
       pod === 'Running' && silent,
       `redis in ${name} ${error ? `says ${error}` : 'does not answer'}`,
       runbookOf(error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'),
+      lastWords,
     ],
     [
       pod === 'Running' && !silent && connected !== false && !ready,
@@ -151,7 +212,9 @@ function ofMember(member: MemberState): Check[] {
     [full(volume, 0.85), `the volume of ${name} is nearly full`, runbookOf('RedisVolumeNearFull')],
     [
       !evicts && full(memory, 0.95),
-      `the memory of ${name} is nearly full`,
+      full(memory, 1)
+        ? `the memory of ${name} is full${role === 'master' ? ': writes are refused' : ''}`
+        : `the memory of ${name} is nearly full`,
       runbookOf('RedisMemoryNearLimit'),
     ],
     [

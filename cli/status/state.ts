@@ -39,7 +39,22 @@ export interface ReleaseState {
   readonly restore?: JobState;
   /** Whether a member waits for a backup, or copies one. Until it has it, the release has no master. */
   readonly takesBackup: boolean;
+  /** A rolling update that has not finished: how many pods are new and ready, and which is stuck. */
+  readonly update?: { readonly updated: number; readonly total: number; readonly stuckAt?: string };
+  /** The Secrets that pods need and that do not exist, or that lack these keys. */
+  readonly missingSecrets: readonly {
+    readonly secret: string;
+    readonly keys?: readonly string[];
+  }[];
+  /** The PVCs that are smaller than the release says, with both sizes as Kubernetes quantities. */
+  readonly smallClaims: readonly {
+    readonly name: string;
+    readonly capacity: string;
+    readonly wanted: string;
+  }[];
   readonly problems: readonly Problem[];
+  /** What deserves attention although the release works, such as a vulnerable version. */
+  readonly warnings: readonly string[];
   /** What kubectl could not read, each with the reason. */
   readonly unseen: readonly string[];
 }
@@ -57,6 +72,12 @@ export interface MemberState {
   readonly error?: string;
   /** Whether it gets clients. */
   readonly ready: boolean;
+  /** Whether it is not going to become ready by itself. */
+  readonly stuck: boolean;
+  /** For a pod that is not ready: the end of its log, or the last warning of Kubernetes. */
+  readonly lastWords?: readonly string[];
+  /** Whether it and a pod that starts now would reject each other's internal password. */
+  readonly hasOldPassword?: boolean;
   readonly node?: string;
   readonly zone?: string;
   readonly restarts: number;
@@ -68,6 +89,10 @@ export interface MemberState {
   readonly lag?: number;
   /** Whether Sentinel may promote a replica. */
   readonly promotable?: boolean;
+  /** Sentinel promotes the replica with the lowest `replica-priority` above 0. */
+  readonly priority?: number;
+  /** How many replicas it needs to take writes as master. */
+  readonly minReplicas?: number;
   /** Whether it deletes any key to make room, so that a full memory is normal. */
   readonly evicts?: boolean;
   readonly keys?: number;
@@ -93,6 +118,8 @@ export interface Share {
 
 export interface Problem {
   readonly what: string;
+  /** Those of the pod that it is about. */
+  readonly lastWords?: readonly string[];
   /** The page of the documentation that helps. */
   readonly page: string;
 }

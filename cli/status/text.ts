@@ -1,10 +1,10 @@
 import { styleText } from 'node:util';
-import { size, table } from '../terminal';
+import { counted, size, table, wrapped } from '../terminal';
 import { isHidden, isWell } from './problems';
 import type { JobState, MemberState, ReleaseState, Share } from './state';
 
-/** The state of a release on one screen. */
-export function textOf(state: ReleaseState): string {
+/** The state of a release on a screen of this width. */
+export function textOf(state: ReleaseState, context: string | undefined, columns: number): string {
   const {
     name,
     namespace,
@@ -17,19 +17,27 @@ export function textOf(state: ReleaseState): string {
     backups,
     problems,
     unseen,
+    update,
+    warnings,
   } = state;
   const facts: [string, string | false | undefined][] = [
+    ['cluster', context],
     ['release', `${name} in ${namespace}${engine ? `, ${engine}` : ''}`],
     [
       'follows',
       follows &&
-        `${follows.source}, ${follows.heard < 0 ? 'not connected' : `heard ${follows.heard} seconds ago`}`,
+        `${follows.source}, ${follows.heard < 0 ? 'not connected' : `heard ${counted(follows.heard, 'second')} ago`}`,
     ],
     ['master', follows ? undefined : masterText(state)],
     [
       'failover',
       leads(state) &&
         `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`,
+    ],
+    [
+      'update',
+      update &&
+        `${update.updated} of ${update.total} pods${update.stuckAt ? `, stuck at ${update.stuckAt}` : ''}`,
     ],
     ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
     ['standby', standbyText(state.standbyLags)],
@@ -42,26 +50,94 @@ export function textOf(state: ReleaseState): string {
     ['restore', state.restore && restoreText(state.restore, state.takesBackup)],
     ['certificate', certificateEnds && `ends on ${certificateEnds.slice(0, 10)}`],
   ];
-  const rows = members.map(rowOf);
+  const hanging = (title: string, text: string) =>
+    title + wrapped(text, columns, ' '.repeat(title.length)).slice(title.length);
   const list = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
+    lines.length === 0 ? [] : ['', title, ...lines];
+  const verdict = warnings.length === 0 ? 'All is well.' : 'No problems.';
   return [
-    ...facts.flatMap(([title, text]) => (text ? [`${title.padEnd(13)}${text}`] : [])),
+    ...facts.flatMap(([title, text]) => (text ? [hanging(title.padEnd(13), text)] : [])),
     '',
-    ...table([
-      ['MEMBER', 'ROLE', 'LAG', 'KEYS', 'MEMORY', 'VOLUME', 'CLIENTS', 'RESTARTS', 'NODE', 'ZONE'],
-      ...rows,
-    ]),
+    ...tables(
+      [
+        [
+          'MEMBER',
+          'ROLE',
+          'LAG',
+          'KEYS',
+          'MEMORY',
+          'VOLUME',
+          'CLIENTS',
+          'RESTARTS',
+          'NODE',
+          'ZONE',
+        ],
+        ...members.map(rowOf),
+      ],
+      columns,
+    ),
     ...list(
       'Problems:',
-      problems.map(({ what, page }) => `${coloured('red', what)} (see ${page})`),
+      problems.flatMap(({ what, page, lastWords = [] }) => [
+        coloured('red', hanging('- ', what)),
+        ...lastWords.map((line) => wrapped(line, columns, '  | ')),
+        `  See ${page}`,
+      ]),
     ),
-    ...list('Not seen:', unseen),
+    ...list(
+      'Warnings:',
+      warnings.map((each) => hanging('- ', each)),
+    ),
+    ...list(
+      'Not seen:',
+      unseen.map((each) => hanging('- ', each)),
+    ),
     '',
-    isWell(state) ? `${coloured('green', 'All is well.')}\n` : '',
+    isWell(state) ? `${coloured('green', verdict)}\n` : '',
   ]
     .join('\n')
     .replace(/\n+$/, '\n');
+}
+
+/** One line for each release. */
+export function overviewOf(
+  states: readonly ReleaseState[],
+  context: string,
+  columns: number,
+): string {
+  if (states.length === 0) return `No releases on ${context}.\n`;
+  const verdictOf = (state: ReleaseState) => {
+    if (state.problems.length > 0) return counted(state.problems.length, 'problem');
+    if (!isWell(state)) return state.update ? 'updating' : 'not seen';
+    return state.warnings.length > 0 ? counted(state.warnings.length, 'warning') : 'well';
+  };
+  const rows = states.map((state) => [
+    `${state.namespace}/${state.name}`,
+    verdictOf(state),
+    `${state.members.filter(({ ready }) => ready).length}/${state.members.length}`,
+    state.follows ? 'standby' : leads(state) ? `${state.master}` : 'none',
+    state.engine ?? '',
+  ]);
+  const lines = tables([['RELEASE', 'STATUS', 'READY', 'MASTER', 'ENGINE'], ...rows], columns);
+  return `cluster  ${context}\n\n${lines.join('\n')}\n`;
+}
+
+/** A table that is too wide continues below, with its first column repeated. */
+function tables(rows: readonly string[][], columns: number): string[] {
+  const fits = (count: number) =>
+    table(rows.map((row) => row.slice(0, count))).every((line) => line.length <= columns);
+  let count = rows[0].length;
+  while (count > 2 && !fits(count)) count--;
+  const first = table(rows.map((row) => row.slice(0, count)));
+  if (count === rows[0].length) return first;
+  return [
+    ...first,
+    '',
+    ...tables(
+      rows.map((row) => [row[0], ...row.slice(count)]),
+      columns,
+    ),
+  ];
 }
 
 /** Whether the sentinels name a master, whose pod runs, and it was not seen to be something else. */
@@ -91,7 +167,7 @@ const standbyText = (lags: readonly number[]) =>
 function backupText({ last, result }: NonNullable<ReleaseState['backups']>): string {
   if (last === undefined) return 'none since its CronJob was created';
   const facts = result
-    ? `: ${result.keys} keys, ${size(result.bytes)}, in ${result.seconds} s`
+    ? `: ${counted(result.keys, 'key')}, ${size(result.bytes)}, in ${result.seconds} s`
     : '';
   return `loaded and stored on ${last.slice(0, 16).replace('T', ' at ')} UTC${facts}`;
 }

@@ -50,22 +50,25 @@ test.each([
 
 const RETRY = 'E1226 08:00:00.000000 7 memcache.go:265] "Unhandled Error" err="no API group"\n';
 
-describe.each([['status'], ['switchover']])('%s fails in one sentence', (...words) => {
-  test.each([
-    [
-      forbidden('list', 'statefulsets'),
-      'jo is not allowed to list statefulsets in the namespace shop',
-    ],
-    [
-      failed(`${RETRY}${RETRY}Unable to connect to the server: i/o timeout\n`),
-      'cannot reach the cluster',
-    ],
-    [failed('error: You must be logged in to the server (Unauthorized)'), 'log in again'],
-    [[], 'no release in the namespace shop of prod'],
-  ])('%#', async (answer, message) => {
-    fakeKubectl(() => answer);
-    const { stderr, code } = await run(words);
-    expect([stderr, code]).toEqual([expect.stringContaining(message), 1]);
-    expect(stderr).toMatch(/^cdk8s-redis-ha: .*\n$/);
-  });
-});
+describe.each([['status'], ['switchover'], ['cli'], ['report'], ['uninstall']])(
+  '%s fails in one sentence',
+  (...words) => {
+    test.each([
+      [
+        forbidden('list', 'statefulsets'),
+        'jo is not allowed to list statefulsets in the namespace shop',
+      ],
+      [
+        failed(`${RETRY}${RETRY}Unable to connect to the server: i/o timeout\n`),
+        'cannot reach the cluster',
+      ],
+      [failed('error: You must be logged in to the server (Unauthorized)'), 'log in again'],
+      [[], 'no release in the namespace shop of prod'],
+    ])('%#', async (answer, message) => {
+      fakeKubectl(({ args }) => (args[0] === 'api-resources' ? '' : answer));
+      const { stderr, code } = await run(words);
+      expect([stderr, code]).toEqual([expect.stringContaining(message), 1]);
+      expect(stderr).toMatch(/^cdk8s-redis-ha: .*\n$/);
+    });
+  },
+);

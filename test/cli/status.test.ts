@@ -3,109 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../cli';
 import { Authority } from '../servers/certificates';
-import type { Json } from '../support';
-import { failed, fakeKubectl } from './kubectl';
+import { answer, type Cluster, cluster, labels } from './cluster';
+import { failed, fakeKubectl, forbidden } from './kubectl';
+import { inTerminal } from './terminal';
 
-// kubectl answers for a release with three members, of which tests break something.
-
-const labels = {
-  'redis-sentinel/release': 'redis',
-  'app.kubernetes.io/instance': 'redis',
-};
-const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-
-interface Cluster {
-  readonly pods?: Json;
-  /** What the members answer, by their ordinals. An error stands for a kubectl that fails. */
-  readonly answers?: { readonly [ordinal: number]: string | Error };
-  readonly nodes?: Error;
-  readonly statefulSets?: Json[];
-  /** The status of the CronJob for backups. */
-  readonly backups?: Json;
-  /** A Job with its status, and that of its pod. */
-  readonly job?: { readonly component: string; readonly status: Json; readonly pod?: Json };
-  readonly nodeIsLost?: boolean;
-}
-
-function answer(ordinal: number, { master = 0, link = 'up', used = 10, keys = 7 } = {}): string {
-  const role = ordinal === master ? 'role:master' : `role:slave\r\nmaster_link_status:${link}`;
-  const replicas = [0, 1, 2]
-    .filter((each) => each !== master)
-    .map((each, index) => `slave${index}:ip=${addresses[each]},port=6379,offset=90`);
-  const info = [
-    '# Server',
-    'redis_version:8.6.2',
-    role,
-    ...replicas,
-    'master_repl_offset:100',
-    `used_memory:${used}`,
-    'maxmemory:100',
-    'connected_clients:5',
-    `db0:keys=${keys},expires=1`,
-  ];
-  const sentinel = ['name', 'redis', 'ip', addresses[master], 'role-reported-time', '7200000'];
-  return `=== members\n${addresses.join(' ')}\n=== info\n${info.join('\r\n')}\n=== sentinel\n${sentinel.join('\n')}
-=== quorum\nOK 3 usable Sentinels\n=== volume\n/dev/sda 1000 100 900 10% /data\n=== certificate\n`;
-}
-
-function kubectl({
-  pods = {},
-  answers = {},
-  nodes,
-  statefulSets,
-  backups,
-  job,
-  nodeIsLost,
-}: Cluster = {}): void {
-  const ofJob = {
-    name: 'job',
-    labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' },
-  };
-  const set = { metadata: { name: 'redis', namespace: 'shop', labels }, spec: { replicas: 3 } };
-  const pod = (ordinal: number) => ({
-    metadata: { name: `redis-${ordinal}` },
-    spec: { nodeName: `node-${ordinal}` },
-    status: {
-      phase: 'Running',
-      containerStatuses: [{ restartCount: ordinal, state: {} }],
-      conditions: [{ type: 'Ready', status: 'True' }],
-      ...pods[ordinal],
-    },
-  });
-  fakeKubectl(({ args: [verb, what] }) => {
-    if (verb === 'delete') return '';
-    const given = {
-      'statefulsets.apps': () => statefulSets ?? [set],
-      pods: () => [
-        ...[0, 1, 2].map(pod),
-        ...(job?.pod ? [{ metadata: ofJob, status: job.pod }] : []),
-      ],
-      nodes: () => {
-        if (nodes) throw nodes;
-        const status = { conditions: [{ type: 'Ready', status: nodeIsLost ? 'Unknown' : 'True' }] };
-        return [
-          {
-            metadata: { name: 'node-0', labels: { 'topology.kubernetes.io/zone': 'north' } },
-            status,
-          },
-        ];
-      },
-      services: () =>
-        addresses.map((clusterIP, ordinal) => ({
-          metadata: { name: `redis-${ordinal}` },
-          spec: { clusterIP },
-        })),
-      'deployments.apps': () => [],
-      'cronjobs.batch': () => (backups ? [{ spec: {}, status: backups }] : []),
-      'jobs.batch': () => (job ? [{ metadata: ofJob, status: job.status }] : []),
-    }[what as 'pods'];
-    if (verb === 'get') return JSON.stringify({ items: given() });
-    const ordinal = Number(what.slice(-1));
-    const said = answers[ordinal] ?? answer(ordinal);
-    if (said instanceof Error) throw said;
-    return said;
-  });
-}
+const kubectl = (broken?: Cluster) => fakeKubectl(cluster(broken));
 
 const ended = (exitCode: number, message: string) => [
   { state: { terminated: { exitCode, message } } },
@@ -154,7 +56,7 @@ test.each<[string, Cluster, RegExp]>([
         },
       },
     },
-    /redis-2 does not run: 0\/3 nodes are free .*#redisdown/,
+    /redis-2 does not run: 0\/3 nodes are free\n.*#redisdown/,
   ],
   [
     'a pod that is not ready',
@@ -172,17 +74,17 @@ test.each<[string, Cluster, RegExp]>([
       answers: [`${answer(0)}=== restore\nwaits\n`],
       job: { component: 'restore', status: { succeeded: 1 } },
     },
-    /Problems:\n +redis waits for a backup, and no Job brings one/,
+    /Problems:\n- redis waits for a backup, and no Job brings one/,
   ],
   [
     'a restore that failed',
     { job: failedJob('restore') },
-    /the restore failed: the reason .*#restore/,
+    /the restore failed: the reason\n.*#restore/,
   ],
   [
     'a backup that failed',
     { backups: {}, job: failedJob('backup') },
-    /the last backup failed: the reason .*#redisbackupfails/,
+    /the last backup failed: the reason\n.*#redisbackupfails/,
   ],
   [
     'a backup that has lost most keys',
@@ -197,7 +99,7 @@ test.each<[string, Cluster, RegExp]>([
         },
       },
     },
-    /the last backup has lost most keys: 1 are left. Restore good.rdb.*#when-a-backup-has-lost/,
+    /the last backup has lost most keys: 1 are left. Restore good.rdb.*\n.*#when-a-backup-has-lost/,
   ],
   [
     'a restore without its Secret',
@@ -225,7 +127,7 @@ test.each<[string, Cluster, RegExp]>([
         ),
       ],
     },
-    /redis-0 says ERR max number of clients reached .*#redisconnectionsrejected/,
+    /redis-0 says ERR max number of clients reached\n.*#redisconnectionsrejected/,
   ],
   ['a lost node', { nodeIsLost: true }, /redis-0 does not run: its node node-0 does not answer/],
   [
@@ -236,12 +138,12 @@ test.each<[string, Cluster, RegExp]>([
   [
     'a replica that lost its master',
     { answers: { 1: answer(1, { link: 'down' }) } },
-    /redis-1 is not connected to the master .*#redisreplicadisconnected/,
+    /redis-1 is not connected to the master\n.*#redisreplicadisconnected/,
   ],
   [
     'sentinels that disagree',
     { answers: { 2: answer(2, { master: 2 }) } },
-    /redis-0 and redis-2 are masters .*#redisseveralmasters/,
+    /redis-0 and redis-2 are masters\n.*#redisseveralmasters/,
   ],
   [
     'a full memory',
@@ -267,7 +169,7 @@ test('a standby says what it follows, and is well without a master', async () =>
       .concat('=== source\nmaster_repl_offset:170\r\n');
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
   expect(await run(['status'])).toEqual({
-    output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 seconds ago$/m),
+    output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 second ago$/m),
     code: 0,
   });
   expect((await run(['status'])).output).toMatch(/^redis-1 +replica +70 B/m);
@@ -281,7 +183,7 @@ test('a standby says what it follows, and is well without a master', async () =>
     ),
   });
   expect(await run(['status'])).toEqual({
-    output: expect.stringMatching(/would overwrite this copy .*keep-a-standby/),
+    output: expect.stringMatching(/would overwrite this copy\n.*keep-a-standby/),
     code: 2,
   });
 });
@@ -364,13 +266,6 @@ test('an authority that ends before its certificate is a problem, and another au
   expect((await run(['status'])).output).toContain('the certificate or its authority ends on');
 });
 
-test('fails for a switchover to a replica whose copy is not on its disk yet', async () => {
-  kubectl({ answers: { 1: answer(1).replace('# Server', 'slave_priority:0') } });
-  expect((await run(['switchover', '--to', 'redis-1', '--yes'])).stderr).toContain(
-    "redis-1 can't be the next master; it can be redis-2",
-  );
-});
-
 test('fails for a release of a chart, and says where it can go', async () => {
   const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
   kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
@@ -380,14 +275,136 @@ test('fails for a release of a chart, and says where it can go', async () => {
   });
 });
 
-test.each([
-  [['--to', 'redis-0'], 'redis-0 is the master already; it can be redis-1 or redis-2'],
-  [['--to', 'redis-7'], "redis-7 can't be the next master; it can be redis-1 or redis-2"],
-  [[], 'there is no terminal to ask on: add --yes'],
-])('fails for switchover %j', async (words, message) => {
-  kubectl();
-  expect(await run(['switchover', ...words])).toEqual({
-    stderr: expect.stringContaining(`cdk8s-redis-ha: ${message}\n`),
-    code: 1,
-  });
+const notReady = (container: object) => ({
+  conditions: [{ type: 'Ready', status: 'False' }],
+  containerStatuses: [{ name: 'redis', ready: false, restartCount: 0, ...container }],
 });
+const updating = {
+  status: { currentRevision: 'a', updateRevision: 'b' },
+  revisions: ['a', 'b', 'b'],
+};
+const withSecret = {
+  template: {
+    spec: {
+      volumes: [{ name: 'auth', secret: { secretName: 'redis', items: [{ key: 'password' }] } }],
+    },
+  },
+};
+const creating = {
+  phase: 'Pending',
+  ...notReady({ state: { waiting: { reason: 'ContainerCreating' } } }),
+};
+
+test.each<[string, Cluster, object]>([
+  [
+    'a missing Secret',
+    {
+      spec: withSecret,
+      pods: [creating, creating, creating],
+      first: { '^get secret': failed('Error from server (NotFound): secrets "redis" not found') },
+    },
+    { what: expect.stringContaining('the Secret redis does not exist') },
+  ],
+  [
+    'a missing key',
+    { spec: withSecret, first: { '^get secret': 'keys: other' } },
+    { what: expect.stringContaining('the Secret redis has no key password') },
+  ],
+  [
+    'a stuck update',
+    {
+      ...updating,
+      pods: {
+        1: notReady({ restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } }),
+      },
+      first: { '^logs redis-1': "1:M 26 Dec 2026 08:00:00.000 # Can't handle RDB\u001b\n" },
+    },
+    {
+      what: 'the update is stuck at redis-1: CrashLoopBackOff',
+      lastWords: ["Can't handle RDB\\u001b"],
+    },
+  ],
+  [
+    'full memory',
+    { answers: [answer(0, { used: 130 })] },
+    { what: expect.stringContaining('full: writes are refused') },
+  ],
+  [
+    'a replaced password',
+    { answers: [`${answer(0)}=== password\nchanged\n`] },
+    { what: expect.stringContaining('replaced in one step') },
+  ],
+  [
+    'a PVC that is too small',
+    {
+      spec: {
+        volumeClaimTemplates: [
+          { metadata: { name: 'data' }, spec: { resources: { requests: { storage: '3Gi' } } } },
+        ],
+      },
+      first: {
+        '^get persistent': ['3072Mi', '2Gi'].map((storage, at) => ({
+          metadata: { name: `data-redis-${at}` },
+          status: { capacity: { storage } },
+        })),
+      },
+    },
+    { what: 'the release asks for volumes of 3Gi, but data-redis-1 has 2Gi' },
+  ],
+])('%s is named as the one cause', async (_, broken, problem) => {
+  kubectl(broken);
+  const { output = '', code } = await run(['status', '-o', 'json']);
+  expect([JSON.parse(output).problems, code]).toMatchObject([[problem], 2]);
+});
+
+test('without the permission to read Secrets, an event names the cause', async () => {
+  const first = {
+    '^get secret': forbidden('get', 'secrets'),
+    '^get events': [{ message: 'secret "redis" not found' }],
+  };
+  kubectl({ spec: withSecret, pods: [creating], first });
+  expect((await run(['status'])).output).toContain('| secret "redis" not found');
+});
+
+test('an update shows its progress, and the pod that is being replaced is no problem', async () => {
+  kubectl({ ...updating, pods: { 1: creating } });
+  const { output, code } = await run(['status']);
+  expect([output, code]).toEqual([expect.stringMatching(/^update +1 of 3 pods$/m), 2]);
+  expect(output).not.toMatch(/Problems|All is well/);
+});
+
+test.each([
+  ['7.0.15', /redis 7.0.15 reached its end of life/],
+  ['8.2.1', /redis 8.2.1 has known vulnerabilities.*upgrade to \{ redis: '8.2.\d+' \}/],
+])('warns about %s, whatever the image is called', async (version, warning) => {
+  kubectl({ answers: { 2: answer(2).replace('8.2.99', version) } });
+  expect(await run(['status'])).toEqual({ output: expect.stringMatching(warning), code: 0 });
+});
+
+test('-A has a line for each release', async () => {
+  const set = (namespace: string) => ({
+    metadata: { name: 'redis', namespace, labels },
+    spec: { replicas: 3 },
+  });
+  const calls = kubectl({ statefulSets: [set('shop'), set('cart')] });
+  expect((await run(['status', '-A'])).output).toMatch(
+    /^shop\/redis +well +3\/3 +redis-0 .*\ncart\/redis /m,
+  );
+  expect(
+    calls.filter(({ args, flags }) => args[0] === 'exec' && flags.namespace === 'cart'),
+  ).toHaveLength(3);
+});
+
+test.each([80, 120])(
+  'fits %d columns, and leaves nothing out',
+  async (columns) => {
+    const message = `0/3 nodes are available: ${'3 Insufficient memory. '.repeat(8)}`;
+    const broken = {
+      pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message }] } },
+    };
+    const { screen } = await inTerminal(['status'], { kubectl: cluster(broken), columns });
+    expect(screen.split('\n').filter((line) => line.length > columns)).toEqual([]);
+    expect(screen).toMatch(/^cluster +prod$.*RESTARTS.*node-0 +north.*Insufficient/ms);
+  },
+  60_000,
+);

@@ -59,7 +59,9 @@ export async function inTerminal(
   const server = createServer({ allowHalfOpen: true }, async (socket) => {
     socket.on('error', () => {}); // an interrupted kubectl
     const send = (part: object) => socket.write(`${JSON.stringify(part)}\n`);
-    const [words, input] = JSON.parse(await text(socket.iterator({ destroyOnReturn: false })));
+    const request = await text(socket.iterator({ destroyOnReturn: false })).catch(() => '');
+    if (request === '') return;
+    const [words, input] = JSON.parse(request);
     const result = await answer(kubectl as Script, words, input, (stdout) => send({ stdout }));
     send({ ...result, stdout: String(result.stdout) });
     socket.end();

@@ -8,39 +8,13 @@ import { asking } from '../load/topology';
 import { fill, picture } from '../servers/copied-data';
 import { until } from '../servers/poll';
 import { run } from './command';
-import { FAULTS } from './faults';
 import type { ClusterRelease } from './release';
 import type { stage } from './stage';
 
 const command = ({ namespace }: ClusterRelease, ...words: string[]) =>
   run('node', [join(__dirname, '../../build/cli/main.js'), ...words, '--namespace', namespace]);
 
-/** The commands for an installed release. */
-export function commands({ release, scenario }: ReturnType<typeof stage>): void {
-  scenario(
-    '`status` says that all is well, and `switchover` leads to the member that one names',
-    async () => {
-      const old = await release.settled();
-      const next = old === 'redis-2' ? 'redis-1' : 'redis-2';
-      const report = await release.underLoad('switchover', async () => {
-        expect(await command(release, 'switchover', '--to', next, '--yes')).toMatch(
-          new RegExp(`^${next} is the master now. Writes stopped for \\d+ ms`),
-        );
-      });
-      expect(report.lost).toBe(0);
-      expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
-      expect(await release.settled()).toBe(next);
-      await release.rolledOut();
-      const state = JSON.parse(await command(release, 'status', '--output', 'json'));
-      expect(state).toMatchObject({
-        master: next,
-        sentinels: { agree: 3, canFailOver: 3 },
-        problems: [],
-        unseen: [],
-      });
-    },
-  );
-
+export function scaledToZero({ release, scenario }: ReturnType<typeof stage>): void {
   scenario(
     'a release that its code scales to nothing comes back with all data and the same master',
     async () => {

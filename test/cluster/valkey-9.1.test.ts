@@ -1,5 +1,5 @@
 import { Engine } from '../../lib';
-import { backups, commands } from './day-two';
+import { backups, scaledToZero } from './day-two';
 import { stage } from './stage';
 
 const release = stage(Engine.valkey('9.1'), {});
@@ -7,5 +7,5 @@ const release = stage(Engine.valkey('9.1'), {});
 release.survives('deleted');
 release.survives('killed');
 release.survives('forced');
-commands(release);
+scaledToZero(release);
 backups(release);

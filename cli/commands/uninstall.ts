@@ -1,0 +1,194 @@
+import { RELEASE_LABEL } from '../../lib/internal';
+import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { type Json, type Kubectl, unless } from '../kubectl';
+import { findRelease, kindsOn, ownerOf, selectorOf } from '../release';
+import { podSpecOf, secretsOf } from '../secrets';
+import { counted, wrapped } from '../terminal';
+import { waitFor } from '../wait';
+
+/** What makes pods or Secrets, and so goes first. */
+const PRODUCERS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
+const WORKLOADS = 'pods,statefulsets.apps,deployments.apps,daemonsets.apps,cronjobs.batch';
+const IS_DATA = 'only --delete-data deletes it';
+
+/** An object that stays, and why. */
+interface Kept {
+  readonly object: string;
+  readonly reason: string;
+}
+
+/** Removes a release. */
+export const uninstall: Command = {
+  name: 'uninstall',
+  summary: 'Remove a release, and keep its data unless told otherwise',
+  description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back.
+
+--delete-data also deletes the members' PVCs, the Secrets with their passwords, and a certificate that the release has requested. Backups always stay, and so does a Secret that another workload in the namespace uses.`,
+  arguments: RELEASE_ARGUMENT,
+  options: { '--delete-data': 'also delete the data and the Secrets, for good', ...JSON_OPTION },
+  changes: true,
+  examples: {
+    'Remove the release, and keep its data': 'uninstall -n shop',
+    'See what a complete removal would delete': 'uninstall -n shop --delete-data --dry-run',
+  },
+  run: async ([given], { deleteData, output }, session) => {
+    const { terminal } = session;
+    const { name, objects } = await remainsOf(session.kubectl, given);
+    const { namespace } = objects[0].metadata;
+    const kubectl = session.kubectl.in(namespace);
+    const set = objects.find(({ kind }) => kind === 'StatefulSet');
+    if (set !== undefined) checkRemovable(set, deleteData === true);
+
+    // Pods go with their owners.
+    const own = objects.filter(
+      ({ kind, metadata }) =>
+        kind !== 'PersistentVolumeClaim' && !(kind === 'Pod' && metadata.ownerReferences),
+    );
+    const first = PRODUCERS.flatMap((kind) => own.filter((each) => each.kind === kind)).map(
+      referenceOf,
+    );
+    const second = own.map(referenceOf).filter((each) => !first.includes(each));
+    const stored = [...claimsOf(name, objects), ...(await secretsFor(kubectl, name, objects))];
+    const data = stored.filter(({ reason }) => deleteData && reason === IS_DATA);
+    const kept = stored.filter((each) => !data.includes(each));
+    const dataOf = (kind: string) =>
+      data.map(({ object }) => object).filter((each) => each.startsWith(kind));
+    const deleted = [...first, ...second, ...data.map(({ object }) => object)];
+    const keptText = kept.map(({ object, reason }) => `  ${object}: ${reason}\n`).join('');
+    const result = (text: string) => ({
+      output: output
+        ? jsonOf({ deleted, kept, dryRun: session.dryRun })
+        : wrapped(text + (keptText && `Kept:\n${keptText}`), terminal.columns),
+    });
+    if (deleteData && set === undefined)
+      terminal.warn(
+        `the StatefulSet of ${name} is gone, so Secrets that it used are unknown, and stay.`,
+      );
+    const hasPods = objects.some(({ kind }) => kind === 'Pod');
+    if (deleted.length === 0 && !hasPods) return result(`${name} is already uninstalled.\n`);
+
+    // With a missing permission, nothing must be deleted.
+    await kubectl.delete(deleted, '--dry-run=server', '--wait=false');
+    if (deleted.length > 0) terminal.info(`To delete:\n  ${deleted.join(' ')}`);
+    const action = deleteData
+      ? `Uninstall ${name} and delete its data for good`
+      : `Uninstall ${name}`;
+    if (!(await session.confirm(action, { namespace, typed: deleteData ? name : undefined })))
+      return result('');
+
+    await terminal.step('Stopping the pods', async (progress) => {
+      // Only the StatefulSet and the Certificate name the Secrets, so these go in the same call.
+      await kubectl.delete([...first, ...dataOf('secret/')], '--wait=false');
+      await podsGone(kubectl, name, set, progress);
+    });
+    // The pods need their Services to stop cleanly, and their NetworkPolicies for as long as they run.
+    await terminal.step('Deleting the other objects', () =>
+      kubectl.delete([...second, ...dataOf('persistentvolumeclaim/')]),
+    );
+    return result(`${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.\n`);
+  },
+};
+
+const referenceOf = ({ apiVersion = '', kind, metadata }: Json) =>
+  `${kind.toLowerCase()}${/\..*\//.test(apiVersion) ? `.${apiVersion.split('/')[0]}` : ''}/${metadata.name}`;
+
+/** Finds a release by any of its objects, because an earlier run may have deleted the others. */
+async function remainsOf(kubectl: Kubectl, given: string | undefined) {
+  const kinds = [...(await kindsOn(kubectl)), 'pods', 'persistentvolumeclaims'].join(',');
+  const all = await kubectl.list(kinds, `--selector=${RELEASE_LABEL}`, '--show-managed-fields');
+  const releaseOf = ({ metadata }: Json): string => metadata.labels[RELEASE_LABEL];
+  const names = [...new Set(all.map(releaseOf))].filter((each) => each === (given ?? each));
+  if (names.length > 1)
+    throw new CommandError(
+      `the namespace has objects of several releases; name one of ${names.join(', ')}`,
+    );
+  const name = names[0] ?? (await findRelease(kubectl, given)).name;
+  return { name, objects: all.filter((each) => releaseOf(each) === name) };
+}
+
+function checkRemovable({ metadata, spec }: Json, deletesData: boolean): void {
+  const manager = ownerOf({ metadata });
+  if (manager)
+    throw new CommandError(`${manager} manages ${metadata.name}; remove the release there`);
+  if (deletesData) return;
+  const lost =
+    (spec.volumeClaimTemplates ?? []).length === 0
+      ? 'it has no PVCs'
+      : spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete' &&
+        'its retentionWhenDeleted is Delete';
+  if (lost)
+    throw new CommandError(
+      `the data of ${metadata.name} would be lost, because ${lost}; add --delete-data to accept that`,
+    );
+}
+
+function claimsOf(name: string, objects: readonly Json[]): Kept[] {
+  const labeled = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim');
+  const mounted = objects
+    .filter(({ kind }) => kind !== 'Pod')
+    .flatMap((each) => podSpecOf(each)?.volumes ?? [])
+    .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []);
+  return [...new Set([...labeled.map(({ metadata }) => metadata.name), ...mounted])].map(
+    (claim) => ({
+      object: `persistentvolumeclaim/${claim}`,
+      reason:
+        claim.replace(/\d+$/, '') === `data-${name}-`
+          ? IS_DATA
+          : "it is not a member's volume, and may hold backups",
+    }),
+  );
+}
+
+/** The Secrets of a release. Only those that are its own, and that nothing else uses, can go. */
+async function secretsFor(
+  kubectl: Kubectl,
+  name: string,
+  objects: readonly Json[],
+): Promise<Kept[]> {
+  const [labeled = '', workloads] = await Promise.all([
+    kubectl.run(['get', 'secrets', selectorOf(name), '--output=name']).catch(unless('forbidden')),
+    kubectl.list(WORKLOADS).catch(unless('forbidden')),
+  ]);
+  const uses = objects
+    .filter(({ kind }) => kind !== 'Pod')
+    .flatMap((each) => secretsOf(podSpecOf(each)));
+  const own = [
+    ...(labeled.match(/(?<=^secret\/).+/gm) ?? []),
+    ...uses.filter(({ volume }) => volume === 'auth').map((each) => each.name),
+    ...objects.filter(({ kind }) => kind === 'Certificate').map(({ spec }) => spec.secretName),
+  ];
+  const reasonFor = (secret: string) => {
+    if (!own.includes(secret)) return 'it may have other uses';
+    if (workloads === undefined) return 'you may not list the workloads that could use it';
+    const user = workloads.find(
+      (each) =>
+        each.metadata.labels?.[RELEASE_LABEL] !== name &&
+        secretsOf(podSpecOf(each)).some((use) => use.name === secret),
+    );
+    return user === undefined ? IS_DATA : `${referenceOf(user)} uses it`;
+  };
+  return [...new Set([...own, ...uses.map((each) => each.name)])].map((secret) => ({
+    object: `secret/${secret}`,
+    reason: reasonFor(secret),
+  }));
+}
+
+async function podsGone(
+  kubectl: Kubectl,
+  name: string,
+  set: Json,
+  progress: (text: string) => void,
+): Promise<void> {
+  let left: Json[] = [];
+  const seconds = (set?.spec.template.spec.terminationGracePeriodSeconds ?? 60) + 30;
+  const areGone = await waitFor(seconds, async () => {
+    left = await kubectl.list('pods', selectorOf(name));
+    if (left.length > 0) progress(`${left.length} left`);
+    return left.length === 0;
+  });
+  if (areGone) return;
+  const [{ metadata, spec }] = left;
+  throw new CommandError(
+    `${metadata.name} does not stop; when its node ${spec.nodeName} is back or removed, run the same command again`,
+  );
+}

@@ -1,0 +1,2 @@
+export { archiveOf } from './archive';
+export { isOwnContainer, Redaction } from './redaction';

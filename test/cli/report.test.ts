@@ -1,0 +1,97 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { run } from '../../cli';
+import { isOwnContainer } from '../../cli/report';
+import { containersOf, podSpecOf } from '../../cli/secrets';
+import { BackupStore } from '../../lib';
+import { render } from '../support';
+import { cluster } from './cluster';
+import { fakeKubectl, forbidden } from './kubectl';
+
+const folder = mkdtempSync(join(tmpdir(), 'report-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const PASSWORD = 'LEAK "a/b"';
+const LOG = `Ready to accept connections
+login with ${PASSWORD}, ${encodeURIComponent(PASSWORD)} or ${JSON.stringify(PASSWORD)}
+pushing to https://jo:LEAK@example.com
+>>> 'tls-key-file-pass LEAK'
+Error running command for key 'LEAK'
+argv[1]: '"LEAK"'
+------ CURRENT CLIENT INFO ------
+LEAK
+
+------ STACK TRACE ------
+the stack
+------ REGISTERS ------
+LEAK`;
+
+test('has status, objects, events and logs, no password and no data, and says what is missing', async () => {
+  const env = [{ name: 'TOKEN', value: 'LEAK' }];
+  const sidecars = [{ name: 'mine', image: 'mine:1', args: ['LEAK'], env }];
+  const set = render({ pod: { sidecars }, annotations: { note: 'LEAK' } }, 'redis', 'shop').object(
+    'StatefulSet',
+  );
+  const containerStatuses = ['redis', 'mine'].map((name) => ({
+    name,
+    ready: true,
+    restartCount: 1,
+    state: {},
+  }));
+  const first = {
+    '^api-resources': 'statefulsets.apps\nconfigmaps\n',
+    '^version': { serverVersion: { gitVersion: 'v1.36.0' } },
+    '^get configmaps': forbidden('list', 'configmaps'),
+    '^get secret redis --ignore': { data: { password: btoa(`${PASSWORD}\n`) } },
+    '^get events': [
+      { involvedObject: { name: 'redis-0' }, message: `probe failed: ${PASSWORD}` },
+      { involvedObject: { name: 'app' }, message: 'LEAK' },
+    ],
+    '^get pods': [
+      {
+        kind: 'Pod',
+        metadata: { name: 'redis-0' },
+        spec: set.spec.template.spec,
+        status: { phase: 'Running', containerStatuses },
+      },
+    ],
+    '^logs .*=mine': 'LEAK',
+    '^logs': LOG,
+  };
+  fakeKubectl(cluster({ statefulSets: [set], first }));
+  const file = join(folder, 'report.tar.gz');
+  expect(await run(['report', '-o', file])).toMatchObject({ output: `${file}\n` });
+
+  const tar = (flags: string) => execFileSync('tar', [flags, file], { encoding: 'utf8' });
+  expect(tar('-tzf')).toMatch(/\/redis-0\/redis.previous.log$/m);
+  const text = tar('-xzOf');
+  expect(text.match(/.*LEAK.*/g)).toBeNull();
+  for (const part of [
+    'v1.36.0',
+    'kind: StatefulSet',
+    'probe failed',
+    'Ready to accept',
+    'the stack',
+    'MEMBER ',
+    'to list configmaps',
+  ])
+    expect(text).toContain(part);
+  expect((await run(['report', '-o', file])).stderr).toContain('already exists');
+});
+
+test("knows the library's containers", () => {
+  const store = BackupStore.volume('backups');
+  const props = {
+    proxy: {},
+    metrics: {},
+    verification: {},
+    backup: { schedule: '0 2 * * *', to: store },
+    restore: { from: store },
+  };
+  const names = render(props).objects.flatMap((each) =>
+    containersOf(podSpecOf(each)).map(({ name }) => name),
+  );
+  expect(names.filter((name) => !isOwnContainer(name))).toEqual([]);
+});

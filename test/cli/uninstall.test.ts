@@ -1,0 +1,135 @@
+import { run } from '../../cli';
+import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../lib';
+import { type Json, render } from '../support';
+import { labels } from './cluster';
+import { failed, fakeKubectl, forbidden, type Script } from './kubectl';
+import { ENTER, inTerminal } from './terminal';
+
+const object = (kind: string, name: string, more: Json = {}) => ({
+  kind,
+  ...more,
+  metadata: { name, namespace: 'shop', labels, ...more.metadata },
+});
+
+/** A namespace in which deletions take effect. */
+function namespace(props: RedisProps = {}, others: Json[] = []) {
+  let objects: Json[] = [
+    ...render(props, 'redis', 'shop').objects,
+    object('ConfigMap', 'redis-config-old'),
+    object('PersistentVolumeClaim', 'data-redis-0'),
+    object('PersistentVolumeClaim', 'data-redis-4'),
+    ...['redis', 'tls'].map((name) => object('Secret', name, { metadata: { labels: {} } })),
+    ...others,
+  ];
+  const nameOf = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
+  const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
+    if (verb === 'api-resources' || kinds === 'secrets') return '';
+    if (kinds === 'pods') return [];
+    if (verb === 'get')
+      return objects.filter(
+        ({ metadata }) => !line.includes('--selector') || metadata.labels['redis-sentinel/release'],
+      );
+    const names = [kinds, ...rest].map((each) => each.replace(/\..*\//, '/'));
+    if (!line.includes('--dry-run'))
+      objects = objects.filter((each) => !names.includes(nameOf(each)));
+    return '';
+  };
+  return { script, left: () => objects.map(nameOf) };
+}
+
+const DATA = ['persistentvolumeclaim/data-redis-0', 'persistentvolumeclaim/data-redis-4'];
+const FULL = {
+  tls: Tls.fromSecret('tls'),
+  proxy: {},
+  backup: { schedule: '0 2 * * *', to: BackupStore.volume('backups') },
+};
+
+test('leaves only the data and the Secrets, lists them, and can delete the data later', async () => {
+  const { script, left } = namespace(FULL);
+  fakeKubectl(script);
+  const { output } = await run(['uninstall', '--yes']);
+  expect(left()).toEqual([...DATA, 'secret/redis', 'secret/tls']);
+  for (const each of [...left(), 'persistentvolumeclaim/backups'])
+    expect(output).toContain(`  ${each}: `);
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/redis', 'secret/tls']);
+});
+
+const env = [{ valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } } }];
+const app = object('Deployment', 'app', {
+  metadata: { labels: {} },
+  spec: { template: { spec: { containers: [{ env }] } } },
+});
+
+test.each([
+  [[], ['secret/tls']],
+  [[app], ['secret/redis', 'secret/tls', 'deployment/app']],
+  [[object('PersistentVolumeClaim', 'backups')], ['secret/tls', 'persistentvolumeclaim/backups']],
+])('--delete-data spares backups and what others may use, case %#', async (others, expected) => {
+  const { script, left } = namespace(FULL, others);
+  fakeKubectl(script);
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(expected);
+});
+
+test('goes on after an interruption', async () => {
+  const { script, left } = namespace();
+  let isAway = true;
+  fakeKubectl((call) => (isAway && call.args[1] === 'pods' ? failed('gone') : script(call)));
+  expect((await run(['uninstall', '--yes', '--delete-data'])).code).toBe(1);
+  expect(left()).not.toContain('statefulset/redis');
+  isAway = false;
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/tls']);
+});
+
+const deleting = RedisStorage.persistentVolumeClaim({
+  size: '8Gi',
+  retentionWhenDeleted: ClaimRetention.DELETE,
+});
+const ofCache = object('Service', 'cache', {
+  metadata: { labels: { 'redis-sentinel/release': 'cache' } },
+});
+
+test.each<[string[], RedisProps, Json[], string]>([
+  [['-y'], { storage: RedisStorage.emptyDir() }, [], 'would be lost'],
+  [['-y'], { storage: deleting }, [], 'would be lost'],
+  [['-y'], { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }, [], 'Flux manages redis'],
+  [['-y'], {}, [ofCache], 'name one of redis, cache'],
+  [['-y', '--delete-data', '--dry-run'], {}, [], 'dry run'],
+  [[], {}, [], 'no terminal'],
+])('deletes nothing for %j, case %#', async (words, props, others, message) => {
+  const { script, left } = namespace(props, others);
+  const before = left();
+  fakeKubectl(script);
+  expect([(await run(['uninstall', ...words])).stderr, left()]).toEqual([
+    expect.stringContaining(message),
+    before,
+  ]);
+});
+
+test('deletes nothing unless it may delete everything', async () => {
+  const { script, left } = namespace();
+  const before = left();
+  fakeKubectl((call) =>
+    /^delete.*service\//.test(call.line) ? forbidden('delete', 'services') : script(call),
+  );
+  expect([(await run(['uninstall', '-y'])).code, left()]).toEqual([1, before]);
+});
+
+test.each([
+  ['y', 1],
+  ['redis', 0],
+])(
+  'in a terminal, --delete-data wants the name; %s gives %d',
+  async (typed, expected) => {
+    const { script, left } = namespace();
+    const { screen, code } = await inTerminal(['uninstall', '--delete-data'], {
+      kubectl: script,
+      keys: [[/Type redis to confirm/, typed + ENTER]],
+    });
+    expect([code, left().includes(DATA[0])]).toEqual([expected, expected === 1]);
+    expect(screen).toMatch(/Cluster: +prod\nNamespace: +shop/);
+  },
+  60_000,
+);
