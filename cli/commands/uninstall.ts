@@ -21,7 +21,7 @@ interface Kept {
 export const uninstall: Command = {
   name: 'uninstall',
   summary: 'Remove a release, and keep its data unless told otherwise',
-  description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back.
+  description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back. The Secrets get the label of the release, so that --delete-data finds them later.
 
 --delete-data also deletes the members' PVCs, the Secrets with their passwords, and a certificate that the release has requested. Backups always stay, and so does a Secret that another workload in the namespace uses.`,
   arguments: RELEASE_ARGUMENT,
@@ -60,10 +60,6 @@ export const uninstall: Command = {
         ? jsonOf({ deleted, kept, dryRun: session.dryRun })
         : wrapped(text + (keptText && `Kept:\n${keptText}`), terminal.columns),
     });
-    if (deleteData && set === undefined)
-      terminal.warn(
-        `the StatefulSet of ${name} is gone, so Secrets that it used are unknown, and stay.`,
-      );
     const hasPods = objects.some(({ kind }) => kind === 'Pod');
     if (deleted.length === 0 && !hasPods) return result(`${name} is already uninstalled.\n`);
 
@@ -76,6 +72,12 @@ export const uninstall: Command = {
     if (!(await session.confirm(action, { namespace, typed: deleteData ? name : undefined })))
       return result('');
 
+    // Once the StatefulSet is gone, only a label leads a later --delete-data to the Secrets.
+    for (const { object, reason } of kept)
+      if (reason === IS_DATA && object.startsWith('secret/'))
+        await kubectl
+          .run(['label', object, `${RELEASE_LABEL}=${name}`, '--overwrite'])
+          .catch(unless('forbidden', 'not found'));
     await terminal.step('Stopping the pods', async (progress) => {
       // Only the StatefulSet and the Certificate name the Secrets, so these go in the same call.
       await kubectl.delete([...first, ...dataOf('secret/')], '--wait=false');

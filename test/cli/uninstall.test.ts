@@ -22,8 +22,11 @@ function namespace(props: RedisProps = {}, others: Json[] = []) {
     ...others,
   ];
   const nameOf = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
+  const labeled: string[] = [];
   const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
-    if (verb === 'api-resources' || kinds === 'secrets') return '';
+    if (verb === 'label') labeled.push(kinds);
+    if (verb === 'api-resources' || verb === 'label') return '';
+    if (kinds === 'secrets') return labeled.join('\n');
     if (kinds === 'pods') return [];
     if (verb === 'get')
       return objects.filter(
@@ -52,7 +55,7 @@ test('leaves only the data and the Secrets, lists them, and can delete the data 
   for (const each of [...left(), 'persistentvolumeclaim/backups'])
     expect(output).toContain(`  ${each}: `);
   await run(['uninstall', '--yes', '--delete-data']);
-  expect(left()).toEqual(['secret/redis', 'secret/tls']);
+  expect(left()).toEqual(['secret/tls']);
 });
 
 const env = [{ valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } } }];
