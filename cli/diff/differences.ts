@@ -76,7 +76,8 @@ export function changedFiles(before: Manifest['data'] = {}, after: Manifest['dat
 function changedDirectives(before: readonly string[], after: readonly string[]): string[] {
   const removed = before.filter((line) => !after.includes(line));
   const added = after.filter((line) => !before.includes(line));
-  const name = (line: string) => /^(sentinel )?[^ =]*[ =]?/.exec(line)?.[0] ?? '';
+  const name = (line: string) =>
+    /^(sentinel |client-output-buffer-limit )?[^ =]*[ =]?/.exec(line)?.[0] ?? '';
   const like = (lines: string[], line: string) => lines.filter((each) => name(each) === name(line));
   const isReplaced = (line: string) =>
     like(removed, line).length === 1 && like(added, line).length === 1;

@@ -12,7 +12,7 @@ import {
   renamedCommands,
   replacesPods,
 } from './findings';
-import { bytes } from './immutable';
+import { quantity } from './immutable';
 import { replicasOf } from './manifest';
 import type { StepId } from './steps';
 
@@ -51,7 +51,8 @@ const HEADROOM = 1.1;
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
 const lowersMemory = ({ before, after }: Change) => after.maxmemory < before.maxmemory;
-const sizeOf = ({ claimTemplate }: Facts) => bytes(claimTemplate?.spec.resources.requests.storage);
+const sizeOf = ({ claimTemplate }: Facts) =>
+  quantity(claimTemplate?.spec.resources.requests.storage);
 const isExpansion = ({ before, after }: Change) => sizeOf(after) > sizeOf(before);
 const keepsTls = ({ before, after }: Change) => Boolean(before.certificate && after.certificate);
 const changesMembers = (change: Change) => differs(change, (each) => each.members);
@@ -443,7 +444,7 @@ export const TABLE: readonly Row[] = [
     props: ['members'],
     verdict: 'steps',
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'apply', 'wait', 'delete-members'],
-    why: 'With an apply alone, the master waits for replicas that are gone and rejects writes, and Sentinels keep counting the removed members.',
+    why: 'With an apply alone, the master waits for replicas that are gone and rejects writes, and Sentinels keep counting the removed members. With these steps, writes still pause once for several seconds.',
     when: ({ before, after }) =>
       after.members < before.members && `${before.members} -> ${after.members}`,
   },

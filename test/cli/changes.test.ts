@@ -1,4 +1,5 @@
 import { changesOf, type Manifest, propsOf, TABLE } from '../../cli/diff';
+import { quantity } from '../../cli/diff/immutable';
 import { CLASSES, STRUCTS } from '../../imports/props';
 import {
   AccessMode,
@@ -216,6 +217,9 @@ describe('what the API server adds to objects is no change', () => {
       live.find((each) => each.kind === kind),
     );
     job.metadata.uid = '1';
+    job.spec.template.spec.containers[0].resources.limits.memory = String(
+      quantity(job.spec.template.spec.containers[0].resources.limits.memory),
+    );
     job.spec.selector = { matchLabels: {} };
     job.spec.template.spec.dnsPolicy = 'ClusterFirst';
     set.spec.volumeClaimTemplates[0].status = { phase: 'Pending' };

@@ -152,7 +152,7 @@ export const STORIES: readonly Story[] = [
     sample: true,
     moves: [
       { rows: ['more-members'], to: { members: 5 }, pause: 10 },
-      { rows: ['fewer-members'], to: { members: 3 }, prepare: leadFromLast },
+      { rows: ['fewer-members'], to: { members: 3 }, prepare: leadFromLast, pause: 10 },
     ],
   },
   {
