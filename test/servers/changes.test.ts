@@ -176,7 +176,7 @@ class Play implements Stage {
     }
   }
 
-  async lostOn(ordinal: number): Promise<number> {
+  readonly lostOn = async (ordinal: number): Promise<number> => {
     const { network, connection } = this.release;
     const address = { host: network.address(ordinal), port: 6379 };
     await this.loads.at(-1)?.stop();
@@ -184,11 +184,11 @@ class Play implements Stage {
       this.loads.map(({ ledger }) => readBack(ledger, address, connection)),
     );
     return reports.reduce((sum, { lost }) => sum + lost, 0);
-  }
+  };
 
-  async call(name: string, ...words: string[]): Promise<unknown> {
+  readonly call = async (name: string, ...words: string[]): Promise<unknown> => {
     return this.release.ask(await this.release.settled(), (redis) => redis.call(name, ...words));
-  }
+  };
 
   certify(secret: string, ca: string): void {
     this.release.secrets[secret] = {
