@@ -7,7 +7,6 @@ import {
   type Manifest,
   pairsOf,
   podNames,
-  releaseOf,
   withImmutableFields,
   without,
 } from '../diff';
@@ -43,14 +42,14 @@ export async function onCluster(
 /** The objects of these releases on the cluster, and those of other owners with the same names. */
 async function installed(kubectl: Kubectl, manifests: readonly Manifest[]): Promise<Manifest[]> {
   const kinds = (await kindsOn(kubectl)).join(',');
-  const names = new Set(manifests.map(releaseOf));
-  const selector = `${RELEASE_LABEL} in (${[...names].join(',')})`;
-  const namespaces = new Set(manifests.map(({ metadata }) => metadata.namespace));
-  const lists = [...namespaces].map((each) =>
-    kubectl.in(each).list(kinds, `--selector=${selector}`),
-  );
+  // Outside a release's namespace, its label may belong to another release of the same name.
+  const lists = manifests
+    .filter(({ kind }) => kind === 'StatefulSet')
+    .map(({ metadata: { name, namespace } }) =>
+      kubectl.in(namespace).list(kinds, `--selector=${RELEASE_LABEL}=${name}`),
+    );
   const ofReleases = (await Promise.all(lists)).flat();
-  // Objects of others with the same names, which kubectl finds by the manifests.
+  // Objects in other namespaces, and those of other owners, which kubectl finds by their names.
   const items = without(manifests, ofReleases);
   const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
   const others = await kubectl.json(['get', '--ignore-not-found', '--filename=-'], { input });

@@ -40,6 +40,12 @@ const claimOf = ({ before }: Change, pod: string) =>
 const exec = (pod: string, ...command: string[]): Action => ({ kind: 'exec', pod, command });
 const redis = (pod: string, ...command: string[]): Action => ({ kind: 'redis', pod, command });
 
+/** Turning the append-only file on rewrites it too, which helps if BGREWRITEAOF is disabled. */
+const rewrite = ({ before }: Change, pod: string): Action[] =>
+  before.directives('rename-command').some((line) => /^bgrewriteaof /i.test(line))
+    ? ['no', 'yes'].map((value) => redis(pod, 'CONFIG', 'SET', 'appendonly', value))
+    : [redis(pod, 'BGREWRITEAOF')];
+
 /** All steps, in the order in which they run when one apply needs those of several rows. */
 export const STEPS = {
   backup: { text: 'Take a backup, unless the data is disposable.' },
@@ -78,7 +84,7 @@ export const STEPS = {
     text: 'Rewrite the append-only file of every member, so that it holds no old commands.',
     actions: (change) =>
       (change.before.persistence === 'aof' ? membersOf(change) : []).flatMap((pod) => [
-        redis(pod, 'BGREWRITEAOF'),
+        ...rewrite(change, pod),
         { kind: 'await-rewrite', pod },
       ]),
   },
@@ -90,9 +96,9 @@ export const STEPS = {
             redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'yes'),
             { kind: 'await-rewrite', pod: `${name}-0` },
           ]
-        : // With any save point, the server writes a snapshot when it stops.
-          [
-            redis(`${name}-0`, 'CONFIG', 'SET', 'save', '3600 1', 'appendonly', 'no'),
+        : [
+            redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'no'),
+            redis(`${name}-0`, 'CONFIG', 'SET', 'shutdown-on-sigterm', 'save'),
             redis(`${name}-0`, 'SAVE'),
             // A member does not start from a snapshot while an append-only file may be newer.
             ...(before.persistence === 'aof'
@@ -102,7 +108,8 @@ export const STEPS = {
   },
   switchover: {
     text: 'Make the first member the master, unless it already is.',
-    actions: ({ before }) => [{ kind: 'switchover', to: `${before.name}-0` }],
+    actions: ({ before }) =>
+      before.follows ? [] : [{ kind: 'switchover', to: `${before.name}-0` }],
   },
   'lower-min-replicas': {
     text: 'Let the remaining members accept writes with fewer replicas.',
@@ -131,7 +138,7 @@ export const STEPS = {
     actions: () => [{ kind: 'orphan-pods' }],
   },
   'delete-jobs': {
-    text: 'Delete the Job. The apply creates it anew, and it runs again.',
+    text: 'Delete the Job. The apply creates it anew, and it runs again. If a restore or a copy has completed, remove its prop instead.',
     actions: (change) => [{ kind: 'delete', objects: changedJobs(change).map(referenceOf) }],
   },
   'delete-services': {

@@ -261,7 +261,13 @@ export const STORIES: readonly Story[] = [
       },
       {
         rows: ['rename-command'],
-        to: { redisConfig: { databases: 4, 'rename-command SWAPDB': 'EXCHANGE' } },
+        to: {
+          redisConfig: {
+            databases: 4,
+            'rename-command SWAPDB': 'EXCHANGE',
+            'rename-command BGREWRITEAOF': '',
+          },
+        },
         prepare: ({ call }) => call('SWAPDB', '2', '3'),
         withoutSteps: stopsAtFirstPod,
       },
