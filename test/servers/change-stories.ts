@@ -45,6 +45,8 @@ export interface Move {
   readonly prepare?: Scene;
   /** Shows what goes wrong with an apply alone. The change is rolled back afterwards. */
   readonly withoutSteps?: Scene;
+  /** What happens between the apply and a restart of all pods. @default stopsAtFirstPod */
+  readonly atFirstPod?: Scene;
   /** The steps that are up to a person. */
   readonly byHand?: { readonly [id in Step['id']]?: Scene };
   readonly check?: Scene;
@@ -239,7 +241,18 @@ export const STORIES: readonly Story[] = [
     engine: 'valkey-9.1',
     props: tls(ClientAuthentication.NONE),
     moves: [
-      { rows: ['client-auth-switch'], to: tls(ClientAuthentication.REQUIRED) },
+      {
+        rows: ['client-auth-switch'],
+        to: tls(ClientAuthentication.REQUIRED),
+        // The new pod starts, but the old master's stop hook could not ask it whether it is in sync.
+        atFirstPod: async ({ controller, release }) => {
+          await controller.replace(2);
+          expect(await controller.isReady(2)).toBe(true);
+          await expect(
+            controller.redis('redis-0', '-h', release.network.address(2), 'PING'),
+          ).rejects.toThrow();
+        },
+      },
       { rows: ['client-auth-optional'], to: tls(ClientAuthentication.OPTIONAL) },
       { rows: ['client-auth-optional'], to: tls(ClientAuthentication.NONE) },
     ],

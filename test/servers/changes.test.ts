@@ -78,7 +78,7 @@ class Play implements Stage {
     const load = this.loads[this.loads.length - 1];
     const begin = now();
     for (const { id, actions } of plan.steps) {
-      if (id === 'restart-all') await stopsAtFirstPod(this);
+      if (id === 'restart-all') await (move.atFirstPod ?? stopsAtFirstPod)(this);
       if (id === 'update-clients') this.updateClients();
       await move.byHand?.[id]?.(this);
       for (const action of actions)
