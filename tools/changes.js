@@ -26,6 +26,21 @@ const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be d
 /** @param {string} text */
 const linked = (text) => text.replaceAll(/docs\/([\w/-]+\/([\w-]+)\.md(#[\w-]+)?)/g, '[$2](../$1)');
 
+/** Breaks lines at 100 columns, but not inside code or a link. @param {string} text */
+function wrapped(text) {
+  return text.replaceAll(/^.{101,}$/gm, (line) => {
+    const indent = /^\d+\. /.test(line) ? '   ' : '';
+    /** @type {string[]} */
+    const lines = [];
+    for (const [word] of line.matchAll(/(`[^`]*`|\[[^\]]*\]|\S)+/g)) {
+      const last = lines.length - 1;
+      if (last >= 0 && lines[last].length + word.length < 100) lines[last] += ` ${word}`;
+      else lines.push(last < 0 ? word : indent + word);
+    }
+    return lines.join('\n');
+  });
+}
+
 /** @param {string} title */
 const anchor = (title) =>
   title
@@ -39,7 +54,7 @@ function section(row) {
   const steps = Object.entries(STEPS)
     .filter(([id]) => row.verdict === 'steps' && row.steps.some((each) => each === id))
     .map(([, { text }], index) => `${index + 1}. ${text}`);
-  const props = row.props.map((each) => `\`${each.replaceAll(',', ', ')}\``);
+  const props = row.props.map((each) => `\`${each}\``);
   return [
     `## ${row.title}`,
     `**${verdict[0].toUpperCase()}${verdict.slice(1)}.** ${row.why}`,
@@ -53,7 +68,7 @@ function page() {
     ({ title, verdict }) => `| [${title}](#${anchor(title)}) | ${VERDICTS[verdict]} |`,
   );
   const table = ['| Change | Verdict |', '|---|---|', ...overview].join('\n');
-  return `${[INTRODUCTION, table, ...TABLE.flatMap(section).map(linked)].join('\n\n')}\n`;
+  return `${[wrapped(INTRODUCTION), table, ...TABLE.flatMap(section).map(linked).map(wrapped)].join('\n\n')}\n`;
 }
 
 module.exports = { file, page };
