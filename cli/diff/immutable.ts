@@ -42,7 +42,7 @@ export function immutableChanges({ before, after }: Pair): Difference[] {
   const applied = after.kind === 'Job' ? asApplied(before) : before;
   return differences(fieldsOf(applied, true), fieldsOf(after, true)).filter((each) => {
     const isQuantity = /\.(requests|limits)\.[\w-]+$|\.sizeLimit$/.test(each.path);
-    if (isQuantity && quantity(each.before) === quantity(each.after)) return false;
+    if (isQuantity && bytes(each.before) === bytes(each.after)) return false;
     // The API server adds defaults and labels to a Job, and a status to a PVC template.
     if (after.kind === 'Job') return applied.metadata.uid === undefined || each.after !== undefined;
     return !each.path.endsWith('.status');
@@ -56,9 +56,8 @@ function asApplied(object: Manifest): Manifest {
 }
 
 /** The value of a Kubernetes quantity, which the API server may return in another unit. */
-export function quantity(text: unknown): number {
-  const [, digits, prefix, binary] = /^([\d.]+)([mkKMGTP]?)(i?)$/.exec(String(text)) ?? [];
-  if (prefix === 'm') return Number(digits) / 1000;
+export function bytes(text: unknown): number {
+  const [, digits, prefix, binary] = /^([\d.]+)([kKMGTP]?)(i?)$/.exec(String(text)) ?? [];
   const power = prefix ? 'KMGTP'.indexOf(prefix.toUpperCase()) + 1 : 0;
   return Number(digits) * (binary ? 1024 : 1000) ** power;
 }

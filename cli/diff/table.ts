@@ -12,7 +12,7 @@ import {
   renamedCommands,
   replacesPods,
 } from './findings';
-import { quantity } from './immutable';
+import { bytes } from './immutable';
 import { replicasOf } from './manifest';
 import type { StepId } from './steps';
 
@@ -51,8 +51,7 @@ const HEADROOM = 1.1;
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
 const lowersMemory = ({ before, after }: Change) => after.maxmemory < before.maxmemory;
-const sizeOf = ({ claimTemplate }: Facts) =>
-  quantity(claimTemplate?.spec.resources.requests.storage);
+const sizeOf = ({ claimTemplate }: Facts) => bytes(claimTemplate?.spec.resources.requests.storage);
 const isExpansion = ({ before, after }: Change) => sizeOf(after) > sizeOf(before);
 const keepsTls = ({ before, after }: Change) => Boolean(before.certificate && after.certificate);
 const changesMembers = (change: Change) => differs(change, (each) => each.members);
@@ -556,7 +555,7 @@ export const TABLE: readonly Row[] = [
     props: ['migration'],
     verdict: 'steps',
     steps: ['take-over', 'apply', 'wait'],
-    why: 'Until it has taken over, the release has no master.',
+    why: 'Until it has taken over, the release has no master. If you applied too early, roll back, and give the replaced pod a new volume.',
     when: ({ before, after }) => before.follows === 'migration' && !after.follows,
   },
   {
@@ -565,7 +564,7 @@ export const TABLE: readonly Row[] = [
     props: ['standby'],
     verdict: 'steps',
     steps: ['promote', 'apply', 'wait'],
-    why: 'Until it is promoted, the release has no master.',
+    why: 'Until it is promoted, the release has no master. If you applied too early, roll back, and give the replaced pod a new volume.',
     when: ({ before, after }) => before.follows === 'standby' && !after.follows,
   },
 

@@ -1,5 +1,5 @@
 import { changesOf, type Manifest, propsOf, TABLE } from '../../cli/diff';
-import { quantity } from '../../cli/diff/immutable';
+import { bytes } from '../../cli/diff/immutable';
 import { CLASSES, STRUCTS } from '../../imports/props';
 import {
   AccessMode,
@@ -218,7 +218,7 @@ describe('what the API server adds to objects is no change', () => {
     );
     job.metadata.uid = '1';
     job.spec.template.spec.containers[0].resources.limits.memory = String(
-      quantity(job.spec.template.spec.containers[0].resources.limits.memory),
+      bytes(job.spec.template.spec.containers[0].resources.limits.memory),
     );
     job.spec.selector = { matchLabels: {} };
     job.spec.template.spec.dnsPolicy = 'ClusterFirst';

@@ -45,6 +45,7 @@ export interface Move {
   readonly prepare?: Scene;
   /** Shows what goes wrong with an apply alone. The change is rolled back afterwards. */
   readonly withoutSteps?: Scene;
+  readonly rollbackNeedsNewVolume?: boolean;
   /** What happens between the apply and a restart of all pods. @default stopsAtFirstPod */
   readonly atFirstPod?: Scene;
   /** The steps that are up to a person. */
@@ -344,6 +345,7 @@ export const STORIES: readonly Story[] = [
         rows: ['engine-upgrade'],
         to: {},
         engine: 'redis-8.6',
+        rollbackNeedsNewVolume: true,
         // "Roll back" in the docs: while the master runs the old engine, with a new volume.
         prepare: ({ controller }) => controller.switchover(0),
         withoutSteps: async ({ controller }) => {
@@ -433,7 +435,12 @@ export const STORIES: readonly Story[] = [
     props: (release) => ({ migration: sourceAt(release, 100) }),
     follows: true,
     moves: [
-      { rows: ['end-migration'], to: { migration: undefined }, withoutSteps: stopsAtFirstPod },
+      {
+        rows: ['end-migration'],
+        to: { migration: undefined },
+        rollbackNeedsNewVolume: true,
+        withoutSteps: stopsAtFirstPod,
+      },
       {
         rows: ['add-source'],
         to: (release) => ({ standby: sourceAt(release, 110) }),

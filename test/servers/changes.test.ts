@@ -72,7 +72,7 @@ class Play implements Stage {
       release.apply(props, engine);
       await move.withoutSteps(this);
       if (plan.verdict === 'impossible' && move === this.story.moves.at(-1)) return;
-      await this.rollBack(move.rows.includes('engine-upgrade'));
+      await this.rollBack(move.rollbackNeedsNewVolume);
       await this.write();
     }
     const load = this.loads[this.loads.length - 1];
@@ -120,7 +120,7 @@ class Play implements Stage {
   }
 
   /** "Roll back" in docs/how-to/operate.md, for a rollout that has replaced its first pod. */
-  private async rollBack(needsNewVolume: boolean): Promise<void> {
+  private async rollBack(needsNewVolume = false): Promise<void> {
     const { release } = this;
     release.apply(this.props, this.engine);
     await release.stop(release.members - 1);
