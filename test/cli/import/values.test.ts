@@ -58,7 +58,7 @@ test('an import takes less than a second', () => {
 
 test('the report in the documentation is that of the values above it', () => {
   const [, text, report] =
-    /```yaml\n(.*?)```.*?\n```\n(.*?)```/s.exec(readFileSync(guide, 'utf8')) ?? [];
+    /```yaml\n(.*?)```.*?\n```text\n(.*?)```/s.exec(readFileSync(guide, 'utf8')) ?? [];
   expect(reportOf(importValues([{ name: 'values.yaml', text }]))).toContain(`\n${report}`);
 });
 
