@@ -198,16 +198,35 @@ export function refusedPairs(): { pair: Partial<Case>; message: string }[] {
 /** Few cases that together contain every pair except the excluded ones. */
 export function coveringCases(seed: number, excluded: Partial<Case>[]): Case[] {
   const isExcluded = (choices: Partial<Case>) => excluded.some((part) => contains(choices, part));
+  const all = pairs();
   // A choice that is refused in every company would leave the generator without a row.
   const isPossible = (choice: Partial<Case>) =>
-    pairs().some((pair) => contains(pair, choice) && !isExcluded(pair));
+    all.some((pair) => contains(pair, choice) && !isExcluded(pair));
   const factors = Object.fromEntries(
     NAMES.map((name) => [
       name,
       Object.keys(DIMENSIONS[name]).filter((key) => isPossible({ [name]: key })),
     ]),
   );
-  return make(factors, { seed, preFilter: (row: object) => !isExcluded(row) }) as Case[];
+  const cases = make(factors, { seed, preFilter: (row: object) => !isExcluded(row) }) as Case[];
+
+  // With a filter, covertable drops some pairs that are allowed. They share a few more cases.
+  const more: Partial<Case>[] = [];
+  for (const pair of all) {
+    if (isExcluded(pair) || [...cases, ...more].some((each) => contains(each, pair))) continue;
+    const fits = (each: Partial<Case>) =>
+      contains({ ...each, ...pair }, each) && !isExcluded({ ...each, ...pair });
+    const index = more.findIndex(fits);
+    if (index === -1) more.push(pair);
+    else more[index] = { ...more[index], ...pair };
+  }
+  return [...cases, ...more.map((each) => completed(each, cases, isExcluded))];
+}
+
+/** A case with these choices. The others are the simplest ones, unless that is excluded. */
+function completed(part: Partial<Case>, cases: Case[], isExcluded: (choices: Case) => boolean) {
+  const candidates = [SIMPLEST, ...cases].map((base) => ({ ...base, ...part }));
+  return candidates.find((choices) => !isExcluded(choices)) ?? candidates[0];
 }
 
 /** The choices in which a case differs from the simplest one: `members 5, tls on`. */
