@@ -39,6 +39,7 @@ const OPTIONS = {
 /** The parser's messages that quote nothing of the text, which may be a password. */
 const SAFE =
   /^(TAB_AS_INDENT|BAD_INDENT|MISSING_CHAR|BLOCK_AS_IMPLICIT_KEY|MULTILINE_IMPLICIT_KEY)$/;
+const TOO_DEEP = 'the YAML is nested too deeply';
 const OTHERWISE =
   'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
 
@@ -74,7 +75,7 @@ export function documentsOf(text: string, words: FileWords = RELEASE_FILE): Yaml
       ...yaml.parseAllDocuments(text, { ...OPTIONS, lineCounter: lines }),
     ] as Document.Parsed[];
   } catch (error) {
-    if (error instanceof RangeError) return [withFault('the YAML is nested too deeply')];
+    if (error instanceof RangeError) return [withFault(TOO_DEEP)];
     throw error;
   }
   const hasBraces = text.includes('{{');
@@ -107,6 +108,7 @@ function documentOf(
     positionOf,
   });
   const [error] = [...parsed.errors, ...parsed.warnings];
+  if (error?.code === 'RESOURCE_EXHAUSTION') return withFault(TOO_DEEP);
   if (error) {
     const message = SAFE.test(error.code) ? error.message : OTHERWISE;
     return failed(error.pos[0], hasBraces ? `${message}; ${template(words)}` : message);

@@ -10,7 +10,12 @@ test('synth refuses only these pairs of options, each with the fix', () => {
   const together = refused
     .map(({ pair }) => titleOf(pair))
     .filter((title) => !title.split(', ').some((choice) => alone.includes(choice)));
-  expect([...new Set([...alone, ...together])]).toEqual(['renamed config','neighbour colliding name','members 1, proxy on','restore on, standby on']);
+  expect([...new Set([...alone, ...together])]).toEqual([
+    'renamed config',
+    'neighbour colliding name',
+    'members 1, proxy on',
+    'restore on, standby on',
+  ]);
 });
 
 test('the cases of a seed contain every other pair', () => {

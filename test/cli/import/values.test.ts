@@ -7,6 +7,9 @@ import { readReleases } from '../../../cli/release-file';
 // Every file of a folder, by default of the fixtures: TEST_VALUES names a folder with more values, for example of real releases.
 // A snapshot has the reports and the release files of the fixtures. After a change: `npx jest cli/import/values -u`, then read the diff.
 
+/** CPU time, which a busy machine does not stretch. */
+const cpuMilliseconds = () => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
+
 const fixtures = join(__dirname, 'fixtures');
 const folder = process.env.TEST_VALUES ?? fixtures;
 const guide = join(__dirname, '..', '..', '..', 'docs', 'how-to', 'move-from-a-chart.md');
@@ -16,13 +19,13 @@ const read = (file: string) => readFileSync(join(folder, file), 'utf8');
 /** The import, or undefined if the keys do not tell the chart, and the user must. */
 const imported = new Map(
   files.map((file) => {
-    const begin = performance.now();
+    const begin = cpuMilliseconds();
     try {
       return [
         file,
         {
           ...importValues([{ name: file, text: read(file) }]),
-          milliseconds: performance.now() - begin,
+          milliseconds: cpuMilliseconds() - begin,
         },
       ];
     } catch (error) {
@@ -51,7 +54,7 @@ test('nine of ten files tell their chart', () => {
   expect(known.length).toBeGreaterThanOrEqual(0.9 * files.length);
 });
 
-test('an import takes less than a second', () => {
+test('an import takes less than a second of CPU time', () => {
   const total = known.reduce((sum, { found }) => sum + found.milliseconds, 0);
   expect(total / known.length).toBeLessThan(1000);
 });
