@@ -10,11 +10,14 @@ import {
   PROGRAM,
 } from './command';
 import { apply } from './commands/apply';
+import { backup } from './commands/backup';
 import { cli } from './commands/cli';
 import { diff } from './commands/diff';
 import { importCommand } from './commands/import';
 import { init } from './commands/init';
+import { promote } from './commands/promote';
 import { report } from './commands/report';
+import { restore } from './commands/restore';
 import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
@@ -26,6 +29,7 @@ import { type Streams, Terminal, wrapped } from './terminal';
 const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],
   'Change a release:': [apply, diff, switchover, uninstall],
+  'Protect and recover data:': [backup, restore, promote],
   'Inspect a release:': [status, cli, report],
 };
 

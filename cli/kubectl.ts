@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -92,6 +92,14 @@ export class Kubectl {
   public async delete(references: readonly string[], ...flags: string[]): Promise<void> {
     if (references.length === 0) return;
     await this.run(['delete', ...references, '--ignore-not-found', ...flags], { seconds: 600 });
+  }
+
+  /** Deletes an object when this process exits, as on Ctrl-C. Returns a function that cancels it. */
+  public deleteAtExit(reference: string): () => void {
+    const args = this.withFlags(['delete', reference, '--ignore-not-found', '--wait=false']);
+    const remove = () => spawnSync('kubectl', args, { stdio: 'ignore', timeout: 15_000 });
+    process.on('exit', remove);
+    return () => process.off('exit', remove);
   }
 
   /** Runs a command in a container, by default `redis`, and returns its standard output. */

@@ -1,6 +1,7 @@
 // What the command line needs beyond the public API. The package does not export this module.
 export { checkType, meant } from './checks';
 export { engineWarning, maintainedVersion, newestVersion } from './engine';
+export { textFile } from './files';
 export { runbookOf } from './metrics';
 export { type Refusal, refusalOf, refusalParts, refuse } from './refusal';
 export { RELEASE_LABEL } from './release';

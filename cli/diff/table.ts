@@ -517,7 +517,7 @@ export const TABLE: readonly Row[] = [
     verdict: 'impossible',
     why: 'A restore only fills a new release. Here it would replace all pods and restore nothing.',
     instead:
-      'Restore into a second release, or delete the StatefulSet and its PVCs first: docs/how-to/back-up.md#restore.',
+      'Restore into a second release, or delete the StatefulSet and its PVCs first: docs/how-to/back-up.md#restore-into-a-new-release.',
     when: ({ before, after }) => after.restores && !before.restores,
   },
   {

@@ -1,4 +1,4 @@
 export { look } from './look';
 export { isWell } from './problems';
-export type { ReleaseState } from './state';
+export type { MemberState, ReleaseState } from './state';
 export { overviewOf, textOf } from './text';

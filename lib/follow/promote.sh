@@ -1,6 +1,6 @@
 #!/bin/sh
-# Called by: operators, in any pod of a standby, when the primary site is lost or was stopped.
-# Usage:     promote.sh [--two-masters] [POD]
+# Called by: `cdk8s-redis-ha promote` or operators, in any pod of a standby whose primary is gone.
+# Usage:     promote.sh [--two-masters] [--dry-run] [POD]
 # Changes:   makes one member the master. Its data then OVERWRITES all other members.
 # Without POD it acts only if one copy provably contains all others: every member answers, and all
 # have followed the same replication stream since they started. Otherwise it shows the copies.
@@ -85,10 +85,11 @@ promote() {
 }
 
 main() {
-  local argument pod='' allows_two_masters=no copies reason
+  local argument pod='' allows_two_masters=no is_dry_run=no copies reason
   for argument in "$@"; do
     case $argument in
       --two-masters) allows_two_masters=yes ;;
+      --dry-run) is_dry_run=yes ;;
       *) pod=$argument ;;
     esac
   done
@@ -106,6 +107,10 @@ main() {
       "it OVERWRITES the others. Then run: sh $0 ${*:+$* }POD"
   reason=$(objection "$copies" "$pod")
   [ -z "$reason" ] || refuse "$reason"
+  if [ "$is_dry_run" = yes ]; then
+    echo "Would promote $pod"
+    return
+  fi
 
   promote "$(echo "$copies" | awk -v pod="$pod" '$1 == pod { print $2 }')"
   log "$pod is the master. Now apply the release without \"standby\"."

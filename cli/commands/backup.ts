@@ -1,0 +1,214 @@
+import {
+  type Command,
+  CommandError,
+  type CommandGroup,
+  JSON_OPTION,
+  jsonOf,
+  PROGRAM,
+  RELEASE_ARGUMENT,
+} from '../command';
+import { checkNew, saveDump, saveMember, sourceOf, timestamp } from '../data/dump';
+import { Helpers, whyWaiting } from '../data/helper';
+import { withoutPrefix } from '../data/scripts';
+import { backupCronJob, backupsIn, chooseBackup, isBackupName, Store } from '../data/store';
+import type { Json } from '../kubectl';
+import { findRelease, type InstalledRelease } from '../release';
+import { look } from '../status';
+import { counted, size, type Terminal, table } from '../terminal';
+import { waitFor } from '../wait';
+
+const NO_BACKUPS = 'add "backup" to its release file, or save its data with backup download';
+
+/** upload.sh takes a Job with this prefix as consent. */
+const ACCEPTING = 'accept-fewer-keys';
+const STUCK_SECONDS = 120;
+
+const create: Command = {
+  name: 'create',
+  summary: 'Make a backup now',
+  description:
+    'Make a backup now, as the schedule would: test-restore it, put it in the store, and delete backups beyond the retention. If one is running already, wait for that one.',
+  arguments: RELEASE_ARGUMENT,
+  options: {
+    '--accept-fewer-keys': 'keys were deleted on purpose: make this backup the new baseline',
+    ...JSON_OPTION,
+  },
+  changes: true,
+  examples: { 'Back up before a risky change': 'backup create -n shop' },
+  run: async ([name], { acceptFewerKeys, output }, session) => {
+    const release = await findRelease(session.kubectl, name);
+    const { kubectl } = release;
+    const cronJob: string = (await backupCronJob(release, NO_BACKUPS)).metadata.name;
+    const prefix = acceptFewerKeys ? ACCEPTING : cronJob;
+    const running = (await kubectl.list('jobs.batch', release.selector)).find(
+      (job) => job.metadata.name.startsWith(`${prefix}-`) && !endOf(job),
+    );
+    const job: string = running?.metadata.name ?? `${prefix}-${Date.now().toString(36)}`;
+    const start = ['create', 'job', job, `--from=cronjob/${cronJob}`];
+    if (!running) await kubectl.run([...start, '--dry-run=server']);
+    const action = running
+      ? `Wait for the backup that began at ${running.metadata.creationTimestamp}`
+      : `Back up ${release.name}`;
+    if (!(await session.confirm(action, release))) return {};
+    if (!running) await kubectl.run(start);
+
+    const result = await session.terminal.step('Backing up', (progress) =>
+      resultOf(release, job, progress),
+    );
+    const series = result.file.split('.', 3).join('.');
+    const [backup] = backupsIn(`${series}\n${result.bytes};${result.file}`);
+    if (backup.suspect)
+      session.terminal.warn(
+        `this backup has less than half the keys of ${result.lastGood}, so all good backups are kept. If you deleted the keys on purpose, add --accept-fewer-keys.`,
+      );
+    const text = `Stored backup ${backup.id}: ${counted(result.keys, 'key')}, ${size(result.bytes)}.\n`;
+    return { output: output ? jsonOf(backup) : text };
+  },
+};
+
+const endOf = (job: Json): Json =>
+  job.status?.conditions?.find(
+    ({ type, status }: Json) => ['Complete', 'Failed'].includes(type) && status === 'True',
+  );
+
+const containersOf = ({ status }: Json): Json[] => [
+  ...(status.initContainerStatuses ?? []),
+  ...(status.containerStatuses ?? []),
+];
+
+/** Waits for a backup Job, and returns what upload.sh has reported. */
+async function resultOf(
+  { kubectl }: InstalledRelease,
+  name: string,
+  progress: (text: string) => void,
+): Promise<Json> {
+  let movedAt = Date.now();
+  return waitFor(Infinity, async () => {
+    const job = await kubectl.get('jobs.batch', name);
+    if (job === undefined) throw new CommandError(`no backup: the Job ${name} was deleted`);
+    const pods = await kubectl.list(
+      'pods',
+      `--selector=job-name=${name}`,
+      '--sort-by=.metadata.creationTimestamp',
+    );
+    const done = pods.find(({ status }) => status.phase === 'Succeeded');
+    if (done) return JSON.parse(containersOf(done).at(-1).state.terminated.message);
+
+    const failure = pods.map(lastWordsOf).filter(Boolean).at(-1);
+    if (endOf(job)) throw new CommandError(`no backup: ${failure ?? endOf(job).message}`);
+    const pod = pods.at(-1);
+    const active = pod && containersOf(pod).find(({ state }) => state.running)?.name;
+    const waiting = whyWaiting(pod) ?? 'waiting for its pod';
+    if (active) movedAt = Date.now();
+    if (Date.now() - movedAt > STUCK_SECONDS * 1000)
+      throw new CommandError(
+        `the Job ${name} has not started (${waiting}); it keeps trying, and this command waits for it again`,
+      );
+    const doing = active === 'upload' ? 'uploading' : 'copying and test-restoring the data';
+    if (active) progress(doing);
+    else if (failure) progress(`trying again after: ${failure}`);
+    else if (whyWaiting(pod)) progress(waiting);
+    return undefined;
+  });
+}
+
+function lastWordsOf(pod: Json): string | undefined {
+  const ended = containersOf(pod).find(({ state }) => state.terminated?.exitCode > 0);
+  const { reason, message } = ended?.state.terminated ?? {};
+  if (reason === 'OOMKilled' || !message) return reason;
+  return withoutPrefix(message.trim().split('\n').at(-1)).replace(/^No backup: /, '');
+}
+
+const list: Command = {
+  name: 'list',
+  summary: 'List the backups in the store',
+  description:
+    'List the backups of a release, newest first, each named by its time in UTC. A temporary pod reads them from the store itself, so you need no access to the store.',
+  arguments: RELEASE_ARGUMENT,
+  options: { '--all': 'include the files of other releases and clusters', ...JSON_OPTION },
+  examples: { 'Find the backup to restore': 'backup list -n shop' },
+  run: async ([name], { all, output }, { kubectl, terminal }) => {
+    const release = await findRelease(kubectl, name);
+    const cronJob = await backupCronJob(release, NO_BACKUPS);
+    const { backups } = await Helpers.during(release, (helpers) =>
+      Store.open(release, cronJob, helpers, terminal),
+    );
+    const shown = backups.filter(({ own }) => own || all);
+    if (output) return { output: jsonOf(shown) };
+    const hidden = backups.length - shown.length;
+    if (shown.length === 0) terminal.info(`No backups yet: run ${PROGRAM} backup create.`);
+    if (hidden > 0) terminal.info(`--all shows ${counted(hidden, 'other file')} in the store.`);
+    const rows = shown.map(({ id, keys, bytes, suspect }) => [
+      id,
+      String(keys ?? '?'),
+      size(bytes),
+      suspect ? 'suspect: most keys are gone' : '',
+    ]);
+    const lines = rows.length > 0 ? table([['BACKUP', 'KEYS', 'SIZE', 'NOTE'], ...rows]) : [];
+    return { output: lines.map((line) => `${line}\n`).join('') };
+  },
+};
+
+const download: Command = {
+  name: 'download',
+  summary: 'Save a backup, or the current data, as a local file',
+  description:
+    'Save a backup from the store as an RDB file on this machine. Without a backup, save what the release holds now, which needs no backups set up. An existing file is never overwritten.',
+  arguments: {
+    '[backup]': 'a name from backup list, or "latest" (default: the current data)',
+    ...RELEASE_ARGUMENT,
+  },
+  options: { '--to <file>': 'the new file (default: NAME-TIME.rdb)', ...JSON_OPTION },
+  examples: {
+    'Take the current data home': 'backup download -n shop --to dump.rdb',
+    'Download the latest backup': 'backup download latest -n shop',
+  },
+  run: async (args, { to, output }, { kubectl, terminal }) => {
+    const [wanted, name] =
+      args.length === 2 || isBackupName(args[0] ?? '') ? args : [undefined, args[0]];
+    const file = to as string | undefined;
+    if (file !== undefined) checkNew(file);
+    const release = await findRelease(kubectl, name);
+    const saved = await (wanted === undefined
+      ? fromMember(release, file, terminal)
+      : fromStore(release, wanted, file, terminal));
+    const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
+    return { output: output ? jsonOf(saved) : text };
+  },
+};
+
+async function fromMember(release: InstalledRelease, to: string | undefined, terminal: Terminal) {
+  const from = sourceOf(await look(release)).name;
+  const file = to ?? `${release.name}-${timestamp()}.rdb`;
+  const bytes = await terminal.step('Downloading', (progress) =>
+    saveMember(release, from, file, progress),
+  );
+  return { file, bytes, from };
+}
+
+async function fromStore(
+  release: InstalledRelease,
+  wanted: string,
+  to: string | undefined,
+  terminal: Terminal,
+) {
+  const cronJob = await backupCronJob(release, `leave out ${wanted} to save its current data`);
+  return Helpers.during(release, async (helpers) => {
+    const store = await Store.open(release, cronJob, helpers, terminal);
+    const backup = chooseBackup(store.backups, wanted);
+    const file = to ?? (backup.own ? `${release.name}-${backup.id}.rdb` : backup.file);
+    checkNew(file);
+    const bytes = await terminal.step('Downloading', (progress) =>
+      saveDump(file, (output) => store.read(backup, output), progress, backup.bytes),
+    );
+    return { file, bytes, from: backup.file };
+  });
+}
+
+/** Makes, lists and downloads backups. */
+export const backup: CommandGroup = {
+  name: 'backup',
+  summary: 'Create, list and download backups',
+  description: 'Create, list and download backups. The command restore brings one back.',
+  commands: [create, list, download],
+};

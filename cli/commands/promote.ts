@@ -1,0 +1,141 @@
+import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { checkAsked } from '../data/dump';
+import { explain, withoutPrefix } from '../data/scripts';
+import { KubectlError } from '../kubectl';
+import { findRelease, type InstalledRelease } from '../release';
+import { look, type ReleaseState } from '../status';
+import type { Terminal } from '../terminal';
+import { waitFor } from '../wait';
+
+/** What the scripts of the release say of the members' copies, and how one is promoted. */
+interface Copies {
+  /** The table of all copies, and warnings. */
+  readonly report: string;
+  /** The pod whose copy provably contains all others. */
+  readonly certain?: string;
+  /** The pod in which to run a command, and that command. */
+  promotion(pod: string): [string, string[]];
+}
+
+const AGREE_SECONDS = 120;
+
+/** Makes a member the master of a release that has none. */
+export const promote: Command = {
+  name: 'promote',
+  summary: 'Promote a standby, or a copy when the master is lost',
+  description: `Give a master to a release that has none: a standby whose primary is gone, or a release whose last master is lost for good. The new master's data overwrites all other members.
+
+It shows every member's copy, and you pick one. It proposes a pod only in a standby where one copy provably contains all others. To move a healthy master, use switchover.`,
+  arguments: RELEASE_ARGUMENT,
+  options: {
+    '--to <pod>': 'the member whose copy is kept',
+    '--two-masters': 'promote a standby although its primary still has a master',
+    ...JSON_OPTION,
+  },
+  changes: true,
+  examples: {
+    'Compare the copies, and pick one': 'promote -n shop',
+    'Keep the copy of redis-2': 'promote -n shop --to redis-2',
+  },
+  run: async ([name], { to, twoMasters, output }, session) => {
+    const { terminal } = session;
+    const release = await findRelease(session.kubectl, name);
+    const state = await look(release);
+    checkAsked(state);
+    const wanted = to as string | undefined;
+    const done = (master: string, text: string) => ({
+      output: output ? jsonOf({ master }) : `${master} is the master${text}\n`,
+    });
+
+    const current = state.members.find(({ role }) => role === 'master')?.name;
+    if (current !== undefined && (wanted ?? current) === current)
+      return done(current, ' already; nothing was changed.');
+    if (current !== undefined)
+      throw new CommandError(`${current} is the master; switchover moves it without data loss`);
+
+    const copies = await (state.follows
+      ? standbyCopies(release, state, twoMasters === true)
+      : survivingCopies(release, state));
+    terminal.info(copies.report);
+    const pod = wanted ?? copies.certain ?? (await pick(state, terminal, session));
+    const able = candidatesOf(state);
+    if (!able.includes(pod))
+      throw new CommandError(`${pod} has no running copy to promote; ${choices(able)}`);
+
+    const action = `Make ${pod} the master, and overwrite all other copies`;
+    if (!(await session.confirm(action, { ...release, typed: release.name }))) return {};
+    await terminal.step(`Promoting ${pod}`, async () => {
+      await release.kubectl
+        .exec(...copies.promotion(pod), { seconds: 300 })
+        .catch(explain((reason) => reason));
+      if (!(await waitFor(AGREE_SECONDS, async () => (await look(release)).master === pod)))
+        throw new CommandError(`${pod} is promoted, but too few Sentinels name it; see status`, 2);
+    });
+    const next = '\nRemove "standby" from the release file and apply it: that adds the Services.';
+    return done(pod, ` now.${state.follows ? next : ''}`);
+  },
+};
+
+/** The members that run and have keys. Only a standby that has no keys at all may start empty. */
+function candidatesOf({ members, follows }: ReleaseState): string[] {
+  const running = members.filter(({ role }) => role === 'replica');
+  const filled = running.filter(({ keys }) => keys);
+  return (follows && filled.length === 0 ? running : filled).map(({ name }) => name);
+}
+
+const choices = (pods: readonly string[]) =>
+  pods.length > 0 ? `choose ${pods.join(' or ')}` : 'no running member has keys';
+
+async function pick(
+  state: ReleaseState,
+  terminal: Terminal,
+  { yes, dryRun }: { readonly yes: boolean; readonly dryRun: boolean },
+): Promise<string> {
+  const pods = candidatesOf(state);
+  if (pods.length === 0) throw new CommandError(`${choices(pods)}; status says why`);
+  if (yes || dryRun || !terminal.isInteractive)
+    throw new CommandError(`nothing was changed: ${choices(pods)} with --to`, 2);
+  const labelled = pods.map((pod) => ({ label: pod, value: pod }));
+  return terminal.select('Which copy do you want to keep?', labelled);
+}
+
+const reachable = ({ members }: ReleaseState) => members.filter(({ asked }) => asked)[0].name;
+
+async function standbyCopies(
+  { kubectl, name }: InstalledRelease,
+  state: ReleaseState,
+  twoMasters: boolean,
+): Promise<Copies> {
+  const pod = reachable(state);
+  const command = ['sh', '/etc/redis/promote.sh', ...(twoMasters ? ['--two-masters'] : [])];
+  // Without a certain choice it fails, after the table.
+  const text = await kubectl.exec(pod, [...command, '--dry-run']).catch((error) => {
+    if (!(error instanceof KubectlError) || error.failure !== 'command') throw error;
+    if (error.stdout !== '') return error.stdout;
+    throw new CommandError(
+      /No such file/.test(error.message)
+        ? `${name} is a migration, not a standby; apply it without "migration" to take over`
+        : withoutPrefix(error.message),
+    );
+  });
+  const [report, certain] = text.trim().split('\nWould promote ');
+  return { report, certain, promotion: (chosen) => [chosen, [...command, chosen]] };
+}
+
+async function survivingCopies(
+  { kubectl, name }: InstalledRelease,
+  state: ReleaseState,
+): Promise<Copies> {
+  if (state.members.length === 1)
+    throw new CommandError(`${name} has one member, so there is no other copy; see status`);
+  const text = await kubectl.exec(reachable(state), ['sh', '/etc/redis/status.sh']);
+  const busy = /^.*: choose nothing now/m.exec(text)?.[0];
+  if (busy) throw new CommandError(busy);
+  // The script's advice is for those who use kubectl.
+  const report = text
+    .split('\n')
+    .filter((line) => line !== '' && !/^( |Take |No running)/.test(line))
+    .map((line) => line.replace(/, run ONE of:$/, '.'))
+    .join('\n');
+  return { report, promotion: (chosen) => [chosen, ['sh', '/etc/redis/choose-copy.sh']] };
+}

@@ -1,0 +1,200 @@
+import { randomBytes } from 'node:crypto';
+import { RELEASE_LABEL } from '../../lib/internal';
+import { CommandError } from '../command';
+import { type Json, unless } from '../kubectl';
+import type { InstalledRelease } from '../release';
+import { waitFor } from '../wait';
+
+/** A temporary pod with one idle container, `helper`, for `exec`. */
+export interface Helper {
+  readonly pod: string;
+  readonly address: string;
+}
+
+export interface HelperPlan {
+  /** A pod template of the release, whose identity, placement and security settings it gets. */
+  readonly template: Json;
+  /** The container of that template whose image, environment and mounts it gets. */
+  readonly container: string;
+  /** The volume that becomes an emptyDir. */
+  readonly scratch: string;
+  /** Whether it stands in for a member: it runs the init containers, and members can connect. */
+  readonly serves?: boolean;
+}
+
+const COMPONENT = 'app.kubernetes.io/component';
+const HELPER_LABEL = 'redis-sentinel/helper';
+const START_SECONDS = 300;
+const LEASE = { name: 'helper-lease', mountPath: '/run/lease' };
+const LEASE_FILE = `${LEASE.mountPath}/renewed`;
+
+/** Ends when the command line has stopped renewing. It fails, so `status` sees no backup in it. */
+const IDLE = `trap 'exit 1' TERM
+while sleep 300 & wait $! && rm ${LEASE_FILE}; do :; done
+exit 1`;
+
+/** The helpers of one command. They are deleted however it ends, even if its machine is lost. */
+export class Helpers {
+  private readonly stops = new Map<string, () => Promise<void>>();
+
+  public constructor(private readonly release: InstalledRelease) {}
+
+  /** Runs the work, and deletes the helpers that it has started. */
+  public static async during<T>(
+    release: InstalledRelease,
+    work: (helpers: Helpers) => Promise<T>,
+  ): Promise<T> {
+    const helpers = new Helpers(release);
+    return work(helpers).finally(() => helpers.stopAll());
+  }
+
+  /** @throws CommandError if the pod does not start */
+  public async start(plan: HelperPlan, progress: (text: string) => void): Promise<Helper> {
+    const { release } = this;
+    const { kubectl } = release;
+    const name = `${release.name.slice(0, 40)}-helper-${randomBytes(3).toString('hex')}`;
+    const create = (object: object) =>
+      kubectl.json(['create', '--filename=-'], { input: JSON.stringify(object) });
+
+    let renewal: NodeJS.Timeout | undefined;
+    const keep = kubectl.deleteAtExit(`job/${name}`);
+    this.stops.set(name, async () => {
+      clearInterval(renewal);
+      await kubectl.delete([`job/${name}`], '--wait=false').catch(unless());
+      keep();
+    });
+    const job = await create(helperJob(release, name, plan));
+    // An egress policy for members that have none would cut them off from each other.
+    if (plan.serves && (await kubectl.get('networkpolicies.networking.k8s.io', release.name)))
+      await Promise.all(helperPolicies(release, job).map(create));
+
+    const { metadata, status } = await this.running(name, progress);
+    const renew = () =>
+      kubectl.exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' }).catch(unless());
+    renewal = setInterval(renew, 60_000).unref();
+    return { pod: metadata.name, address: status.podIP };
+  }
+
+  /** Deletes one helper early. Its pod is named after its Job. */
+  public async stop({ pod }: Helper): Promise<void> {
+    const job = pod.replace(/-\w+$/, '');
+    await this.stops.get(job)?.();
+    this.stops.delete(job);
+  }
+
+  private async stopAll(): Promise<void> {
+    await Promise.all([...this.stops.values()].map((stop) => stop()));
+  }
+
+  private async running(job: string, progress: (text: string) => void): Promise<Json> {
+    const { kubectl } = this.release;
+    let reason = 'waiting for the helper pod';
+    const pod = await waitFor(START_SECONDS, async () => {
+      const [pod] = await kubectl.list('pods', `--selector=${HELPER_LABEL}=${job}`);
+      if (pod?.status.containerStatuses?.some(isRunningHelper) && pod.status.podIP) return pod;
+      const selector = `--field-selector=involvedObject.name=${job},reason=FailedCreate`;
+      const events = pod ? [] : await kubectl.list('events', selector).catch(unless('forbidden'));
+      const failure = events?.[0]?.message ?? (pod?.status.phase === 'Failed' && 'it has failed');
+      if (failure) throw new CommandError(`the helper pod did not start: ${failure}`);
+      reason = whyWaiting(pod) ?? reason;
+      progress(reason);
+      return undefined;
+    });
+    if (pod === undefined) throw new CommandError(`the helper pod did not start: ${reason}`);
+    return pod;
+  }
+}
+
+const isRunningHelper = ({ name, state }: Json) => name === 'helper' && state.running;
+
+/** Why a pod has no node, or a container can't start. */
+export function whyWaiting(pod: Json): string | undefined {
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
+  return [
+    ...conditions.filter(({ type }: Json) => type === 'PodScheduled'),
+    ...[...initContainerStatuses, ...containerStatuses].map(({ state }: Json) => state.waiting),
+  ].find((each) => each?.message)?.message;
+}
+
+/** A Job, because unlike a pod it deletes itself when it has ended. */
+export function helperJob(
+  release: Pick<InstalledRelease, 'name'>,
+  name: string,
+  { template, container, scratch, serves }: HelperPlan,
+): Json {
+  const { containers, initContainers = [], volumes = [], affinity, ...rest } = template.spec;
+  const { topologySpreadConstraints: _, readinessGates: __, ...spec } = rest;
+  const model = containers.find((each: Json) => each.name === container);
+  const { image, imagePullPolicy, env, envFrom, securityContext, resources = {} } = model;
+  const compute = ({ cpu, memory }: Json = {}) => ({ cpu, memory });
+  const helper = {
+    ...{ name: 'helper', image, imagePullPolicy, env, envFrom, securityContext },
+    command: ['sh', '-c', IDLE],
+    resources: { requests: compute(resources.requests), limits: compute(resources.limits) },
+    volumeMounts: [...model.volumeMounts, LEASE],
+  };
+  // They may provide modules. One with a restart policy is a sidecar.
+  const before = serves ? initContainers.filter((each: Json) => !each.restartPolicy) : [];
+  const mounted = [helper, ...before].flatMap(({ volumeMounts = [] }: Json) => volumeMounts);
+  const volumeOf = (volume: string) =>
+    volumes.find((each: Json) => each.name === volume && volume !== scratch) ?? {
+      name: volume,
+      emptyDir: {},
+    };
+  // With a member's component, Services and the disruption budget would count it as one.
+  const labels = { ...template.metadata.labels, ...(serves && { [COMPONENT]: 'helper' }) };
+  const annotations = {
+    ...template.metadata.annotations,
+    'kubectl.kubernetes.io/default-container': 'helper',
+  };
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    // Without the instance label, by which Argo CD would claim and prune it.
+    metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT]: 'helper' } },
+    spec: {
+      backoffLimit: 0,
+      activeDeadlineSeconds: 86_400,
+      ttlSecondsAfterFinished: 30,
+      template: {
+        metadata: { labels: { ...labels, [HELPER_LABEL]: name }, annotations },
+        spec: {
+          ...spec,
+          affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
+          restartPolicy: 'Never',
+          terminationGracePeriodSeconds: 1,
+          initContainers: before,
+          containers: [helper],
+          volumes: [...new Set<string>(mounted.map((mount: Json) => mount.name))].map(volumeOf),
+        },
+      },
+    },
+  };
+}
+
+/** Lets the members connect to the helper, and nobody else. The Job owns the policies. */
+function helperPolicies({ statefulSet }: InstalledRelease, job: Json): Json[] {
+  const { name, uid, labels } = job.metadata;
+  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }];
+  const members = statefulSet.spec.selector;
+  const helper = { matchLabels: { [HELPER_LABEL]: name } };
+  const ports = [{ port: 6379, protocol: 'TCP' }];
+  const policy = (suffix: string, spec: object) => ({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: `${name}-${suffix}`, labels, ownerReferences },
+    spec,
+  });
+  return [
+    policy('in', {
+      podSelector: helper,
+      policyTypes: ['Ingress'],
+      ingress: [{ from: [{ podSelector: members }], ports }],
+    }),
+    policy('out', {
+      podSelector: members,
+      policyTypes: ['Egress'],
+      egress: [{ to: [{ podSelector: helper }], ports }],
+    }),
+  ];
+}

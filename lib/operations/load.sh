@@ -1,0 +1,19 @@
+#!/bin/sh
+# Called by: `cdk8s-redis-ha restore`, in its helper pod, after library.sh and server.sh.
+# Usage:     load.sh BYTES < FILE
+# Changes:   nothing in the release. A private Redis with the members' image, modules and settings
+#            loads the file, and keeps serving it for replace.sh. Prints its keys and its memory.
+
+main() {
+  umask 077
+  cd /data || exit 1
+  cat > dump.rdb || die 'the helper pod has no room for the file'
+  [ "$(wc -c < dump.rdb)" -eq "$1" ] || die 'only a part of the file has arrived'
+
+  start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"
+  wait_for has_loaded || die "it is damaged, or this release can't read it: $(last_warnings)"
+
+  echo "$(private_key_count) $(field "$(private INFO memory)" used_memory_dataset)"
+}
+
+main "$@"

@@ -1,0 +1,171 @@
+#!/bin/sh
+# Called by: `cdk8s-redis-ha restore`, in the master's pod.
+# Usage:     replace.sh SOURCE, the address of the Redis that load.sh has started
+# Changes:   stops writes and prints "frozen", so that the caller can save the data. On "r" from
+#            standard input, the master replicates from SOURCE, which REPLACES the data of all
+#            members. However the caller ends, the master takes writes again.
+# Nothing here outlives the master's process, and reconcile.sh releases the replicas as usual.
+. /etc/redis/library.sh
+
+SOURCE="$1"
+PATIENCE_SECONDS=20
+CATCH_UP_SECONDS=3600
+MAX_SYNCS=3
+# shellcheck disable=SC2034 # for `ask`: no failover is waiting for these replies
+REPLY_SECONDS=3
+
+insist() {
+  retry "$PATIENCE_SECONDS" "$@"
+}
+
+# The source has only the default user.
+ask_source() (
+  CLI_OPTIONS=${CLI_OPTIONS#--user members}
+  redis "$SOURCE" "$@" | tr -d '\r'
+)
+
+is_source_up() {
+  [ "$(ask_source PING)" = PONG ]
+}
+
+is_the_master() {
+  [ "$(agreed_master)" = "$SELF" ] && is_master "$(redis_info "$LOCALHOST")"
+}
+
+# Sets "info".
+read_info() {
+  info=$(redis_info "$LOCALHOST")
+}
+
+# replicas_have OFFSET
+replicas_have() {
+  local member
+  for member in $OTHERS; do
+    has_offset "$(redis_info "$member")" "$1" || return 1
+  done
+}
+
+# Sets "min_replicas".
+read_min_replicas() {
+  min_replicas=$(redis "$LOCALHOST" CONFIG GET min-replicas-to-write | sed -n 2p | grep -x '[0-9]*')
+}
+
+freeze() {
+  insist read_min_replicas || die 'the master does not answer'
+  trap thaw EXIT
+  # Not CLIENT PAUSE, which would also block Sentinel's PUBLISH.
+  insist redis_ok "$LOCALHOST" CONFIG SET min-replicas-to-write 99 || die "can't stop writes"
+  insist read_info || die 'the master does not answer'
+  insist replicas_have "$(field "$info" master_repl_offset)" || die 'a replica is not in sync'
+}
+
+# A master that is handing over must not take writes again.
+thaw() {
+  trap - EXIT
+  until [ -e "$STOPPING" ] ||
+    redis_ok "$LOCALHOST" CONFIG SET min-replicas-to-write "$min_replicas"; do
+    sleep "$BUSY_SECONDS"
+  done
+}
+
+# The caller sends a dot every few seconds, so a connection that hangs is noticed too.
+wait_for_order() {
+  local order=.
+  while [ "$order" = . ]; do
+    order=$(timeout "$PATIENCE_SECONDS" dd bs=1 count=1 2> /dev/null)
+  done
+  [ "$order" = r ]
+}
+
+# Sentinel soon takes a master that replicates for failed, and must find nobody to promote.
+hold_back_replicas() {
+  local member
+  for member in $OTHERS; do
+    has_priority_zero "$(redis_info "$member")" || hold_back "$member" || return 1
+  done
+}
+
+# has_new_data OLD_REPLICATION_ID: the ID changes when a sync is complete.
+has_new_data() {
+  read_info && ! is_loading "$info" && ! has "$info" "master_replid:$1"
+}
+
+# wait_for_sync OLD_REPLICATION_ID: Redis keeps its data until it has received the whole file.
+wait_for_sync() {
+  local active_at syncs
+  active_at=$(now)
+  until has_new_data "$1"; do
+    hold_back_replicas # again: reconcile.sh may have been releasing one
+    if is_loading "$info" || has "$info" master_sync_in_progress:1; then
+      active_at=$(now)
+    fi
+    syncs=$(field "$(ask_source INFO stats)" sync_full)
+    [ "${syncs:-0}" -le "$MAX_SYNCS" ] || return 1
+    [ $(($(now) - active_at)) -lt "$PATIENCE_SECONDS" ] || return 1
+    sleep "$RETRY_SECONDS"
+  done
+}
+
+# Safety: only the member that Sentinel names may be a master.
+stop_replicating() {
+  local named
+  named=$(master_named_by "$LOCALHOST")
+  if has "$OTHERS" "$named"; then
+    redis "$LOCALHOST" REPLICAOF "$named" 6379 > /dev/null
+    die "Sentinel has promoted $named meanwhile"
+  fi
+  redis_ok "$LOCALHOST" REPLICAOF NO ONE
+}
+
+replace() {
+  local old_id code
+  insist is_the_master || die 'the master has changed'
+  insist read_info || die 'the master does not answer'
+  old_id=$(field "$info" master_replid)
+  insist hold_back_replicas || die 'a replica does not answer'
+
+  # The replicas can't reconnect until the master has the new data, so they stay held back.
+  echo replacing
+  printf '%s\n' MULTI "REPLICAOF $SOURCE 6379" 'CLIENT KILL TYPE replica' EXEC |
+    redis "$LOCALHOST" > /dev/null
+  insist hold_back_replicas
+  wait_for_sync "$old_id"
+  code=$?
+  until stop_replicating; do
+    sleep "$BUSY_SECONDS"
+  done
+  [ "$code" = 0 ] || die "the master could not copy the backup; see the log of $POD_NAME"
+}
+
+# Every member has the data on its disk, and Sentinel could promote any replica.
+is_whole() {
+  local member
+  for member in $MEMBERS; do
+    info=$(redis_info "$member") || return 1
+    ! has "$info" aof_rewrite_in_progress:1 && ! has "$info" aof_rewrite_scheduled:1 || return 1
+    is_master "$info" || { is_linked "$info" && ! is_held_back "$info"; } || return 1
+  done
+}
+
+main() {
+  exec 8> /run/redis/restore.lock
+  insist flock -n 8 || die 'another restore is running'
+  insist is_source_up || die "the master can't reach the helper pod: $(ask_source PING)"
+  insist is_the_master || die 'the master has changed'
+  freeze
+  echo frozen
+  wait_for_order || die 'the connection to the command line was lost'
+  replace
+  thaw
+  flock -u 8
+  echo replaced
+  # shellcheck disable=SC2034 # for `retry`: this wait may be long
+  RETRY_SECONDS=$BUSY_SECONDS
+  retry "$CATCH_UP_SECONDS" is_whole || die 'a member has not caught up'
+}
+
+# In a process of its own, which finishes even if the runtime kills this one with the connection.
+trap '' HUP INT PIPE
+exec 7<&0
+main <&7 &
+wait $!

@@ -1,0 +1,118 @@
+import { mkdtempSync, statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { helperJob } from '../../cli/data/helper';
+import { script } from '../../cli/data/scripts';
+import { Auth, RedisStorage } from '../../lib';
+import { fill, picture } from './copied-data';
+import type { Pod } from './kubelet';
+import { until } from './poll';
+import { JOB, type LocalRelease } from './release';
+import { withRelease } from './with-release';
+
+// What `restore` and `backup download` run in the pods. test/cluster has the whole commands.
+
+jest.setTimeout(120_000);
+
+let helperPod: Pod | undefined;
+afterEach(() => helperPod?.crash());
+
+/** Starts the helper pod of a restore, with a snapshot of a member in it. */
+async function helperWith(release: LocalRelease, ordinal: number) {
+  const member = release.pod(ordinal);
+  const dump = await member
+    .container('redis')
+    .exec(['sh', '-c', '"$@" > /data/taken.rdb', 'sh', ...script('dump')]);
+  expect(dump).toMatchObject({ code: 0 });
+  const file = join(member.volume('data'), 'taken.rdb');
+
+  const { template } = release.manifest('StatefulSet', 'redis').spec;
+  const plan = { template, container: 'redis', scratch: 'data', serves: true };
+  const { spec } = helperJob(release, 'redis-helper', plan).spec.template;
+  spec.containers[0].volumeMounts.push({ name: 'member', mountPath: '/run/member' });
+  const volumes = { member: member.volume('data'), data: mkdtempSync(join(release.folder, 'h-')) };
+  spec.volumes = spec.volumes.filter(({ name }: { name: string }) => name !== 'data');
+  helperPod = release.run('redis-helper-x7k2p', JOB, spec, volumes);
+  const container = helperPod.container('helper');
+  container.shouldRestart = false;
+  await until('the helper', 20, async () => (await container.exec(['true'])).code === 0);
+  const load = (bytes = statSync(file).size) =>
+    container.exec([
+      'sh',
+      '-c',
+      '"$@" < /run/member/taken.rdb',
+      'sh',
+      ...script('load', `${bytes}`),
+    ]);
+  return { file, container, load };
+}
+
+/** Runs replace.sh with what a shell command prints as its input. */
+const replace = (release: LocalRelease, master: number, orders: string) =>
+  release
+    .pod(master)
+    .container('redis')
+    .exec([
+      ...['sh', '-c', `{ ${orders}; } | "$@"`, 'sh'],
+      ...script('replace', release.network.address(JOB)),
+    ]);
+
+const write = (release: LocalRelease, master: number, key: string) =>
+  release.ask(master, (redis) => redis.set(key, 1)).catch((error) => error.message);
+
+it('a restore that outlasts down-after keeps the master, and reaches every member', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const replica = (master + 1) % 3;
+    await release.ask(master, (redis) => fill(redis, false));
+    await release.ask(master, (redis) => redis.wait(2, 5000));
+    const before = await release.ask(master, picture);
+    const helper = await helperWith(release, replica);
+    expect(await helper.load()).toMatchObject({ code: 0 });
+    await release.ask(master, (redis) => redis.flushall());
+    await write(release, master, 'later');
+
+    // The command line ends before it has saved the data.
+    const interrupted = replace(release, master, 'until [ -e /data/end ]; do sleep 0.1; done');
+    await until('writes to stop', 20, async () =>
+      /NOREPLICAS/.test(await write(release, master, 'later')),
+    );
+    await release.pod(master).container('redis').exec(['touch', '/data/end']);
+    expect(await interrupted).toMatchObject({ code: 1 });
+    expect(await write(release, master, 'later')).toBe('OK');
+    expect(await release.ask(master, (redis) => redis.dbsize())).toBe(1);
+
+    // The transfer begins only when Sentinel has long been looking for another master.
+    const delay = ['CONFIG', 'SET', 'repl-diskless-sync-delay', '10'];
+    await helper.container.exec(['sh', '/etc/redis/cli.sh', ...delay]);
+    expect(await replace(release, master, 'printf ..r')).toMatchObject({ code: 0 });
+    expect(release.logs()).toContain('-failover-abort-no-good-slave');
+    expect(await release.settled()).toBe(master);
+    for (const ordinal of [0, 1, 2]) expect(await release.ask(ordinal, picture)).toEqual(before);
+    expect(await write(release, master, 'afterwards')).toBe('OK');
+  }));
+
+it('a single member keeps its data until a whole, valid file is served', () => {
+  const redis = { members: 1, auth: Auth.none(), storage: RedisStorage.emptyDir() };
+  return withRelease('valkey-9.1', { redis }, async (release) => {
+    await release.ask(0, (client) => fill(client, false));
+    const before = await release.ask(0, picture);
+    const helper = await helperWith(release, 0);
+    await release.ask(0, (client) => client.flushall());
+
+    const { size } = statSync(helper.file);
+    expect(await helper.load(size + 1)).toMatchObject({ code: 1 });
+    const copy = ['cp', '/run/member/taken.rdb', '/run/member/whole.rdb'];
+    await helper.container.exec(copy);
+    truncateSync(helper.file, Math.floor(size / 2));
+    expect(await helper.load()).toMatchObject({ code: 1 });
+    await helper.container.exec([copy[0], copy[2], copy[1]]);
+    expect(await helper.load()).toMatchObject({ code: 0 });
+
+    expect(await replace(release, 0, 'printf r')).toMatchObject({ code: 0 });
+    expect(await release.ask(0, picture)).toEqual(before);
+    release.pod(0).container('redis').signal('KILL');
+    await until('the restart', 30, async () => release.pod(0).container('redis').restarts > 0);
+    await release.settled();
+    expect(await release.ask(0, picture)).toEqual(before);
+  });
+});
