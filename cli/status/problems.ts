@@ -6,6 +6,7 @@ const SOON = 14 * 24 * 3_600_000;
 const ON_CALL = 'docs/runbooks/README.md';
 const SECURITY = 'docs/how-to/secure-a-release.md';
 const RESTORE = 'docs/how-to/back-up.md#restore';
+const RESTORE_JOB = 'docs/how-to/back-up.md#restore-into-a-new-release';
 
 /** How `unseen` names the nodes. Most users may not read them, and a release can be judged without them. */
 export const NODES = 'the zones of the nodes';
@@ -101,13 +102,13 @@ function ofRestore({ name, restore, takesBackup }: Facts): Check[] {
     [
       restore?.state === 'under way',
       `the restore has not ended yet: ${restore?.reason ?? 'its Job runs'}`,
-      RESTORE,
+      RESTORE_JOB,
     ],
-    [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE],
+    [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE_JOB],
     [
       takesBackup && restore?.state !== 'under way',
       `redis waits for a backup, and no Job brings one: check the setting restore, delete the Job ${name}-restore, and apply again`,
-      RESTORE,
+      RESTORE_JOB,
     ],
   ];
 }

@@ -1,14 +1,49 @@
 #!/bin/sh
 # Called by: `cdk8s-redis-ha backup download` and `restore`, in a member.
-# Changes:   prints a snapshot of this pod's Redis, without using its volume.
+# Changes:   prints a snapshot of this pod's Redis. Valkey writes it to DUMP first, where it stays
+#            only if the release keeps snapshots.
 . /etc/redis/library.sh
 
-"$CLI" $CLI_OPTIONS --rdb -
-code=$?
+DUMP=/data/dump.rdb
+START_SECONDS=600
+# shellcheck disable=SC2034 # for `ask` and `retry`: a fork can be slow
+REPLY_SECONDS=30 RETRY_SECONDS=$BUSY_SECONDS
 
-# Sentinel takes whoever syncs from its master for a replica, and never forgets one. In a larger
-# release the snapshot comes from a replica.
-if [ "$MEMBER_COUNT" = 1 ]; then
-  ask 26379 "$LOCALHOST" SENTINEL RESET "$MASTER_NAME" > /dev/null
+stream() {
+  local code
+  "$CLI" $CLI_OPTIONS --rdb -
+  code=$?
+  # Sentinel takes whoever syncs from its master for a replica, and never forgets one. In a larger
+  # release the snapshot comes from a replica.
+  if [ "$MEMBER_COUNT" = 1 ]; then
+    ask 26379 "$LOCALHOST" SENTINEL RESET "$MASTER_NAME" > /dev/null
+  fi
+  return "$code"
+}
+
+# BGSAVE is refused while another child process runs.
+start_saving() {
+  inode=$(stat -c %i "$DUMP" 2> /dev/null)
+  [ "$(redis "$LOCALHOST" BGSAVE)" = 'Background saving started' ]
+}
+
+save_and_print() {
+  retry "$START_SECONDS" start_saving || die 'the server does not start a snapshot'
+  until has "$(redis_info "$LOCALHOST")" rdb_bgsave_in_progress:0; do
+    sleep "$BUSY_SECONDS"
+  done
+  [ "$(stat -c %i "$DUMP" 2> /dev/null)" != "$inode" ] || die 'the snapshot failed; see the log'
+  exec < "$DUMP"
+  [ "$(redis "$LOCALHOST" CONFIG GET save)" != save ] || rm "$DUMP"
+  cat
+}
+
+# Valkey streams an old format to its CLI, and fails if a hash field has an expiry.
+if [ "$SERVER" = valkey-server ] && ! grep -qiE '^rename-command "?bgsave' "$REDIS_CONF"; then
+  # In a process of its own, which cleans up even if the connection is lost.
+  trap '' HUP INT
+  save_and_print &
+  wait $!
+else
+  stream
 fi
-exit "$code"

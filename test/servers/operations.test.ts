@@ -1,4 +1,4 @@
-import { mkdtempSync, statSync, truncateSync } from 'node:fs';
+import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { helperJob } from '../../cli/data/helper';
 import { script } from '../../cli/data/scripts';
@@ -94,9 +94,10 @@ it('a restore that outlasts down-after keeps the master, and reaches every membe
 it('a single member keeps its data until a whole, valid file is served', () => {
   const redis = { members: 1, auth: Auth.none(), storage: RedisStorage.emptyDir() };
   return withRelease('valkey-9.1', { redis }, async (release) => {
-    await release.ask(0, (client) => fill(client, false));
+    await release.ask(0, (client) => fill(client, true));
     const before = await release.ask(0, picture);
     const helper = await helperWith(release, 0);
+    expect(existsSync(join(release.pod(0).volume('data'), 'dump.rdb'))).toBe(false);
     await release.ask(0, (client) => client.flushall());
 
     const { size } = statSync(helper.file);
