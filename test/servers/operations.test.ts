@@ -14,7 +14,10 @@ import { withRelease } from './with-release';
 jest.setTimeout(120_000);
 
 let helperPod: Pod | undefined;
-afterEach(() => helperPod?.crash());
+
+/** The helper must end before the release, which deletes its folder. */
+const withHelper: typeof withRelease = (engine, props, play) =>
+  withRelease(engine, props, (release) => play(release).finally(() => helperPod?.crash()));
 
 /** Starts the helper pod of a restore, with a snapshot of a member in it. */
 async function helperWith(release: LocalRelease, ordinal: number) {
@@ -60,7 +63,7 @@ const write = (release: LocalRelease, master: number, key: string) =>
   release.ask(master, (redis) => redis.set(key, 1)).catch((error) => error.message);
 
 it('a restore that outlasts down-after keeps the master, and reaches every member', () =>
-  withRelease('redis-8.2', {}, async (release) => {
+  withHelper('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const replica = (master + 1) % 3;
     await release.ask(master, (redis) => fill(redis, false));
@@ -93,7 +96,7 @@ it('a restore that outlasts down-after keeps the master, and reaches every membe
 
 it('a single member keeps its data until a whole, valid file is served', () => {
   const redis = { members: 1, auth: Auth.none(), storage: RedisStorage.emptyDir() };
-  return withRelease('valkey-9.1', { redis }, async (release) => {
+  return withHelper('valkey-9.1', { redis }, async (release) => {
     await release.ask(0, (client) => fill(client, true));
     const before = await release.ask(0, picture);
     const helper = await helperWith(release, 0);
