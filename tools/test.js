@@ -148,6 +148,10 @@ const build = values.only === 'languages' ? 'build:jsii' : 'build';
 if (values.built || check('npm', 'run', '--silent', build)) for (const tier of tiers) tier();
 
 if (sum.missing.length > 0) console.log(['\nNot run:', ...sum.missing].join('\n  - '));
+if (sum.missing.some((each) => each.startsWith('test/servers/')))
+  console.log(
+    'To get the servers with Docker: export TEST_ENGINES=$(tools/image-engines.sh /tmp/engines redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1})',
+  );
 if (process.env.CI === 'true') sum.failed += sum.missing.length;
 console.log(`\n${sum.passed} passed, ${sum.failed} failed`);
 process.exitCode = sum.failed > 0 || sum.passed === 0 ? 1 : 0;
