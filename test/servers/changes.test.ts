@@ -23,6 +23,8 @@ function engineOf(name: string): InstalledEngine {
 class Play implements Stage {
   readonly release: LocalRelease;
   readonly controller: Controller;
+  /** Checked at the end of a story, so that a slow move does not hide data loss in a later one. */
+  readonly longPauses: string[] = [];
   private engine: InstalledEngine;
   private props: RedisProps = {};
   private source?: SourceServers;
@@ -100,8 +102,8 @@ class Play implements Stage {
     process.stderr.write(
       `figure: ${this.story.name}, ${move.rows}: ${load.ledger.acknowledged} writes, pauses: ${figures.join(', ')}\n`,
     );
-    if (!reconnects && release.members > 1)
-      expect(milliseconds).toBeLessThan((move.pause ?? 3) * 1000);
+    if (!reconnects && release.members > 1 && milliseconds >= (move.pause ?? 3) * 1000)
+      this.longPauses.push(`${move.rows}: ${Math.round(milliseconds)} ms`);
   }
 
   private propsAfter(to: Move['to']): RedisProps {
@@ -229,6 +231,7 @@ test.each(stories)(
     } finally {
       await play.close();
     }
+    expect(play.longPauses).toEqual([]);
   },
   600_000,
 );
