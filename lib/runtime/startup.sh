@@ -92,7 +92,7 @@ sha256() {
 run_redis() {
   sh /etc/redis/reconcile.sh 9>&- &
   "$SERVER" "$REDIS_CONF" &
-  trap 'kill $!; wait $!; exit' TERM
+  trap 'kill $!; wait $!; exit $?' TERM
   wait $!
   exit
 }
