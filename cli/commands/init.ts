@@ -15,7 +15,7 @@ export const init: Command = {
   run: async ([file = 'release.yaml']) => {
     writeOutput(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`);
     return {
-      stderr: `${file} is written. Next: npx cdk8s-redis-ha synth ${file} --output redis.k8s.yaml\n`,
+      stderr: `${file} is written. Next: npx cdk8s-redis-ha apply ${file}\n`,
     };
   },
 };
@@ -31,25 +31,33 @@ function schemaFor(file: string): string {
     : SCHEMA;
 }
 
-const RELEASE = `# A highly available Redis. The settings after a # show the defaults: remove the # to change one.
+const RELEASE = `# A highly available Redis. Commented settings show the defaults.
 name: redis
 # namespace: shop
 
-# The pods, each on another node: 3 survive the loss of one, 5 of two. 1 is for development.
+# true runs on any cluster, even one node. Not for production.
+# development: false
+
+# The pods, each on its own node: 3 survive the loss of one, 5 of two.
 # members: 3
 
 # The server: Redis or Valkey, as in { valkey: '9.1' }.
 # engine: { redis: '8.2.11' }
 
-# The Secret with the password, under the key redis-password. You create it.
+# The Secret with the key redis-password. apply offers to create it.
+# For users with their own permissions, write { acl: {} }.
 # auth: { fromSecret: redis }
 
-# The volume of each member, at least six times the data. With { emptyDir: {} } the data lives in the pods.
+# The volume of each member. With { emptyDir: {} } the data lives in the pods.
 # storage: { persistentVolumeClaim: { size: 8Gi } }
 
-# The memory of each server. Half of it is for data.
+# The memory of each server. About half of it is for data.
 # resources: { redis: { memoryLimit: 1Gi } }
 
-# Encryption, as in { fromSecret: redis-tls } or { certManager: { issuerRef: { name: my-issuer } } }.
+# TLS, as in { fromSecret: redis-tls }
+# or { certManager: { issuerRef: { name: my-issuer } } }.
 # tls: { none: {} }
+
+# There are no backups by default. For one every night, to an existing PVC, add:
+#   backup: { schedule: '0 2 * * *', to: { volume: redis-backups } }
 `;

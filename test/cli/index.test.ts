@@ -48,6 +48,16 @@ test.each([
   expect(calls[0].flags).toEqual({ context: 'test', kubeconfig: 'file', namespace: 'cart' });
 });
 
+test('says when kubectl is missing', async () => {
+  const childProcess =
+    jest.requireActual<typeof import('node:child_process')>('node:child_process');
+  const { spawn } = childProcess;
+  jest.spyOn(childProcess, 'spawn').mockImplementation(() => spawn('no-such-program'));
+  expect((await run(['status'])).stderr).toMatch(
+    /^cdk8s-redis-ha: kubectl is not in the PATH.*\n$/,
+  );
+});
+
 const RETRY = 'E1226 08:00:00.000000 7 memcache.go:265] "Unhandled Error" err="no API group"\n';
 
 describe.each([['status'], ['switchover'], ['cli'], ['report'], ['uninstall']])(

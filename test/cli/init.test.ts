@@ -11,7 +11,7 @@ afterAll(() => rmSync(project, { recursive: true }));
 
 test('writes a file that is a release, and in which the lines after # are the defaults', async () => {
   const file = join(project, 'release.yaml');
-  expect((await run(['init', file])).stderr).toContain(`npx cdk8s-redis-ha synth ${file}`);
+  expect((await run(['init', file])).stderr).toContain(`npx cdk8s-redis-ha apply ${file}`);
   const { output } = await run(['synth', file]);
   const text = readFileSync(file, 'utf8');
   const whole = join(project, 'whole.yaml');
@@ -21,6 +21,13 @@ test('writes a file that is a release, and in which the lines after # are the de
   );
   expect(readFileSync(whole, 'utf8')).toContain('\nmembers: 3\n');
   expect((await run(['synth', whole])).output).toBe(output);
+});
+
+test('its example of a backup works', async () => {
+  const file = join(project, 'backup.yaml');
+  await run(['init', file]);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('#   backup:', 'backup:'));
+  expect((await run(['synth', file])).output).toContain('kind: CronJob');
 });
 
 test('the first line leads editors to the schema of the installed package', async () => {

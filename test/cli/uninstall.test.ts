@@ -86,6 +86,19 @@ test('goes on after an interruption', async () => {
   expect(left()).toEqual(['secret/tls']);
 });
 
+test('keeps the NetworkPolicy of a pod on a lost node, and says why it stops', async () => {
+  const { script, left } = namespace();
+  fakeKubectl((call) => {
+    if (call.args[1] !== 'pods') return script(call);
+    jest.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);
+    return [object('Pod', 'redis-1', { spec: { nodeName: 'n2' } })];
+  });
+  expect((await run(['uninstall', '--yes'])).stderr).toMatch(
+    /redis-1 does not stop; when its node n2 .*\n$/,
+  );
+  expect(left()).toContain('networkpolicy/redis');
+});
+
 const deleting = RedisStorage.persistentVolumeClaim({
   size: '8Gi',
   retentionWhenDeleted: ClaimRetention.DELETE,
