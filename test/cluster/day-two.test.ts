@@ -1,9 +1,12 @@
 import { join } from 'node:path';
+import { inTerminal } from '../cli/terminal';
+import { run } from './command';
+import { FAULTS } from './faults';
 import { story } from './story';
 
 // The life of one release, with one command for each task.
 
-const { release, folder, edit, command, step } = story();
+const { release, folder, edit, command, step, attempt } = story();
 
 step('a release is installed', async () => {
   const file = edit({ resources: { redis: { memoryLimit: '256Mi' } } });
@@ -17,8 +20,63 @@ step('a release is installed', async () => {
 
 // Inspecting and switching over.
 
+step('`switchover` leads to the named member, and returns when `status` is content', async () => {
+  const report = await release.underLoad(
+    'switchover',
+    async () => {
+      expect(await command('switchover', '--to', 'redis-2', '--yes')).toMatch(
+        /^redis-2 is the master now. Writes stopped for \d+ ms/,
+      );
+      expect(JSON.parse(await command('status', '--output', 'json'))).toMatchObject({
+        master: 'redis-2',
+        sentinels: { agree: 3, canFailOver: 3 },
+        problems: [],
+        unseen: [],
+      });
+    },
+    { writers: 2, pauseMilliseconds: 20 },
+  );
+  expect(report.lost).toBe(0);
+  expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
+});
+
+step('`cli` finds the master that has moved, and fails with an error reply', async () => {
+  expect(await command('cli', '--', 'SET', 'greeting', 'private-value')).toBe('OK\n');
+  expect(await attempt('cli', '--replica', '--', 'SET', 'greeting', 'other')).toMatchObject({
+    stderr: expect.stringContaining('READONLY'),
+    code: 1,
+  });
+  const keys = [
+    [/6379> /, 'GET greeting\r'],
+    [/"private-value".*6379> /s, 'exit\r'],
+  ] as const;
+  expect((await inTerminal(['cli', '-n', release.namespace], { keys })).code).toBe(0);
+});
+
 // Changing the release.
 
 // Losing the data, and getting it back.
 
 // Leaving.
+
+step('`report` has logs and objects, and neither a password nor data', async () => {
+  const file = (await command('report')).trim();
+  const text = await run('tar', ['-xzOf', join(folder, file)]);
+  expect(text).toContain('Ready to accept connections');
+  expect(text).toContain('kind: StatefulSet');
+  const passwords = Object.values<string>(JSON.parse(await release.field('secret/redis', '.data')));
+  for (const secret of [...passwords, ...passwords.map(atob), 'private-value'])
+    expect(text.includes(secret)).toBe(false);
+});
+
+step('`uninstall` leaves the data and the Secret, and with --delete-data nothing', async () => {
+  const left = async () =>
+    (await release.kubectl('get all,configmaps,networkpolicies,pdb,pvc,secrets -o name'))
+      .split('\n')
+      .filter((name) => /\/(data-)?redis/.test(name));
+  await command('uninstall', '--yes');
+  const claims = [0, 1, 2].map((ordinal) => `persistentvolumeclaim/data-redis-${ordinal}`);
+  expect(await left()).toEqual([...claims, 'secret/redis']);
+  await command('uninstall', '--yes', '--delete-data');
+  expect(await left()).toEqual([]);
+});
