@@ -2,7 +2,7 @@ import { CommandError } from '../command';
 import type { Action, Step } from '../diff';
 import { KubectlError } from '../kubectl';
 import { waitFor } from '../wait';
-import { makeMaster } from './members';
+import { awaitWhole, makeMaster } from './members';
 import { stateOf } from './rollout';
 import { type Context, EXEC, type Task } from './task';
 
@@ -44,7 +44,7 @@ function needsOf(action: Action): string[] {
     case 'orphan-pods':
       return ['delete statefulsets.apps', 'create statefulsets.apps'];
     case 'scale':
-      return ['patch statefulsets.apps --subresource=scale'];
+      return ['patch statefulsets.apps --subresource=scale', 'delete pods'];
     case 'switchover':
       return [EXEC, 'delete pods'];
     default:
@@ -71,6 +71,9 @@ async function perform(context: Context, action: Action): Promise<unknown> {
       return kubectl.delete(pods);
     }
     case 'switchover':
+      // After an interrupted scale-down, the Sentinels miss members, and the master is in place.
+      if ((await stateOf(kubectl, release.name)).master === action.to) return;
+      await awaitWhole(context);
       return makeMaster(context, action.to);
     case 'exec':
       return kubectl.exec(action.pod, action.command, { seconds }).catch((error) => {

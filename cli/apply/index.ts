@@ -1,4 +1,4 @@
 export { awaitWhole } from './members';
 export { type ApplyPlan, planOf } from './plan';
-export { awaitRollout, PATIENCE, rollOut, StuckError } from './rollout';
+export { awaitRollout, PATIENCE, StuckError } from './rollout';
 export type { Context } from './task';

@@ -24,29 +24,27 @@ function weaknessOf({ master, members, sentinels }: ReleaseState): string | unde
 }
 
 /**
- * Waits until every member has the data, and returns the master.
+ * Waits until every member has the data, and returns the state of the release.
  *
  * @throws CommandError if that does not happen soon
  */
-export async function awaitWhole({ kubectl, release }: Context): Promise<string> {
+export async function awaitWhole({ kubectl, release }: Context): Promise<ReleaseState> {
   let reason: string | undefined;
-  const master = await waitFor(SETTLE, async () => {
+  const whole = await waitFor(SETTLE, async () => {
     const state = await stateOf(kubectl, release.name);
     const lost = lostMember(state);
     if (lost) throw new CommandError(`${lost.name} is down: ${lost.pod}`);
     reason = weaknessOf(state);
-    return reason === undefined && state.master;
+    return reason === undefined && state;
   });
-  if (master === undefined)
+  if (whole === undefined)
     throw new CommandError(`cannot continue, because ${reason}; run status to see why`);
-  return master;
+  return whole;
 }
 
-/** Makes a member the master, unless it already is. */
+/** Makes a replica of a whole release the master, and waits until it is whole again. */
 export async function makeMaster(context: Context, to: string): Promise<void> {
   const { kubectl, release } = context;
-  if ((await stateOf(kubectl, release.name)).master === to) return;
-  await awaitWhole(context);
   // The user has agreed to the whole plan, and sees its progress.
   const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
   const silent = new Terminal({ stdout: nowhere, stderr: nowhere });
@@ -55,7 +53,7 @@ export async function makeMaster(context: Context, to: string): Promise<void> {
     { to, force: context.force },
     new Session(silent, { ...kubectl.flags, yes: true }),
   );
-  const master = await awaitWhole(context);
+  const { master } = await awaitWhole(context);
   if (master !== to)
     throw new CommandError(`${master} became the master instead of ${to}; run this command again`);
 }

@@ -101,9 +101,9 @@ export async function planOf(
   if (!force && set && (replacesPods || volumes.replace.length > 0))
     await checkMembers(context, set);
 
-  // Once the StatefulSet has the new template, what had to precede that is over.
+  // Once the StatefulSet has the new template, what had to prepare the pods for it is over.
   const isDue = (step: Step) =>
-    replacesPods || !isBeforeApply(step) || step.actions[0]?.kind === 'delete';
+    replacesPods || !isBeforeApply(step) || step.actions.every(({ kind }) => kind === 'delete');
   const steps = (plan?.steps ?? []).filter((step) => !OBSERVED.includes(step.id) && isDue(step));
   const tasksOf = (list: Step[]) => list.map((step) => taskOf(context, step));
   const serverSide =

@@ -27,17 +27,6 @@ export const isMember = (name: string) => (object: Json) =>
 /** A rollout that will not finish by itself. */
 export class StuckError extends CommandError {}
 
-/** Applies manifests, and waits until all pods of the release run them. */
-export async function rollOut(
-  terminal: Terminal,
-  kubectl: Kubectl,
-  name: string,
-  manifests: readonly object[],
-): Promise<void> {
-  await terminal.step('Applying the manifests', () => kubectl.apply(manifests));
-  await awaitRollout(terminal, kubectl, name);
-}
-
 /**
  * Waits until all pods of a release are up to date and ready, and shows their progress.
  *
@@ -67,7 +56,7 @@ export async function watchRollout(
   };
   const evicted = new Set<string>();
   let examined = Date.now();
-  for (; ; await sleep(1000)) {
+  for (; ; await sleep(2000)) {
     const objects = await kubectl.list('statefulsets.apps,deployments.apps,pods', selectorOf(name));
     const { set, members, waiting, text } = rolloutOf(name, objects);
     if (text === undefined) return;
@@ -85,7 +74,7 @@ export async function watchRollout(
       }
       const symptom = symptomOf(pod);
       if (symptom && age(`${uid} ${symptom}`) >= GRACE[symptom])
-        throw await stuckAt(kubectl, pod, await stateOf(kubectl, name));
+        throw stuckAt(pod, await stateOf(kubectl, name));
     }
 
     const idle = age(members.map((pod) => `${pod.metadata.uid} ${isReady(pod)}`).join());
@@ -98,8 +87,9 @@ export async function watchRollout(
       throw new StuckError(`the restore failed: ${state.restore.reason}`);
     const refusal = members.length < set.spec.replicas && (await refusalOf(kubectl, set));
     if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
+    if (waiting.length > 0 && state.missingSecrets.length > 0) throw stuckAt(waiting[0], state);
     if (idle < seconds) continue;
-    if (waiting.length > 0) throw await stuckAt(kubectl, waiting[0], state);
+    if (waiting.length > 0) throw stuckAt(waiting[0], state);
     throw new StuckError(`the rollout has made no progress for ${seconds} seconds: ${text}`);
   }
 }
@@ -110,7 +100,7 @@ export const stateOf = async (kubectl: Kubectl, name: string) =>
 export const lostMember = ({ members }: ReleaseState) =>
   members.find(({ pod }) => pod.startsWith('its node'));
 
-const isObserved = ({ metadata, status }: Json) =>
+export const isObserved = ({ metadata, status }: Json) =>
   status?.observedGeneration >= metadata.generation;
 
 const hasStarted = ({ status }: Json) =>
@@ -164,7 +154,7 @@ const containersOf = ({ status }: Json): Json[] => [
 ];
 
 const crashing = (pod: Json) =>
-  containersOf(pod).find(({ ready, restartCount, state }) => {
+  containersOf(pod).some(({ ready, restartCount, state }) => {
     return !ready && restartCount >= 2 && !state.running;
   });
 
@@ -175,17 +165,14 @@ function symptomOf(pod: Json): keyof typeof GRACE | undefined {
   return conditionOf(pod, 'PodScheduled')?.status === 'False' ? 'schedule' : undefined;
 }
 
-async function stuckAt(kubectl: Kubectl, pod: Json, state: ReleaseState): Promise<StuckError> {
+/** Names the cause as `status` does. */
+function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseState): StuckError {
   const { name } = pod.metadata;
-  const container = crashing(pod)?.name ?? (pod.status.phase === 'Running' ? 'redis' : undefined);
-  const log = container && (await kubectl.logs(name, container, '--tail=3').catch(unless()));
-  const problem = state.problems.find(({ what }) => what.includes(name))?.what;
-  return new StuckError(
-    [
-      `the rollout is stuck at ${name}: ${problem ?? podState(pod)}`,
-      ...(log ? log.trimEnd().split('\n') : []).map((line: string) => `  ${line}`),
-    ].join('\n'),
-  );
+  const { lastWords = [] } = members.find((each) => each.name === name) ?? {};
+  const state = podState(pod) === 'Running' ? 'it does not become ready' : podState(pod);
+  const cause = missingSecrets.length > 0 ? problems[0].what : state;
+  const lines = lastWords.map((line) => `  ${line}`);
+  return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...lines].join('\n'));
 }
 
 /** Why the controller creates no pod, such as a quota or an admission policy. */

@@ -2,7 +2,7 @@ import { liveChanges } from '../commands/cluster';
 import { bytes, type Changes, type Manifest } from '../diff';
 import type { Json } from '../kubectl';
 import { selectorOf } from '../release';
-import { isReady, revisionOf } from './rollout';
+import { isObserved, isReady, revisionOf } from './rollout';
 import type { Context } from './task';
 import { sizeOf } from './volumes';
 
@@ -63,8 +63,12 @@ async function runningTemplates({ kubectl, release }: Context, { set, pods }: In
     (set === undefined ||
       (revisionOf(pod) === currentRevision && currentRevision !== updateRevision));
   const names = new Set(pods.filter((pod) => isReady(pod) || hasRun(pod)).map(revisionOf));
+  // A single member has no ready pod left when its new one cannot start.
+  const isPending = pods.length > 0 && pods.every(({ status }) => status.phase === 'Pending');
+  if (isPending && currentRevision) names.add(currentRevision);
   const declared: Json[] = set ? [set.spec.template] : [];
-  if ([...names].every((name) => name === updateRevision)) return declared;
+  const isDeclared = (name: string) => name === updateRevision && isObserved(set);
+  if ([...names].every(isDeclared)) return declared;
   const templates = (await kubectl.list('controllerrevisions.apps', selectorOf(release.name)))
     .filter(({ metadata }) => names.has(metadata.name))
     .map(({ data }): Json => ({ ...data.spec.template, $patch: undefined }));

@@ -101,8 +101,8 @@ async function replaceVolumes(context: Context, claims: Map<string, Json>): Prom
   while (left.length > 0) {
     const title = `Replacing volume ${claims.size - left.length + 1} of ${claims.size}`;
     await terminal.step(title, async (progress) => {
-      const master = await awaitWhole(context);
-      const pod = left.find((each) => isDoomed(each) || each !== master) ?? master;
+      const { master } = await awaitWhole(context);
+      const pod = left.find((each) => isDoomed(each) || each !== master) ?? left[0];
       if (pod === master) {
         const next = members.find((each) => each !== master) as string;
         progress(`making ${next} the master`);

@@ -112,8 +112,10 @@ async function applyRelease(
     throw new CommandError(`${error.message}\n${advice}`);
   }
   // Ready pods are not yet known to every Sentinel, and the next command may rely on that.
-  if (!release.follows && release.statefulSet.spec?.replicas > 0 && (await mayExec(context)))
-    await terminal.step('Checking replication', () => awaitWhole(context));
+  if (!release.follows && release.statefulSet.spec?.replicas > 0 && (await mayExec(context))) {
+    const { problems } = await terminal.step('Checking replication', () => awaitWhole(context));
+    for (const { what } of problems) terminal.warn(`${what}.`);
+  }
   say(`${name} in ${namespace} is ready.`);
   return ended(isInstall ? 'installed' : 'changed');
 }

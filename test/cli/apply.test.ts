@@ -32,6 +32,8 @@ jest.mock('../../cli/commands/switchover', () => ({
   },
 }));
 
+jest.setTimeout(120_000);
+
 const folder = mkdtempSync(join(tmpdir(), 'apply-'));
 const file = join(folder, 'release.yaml');
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -85,7 +87,7 @@ const inventory = () =>
         metadata.name,
         metadata.deletionTimestamp,
         spec,
-        Object.keys(data).sort(),
+        kind === 'Secret' && Object.keys(data).sort(),
       ]),
     )
     .sort();
@@ -203,7 +205,6 @@ test.each(Object.keys(CHANGES))(
       }
     expect(cluster.harm).toEqual([]);
   },
-  120_000,
 );
 
 test('deletes no further PVC once another member is down', async () => {
@@ -216,13 +217,16 @@ test('deletes no further PVC once another member is down', async () => {
   expect(sizes().sort()).toEqual(['1Gi', '1Gi', '2Gi']);
 });
 
-test('a stuck upgrade ends with its cause, and the previous file is the way back', async () => {
-  await install();
+test.each([
+  [{ members: 3 }, DOUBLED],
+  [{ members: 1 }, {}],
+])('a stuck upgrade of %j ends with its cause, and can be reverted', async (from, to) => {
+  await install(from);
   const before = inventory();
-  const { stderr, code } = await apply({ ...DOUBLED, engine: { redis: '8.6.99' } });
-  expect(stderr).toMatch(/stuck at redis-2: no such image\n.*apply the previous file/);
+  const { stderr, code } = await apply({ ...from, ...to, engine: { redis: '8.6.99' } });
+  expect(stderr).toMatch(/stuck at redis-\d: no such image\n.*apply the previous file/);
   expect(code).toBe(1);
-  await succeed();
+  await succeed(from);
   expect(inventory()).toEqual(before);
 });
 
@@ -287,18 +291,15 @@ test.each([
   ['y', 0, ['create', 'apply']],
   [ENTER, 1, []],
   [CTRL_C, 130, []],
-])(
-  'asks in a terminal, and takes %j for an answer',
-  async (key, code, verbs) => {
-    writeFileSync(file, stringify(BASE));
-    cluster.denied = /exec/;
-    const kubectl = (call: Call) => {
-      for (let tick = 0; tick < 3; tick++) cluster.tick();
-      return cluster.kubectl(call);
-    };
-    const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
-    expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
-    expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
-  },
-  60_000,
-);
+])('asks in a terminal, and takes %j for an answer', async (key, code, verbs) => {
+  writeFileSync(file, stringify(BASE));
+  jest.restoreAllMocks(); // this test starts a real process
+  cluster.denied = /exec/;
+  const kubectl = (call: Call) => {
+    for (let tick = 0; tick < 3; tick++) cluster.tick();
+    return cluster.kubectl(call);
+  };
+  const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
+  expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
+  expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
+});

@@ -14,8 +14,6 @@ const isKind = (word: string, { kind }: Json) => {
 const ordinalOf = ({ metadata }: Json) => Number(/\d+$/.exec(metadata.name)?.[0]);
 const isReady = (pod: Json) =>
   pod?.status.conditions[0].status === 'True' && !pod.metadata.deletionTimestamp;
-const loginOf = ({ spec }: Json) =>
-  JSON.stringify(spec.volumes.find(({ name }: Json) => name === 'auth')?.projected.sources[0]);
 
 /**
  * An API server, a StatefulSet controller and the members of a release `redis`, as far as `apply`
@@ -67,7 +65,13 @@ export class SimulatedCluster {
       return { name, pod, ready, role, connected: ready, promotable: ready };
     });
     const canFailOver = members.filter(({ ready }) => ready).length;
-    return { master: this.master, members, sentinels: { canFailOver }, problems: [] };
+    return {
+      master: this.master,
+      members,
+      sentinels: { canFailOver },
+      problems: [],
+      missingSecrets: [],
+    };
   }
 
   private get set(): Json {
@@ -120,12 +124,20 @@ export class SimulatedCluster {
       return;
     }
     const isRejected = this.all('Pod').some(
-      (each) => isReady(each) && loginOf(each) !== loginOf(pod),
+      (each) => isReady(each) && this.loginOf(each) !== this.loginOf(pod),
     );
     const ready = !isRejected && pod.metadata.name !== this.lostPod;
     // A pod needs two ticks, so that a caller can act too early.
     const status = ready && pod.status.phase === 'Running' ? 'True' : 'False';
     pod.status = { phase: 'Running', conditions: [{ type: 'Ready', status }] };
+  }
+
+  /** The password with which a member logs in to the others. */
+  private loginOf({ spec }: Json): string {
+    const { sources } = spec.volumes.find(({ name }: Json) => name === 'auth').projected;
+    const isOwn = ({ path }: Json) => path === 'default';
+    const { secret } = sources.find((each: Json) => each.secret.items.some(isOwn));
+    return this.find('Secret', secret.name).data[secret.items.find(isOwn).key];
   }
 
   private stop(pod: Json): void {
