@@ -9,7 +9,8 @@
 #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
 #   released    replica-priority 100, replica-announced yes
 #
-# Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0.
+# Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0,
+# which lasts until Redis restarts or becomes master.
 #
 #   CONTAINER  SCRIPT          WHEN             WHAT
 #   redis      init.sh         start            waits until it is safe to start, runs Redis

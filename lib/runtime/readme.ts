@@ -24,15 +24,17 @@ export function readme(release: Release, settings: ReadmeSettings): string {
   const sections =
     release.members === 1
       ? [oneMember(release, settings)]
-      : [noMaster(release, settings), events(release, settings), chores(release, settings)];
+      : [noMaster(release, settings), [...events(release, settings), ...chores(release, settings)]];
   return `${[...sections, about(release, settings)].map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
 function noMaster({ name, members, failover }: Release, { durable }: ReadmeSettings): string[] {
-  const care = durable ? 'Do not delete a PVC' : 'Do not delete a pod that has keys';
+  const care = durable
+    ? "Don't delete or roll back a PVC with data"
+    : "Don't delete a pod that has keys";
   return [
     'NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.',
-    `1. Get at least ${failover.quorum} of the ${members} pods running, and read their logs. ${care}.`,
+    `1. Get ${failover.quorum} of the ${members} pods running, and read their logs. ${care}.`,
     '2. Compare the copies, from any running pod. This only reads, and prints the command for step 3:',
     `     kubectl exec ${name}-0 -- sh /etc/redis/status.sh`,
     "3. If the last master can't come back with its data, run that command. The copy that you choose",
@@ -55,8 +57,7 @@ function events({ failover }: Release, settings: ReadmeSettings): string[] {
     settings.durable
       ? ['  and no replica catches up', 'until that pod is back', 'none']
       : ['  and no replica catches up', 'up to 50 s, or until step 3', unreplicated],
-    ['master crashes, OOM-killed', '~2 s', unreplicated],
-    ['master deleted with --force', '~2 s', unreplicated],
+    ['master crash, force delete', '~2 s', unreplicated],
     ["master's node dies", detection, unreplicated],
     ['master hangs or is cut off', detection, isolated],
     ...(settings.durable
@@ -77,7 +78,11 @@ function powerCut({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): str
 
 function chores({ name, failover }: Release, { durable }: ReadmeSettings): string[] {
   const promotionSeconds = 32 + Math.floor(failover.downAfterMilliseconds / 500); // timing.sh
+  const needed = failover.minReplicasToWrite;
+  const writes = needed > 0 ? `Writes need ${needed} of them. ` : '';
   return [
+    `This assumes healthy replicas. ${writes}If no current one can be promoted, Sentinel`,
+    'may promote one that was unreachable or frozen, and all that it missed is lost.',
     ...(durable
       ? [
           `After a full restart, the last master first waits up to ${promotionSeconds} s for any pod that is missing.`,

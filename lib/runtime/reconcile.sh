@@ -24,15 +24,17 @@ release() {
 reconcile() {
   ! is_loading "$1" || return 1
   reconcile_disk "$1"
-  if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
-    rm "$LAST_WRITE"
-  fi
   if is_master "$1" && ! is_master "$2"; then
-    hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+    hold_back "$LOCALHOST" || return
+    log 'master: held back, in case it returns stale'
   elif is_held_back "$1" && follows_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
     is_in_sync "$1" && ! sentinel_info MASTER | grep -q s_down &&
-      [ ! -e "$STOPPING" ] && release "$1"
+      [ ! -e "$STOPPING" ] && release "$1" || return
+  fi
+  # Only now: a replica that has loaded a copy, but not caught up, must not look newest.
+  if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
+    rm "$LAST_WRITE"
   fi
 }
 

@@ -64,7 +64,8 @@ catch_up() {
   done
 
   # Without a successor there is then no master until this pod is back with its data. If its data
-  # does not outlive it, a stale replica is the best that is left.
+  # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
+  # stays promotable: waiting for it would delay every stop of all pods.
   stale=$(field "$replicas" stale)
   if [ -n "$stale" ] && { has "$replicas" successor || [ "$DURABLE" = yes ]; }; then
     log 'holding back stale or silent replicas:' $stale
