@@ -243,7 +243,7 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts
       backups?.last !== undefined &&
         backups.result?.keys !== 0 &&
         members.every(({ keys }) => keys === 0),
-      'the release has no keys, and there are backups',
+      'the release has no keys, and there are backups; backup list shows them',
       RESTORE,
     ],
     [
