@@ -88,6 +88,8 @@ const SLOW = [
   'credentials',
   'elections',
   'follow',
+  'hostile',
+  'matrix',
   'random',
   'recovery',
   'restore',

@@ -57,7 +57,8 @@ function asApplied(object: Manifest): Manifest {
 
 /** The value of a Kubernetes quantity, which the API server may return in another unit. */
 export function bytes(text: unknown): number {
-  const [, digits, prefix, binary] = /^([\d.]+)([kKMGTP]?)(i?)$/.exec(String(text)) ?? [];
+  const [, digits, prefix, binary] = /^([\d.]+)([mkKMGTP]?)(i?)$/.exec(String(text)) ?? [];
+  if (prefix === 'm') return Number(digits) / 1000;
   const power = prefix ? 'KMGTP'.indexOf(prefix.toUpperCase()) + 1 : 0;
   return Number(digits) * (binary ? 1024 : 1000) ** power;
 }

@@ -105,6 +105,8 @@ export const DIMENSIONS = {
       'aof-load-truncated': false,
     }),
   },
+  // The shell and tools of the image, which the life chooses: Alpine has BusyBox.
+  image: { debian: {}, alpine: {} },
   neighbour: { none: {}, 'same namespace': {}, 'same name': {}, 'colliding name': {} },
 } as const satisfies Record<string, Record<string, Fragment>>;
 

@@ -10,7 +10,7 @@ import { Redis as Client } from 'ioredis';
 import { BackupStore, type RedisProps } from '../../lib';
 import { type Ledger, type Load, openPlainWriter, readBack } from '../load';
 import { Authority } from '../servers/certificates';
-import { type InstalledEngine, installedEngine, programFolder } from '../servers/engines';
+import { busybox, type InstalledEngine, installedEngine, programFolder } from '../servers/engines';
 import { runJob } from '../servers/job';
 import { type Pod, writeFiles } from '../servers/kubelet';
 import { until } from '../servers/poll';
@@ -173,11 +173,11 @@ class Life {
 
   /** A release whose test client has all rights. Its writers log in as applications do. */
   private install(redis: RedisProps): LocalRelease {
-    const { auth, tls } = this.choices;
+    const { auth, tls, image } = this.choices;
     const release = new LocalRelease({
       engine: this.engine,
       redis,
-      programs,
+      programs: [image === 'alpine' && busybox(), programs].filter(Boolean).join(':'),
       exporter,
       secrets: {
         redis: {

@@ -17,6 +17,7 @@ const SAMPLE: Partial<Case>[] = [
   {
     engine: 'redis-7.0',
     members: '5',
+    image: 'alpine',
     auth: 'none',
     persistence: 'snapshots',
     directives: 'stock',
