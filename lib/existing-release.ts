@@ -9,20 +9,20 @@ import { type ProxyProps, resolveProxy } from './proxy';
 import { Release } from './release';
 import { type Auth, resolveCredentials, resolveEncryption, type Tls } from './security';
 
-/** A release of this app or of another one. */
+/** A release that applications can connect to, defined in this cdk8s app or in another. */
 export interface IRedis extends IConstruct {
-  /** The name of the release. */
+  /** The release name. */
   readonly name: string;
 
-  /** The addresses, variables and Secrets with which an application connects. */
+  /** The addresses, environment variables and Secrets that an application needs to connect. */
   readonly connection: IConnection;
 
   /**
-   * Connects an application: it gets the environment variables of `connection.env()`, and its pods
-   * wait until the release has a master.
+   * Connects a workload to the release. Adds the environment variables of `connection.env()` and an
+   * init container that waits for a master.
    *
-   * @throws if the construct has no pods, the release has no such user, or it requires a client
-   * certificate and gets none
+   * @throws if the construct has no pods, the user does not exist, or a required client certificate
+   * is missing
    */
   connect(workload: IConstruct, props?: ConnectProps): void;
 
@@ -34,66 +34,92 @@ export interface IRedis extends IConstruct {
   toNetworkPolicyPeerConfig(): any;
 
   /**
-   * Lets cdk8s-plus write the ingress half of `web.connections.allowTo(redis)`.
+   * Lets cdk8s-plus create the ingress policy for `web.connections.allowTo(redis)`.
    *
-   * @throws if this app does not render the NetworkPolicy of the release
+   * @throws if this app does not render the release's NetworkPolicy
    */
   toPodSelector(): any;
   // biome-ignore-end lint/suspicious/noExplicitAny: see above
 }
 
-/** A release that another app defines, described by the props that clients depend on. */
+/** The client-facing settings of a release that is defined in another app. */
 export interface RedisAttributes {
   /**
-   * The name of the release.
+   * The release name.
    *
    * @example 'redis'
    */
   readonly name: string;
 
   /**
-   * The namespace of the release. An application in another namespace needs a copy of the release's Secret in its own
-   * namespace.
+   * The release's namespace. An application in another namespace needs its own copy of the
+   * release's Secret.
    *
    * @default - the namespace of the chart
    */
   readonly namespace?: string;
 
   /**
-   * The number of members of the release.
+   * The number of members.
    *
    * @default 3
    * @constraint 1, 3, 5, 7 or 9
    */
   readonly members?: number;
 
-  /** The name of the master in Sentinel. @default - the release's name */
+  /**
+   * The Sentinel master name.
+   *
+   * @default - the release's name
+   */
   readonly masterName?: string;
 
-  /** The server. The container that waits for the master uses its image. @default Engine.redis('8.2.11') */
+  /**
+   * The release's engine. The init container that waits for the master uses its image.
+   *
+   * @default Engine.redis('8.2.11')
+   */
   readonly engine?: Engine;
 
-  /** The mirror of Docker Hub from which nodes pull the image. @default - none: docker.io */
+  /**
+   * The Docker Hub mirror to pull the image from.
+   *
+   * @default - none: docker.io
+   */
   readonly imageRegistry?: string;
 
   /**
-   * The authentication of the release: the Secrets with the passwords, and the users.
+   * The release's authentication settings: password Secrets and ACL users.
    *
-   * @default - Auth.fromSecret(): the key `redis-password` of the Secret named like the release
+   * @default - Auth.fromSecret(): the `redis-password` key of the Secret named after the release
    */
   readonly auth?: Auth;
 
-  /** The encryption of the release, and its certificates. @default Tls.none() */
+  /**
+   * The release's TLS settings.
+   *
+   * @default Tls.none()
+   */
   readonly tls?: Tls;
 
-  /** The proxy of the release, for clients that do not speak Sentinel. @default - none */
+  /**
+   * The release's proxy for clients without Sentinel support.
+   *
+   * @default - none
+   */
   readonly proxy?: ProxyProps;
 
-  /** The user and group ids of the container that waits for the master. @default - user and group 999 */
+  /**
+   * The user and group IDs of the init container that waits for the master.
+   *
+   * @default - user and group 999
+   */
   readonly securityContext?: SecurityContextProps;
 }
 
-/** A release that another app defines: its connection, without any objects. */
+/**
+ * A release defined in another app. Provides the connection and renders no objects of the release.
+ */
 export class ExistingRelease extends Construct implements IRedis {
   public readonly name: string;
   public readonly connection: IConnection;

@@ -21,15 +21,15 @@ import type { RedisProps } from './redis-props';
 import { resolveProps } from './resolved-props';
 
 /**
- * A highly available Redis or Valkey: one master, its replicas, and a Sentinel beside each of them. The sentinels
- * promote a replica when the master fails.
+ * A highly available Redis or Valkey release: one master and its replicas, each with a Sentinel.
+ * The Sentinels promote a replica when the master fails.
  *
- * The objects of the release are public attributes. They are plain API objects: JSON patches use the field names of
- * Kubernetes, and work for fields that this library does not know. The ids in the construct tree and the names of the
- * objects are API.
+ * The release's Kubernetes objects are exposed as properties. They are plain API objects, so JSON
+ * patches use Kubernetes field names and can set fields that this library does not know. Construct
+ * IDs and object names are part of the public API.
  *
- * @throws if a value of a prop is invalid or unsafe; the message contains the reason, the value got, the values
- * allowed, and the fix
+ * @throws if a prop is invalid or unsafe; the message gives the reason, the value, the allowed
+ * values and a fix
  * @example
  * const chart = new Chart(app, 'redis', { namespace: 'shop' });
  * const redis = new Redis(chart, 'redis', {
@@ -39,57 +39,65 @@ import { resolveProps } from './resolved-props';
  * redis.connect(deployment);
  */
 export class Redis extends Construct implements IRedis {
-  /** The name of the release. */
+  /** The release name. */
   public readonly name: string;
-  /** The names of the members in ordinal order, which are the names of their pods and Services. */
+  /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
   public readonly memberNames: string[];
-  /** The labels that select the pods of the members. */
+  /** The labels that select the member pods. */
   public readonly selectorLabels: { [key: string]: string };
-  /** The addresses, variables and Secrets with which an application connects. */
+  /** The addresses, environment variables and Secrets that an application needs to connect. */
   public readonly connection: IConnection;
 
-  /** The ConfigMap `<name>-config-...` with the conf files and the scripts. Its name ends with a hash of them. */
+  /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
   public readonly configMap: ApiObject;
-  /** The Service `<name>-headless`; undefined with `migration`. */
+  /** The `<name>-headless` Service. Undefined with `migration`. */
   public readonly headlessService?: ApiObject;
-  /** The Services of the members, `<name>-0` and so on, in ordinal order. */
+  /** The per-member Services (`<name>-0` and so on), in ordinal order. */
   public readonly memberServices: ApiObject[];
-  /** The Service `<name>` for clients; undefined with `migration` or `standby`. */
+  /** The `<name>` Service for clients. Undefined with `migration` or `standby`. */
   public readonly clientService?: ApiObject;
-  /** The Service `<name>-master` of a single member; undefined without `services.master`, and with a proxy. */
+  /**
+   * The `<name>-master` Service of a single-member release. Undefined without `services.master`;
+   * with a proxy, use `proxy.masterService`.
+   */
   public readonly masterService?: ApiObject;
-  /** The Service `<name>-metrics`; undefined without metrics, and with `migration`. */
+  /** The `<name>-metrics` Service. Undefined without metrics or with `migration`. */
   public readonly metricsService?: ApiObject;
-  /** The ServiceMonitor `<name>`; undefined without `metrics.serviceMonitor`, and with `migration`. */
+  /**
+   * The `<name>` ServiceMonitor. Undefined without `metrics.serviceMonitor` or with `migration`.
+   */
   public readonly serviceMonitor?: ApiObject;
-  /** The PrometheusRule `<name>` or the ConfigMap `<name>-alerts`; undefined without `metrics.alerts`, and with `migration`. */
+  /**
+   * The `<name>` PrometheusRule or the `<name>-alerts` ConfigMap. Undefined without
+   * `metrics.alerts` or with `migration`.
+   */
   public readonly alerts?: ApiObject;
-  /** The ConfigMap `<name>-dashboard`; undefined without `metrics.dashboard`. */
+  /** The `<name>-dashboard` ConfigMap. Undefined without `metrics.dashboard`. */
   public readonly dashboard?: ApiObject;
-  /** The Certificate `<name>-tls`; undefined without `Tls.certManager()`. */
+  /** The `<name>-tls` Certificate. Undefined without `Tls.certManager()`. */
   public readonly certificate?: ApiObject;
-  /** The NetworkPolicy `<name>`; undefined if it is disabled. */
+  /** The `<name>` NetworkPolicy. Undefined if `networkPolicy` is disabled. */
   public readonly networkPolicy?: ApiObject;
-  /** The objects of the proxy; undefined without the prop `proxy`. */
+  /** The proxy's objects. Undefined without the `proxy` prop. */
   public readonly proxy?: RedisProxy;
-  /** The objects of the backups; undefined without the prop `backup`. */
+  /** The backup CronJob and related objects. Undefined without the `backup` prop. */
   public readonly backup?: Backup;
-  /** The objects of the restore; undefined without the prop `restore`. */
+  /** The restore Job and related objects. Undefined without the `restore` prop. */
   public readonly restore?: Restore;
-  /** The objects of the copy; undefined without the prop `copy`. */
+  /** The copy Job and related objects. Undefined without the `copy` prop. */
   public readonly copy?: RedisJob;
-  /** The objects of the verification; undefined without the prop `verification`. */
+  /** The verification Job and related objects. Undefined without the `verification` prop. */
   public readonly verification?: RedisJob;
-  /** The StatefulSet `<name>`, which is the default child. */
+  /** The `<name>` StatefulSet, which is the default child. */
   public readonly statefulSet: ApiObject;
-  /** The PodDisruptionBudget `<name>`; undefined with one member. */
+  /** The `<name>` PodDisruptionBudget. Undefined with a single member. */
   public readonly podDisruptionBudget?: ApiObject;
 
   private readonly access: Access;
 
   /**
-   * A release that another app defines, for an application that connects to it: the same `connection`, without any
-   * objects.
+   * References a release defined in another app, so that workloads can connect to it. Provides the
+   * same `connection` without rendering the release's objects.
    *
    * @throws if a value is invalid
    * @example
@@ -178,12 +186,12 @@ export class Redis extends Construct implements IRedis {
   }
 
   /**
-   * Allows clients through the NetworkPolicy, exactly as if they were in `networkPolicy.allowFrom`.
-   * Once either names a client, the default ends: add `Peer.pods()` to keep allowing every pod in
-   * the release's namespace. Workloads passed to `connect()` are always allowed.
+   * Allows clients through the NetworkPolicy, as if they were listed in `networkPolicy.allowFrom`.
+   * Naming any client replaces the default, so add `Peer.pods()` to keep allowing every pod in the
+   * release's namespace. Workloads passed to `connect()` are always allowed.
    *
-   * @param peers each one a `Peer`, a workload as for `connect()`, or a peer of cdk8s-plus such as
-   * `Pods`, `Namespace` or `NetworkPolicyIpBlock`
+   * @param peers any mix of `Peer` values, workloads as for `connect()`, and cdk8s-plus peers such
+   * as `Pods`, `Namespace` or `NetworkPolicyIpBlock`
    * @throws if the policy is disabled, or a construct has no pods, or has no namespace although the
    * release has one
    * @example
@@ -194,13 +202,14 @@ export class Redis extends Construct implements IRedis {
   }
 
   /**
-   * Connects an application: it gets the environment variables of `connection.env()`, its pods wait
-   * until the release has a master, and the NetworkPolicies allow the connection.
+   * Connects a workload to the release. Adds the environment variables of `connection.env()`, an
+   * init container that waits for a master, and the NetworkPolicy rules for the connection.
    *
    * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
    * or as an `ApiObject`
-   * @throws if the construct has no pods, only one of the two has a namespace, the release has no
-   * such user, it requires a client certificate and gets none, or it has `migration` or `standby`
+   * @throws if the construct has no pods, only one of the workload and the release has a namespace,
+   * the user does not exist, a required client certificate is missing, or the release has
+   * `migration` or `standby`
    * @example
    * redis.connect(deployment);
    */

@@ -1,9 +1,12 @@
 /**
- * Why the library refuses a value, as fields. Every refusal has the same parts, so that a user can correct the value
- * without the documentation, and a program by the fields.
+ * Why the library refuses a value, as fields. Every refusal has the same parts, so that a user can
+ * correct the value without the documentation, and a program by the fields.
  */
 export interface Refusal {
-  /** The path of the prop as the user writes it, for example `resources.redis.memoryLimit` or `pod.sidecars[1]`. */
+  /**
+   * The path of the prop as the user writes it, for example `resources.redis.memoryLimit` or
+   * `pod.sidecars[1]`.
+   */
   readonly prop: string;
   /** What is wrong with the value, in the user's terms. */
   readonly reason: string;
@@ -16,7 +19,8 @@ export interface Refusal {
   /** What to write instead. */
   readonly fix: string;
   /**
-   * The smallest values with which the release would work, by prop: `{ 'resources.redis.memoryLimit': '3Gi' }`.
+   * The smallest values with which the release would work, by prop:
+   * `{ 'resources.redis.memoryLimit': '3Gi' }`.
    *
    * @default - none: the value is not too small
    */
@@ -72,7 +76,8 @@ export function refusalOf(error: unknown): Refusal | undefined {
 }
 
 /**
- * Stops the synthesis, because the value would make an unsafe release. The text does not show passwords.
+ * Stops the synthesis, because the value would make an unsafe release. The text does not show
+ * passwords.
  *
  * @throws always
  */
@@ -134,7 +139,11 @@ export interface WholeNumbers {
   readonly below?: string;
   /** What is wrong with a larger number. */
   readonly above?: string;
-  /** What to write instead. @default 'leave it out to use the default' */
+  /**
+   * What to write instead.
+   *
+   * @default 'leave it out to use the default'
+   */
   readonly fix?: string;
 }
 
@@ -142,10 +151,10 @@ export interface WholeNumbers {
 export const LARGEST = 2 ** 31 - 1;
 
 /**
- * Checks that a value is a whole number in a range.
+ * Checks that a value is an integer in a range.
  *
  * @returns the value
- * @throws if the value is not a whole number from `minimum` to `maximum`, with the reason that applies
+ * @throws if the value is not an integer from `minimum` to `maximum`, with the reason that applies
  */
 export function wholeNumber(
   prop: string,
@@ -179,7 +188,10 @@ export function firstRepeated(values: (string | number)[]): number {
 /** The most characters that a refusal shows of a value. */
 const LONGEST = 100;
 
-/** The value as text of a limited length. Strings are in quotes, which make empty strings and blanks visible. */
+/**
+ * The value as text of a limited length. Strings are in quotes, which make empty strings and blanks
+ * visible.
+ */
 function show(value: unknown): string {
   if (typeof value === 'string') return shortened(JSON.stringify(masked(value)));
   if (Array.isArray(value))

@@ -1,6 +1,6 @@
 /**
- * The known name that a user probably meant: the same name in another case or with dashes, or else the nearest name
- * that differs by at most two letters, or by one if it is short.
+ * The known name that a user probably meant: the same name in another case or with dashes, or else
+ * the nearest name that differs by at most two letters, or by one if it is short.
  */
 export function meant(name: string, known: readonly string[]): string | undefined {
   const plain = (each: string) => each.toLowerCase().replaceAll(/[-_]/g, '');
@@ -12,7 +12,10 @@ export function meant(name: string, known: readonly string[]): string | undefine
   return near.sort((one, other) => one.distance - other.distance)[0]?.each;
 }
 
-/** The number of letters to insert, to remove or to replace, or of neighbours to swap, to change one word into another. */
+/**
+ * The number of letters to insert, to remove or to replace, or of neighbors to swap, to change one
+ * word into another.
+ */
 function distance(one: string, other: string): number {
   if (Math.abs(one.length - other.length) > 2) return 3;
   let before: number[] = [];

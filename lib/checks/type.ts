@@ -9,10 +9,11 @@ interface Given {
 }
 
 /**
- * Checks a value against its type, for users of JavaScript and YAML. In TypeScript, the compiler checks the same.
+ * Checks a value against its type, for users of JavaScript and YAML. In TypeScript, the compiler
+ * checks the same.
  *
- * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`, which are made from the interfaces: the name of a
- * struct, a class, an enum or a plain type; `[]` is a list, `{}` is a map
+ * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`, which are made from the
+ * interfaces: the name of a struct, a class, an enum or a plain type; `[]` is a list, `{}` is a map
  * @param path the path of the prop, as the user writes it
  * @throws if the value has another type
  */
@@ -53,7 +54,8 @@ const PLAIN: { readonly [type: string]: Plain } = {
   string: {
     allowed: 'a string',
     accepts: (value) => typeof value === 'string',
-    // Without quotes, the version 8.10 arrives as 8.1, so the fix does not repeat a number with a dot.
+    // Without quotes, the version 8.10 arrives as 8.1, so the fix does not repeat a number with a
+    // dot.
     fix: (value) =>
       ['number', 'boolean'].includes(typeof value) && !/\./.test(String(value))
         ? `write it in quotes: '${value}'`
@@ -256,7 +258,8 @@ function refuseField(struct: string, path: string, name: string): void {
 }
 
 function asObject(path: string, value: unknown, allowed: string, fix: string): Given {
-  // Refuses a Map, for example. Its content is not in fields, and labels without any field would select every pod.
+  // Refuses a Map, for example. Its content is not in fields, and labels without any field would
+  // select every pod.
   if (Object.prototype.toString.call(value) === '[object Object]') return value as Given;
   return refuse({ prop: path, reason: 'must be an object', got: value, allowed, fix });
 }

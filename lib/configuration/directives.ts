@@ -1,6 +1,9 @@
 import { firstRepeated, refuse } from '../refusal';
 
-/** One line of a conf file: the name of the directive, and its arguments in the syntax of the server. */
+/**
+ * One line of a config file: the name of the directive, and its arguments in the syntax of the
+ * server.
+ */
 export interface Directive {
   /** The name in lower case and in today's spelling. */
   readonly name: string;
@@ -24,28 +27,29 @@ const REPEATABLE = new Set([
 // The control characters: all characters below the blank, and DEL.
 const CONTROL = /[^ -~\u0080-\u{10ffff}]/gu;
 
-/** A value of a prop in the syntax of a conf file: `true` is `yes`. */
+/** A value of a prop in the syntax of a config file: `true` is `yes`. */
 export function written(value: string | number | boolean): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   return String(value);
 }
 
-/** The line of the conf file. */
+/** The line of the config file. */
 export function line(directive: Directive): string {
   return directive.text === '' ? directive.name : `${directive.name} ${directive.text}`;
 }
 
-/** The directive in a line of a conf file; undefined in an empty line. */
+/** The directive in a line of a config file; undefined in an empty line. */
 export function parseLine(text: string): Directive | undefined {
   const [, name, rest] = /^(\S+) ?(.*)$/.exec(text) ?? [];
   return name === undefined ? undefined : { name, text: rest };
 }
 
 /**
- * Splits the arguments of a line as the servers do (sds.c, sdssplitargs): blanks separate arguments, escapes work
- * within double quotes, and within single quotes only \' works.
+ * Splits the arguments of a line as the servers do (sds.c, sdssplitargs): blanks separate
+ * arguments, escapes work within double quotes, and within single quotes only \' works.
  *
- * @returns the arguments, or undefined if quotes are unbalanced or a closing quote is not followed by a blank
+ * @returns the arguments, or undefined if quotes are unbalanced or a closing quote is not followed
+ * by a blank
  */
 export function splitArguments(text: string): string[] | undefined {
   const args: string[] = [];
@@ -76,12 +80,13 @@ function decodeEscape(code: string): string {
 }
 
 /**
- * Parses a directive as users write it: the name as the key, with the first argument for a directive that may occur
- * several times (`client-output-buffer-limit pubsub`), and the arguments in the syntax of the server. The old spelling
- * `slave` becomes `replica`. An empty value is the empty string, `""`.
+ * Parses a directive as users write it: the name as the key, with the first argument for a
+ * directive that may occur several times (`client-output-buffer-limit pubsub`), and the arguments
+ * in the syntax of the server. The old spelling `slave` becomes `replica`. An empty value is the
+ * empty string, `""`.
  *
- * @throws if the key is not a valid name, or the value has line breaks, control characters, placeholders or unbalanced
- * quotes
+ * @throws if the key is not a valid name, or the value has line breaks, control characters,
+ * placeholders or unbalanced quotes
  */
 export function parseDirective(
   prop: string,
@@ -137,7 +142,9 @@ export function parseDirective(
   return { directive: { name: modern(name), text: all }, args };
 }
 
-/** A directive that a user wrote: its key and value in the prop, and the setting that it changes. */
+/**
+ * A directive that a user wrote: its key and value in the prop, and the setting that it changes.
+ */
 export interface UserDirective {
   readonly key: string;
   readonly value: string;
@@ -163,8 +170,8 @@ export function checkOnce(prop: string, directives: UserDirective[]): void {
 }
 
 /**
- * The name in today's spelling: Redis accepts `slave` for `replica` since 5, Valkey `primary` for `master` since 8, and
- * all accept `lua-time-limit`.
+ * The name in today's spelling: Redis accepts `slave` for `replica` since 5, Valkey `primary` for
+ * `master` since 8, and all accept `lua-time-limit`.
  */
 export function modern(name: string): string {
   const lower = name.toLowerCase();
@@ -175,7 +182,10 @@ export function modern(name: string): string {
     .replace(/^primary(auth|user|-reboot-down-after-period)$/, 'master$1');
 }
 
-/** The setting that a directive changes: of two directives with the same identity, the server uses the last one. */
+/**
+ * The setting that a directive changes: of two directives with the same identity, the server uses
+ * the last one.
+ */
 export function identity(directive: Directive): string {
   if (!REPEATABLE.has(directive.name)) return directive.name;
   const [first] = splitArguments(directive.text) ?? [''];

@@ -2,13 +2,13 @@ import type { Engine } from '../engine';
 import { refuse } from '../refusal';
 
 /**
- * What the server does when the data reaches `maxmemory`. The `VOLATILE` policies evict only keys
- * with a TTL, and reject writes when there are none left.
+ * The eviction policy that applies when memory usage reaches `maxmemory`. The `VOLATILE` policies
+ * evict only keys with a TTL, and reject writes when none are left.
  */
 export enum MaxmemoryPolicy {
-  /** Reject writes, and keep every key. For a database or a queue. */
+  /** Reject writes and keep every key. Suitable for a database or a queue. */
   NOEVICTION = 'noeviction',
-  /** Evict the least recently used keys. For a cache. */
+  /** Evict the least recently used keys. Suitable for a cache. */
   ALLKEYS_LRU = 'allkeys-lru',
   /** Evict the least frequently used keys. */
   ALLKEYS_LFU = 'allkeys-lfu',

@@ -18,39 +18,55 @@ export interface MemoryProps {
 
 /** The memory plan of the container `redis`, in bytes. */
 export interface MemorySettings {
-  /** The directive `maxmemory`: the data, the backlog, and the memory of the server itself and its clients. */
+  /**
+   * The directive `maxmemory`: the data, the backlog, and the memory of the server itself and its
+   * clients.
+   */
   readonly maxmemory: number;
-  /** The directive `repl-backlog-size`: the writes from which a replica that reconnects can catch up. */
+  /**
+   * The directive `repl-backlog-size`: the writes from which a replica that reconnects can catch
+   * up.
+   */
   readonly backlog: number;
-  /** The hard limit of `client-output-buffer-limit replica`: the largest output queue of one replica. */
+  /**
+   * The hard limit of `client-output-buffer-limit replica`: the largest output queue of one
+   * replica.
+   */
   readonly replicaBuffer: number;
 }
 
-/** The least memory for data: with less, the server would reject nearly every write, or evict a key for nearly every write. */
+/**
+ * The least memory for data: with less, the server would reject nearly every write, or evict a key
+ * for nearly every write.
+ */
 const SMALLEST_DATA = 10 * MEBIBYTE;
 /** The used memory of an empty server, 1 MiB on every engine, and 1 MiB for fifty clients. */
 const SERVER_USE = 2 * MEBIBYTE;
 /** Memory taken from the system per byte of used memory, because of fragmentation. */
 const FRAGMENTATION = 1.1;
 /**
- * The share of the data that is copied on write while a child process writes the AOF or the full copy for a new replica.
+ * The share of the data that is copied on write while a child process writes the AOF or the full
+ * copy for a new replica.
  */
 const COPIED = 0.25;
 
 /**
- * Divides the memory limit. The server counts the backlog as used memory, so `maxmemory` includes it. The output queues
- * of replicas share the memory of the backlog; the part beyond it does not count as used memory. The kernel kills all
- * processes of the container when their memory exceeds the limit, so the sum must not exceed it: `limit = server +
- * (replica buffer - backlog) + 1.1 x maxmemory + copies`, with
+ * Divides the memory limit. The server counts the backlog as used memory, so `maxmemory` includes
+ * it. The output queues of replicas share the memory of the backlog; the part beyond it does not
+ * count as used memory. The kernel kills all processes of the container when their memory exceeds
+ * the limit, so the sum must not exceed it: `limit = server + (replica buffer - backlog) + 1.1 x
+ * maxmemory + copies`, with
  *
  * - server: its code and the scripts, 16 MiB plus an eighth of maxmemory, at most 64 MiB;
- * - backlog: a tenth of maxmemory, from 2 to 32 MiB, or a twentieth if that is more; at most 512 MiB;
- * - replica buffer: maxmemory up to 32 MiB, half of it up to 256 MiB, or a quarter of it, whichever is the largest;
- * - copies: a quarter of the data's pages, but at least 64 MiB, or all pages if the data is smaller: clients can write to
- *   all of them while the child process works.
+ * - backlog: a tenth of maxmemory, from 2 to 32 MiB, or a twentieth if that is more; at most 512
+ *   MiB;
+ * - replica buffer: maxmemory up to 32 MiB, half of it up to 256 MiB, or a quarter of it, whichever
+ *   is the largest;
+ * - copies: a quarter of the data's pages, but at least 64 MiB, or all pages if the data is
+ *   smaller: clients can write to all of them while the child process works.
  *
- * @throws if the limit, the backlog or `maxmemory` leaves less than 10 MiB for data, or if `maxmemory` does not fit into
- * the limit
+ * @throws if the limit, the backlog or `maxmemory` leaves less than 10 MiB for data, or if
+ * `maxmemory` does not fit into the limit
  */
 export function planMemory(inputs: MemoryProps): MemorySettings {
   const available = inputs.limit - (inputs.volumeInMemory ?? 0);
@@ -196,7 +212,10 @@ function defaultReplicaBuffer(maxmemory: number): number {
   return wholeMebibytes(Math.max(small, Math.min(maxmemory / 2, 256 * MEBIBYTE), maxmemory / 4));
 }
 
-/** The largest whole number of MiB, in bytes, for which `fits` is true. It must be true for the smallest. */
+/**
+ * The largest whole number of MiB, in bytes, for which `fits` is true. It must be true for the
+ * smallest.
+ */
 export function largest(smallest: number, fits: (bytes: number) => boolean): number {
   let low = smallest / MEBIBYTE;
   let high = low * 2;

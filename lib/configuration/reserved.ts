@@ -82,7 +82,8 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
 ]);
 
 const MASTER = 'a release has one master, whose name and quorum are props';
-// Directives of sentinel.conf that the release sets. The directives of redis.conf above are refused there too.
+// Directives of sentinel.conf that the release sets. The directives of redis.conf above are refused
+// there too.
 const SENTINEL = new Map<string, [reason: string, fix: string]>([
   ['monitor', [MASTER, 'use the props masterName and failover.quorum']],
   [

@@ -21,7 +21,7 @@ export interface ServerProps {
   /** Whether a member can receive a copy of the data: from its master, or from a backup. */
   readonly receivesCopies: boolean;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** The files of the modules that redis loads. */
+  /** The files of the modules that Redis loads. */
   readonly modules: readonly string[];
   readonly redisConfig?: UserDirectives;
   readonly sentinelConfig?: UserDirectives;
@@ -33,11 +33,11 @@ export interface ServerSettings extends Sizes {
   readonly maxmemoryPolicy: string;
   /** Whether writes go to an append-only file, and not only into snapshots. */
   readonly appendOnly: boolean;
-  /** Whether redis writes snapshots by itself (`save`). */
+  /** Whether Redis writes snapshots by itself (`save`). */
   readonly snapshots: boolean;
   /** The user's directives for redis.conf, and those that load modules. */
   readonly redis: Directive[];
-  /** The files of all modules that redis loads, also by `loadmodule`. */
+  /** The files of all modules that Redis loads, also by `loadmodule`. */
   readonly modules: string[];
   /** The user's directives for sentinel.conf. */
   readonly sentinel: Directive[];
@@ -107,7 +107,9 @@ function givenRewrites(directives: Directive[]): Partial<Rewrites> {
   };
 }
 
-/** An idle master sends only pings, and a replica drops a link that is silent for `repl-timeout`. */
+/**
+ * An idle master sends only pings, and a replica drops a link that is silent for `repl-timeout`.
+ */
 function checkHeartbeat(directives: Directive[]): void {
   const [timeout, period] = ['repl-timeout', 'repl-ping-replica-period'].map((name) => {
     const given = argumentsOf(directives, name)[0]?.[0];

@@ -45,8 +45,8 @@ export interface Sizes {
 
 /**
  * Derives the sizes that the user has not set from the others: the limit grows with `maxmemory`,
- * the buffers and the request, `maxmemory` follows the limit or else shrinks to the volume, and the default
- * volume grows with `maxmemory`.
+ * the buffers and the request, `maxmemory` follows the limit or else shrinks to the volume, and the
+ * default volume grows with `maxmemory`.
  *
  * @throws if the sizes that the user has set do not fit together
  */

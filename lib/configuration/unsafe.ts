@@ -41,7 +41,8 @@ const GUARDS = new Map([
 ]);
 
 /**
- * Checks a directive whose value has the right type. Warns if it switches a guard of the server off.
+ * Checks a directive whose value has the right type. Warns if it switches a guard of the server
+ * off.
  *
  * @throws if the value would break the release or widen the rights of its users
  */

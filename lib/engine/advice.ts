@@ -35,7 +35,9 @@ export function upgradeOf(engine: Engine): string {
   return `Engine.${family}('${patched ?? otherLine}')`;
 }
 
-/** What synth warns about: an unknown version, a line past its support, or missing security fixes. */
+/**
+ * What synth warns about: an unknown version, a line past its support, or missing security fixes.
+ */
 export function engineWarning(engine: Engine): string | undefined {
   const { family, version, _newestKnown: newest } = engine;
   if (newest !== undefined)

@@ -15,7 +15,7 @@ import {
 } from './facts';
 import { officialImage, PROPOSED } from './official-image';
 
-/** Which server an image contains. */
+/** The server that an image contains. */
 export enum EngineFamily {
   /** Redis: `redis-server` and `redis-cli`. */
   REDIS = 'redis',
@@ -23,32 +23,30 @@ export enum EngineFamily {
   VALKEY = 'valkey',
 }
 
-/** An image with the programs of Redis or Valkey, and what the library must know about it. */
+/** A custom Redis or Valkey image, and the server version in it. */
 export interface EngineProps {
-  /** The image with its registry, and a tag or digest: `registry.example.com/redis@sha256:...`. */
+  /** The image reference, with a tag or digest: `registry.example.com/redis@sha256:...`. */
   readonly image: string;
-  /**
-   * The server in the image. The names of the programs and the supported directives depend on it.
-   */
+  /** The server in the image. Determines the binary names and the supported directives. */
   readonly family: EngineFamily;
   /**
-   * The version of the server: `8.2` or `8.2.11`. The rendered directives depend on this version, not on the tag of the
-   * image. A version without a patch level counts as the newest of its line.
+   * The server version: `8.2` or `8.2.11`. The generated configuration depends on this version, not
+   * on the image tag. A version without a patch level is treated as the latest patch release.
    *
-   * @constraint redis 7.0 or newer, valkey 7.2 or newer
+   * @constraint Redis 7.0 or newer, Valkey 7.2 or newer
    */
   readonly version: string;
 }
 
-/** A server and its version: the image, the programs in it, and the features of this version. */
+/** A Redis or Valkey version and its container image. */
 export class Engine {
   /**
    * The official Redis image, `docker.io/library/redis:<version>`.
    *
-   * @param version a tag of the image that begins with the version: `8.2`, `8.2.11`, `8.2-alpine`
-   * @param digest the digest of the image, `sha256:...`: nodes pull exactly this image, and the version tells its
-   * features
-   * @throws if the version is invalid, older than 7.0 or was never released, or the digest is invalid or has no patch level
+   * @param version an image tag that starts with the version: `8.2`, `8.2.11`, `8.2-alpine`
+   * @param digest pins the image (`sha256:...`); `version` still determines the available features
+   * @throws if the version is invalid, older than 7.0 or was never released, or if the digest is
+   * invalid or is used with a version that has no patch level
    * @example
    * new Redis(chart, 'redis', { engine: Engine.redis('8.2.11') });
    */
@@ -63,10 +61,10 @@ export class Engine {
   /**
    * The official Valkey image, `docker.io/valkey/valkey:<version>`.
    *
-   * @param version a tag of the image that begins with the version: `9.1`, `9.1.3`, `9.1-alpine`
-   * @param digest the digest of the image, `sha256:...`: nodes pull exactly this image, and the version tells its
-   * features
-   * @throws if the version is invalid, older than 7.2 or was never released, or the digest is invalid or has no patch level
+   * @param version an image tag that starts with the version: `9.1`, `9.1.3`, `9.1-alpine`
+   * @param digest pins the image (`sha256:...`); `version` still determines the available features
+   * @throws if the version is invalid, older than 7.2 or was never released, or if the digest is
+   * invalid or is used with a version that has no patch level
    * @see https://valkey.io/topics/releases/
    * @example
    * new Redis(chart, 'redis', { engine: Engine.valkey('9.1.4') });
@@ -80,9 +78,11 @@ export class Engine {
   }
 
   /**
-   * Any image with the programs of Redis or Valkey and with a shell, as the official ones: from a private registry, pinned by digest, or with modules.
+   * A custom image, for example from a private registry or with extra modules. Like the official
+   * images, it must contain the Redis or Valkey binaries and a shell.
    *
-   * @throws if the image has neither tag nor digest, the family is unknown, or the version is invalid or too old
+   * @throws if the image has neither tag nor digest, the family is unknown, or the version is
+   * invalid or too old
    * @example
    * new Redis(chart, 'redis', {
    *   engine: Engine.fromImage({ image: 'registry.example.com/redis:8.2.11', family: EngineFamily.REDIS, version: '8.2.11' }),
@@ -92,13 +92,13 @@ export class Engine {
     return new Engine(props);
   }
 
-  /** The image of the containers `redis` and `sentinel`. With `imageRegistry`, nodes pull it from there instead. */
+  /** The image of the `redis` and `sentinel` containers, before `imageRegistry` is applied. */
   public readonly image: string;
   /** Redis or Valkey. */
   public readonly family: EngineFamily;
-  /** The version as given. It is the value of the label `app.kubernetes.io/version`. */
+  /** The version as specified. Used as the `app.kubernetes.io/version` label. */
   public readonly version: string;
-  /** The name of the server program in the image. */
+  /** The name of the server binary in the image. */
   public readonly server: string;
   /** The name of the command-line client in the image. */
   public readonly cli: string;
@@ -115,7 +115,10 @@ export class Engine {
     this.parsed = parseVersion(props.family, props.version);
   }
 
-  /** Whether this server reads the data of another one. A server that is newer than all known versions reads all data. */
+  /**
+   * Whether this engine can load data written by another engine. A version newer than all known
+   * versions is assumed to read every data format of its own family.
+   */
   public canRead(other: Engine): boolean {
     return reads(this.readable, other.readable[other.readable.length - 1]);
   }
@@ -131,8 +134,8 @@ export class Engine {
   }
 
   /**
-   * The newest data formats that the server reads, of Redis and of Valkey, by the first bytes of the files:
-   * `REDIS0011`. It writes the last one.
+   * The newest data formats that the server reads, of Redis and of Valkey, by the first bytes of
+   * the files: `REDIS0011`. It writes the last one.
    */
   private get readable(): string[] {
     const { line, newer } = this.line;
@@ -224,8 +227,8 @@ export class Engine {
   }
 
   /**
-   * The newest known line that is not newer than this version, and whether this version belongs to a line that is newer
-   * than all known lines.
+   * The newest known line that is not newer than this version, and whether this version belongs to
+   * a line that is newer than all known lines.
    */
   private get line(): { line: EngineLine; newer: boolean } {
     const { major, minor } = this.parsed;

@@ -1,20 +1,23 @@
 /**
- * The facts about each line of server versions, with their sources. No other file of the library depends on a version.
+ * The facts about each line of server versions, with their sources. No other file of the library
+ * depends on a version.
  *
- * - Data files: RDB_VERSION in src/rdb.h of each line. A server reads its own format and every older format of its
- *   family. Valkey reads the formats of Redis up to 11 (RDB_FOREIGN_VERSION_MIN). Redis reads no format that begins
- *   with VALKEY.
- * - Vulnerabilities: Redis has CVE-2026-81934, a use after free in the list of TLS connections with pending data, by
- *   which a remote attacker may run code. The CVE record refers to the releases with the fix; 7.0 and 8.0 have none.
- *   Valkey has CVE-2026-56684 in the same list, for an authenticated client (GHSA-53mc-f3m3-99vh; fixed in the releases
- *   of 21 July 2026; the first candidate of 9.2 is of September).
+ * - Data files: RDB_VERSION in src/rdb.h of each line. A server reads its own format and every
+ *   older format of its family. Valkey reads the formats of Redis up to 11
+ *   (RDB_FOREIGN_VERSION_MIN). Redis reads no format that begins with VALKEY.
+ * - Vulnerabilities: Redis has CVE-2026-81934, a use after free in the list of TLS connections with
+ *   pending data, by which a remote attacker may run code. The CVE record refers to the releases
+ *   with the fix; 7.0 and 8.0 have none. Valkey has CVE-2026-56684 in the same list, for an
+ *   authenticated client (GHSA-53mc-f3m3-99vh; fixed in the releases of 21 July 2026; the first
+ *   candidate of 9.2 is of September).
  * - Support: Redis publishes dates for its extended lines (redis/docs#3518), and supports a
  *   standard line until six months after the next one (redis/docs#3725): 8.6 came on 10 February
- *   2026, and 8.8 on 25 May. SECURITY.md of redis/redis lists 8.0 as unsupported since redis#14747,
+ *   2026, and 8.8 on 25 May. SECURITY.md of redis/redis lists 8.0 as unsupported since Redis#14747,
  *   and no line as old as 7.0. Valkey: valkey.io/topics/releases. A date that these sources do not
  *   give is left out.
- * - Security patches: the Redis releases of 18 September 2026 (docker-library/official-images#22312)
- *   and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944, in Sentinel's hello messages).
+ * - Security patches: the Redis releases of 18 September 2026
+ *   (docker-library/official-images#22312) and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944, in
+ *   Sentinel's hello messages).
  * - The data format of Redis 8.12 is assumed to be new, so that no older line counts as reading it.
  */
 
@@ -27,7 +30,11 @@ export interface EngineLine {
   readonly writes: string;
   /** The first patch level without the known vulnerability; undefined if there is none. */
   readonly fixedIn?: number;
-  /** The last known patch level with security fixes. @default - `fixedIn` */
+  /**
+   * The last known patch level with security fixes.
+   *
+   * @default - `fixedIn`
+   */
   readonly securePatch?: number;
   /** The last day of support, or `ended`; undefined if no source states it. */
   readonly support?: string;
@@ -94,7 +101,9 @@ export const LINES: readonly EngineLine[] = [
   { family: 'valkey', major: 9, minor: 2, writes: 'VALKEY081', fixedIn: 0, securePatch: 2 },
 ];
 
-/** A feature that a family has since the version `from`, and no longer has in the version `before`. */
+/**
+ * A feature that a family has since the version `from`, and no longer has in the version `before`.
+ */
 export interface EngineFeature {
   readonly family: string;
   readonly from: readonly [number, number];
@@ -104,11 +113,11 @@ export interface EngineFeature {
 /**
  * Directives of the release's `redis.conf` that only these versions have.
  *
- * With the first two, a replica loads its first copy through a second connection, and announces the address of its pod
- * there instead of the configured one. Sentinel then registers a replica that does not exist. The release turns the
- * feature off in versions that may lack the fix:
- * - Redis: on by default (src/config.c 8.0.2); redis#14728, fixed by redis#14729 (January 2026). The tag `8.x` of an
- *   image does not tell whether it has the fix.
+ * With the first two, a replica loads its first copy through a second connection, and announces the
+ * address of its pod there instead of the configured one. Sentinel then registers a replica that
+ * does not exist. The release turns the feature off in versions that may lack the fix:
+ * - Redis: on by default (src/config.c 8.0.2); Redis#14728, fixed by Redis#14729 (January 2026).
+ *   The tag `8.x` of an image does not tell whether it has the fix.
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
  */
 export const DIRECTIVES: { readonly [directive: string]: EngineFeature } = {
@@ -119,8 +128,8 @@ export const DIRECTIVES: { readonly [directive: string]: EngineFeature } = {
 };
 
 /**
- * CLIENT SETINFO, by which newer clients send their name and version. A server does not start with an ACL rule for an
- * unknown command.
+ * CLIENT SETINFO, by which newer clients send their name and version. A server does not start with
+ * an ACL rule for an unknown command.
  */
 export const CLIENT_SETINFO: readonly EngineFeature[] = [
   { family: 'redis', from: [7, 2] },
@@ -128,8 +137,8 @@ export const CLIENT_SETINFO: readonly EngineFeature[] = [
 ];
 
 /**
- * The oldest versions that a release works with. The stop of a master depends on shutdown-timeout (SIGTERM waits for
- * replicas), which Redis has since 7.0. The first version of Valkey is 7.2.
+ * The oldest versions that a release works with. The stop of a master depends on shutdown-timeout
+ * (SIGTERM waits for replicas), which Redis has since 7.0. The first version of Valkey is 7.2.
  */
 export const OLDEST: readonly EngineFeature[] = [
   { family: 'redis', from: [7, 0] },
@@ -139,7 +148,8 @@ export const OLDEST: readonly EngineFeature[] = [
 /**
  * Whether a server reads data of a format.
  *
- * @param readable the newest format of each family that it reads, by the first bytes of the files: `REDIS0011`
+ * @param readable the newest format of each family that it reads, by the first bytes of the files:
+ * `REDIS0011`
  */
 export function reads(readable: readonly string[], format: string): boolean {
   const [family, version] = partsOf(format);

@@ -1,21 +1,24 @@
 import { refuse } from '../refusal';
 import type { Engine } from './engine';
 
-/** A module of the official Redis image, from Redis 8.0 on. */
+/** A module bundled with the official Redis image since Redis 8.0. */
 export enum RedisModule {
-  /** Documents in JSON: `JSON.SET` and others. */
+  /** JSON documents (`JSON.*` commands). */
   JSON = 'rejson',
-  /** Indexes, queries and vectors: `FT.CREATE` and others. */
+  /** Secondary indexes, full-text search and vector search (`FT.*` commands). */
   SEARCH = 'redisearch',
-  /** Bloom filters, top-k lists and other estimates: `BF.ADD` and others. */
+  /**
+   * Bloom filters, top-k and other probabilistic data types (`BF.*`, `TOPK.*` and related
+   * commands).
+   */
   BLOOM = 'redisbloom',
-  /** Time series: `TS.ADD` and others. */
+  /** Time series (`TS.*` commands). */
   TIME_SERIES = 'redistimeseries',
 }
 
 /**
- * The files of modules, which redis.conf names. The image loads them only in its entrypoint, which a release does not
- * use: it would load them into Sentinel too.
+ * The files of modules, which redis.conf names. The image loads them only in its entrypoint, which
+ * a release does not use: it would load them into Sentinel too.
  *
  * @throws if the engine has no modules
  * @see https://github.com/redis/docker-library-redis/blob/release/8.6/debian/docker-entrypoint.sh

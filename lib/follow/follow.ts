@@ -32,7 +32,8 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
 /**
  * Resolves the props `migration` and `standby`; undefined without either.
  *
- * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a username
+ * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a
+ * username
  */
 export function resolveFollow(
   release: Release,

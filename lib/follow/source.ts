@@ -3,39 +3,64 @@ import { isDnsName, resolveSecretKey, type SecretKeyReference } from '../kuberne
 import { hasToken, refuse, wholeNumber } from '../refusal';
 import type { SecretReference } from '../security';
 
-/** How to log in to a server that another release or a service runs. */
+/** The credentials and TLS setting for a server outside this release. */
 export interface ExternalRedisProps {
-  /** The user. @default - none: the user `default` */
+  /**
+   * The ACL username.
+   *
+   * @default - none: the `default` user
+   */
   readonly username?: string;
-  /** The password, in a Secret of the release's namespace. @default - no password */
+  /**
+   * The Secret key that holds the password. The Secret must be in the release's namespace.
+   *
+   * @default - no password
+   */
   readonly passwordSecret?: SecretKeyReference;
-  /** Whether the server expects encrypted connections. @default false */
+  /**
+   * Whether the server requires TLS.
+   *
+   * @default false
+   */
   readonly tls?: boolean;
 }
 
-/** The address of a server. */
+/** The address and credentials of an external server. */
 export interface ExternalServerProps extends ExternalRedisProps {
   /**
-   * The host name or the address. If the server is in another namespace, add it to the name: `redis-master.shop.svc`.
+   * The hostname or IP address. For a Service in another namespace, include the namespace:
+   * `redis-master.shop.svc`.
    *
    * @example 'redis-master'
    */
   readonly host: string;
-  /** The port. @default 6379 */
+  /**
+   * The server port.
+   *
+   * @default 6379
+   */
   readonly port?: number;
 }
 
-/** The addresses of sentinels, and the master that they watch. */
+/** The addresses of external Sentinels, and the master that they monitor. */
 export interface ExternalSentinelProps extends ExternalRedisProps {
   /**
-   * The host names or addresses of the sentinels.
+   * The Sentinels' hostnames or IP addresses.
    *
    * @example ['redis']
    */
   readonly hosts: string[];
-  /** The port of the sentinels. @default 26379 */
+  /**
+   * The Sentinel port.
+   *
+   * @default 26379
+   */
   readonly port?: number;
-  /** The name of the master in Sentinel. @default 'mymaster' */
+  /**
+   * The Sentinel master name.
+   *
+   * @default 'mymaster'
+   */
   readonly masterName?: string;
 }
 
@@ -46,18 +71,18 @@ interface Login extends Omit<ExternalRedisProps, 'passwordSecret'> {
 
 /** A checked source. */
 export interface SourceSettings extends Login {
-  /** The hosts of the sentinels, or the host of the server. */
+  /** The hosts of the Sentinels, or the host of the server. */
   readonly hosts: string[];
-  /** The port of the sentinels, or the port of the server. */
+  /** The port of the Sentinels, or the port of the server. */
   readonly port: number;
-  /** The name of the master in Sentinel; undefined without sentinels. */
+  /** The name of the master in Sentinel; undefined without Sentinels. */
   readonly masterName?: string;
 }
 
-/** A Redis or Valkey that runs already, and whose data a release takes over. */
+/** An existing Redis or Valkey server: the source of a `copy`, `migration` or `standby`. */
 export class ExternalRedis {
   /**
-   * A server that is master.
+   * A server at a fixed address.
    *
    * @throws if the host, the port, the username or the Secret is invalid
    * @example
@@ -74,9 +99,9 @@ export class ExternalRedis {
   }
 
   /**
-   * The master that sentinels name. If they name another one later, the release follows that one.
+   * A master discovered through Sentinel. A migration follows the new master after a failover.
    *
-   * @throws if a host, the port, the name of the master, the username or the Secret is invalid
+   * @throws if a host, the port, the master name, the username or the Secret is invalid
    * @example
    * ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { secret: 'redis', key: 'redis-password' } });
    */

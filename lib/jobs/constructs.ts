@@ -4,7 +4,7 @@ import { optionalObject } from '../kubernetes';
 import type { JobManifests } from './job';
 import type { RestoreSettings } from './restore';
 
-/** The objects of the prop `backup`. They are named `<name>-backup`. */
+/** The Kubernetes objects created by the `backup` prop, all named `<name>-backup`. */
 export class Backup extends Construct {
   /** @internal */
   public static _create(scope: Construct, id: string, manifests: JobManifests): Backup {
@@ -13,7 +13,7 @@ export class Backup extends Construct {
 
   /** The ConfigMap with the scripts. */
   public readonly configMap: ApiObject;
-  /** The NetworkPolicy of the Job's pods; undefined if `networkPolicy` is disabled. */
+  /** The NetworkPolicy for the Job's pods. Undefined if `networkPolicy` is disabled. */
   public readonly networkPolicy?: ApiObject;
   /** The CronJob, which is the default child. */
   public readonly cronJob: ApiObject;
@@ -27,7 +27,7 @@ export class Backup extends Construct {
   }
 }
 
-/** The objects of the prop `restore`. They are named `<name>-restore`. */
+/** The Kubernetes objects created by the `restore` prop, all named `<name>-restore`. */
 export class Restore extends Construct {
   /** @internal */
   public static _create(scope: Construct, id: string, manifests: RestoreSettings): Restore {
@@ -36,7 +36,7 @@ export class Restore extends Construct {
 
   /** The ConfigMap with the scripts. */
   public readonly configMap: ApiObject;
-  /** The NetworkPolicy of the Job's pods; undefined if `networkPolicy` is disabled. */
+  /** The NetworkPolicy for the Job's pods. Undefined if `networkPolicy` is disabled. */
   public readonly networkPolicy?: ApiObject;
   /** The Service through which the first member replicates from the Job. */
   public readonly service: ApiObject;
@@ -53,7 +53,10 @@ export class Restore extends Construct {
   }
 }
 
-/** The objects of the prop `copy` or `verification`: `<name>-copy`, `<name>-verification`. */
+/**
+ * The Kubernetes objects created by the `copy` or `verification` prop, named `<name>-copy` or
+ * `<name>-verification`.
+ */
 export class RedisJob extends Construct {
   /** @internal */
   public static _create(scope: Construct, id: string, manifests: JobManifests): RedisJob {
@@ -62,7 +65,7 @@ export class RedisJob extends Construct {
 
   /** The ConfigMap with the scripts. */
   public readonly configMap: ApiObject;
-  /** The NetworkPolicy of the Job's pods; undefined if `networkPolicy` is disabled. */
+  /** The NetworkPolicy for the Job's pods. Undefined if `networkPolicy` is disabled. */
   public readonly networkPolicy?: ApiObject;
   /** The Job, which is the default child. */
   public readonly job: ApiObject;

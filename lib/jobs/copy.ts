@@ -36,7 +36,8 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
     component: 'copy',
     props,
     files: ['copy.sh', 'copy.lua'],
-    // After an error or the loss of its node, the next pod goes on. The script ends with exit code 3 if that would not help.
+    // After an error or the loss of its node, the next pod goes on. The script ends with exit code
+    // 3 if that would not help.
     spec: {
       podFailurePolicy: {
         rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],

@@ -4,14 +4,14 @@ import type { SecretKeyReference } from '../kubernetes';
 import type { RedisContainerResources } from '../pods';
 import type { BackupStore } from './store';
 
-/** The settings that every Job of a release has. */
+/** Settings common to all of a release's Jobs. */
 export interface RedisJobProps {
   /**
-   * The requests and limits of the Job's main container.
+   * Resource requests and limits for the Job's main container.
    *
-   * @default - backup and restore: 100m and the memory limit of redis; copy: 100m and 64Mi to 512Mi;
+   * @default - backup and restore: 100m and the Redis memory limit; copy: 100m and 64Mi to 512Mi;
    * verification: 50m and 32Mi to 128Mi
-   * @constraint backup and restore: limits of at least the memory limit of redis
+   * @constraint backup and restore: limits of at least the Redis memory limit
    */
   readonly resources?: RedisContainerResources;
 
@@ -23,49 +23,61 @@ export interface RedisJobProps {
   readonly serviceAccountName?: string;
 }
 
-/** A PersistentVolumeClaim that is created with each pod of a Job, and deleted with it. */
+/** An ephemeral PVC that is created and deleted with each of the Job's pods. */
 export interface ScratchVolumeProps {
   /**
-   * The size of the volume.
+   * The volume size, as a Kubernetes quantity.
    *
-   * @constraint at least the memory limit of redis
+   * @constraint at least the Redis memory limit
    * @example '8Gi'
    */
   readonly size: Size | string;
 
-  /** The storage class of the volume. @default - the default storage class of the cluster */
+  /**
+   * The volume's storage class.
+   *
+   * @default - the cluster's default storage class
+   */
   readonly storageClassName?: string;
 }
 
-/** The Job that verifies a release. */
+/** Settings for the smoke test Job. */
 export interface VerificationProps extends RedisJobProps {
   /**
-   * Annotations of the Job, by which tools run it at the right time: `argocd.argoproj.io/hook: PostSync`.
+   * Annotations for the Job, such as a deployment hook: `argocd.argoproj.io/hook: PostSync`.
    *
-   * @default - only the annotations of the release
+   * @default - only the release's annotations
    */
   readonly annotations?: { [key: string]: string };
 }
 
-/** The Job that copies the keys of another server into the release. */
+/** Settings for the Job that copies another server's keys into the release. */
 export interface CopyProps extends RedisJobProps {
-  /** The server whose keys are copied. The Job only reads there. */
+  /** The source server. The Job only reads from it. */
   readonly from: ExternalRedis;
 
   /**
-   * The CA certificate that has signed the certificate of the source, for a source with TLS.
+   * The CA certificate for verifying a source that uses TLS.
    *
-   * @default - the authorities that the image of the server trusts
+   * @default - the CAs that the engine image trusts
    */
   readonly caSecret?: SecretKeyReference;
 }
 
-/** The settings of a Job that reads or writes a backup store. */
+/** Settings for a Job that reads from or writes to a backup store. */
 export interface StoreClientProps extends RedisJobProps {
-  /** The image of rclone. @default 'docker.io/rclone/rclone:1.75.2' */
+  /**
+   * The rclone image.
+   *
+   * @default 'docker.io/rclone/rclone:1.75.2'
+   */
   readonly image?: string;
 
-  /** The requests and limits of the rclone container. @default - 50m and 64Mi to 256Mi */
+  /**
+   * Resource requests and limits for the rclone container.
+   *
+   * @default - 50m and 64Mi to 256Mi
+   */
   readonly rcloneResources?: RedisContainerResources;
 
   /**
@@ -77,40 +89,46 @@ export interface StoreClientProps extends RedisJobProps {
   readonly scratchVolume?: ScratchVolumeProps;
 }
 
-/** The regular backups of a release. */
+/** Settings for scheduled backups. */
 export interface BackupProps extends StoreClientProps {
   /**
-   * When a backup begins, in UTC, as in a CronJob: `0 2 * * *` is every night at two.
+   * The backup schedule in cron syntax, in UTC. For example, `0 2 * * *` runs daily at 02:00.
    *
    * @see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
    */
   readonly schedule: Cron | string;
 
-  /** Where the backups go. */
+  /** The store to upload backups to. */
   readonly to: BackupStore;
 
   /**
-   * How many backups of this release, in this namespace and cluster, are kept. An old one is
-   * deleted only after a new one was test-restored and stored, and has at least half as many keys
-   * as the last good one.
+   * The number of backups to keep for this release, namespace and cluster. Old backups are deleted
+   * only after a new one has been test-restored and uploaded, and has at least half as many keys as
+   * the last good one.
    *
    * @default 14
    * @constraint at least 1
    */
   readonly retention?: number;
 
-  /** The Prometheus Pushgateway that gets keys, bytes and seconds of each backup: `http://pushgateway.monitoring:9091`. @default - none */
+  /**
+   * The URL of a Prometheus Pushgateway that receives each backup's key count, size and duration:
+   * `http://pushgateway.monitoring:9091`.
+   *
+   * @default - none
+   */
   readonly pushgateway?: string;
 }
 
-/** The restore of a backup into a new release. */
+/** Settings for restoring a backup into a new release. */
 export interface RestoreProps extends StoreClientProps {
-  /** Where the backups are. */
+  /** The store to download the backup from. */
   readonly from: BackupStore;
 
   /**
-   * The name of a file in the store, or `latest`: the newest backup that was made in this cluster.
-   * The Job fails and lists the candidates if there is none, or if it has lost most of its keys.
+   * The backup's filename in the store, or `latest` for the newest backup made in this cluster.
+   * With `latest`, the Job fails and lists the candidates if there is no such backup, or if it has
+   * lost most of its keys.
    *
    * @default 'latest'
    */
@@ -119,14 +137,14 @@ export interface RestoreProps extends StoreClientProps {
   /**
    * The namespace of the release whose latest backup is restored.
    *
-   * @default - the namespace of this release
+   * @default - this release's namespace
    */
   readonly namespace?: string;
 
   /**
    * The name of the release whose latest backup is restored.
    *
-   * @default - the name of this release
+   * @default - this release's name
    */
   readonly release?: string;
 }

@@ -51,11 +51,23 @@ export interface JobTemplate {
   readonly props: RedisJobProps;
   /** The names of its files in this folder. The first one is the script that it runs. */
   readonly files: string[];
-  /** The names of files that it has from the members, besides those of every Job. @default - none */
+  /**
+   * The names of files that it has from the members, besides those of every Job.
+   *
+   * @default - none
+   */
   readonly memberFiles?: string[];
-  /** When it runs, as in a CronJob. @default - once, when it is applied */
+  /**
+   * When it runs, as in a CronJob.
+   *
+   * @default - once, when it is applied
+   */
   readonly schedule?: string;
-  /** Containers that run before the script, and those that run after it. @default - none */
+  /**
+   * Containers that run before the script, and those that run after it.
+   *
+   * @default - none
+   */
   readonly before?: k8s.Container[];
   readonly after?: k8s.Container[];
   /** Annotations of the Job itself. */
@@ -186,7 +198,10 @@ function jobPod(
   });
 }
 
-/** The name of a Job. Kubernetes uses it as a label, which has at most 63 characters, and a CronJob adds 11 of them. */
+/**
+ * The name of a Job. Kubernetes uses it as a label, which has at most 63 characters, and a CronJob
+ * adds 11 of them.
+ */
 function jobName({ name }: Release, { component, schedule }: JobTemplate): string {
   const maximum = (schedule === undefined ? 62 : 51) - component.length;
   if (name.length <= maximum) return `${name}-${component}`;

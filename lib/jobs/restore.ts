@@ -19,7 +19,7 @@ export interface RestoreSettings extends JobManifests {
  * The Job that loads a backup and serves it to the first member. So no member knows the store, and
  * a volume with backups is mounted on one node only.
  *
- * @param memoryLimit the memory limit of redis in the members, in bytes
+ * @param memoryLimit the memory limit of Redis in the members, in bytes
  * @throws if a prop is invalid
  */
 export function resolveRestore(

@@ -20,7 +20,7 @@ type Component = 'backup' | 'restore';
 /**
  * A server of the release's image that holds all data, and a volume for the file.
  *
- * @param memoryLimit the memory limit of redis in the members, in bytes
+ * @param memoryLimit the memory limit of Redis in the members, in bytes
  * @throws if the data may not fit, or a store without a Secret has no service account
  */
 export function storeJob(
@@ -63,7 +63,7 @@ export function storeJob(
     before: forModules.initContainers,
     props,
     memberFiles: ['redis.conf'],
-    // Keeps the token that EKS injects out of the container that has the password of redis.
+    // Keeps the token that EKS injects out of the container that has the password of Redis.
     podAnnotations: store.usesPodIdentity ? { 'eks.amazonaws.com/skip-containers': component } : {},
     resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
     volumes: [

@@ -10,36 +10,49 @@ import {
 } from '../kubernetes';
 import { hasToken, refuse } from '../refusal';
 
-/** A PVC in the namespace of the release. A `PersistentVolumeClaim` of cdk8s-plus fits. */
+/** A PVC in the release's namespace. Compatible with a cdk8s-plus `PersistentVolumeClaim`. */
 export interface INamedClaim {
   /** The name of the PersistentVolumeClaim. */
   readonly name: string;
 }
 
-/** A bucket of S3, or of a server that speaks its protocol. */
+/** A bucket in Amazon S3 or an S3-compatible store. */
 export interface S3Props {
+  /** The bucket name. */
   readonly bucket: string;
 
-  /** The prefix in the bucket: `redis/shop`. @default - none */
+  /**
+   * The key prefix within the bucket: `redis/shop`.
+   *
+   * @default - none
+   */
   readonly prefix?: string;
 
-  /** The address of the server: `https://minio.example.com`. @default - Amazon S3 */
+  /**
+   * The endpoint URL: `https://minio.example.com`.
+   *
+   * @default - Amazon S3
+   */
   readonly endpoint?: string;
 
-  /** @default - the default of the server */
+  /**
+   * The bucket's region: `eu-west-1`.
+   *
+   * @default - the endpoint's default region
+   */
   readonly region?: string;
 
   /**
-   * The Secret with static access keys, under the keys `access-key-id` and `secret-access-key`.
+   * The Secret with static credentials in the keys `access-key-id` and `secret-access-key`.
    *
-   * @default - no static keys: the Job uses the identity of its service account, as provided by IRSA,
-   * EKS Pod Identity or `roleArn`
+   * @default - no static credentials: the Job uses its ServiceAccount's identity, through IRSA, EKS
+   * Pod Identity or `roleArn`
    */
   readonly secret?: INamedSecret | string;
 
   /**
-   * The IAM role that the Job assumes with a token of its service account. Use it where no webhook
-   * injects credentials: on GKE, AKS or any cluster whose OIDC issuer the role trusts.
+   * The ARN of an IAM role that the Job assumes with its ServiceAccount token. Use it where no
+   * webhook injects credentials: on GKE, AKS or any cluster whose OIDC issuer the role trusts.
    *
    * @default - none
    * @constraint not together with `secret`
@@ -47,9 +60,9 @@ export interface S3Props {
   readonly roleArn?: string;
 
   /**
-   * The CA certificate that has signed the certificate of the server.
+   * The CA certificate for verifying the endpoint.
    *
-   * @default - the authorities that the image of rclone trusts
+   * @default - the CAs that the rclone image trusts
    */
   readonly caSecret?: SecretKeyReference;
 }
@@ -70,9 +83,11 @@ export interface StoreSettings {
   readonly mounts: k8s.VolumeMount[];
 }
 
-/** Where backups are. */
+/** A storage location for backups: an S3 bucket or a PVC. */
 export class BackupStore {
   /**
+   * Stores backups in Amazon S3 or an S3-compatible store.
+   *
    * @throws if the bucket, the prefix, the endpoint, the Secret or the role is invalid
    * @example
    * BackupStore.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' });
@@ -121,7 +136,7 @@ export class BackupStore {
   }
 
   /**
-   * A volume that is not one of the release's own.
+   * Stores backups on an existing PVC, separate from the members' data volumes.
    *
    * @param claim the PersistentVolumeClaim, or its name
    * @throws if the name is invalid
@@ -149,7 +164,9 @@ export class BackupStore {
 /** rclone reads the settings of the remote `store` from such environment variables. */
 const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
 
-/** How rclone gets its credentials: from a Secret, or as the AWS SDK finds them in its environment. */
+/**
+ * How rclone gets its credentials: from a Secret, or as the AWS SDK finds them in its environment.
+ */
 function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSettings {
   if (secret !== undefined && roleArn !== undefined)
     refuse({

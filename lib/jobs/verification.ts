@@ -34,7 +34,10 @@ export function resolveVerification(
   });
 }
 
-/** The addresses of the Services, for the script. The script reads no encrypted metrics: the Debian images have no program for them. */
+/**
+ * The addresses of the Services, for the script. The script reads no encrypted metrics: the Debian
+ * images have no program for them.
+ */
 function addresses(
   release: Release,
   metrics: MetricsSettings,

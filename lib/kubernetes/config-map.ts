@@ -51,7 +51,8 @@ export class VersionedConfigMap extends ApiObject {
         .update(unescapeForHelm(JSON.stringify(content ?? {})))
         .digest('hex')
         .slice(0, 8)}`;
-    // Patches can change the files, so the name needs the rendered object, which has the name in it.
+    // Patches can change the files, so the name needs the rendered object, which has the name in
+    // it.
     let isRendering = false;
     const get = () => {
       if (isRendering) return nameOf(data);

@@ -22,7 +22,7 @@ function conflictsIn(root: IConstruct): string[] {
     node.scopes.slice(1).some((each) => watched.has(each));
   const seen = new Map<string, ApiObject>();
   return (root.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]).flatMap((object) => {
-    // With one name they have the same files. cdk8s makes instanceof true for every ApiObject.
+    // With one name they have the same files. cdk8s makes instanceof true forevery ApiObject.
     if (object.constructor === VersionedConfigMap) return [];
     const identity = [object.apiGroup, object.kind, object.metadata.namespace, object.name].join();
     const other = seen.get(identity);

@@ -17,7 +17,7 @@ export interface Durations {
 }
 
 /**
- * Reads a duration: a Duration of cdk8s, or a whole number with one unit, `30s`.
+ * Reads a duration: a Duration of cdk8s, or an integer with one unit, `30s`.
  *
  * @returns the duration in milliseconds
  * @throws if the text is not a valid duration, or the duration is shorter than the minimum
@@ -43,7 +43,7 @@ export function parseDuration(
 /** The durations of the servers and of Kubernetes that a release sets. */
 export const SECONDS: Durations = { units: ['ms', 's', 'm', 'h'], example: '30s' };
 
-/** A duration as text, in the largest unit in which it is a whole number: `30s`. */
+/** A duration as text, in the largest unit in which it is an integer: `30s`. */
 export function durationText(given: Duration | string | number): string {
   if (typeof given === 'string') return given;
   const duration = typeof given === 'number' ? given : given.toMilliseconds();

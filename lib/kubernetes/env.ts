@@ -1,8 +1,9 @@
 import type { k8s } from './k8s';
 
 /**
- * A variable with the value of a field of its pod (downward API), for example `metadata.name`. It contains the API
- * version that the API server would add, because server-side apply would show a difference otherwise.
+ * A variable with the value of a field of its pod (downward API), for example `metadata.name`. It
+ * contains the API version that the API server would add, because server-side apply would show a
+ * difference otherwise.
  */
 export function envFromField(name: string, fieldPath: string): k8s.EnvVar {
   return { name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath } } };

@@ -1,7 +1,7 @@
 import { hasToken, refuse } from '../refusal';
 
-// The grammar of the OCI distribution project (reference/reference.go): a host has a dot or a port, or is localhost.
-// Anything else is a path.
+// The grammar of the OCI distribution project (reference/reference.go): a host has a dot or a port,
+// or is localhost. Anything else is a path.
 const LABEL = '[a-zA-Z0-9-]+';
 const HOST = `(?:localhost|${LABEL}(?:\\.${LABEL})+|${LABEL}(?:\\.${LABEL})*:[0-9]+)`;
 const WORD = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
@@ -17,10 +17,11 @@ const WHOLE_DIGEST = new RegExp(`^${DIGEST}$`);
 const DOCKER_HUB = 'docker.io';
 
 /**
- * Checks the reference of a container image with a tag, a digest, or both. With both, nodes pull the digest, and the tag
- * is for readers.
+ * Checks the reference of a container image with a tag, a digest, or both. With both, nodes pull
+ * the digest, and the tag is for readers.
  *
- * @throws if the image has neither a tag nor a digest, its digest is invalid, or it is not a valid reference
+ * @throws if the image has neither a tag nor a digest, its digest is invalid, or it is not a valid
+ * reference
  */
 export function imageReference(prop: string, image: string, example = 'redis:8.2.11'): string {
   if (hasToken(image)) return image;
@@ -53,7 +54,8 @@ export function imageDigest(prop: string, digest: string): string {
 /**
  * Checks the registry from which nodes pull the images of Docker Hub: a host with an optional path.
  *
- * @throws if the registry does not begin with a host, or is not a valid prefix of an image reference
+ * @throws if the registry does not begin with a host, or is not a valid prefix of an image
+ * reference
  */
 export function imageRegistry(prop: string, registry: string): string {
   if (PREFIX.test(registry) || hasToken(registry)) return registry;
@@ -68,8 +70,8 @@ export function imageRegistry(prop: string, registry: string): string {
 }
 
 /**
- * The same image from a mirror of Docker Hub. Without a mirror, and for images of other registries, the image does not
- * change.
+ * The same image from a mirror of Docker Hub. Without a mirror, and for images of other registries,
+ * the image does not change.
  */
 export function mirrored(registry: string | undefined, image: string): string {
   // Only the part before a token is known. It may stand for the tag or the digest.

@@ -13,8 +13,8 @@ export const isLabelValue = (value: string) => VALUE.test(value);
 /**
  * Checks the user's labels for objects or pods.
  *
- * @throws if a key or a value is invalid, or the release sets the key: with another selector label, the Services would
- * not find the pods, and the selector of an installed StatefulSet cannot change
+ * @throws if a key or a value is invalid, or the release sets the key: with another selector label,
+ * the Services would not find the pods, and the selector of an installed StatefulSet cannot change
  */
 export function userLabels(prop: string, labels: StringMap, reserved: StringMap): StringMap {
   for (const [key, value] of Object.entries(labels)) {

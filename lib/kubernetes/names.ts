@@ -6,8 +6,8 @@ const NAMESPACE = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const SECRET_KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 
 /**
- * Checks the name of a release, with which the names of its Services, pods and StatefulSet begin: a DNS label that
- * begins with a letter (RFC 1035), as Kubernetes requires of a Service.
+ * Checks the name of a release, with which the names of its Services, pods and StatefulSet begin: a
+ * DNS label that begins with a letter (RFC 1035), as Kubernetes requires of a Service.
  *
  * @param reason what limits the length
  * @throws if the name is not a valid label, or longer than `maximum`
@@ -45,14 +45,15 @@ export function nameFromId(id: string): string {
 }
 
 /**
- * Whether a name is a DNS subdomain (RFC 1123) in lower case: labels with dots between them, at most 253 characters.
+ * Whether a name is a DNS subdomain (RFC 1123) in lower case: labels with dots between them, at
+ * most 253 characters.
  */
 export function isDnsName(name: string): boolean {
   return (DNS_NAME.test(name) && name.length <= 253) || hasToken(name);
 }
 
 /**
- * Checks the name of an object outside of the release: a Secret, a StorageClass, a PriorityClass.
+ * Checks the name of an object outside the release: a Secret, a StorageClass, a PriorityClass.
  *
  * @throws if the name is not a valid DNS subdomain (RFC 1123)
  */
@@ -137,8 +138,9 @@ const KINDS = {
 };
 
 /**
- * Checks the names in a list that Kubernetes reads as a map. The API server accepts a repeated variable and uses the
- * last one; it rejects other repeated names only when the manifest is applied.
+ * Checks the names in a list that Kubernetes reads as a map. The API server accepts a repeated
+ * variable and uses the last one; it rejects other repeated names only when the manifest is
+ * applied.
  *
  * @param kind the kind of the elements, for example `variable`
  * @param reserved the names that the release uses itself

@@ -2,8 +2,8 @@ import type { k8s } from './k8s';
 import type { StringMap } from './labels';
 
 /**
- * An addition of a feature to the pods: the volume with the passwords, the exporter, a sidecar of the user. The
- * StatefulSet keeps their order.
+ * An addition of a feature to the pods: the volume with the passwords, the exporter, a sidecar of
+ * the user. The StatefulSet keeps their order.
  */
 export interface PodPart {
   readonly initContainers?: k8s.Container[];

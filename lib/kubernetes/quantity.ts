@@ -25,11 +25,12 @@ const CPU = /^(\d+(?:\.\d+)?)(m)?$/;
 const TOO_MUCH_CPU = 100_000;
 
 /**
- * Reads a size: a Size of cdk8s, or a Kubernetes quantity of bytes: `512Mi`, `1.5Gi`, `8G`, `1048576`. Fractions of a
- * byte are rounded down. Kubernetes also accepts the suffix `m`, thousandths of a byte. This function refuses it, because
- * it is always a mistake.
+ * Reads a size: a Size of cdk8s, or a Kubernetes quantity of bytes: `512Mi`, `1.5Gi`, `8G`,
+ * `1048576`. Fractions of a byte are rounded down. Kubernetes also accepts the suffix `m`,
+ * thousandths of a byte. This function refuses it, because it is always a mistake.
  *
- * @throws if the text is not a valid size, the size is zero, or the suffix is missing: no size here is below a mebibyte
+ * @throws if the text is not a valid size, the size is zero, or the suffix is missing: no size here
+ * is below a mebibyte
  */
 export function parseBytes(prop: string, given: Size | string): number {
   const text = sizeText(given);
@@ -54,7 +55,8 @@ export function parseBytes(prop: string, given: Size | string): number {
 /**
  * Parses a Kubernetes quantity of CPU, in thousandths of a CPU: `250m` is 250, `1.5` is 1500.
  *
- * @throws if the text is not a valid amount of CPU, is zero, not a whole number of thousandths, or 100 CPUs and more
+ * @throws if the text is not a valid amount of CPU, is zero, not an integer of thousandths, or 100
+ * CPUs and more
  */
 export function parseMillicores(prop: string, text: string): number {
   const match = CPU.exec(text);
@@ -87,7 +89,10 @@ export function exactBytes(bytes: number): string {
   return bytes % MEBIBYTE === 0 ? formatBytes(bytes) : `${bytes} bytes`;
 }
 
-/** Bytes as text, `512Mi`. Fractions of a mebibyte are rounded up, so that a suggested minimum is large enough. */
+/**
+ * Bytes as text, `512Mi`. Fractions of a mebibyte are rounded up, so that a suggested minimum is
+ * large enough.
+ */
 export function formatBytes(bytes: number): string {
   const mebibytes = Math.ceil(bytes / MEBIBYTE);
   return mebibytes % 1024 === 0 && mebibytes > 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;

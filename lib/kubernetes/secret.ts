@@ -2,15 +2,15 @@ import { refuse } from '../refusal';
 import { isDnsName, secretKey } from './names';
 
 /**
- * A Secret in the namespace of the release. A `Secret` of cdk8s-plus, a `KubeSecret` and
- * `{ name: 'redis' }` all fit. Wherever the library takes a Secret, it also takes its name.
+ * A Secret in the release's namespace. Compatible with a cdk8s-plus `Secret`, a `KubeSecret` and
+ * `{ name: 'redis' }`. Every prop that accepts a Secret also accepts its name.
  */
 export interface INamedSecret {
   /** The name of the Secret. */
   readonly name: string;
 }
 
-/** One key of a Secret in the namespace of the release. A `SecretValue` of cdk8s-plus fits. */
+/** A key of a Secret in the release's namespace. Compatible with a cdk8s-plus `SecretValue`. */
 export interface SecretKeyReference {
   /**
    * The Secret, or its name.

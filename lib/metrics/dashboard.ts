@@ -6,14 +6,14 @@ import generated from './dashboard.json'; // by tools/dashboard.js
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
 /**
- * A dashboard for Grafana: who is master over time, failovers, stalls of writes, what the sentinels agree on, and how far
- * the replicas are. It shows this release first, and can show every other one.
+ * A Grafana dashboard that shows the master over time, failovers, write stalls, Sentinel agreement
+ * and replication lag. It opens on this release and can display any other.
  */
 export interface DashboardProps extends MonitoringObjectProps {
   /**
-   * The folder of the dashboard in Grafana: the value of the annotation `grafana_folder`.
+   * The Grafana folder for the dashboard, set as the `grafana_folder` annotation.
    *
-   * @default - the folder that the sidecar uses for all dashboards
+   * @default - the Grafana sidecar's default folder
    */
   readonly folder?: string;
 }
@@ -27,7 +27,10 @@ interface Model {
   readonly templating: { readonly list: Variable[] };
 }
 
-/** The ConfigMap `<name>-dashboard`, with the label by which the usual sidecar of Grafana finds dashboards. */
+/**
+ * The ConfigMap `<name>-dashboard`, with the label by which the usual sidecar of Grafana finds
+ * dashboards.
+ */
 export function dashboardConfigMap(release: Release, props: DashboardProps): ApiObjectProps {
   const metadata = monitoringMetadata(release, 'metrics.dashboard', props, '-dashboard', {
     grafana_dashboard: '1',

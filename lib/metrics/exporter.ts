@@ -5,11 +5,12 @@ import type { Login, SecuritySettings } from '../security';
 import type { MetricsSettings } from './metrics';
 import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
 
-// CONFIG GET returns the password that redis sends to its master. INFO contains the necessary settings too.
+// CONFIG GET returns the password that Redis sends to its master. INFO contains the necessary
+// settings too.
 const NO_CONFIG: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
 
-// An exporter connects to its server through the loopback device of the pod, so it does not verify the name in the
-// certificate.
+// An exporter connects to its server through the loopback device of the pod, so it does not verify
+// the name in the certificate.
 const TO_MEMBER: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_SKIP_TLS_VERIFICATION', value: 'true' },
   { name: 'REDIS_EXPORTER_TLS_CLIENT_CERT_FILE', value: '/run/tls/tls.crt' },
@@ -26,14 +27,14 @@ const TO_PROMETHEUS: k8s.EnvVar[] = [
 // variable: an exporter that is older than its tag says then exits, instead of ignoring it.
 const NO_OTHER_TARGETS = '--disable-scrape-endpoint';
 
-// An exporter has little to do, so one thread at a time and more frequent collections of garbage are enough. Both exporters
-// of a pod take 20 MiB with these settings, and 23 MiB without.
+// An exporter has little to do, so one thread at a time and more frequent collections of garbage
+// are enough. Both exporters of a pod take 20 MiB with these settings, and 23 MiB without.
 const LESS_MEMORY: k8s.EnvVar[] = [
   { name: 'GOGC', value: '20' },
   { name: 'GOMAXPROCS', value: '1' },
 ];
 
-/** What differs between the exporters of redis and of Sentinel. */
+/** What differs between the exporters of Redis and of Sentinel. */
 interface Exporter {
   readonly name: string;
   readonly port: number;

@@ -4,20 +4,20 @@ import type { DashboardProps } from './dashboard';
 import type { ServiceMonitorProps } from './service-monitor';
 
 /**
- * The metrics for Prometheus: an exporter for redis in every pod, and one for Sentinel if it is needed. With passwords, there are no
- * metrics `redis_config_...`, because the configuration contains a password. `redis_memory_max_bytes` and
- * `redis_max_clients` exist in any case.
+ * Prometheus metrics, from a Redis exporter and an optional Sentinel exporter in every pod. With
+ * authentication, the `redis_config_...` metrics are omitted because the configuration contains a
+ * password. `redis_memory_max_bytes` and `redis_max_clients` are always available.
  */
 export interface MetricsProps {
   /**
-   * Whether the release has exporters in every pod, and a Service `<name>-metrics`.
+   * Whether to run the exporters and create the `<name>-metrics` Service.
    *
    * @default true
    */
   readonly enabled?: boolean;
 
   /**
-   * The port of the exporter of redis.
+   * The Redis exporter's port.
    *
    * @default 9121
    * @constraint from 1024 to 65535, not 6379 or 26379
@@ -25,48 +25,49 @@ export interface MetricsProps {
   readonly port?: number;
 
   /**
-   * Whether every pod has an exporter for Sentinel too. Its metrics say which master the sentinels name, and whether they
-   * could replace it.
+   * Whether to run a Sentinel exporter in every pod. Its metrics show which master each Sentinel
+   * reports and whether a failover is possible.
    *
-   * @default - true with `alerts` or `dashboard`, which need it, and false otherwise
+   * @default - true with `alerts` or `dashboard`, which require it; otherwise false
    */
   readonly sentinel?: boolean;
 
   /**
-   * The port of the exporter of Sentinel.
+   * The Sentinel exporter's port.
    *
    * @default 9122
-   * @constraint only with this exporter; from 1024 to 65535, not 6379, 26379 or `port`
+   * @constraint only with the Sentinel exporter; from 1024 to 65535, not 6379, 26379 or `port`
    */
   readonly sentinelPort?: number;
 
   /**
-   * The image of the exporters: redis_exporter 1.83 or newer. Older versions serve the values of
-   * keys to anyone who reaches the metrics port.
+   * The exporter image: redis_exporter 1.83 or newer. Older versions expose key values to anyone
+   * who can reach the metrics port.
    *
    * @default 'docker.io/oliver006/redis_exporter:v1.86.0'
-   * @constraint a tag that begins with the version, and optionally a digest: `...:v1.86.0@sha256:...`
+   * @constraint a tag that begins with the version, and optionally a digest:
+   * `...:v1.86.0@sha256:...`
    */
   readonly image?: string;
 
   /**
-   * Whether the exporters and the proxy encrypt the metrics, with the certificate of the release.
+   * Whether the exporters and the proxy serve metrics over HTTPS, using the release's certificate.
    *
-   * @default - true in a release with TLS, false in a release without
+   * @default - true if the release uses TLS, otherwise false
    * @constraint true only in a release with TLS
    */
   readonly tls?: boolean;
 
   /**
-   * Additional environment variables of the exporter of redis, for example `REDIS_EXPORTER_CHECK_KEYS`.
+   * Additional environment variables for the Redis exporter, such as `REDIS_EXPORTER_CHECK_KEYS`.
    *
    * @default - none
-   * @constraint every name once, none that the release sets
+   * @constraint unique names, none that the release sets
    */
   readonly env?: k8s.EnvVar[];
 
   /**
-   * Additional options of the exporter of redis, for example `--include-system-metrics`.
+   * Additional command-line flags for the Redis exporter, such as `--include-system-metrics`.
    *
    * @default - none
    * @constraint none that the release sets
@@ -75,26 +76,26 @@ export interface MetricsProps {
   readonly args?: string[];
 
   /**
-   * Additional volume mounts of the exporter of redis, for example for a Lua script that it runs.
+   * Additional volume mounts for the Redis exporter, for example for a Lua script.
    *
    * @default - none
-   * @constraint volumes of `pod.volumes`, every path once, none of the release's mount paths
+   * @constraint volumes of `pod.volumes`, unique paths, none of the release's mount paths
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumeMounts?: k8s.VolumeMount[];
 
   /**
-   * The keys that the exporter of redis may read, as glob patterns. `REDIS_EXPORTER_CHECK_KEYS` and similar variables
-   * need them.
+   * Glob patterns for the keys that the Redis exporter may read. Required for
+   * `REDIS_EXPORTER_CHECK_KEYS` and similar settings.
    *
    * @default - none: the exporter reads no keys
-   * @constraint no white space or quotes, no prefix like `%R~`; only with Auth.acl(): without users,
+   * @constraint no whitespace or quotes, no prefix like `%R~`; only with Auth.acl(): without users,
    * the exporter may read all keys
    */
   readonly readableKeys?: string[];
 
   /**
-   * A ServiceMonitor `<name>`, by which the Prometheus Operator scrapes the metrics.
+   * Creates the `<name>` ServiceMonitor for the Prometheus Operator.
    *
    * @default - none
    * @constraint only with metrics enabled
@@ -102,7 +103,7 @@ export interface MetricsProps {
   readonly serviceMonitor?: ServiceMonitorProps;
 
   /**
-   * The alerts of the release, as a PrometheusRule `<name>` for the Prometheus Operator or as a file.
+   * Creates alerting rules, as the `<name>` PrometheusRule or as a rule file in a ConfigMap.
    *
    * @default - none
    * @constraint only with metrics enabled, and in a chart with a namespace
@@ -110,7 +111,7 @@ export interface MetricsProps {
   readonly alerts?: AlertsProps;
 
   /**
-   * A ConfigMap `<name>-dashboard` with a dashboard, which the usual sidecar of Grafana loads.
+   * Creates the `<name>-dashboard` ConfigMap, which the Grafana dashboard sidecar loads.
    *
    * @default - none
    * @constraint only with metrics enabled

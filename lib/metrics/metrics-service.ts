@@ -6,12 +6,15 @@ import type { MetricsSettings } from './metrics';
 
 // The names of the ports for metrics. Prometheus writes them into the label `endpoint`.
 
-/** The exporters of redis, and the proxies. */
+/** The exporters of Redis, and the proxies. */
 export const REDIS_ENDPOINT = 'http-metrics';
 /** The exporters of Sentinel. */
 export const SENTINEL_ENDPOINT = 'http-sentinel';
 
-/** The Service `<name>-metrics` of all exporters. It includes members that are not ready, whose metrics matter most. */
+/**
+ * The Service `<name>-metrics` of all exporters. It includes members that are not ready, whose
+ * metrics matter most.
+ */
 export function metricsService(
   release: Release,
   { port, sentinelPort, encrypted }: MetricsSettings,

@@ -68,7 +68,8 @@ const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
  * Resolves the prop `metrics`.
  *
  * @param encryption whether the release has a certificate
- * @throws if a port is used or out of range, the image is invalid, the release sets an option or a variable itself
+ * @throws if a port is used or out of range, the image is invalid, the release sets an option or a
+ * variable itself
  */
 export function resolveMetrics(
   release: Release,
@@ -176,7 +177,10 @@ function exporterPort(release: Release, prop: string, given: number, others: num
   });
 }
 
-/** Refuses the options that the release sets, also as `--name=value`, as `-name`, and with the value in the next element. */
+/**
+ * Refuses the options that the release sets, also as `--name=value`, as `-name`, and with the value
+ * in the next element.
+ */
 function checkOptions(options: string[]): string[] {
   // Kubernetes expands `$(NAME)` in arguments, which could spell any option.
   const hidden = options.findIndex((option) => /^[^=]*\$\(/.test(option));

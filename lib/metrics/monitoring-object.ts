@@ -2,24 +2,31 @@ import { namespaceName, type StringMap, userLabels } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
 
-/** An object for Prometheus or Grafana, which often read only their own namespace. */
+/**
+ * Settings common to Prometheus and Grafana objects. Both tools often watch only their own
+ * namespace.
+ */
 export interface MonitoringObjectProps {
-  /** Whether the release has the object. @default true */
+  /**
+   * Whether to create the object.
+   *
+   * @default true
+   */
   readonly enabled?: boolean;
 
   /**
-   * The namespace of the object. In another namespace than that of the release, the name of the object begins with the
-   * namespace of the release: `shop-redis`.
+   * The object's namespace. Outside the release's namespace, the object's name is prefixed with the
+   * release's namespace: `shop-redis`.
    *
-   * @default - the namespace of the release
+   * @default - the release's namespace
    * @constraint only in a chart with a namespace
    */
   readonly namespace?: string;
 
   /**
-   * Labels of the object, by which Prometheus or Grafana selects it, often `release: prometheus`.
+   * Labels that Prometheus or Grafana selects the object by, often `release: prometheus`.
    *
-   * @default - only the labels of the release
+   * @default - only the release's labels
    * @constraint none of the labels `app.kubernetes.io/...` that the release sets
    */
   readonly labels?: { [key: string]: string };
@@ -31,7 +38,8 @@ export interface MonitoringObjectProps {
  * @param path the path of the prop
  * @param suffix the end of the name
  * @param defaults labels that the user can change
- * @throws if a label or the namespace is invalid, or the namespace of the release is unknown and needed
+ * @throws if a label or the namespace is invalid, or the namespace of the release is unknown and
+ * needed
  */
 export function monitoringMetadata(
   release: Release,

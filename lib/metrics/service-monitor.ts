@@ -8,28 +8,52 @@ import type { MetricsSettings } from './metrics';
 import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
-/** A change of labels, as in the configuration of Prometheus. */
+/** A Prometheus relabeling rule. */
 export interface RelabelingProps {
-  /** The labels whose values are joined. @default - none */
+  /**
+   * The labels whose values are concatenated.
+   *
+   * @default - none
+   */
   readonly sourceLabels?: string[];
 
-  /** The text between the joined values. @default ';' */
+  /**
+   * The separator between the concatenated values.
+   *
+   * @default ';'
+   */
   readonly separator?: string;
 
-  /** The regular expression that the joined values must match as a whole. @default '(.*)' */
+  /**
+   * The regular expression that the concatenated values must match in full.
+   *
+   * @default '(.*)'
+   */
   readonly regex?: string;
 
-  /** The number by which a hash of the joined values is divided, for the action `hashmod`. @default - none */
+  /**
+   * The modulus applied to the hash of the concatenated values, for the `hashmod` action.
+   *
+   * @default - none
+   */
   readonly modulus?: number;
 
-  /** The label that gets the result. @default - none */
+  /**
+   * The label to write the result to.
+   *
+   * @default - none
+   */
   readonly targetLabel?: string;
 
-  /** The new value of the label. @default '$1' */
+  /**
+   * The target label's new value. May refer to capture groups of `regex`.
+   *
+   * @default '$1'
+   */
   readonly replacement?: string;
 
   /**
-   * What the rule does.
+   * The action to perform.
    *
    * @default RelabelAction.REPLACE
    * @see https://prometheus.io/docs/prometheus/latest/configuration/configuration/#relabel_config
@@ -64,43 +88,52 @@ export enum RelabelAction {
 }
 
 /**
- * A ServiceMonitor, by which the Prometheus Operator scrapes the exporters. The cluster needs the
- * CustomResourceDefinition ServiceMonitor. With TLS and in another namespace than the release, Prometheus reads the
- * CA certificate from a Secret of the same name there, which you copy; or set `metrics.tls` to false.
+ * A ServiceMonitor that lets the Prometheus Operator scrape the exporters. Requires the
+ * ServiceMonitor CRD. If the release uses TLS and the ServiceMonitor is in another namespace, copy
+ * the CA certificate to a Secret of the same name in that namespace, or set `metrics.tls` to false.
  */
 export interface ServiceMonitorProps extends MonitoringObjectProps {
   /**
-   * The interval between two scrapes.
+   * The scrape interval.
    *
    * @default - 30s, or `scrapeTimeout` if that is longer
-   * @constraint a whole number with ms, s, m or h
+   * @constraint an integer with ms, s, m or h
    */
   readonly interval?: Duration | string;
 
   /**
-   * The timeout of a scrape.
+   * The scrape timeout.
    *
    * @default - 10s, or the interval if that is shorter
-   * @constraint a whole number with ms, s, m or h, not longer than `interval`
+   * @constraint an integer with ms, s, m or h, not longer than `interval`
    */
   readonly scrapeTimeout?: Duration | string;
 
-  /** Whether labels of the metrics win over labels of the target with the same name. @default false */
+  /**
+   * Whether a metric's labels take precedence over target labels of the same name.
+   *
+   * @default false
+   */
   readonly honorLabels?: boolean;
 
   /**
-   * Changes of the labels of the targets. The alerts of the release need the labels `namespace`, `job`, `endpoint` and `pod`
-   * as the Prometheus Operator sets them.
+   * Relabeling rules applied to targets before scraping. The release's alerts rely on the
+   * `namespace`, `job`, `endpoint` and `pod` labels that the Prometheus Operator sets.
    *
    * @default - none
    */
   readonly relabelings?: RelabelingProps[];
 
-  /** Changes of the metrics after a scrape, for example to drop some. @default - none */
+  /**
+   * Relabeling rules applied to samples before ingestion, for example to drop metrics.
+   *
+   * @default - none
+   */
   readonly metricRelabelings?: RelabelingProps[];
 }
 
-// The exporter of Sentinel also has metrics of a Redis without data, which would count as another Redis in dashboards.
+// The exporter of Sentinel also has metrics of a Redis without data, which would count as another
+// Redis in dashboards.
 const OF_SENTINEL: RelabelingProps = {
   sourceLabels: ['__name__'],
   regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
@@ -108,11 +141,11 @@ const OF_SENTINEL: RelabelingProps = {
 };
 
 /**
- * The ServiceMonitor `<name>`. It selects the Services `<name>-metrics` and `<name>-proxy-metrics`, whose names become
- * the `job` of the metrics.
+ * The ServiceMonitor `<name>`. It selects the Services `<name>-metrics` and `<name>-proxy-metrics`,
+ * whose names become the `job` of the metrics.
  *
- * @throws if a duration is invalid, the timeout is longer than the interval, a label is invalid or the release sets it,
- * or the namespace of the release is unknown and needed
+ * @throws if a duration is invalid, the timeout is longer than the interval, a label is invalid or
+ * the release sets it, or the namespace of the release is unknown and needed
  */
 export function serviceMonitor(
   release: Release,

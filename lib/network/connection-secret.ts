@@ -2,7 +2,7 @@ import type { IConstruct, Node } from 'constructs';
 import type { INamedSecret } from '../kubernetes';
 import type { SecretReference } from '../security';
 
-/** A Secret that an application reads. It has the shape of `ISecret` in cdk8s-plus. */
+/** A Secret that an application reads. Compatible with the cdk8s-plus `ISecret`. */
 export interface IConnectionSecret extends INamedSecret, IConstruct {
   /** Always `v1`. */
   readonly apiVersion: string;
@@ -12,29 +12,29 @@ export interface IConnectionSecret extends INamedSecret, IConstruct {
   readonly kind: string;
   /** Always `secrets`. */
   readonly resourceType: string;
-  /** The name of the Secret, which limits an RBAC rule to it. */
+  /** The Secret's name, for use in RBAC rules. */
   readonly resourceName: string;
-  /** The value of an environment variable that reads a key of the Secret. */
+  /** Returns an environment variable value that references a key of the Secret. */
   envValue(key: string, options?: SecretEnvOptions): SecretEnvValue;
 }
 
-/** How an environment variable reads a key of a Secret. */
+/** Options for an environment variable that references a Secret key. */
 export interface SecretEnvOptions {
   /**
-   * Whether the pod starts without the key.
+   * Whether the pod can start if the key is missing.
    *
    * @default false
    */
   readonly optional?: boolean;
 }
 
-/** The value of an environment variable, with the shape of `EnvValue` in cdk8s-plus. */
+/** An environment variable value. Compatible with the cdk8s-plus `EnvValue`. */
 export interface SecretEnvValue {
-  /** The `valueFrom` field of the variable. */
+  /** The environment variable's `valueFrom` field. */
   readonly valueFrom: unknown;
 }
 
-/** A key of a Secret that an application reads. It has the shape of `SecretValue` in cdk8s-plus. */
+/** A Secret key that an application reads. Compatible with the cdk8s-plus `SecretValue`. */
 export interface ConnectionSecretKey {
   /** The Secret. */
   readonly secret: IConnectionSecret;

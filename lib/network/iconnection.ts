@@ -1,68 +1,73 @@
 import type { k8s } from '../kubernetes';
 import type { ConnectionSecretKey } from './connection-secret';
 
-/** Which variables an application gets. */
+/** The set of environment variables that an application receives. */
 export enum EnvStyle {
   /**
-   * For a client that speaks Sentinel:
+   * Environment variables for a Sentinel-aware client.
+   *
    * - `REDIS_SENTINELS` (`host:port,host:port`) and `REDIS_SENTINEL_MASTER`;
-   * - `REDIS_SENTINEL_HOST` and `REDIS_SENTINEL_PORT` for clients that take one address;
+   * - `REDIS_SENTINEL_HOST` and `REDIS_SENTINEL_PORT`, for clients that accept only one address;
    * - with a password, `REDIS_PASSWORD` and `REDIS_SENTINEL_PASSWORD` from the Secret;
-   * - with users, `REDIS_USERNAME` and `REDIS_SENTINEL_USERNAME`;
-   * - with TLS, `REDIS_TLS` (`true`), `REDIS_TLS_SERVERNAME`, and `REDIS_TLS_CA`, the CA certificate as
-   *   text.
+   * - with ACL users, `REDIS_USERNAME` and `REDIS_SENTINEL_USERNAME`;
+   * - with TLS, `REDIS_TLS` (`true`), `REDIS_TLS_SERVERNAME` and `REDIS_TLS_CA` (the CA certificate
+   *   in PEM format).
    */
   SENTINEL = 'sentinel',
   /**
-   * For a client that takes one address, which is that of the proxy:
-   * - `REDIS_HOST` and `REDIS_PORT` for writes, `REDIS_REPLICAS_HOST` and `REDIS_REPLICAS_PORT` for reads;
-   * - with a password, `REDIS_PASSWORD` from the Secret; with users, `REDIS_USERNAME`;
-   * - with TLS that the proxy passes through, the variables `REDIS_TLS...`;
-   * - `REDIS_URL` with all of this. In a URL, a password must consist of letters, digits, `-`, `_`, `.` and `~`.
+   * Environment variables for a client that connects through the proxy.
+   *
+   * - `REDIS_HOST` and `REDIS_PORT` for writes, `REDIS_REPLICAS_HOST` and `REDIS_REPLICAS_PORT` for
+   *   reads;
+   * - with a password, `REDIS_PASSWORD` from the Secret; with ACL users, `REDIS_USERNAME`;
+   * - with TLS passthrough, the `REDIS_TLS...` variables;
+   * - `REDIS_URL`, the connection URL for writes. It is valid only if the password consists of
+   *   letters, digits, `-`, `_`, `.` and `~`.
    */
   PROXY = 'proxy',
   /**
-   * The variables that Spring Boot reads: `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`, with a password both
-   * passwords, with users both user names, and with TLS an SSL bundle `redis` with the CA certificate.
+   * Environment variables for Spring Boot. Sets `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`
+   * and, where applicable, the Redis and Sentinel usernames and passwords and an SSL bundle named
+   * `redis` with the CA certificate.
    */
   SPRING = 'spring',
 }
 
-/** Which variables an application gets, and as which user it connects. */
+/** Options for an application's environment variables. */
 export interface EnvProps {
   /**
-   * Which variables the application gets.
+   * The set of environment variables to generate.
    *
    * @default EnvStyle.SENTINEL
    */
   readonly style?: EnvStyle;
 
   /**
-   * A user of `Auth.acl()`.
+   * The name of the `Auth.acl()` user to connect as.
    *
    * @default - the first user
    */
   readonly user?: string;
 
   /**
-   * Text before the name of each variable, for an application with several releases: `CACHE_`.
+   * A prefix for every variable name, for applications that use several releases: `CACHE_`.
    *
    * @default - none
    */
   readonly prefix?: string;
 }
 
-/** The user and the certificate of the container that waits for the master. */
+/** Options for the init container that waits for the master. */
 export interface WaitForMasterProps {
   /**
-   * A user of `Auth.acl()`.
+   * The name of the `Auth.acl()` user to connect as.
    *
    * @default - the first user
    */
   readonly user?: string;
 
   /**
-   * The mount of a volume with a client certificate, as the files `tls.crt` and `tls.key`.
+   * A volume mount that provides the client certificate as `tls.crt` and `tls.key`.
    *
    * @default - none
    * @constraint required with ClientAuthentication.REQUIRED
@@ -70,28 +75,28 @@ export interface WaitForMasterProps {
   readonly certificate?: k8s.VolumeMount;
 }
 
-/** How a workload connects to a release. */
+/** Options for connecting a workload to a release. */
 export interface ConnectProps extends EnvProps {
   /**
-   * The names of the containers and init containers that get the environment variables, including
-   * the password.
+   * The names of the containers and init containers that receive the environment variables,
+   * including the password.
    *
    * @default - the first container and the init containers, but no sidecars
    */
   readonly containers?: string[];
 
   /**
-   * Whether to add a NetworkPolicy that allows egress from the pods to the release and to DNS. Set
-   * it if a policy outside of this app restricts their egress. Otherwise it would block all their
-   * other egress.
+   * Whether to add a NetworkPolicy that allows egress from the workload to the release and to DNS.
+   * Enable it only if a policy outside this app restricts the workload's egress. On unrestricted
+   * pods, it would block all other egress.
    *
-   * @default - true if a NetworkPolicy of this app restricts their egress, as `isolate: true` of
-   * cdk8s-plus does
+   * @default - true if a NetworkPolicy in this app restricts the workload's egress, as
+   * `isolate: true` does in cdk8s-plus
    */
   readonly egress?: boolean;
 
   /**
-   * The mount of a volume with a client certificate, as the files `tls.crt` and `tls.key`.
+   * A volume mount that provides the client certificate as `tls.crt` and `tls.key`.
    *
    * @default - none
    * @constraint required with ClientAuthentication.REQUIRED
@@ -100,69 +105,74 @@ export interface ConnectProps extends EnvProps {
 }
 
 /**
- * The addresses, variables and Secrets with which an application connects to a release. A unit test may implement it
- * with other values.
+ * The addresses, environment variables and Secrets that an application needs to connect. Unit tests
+ * can supply their own implementation.
  *
- * The addresses contain the namespace if the chart has one, so they work in other namespaces too. An application in
- * another namespace needs a copy of the Secret in its own namespace.
+ * If the chart has a namespace, the addresses include it and resolve from any namespace. An
+ * application in another namespace needs its own copy of the Secret.
  */
 export interface IConnection {
-  /** The name of the Service for clients, for example `redis`. */
+  /** The client Service's name, for example `redis`. */
   readonly serviceName: string;
-  /** The address of the Service for clients, for example `redis.shop.svc`. */
+  /** The client Service's hostname, for example `redis.shop.svc`. */
   readonly address: string;
-  /** The port of redis, 6379. */
+  /** The Redis port, 6379. */
   readonly port: number;
-  /** The port of Sentinel, 26379. */
+  /** The Sentinel port, 26379. */
   readonly sentinelPort: number;
-  /** The addresses of all sentinels in ordinal order as `host:port`, for example `redis-0.shop.svc:26379`. */
+  /**
+   * All Sentinel addresses as `host:port`, in ordinal order, for example `redis-0.shop.svc:26379`.
+   */
   readonly sentinels: string[];
-  /** The name of the master in Sentinel. */
+  /** The Sentinel master name. */
   readonly masterName: string;
   /**
-   * The user name for redis and Sentinel: the first user of `Auth.acl()`; undefined if clients send only a password.
+   * The username for Redis and Sentinel: the first `Auth.acl()` user. Undefined without ACL users.
    */
   readonly username?: string;
-  /** The Secret with the password for redis and Sentinel; undefined without a password. */
+  /**
+   * The Secret key that holds the Redis and Sentinel password. Undefined without authentication.
+   */
   readonly passwordSecret?: ConnectionSecretKey;
   /**
-   * The Secret with the CA certificate, by which clients verify redis and Sentinel; undefined without
-   * TLS.
+   * The Secret key that holds the CA certificate for verifying Redis and Sentinel. Undefined
+   * without TLS.
    */
   readonly caSecret?: ConnectionSecretKey;
   /**
-   * The name that clients verify in the certificate of every member: the address of the client Service. Sentinel
-   * returns IP addresses, which are not in the certificate. Undefined without TLS.
+   * The server name to verify in each member's certificate: the client Service's hostname. Clients
+   * need it because Sentinel returns IP addresses, which are not in the certificate. Undefined
+   * without TLS.
    */
   readonly tlsServerName?: string;
   /**
-   * The address for writes without Sentinel, on the port `port`: the Service `<name>-master`, for example
-   * `redis-master.shop.svc`. Undefined without a proxy.
+   * The hostname of the `<name>-master` Service, for writes without Sentinel. For example
+   * `redis-master.shop.svc`, listening on `port`. Undefined without a proxy.
    */
   readonly masterAddress?: string;
   /**
-   * The address for reads without Sentinel, on the port `port`: the Service `<name>-replicas`, for example
-   * `redis-replicas.shop.svc`. Undefined without a proxy.
+   * The hostname of the `<name>-replicas` Service, for reads without Sentinel. For example
+   * `redis-replicas.shop.svc`, listening on `port`. Undefined without a proxy.
    */
   readonly replicasAddress?: string;
   /**
-   * Environment variables for a container that `redis.connect()` does not reach.
+   * Returns the environment variables, for containers that you configure without `redis.connect()`.
    *
-   * @throws if the release has no such user, or no proxy for the style PROXY
+   * @throws if the user does not exist, or the style is PROXY and the release has no proxy
    */
   env(props?: EnvProps): k8s.EnvVar[];
   /**
-   * The variables of `env()` by name, for the `envVariables` of a cdk8s-plus container.
+   * Returns the result of `env()` keyed by name, for a cdk8s-plus container's `envVariables`.
    *
-   * @throws if the release has no such user, or no proxy for the style PROXY
+   * @throws if the user does not exist, or the style is PROXY and the release has no proxy
    */
   envVariables(props?: EnvProps): { [name: string]: k8s.EnvVar };
   /**
-   * An init container `wait-for-<name>` for the pods of an application that `redis.connect()` does not reach. It ends
-   * when a sentinel returns a master, and the master answers. It uses the image of the server and passes Pod Security
-   * `restricted`.
+   * Returns a `wait-for-<name>` init container, for pods that you configure without
+   * `redis.connect()`. It exits once a Sentinel reports a master and that master responds. It uses
+   * the engine image and meets the `restricted` Pod Security Standard.
    *
-   * @throws if the release has no such user, or requires a certificate and the container has none
+   * @throws if the user does not exist, or a required client certificate is missing
    */
   waitForMaster(props?: WaitForMasterProps): k8s.Container;
 }

@@ -1,13 +1,13 @@
 import type { Peer } from './peer';
 
 /**
- * The allowed connections to and from the members. All other connections are denied in both directions, unless another
- * NetworkPolicy allows them. Connections between members are always allowed.
+ * The traffic allowed to and from the members. All other ingress and egress is denied unless
+ * another NetworkPolicy allows it. Traffic between members is always allowed.
  */
 export interface RedisNetworkPolicyProps {
   /**
-   * Whether the release has a NetworkPolicy. Without it, every pod of the cluster may connect, and only the password
-   * protects the data.
+   * Whether to create NetworkPolicies. Without them, any pod in the cluster can connect, and only
+   * the password protects the data.
    *
    * @default true
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
@@ -18,7 +18,8 @@ export interface RedisNetworkPolicyProps {
    * The clients that may connect to Redis and Sentinel. `redis.allowFrom` adds to this list.
    * Workloads passed to `redis.connect` are always allowed.
    *
-   * @default - every pod in the release's namespace, until this list or `redis.allowFrom` names clients
+   * @default - every pod in the release's namespace, until this list or `redis.allowFrom` names
+   * clients
    * @constraint only with the policy enabled
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
@@ -27,16 +28,16 @@ export interface RedisNetworkPolicyProps {
   /**
    * The peers that may scrape the metrics. An empty list allows no peers.
    *
-   * @default - pods of any namespace with the label `app.kubernetes.io/name: prometheus`, which the Prometheus Operator
-   * sets
+   * @default - pods in any namespace with the label `app.kubernetes.io/name: prometheus`, which the
+   * Prometheus Operator sets
    * @constraint only with the policy and metrics enabled
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly allowMetricsFrom?: Peer[];
 
   /**
-   * Additional destinations for all pods of the release, for example for a sidecar that ships logs.
-   * With any rule, the pods may also query DNS (ports 53 and 5353, at any address).
+   * Additional egress rules for all of the release's pods, for example for a log-shipping sidecar.
+   * Adding any rule also allows DNS queries (ports 53 and 5353, to any address).
    *
    * @default - members and proxies connect only to members
    * @constraint only with the policy enabled
@@ -44,7 +45,7 @@ export interface RedisNetworkPolicyProps {
   readonly allowTo?: EgressRule[];
 }
 
-/** Destinations to which the pods of a release may connect. */
+/** Destinations that a release's pods may connect to. */
 export interface EgressRule {
   /**
    * The destinations.
@@ -55,16 +56,16 @@ export interface EgressRule {
   readonly to: Peer[];
 
   /**
-   * The TCP ports of the destination pods, which can differ from those of their Service.
+   * The destination pods' TCP ports, which can differ from their Service's ports.
    *
-   * @default - with no `udpPorts` either, all ports; otherwise none
+   * @default - all ports if `udpPorts` is also unset; otherwise none
    */
   readonly ports?: number[];
 
   /**
-   * The UDP ports of the destination pods.
+   * The destination pods' UDP ports.
    *
-   * @default - with no `ports` either, all ports; otherwise none
+   * @default - all ports if `ports` is also unset; otherwise none
    */
   readonly udpPorts?: number[];
 }

@@ -21,7 +21,8 @@ export interface NetworkSettings {
  * Resolves the prop `networkPolicy`.
  *
  * @param jobs the pod labels of each Job of the release
- * @throws if there are peers for metrics although metrics are disabled, or an egress rule is invalid
+ * @throws if there are peers for metrics although metrics are disabled, or an egress rule is
+ * invalid
  */
 export function resolveNetwork(
   hasMetrics: boolean,
@@ -93,7 +94,9 @@ export function networkPolicy(
   });
 }
 
-/** The NetworkPolicy `<name>-proxy`: clients may connect to the proxies, and those to the members. */
+/**
+ * The NetworkPolicy `<name>-proxy`: clients may connect to the proxies, and those to the members.
+ */
 export function proxyNetworkPolicy(
   release: Release,
   network: NetworkSettings,
@@ -112,9 +115,9 @@ export interface JobReach {
   readonly memberPorts: number[];
   /** The ports of the proxies to which it connects. */
   readonly proxyPorts?: number[];
-  /** Whether it connects to other addresses too, inside and outside of the cluster. */
+  /** Whether it connects to other addresses too, inside and outside the cluster. */
   readonly anywhere?: boolean;
-  /** Whether the members connect to a redis in it. Nobody else may. */
+  /** Whether the members connect to a Redis in it. Nobody else may. */
   readonly serves?: boolean;
 }
 

@@ -6,13 +6,16 @@ import { hasToken, refuse } from '../refusal';
 /** The label that Kubernetes sets on every namespace. */
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
 
-/** The other end of a connection: pods with certain labels, or IP addresses. A list of peers allows each of them. */
+/**
+ * A NetworkPolicy peer: pods selected by label, or a range of IP addresses. A list of peers allows
+ * traffic that matches any of them.
+ */
 export class Peer {
   /**
-   * Pods in the namespace of the release.
+   * Selects pods in the release's namespace.
    *
-   * @param labels the labels that a pod must have, all of them; by default, every pod of the namespace
-   * @throws if the labels are an empty map, or the key or value of a label is invalid
+   * @param labels labels that a pod must all have; omit to select every pod in the namespace
+   * @throws if `labels` is empty, or a label key or value is invalid
    * @example
    * redis.allowFrom(Peer.pods({ app: 'shop' }));
    */
@@ -21,10 +24,10 @@ export class Peer {
   }
 
   /**
-   * Pods in one namespace, by the namespace's name.
+   * Selects pods in the named namespace.
    *
-   * @param labels the labels that a pod must have, all of them; by default, every pod of the namespace
-   * @throws if the labels are an empty map, or the namespace or a label is invalid
+   * @param labels labels that a pod must all have; omit to select every pod in the namespace
+   * @throws if `labels` is empty, or the namespace or a label is invalid
    * @example
    * redis.allowFrom(Peer.podsIn('shop', { app: 'checkout' }));
    */
@@ -37,11 +40,11 @@ export class Peer {
   }
 
   /**
-   * Pods in the namespaces that have certain labels.
+   * Selects pods in all namespaces with the given labels.
    *
-   * @param namespaceLabels the labels that a namespace must have, all of them
-   * @param labels the labels that a pod must have, all of them; by default, every pod of those namespaces
-   * @throws if the labels are an empty map, or the key or value of a label is invalid
+   * @param namespaceLabels labels that a namespace must all have
+   * @param labels labels that a pod must all have; omit to select every pod in those namespaces
+   * @throws if either map is empty, or a label key or value is invalid
    * @example
    * redis.allowFrom(Peer.podsInNamespaces({ team: 'shop' }));
    */
@@ -57,10 +60,10 @@ export class Peer {
   }
 
   /**
-   * Pods in any namespace of the cluster.
+   * Selects pods in any namespace.
    *
-   * @param labels the labels that a pod must have, all of them; by default, every pod of the cluster
-   * @throws if the labels are an empty map, or the key or value of a label is invalid
+   * @param labels labels that a pod must all have; omit to select every pod in the cluster
+   * @throws if `labels` is empty, or a label key or value is invalid
    * @example
    * redis.allowFrom(Peer.podsAnywhere({ app: 'shop' }));
    */
@@ -69,10 +72,11 @@ export class Peer {
   }
 
   /**
-   * A range of IP addresses: machines outside of the cluster, or nodes. Select pods by their labels instead, because
-   * their addresses change.
+   * Selects an IP address range, such as nodes or hosts outside the cluster. Select pods by label
+   * instead, because pod IPs change.
    *
-   * @param cidr the range, `192.0.2.0/24`; a single address ends with `/32`, or `/128` for IPv6
+   * @param cidr the range in CIDR notation, `192.0.2.0/24`; use `/32` (`/128` for IPv6) for a
+   * single address
    * @throws if the range is invalid
    * @example
    * redis.allowFrom(Peer.addresses('192.0.2.0/24'));
@@ -82,7 +86,7 @@ export class Peer {
   }
 
   /**
-   * A peer as in a NetworkPolicy of Kubernetes, with `matchExpressions` or `except`.
+   * Wraps a raw Kubernetes NetworkPolicy peer, for `matchExpressions` or `except`.
    *
    * @throws if the peer selects neither pods nor addresses, or both, or a selector has only empty
    * `matchLabels` and `matchExpressions`; write `{}` to select everything

@@ -1,22 +1,22 @@
-/** How a Service is reached. */
+/** The Service type. */
 export enum RedisServiceType {
-  /** By an address inside the cluster. */
+  /** Exposes the Service on a cluster-internal IP address. */
   CLUSTER_IP = 'ClusterIP',
-  /** Also by a port of every node. */
+  /** Also exposes the Service on a port of every node. */
   NODE_PORT = 'NodePort',
-  /** Also by a load balancer of the cloud. */
+  /** Also exposes the Service through an external load balancer. */
   LOAD_BALANCER = 'LoadBalancer',
 }
 
-/** Which nodes and pods traffic goes to. */
+/** How a Service routes external traffic. */
 export enum TrafficPolicy {
-  /** All pods, also those of other nodes. From outside, pods see the address of a node instead of the client's. */
+  /** Routes to pods on any node. Pods see a node's IP address instead of the client's. */
   CLUSTER = 'Cluster',
-  /** Only pods of the node that the traffic arrives at. Pods see the address of the client. */
+  /** Routes only to pods on the receiving node, and preserves the client's IP address. */
   LOCAL = 'Local',
 }
 
-/** A family of IP addresses. */
+/** An IP address family. */
 export enum IpFamily {
   /** IPv4. */
   IPV4 = 'IPv4',
@@ -24,35 +24,35 @@ export enum IpFamily {
   IPV6 = 'IPv6',
 }
 
-/** Whether Services have an address of one family, or of both. */
+/** Whether Services are single-stack or dual-stack. */
 export enum IpFamilyPolicy {
-  /** One address. */
+  /** One IP family. */
   SINGLE_STACK = 'SingleStack',
-  /** Two addresses if the cluster has both families. */
+  /** Both IP families on a dual-stack cluster, otherwise one. */
   PREFER_DUAL_STACK = 'PreferDualStack',
-  /** Two addresses. The API server refuses the Service in a cluster with one family. */
+  /** Both IP families. The API server rejects the Service on a single-stack cluster. */
   REQUIRE_DUAL_STACK = 'RequireDualStack',
 }
 
-/** The settings of a Service to which clients connect. */
+/** Settings for a client-facing Service. */
 export interface RedisServiceProps {
   /**
-   * Labels of this Service only.
+   * Labels for this Service only.
    *
-   * @default - none besides those of the release
+   * @default - only the release's labels
    * @constraint none of the labels `app.kubernetes.io/...` that the release sets
    */
   readonly labels?: { [key: string]: string };
 
   /**
-   * Annotations of this Service only.
+   * Annotations for this Service only.
    *
-   * @default - none besides those of the release
+   * @default - only the release's annotations
    */
   readonly annotations?: { [key: string]: string };
 
   /**
-   * How the Service is reached. Clients outside of the cluster also need a rule of the NetworkPolicy:
+   * The Service type. Clients outside the cluster also need a NetworkPolicy rule, such as
    * `Peer.addresses('192.0.2.0/24')` in `networkPolicy.allowFrom`.
    *
    * @default RedisServiceType.CLUSTER_IP
@@ -61,16 +61,16 @@ export interface RedisServiceProps {
   readonly type?: RedisServiceType;
 
   /**
-   * The class of the load balancer.
+   * The load balancer class.
    *
-   * @default - the default of the cluster
-   * @constraint only with LOAD_BALANCER; a Kubernetes Service cannot change it
+   * @default - the cluster's default
+   * @constraint only with LOAD_BALANCER; immutable once the Service exists
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#load-balancer-class
    */
   readonly loadBalancerClass?: string;
 
   /**
-   * The ranges of addresses from which the load balancer accepts clients.
+   * The client IP ranges that the load balancer accepts.
    *
    * @default - every address
    * @constraint only with LOAD_BALANCER; CIDR notation
@@ -79,7 +79,7 @@ export interface RedisServiceProps {
   readonly loadBalancerSourceRanges?: string[];
 
   /**
-   * The port of the nodes.
+   * The node port.
    *
    * @default - Kubernetes chooses one
    * @constraint only with NODE_PORT or LOAD_BALANCER and a Service with one port
@@ -88,19 +88,20 @@ export interface RedisServiceProps {
   readonly nodePort?: number;
 
   /**
-   * Which pods traffic from outside goes to.
+   * How the Service routes external traffic.
    *
-   * @default - the default of Kubernetes: TrafficPolicy.CLUSTER
+   * @default - the Kubernetes default: TrafficPolicy.CLUSTER
    * @constraint only with NODE_PORT or LOAD_BALANCER
    * @see https://kubernetes.io/docs/reference/networking/virtual-ips/#external-traffic-policy
    */
   readonly externalTrafficPolicy?: TrafficPolicy;
 }
 
-/** The settings of the Service for writes. */
+/** Settings for the write Service. */
 export interface MasterServiceProps extends RedisServiceProps {
   /**
-   * The name of the Service, to keep the address of the single server that the release replaces.
+   * The Service name. Set it to keep the hostname of a standalone server that this release
+   * replaces.
    *
    * @default - `<name>-master`
    * @constraint only with `members: 1`
@@ -108,35 +109,45 @@ export interface MasterServiceProps extends RedisServiceProps {
   readonly name?: string;
 }
 
-/** The settings of the Services. For other fields and Services, use a JSON patch. */
+/** Settings for the release's Services. For other fields and Services, use a JSON patch. */
 export interface ServicesProps {
   /**
-   * The families of the addresses. The members use only the first one, because they know each other by one address each.
+   * The Services' IP families. Members use only the first, because each member is identified by a
+   * single address.
    *
-   * @default - the default of the cluster
-   * @constraint every family once; the first one cannot change on an installed release
+   * @default - the cluster's default
+   * @constraint no duplicates; the first family is immutable after installation
    * @see https://kubernetes.io/docs/concepts/services-networking/dual-stack/
    */
   readonly ipFamilies?: IpFamily[];
 
   /**
-   * Whether the Services for clients have addresses of both families.
+   * Whether client-facing Services are single-stack or dual-stack.
    *
-   * @default - the default of Kubernetes: IpFamilyPolicy.SINGLE_STACK, or REQUIRE_DUAL_STACK with two families
+   * @default - IpFamilyPolicy.SINGLE_STACK, or REQUIRE_DUAL_STACK with two families
    * @constraint not SINGLE_STACK with two families
    * @see https://kubernetes.io/docs/concepts/services-networking/dual-stack/
    */
   readonly ipFamilyPolicy?: IpFamilyPolicy;
 
-  /** The Service `<name>` for clients that speak Sentinel. @default - a ClusterIP */
+  /**
+   * The `<name>` Service, for Sentinel-aware clients.
+   *
+   * @default - a ClusterIP Service
+   */
   readonly client?: RedisServiceProps;
   /**
-   * The Service `<name>-master` for clients without Sentinel support. It selects the proxy. With
-   * `members: 1`, which needs no proxy, setting it creates a Service that selects the member.
+   * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods.
+   * With `members: 1`, no proxy is needed, and setting this prop creates a Service that selects the
+   * member directly.
    *
-   * @default - a ClusterIP with a proxy, otherwise no Service
+   * @default - a ClusterIP Service with a proxy, otherwise no Service
    */
   readonly master?: MasterServiceProps;
-  /** The Service `<name>-replicas` of the proxy. @default - a ClusterIP */
+  /**
+   * The proxy's `<name>-replicas` Service, for reads.
+   *
+   * @default - a ClusterIP Service
+   */
   readonly replicas?: RedisServiceProps;
 }

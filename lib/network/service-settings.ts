@@ -20,7 +20,10 @@ export interface ServiceSettings {
 
 type ServiceName = 'client' | 'master' | 'replicas' | 'headless' | 'members' | 'metrics';
 
-/** The Services of the release, with what the user adds to each. Those that it withholds are missing. */
+/**
+ * The Services of the release, with what the user adds to each. Those that it withholds are
+ * missing.
+ */
 export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, ServiceSettings>>> {
   readonly members: ServiceSettings;
   readonly ipFamilies?: string[];
@@ -32,8 +35,8 @@ export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, S
  * Resolves the prop `services`.
  *
  * @param proxies the Services of the proxy; empty without a proxy
- * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of Service,
- * or the release does not have the Service
+ * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of
+ * Service, or the release does not have the Service
  */
 export function resolveServices(
   release: Release,
@@ -93,8 +96,8 @@ function directMasterName(release: Release, { master }: ServicesProps): string |
 }
 
 /**
- * The families of the Services for clients and metrics, and the one family of the Services by which members know each
- * other: redis and Sentinel name a member by one address.
+ * The families of the Services for clients and metrics, and the one family of the Services by which
+ * members know each other: Redis and Sentinel name a member by one address.
  */
 function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
   families: k8s.ServiceSpec;

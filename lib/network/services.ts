@@ -16,9 +16,10 @@ export function headlessService(release: Release, settings: ServiceSettings): Ap
 }
 
 /**
- * The Service of one member, with the name of its pod. Its address identifies the member for the lifetime of the
- * release: redis and Sentinel use addresses only, and the address of a pod changes with each restart. The Service
- * publishes a member before it is ready, because members connect to each other before they are ready.
+ * The Service of one member, with the name of its pod. Its address identifies the member for the
+ * lifetime of the release: Redis and Sentinel use addresses only, and the address of a pod changes
+ * with each restart. The Service publishes a member before it is ready, because members connect to
+ * each other before they are ready.
  */
 export function memberService(
   release: Release,
@@ -39,7 +40,7 @@ export function memberSelector({ selectorLabels }: Release, member: string): Str
   return { ...selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
 }
 
-/** The Service `<name>` for clients: the redis and the Sentinel of every member that is ready. */
+/** The Service `<name>` for clients: the Redis and the Sentinel of every member that is ready. */
 export function clientService(release: Release, settings: ServiceSettings): ApiObjectProps {
   return memberServiceOf(release, release.name, release.selectorLabels, {}, settings);
 }
@@ -89,8 +90,8 @@ export function service(
   });
 }
 
-// Service meshes read the protocol from the prefix of the name or from appProtocol. It is `tcp` and not `redis`,
-// because their filters for redis support commands only and would break replication.
+// Service meshes read the protocol from the prefix of the name or from appProtocol. It is `tcp` and
+// not `redis`, because their filters for Redis support commands only and would break replication.
 export function clientPort(name: string, port: number, target = name): k8s.ServicePort {
   return {
     name,

@@ -72,7 +72,8 @@ export class Workload {
    * @throws at synth, if a container does not exist or already has one of the variables
    */
   public add({ env, containers: names, waiter }: Additions): void {
-    // A class from `cdk8s import` converts its fields to those of Kubernetes after they are resolved.
+    // A class from `cdk8s import` converts its fields to those of Kubernetes after they are
+    // resolved.
     const converts = 'manifest' in this.object.constructor;
     const variables = converts ? env : env.map((each) => k8s.toJson_EnvVar(each) as Named);
     const first = converts ? waiter : (k8s.toJson_Container(waiter) as Container);

@@ -7,7 +7,7 @@ import type { ResourceSettings } from './resources';
 import { containerSecurityContext } from './security-context';
 import { DATA_VOLUME } from './storage';
 
-/** The mount path of the ConfigMap with the scripts and the conf files. */
+/** The mount path of the ConfigMap with the scripts and the config files. */
 export const SCRIPTS_PATH = '/etc/redis';
 
 /** The mount of the ConfigMap. */
@@ -78,8 +78,8 @@ export function sentinelContainer(
 
 const scriptsOf = (parts: readonly PodPart[]) => parts.find((part) => part.scripts)?.scripts;
 
-// The command replaces the entrypoint of the image, because the entrypoint of Redis 8 adds modules to the command line,
-// and Sentinel then writes them into its conf file (redis#14178).
+// The command replaces the entrypoint of the image, because the entrypoint of Redis 8 adds modules
+// to the command line, and Sentinel then writes them into its config file (Redis#14178).
 function member(
   release: Release,
   parts: readonly PodPart[],
@@ -107,7 +107,8 @@ function memberEnv(release: Release, parts: readonly PodPart[]): k8s.EnvVar[] {
 }
 
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {
-  // Each container has a folder of its own in memory, for its conf file and the passwords that it started with.
+  // Each container has a folder of its own in memory, for its config file and the passwords that it
+  // started with.
   const run = { name: 'run', mountPath: '/run/redis', subPath: container };
   return [CONFIG_MOUNT, DATA_MOUNT, run, ...parts.flatMap((part) => part.memberMounts ?? [])];
 }

@@ -3,8 +3,9 @@ import { k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
 
 /**
- * The PodDisruptionBudget `<name>`: a drain or an upgrade of nodes evicts one member at a time, and waits until the
- * member is ready again. A release with one member has none, because it would block every drain forever.
+ * The PodDisruptionBudget `<name>`: a drain or an upgrade of nodes evicts one member at a time, and
+ * waits until the member is ready again. A release with one member has none, because it would block
+ * every drain forever.
  */
 export function memberDisruptionBudget(release: Release): ApiObjectProps {
   return disruptionBudget(release.metadata(release.name), release.selectorLabels);

@@ -10,14 +10,14 @@ import { restrictedContext } from './security-context';
 
 // The variables that the scripts read: another value would lead them to other members.
 const RESERVED_ENV = ['MEMBERS', 'POD_NAME'];
-// The variables of redis-cli and valkey-cli begin with these texts. VALKEYCLI_AUTH, for example, would override the
-// REDISCLI_AUTH that the scripts set.
+// The variables of redis-cli and valkey-cli begin with these texts. VALKEYCLI_AUTH, for example,
+// would override the REDISCLI_AUTH that the scripts set.
 const CLIENT_ENV = ['REDISCLI_', 'VALKEYCLI_'];
 const RESERVED_CONTAINERS = ['redis', 'sentinel', 'exporter', 'sentinel-exporter'];
 
 /**
- * Resolves the user's variables, volumes, mounts and containers. A container without a security context gets the one
- * that Pod Security `restricted` requires.
+ * Resolves the user's variables, volumes, mounts and containers. A container without a security
+ * context gets the one that Pod Security `restricted` requires.
  *
  * @param ports the ports of the release's own containers
  * @throws if the release or another element of the list has the same name, path or port
@@ -125,7 +125,10 @@ function checkPortNumbers(containers: UserContainers): void {
   });
 }
 
-/** Refuses a port that two containers use. Init containers end before the members start, except native sidecars. */
+/**
+ * Refuses a port that two containers use. Init containers end before the members start, except
+ * native sidecars.
+ */
 function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[]): void {
   const given = portsOf({
     sidecars,
@@ -150,7 +153,10 @@ function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[
   });
 }
 
-/** Refuses a volume with several sources. A volume without one is valid: Kubernetes uses an empty directory. */
+/**
+ * Refuses a volume with several sources. A volume without one is valid: Kubernetes uses an empty
+ * directory.
+ */
 function checkSources(volumes: k8s.Volume[]): void {
   const sources = volumes.map(({ name, ...source }) =>
     Object.entries(source).flatMap(([kind, given]) => (given === undefined ? [] : [kind])),

@@ -2,30 +2,33 @@ import { type k8s, objectName, type StringMap, userLabels } from '../kubernetes'
 import { firstRepeated, refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 
-/** Whether two members may run on one node. */
+/** Whether members may share a node. */
 export enum AntiAffinity {
-  /** Never: the pod of a member stays pending until there is a node without a member. */
+  /** Members never share a node. A pod stays Pending until a node without a member is available. */
   REQUIRED = 'required',
-  /** Only if there are not enough nodes. The loss of one node may then be the loss of two members. */
+  /**
+   * Members share a node only if there are too few nodes. One node failure can then take down
+   * several members.
+   */
   PREFERRED = 'preferred',
-  /** The scheduler decides. */
+  /** No anti-affinity rule. */
   NONE = 'none',
 }
 
-/** How members are spread over zones. */
+/** How members are spread across zones. */
 export enum ZoneSpread {
-  /** Evenly if possible, also on nodes without a zone. */
+  /** Spread evenly where possible. Nodes without a zone label are also eligible. */
   PREFERRED = 'preferred',
-  /** Evenly: the pod of a member stays pending otherwise. */
+  /** Spread evenly. A pod stays Pending if that is not possible. */
   REQUIRED = 'required',
-  /** The scheduler decides. */
+  /** No zone spread constraint. */
   NONE = 'none',
 }
 
-/** The placement of the members on nodes. */
+/** Pod scheduling settings. */
 export interface PlacementProps {
   /**
-   * Whether two members may run on one node.
+   * Whether members may share a node.
    *
    * @default AntiAffinity.REQUIRED
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
@@ -33,7 +36,7 @@ export interface PlacementProps {
   readonly antiAffinity?: AntiAffinity;
 
   /**
-   * How members are spread over zones (the label `topology.kubernetes.io/zone` of nodes).
+   * How members are spread across zones, by the `topology.kubernetes.io/zone` node label.
    *
    * @default ZoneSpread.PREFERRED
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
@@ -41,11 +44,12 @@ export interface PlacementProps {
   readonly zoneSpread?: ZoneSpread;
 
   /**
-   * Additional topology spread constraints. A constraint without a `labelSelector` applies to the members of this
-   * release.
+   * Additional topology spread constraints. A constraint without a `labelSelector` applies to the
+   * members of this release.
    *
    * @default - none
-   * @constraint every pair of `topologyKey` and `whenUnsatisfiable` once, including the pair of `zoneSpread`
+   * @constraint unique pairs of `topologyKey` and `whenUnsatisfiable`, including the pair that
+   * `zoneSpread` adds
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
    */
   readonly topologySpreadConstraints?: k8s.TopologySpreadConstraint[];
@@ -59,7 +63,7 @@ export interface PlacementProps {
   readonly nodeSelector?: { [key: string]: string };
 
   /**
-   * The taints of nodes that the members tolerate.
+   * The pods' tolerations.
    *
    * @default - none
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
@@ -67,7 +71,7 @@ export interface PlacementProps {
   readonly tolerations?: k8s.Toleration[];
 
   /**
-   * The affinity of the pods to nodes and to other pods, and with AntiAffinity.NONE also the anti-affinity.
+   * Node affinity and pod affinity rules. With AntiAffinity.NONE, also pod anti-affinity rules.
    *
    * @default - none
    * @constraint `podAntiAffinity` only with AntiAffinity.NONE
@@ -76,9 +80,9 @@ export interface PlacementProps {
   readonly affinity?: k8s.Affinity;
 
   /**
-   * The priority class of the pods.
+   * The name of the pods' PriorityClass.
    *
-   * @default - the default of the cluster
+   * @default - the cluster's default
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
    */
   readonly priorityClassName?: string;
@@ -102,7 +106,10 @@ export interface PodGroup {
   readonly size: number;
   /** Whether two of the pods may run on one node, by default. */
   readonly antiAffinity: AntiAffinity;
-  /** Only pods with the same values of these labels are counted together, so the old pods of a rollout do not count for the new ones. */
+  /**
+   * Only pods with the same values of these labels are counted together, so the old pods of a
+   * rollout do not count for the new ones.
+   */
   readonly matchLabelKeys?: string[];
 }
 

@@ -2,7 +2,7 @@ import type { Duration } from 'cdk8s';
 import type { INamedSecret, k8s } from '../kubernetes';
 import type { SecurityContextProps } from './security-context';
 
-/** What you add to the pods of the members, how nodes pull their images, and the user that they run as. */
+/** Pod customization: metadata, image pulls, security context, volumes and extra containers. */
 export interface RedisPodProps {
   /**
    * Labels for the pods only.
@@ -23,7 +23,7 @@ export interface RedisPodProps {
   readonly annotations?: { [key: string]: string };
 
   /**
-   * The Secrets with the credentials of private registries.
+   * The Secrets with credentials for private registries.
    *
    * @default - none
    * @see https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/
@@ -31,93 +31,94 @@ export interface RedisPodProps {
   readonly imagePullSecrets?: (INamedSecret | string)[];
 
   /**
-   * When the nodes pull the images.
+   * The image pull policy.
    *
-   * @default - the default of Kubernetes: IfNotPresent, or Always for the tag `latest`
+   * @default - the Kubernetes default: IfNotPresent, or Always for the `latest` tag
    * @see https://kubernetes.io/docs/concepts/containers/images/#image-pull-policy
    */
   readonly imagePullPolicy?: PullPolicy;
 
   /**
-   * The name of an existing ServiceAccount for all pods of the release: members, proxies and Jobs.
-   * Its API token is not mounted, because the release never calls the Kubernetes API.
+   * The name of an existing ServiceAccount for all member, proxy and Job pods. Its API token is not
+   * mounted, because the release never calls the Kubernetes API.
    *
-   * @default - the ServiceAccount `default` of the namespace
+   * @default - the namespace's `default` ServiceAccount
    * @see https://kubernetes.io/docs/concepts/security/service-accounts/
    */
   readonly serviceAccountName?: string;
 
   /**
-   * The user and the group of the processes.
+   * The user and group that the containers run as.
    *
    * @default - user and group 999
    */
   readonly securityContext?: SecurityContextProps;
 
   /**
-   * The time after which Kubernetes kills a pod that does not stop.
+   * How long a member pod may take to shut down before Kubernetes kills it.
    *
    * @default '60s'
-   * @constraint whole seconds, at least 60s: a master waits for its replicas, up to 45 seconds, and its Sentinel for the
-   * failover
+   * @constraint whole seconds, at least 60s: a master waits up to 45 seconds for its replicas, and
+   * its Sentinel waits for the failover
    * @see https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
    */
   readonly terminationGracePeriod?: Duration | string;
 
   /**
-   * Additional environment variables of the container `redis`.
+   * Additional environment variables for the `redis` container.
    *
    * @default - none
-   * @constraint every name once, none that the scripts read, none that begins with `REDISCLI_` or `VALKEYCLI_`
+   * @constraint unique names, none that the scripts read, none that begins with `REDISCLI_` or
+   * `VALKEYCLI_`
    * @see https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
    */
   readonly env?: k8s.EnvVar[];
 
   /**
-   * Additional volumes of the pods.
+   * Additional pod volumes.
    *
    * @default - none
-   * @constraint every name once, none of the release's volumes
+   * @constraint unique names, none of the release's volumes
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumes?: k8s.Volume[];
 
   /**
-   * Additional volume mounts of the container `redis`.
+   * Additional volume mounts for the `redis` container.
    *
    * @default - none
-   * @constraint of a volume of the pod, every path once, none of the release's mount paths
+   * @constraint existing pod volumes, unique paths, none of the release's mount paths
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumeMounts?: k8s.VolumeMount[];
 
   /**
-   * Init containers, which run before the members start. A container without a security context gets one that passes Pod
-   * Security `restricted`.
+   * Init containers for the member pods. A container without a security context gets one that meets
+   * the `restricted` Pod Security Standard.
    *
    * @default - none
-   * @constraint every name once, none of the release's containers
+   * @constraint unique names, none of the release's containers
    * @see https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
    */
   readonly initContainers?: k8s.Container[];
 
   /**
-   * Additional containers of the pods. A container without a security context gets one that passes Pod Security
-   * `restricted`.
+   * Sidecar containers for the member pods. A container without a security context gets one that
+   * meets the `restricted` Pod Security Standard.
    *
    * @default - none
-   * @constraint every name once, none of the release's containers
+   * @constraint unique names, none of the release's containers
    * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
    */
   readonly sidecars?: k8s.Container[];
 }
 
-/** When a node pulls an image. */
+/** An image pull policy. */
 export enum PullPolicy {
-  /** Every time a container starts. */
+  /** Pull the image every time a container starts. */
   ALWAYS = 'Always',
-  /** Only if the node does not have the image. */
+  /** Pull the image only if it is not already on the node. */
   IF_NOT_PRESENT = 'IfNotPresent',
-  /** Never: the node must have the image. */
+  /** Never pull. The image must already be on the node. */
   NEVER = 'Never',
 }

@@ -12,7 +12,10 @@ import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
 import type { RedisPodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 
-/** What all pods of a release have in common, resolved from the prop `pod`: members, proxies and Jobs. */
+/**
+ * What all pods of a release have in common, resolved from the prop `pod`: members, proxies and
+ * Jobs.
+ */
 export interface PodSettings {
   readonly labels: StringMap;
   readonly annotations: StringMap;

@@ -12,9 +12,9 @@ export interface Probes {
 // Each of these probes costs the node and the pod some 15 ms of CPU time, so they are rare.
 
 /**
- * The probes of redis. The startup probe succeeds when the member is master, or a replica whose copy is on its disk. With
- * much data, or while the sentinels name no master, that can take hours. After that, the member is ready while it is master
- * or in sync.
+ * The probes of Redis. The startup probe succeeds when the member is master, or a replica whose
+ * copy is on its disk. With much data, or while the Sentinels name no master, that can take hours.
+ * After that, the member is ready while it is master or in sync.
  */
 export function redisProbes(release: Release, encryption: EncryptionSettings): Probes {
   return {
@@ -33,12 +33,18 @@ export function redisProbes(release: Release, encryption: EncryptionSettings): P
   };
 }
 
-/** A server that hangs is killed after a minute or more, and at least half a minute after Sentinel has replaced it. */
+/**
+ * A server that hangs is killed after a minute or more, and at least half a minute after Sentinel
+ * has replaced it.
+ */
 function livenessFailures({ failover }: Release): number {
   return Math.max(3, Math.ceil(failover.downAfterMilliseconds / 30_000) + 2);
 }
 
-/** The probe of Sentinel. The preStop hook would wait until redis ends, so Kubernetes kills a Sentinel that hangs after 5 seconds. */
+/**
+ * The probe of Sentinel. The preStop hook would wait until Redis ends, so Kubernetes kills a
+ * Sentinel that hangs after 5 seconds.
+ */
 export function sentinelProbes(release: Release, encryption: EncryptionSettings): Probes {
   return {
     livenessProbe: ping(release, encryption, release.sentinelPort, {
@@ -50,8 +56,8 @@ export function sentinelProbes(release: Release, encryption: EncryptionSettings)
 }
 
 /**
- * The probe of the exporter. It has no readiness probe, because an exporter that hangs must not make its member
- * unready.
+ * The probe of the exporter. It has no readiness probe, because an exporter that hangs must not
+ * make its member unready.
  */
 export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
   return {
@@ -66,7 +72,10 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
 
 const TIMEOUT = 5;
 
-/** A probe that succeeds with any answer, even an error. It accepts an expired certificate, which is no reason to kill a server. */
+/**
+ * A probe that succeeds with any answer, even an error. It accepts an expired certificate, which is
+ * no reason to kill a server.
+ */
 function ping(
   { engine }: Release,
   encryption: EncryptionSettings,

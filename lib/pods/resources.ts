@@ -2,25 +2,26 @@ import type { Size } from 'cdk8s';
 import { formatBytes, k8s, parseBytes, parseMillicores, sizeText } from '../kubernetes';
 import { refuse } from '../refusal';
 
-/** An amount of CPU. A `Cpu` of cdk8s-plus fits. */
+/** An amount of CPU. Compatible with a cdk8s-plus `Cpu`. */
 export interface ICpuAmount {
-  /** The amount as in Kubernetes: `250m` or `1`. */
+  /** The amount as a Kubernetes quantity: `250m` or `1`. */
   readonly amount: string;
 }
 
-/** The requests and limits of one container. */
+/** Resource requests and limits for one container. */
 export interface RedisContainerResources {
   /**
    * The CPU request: `250m` or `1`.
    *
-   * @default - redis 100m, sentinel 100m, exporters 10m each, or the limit if it is lower
+   * @default - Redis 100m, Sentinel 100m, exporters 10m each, or the limit if it is lower
    * @constraint at most `cpuLimit`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly cpuRequest?: ICpuAmount | string;
 
   /**
-   * The CPU limit. There is none by default, because Sentinel would consider a throttled container down.
+   * The CPU limit. Unset by default, because Sentinel can mistake a throttled server for a failed
+   * one.
    *
    * @default - no limit
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
@@ -30,26 +31,28 @@ export interface RedisContainerResources {
   /**
    * The memory request: `512Mi`.
    *
-   * @default - redis: the limit; sentinel 32Mi, exporters 16Mi each, or the limit if it is lower
+   * @default - Redis: the limit; Sentinel 32Mi, exporters 16Mi each, or the limit if it is lower
    * @constraint at most `memoryLimit`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly memoryRequest?: Size | string;
 
   /**
-   * The memory limit. For redis, the sizes of the data, the backlog and the buffers are derived from it.
+   * The memory limit. For Redis, `maxmemory`, the replication backlog and the buffer sizes are
+   * derived from it.
    *
-   * @default - redis 1Gi, or what `maxmemory` and a volume in memory need; sentinel 128Mi; exporters
-   * 64Mi each; or the request if it is larger
-   * @constraint redis: at least 61Mi, or what `maxmemory` needs; sentinel and exporter: at least 16Mi
+   * @default - Redis 1Gi, or what `maxmemory` and an in-memory volume need; Sentinel 128Mi;
+   * exporters 64Mi each; or the request if it is larger
+   * @constraint Redis: at least 61Mi, or what `maxmemory` needs; Sentinel and exporter: at least
+   * 16Mi
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly memoryLimit?: Size | string;
 
   /**
-   * The request for ephemeral storage, the disk of the node: `1Gi`. The logs of the container count, and so does a volume
-   * of `RedisStorage.emptyDir()` on disk. Claims and volumes in memory do not. In a namespace with a quota for ephemeral
-   * storage, every container needs a request.
+   * The ephemeral storage request: `1Gi`. Container logs and a disk-backed
+   * `RedisStorage.emptyDir()` count toward it; PVCs and in-memory volumes do not. In a namespace
+   * with an ephemeral storage quota, every container needs a request.
    *
    * @default - none; with a limit, Kubernetes uses the limit
    * @constraint at most `ephemeralStorageLimit`
@@ -58,33 +61,34 @@ export interface RedisContainerResources {
   readonly ephemeralStorageRequest?: Size | string;
 
   /**
-   * The limit for ephemeral storage. Kubernetes evicts a pod that uses more.
+   * The ephemeral storage limit. Kubernetes evicts a pod that exceeds it.
    *
    * @default - no limit
-   * @constraint redis, with `RedisStorage.emptyDir()` on disk: at least the size that the volume needs
+   * @constraint for Redis with a disk-backed `RedisStorage.emptyDir()`: at least the required
+   * volume size
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly ephemeralStorageLimit?: Size | string;
 }
 
-/** The requests and limits of each container of a pod. */
+/** Resource requests and limits for each container in a member pod. */
 export interface ResourcesProps {
   /**
-   * The container `redis`.
+   * Resources for the `redis` container.
    *
    * @default - requests of 100m and 1Gi, a memory limit of 1Gi, no CPU limit
    */
   readonly redis?: RedisContainerResources;
 
   /**
-   * The container `sentinel`.
+   * Resources for the `sentinel` container.
    *
    * @default - requests of 100m and 32Mi, a memory limit of 128Mi
    */
   readonly sentinel?: RedisContainerResources;
 
   /**
-   * Each of the containers `exporter` and `sentinel-exporter`.
+   * Resources for each of the `exporter` and `sentinel-exporter` containers.
    *
    * @default - requests of 10m and 16Mi, a memory limit of 64Mi
    */

@@ -2,12 +2,13 @@ import type { k8s } from '../kubernetes';
 import { refuse, wholeNumber } from '../refusal';
 
 /**
- * The user and the group of the processes. Every container of the release passes Pod Security `restricted` with all of
- * these settings.
+ * The user and group that the containers run as. The release's containers meet the `restricted` Pod
+ * Security Standard with any of these settings.
  */
 export interface SecurityContextProps {
   /**
-   * The user id of all processes. 999 is the user `redis` of the official Debian images. Any other id works too.
+   * The user ID of all processes. 999 is the `redis` user in the official Debian images, but any
+   * non-root ID works.
    *
    * @default 999
    * @constraint at least 1
@@ -16,7 +17,7 @@ export interface SecurityContextProps {
   readonly runAsUser?: number;
 
   /**
-   * The group id of all processes and of the volumes.
+   * The group ID of all processes, also used as the volumes' `fsGroup`.
    *
    * @default - the same as `runAsUser`
    * @constraint at least 1
@@ -25,8 +26,8 @@ export interface SecurityContextProps {
   readonly runAsGroup?: number;
 
   /**
-   * Whether the platform assigns the user and the group. OpenShift takes them from the range of the namespace, and
-   * rejects pods with fixed ids.
+   * Whether the platform assigns the user and group IDs. OpenShift takes them from the namespace's
+   * range and rejects pods with fixed IDs.
    *
    * @default false
    * @constraint only without `runAsUser` and `runAsGroup`
@@ -48,8 +49,8 @@ export function podSecurityContext(ids: UserIds): k8s.PodSecurityContext {
   return {
     ...ids,
     runAsNonRoot: true,
-    // Change the group of the files only if the root of the volume has another group: the change takes minutes on large
-    // volumes.
+    // Change the group of the files only if the root of the volume has another group: the change
+    // takes minutes on large volumes.
     fsGroupChangePolicy: 'OnRootMismatch',
     seccompProfile: { type: 'RuntimeDefault' },
   };
@@ -61,16 +62,16 @@ export function containerSecurityContext(): k8s.SecurityContext {
 }
 
 /**
- * The minimum for Pod Security `restricted`. Containers of the user get it, because they may need to write to their
- * file systems.
+ * The minimum for Pod Security `restricted`. Containers of the user get it, because they may need
+ * to write to their file systems.
  */
 export function restrictedContext(): k8s.SecurityContext {
   return { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
 }
 
 /**
- * The security context of a container that runs in a pod of an application: it repeats what the pod itself may leave
- * out.
+ * The security context of a container that runs in a pod of an application: it repeats what the pod
+ * itself may leave out.
  */
 export function applicationSecurityContext({
   runAsUser,

@@ -16,23 +16,26 @@ export interface StatefulSetSettings extends MemberSettings {
 }
 
 /**
- * The StatefulSet `<name>`: each member is a pod with the containers `redis` and `sentinel` and the containers of the
- * parts.
+ * The StatefulSet `<name>`: each member is a pod with the containers `redis` and `sentinel` and the
+ * containers of the parts.
  */
 export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiObjectProps {
   const { storage } = inputs;
   const manifest = k8s.KubeStatefulSet.manifest({
     metadata: release.metadata(release.name),
     spec: {
-      // The fields up to the selector, and the claim templates, cannot change on an installed release.
+      // The fields up to the selector, and the claim templates, cannot change on an installed
+      // release.
       serviceName: release.headlessServiceName,
-      // Members elect the master together, so they start together: with OrderedReady, the first one would wait forever.
+      // Members elect the master together, so they start together: with OrderedReady, the first one
+      // would wait forever.
       podManagementPolicy: 'Parallel',
       selector: { matchLabels: release.selectorLabels },
       persistentVolumeClaimRetentionPolicy: storage.retention,
       replicas: release.members,
       updateStrategy: { type: 'RollingUpdate' },
-      // Sentinel queries replicas every ten seconds, and must find the restarted member before the next one stops.
+      // Sentinel queries replicas every ten seconds, and must find the restarted member before the
+      // next one stops.
       minReadySeconds: 10,
       revisionHistoryLimit: 3,
       template: {
@@ -48,8 +51,8 @@ export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiO
       },
     },
   });
-  // With `apiVersion` and `kind`: the schema of a template omits them, but the API server adds them, and Argo CD would
-  // always show a difference.
+  // With `apiVersion` and `kind`: the schema of a template omits them, but the API server adds
+  // them, and Argo CD would always show a difference.
   const claims = storage.claimTemplate && [
     k8s.KubePersistentVolumeClaim.manifest(storage.claimTemplate),
   ];

@@ -3,47 +3,48 @@ import { checkType } from '../checks';
 import { formatBytes, k8s, objectName, parseBytes, sizeText } from '../kubernetes';
 import { refuse } from '../refusal';
 
-/** What happens to the PersistentVolumeClaims of removed members. */
+/** What happens to the PVCs of removed members. */
 export enum ClaimRetention {
-  /** The claims and their data remain until a user deletes them. */
+  /** Keep the PVCs and their data until you delete them. */
   RETAIN = 'Retain',
-  /** Kubernetes deletes the claims, and with most storage classes also their data. */
+  /** Delete the PVCs. With most storage classes, this also deletes the data. */
   DELETE = 'Delete',
 }
 
-/** How nodes and pods may mount a claim. */
+/** A PVC access mode. */
 export enum AccessMode {
-  /** By one node at a time. */
+  /** Mountable by one node at a time. */
   READ_WRITE_ONCE = 'ReadWriteOnce',
-  /** By one pod at a time; needs a CSI driver. */
+  /** Mountable by one pod at a time. Requires a CSI driver. */
   READ_WRITE_ONCE_POD = 'ReadWriteOncePod',
-  /** By many nodes, as with NFS. Each member still has a separate claim. */
+  /** Mountable by many nodes, as with NFS. Each member still has its own PVC. */
   READ_WRITE_MANY = 'ReadWriteMany',
 }
 
-/** A separate persistent volume for each member. */
+/** Settings for each member's PVC. */
 export interface VolumeClaimProps {
   /**
-   * The size of the volume of each member: `8Gi`.
+   * The size of each member's volume: `8Gi`.
    *
    * @constraint at least 6 x `maxmemory` with the append-only file (below 64Mi: 3.5 x + 160Mi), 3 x
-   * with snapshots only, 1 x without persistence; without memory settings, `maxmemory` shrinks to fit
+   * with snapshots only, 1 x without persistence; without memory settings, `maxmemory` shrinks to
+   * fit
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example '8Gi'
    */
   readonly size: Size | string;
 
   /**
-   * The storage class of the volumes. It cannot change on an installed release. With the empty name, the claims wait
-   * for volumes that an administrator creates, and Kubernetes creates none.
+   * The storage class. Immutable after installation. An empty string disables dynamic provisioning,
+   * so the PVCs bind only to pre-provisioned volumes.
    *
-   * @default - the default storage class of the cluster
+   * @default - the cluster's default storage class
    * @see https://kubernetes.io/docs/concepts/storage/storage-classes/
    */
   readonly storageClassName?: string;
 
   /**
-   * The access modes of the volumes. They cannot change on an installed release.
+   * The PVCs' access modes. Immutable after installation.
    *
    * @default [AccessMode.READ_WRITE_ONCE]
    * @constraint at least one
@@ -52,7 +53,7 @@ export interface VolumeClaimProps {
   readonly accessModes?: AccessMode[];
 
   /**
-   * What happens to the claims when a user deletes the StatefulSet.
+   * What happens to the PVCs when the StatefulSet is deleted.
    *
    * @default ClaimRetention.RETAIN
    * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
@@ -60,7 +61,7 @@ export interface VolumeClaimProps {
   readonly retentionWhenDeleted?: ClaimRetention;
 
   /**
-   * What happens to the claims of removed members when the number of members decreases.
+   * What happens to the PVCs of members that are removed by scaling down.
    *
    * @default ClaimRetention.RETAIN
    * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
@@ -68,28 +69,29 @@ export interface VolumeClaimProps {
   readonly retentionWhenScaled?: ClaimRetention;
 }
 
-/** The medium of an emptyDir volume. */
+/** The storage medium of an emptyDir volume. */
 export enum StorageMedium {
-  /** The disk of the node. */
+  /** The node's disk. */
   DISK = '',
-  /** The memory of the node. It counts against the memory limit of the container. */
+  /** The node's memory (tmpfs). Counts against the container's memory limit. */
   MEMORY = 'Memory',
 }
 
-/** A volume that exists as long as its pod. */
+/** Settings for an emptyDir volume, which is deleted with its pod. */
 export interface EmptyDirProps {
   /**
-   * The size limit of the volume. Kubernetes evicts a pod that writes more.
+   * The volume's size limit. Kubernetes evicts a pod that exceeds it.
    *
    * @default - no limit
    * @constraint at least 6 x `maxmemory` with the append-only file (below 64Mi: 3.5 x + 160Mi), 3 x
-   * with snapshots only, 1 x without persistence; without memory settings, `maxmemory` shrinks to fit
+   * with snapshots only, 1 x without persistence; without memory settings, `maxmemory` shrinks to
+   * fit
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
   readonly sizeLimit?: Size | string;
 
   /**
-   * The medium of the volume.
+   * The storage medium.
    *
    * @default StorageMedium.DISK
    * @constraint MEMORY requires a `sizeLimit`
@@ -98,17 +100,18 @@ export interface EmptyDirProps {
   readonly medium?: StorageMedium;
 }
 
-/** The name of the data volume. It must never change, because the names of existing claims contain it: `data-redis-0`. */
+/**
+ * The name of the data volume. It must never change, because the names of existing claims contain
+ * it: `data-redis-0`.
+ */
 export const DATA_VOLUME = 'data';
 
-/**
- * The volume with the data of a member and the state of its Sentinel: a PersistentVolumeClaim, or a volume of the pod.
- */
+/** The volume for a member's data and Sentinel state: a PVC or an emptyDir. */
 export class RedisStorage {
   /**
-   * A PersistentVolumeClaim for each member. By default, the claims remain when the release is deleted.
+   * A PVC for each member. By default, the PVCs are retained when the release is deleted.
    *
-   * @throws if the size or the name of the storage class is invalid, or the list of access modes is empty
+   * @throws if the size or storage class name is invalid, or `accessModes` is empty
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example
    * new Redis(chart, 'redis', { storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }) });
@@ -129,8 +132,8 @@ export class RedisStorage {
       size: parseBytes('storage.size', props.size),
       inMemory: false,
       claimTemplate: {
-        // No labels here: claim templates cannot be changed, and the StatefulSet controller copies the selector's labels
-        // to the claims.
+        // No labels here: claim templates cannot be changed, and the StatefulSet controller copies
+        // the selector's labels to the claims.
         metadata: { name: DATA_VOLUME },
         spec: {
           accessModes,
@@ -149,10 +152,10 @@ export class RedisStorage {
   }
 
   /**
-   * An emptyDir volume of the pod. The data is lost with the pod: its member starts empty and copies the master. If all
-   * pods are lost at once, the data of the release is lost.
+   * An emptyDir volume for each member. A replacement pod starts empty and resynchronizes from the
+   * master. Losing all pods at once loses all data.
    *
-   * @throws if the size limit is invalid, or missing for a volume in memory
+   * @throws if the size limit is invalid, or missing for an in-memory volume
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    * @example
    * new Redis(chart, 'redis', { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) });

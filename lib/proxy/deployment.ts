@@ -15,16 +15,17 @@ export interface DeploymentSettings {
 }
 
 /**
- * How long an old proxy runs on after it has left the Services. That is enough for all new proxies to become ready, if the
- * nodes have the image, and for all nodes to learn their addresses.
+ * How long an old proxy runs on after it has left the Services. That is enough for all new proxies
+ * to become ready, if the nodes have the image, and for all nodes to learn their addresses.
  */
 const GRACE_SECONDS = 20;
 
 const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, readOnly: true };
 
 /**
- * The Deployment `<name>-proxy`. A rollout starts all new proxies at once, and an old one ends some time after it has
- * left the Services. So each client reconnects at most once, if the new proxies become ready within that time.
+ * The Deployment `<name>-proxy`. A rollout starts all new proxies at once, and an old one ends some
+ * time after it has left the Services. So each client reconnects at most once, if the new proxies
+ * become ready within that time.
  */
 export function proxyDeployment(
   release: Release,
@@ -94,7 +95,8 @@ function haproxy(proxy: ProxySettings, { security, pod }: DeploymentSettings): k
     securityContext: containerSecurityContext(),
     volumeMounts: [CONFIG_MOUNT, ...(encryption.mount ? [encryption.mount] : [])],
     livenessProbe: { ...ask('/alive'), periodSeconds: 10, failureThreshold: 3 },
-    // A failover takes less than 20 seconds. If this proxy sees no master for longer, another one may see it.
+    // A failover takes less than 20 seconds. If this proxy sees no master for longer, another one
+    // may see it.
     readinessProbe: { ...ask('/ready'), periodSeconds: 2, failureThreshold: 10 },
     // New connections shall go to other proxies before the sessions of this one end.
     lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },

@@ -6,11 +6,14 @@ import type { ProxySettings } from './proxy';
 export const PROXY_PATH = '/etc/haproxy';
 
 /**
- * The text of `haproxy.cfg`. Kubernetes gives the container the address of each member in a variable, and the password
- * from the Secret. HAProxy does not start before the Services exist: it cannot resolve the name `no-Service`.
+ * The text of `haproxy.cfg`. Kubernetes gives the container the address of each member in a
+ * variable, and the password from the Secret. HAProxy does not start before the Services exist: it
+ * cannot resolve the name `no-Service`.
  *
- * HAProxy asks the master every 200 ms whether it still is the master, and the others every 50 ms, to find the next one soon. That takes 0.017 of a
- * core in each proxy, and 0.006 in each replica. With TLS each question is a full handshake, so it asks all of them every 200 ms, which takes 0.03.
+ * HAProxy asks the master every 200 ms whether it still is the master, and the others every 50 ms,
+ * to find the next one soon. That takes 0.017 of a core in each proxy, and 0.006 in each replica.
+ * With TLS each question is a full handshake, so it asks all of them every 200 ms, which takes
+ * 0.03.
  */
 export function haproxyCfg(
   release: Release,

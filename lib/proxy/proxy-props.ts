@@ -1,24 +1,30 @@
 import type { PlacementProps, RedisContainerResources } from '../pods';
 
-/** What the proxy does with the TLS of a release. */
+/** How the proxy handles TLS. */
 export enum ProxyTls {
-  /** The client and the member encrypt, the proxy passes the bytes on: clients verify the members' certificate. */
+  /**
+   * TLS passthrough. Traffic is encrypted end to end, and clients verify the members' certificate.
+   */
   PASSTHROUGH = 'passthrough',
   /**
-   * Clients send plain text to the proxy, and the proxy encrypts the connection to the member. Passwords and data are
-   * readable on the network between the client and the proxy. Clients need no certificate, because the proxy presents
-   * the certificate of the release.
+   * TLS origination. Clients connect to the proxy in plaintext, and the proxy connects to the
+   * members over TLS. Passwords and data are unencrypted between client and proxy. Clients need no
+   * certificate, because the proxy presents the release's.
    */
   ORIGINATE = 'originate',
 }
 
 /**
- * The proxy for clients that do not speak Sentinel: HAProxy in pods of its own, the Service `<name>-master` for writes
- * and the Service `<name>-replicas` for reads. The proxy sends writes only to a master that enough replicas follow. When
- * another member becomes master, it closes the sessions of the old one.
+ * An HAProxy Deployment for clients without Sentinel support. It provides the `<name>-master`
+ * Service for writes and the `<name>-replicas` Service for reads. The proxy routes writes only to a
+ * master with enough healthy replicas, and closes connections to the old master after a failover.
  */
 export interface ProxyProps {
-  /** Whether the release has the proxy. @default true */
+  /**
+   * Whether to deploy the proxy.
+   *
+   * @default true
+   */
   readonly enabled?: boolean;
 
   /**
@@ -30,7 +36,7 @@ export interface ProxyProps {
   readonly replicas?: number;
 
   /**
-   * The image of HAProxy 3.2 or newer.
+   * The HAProxy image, version 3.2 or newer.
    *
    * @default 'docker.io/library/haproxy:3.2.27'
    * @constraint with a tag or a digest, or both: `...:3.2@sha256:...`
@@ -38,7 +44,7 @@ export interface ProxyProps {
   readonly image?: string;
 
   /**
-   * What the proxy does with the TLS of the release.
+   * How the proxy handles TLS.
    *
    * @default ProxyTls.PASSTHROUGH
    * @constraint ORIGINATE only with TLS
@@ -46,13 +52,17 @@ export interface ProxyProps {
   readonly tls?: ProxyTls;
 
   /**
-   * The requests and limits of the container `haproxy`. The memory limit decides how many connections of clients a proxy
-   * takes on each of its ports: 1024 with 128Mi. More connections wait.
+   * Resource requests and limits for the `haproxy` container. The memory limit determines how many
+   * client connections a proxy accepts per port: 1024 with 128Mi. Further connections are queued.
    *
-   * @default - 50m and 128Mi, without a CPU limit
+   * @default - requests of 50m and 64Mi, a memory limit of 128Mi, no CPU limit
    */
   readonly resources?: RedisContainerResources;
 
-  /** The placement of the proxy pods on nodes. @default - each proxy on another node and in another zone if possible */
+  /**
+   * Scheduling settings for the proxy pods.
+   *
+   * @default - spread across nodes and zones where possible
+   */
   readonly placement?: PlacementProps;
 }

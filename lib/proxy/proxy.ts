@@ -40,7 +40,10 @@ export interface ProxySettings {
   readonly user?: string;
   /** Whether members accept encrypted connections only. */
   readonly membersUseTls: boolean;
-  /** Whether members ask for a client certificate. The proxy then presents the certificate of the release. */
+  /**
+   * Whether members ask for a client certificate. The proxy then presents the certificate of the
+   * release.
+   */
   readonly clientAuthentication: ClientAuthentication;
   readonly resources: k8s.ResourceRequirements;
   readonly placement: PlacementSettings;
@@ -54,14 +57,17 @@ const RESOURCES: ResourceDefaults = {
 };
 /** The memory of HAProxy without clients. */
 const BASE_BYTES = 48 * MEBIBYTE;
-/** A connection of a client: a stream, and a buffer of 16 KiB for each direction. TLS takes about as much again. */
+/**
+ * A connection of a client: a stream, and a buffer of 16 KiB for each direction. TLS takes about as
+ * much again.
+ */
 const CONNECTION_BYTES = 40 * 1024;
 
 /**
  * Resolves the prop `proxy`.
  *
- * @throws if the release has one member, a number is out of range, the image is invalid, the memory is too small for the
- * connections, or the release has no TLS for ProxyTls.ORIGINATE
+ * @throws if the release has one member, a number is out of range, the image is invalid, the memory
+ * is too small for the connections, or the release has no TLS for ProxyTls.ORIGINATE
  */
 export function resolveProxy(
   release: Release,

@@ -19,7 +19,7 @@ interface SharedSettings {
   readonly services: ServicesSettings;
 }
 
-/** The objects of the prop `proxy`. */
+/** The Kubernetes objects created by the `proxy` prop. */
 export class RedisProxy extends Construct {
   /** @internal */
   public static _create(
@@ -31,19 +31,19 @@ export class RedisProxy extends Construct {
     return new RedisProxy(scope, id, proxy, shared);
   }
 
-  /** The ConfigMap `<name>-proxy-...` with `haproxy.cfg`. Its name ends with a hash of the file. */
+  /** The `<name>-proxy-<hash>` ConfigMap with `haproxy.cfg`. */
   public readonly configMap: ApiObject;
-  /** The Service `<name>-master` for writes; undefined with `migration` or `standby`. */
+  /** The `<name>-master` Service, for writes. Undefined with `migration` or `standby`. */
   public readonly masterService?: ApiObject;
-  /** The Service `<name>-replicas` for reads; undefined with `migration` or `standby`. */
+  /** The `<name>-replicas` Service, for reads. Undefined with `migration` or `standby`. */
   public readonly replicasService?: ApiObject;
-  /** The Service `<name>-proxy-metrics`; undefined with `migration`. */
+  /** The `<name>-proxy-metrics` Service. Undefined with `migration`. */
   public readonly metricsService?: ApiObject;
-  /** The NetworkPolicy `<name>-proxy`; undefined if `networkPolicy` is disabled. */
+  /** The `<name>-proxy` NetworkPolicy. Undefined if `networkPolicy` is disabled. */
   public readonly networkPolicy?: ApiObject;
-  /** The PodDisruptionBudget `<name>-proxy`; undefined with one proxy. */
+  /** The `<name>-proxy` PodDisruptionBudget. Undefined with a single proxy pod. */
   public readonly podDisruptionBudget?: ApiObject;
-  /** The Deployment `<name>-proxy`, which is the default child. */
+  /** The `<name>-proxy` Deployment, which is the default child. */
   public readonly deployment: ApiObject;
 
   private constructor(scope: Construct, id: string, proxy: ProxySettings, shared: SharedSettings) {

@@ -15,7 +15,10 @@ export function roleService(
   return service(metadata, { selector: release.proxyLabels, ports }, settings);
 }
 
-/** The Service `<name>-proxy-metrics` of all proxies. The ServiceMonitor of the release selects it too. */
+/**
+ * The Service `<name>-proxy-metrics` of all proxies. The ServiceMonitor of the release selects it
+ * too.
+ */
 export function proxyMetricsService(
   release: Release,
   proxy: ProxySettings,

@@ -2,7 +2,8 @@ import { checkType } from '../checks';
 import { namespaceName } from '../kubernetes';
 import { refuse } from '../refusal';
 
-// The addresses contain the namespace. A value that cdk8s resolves only at synth would become `[object Object]` there.
+// The addresses contain the namespace. A value that cdk8s resolves only at synth would become
+// `[object Object]` there.
 export function checkNamespace(namespace: unknown): string {
   checkType('string', 'namespace', namespace);
   return namespaceName('namespace', namespace as string);
@@ -32,8 +33,8 @@ export function checkMembers(members: number): number {
 }
 
 export function checkMasterName(name: string): string {
-  // The characters that Sentinel accepts: sentinel.c, createSentinelRedisInstance. The length is a limit of this
-  // library, because every hello message contains the name.
+  // The characters that Sentinel accepts: sentinel.c, createSentinelRedisInstance. The length is a
+  // limit of this library, because every hello message contains the name.
   if (/^[a-zA-Z0-9._-]{1,63}$/.test(name)) return name;
   return refuse({
     prop: 'masterName',

@@ -1,9 +1,9 @@
 import type { Duration } from 'cdk8s';
 
-/** When the sentinels replace the master, and when the master stops taking writes. */
+/** Failover timing, and the conditions under which the master stops accepting writes. */
 export interface FailoverProps {
   /**
-   * The number of sentinels that must find the master unreachable before they start a failover.
+   * The number of Sentinels that must agree that the master is down before a failover starts.
    *
    * @default - a majority of the members: floor(members / 2) + 1
    * @constraint at least a majority, at most `members`
@@ -12,9 +12,9 @@ export interface FailoverProps {
   readonly quorum?: number;
 
   /**
-   * Sentinel's `down-after-milliseconds`: the time without an answer after which a sentinel considers the master down.
-   * Each member waits 200 ms longer than the previous one, so that two sentinels do not start an election at the same
-   * time.
+   * How long the master may be unresponsive before a Sentinel considers it down. Sets
+   * `down-after-milliseconds`. Each member waits 200 ms longer than the previous one, so that two
+   * Sentinels do not start an election at the same time.
    *
    * @default - 4s, or a second more than `minReplicasMaxLag`
    * @constraint at least 4s, above `minReplicasMaxLag`
@@ -23,7 +23,7 @@ export interface FailoverProps {
   readonly downAfter?: Duration | string;
 
   /**
-   * Sentinel's `failover-timeout`. The sentinels repeat an election without a winner after twice this time.
+   * Sentinel's `failover-timeout`. An election without a winner is retried after twice this time.
    *
    * @default - 5s, or `downAfter` if it is longer
    * @constraint at least `downAfter`
@@ -32,9 +32,10 @@ export interface FailoverProps {
   readonly timeout?: Duration | string;
 
   /**
-   * The directive `min-replicas-to-write`: the number of recent replicas without which the master rejects writes. With
-   * the default, the master and these replicas are a majority, so an isolated master stops accepting writes before the
-   * other members elect its successor. A write is safe once `WAIT` with the same number confirms it.
+   * The number of healthy replicas that the master needs to accept writes. Sets
+   * `min-replicas-to-write`. By default, the master and these replicas form a majority, so an
+   * isolated master stops accepting writes before a new master is elected. A write is safe once
+   * `WAIT` confirms it for the same number of replicas.
    *
    * @default - floor(members / 2): 1 with three members, 2 with five, 0 with one
    * @constraint from floor(members / 2), or from 0 with `allowMinorityWrites`, to `members` - 1
@@ -43,8 +44,9 @@ export interface FailoverProps {
   readonly minReplicasToWrite?: number;
 
   /**
-   * The directive `min-replicas-max-lag`: the age of a replica's last acknowledgement up to which the replica counts as
-   * recent. Replicas acknowledge once a second, so with `1s` the master sometimes rejects writes without a reason.
+   * The maximum time since a replica's last acknowledgment for it to count as healthy. Sets
+   * `min-replicas-max-lag`. Replicas acknowledge once per second, so `1s` causes occasional
+   * spurious write errors.
    *
    * @default - a second less than `downAfter`: 3s
    * @constraint whole seconds, at least 1s, below `downAfter`
@@ -53,9 +55,9 @@ export interface FailoverProps {
   readonly minReplicasMaxLag?: Duration | string;
 
   /**
-   * Whether `minReplicasToWrite` may be less than floor(members / 2). A master that is isolated with so few replicas
-   * then accepts writes for as long as the network is partitioned, and loses all of them afterwards, including those
-   * that `WAIT` confirmed.
+   * Whether `minReplicasToWrite` may be less than floor(members / 2). This risks data loss: a
+   * master on the minority side of a network partition keeps accepting writes and loses all of them
+   * when the partition heals, including those that `WAIT` confirmed.
    *
    * @default false
    */

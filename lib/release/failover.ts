@@ -2,7 +2,7 @@ import { durationText, parseDuration, SECONDS } from '../kubernetes';
 import { refuse, wholeNumber } from '../refusal';
 import type { FailoverProps } from './failover-props';
 
-/** When the sentinels replace the master, resolved from the prop `failover`. */
+/** When the Sentinels replace the master, resolved from the prop `failover`. */
 export interface FailoverSettings {
   readonly quorum: number;
   readonly downAfterMilliseconds: number;
@@ -14,7 +14,8 @@ export interface FailoverSettings {
 /**
  * Resolves the prop `failover`.
  *
- * @throws if a number is out of range, or a master that is cut off would take writes after its successor was elected
+ * @throws if a number is out of range, or a master that is cut off would take writes after its
+ * successor was elected
  */
 export function resolveFailover(members: number, props: FailoverProps = {}): FailoverSettings {
   const majority = Math.floor(members / 2) + 1;
@@ -79,7 +80,10 @@ function defaultDownAfter({ minReplicasMaxLag }: FailoverProps): string {
 
 const defaultLag = (downAfter: number) => `${Math.max(2, Math.floor(downAfter / 1000) - 1)}s`;
 
-/** With the default, a master and the replicas that answered lately are a majority, so no other member can be elected while the master accepts writes. */
+/**
+ * With the default, a master and the replicas that answered lately are a majority, so no other
+ * member can be elected while the master accepts writes.
+ */
 function checkReplicasToWrite(
   members: number,
   { minReplicasToWrite, allowMinorityWrites }: FailoverProps,
@@ -98,8 +102,8 @@ function checkReplicasToWrite(
   });
 }
 
-// An isolated master must stop accepting writes before its successor starts. Tests found no overlap when the lag is below
-// down-after.
+// An isolated master must stop accepting writes before its successor starts. Tests found no overlap
+// when the lag is below down-after.
 function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
   if (lag < downAfter) return;
   const minimum = durationText(lag + 1000);

@@ -1,13 +1,14 @@
 import type { Engine } from '../engine';
 import type { FailoverProps } from './failover-props';
 
-/** The identity of a release: its name, its members, its server, and when another member becomes master. */
+/** A release's core settings: name, member count, engine and failover behavior. */
 export interface ReleaseProps {
   /**
-   * The name of the release. The names of its objects are this name and a fixed suffix. They are API: they do not
-   * change between versions.
+   * The release name. Object names are this name plus a fixed suffix, and are stable across library
+   * versions.
    *
-   * @default - the id of the construct: `SessionCache` becomes `session-cache`; in a release file `redis`
+   * @default - the construct ID (`SessionCache` becomes `session-cache`), or `redis` in a release
+   * file
    * @constraint a DNS label that begins with a letter, at most 52 characters
    */
   readonly name?: string;
@@ -21,41 +22,46 @@ export interface ReleaseProps {
   readonly members?: number;
 
   /**
-   * The server: Redis or Valkey, its version and its image. An engine does not read the data of every other engine: see
-   * docs/how-to/operate.md.
+   * The Redis or Valkey version and image. Not every engine can read another's data; see
+   * docs/how-to/operate.md before you change it.
    *
-   * @constraint for an installed release, an engine that reads its data: Valkey does not read the data of Redis 7.4 or
-   * newer
+   * @constraint for an installed release, an engine that can read its data: Valkey cannot read data
+   * from Redis 7.4 or newer
    * @default Engine.redis('8.2.11')
    */
   readonly engine?: Engine;
 
   /**
-   * A mirror of Docker Hub. Nodes pull the images of the server and the exporter from this registry instead of Docker
-   * Hub: `registry.example.com/mirror/library/redis:8.2.11` instead of `docker.io/library/redis:8.2.11`. Images of other
-   * registries, and images of the containers that you add, do not change.
+   * A Docker Hub mirror for the release's images. For example, `registry.example.com/mirror` turns
+   * `docker.io/library/redis:8.2.11` into `registry.example.com/mirror/library/redis:8.2.11`.
+   * Images from other registries and those of your own containers are not affected.
    *
    * @default - none: docker.io
-   * @constraint a host with an optional path; no scheme, no slash at the end
+   * @constraint a host with an optional path; no scheme or trailing slash
    * @see https://kubernetes.io/docs/concepts/containers/images/
    */
   readonly imageRegistry?: string;
 
   /**
-   * The name of the master in Sentinel, by which clients ask for it. It should differ between releases: with one name,
-   * the sentinels of two releases could mistake each other for peers. So the default is not the usual `mymaster`.
+   * The Sentinel master name, which clients use to discover the master. Keep it unique: the
+   * Sentinels of two releases with the same master name could mistake each other for peers. That is
+   * why the default is not the usual `mymaster`.
    *
-   * @default - the name of the release
+   * @default - the release name
    * @constraint letters, digits, dots, dashes and underscores
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly masterName?: string;
 
-  /** When the sentinels replace the master, and when the master stops taking writes. @default - after 4 seconds without an answer */
+  /**
+   * Failover timing, and the conditions under which the master stops accepting writes.
+   *
+   * @default - failover starts after 4 seconds without a response
+   */
   readonly failover?: FailoverProps;
 
   /**
-   * Labels for every object of the release, including the pods.
+   * Labels for all of the release's objects, including pods.
    *
    * @default - only the labels that the release sets
    * @constraint none of the labels `app.kubernetes.io/...` that the release sets
@@ -64,7 +70,7 @@ export interface ReleaseProps {
   readonly labels?: { [key: string]: string };
 
   /**
-   * Annotations for every object of the release, including the pods.
+   * Annotations for all of the release's objects, including pods.
    *
    * @default - only the annotations that the release sets
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/

@@ -16,8 +16,8 @@ import type { ReleaseProps } from './release-props';
 export const DEFAULT_CONTAINER_ANNOTATION = 'kubectl.kubernetes.io/default-container';
 
 /**
- * The label by which the ServiceMonitor selects the metrics Service. `app.kubernetes.io/instance` does not work for
- * this, because Argo CD overwrites it with the name of its Application.
+ * The label by which the ServiceMonitor selects the metrics Service. `app.kubernetes.io/instance`
+ * does not work for this, because Argo CD overwrites it with the name of its Application.
  */
 export const METRICS_LABEL = 'redis-sentinel/metrics-of';
 
@@ -35,15 +35,15 @@ interface ObjectMetadata {
 }
 
 /**
- * What all modules need to know of a release: names, labels, members, quorum, ports and timings, derived from the props
- * and checked. It has no constructs and no manifests.
+ * What all modules need to know of a release: names, labels, members, quorum, ports and timings,
+ * derived from the props and checked. It has no constructs and no manifests.
  */
 export class Release {
-  /** The port of redis. */
+  /** The port of Redis. */
   public readonly redisPort = 6379;
   /** The port of Sentinel. */
   public readonly sentinelPort = 26379;
-  /** The port of the proxies for reads. Their port for writes is the port of redis. */
+  /** The port of the proxies for reads. Their port for writes is the port of Redis. */
   public readonly proxyReplicasPort = 6380;
   /** The ports to which members and clients connect. */
   public readonly ports = [this.redisPort, this.sentinelPort];
@@ -56,13 +56,19 @@ export class Release {
   public readonly members: number;
   public readonly masterName: string;
   public readonly failover: FailoverSettings;
-  /** The labels by which Services and the StatefulSet select pods. They cannot change on an installed release. */
+  /**
+   * The labels by which Services and the StatefulSet select pods. They cannot change on an
+   * installed release.
+   */
   public readonly selectorLabels: StringMap;
   /** The labels by which Services and the Deployment select the pods of the proxy. */
   public readonly proxyLabels: StringMap;
   /** The selector labels and the version. Users cannot set them. */
   public readonly versionedLabels: StringMap;
-  /** The labels that users cannot set on objects: the selector labels, the version, and the label of the metrics Services. */
+  /**
+   * The labels that users cannot set on objects: the selector labels, the version, and the label of
+   * the metrics Services.
+   */
   public readonly reservedLabels: StringMap;
   /** The labels of every object: the selector labels, the version, and the user's labels. */
   public readonly labels: StringMap;
@@ -72,8 +78,8 @@ export class Release {
   private readonly registry: string | undefined;
 
   public constructor(id: string, namespace: string | undefined, props: ReleaseProps) {
-    // 52: the label controller-revision-hash of a StatefulSet is the name, a dash and ten characters, and a label has
-    // at most 63 characters.
+    // 52: the label controller-revision-hash of a StatefulSet is the name, a dash and ten
+    // characters, and a label has at most 63 characters.
     this.name = dnsLabel(
       'name',
       props.name ?? nameFromId(id),
@@ -183,7 +189,10 @@ export class Release {
     return { ...this.metadata(name), labels: { ...this.labels, ...this.proxyLabels } };
   }
 
-  /** The host name of a Service of this release, which also works in other namespaces if the namespace is known. */
+  /**
+   * The host name of a Service of this release, which also works in other namespaces if the
+   * namespace is known.
+   */
   public hostName(service: string): string {
     return this.namespace === undefined ? service : `${service}.${this.namespace}.svc`;
   }

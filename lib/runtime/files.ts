@@ -120,13 +120,17 @@ function sentinelConf(
     'master-name': release.masterName,
     quorum: release.failover.quorum,
     'failover-timeout': release.failover.timeoutMilliseconds,
-    // A replica follows the new master while it still serves its old data, so all of them may do so at once.
+    // A replica follows the new master while it still serves its old data, so all of them may do so
+    // at once.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
   return fillTemplate(textFile('runtime', 'sentinel.conf'), values, { added: sentinel });
 }
 
-/** The port of a server. With TLS, no port accepts plain text, and members encrypt what they send each other. */
+/**
+ * The port of a server. With TLS, no port accepts plain text, and members encrypt what they send
+ * each other.
+ */
 function listen(port: number, { enabled, clientAuthentication }: EncryptionSettings): string {
   if (!enabled) return `port ${port}`;
   return `port 0
@@ -163,8 +167,8 @@ HELPERS='${helpers(release, encryption).join(' ')}'
 }
 
 /**
- * A size in the syntax of redis.conf: `mb` is 1024 x 1024 bytes, `m` would be 1000 x 1000. Other sizes are written in
- * bytes.
+ * A size in the syntax of redis.conf: `mb` is 1024 x 1024 bytes, `m` would be 1000 x 1000. Other
+ * sizes are written in bytes.
  */
 function size(bytes: number): string {
   return bytes % MEBIBYTE === 0 ? `${bytes / MEBIBYTE}mb` : String(bytes);

@@ -6,11 +6,12 @@ export interface TemplateValues {
 }
 
 /**
- * Fills a template of a conf file. Texts like `{{maxmemory}}` become values. Texts like `@SELF@` stay: only the pod knows
- * them. A comment is left out if all lines below it are.
+ * Fills a template of a config file. Texts like `{{maxmemory}}` become values. Texts like `@SELF@`
+ * stay: only the pod knows them. A comment is left out if all lines below it are.
  *
  * @param knows whether the version of the server has a directive
- * @param added the directives of the user: each replaces the line with the same setting, or is added at the end
+ * @param added the directives of the user: each replaces the line with the same setting, or is
+ * added at the end
  */
 export function fillTemplate(
   template: string,

@@ -3,7 +3,10 @@ import { refuse } from '../refusal';
 
 const RULE = /^[+-](@[a-z]+|[a-z][a-z0-9_.-]*(\|[a-z][a-z0-9_.-]*)?)$/;
 
-/** The commands that change functions and scripts for all users, regardless of the keys of their user. */
+/**
+ * The commands that change functions and scripts for all users, regardless of the keys of their
+ * user.
+ */
 const SHARED_CODE = [
   '-function|load',
   '-function|delete',
@@ -13,8 +16,9 @@ const SHARED_CODE = [
 ];
 
 /**
- * Commands that the servers call dangerous and common frameworks need: BullMQ and its dashboards list their workers, and
- * Rails and others sort. SORT reads other keys than its own only for users that may read all.
+ * Commands that the servers call dangerous and common frameworks need: BullMQ and its dashboards
+ * list their workers, and Rails and others sort. SORT reads other keys than its own only for users
+ * that may read all.
  */
 export const OF_FRAMEWORKS = ['+client|list', '+sort', '+sort_ro'];
 
@@ -29,7 +33,7 @@ export interface AclRights {
   readonly listed: string[];
   /** Whether the user may only read keys. */
   readonly readsOnly: boolean;
-  /** Whether the user exists in redis too, and not only in Sentinel. */
+  /** Whether the user exists in Redis too, and not only in Sentinel. */
   readonly onRedis: boolean;
   /** Whether the user may use all keys and all channels. */
   readonly unlimited: boolean;
@@ -39,13 +43,16 @@ export interface AclRights {
   readonly rulesForSomeKeys: string[];
 }
 
-/** The commands that an application user may send. The keys and channels are separate props of the user. */
+/**
+ * The commands that an ACL user may run. Key and channel permissions are separate props of the
+ * user.
+ */
 export class AclAccess {
   /**
-   * All commands for data, pub/sub, transactions and scripts. Commands that administer the server and dangerous
-   * commands are denied, for example FLUSHALL, KEYS, CONFIG and SHUTDOWN. A user that may write all keys may also empty
-   * its database with FLUSHDB, as caches do. Another one may not, and it may not change functions or flush scripts either,
-   * because all users share these.
+   * Allows all data, pub/sub, transaction and scripting commands. Admin and dangerous commands such
+   * as FLUSHALL, KEYS, CONFIG and SHUTDOWN are denied. A user with write access to all keys may
+   * also run FLUSHDB, which caches rely on. Other users may not, and cannot modify functions or
+   * flush scripts either, because those are shared by all users.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], access: AclAccess.readWrite() }] }) });
@@ -59,7 +66,7 @@ export class AclAccess {
   }
 
   /**
-   * Commands that read data, and subscriptions. The user may only read its keys.
+   * Allows read commands and subscriptions. The user's keys are read-only.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'reports', keys: ['*'], access: AclAccess.readOnly() }] }) });
@@ -79,14 +86,15 @@ export class AclAccess {
   }
 
   /**
-   * Only these commands, and those with which every client connects (PING, SELECT, INFO, ROLE and
-   * similar ones) unless a rule denies them by name. Categories include dangerous commands, which
-   * key patterns do not limit: `+@write` has FLUSHALL. Synth warns of them; add `-@dangerous`.
+   * Allows only the listed commands, plus those that clients need to connect. The latter (PING,
+   * SELECT, INFO, ROLE and similar) can be denied by name. Categories include dangerous commands
+   * that key patterns do not restrict; for example, `+@write` includes FLUSHALL. Synth warns about
+   * these; add `-@dangerous` to exclude them.
    *
-   * @param rules the rules for commands in the syntax of the server, in their order: `+get`, `+@hash`, `-hgetall`,
+   * @param rules command rules in ACL syntax, applied in order: `+get`, `+@hash`, `-hgetall`,
    * `+script|load`
-   * @throws if a rule is not an ACL rule for commands; the release throws if its engine does not
-   * know a command or a category
+   * @throws if a rule is not an ACL command rule; the `Redis` constructor throws if the engine does
+   * not know a command or category
    * @see https://valkey.io/topics/acl/
    * @example
    * new Redis(chart, 'redis', {
@@ -116,7 +124,7 @@ export class AclAccess {
   }
 
   /**
-   * No access to redis: the user may only ask Sentinel for the master. For a monitor or a proxy.
+   * Allows only Sentinel queries, with no access to Redis. Intended for a monitor or a proxy.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'proxy', access: AclAccess.sentinelOnly() }] }) });
@@ -126,8 +134,8 @@ export class AclAccess {
   }
 
   /**
-   * All commands on all keys and channels, for administrators. Such a user can also change what the release itself
-   * sets.
+   * Allows all commands on all keys and channels, for administrators. Such a user can also change
+   * settings that the release manages.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'admin', access: AclAccess.unrestricted() }] }) });

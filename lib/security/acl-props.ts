@@ -1,32 +1,38 @@
 import type { INamedSecret } from '../kubernetes';
 import type { AclAccess } from './access';
 
-/** The users of the applications, and the password of the release itself. */
+/** The applications' ACL users, and the release's internal password. */
 export interface AclProps {
-  /** The Secret with the passwords. @default - the name of the release */
+  /**
+   * The Secret that holds the passwords.
+   *
+   * @default - the Secret named after the release
+   */
   readonly secret?: INamedSecret | string;
 
   /**
-   * The key of the Secret with the password of the release itself, which is the user `default`: members log in to each
-   * other with it. Applications do not need it. With metrics, the Secret has a key `exporter-password` too, and with a
-   * proxy a key `proxy-password`.
+   * The Secret key that holds the internal password. Members use it to authenticate to each other
+   * as the `default` user; applications do not need it. The Secret also needs an
+   * `exporter-password` key with metrics, and a `proxy-password` key with a proxy.
    *
    * @default 'internal-password'
    */
   readonly internalKey?: string;
 
   /**
-   * The users of the applications. `connection` returns the first one by default. In Python, they are AclUserProps and
-   * not dicts, because jsii drops the snake_case keys of a dict in a list.
+   * The application users. `connection` uses the first one by default. In Python, pass AclUserProps
+   * instances instead of dicts, because jsii drops the snake_case keys of a dict in a list.
    *
-   * @default - one user `app` with the key `redis-password`, for all keys and channels
-   * @constraint every name once; not `default`, `members`, `exporter` or `proxy`
+   * @default - one user, `app`, with access to all keys and channels and its password in the
+   * `redis-password` key
+   * @constraint unique names; not `default`, `members`, `exporter` or `proxy`
    */
   readonly users?: AclUserProps[];
 
   /**
-   * Whether clients without a password may ask the sentinels for the addresses of the master, the replicas and the
-   * sentinels, and subscribe to events, and do nothing else. For applications that cannot send a password to Sentinel.
+   * Whether clients may discover the master through Sentinel without a password. They can only look
+   * up master, replica and Sentinel addresses and subscribe to events. Use it for clients that
+   * cannot authenticate to Sentinel.
    *
    * @default false
    */
@@ -34,31 +40,37 @@ export interface AclProps {
 }
 
 /**
- * A user of an application. In redis it has the rights below. In Sentinel it has the rights that a client needs to find
- * the master.
+ * An application's ACL user. These permissions apply to Redis. In Sentinel, the user has the
+ * permissions needed to discover the master.
  */
 export interface AclUserProps {
   /**
-   * The name of the user, as clients send it.
+   * The username.
    *
-   * @constraint lower-case letters, digits and dashes, not `default` or a user of the release
+   * @constraint lowercase letters, digits and dashes; not `default`, `members`, `exporter` or
+   * `proxy`
    * @example 'shop'
    */
   readonly name: string;
 
-  /** The Secret with the password of the user. @default - the Secret with the password of the release itself */
+  /**
+   * The Secret that holds the user's password.
+   *
+   * @default - the Secret that holds the internal password
+   */
   readonly secret?: INamedSecret | string;
 
   /**
-   * The key of the Secret. If the Secret has a key `<key>-other`, its value is a second valid password.
+   * The Secret key that holds the user's password. An optional `<key>-other` key holds a second
+   * valid password, for rotation.
    *
-   * @default - the name of the user and `-password`
+   * @default - `<username>-password`
    * @constraint in the same Secret, not the `internalKey`, and not the `-other` key of another user
    */
   readonly key?: string;
 
   /**
-   * The commands that the user may send.
+   * The commands that the user may run.
    *
    * @default AclAccess.readWrite()
    * @see https://valkey.io/topics/acl/
@@ -66,32 +78,34 @@ export interface AclUserProps {
   readonly access?: AclAccess;
 
   /**
-   * The keys that the user may read and write, as glob patterns; `*` is every key.
+   * Glob patterns for the keys that the user may read and write. `*` matches every key.
    *
    * @default - none
-   * @constraint no white space or quotes, no prefix like `~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
+   * @constraint no whitespace or quotes, no prefix like `~`; not with AclAccess.unrestricted() or
+   * AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly keys?: string[];
 
   /**
-   * The keys that the user may only read, as glob patterns.
+   * Glob patterns for the keys that the user may only read.
    *
    * @default - none
-   * @constraint no white space or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
+   * @constraint no whitespace or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or
+   * AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly readableKeys?: string[];
 
   /**
-   * The channels that the user may publish and subscribe to, as glob patterns. `*` stands for all
-   * channels except those that begin with `__s`, as Sentinel's do, and is written as `[^_]*`,
-   * `_[^_]*` and `__[^s]*`. That includes keyspace notifications. The server allows PSUBSCRIBE only
-   * for a pattern that is literally in the list, so list each one that the application uses.
+   * Glob patterns for the channels that the user may publish and subscribe to. `*` expands to
+   * `[^_]*`, `_[^_]*` and `__[^s]*`, which includes keyspace notifications but excludes channels
+   * that start with `__s`, such as Sentinel's. PSUBSCRIBE requires a literal match, so list every
+   * pattern that the application subscribes to.
    *
    * @default - none
-   * @constraint no white space or quotes, no prefix like `&`, no pattern that matches `__sentinel__:hello`;
-   * not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
+   * @constraint no whitespace or quotes, no prefix like `&`, no pattern that matches
+   * `__sentinel__:hello`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly channels?: string[];

@@ -9,7 +9,7 @@ import type { SecretReference } from './secret-reference';
 export interface ApplicationUser {
   readonly name: string;
   readonly secret: SecretReference;
-  /** Whether the user exists in redis too, and not only in Sentinel. */
+  /** Whether the user exists in Redis too, and not only in Sentinel. */
   readonly onRedis: boolean;
   /** The rules for keys and channels, in the syntax of the server. */
   readonly reach: string[];
@@ -19,20 +19,26 @@ export interface ApplicationUser {
   readonly listed: string[];
 }
 
-/** The users of the release: `default` is the release itself, and `members` too where everybody may ask Sentinel. */
+/**
+ * The users of the release: `default` is the release itself, and `members` too where everybody may
+ * ask Sentinel.
+ */
 const TAKEN = ['default', 'members', 'exporter', 'proxy'];
 
 const HELPER_KEYS = ['exporter-password', 'proxy-password'];
 
-/** Every channel but those of Sentinel, which begin with `__sentinel__`. Rails and .NET have names with underscores too. */
+/**
+ * Every channel but those of Sentinel, which begin with `__sentinel__`. Rails and .NET have names
+ * with underscores too.
+ */
 const CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
 /**
  * Resolves the application users.
  *
  * @param own the key from which the passwords of the release's own users are derived
- * @throws if a name is invalid or exists already, the name of a Secret or a key is invalid, or a key or a pattern is
- * unsafe
+ * @throws if a name is invalid or exists already, the name of a Secret or a key is invalid, or a
+ * key or a pattern is unsafe
  */
 export function applicationUsers(props: AclProps, own: SecretReference): ApplicationUser[] {
   const users = props.users ?? [
@@ -89,8 +95,8 @@ export function userNamed(
 }
 
 // An application that knows the internal key may do everything. The value of `<key>-other` is a
-// password for the user of `<key>`, so it must not be the password of another user. Two users may have the same key:
-// they are two names for one application.
+// password for the user of `<key>`, so it must not be the password of another user. Two users may
+// have the same key: they are two names for one application.
 function checkKeys(own: SecretReference, users: SecretReference[]): void {
   const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
     name === taken.name && key === taken.key;
@@ -183,7 +189,10 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
   return [...(ofKeys.includes('~*') ? ['~*'] : ofKeys), ...channels.map((each) => `&${each}`)];
 }
 
-/** Warns of users that can log in and do nothing, which is rarely meant. In Python, a dict with wrong keys is such a user. */
+/**
+ * Warns of users that can log in and do nothing, which is rarely meant. In Python, a dict with
+ * wrong keys is such a user.
+ */
 export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
   for (const { name, onRedis, reach } of users) {
     if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
@@ -255,7 +264,7 @@ export function checkPatterns(prop: string, patterns: string[]): string[] {
   return patterns;
 }
 
-/** The channel of redis on which the sentinels tell each other the master. */
+/** The channel of Redis on which the Sentinels tell each other the master. */
 const HELLO = '__sentinel__:hello';
 
 function checkChannel(prop: string, pattern: string): void {

@@ -15,20 +15,20 @@ export interface SecuritySettings {
   readonly encryption: EncryptionSettings;
 }
 
-/** Where in its Secret the password is, and who may ask Sentinel without it. */
+/** Options for single-password authentication. */
 export interface AuthProps {
   /**
-   * The key of the password in the Secret.
+   * The Secret key that holds the password.
    *
    * @default 'redis-password'
    */
   readonly key?: string;
 
   /**
-   * Whether clients without a password may ask the sentinels for the addresses of the master, the replicas and the
-   * sentinels, and subscribe to events, and do nothing else. For applications that cannot send a password to Sentinel.
-   * Redis asks for the password as before. Such a client must not send a password to Sentinel, which would refuse it, so
-   * `connection.env()` has none for Sentinel.
+   * Whether clients may discover the master through Sentinel without a password. They can only look
+   * up master, replica and Sentinel addresses and subscribe to events; Redis still requires the
+   * password. Use it for clients that cannot authenticate to Sentinel. Sentinel then rejects a
+   * client's password, so `connection.env()` omits the Sentinel password.
    *
    * @default false
    */
@@ -36,19 +36,19 @@ export interface AuthProps {
 }
 
 /**
- * The authentication of redis and Sentinel: one password, users with separate rights, or none. Passwords come from
- * Secrets that you create.
+ * Authentication for Redis and Sentinel: a single password, ACL users, or none. Passwords are read
+ * from Secrets that you create.
  */
 export class Auth {
   /**
-   * One password for redis and Sentinel, from a Secret in the namespace of the release. A client with the password may
-   * send all commands.
+   * A single password for Redis and Sentinel, from a Secret in the release's namespace. The
+   * password grants access to all commands.
    *
-   * The library does not create the Secret: the pods wait until it exists. The password is valid with and without line
-   * breaks at its end. If the Secret has a key `<key>-other`, its value is a second valid password, for the rotation of
-   * the password.
+   * The library does not create the Secret, and pods wait until it exists. The password is accepted
+   * with or without trailing newlines. An optional `<key>-other` key holds a second valid password,
+   * for rotation.
    *
-   * @param secret the Secret or its name; by default the name of the release
+   * @param secret the Secret or its name; defaults to the release name
    * @throws if the name or the key is invalid
    * @see https://kubernetes.io/docs/concepts/configuration/secret/
    * @example
@@ -63,10 +63,11 @@ export class Auth {
   }
 
   /**
-   * A user for each application, with only the rights that it needs. Applications send a user name and a password to
-   * redis and to Sentinel. The user `default` is the release itself, with a password that no application has.
+   * A least-privilege ACL user for each application. Applications authenticate to Redis and
+   * Sentinel with a username and password. The `default` user is reserved for the release and has a
+   * separate, internal password.
    *
-   * @throws if the name of a Secret, a key, a user name or a pattern is invalid, or two users conflict
+   * @throws if a Secret name, key, username or pattern is invalid, or two users conflict
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
    * @example
    * new Redis(chart, 'redis', {
@@ -88,7 +89,7 @@ export class Auth {
   }
 
   /**
-   * No password: every client that reaches the ports may send all commands.
+   * No authentication. Any client that can reach the ports can run all commands.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.none() });
@@ -158,9 +159,15 @@ export interface CredentialSettings {
   readonly users: ApplicationUser[];
   /** Whether clients without a password may ask Sentinel. */
   readonly discovery: boolean;
-  /** The key with the one password of all clients; undefined without passwords, and with `Auth.acl()`. */
+  /**
+   * The key with the one password of all clients; undefined without passwords, and with
+   * `Auth.acl()`.
+   */
   readonly secret?: SecretReference;
-  /** The key with the password of the release itself, the user `default`; undefined without passwords. */
+  /**
+   * The key with the password of the release itself, the user `default`; undefined without
+   * passwords.
+   */
   readonly itself?: SecretReference;
   /** All passwords; none without passwords. */
   readonly passwords: Password[];

@@ -7,40 +7,40 @@ import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';
 import type { TlsProps } from './tls-props';
 
-/** The issuer of the certificates: an Issuer or ClusterIssuer of cert-manager. */
+/** A reference to a cert-manager Issuer or ClusterIssuer. */
 export interface IssuerReference {
   /**
-   * The name of the issuer.
+   * The issuer's name.
    *
    * @example 'redis-ca'
    */
   readonly name: string;
   /**
-   * The kind of the issuer: `Issuer`, `ClusterIssuer`, or the kind of an external issuer.
+   * The issuer's kind: `Issuer`, `ClusterIssuer`, or an external issuer's kind.
    *
    * @default 'Issuer'
    */
   readonly kind?: string;
   /**
-   * The API group of the issuer.
+   * The issuer's API group.
    *
    * @default 'cert-manager.io'
    */
   readonly group?: string;
 }
 
-/** The settings of a Certificate of cert-manager. */
+/** Settings for a cert-manager Certificate. */
 export interface CertManagerProps extends TlsProps {
   /**
-   * The issuer. Its CA should sign certificates for this release only, because members trust every certificate
-   * of this CA.
+   * The issuer. Use a CA dedicated to this release, because members trust every certificate that it
+   * signs.
    *
    * @see https://cert-manager.io/docs/usage/certificate/
    */
   readonly issuerRef: IssuerReference;
 
   /**
-   * The validity of a certificate, in hours, minutes or seconds.
+   * The certificate's lifetime, in hours, minutes or seconds.
    *
    * @default '2160h'
    * @constraint at least 1h
@@ -49,7 +49,7 @@ export interface CertManagerProps extends TlsProps {
   readonly duration?: Duration | string;
 
   /**
-   * The time before the end of its validity at which cert-manager renews a certificate.
+   * How long before expiry cert-manager renews the certificate.
    *
    * @default - a third of the duration
    * @constraint at least 5m, less than `duration`
@@ -58,7 +58,7 @@ export interface CertManagerProps extends TlsProps {
   readonly renewBefore?: Duration | string;
 
   /**
-   * The DNS domain of the cluster, for the long form of the names.
+   * The cluster's DNS domain, used in the certificate's fully qualified names.
    *
    * @default 'cluster.local'
    * @constraint a DNS name without a wildcard
@@ -67,7 +67,7 @@ export interface CertManagerProps extends TlsProps {
   readonly clusterDomain?: string;
 
   /**
-   * Additional DNS names that clients use.
+   * Additional DNS names (SANs) for the certificate.
    *
    * @default - none
    * @constraint DNS names, which may begin with `*.`
@@ -76,9 +76,9 @@ export interface CertManagerProps extends TlsProps {
   readonly dnsNames?: string[];
 
   /**
-   * Additional IP addresses that clients use. A client that verifies the addresses from Sentinel needs the addresses of
-   * the members' Services here. They do not change for the lifetime of the release, but are known only after Kubernetes
-   * has assigned them.
+   * Additional IP addresses (SANs) for the certificate. If a client verifies the addresses that
+   * Sentinel returns, list the member Services' cluster IPs here. They are stable for the lifetime
+   * of the release, but known only after Kubernetes assigns them.
    *
    * @default - only 127.0.0.1
    * @constraint IP addresses

@@ -17,7 +17,10 @@ export const CONNECT = [
 const sentinel = (...questions: string[]) => questions.map((question) => `sentinel|${question}`);
 const SUBSCRIBE = ['subscribe', 'psubscribe', 'unsubscribe', 'punsubscribe'];
 
-/** What a client without a password may send to Sentinel with `passwordlessDiscovery`: it asks for addresses, and hears of events. */
+/**
+ * What a client without a password may send to Sentinel with `passwordlessDiscovery`: it asks for
+ * addresses, and hears of events.
+ */
 const DISCOVER = [
   ...['ping', 'client|setname', ...SUBSCRIBE],
   ...sentinel('get-master-addr-by-name', 'master', 'masters', 'replicas', 'slaves', 'sentinels'),
@@ -55,8 +58,8 @@ export interface OwnUsers extends OtherUsers {
 }
 
 /**
- * The file `users.acl`: on each line the server, a user, and its rights in the syntax of the servers. The scripts add the
- * passwords.
+ * The file `users.acl`: on each line the server, a user, and its rights in the syntax of the
+ * servers. The scripts add the passwords.
  */
 export function userRules(
   release: Release,
@@ -102,9 +105,9 @@ export function userRules(
   return `# Server, user, rights. ${applications ? 'Members' : 'Members and clients'} log in as default.\n${text}`;
 }
 
-// CONFIG GET is denied, because it returns the password that redis sends to its master. The exporter may read keys only
-// if it has patterns. Patterns do not limit KEYS, which returns the names of all keys and blocks the server meanwhile,
-// so dangerous commands are denied.
+// CONFIG GET is denied, because it returns the password that Redis sends to its master. The
+// exporter may read keys only if it has patterns. Patterns do not limit KEYS, which returns the
+// names of all keys and blocks the server meanwhile, so dangerous commands are denied.
 function exporterCommands(keys: string[]): string[] {
   const statistics = [
     'slowlog|get',

@@ -1,20 +1,21 @@
 /** Whether clients present a certificate (mutual TLS). */
 export enum ClientAuthentication {
-  /** Servers do not ask for a client certificate. Clients authenticate by their password. */
+  /** Client certificates are not requested. Clients authenticate with a password. */
   NONE = 'no',
   /** A client may present a certificate. An invalid certificate is rejected. */
   OPTIONAL = 'optional',
   /**
-   * Clients of redis and Sentinel must present a certificate of the same CA. Members present their own
-   * certificate. The exporter does not ask for a certificate: the NetworkPolicy limits its clients.
+   * Redis and Sentinel clients must present a certificate signed by the release's CA. Members
+   * present their own. The exporter does not request a client certificate; the NetworkPolicy
+   * restricts access to it.
    */
   REQUIRED = 'yes',
 }
 
-/** The settings of TLS, for all sources of certificates. */
+/** TLS settings common to all certificate sources. */
 export interface TlsProps {
   /**
-   * Whether clients present a certificate.
+   * Whether clients present a certificate (mutual TLS).
    *
    * @default ClientAuthentication.NONE
    * @see https://valkey.io/topics/encryption/
@@ -22,8 +23,8 @@ export interface TlsProps {
   readonly clientAuthentication?: ClientAuthentication;
 
   /**
-   * Whether to accept a version with a known vulnerability by which a client may run code in a server with TLS. By
-   * default such a version is refused with TLS: see docs/how-to/operate.md.
+   * Whether to allow an engine version with a known remote code execution vulnerability in TLS. By
+   * default, such a version fails at synth time when TLS is enabled. See docs/how-to/operate.md.
    *
    * @default false
    */

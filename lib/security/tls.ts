@@ -7,24 +7,25 @@ import { type CertManagerProps, certificate, checkCertificate } from './certific
 import type { SecretReference } from './secret-reference';
 import { ClientAuthentication, type TlsProps } from './tls-props';
 
-/** The settings of TLS with certificates from a Secret. */
+/** TLS settings for a certificate from an existing Secret. */
 export interface TlsFromSecretProps extends TlsProps {
   /**
-   * The key of the certificate, including intermediate certificates.
+   * The Secret key that holds the certificate, including any intermediates.
    *
    * @default 'tls.crt'
    */
   readonly certificateKey?: string;
 
   /**
-   * The key of the private key.
+   * The Secret key that holds the private key.
    *
    * @default 'tls.key'
    */
   readonly privateKeyKey?: string;
 
   /**
-   * The key of the CA certificate, by which members verify each other and clients.
+   * The Secret key that holds the CA certificate, which members use to verify each other and
+   * clients.
    *
    * @default 'ca.crt'
    */
@@ -32,17 +33,16 @@ export interface TlsFromSecretProps extends TlsProps {
 }
 
 /**
- * The encryption of all connections: of clients, replicas, Sentinel, probes and hooks, and of the metrics. With TLS, no
- * port accepts plain text.
+ * TLS for client, replication, Sentinel, probe and metrics traffic. With TLS enabled, Redis and
+ * Sentinel accept no plaintext connections.
  *
- * All members have the same certificate. Members verify that a certificate is signed by their CA, and not the
- * names in it. So use a private CA, not a public one.
+ * All members share one certificate. They verify that a peer's certificate is signed by their CA,
+ * but do not check its names, so use a private CA rather than a public one.
  */
 export class Tls {
   /**
-   * A certificate from a Secret in the namespace of the release, as `kubectl create secret tls` and cert-manager create
-   * it, and with the CA certificate. The pods wait until the Secret exists. A renewed certificate takes
-   * effect while the release runs.
+   * Uses the certificate, private key and CA certificate from a Secret in the release's namespace.
+   * Pods wait until the Secret exists. A renewed certificate is picked up without a restart.
    *
    * @param secret the Secret or its name
    * @throws if the name or a key is invalid, or applications would receive the private key
@@ -71,12 +71,12 @@ export class Tls {
   }
 
   /**
-   * A `Certificate` `<name>-tls` for cert-manager, which creates the Secret of the same name. The certificate contains
-   * all names of `connection`, and the names of the pods behind the headless Service, like
-   * `redis-0.redis-headless.shop.svc`. The issuer must add `ca.crt` to the Secret, as CA, self-signed and Vault issuers
-   * do.
+   * Creates the `<name>-tls` Certificate, which cert-manager issues into a Secret of the same name.
+   * The certificate covers all hostnames in `connection` and the pods' hostnames under the headless
+   * Service, such as `redis-0.redis-headless.shop.svc`. The issuer must add `ca.crt` to the Secret,
+   * as CA, self-signed and Vault issuers do.
    *
-   * @throws if the name of the issuer, a duration, a DNS name or an IP address is invalid
+   * @throws if the issuer name, a duration, a DNS name or an IP address is invalid
    * @see https://cert-manager.io/docs/usage/certificate/
    * @example
    * new Redis(chart, 'redis', { tls: Tls.certManager({ issuerRef: { name: 'redis-ca', kind: 'ClusterIssuer' } }) });
@@ -87,7 +87,7 @@ export class Tls {
   }
 
   /**
-   * No encryption: passwords and data are readable on the network.
+   * Disables TLS. Passwords and data travel unencrypted.
    *
    * @example
    * new Redis(chart, 'redis', { tls: Tls.none() });

@@ -8,8 +8,9 @@ export interface Password {
 }
 
 /**
- * The volume `auth`: the password of each user as a file with the user's name, readable only by the group of the pod.
- * Pods wait until these keys exist. A file `<user>.other` has the second password, whose key is optional.
+ * The volume `auth`: the password of each user as a file with the user's name, readable only by the
+ * group of the pod. Pods wait until these keys exist. A file `<user>.other` has the second
+ * password, whose key is optional.
  */
 export function passwordVolume(passwords: Password[]): k8s.Volume {
   const secrets = [...new Set(passwords.map(({ secret }) => secret.name))];

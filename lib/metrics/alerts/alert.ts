@@ -34,7 +34,10 @@ export interface AlertSettings {
   readonly certificate?: { readonly secret: string; readonly managed: boolean };
 }
 
-/** Selects the series of one release. A name alone would also select the releases of this name in other namespaces. */
+/**
+ * Selects the series of one release. A name alone would also select the releases of this name in
+ * other namespaces.
+ */
 export class Series {
   private readonly members: string;
   private readonly proxies: string;
@@ -44,7 +47,7 @@ export class Series {
     this.proxies = `namespace="${namespace}",job="${proxyMetricsServiceName}"`;
   }
 
-  /** A metric of the exporters of redis. */
+  /** A metric of the exporters of Redis. */
   public redis(metric: string, ...matchers: string[]): string {
     return `${metric}{${[this.members, `endpoint="${REDIS_ENDPOINT}"`, ...matchers].join(',')}}`;
   }

@@ -1,47 +1,50 @@
 import type { Duration } from 'cdk8s';
 import type { MonitoringObjectProps } from '../monitoring-object';
 
-/** The object with the alerts. */
+/** The kind of object that holds the alerting rules. */
 export enum AlertFormat {
-  /** A PrometheusRule for the Prometheus Operator. The cluster needs its CustomResourceDefinition. */
+  /** A PrometheusRule for the Prometheus Operator. Requires the PrometheusRule CRD. */
   PROMETHEUS_RULE = 'PrometheusRule',
   /** A ConfigMap with a rule file, for a Prometheus that reads `rule_files`. */
   CONFIG_MAP = 'ConfigMap',
 }
 
 /**
- * The alerts of a release, with thresholds that follow its settings. Each alert has a severity (`critical` or
- * `warning`), a sentence, and the address of a runbook.
+ * Prometheus alerting rules, with thresholds derived from the release's settings. Each alert has a
+ * severity (`critical` or `warning`), a summary and a runbook URL.
  */
 export interface AlertsProps extends MonitoringObjectProps {
   /**
-   * The object with the alerts.
+   * The kind of object that holds the alerting rules.
    *
    * @default AlertFormat.PROMETHEUS_RULE
    */
   readonly format?: AlertFormat;
 
   /**
-   * Labels of every alert, by which Alertmanager routes them.
+   * Labels added to every alert, for Alertmanager routing.
    *
    * @default - only `severity`, `namespace` and `release`
-   * @constraint names of letters, digits and underscores; not `severity`, `namespace`, `release` or `alertname`
+   * @constraint names of letters, digits and underscores; not `severity`, `namespace`, `release` or
+   * `alertname`
    * @see https://prometheus.io/docs/alerting/latest/configuration/
    */
   readonly alertLabels?: { [key: string]: string };
 
   /**
-   * The time between two scrapes, on which the alerts depend.
+   * The Prometheus scrape interval. Alert durations and rate windows are derived from it.
    *
-   * @default - the interval of the ServiceMonitor, or 30s
-   * @constraint a whole number with ms, s, m or h, from 1s to 2m: Prometheus forgets a value after five minutes
+   * @default - the ServiceMonitor's interval, or 30s
+   * @constraint an integer with ms, s, m or h, from 1s to 2m, because samples go stale after 5
+   * minutes
    */
   readonly scrapeInterval?: Duration | string;
 
   /**
-   * The address of your runbooks, in which `{alert}` stands for the name of an alert: `https://wiki.example.com/{alert}`.
+   * A URL template for your own runbooks, in which `{alert}` is replaced with the alert name:
+   * `https://wiki.example.com/{alert}`.
    *
-   * @default - the page docs/runbooks/alerts.md of this version
+   * @default - docs/runbooks/alerts.md of this library version
    */
   readonly runbooks?: string;
 }

@@ -1,6 +1,6 @@
 import { type Alert, type AlertSettings, electionSeconds, Series } from './alert';
 
-/** The alerts about the master, and about the sentinels that choose it. */
+/** The alerts about the master, and about the Sentinels that choose it. */
 export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
   const series = new Series(release);
   const { members } = release;

@@ -7,9 +7,9 @@ interface Package {
 }
 
 /**
- * The address of the runbook of an alert: by default its section in docs/runbooks/alerts.md of this version. The workflow
- * that publishes the package writes the address of the repository into package.json. Without it, the result is only the
- * path in the repository.
+ * The address of the runbook of an alert: by default its section in docs/runbooks/alerts.md of this
+ * version. The workflow that publishes the package writes the address of the repository into
+ * package.json. Without it, the result is only the path in the repository.
  *
  * @param template an address with `{alert}` in place of the name
  */

@@ -1,6 +1,8 @@
 import { type Alert, type AlertSettings, Series } from './alert';
 
-/** The alerts about each server: its writes, its disk, its memory, its clients and its certificate. */
+/**
+ * The alerts about each server: its writes, its disk, its memory, its clients and its certificate.
+ */
 export function serverAlerts(settings: AlertSettings): Alert[] {
   const { release, scrapeSeconds } = settings;
   const series = new Series(release);
@@ -54,7 +56,10 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
   ];
 }
 
-/** With `allkeys-...`, a full memory is normal, because the server makes room. With other policies, writes fail then. */
+/**
+ * With `allkeys-...`, a full memory is normal, because the server makes room. With other policies,
+ * writes fail then.
+ */
 function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert[] {
   const full: Alert = {
     name: 'RedisMemoryNearLimit',
@@ -120,7 +125,9 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
   ];
 }
 
-/** During a rotation, log-ins may fail for some minutes. With a wrong password, they fail for ever. */
+/**
+ * During a rotation, log-ins may fail for some minutes. With a wrong password, they fail forever.
+ */
 function passwordAlert(series: Series): Alert {
   return {
     name: 'RedisPasswordsRefused',
@@ -140,7 +147,8 @@ function certificateAlerts({ release, certificate }: AlertSettings): Alert[] {
     {
       name: 'RedisCertificateExpires',
       severity: 'warning',
-      // cert-manager says when it will renew; for other Secrets, the usual exporter says when the certificate ends.
+      // cert-manager says when it will renew; for other Secrets, the usual exporter says when the
+      // certificate ends.
       expression: managed
         ? `time() - certmanager_certificate_renewal_timestamp_seconds{namespace="${release.namespace}",name="${secret}"} > 3600`
         : `x509_cert_not_after{secret_namespace="${release.namespace}",secret_name="${secret}"} - time() < ${14 * 24 * 3600}`,
