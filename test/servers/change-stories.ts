@@ -115,10 +115,12 @@ int RedisModule_OnLoad(void *context, void **words, int count) {
 
 const moduleOf = ({ folder }: LocalRelease) => join(folder, 'example.so');
 
+const passwordSecret = { secret: 'redis', key: 'redis-password' };
+
 const sourceAt = ({ network }: LocalRelease, number: number) => ({
   from: ExternalRedis.server({
     host: network.address(number),
-    passwordSecret: { secret: 'redis', key: 'redis-password' },
+    passwordSecret,
   }),
 });
 
@@ -432,7 +434,15 @@ export const STORIES: readonly Story[] = [
   {
     name: 'a migration',
     engine: 'redis-8.2',
-    props: (release) => ({ migration: sourceAt(release, 100) }),
+    props: ({ network }) => ({
+      migration: {
+        from: ExternalRedis.sentinel({
+          hosts: [network.address(100)],
+          masterName: 'redis',
+          passwordSecret,
+        }),
+      },
+    }),
     follows: true,
     moves: [
       {
