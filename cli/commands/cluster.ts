@@ -1,4 +1,5 @@
 import { RELEASE_LABEL } from '../../lib/internal';
+import { CommandError } from '../command';
 import {
   type Changes,
   type Cluster,
@@ -7,6 +8,7 @@ import {
   type Manifest,
   pairsOf,
   podNames,
+  releaseOf,
   withImmutableFields,
   without,
 } from '../diff';
@@ -17,7 +19,7 @@ import { kindsOn } from '../release';
  * The installed releases before and after an apply. The new objects come from a server-side dry
  * run, so both lists have the same defaults.
  *
- * @throws if kubectl fails
+ * @throws if kubectl fails, or an object would replace one of another release
  */
 export async function onCluster(
   kubectl: Kubectl,
@@ -27,6 +29,15 @@ export async function onCluster(
   const anywhere = kubectl.in(undefined);
   const before = await installed(anywhere, next);
   const pairs = pairsOf(before, next);
+  // Synth finds such a conflict only among the releases that it renders together.
+  for (const { before: old, after } of pairs) {
+    const owner = releaseOf(old);
+    if (owner !== undefined && owner !== releaseOf(after))
+      throw new CommandError(
+        `the ${old.kind} ${old.metadata.name} belongs to the release ${owner}, and ${releaseOf(after)} would replace it; choose another name`,
+        2,
+      );
+  }
   // With a change that the API server refuses, kubectl would show no object at all.
   const accepted = next.map((each) => {
     const pair = pairs.find(({ after }) => after === each);

@@ -254,6 +254,7 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/Argo CD manages redis/, mark(tracked), DOUBLED],
     [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
     [/something else has made/, mark({ labels: {} }), {}],
+    [/Service redis-1 belongs to the release redis,/, install, { name: 'redis-1' }],
     [/can't be done/, install, { engine: { valkey: '9.1' } }],
     [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [

@@ -186,7 +186,10 @@ export class SimulatedCluster {
 
     if (verb === 'api-resources') return KNOWN.join('\n');
     if (verb === 'auth') return this.denied.test(line) ? Object.assign(failed(''), NO) : 'yes';
-    if (verb === 'get' && given) return [];
+    if (verb === 'get' && given)
+      return given.items.flatMap(
+        ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
+      );
     if (verb === 'get') return words[1] ? named(words[0], words[1]) : ofKinds(words[0]);
     if (verb === 'logs' || line.endsWith('INFO')) return '';
     if (verb === 'patch' && !this.canExpand)
