@@ -81,9 +81,9 @@ export class Facts {
       .map((line) => line.slice(name.length + 1));
   }
 
-  /** The value that the server uses: the last one. */
+  /** The value that the server uses: the last one, without quotes. */
   directive(name: string, file = 'redis.conf'): string | undefined {
-    return this.directives(name, file).at(-1);
+    return this.directives(name, file).at(-1)?.replaceAll(/["']/g, '');
   }
 
   /** Not the replicas of the StatefulSet, which are 0 while a release is stopped. */

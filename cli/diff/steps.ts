@@ -56,6 +56,9 @@ export const STEPS = {
     text: 'Stop using the databases that go away, and move or delete their keys. `INFO keyspace` must not list them.',
   },
   'stop-commands': { text: 'Stop sending the renamed commands until the rollout has finished.' },
+  'stop-newer-commands': {
+    text: 'Stop using the commands, options and data types that the new engine lacks. From Redis 8 to Redis 7, also stop sending HINCRBYFLOAT until the rollout has finished: it is replicated as HSETEX.',
+  },
   'check-source': {
     text: 'Check that the new source has the data that you want. It overwrites the data of this release.',
   },

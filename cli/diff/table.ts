@@ -60,6 +60,16 @@ const changesPersistence = (change: Change) => differs(change, (each) => each.pe
 const canRead = ({ engine: reader }: Facts, { engine: writer }: Facts) =>
   reader === undefined || writer === undefined || reader.canRead(writer);
 
+/** Valkey began as Redis 7.2, so the versions of both families are comparable. */
+function losesCommands({ before: { engine: old }, after: { engine: next } }: Change): boolean {
+  if (old === undefined || next === undefined) return false;
+  const [from, to] = [old, next].map(({ version }) => {
+    const [major, minor = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
+    return major * 1000 + minor;
+  });
+  return to < from || (old.family === 'valkey' && next.family === 'redis');
+}
+
 const engines = ({ before, after }: Change) =>
   [before, after].map(({ engine }) => `${engine?.family} ${engine?.version}`).join(' -> ');
 
@@ -404,7 +414,17 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine with the same data format',
     props: ['engine'],
     verdict: 'rolls',
-    why: 'This covers patch releases, other images of one version, and downgrades within one format: docs/reference/engines.md.',
+    why: 'This covers patch releases, other images of one version, and upgrades within one format: docs/reference/engines.md.',
+  },
+  {
+    id: 'engine-downgrade',
+    title: 'Change to an engine that reads the data, but has fewer commands',
+    props: ['engine'],
+    verdict: 'steps',
+    steps: ['stop-newer-commands', 'rewrite-aof', 'apply', 'wait'],
+    why: 'A replica skips a write whose command or option it does not know, and the write is lost when that replica becomes the master. This applies to an older minor version, and from Valkey to Redis.',
+    when: (change) =>
+      canRead(change.after, change.before) && losesCommands(change) && engines(change),
   },
   {
     id: 'engine-upgrade',

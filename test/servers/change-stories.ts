@@ -342,7 +342,8 @@ export const STORIES: readonly Story[] = [
     name: 'Redis versions',
     engine: 'redis-8.2',
     moves: [
-      { rows: ['engine'], to: {}, engine: 'redis-8.0' },
+      { rows: ['engine-downgrade'], to: {}, engine: 'redis-8.0' },
+      { rows: ['engine'], to: {}, engine: 'redis-8.2' },
       {
         rows: ['engine-upgrade'],
         to: {},
