@@ -1,9 +1,10 @@
 import { cronSchedule, envFromField } from '../kubernetes';
-import { wholeNumber } from '../refusal';
+import { DATA_VOLUME } from '../pods';
+import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
-import { checkUrl } from './store';
+import { type BackupStore, checkUrl } from './store';
 import { rclone, storeJob } from './store-job';
 
 const TRIES = 3;
@@ -32,6 +33,7 @@ export function resolveBackup(
   );
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
+  checkNotOwnVolume(release, to);
   const deadline = deadlineSeconds(members.memoryLimit);
   return jobManifests(release, inputs, {
     ...storeJob('backup', inputs, props, to, members.memoryLimit),
@@ -59,5 +61,17 @@ export function resolveBackup(
         ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
       ]),
     ],
+  });
+}
+
+function checkNotOwnVolume({ name }: Release, { _settings: { volumes } }: BackupStore): void {
+  const claim = volumes[0]?.persistentVolumeClaim?.claimName;
+  if (claim?.replace(/\d+$/, '') !== `${DATA_VOLUME}-${name}-`) return;
+  refuse({
+    prop: 'backup.to',
+    reason: "this is a member's PVC, so the backups would be deleted with the data",
+    got: claim,
+    allowed: 'a PVC that no member uses',
+    fix: 'create a separate PVC for the backups',
   });
 }

@@ -24,15 +24,16 @@ export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMo
   const added = parts.flatMap((part) => part.volumes ?? []).map(({ name }) => name);
   const volumes = ['config', 'data', 'run', ...added];
   const paths = mounts.map((mount) => posix.join('/', mount.mountPath).replace(/\/$/, '') || '/');
-  const taken = paths.findIndex(
-    (path) => RESERVED_PATHS.includes(path) || path.startsWith('/etc/redis/'),
+  // A mount below one of these hides its files: at /data/appendonlydir, all data.
+  const taken = paths.findIndex((path) =>
+    RESERVED_PATHS.some((reserved) => path === reserved || path.startsWith(`${reserved}/`)),
   );
   if (taken >= 0) {
     refuse({
       prop: `${prop}[${taken}].mountPath`,
-      reason: 'the release mounts a volume at this path',
+      reason: 'the release mounts a volume at this path or above it',
       got: paths[taken],
-      allowed: `every path but ${RESERVED_PATHS.join(', ')}`,
+      allowed: `every path outside ${RESERVED_PATHS.filter((path) => path !== '/').join(', ')}, except /`,
       fix: 'mount the volume at another path',
     });
   }
