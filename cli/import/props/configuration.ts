@@ -16,7 +16,7 @@ export function configurationOf(translation: Translation): Configuration {
   const variables = (input: 'env' | 'sentinelEnv') =>
     translation.chartValues.filter(({ rule }) => rule === input).flatMap(ofVariables);
   return {
-    redis: [
+    redis: forMaster(translation, [
       ...serverDefaults(common),
       ...argumentsOf(translation).filter(({ chartValue }) => chartValue.isChartDefault),
       ...common,
@@ -26,9 +26,33 @@ export function configurationOf(translation: Translation): Configuration {
       ...variables('env'),
       ...translation.all('disabledCommands').flatMap(disabled),
       ...translation.chartValues.flatMap(ofCommand),
-    ],
+    ]),
     sentinel: [...translation.all('sentinelConf').flatMap(lines), ...variables('sentinelEnv')],
   };
+}
+
+/** The directives that decide which data a server keeps. */
+const OF_DATA = /^(appendonly|appendfsync|save|databases|maxmemory(-policy)?)$/;
+
+/**
+ * Without Sentinel, a chart configures its replicas separately, often to keep less than the master.
+ * Any member of a release can be the master, so the master's settings for data apply to all.
+ */
+function forMaster(translation: Translation, lines: readonly Line[]): readonly Line[] {
+  if (!translation.hasInput('replicas')) return lines;
+  const ofReplicas = lines.filter(
+    ({ chartValue, name }) => /^(replica|slave)\./.test(chartValue.key) && OF_DATA.test(name),
+  );
+  const kept = lines.filter((line) => !ofReplicas.includes(line));
+  for (const { chartValue, part, name, args } of ofReplicas) {
+    const isSame = kept.some((line) => line.name === name && line.args === args);
+    translation.addEntries(chartValue, {
+      part,
+      outcome: isSame ? 'not needed' : 'not possible',
+      why: "any member can be the master, so all of them have the master's setting",
+    });
+  }
+  return kept;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { isOn } from '../switch';
+import { isNotOff, isOn } from '../switch';
 import type { Translation } from '../translation';
 
 const CLAIM = 'storage.persistentVolumeClaim';
@@ -23,7 +23,7 @@ export function storage(translation: Translation): void {
     for (const prop of ['retentionWhenDeleted', 'retentionWhenScaled'])
       translation.drop(`${CLAIM}.${prop}`, { outcome: 'without effect', why });
   }
-  if (enabled && !isOn(enabled.value)) {
+  if (enabled && !isNotOff(enabled.value)) {
     translation.drop(CLAIM, {
       outcome: 'without effect',
       why: `${enabled.key} is ${enabled.value}`,

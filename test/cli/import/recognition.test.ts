@@ -238,6 +238,24 @@ describe('the chart and its version range', () => {
     expect(reportOf(found)).toContain('redis-replicas-N -> redis-N');
   });
 
+  test.each([
+    'configuration: "appendonly no\\nmaxmemory-policy allkeys-lru"',
+    'extraFlags: [--appendonly no, --maxmemory-policy allkeys-lru]',
+  ])("without Sentinel, the replicas' %s does not decide what the master keeps", (setting) => {
+    const found = imported(
+      `master: { configuration: maxmemory-policy volatile-ttl }\nreplica: { ${setting} }`,
+      { chart: 'bitnami/redis' },
+    );
+    expect(found.release.maxmemoryPolicy).toBe('volatile-ttl');
+    expect(found.release).not.toHaveProperty('redisConfig.appendonly');
+    expect(outcomesOf(found, `replica.${setting.split(':')[0]}`)).toContain('not possible');
+  });
+
+  test('a placeholder does not turn persistence off', () => {
+    const { release } = imported('persistentVolume: { enabled: $PERSIST }', { chart: 'redis-ha' });
+    expect(release).toHaveProperty('storage.persistentVolumeClaim');
+  });
+
   test.each<[string, string]>([
     ['tolerations: [a]', 'it reads tolerations below replica'],
     ['redis: { replica: { replicaCount: 3 } }', 'it reads replica without redis above'],
