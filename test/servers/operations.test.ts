@@ -50,14 +50,18 @@ async function helperWith(release: LocalRelease, ordinal: number) {
 }
 
 /** Runs replace.sh with what a shell command prints as its input. */
-const replace = (release: LocalRelease, master: number, orders: string) =>
+const replace = (release: LocalRelease, master: number, orders: string, patience = 20) =>
   release
     .pod(master)
     .container('redis')
     .exec([
       ...['sh', '-c', `{ ${orders}; } | "$@"`, 'sh'],
-      ...script('replace', release.network.address(JOB)),
+      ...script('replace', release.network.address(JOB)).map((word) =>
+        word.replace('PATIENCE_SECONDS=20', `PATIENCE_SECONDS=${patience}`),
+      ),
     ]);
+
+const delay = (seconds: number) => ['CONFIG', 'SET', 'repl-diskless-sync-delay', `${seconds}`];
 
 const write = (release: LocalRelease, master: number, key: string) =>
   release.ask(master, (redis) => redis.set(key, 1)).catch((error) => error.message);
@@ -85,8 +89,7 @@ it('a restore that outlasts down-after keeps the master, and reaches every membe
     expect(await release.ask(master, (redis) => redis.dbsize())).toBe(1);
 
     // The transfer begins only when Sentinel has long been looking for another master.
-    const delay = ['CONFIG', 'SET', 'repl-diskless-sync-delay', '10'];
-    await helper.container.exec(['sh', '/etc/redis/cli.sh', ...delay]);
+    await helper.container.exec(['sh', '/etc/redis/cli.sh', ...delay(10)]);
     expect(await replace(release, master, 'printf ..r')).toMatchObject({ code: 0 });
     expect(release.logs()).toContain('-failover-abort-no-good-slave');
     expect(await release.settled()).toBe(master);
@@ -118,5 +121,14 @@ it('a single member keeps its data until a whole, valid file is served', () => {
     await until('the restart', 30, async () => release.pod(0).container('redis').restarts > 0);
     await release.settled();
     expect(await release.ask(0, picture)).toEqual(before);
+
+    // The helper is deleted before it has sent anything, as on Ctrl-C.
+    await write(release, 0, 'later');
+    await helper.container.exec(['sh', '/etc/redis/cli.sh', ...delay(60)]);
+    const abandoned = replace(release, 0, 'printf r', 5);
+    await until('the sync', 20, async () => /READONLY/.test(await write(release, 0, 'later')));
+    await helperPod?.crash();
+    expect(await abandoned).toMatchObject({ code: 1 });
+    expect(await release.ask(0, (client) => client.incr('later'))).toBe(2);
   });
 });
