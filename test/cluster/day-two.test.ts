@@ -1,5 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inTerminal } from '../cli/terminal';
+import { findMaster, readBack } from '../load';
+import { asking } from '../load/topology';
+import { fill, picture } from '../servers/copied-data';
 import { run } from './command';
 import { FAULTS } from './faults';
 import { story } from './story';
@@ -56,6 +60,52 @@ step('`cli` finds the master that has moved, and fails with an error reply', asy
 // Changing the release.
 
 // Losing the data, and getting it back.
+
+const onMaster = async <T>(question: Parameters<typeof asking<T>>[2]) =>
+  asking(await findMaster(release.connection), release.connection, question);
+const json = async (...words: string[]) => JSON.parse(await command(...words, '--output', 'json'));
+
+let before: object;
+
+step('`backup create` makes a backup, and `backup list` finds it', async () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } };
+  await release.kubectl('create -f -', { ...claim, spec });
+  const backup = { schedule: '0 2 29 2 *', to: { volume: 'backups' } };
+  await command('apply', edit({ backup }), '--yes');
+  await onMaster(async (redis) => {
+    await redis.flushall();
+    await fill(redis, true);
+    await redis.wait(2, 5000);
+  });
+  before = await onMaster(picture);
+  const stored = await json('backup', 'create', '--yes');
+  expect(await json('backup', 'list')).toEqual([stored]);
+});
+
+step('`restore` undoes a FLUSHALL, and saves every write that it replaces', async () => {
+  await onMaster((redis) => redis.flushall());
+  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  const { saved } = await json('restore', 'latest', '--yes');
+  await load.steady();
+  await load.stop();
+  expect(await onMaster(picture)).toMatchObject(before);
+  const missing = async () =>
+    (await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost;
+  const replaced = await missing();
+  await command('restore', saved, '--yes');
+  expect(replaced + (await missing())).toBe(load.ledger.acknowledged);
+  expect(await release.kubectl('get jobs,networkpolicies -o name')).not.toContain('helper');
+});
+
+step('`backup download` takes the data home', async () => {
+  await onMaster(async (redis) => {
+    await redis.set('taken', 'home');
+    await redis.wait(2, 5000);
+  });
+  const { file } = await json('backup', 'download');
+  expect(readFileSync(join(folder, file), 'latin1')).toContain('\x05taken\x04home');
+});
 
 // Leaving.
 
