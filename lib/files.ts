@@ -1,8 +1,8 @@
 import { FILES } from '../imports/files';
 
 /**
- * The text of a script or a template, exactly as it is in the repository. The build embeds these
- * files, so that the library needs no file system and can be bundled.
+ * Returns a script or template exactly as it is in the repository. The build embeds these files, so
+ * the library needs no file system and can be bundled.
  *
  * @param folder its folder in `lib/`, for example `runtime`
  */

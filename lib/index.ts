@@ -1,5 +1,5 @@
-// jsii requires the type of every prop to be exported, and sidecars, volumes and affinities are
-// Kubernetes structs. In TypeScript, those of cdk8s-plus and `cdk8s import` fit too.
+// jsii requires every prop type to be exported, and sidecars, volumes and affinities are Kubernetes
+// structs. In TypeScript, those from cdk8s-plus and `cdk8s import` work too.
 export * as k8s from '../imports/k8s';
 export { MaxmemoryPolicy } from './configuration';
 export { Engine, EngineFamily, type EngineProps, RedisModule } from './engine';

@@ -1,4 +1,4 @@
-// What the command line needs beyond the public API. The package does not export this module.
+// What the CLI needs beyond the public API. The package does not export this module.
 export { checkType, meant } from './checks';
 export { engineWarning, maintainedVersion, newestVersion } from './engine';
 export { textFile } from './files';

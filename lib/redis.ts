@@ -113,7 +113,7 @@ export class Redis extends Construct implements IRedis {
   }
 
   public constructor(scope: Construct, id: string, props: RedisProps = {}) {
-    // Before super(), which adds this construct to the chart: a refusal leaves nothing behind.
+    // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
     const resolved = resolveProps(id, Chart.of(scope).namespace, props);
     super(scope, id);
     const { release, security, pod, network, services, metrics, monitoring, proxy, parts } =
@@ -159,8 +159,8 @@ export class Redis extends Construct implements IRedis {
       networkPolicy(release, network, metrics.ports, proxy !== undefined, egress),
     );
 
-    // A container only knows the addresses of Services that are older than it, so the Service of a
-    // restore comes before the StatefulSet, and the other Jobs come last.
+    // A container gets environment variables only for Services that already exist, so the restore
+    // Service comes before the StatefulSet, and the other Jobs come last.
     this.proxy = proxy && RedisProxy._create(this, 'Proxy', proxy, resolved);
     this.restore = restore && Restore._create(this, 'Restore', restore);
     this.podDisruptionBudget = object(

@@ -1,20 +1,20 @@
 /**
- * Why the library refuses a value, as fields. Every refusal has the same parts, so that a user can
- * correct the value without the documentation, and a program by the fields.
+ * A structured validation error. Every refusal has the same fields, so that users can fix the value
+ * without the documentation and programs can act on it.
  */
 export interface Refusal {
   /**
-   * The path of the prop as the user writes it, for example `resources.redis.memoryLimit` or
+   * The prop's path as the user writes it, such as `resources.redis.memoryLimit` or
    * `pod.sidecars[1]`.
    */
   readonly prop: string;
   /** What is wrong with the value, in the user's terms. */
   readonly reason: string;
-  /** The value got. */
+  /** The rejected value. */
   readonly got?: unknown;
-  /** Whether the value may be a password, so that no message shows it. */
+  /** Whether the value may be a password and must be kept out of messages. */
   readonly sensitive?: boolean;
-  /** The values allowed. */
+  /** The allowed values. */
   readonly allowed: string;
   /** What to write instead. */
   readonly fix: string;
@@ -33,15 +33,15 @@ export interface Refusal {
   readonly reserved?: boolean;
 }
 
-// Messages end up in the logs of pipelines, so they leave out what may be a password.
+// Messages end up in CI logs, so anything that may be a password is redacted.
 
 /** Directives whose value contains a password. It may be in the key too. */
 const SECRET_DIRECTIVE =
   /^((?:redis|sentinel)Config\[' *(?:sentinel +)?(?:requirepass|(?:master|primary)auth|user|auth-pass|sentinel-pass|tls-[a-z-]*key-file-pass)\b).*/is;
-/** Props where people write a password by mistake, or a text that contains one. */
+/** Props where users might mistakenly put a password, or text that contains one. */
 const SECRET_PROP =
   /^auth(\.\w+)?(\.users)?(\[\d+\])?$|^(redis|sentinel)Config$|(secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
-/** Passwords within a text: in a URL, in an option or a directive, and in an ACL rule. */
+/** Passwords embedded in URLs, flags, directives and ACL rules. */
 const SECRET_PARTS = [
   /(:\/\/).*(@)/s,
   /^()[\w:]\S*(@)(?!sha256:)/,
@@ -51,8 +51,8 @@ const SECRET_PARTS = [
 ];
 
 /**
- * Whether a value contains an AWS CDK token: a placeholder for a string, list or number that only
- * the deployment knows. A check lets one pass if the value is only copied into a manifest.
+ * Whether a value contains an AWS CDK token: a placeholder for a string, list or number that is
+ * known only at deploy time. Checks accept tokens in values that are only copied into a manifest.
  */
 export function hasToken(value: unknown): boolean {
   if (Array.isArray(value)) return value.some(hasToken);
@@ -60,7 +60,7 @@ export function hasToken(value: unknown): boolean {
   return typeof value === 'string' && /[$#]\{Token\[[^\]]+\]\}/.test(value);
 }
 
-/** Whatever else a check says about a token would be about its placeholder. */
+/** Replaces a check's own message, which would describe only the token's placeholder. */
 const TOKEN = {
   reason: 'an AWS CDK token is resolved at deployment, but this value is needed at synth',
   allowed: 'a literal value',
@@ -70,14 +70,13 @@ const TOKEN = {
 
 const refusals = new WeakMap<object, Refusal>();
 
-/** The refusal that an error of this library contains; undefined for other errors. */
+/** Returns the refusal behind one of this library's errors; undefined for other errors. */
 export function refusalOf(error: unknown): Refusal | undefined {
   return refusals.get(Object(error));
 }
 
 /**
- * Stops the synthesis, because the value would make an unsafe release. The text does not show
- * passwords.
+ * Fails synth because of an invalid or unsafe value. Passwords are redacted from the message.
  *
  * @throws always
  */
@@ -88,18 +87,18 @@ export function refuse(given: Refusal): never {
   throw error;
 }
 
-/** Reports a setting that is accepted, but probably not meant or not safe. */
+/** Warns about a setting that is accepted but probably unintended or unsafe. */
 export function warn(release: string, text: string): void {
   console.warn(`[WARNING] ${release}: ${text}`);
 }
 
-/** The text of a refusal: `prop: reason (got ..., allowed: ...); fix`. */
+/** Formats a refusal: `prop: reason (got ..., allowed: ...); fix`. */
 export function refusalText(refusal: Refusal): string {
   const { where, what } = refusalParts(refusal);
   return `${where}: ${what}`;
 }
 
-/** The prop and the rest of the text of a refusal, both without passwords. */
+/** Splits a refusal's message into the prop and the rest, both redacted. */
 export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Refusal): {
   readonly where: string;
   readonly what: string;
@@ -109,7 +108,7 @@ export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Ref
     directive === undefined
       ? prop.replaceAll(/\['(.*?)'\](?=[.[]|$)/gs, (_, key) => `['${shortened(masked(key))}']`)
       : `${directive}']`;
-  // Of an object, a message only shows the keys.
+  // For an object, the message shows only the keys.
   const hasText = typeof got !== 'object' ? got !== undefined : Array.isArray(got);
   const isSecret =
     sensitive ||
@@ -130,14 +129,14 @@ function masked(text: string): string {
   return SECRET_PARTS.reduce((each, part) => each.replace(part, '$1***$2'), text.slice(0, 1000));
 }
 
-/** The whole numbers that a prop accepts, and the reasons against other numbers. */
+/** The integer range that a prop accepts, and why other values are rejected. */
 export interface WholeNumbers {
   readonly minimum: number;
   /** @default 2147483647, the largest number that the servers and Kubernetes accept */
   readonly maximum?: number;
-  /** What is wrong with a smaller number. */
+  /** Why a smaller number is rejected. */
   readonly below?: string;
-  /** What is wrong with a larger number. */
+  /** Why a larger number is rejected. */
   readonly above?: string;
   /**
    * What to write instead.
@@ -185,13 +184,10 @@ export function firstRepeated(values: (string | number)[]): number {
   return values.findIndex((value) => seen.size === seen.add(value).size);
 }
 
-/** The most characters that a refusal shows of a value. */
+/** The maximum length of a value in an error message. */
 const LONGEST = 100;
 
-/**
- * The value as text of a limited length. Strings are in quotes, which make empty strings and blanks
- * visible.
- */
+/** Formats and truncates a value. Strings are quoted to make empty strings and spaces visible. */
 function show(value: unknown): string {
   if (typeof value === 'string') return shortened(JSON.stringify(masked(value)));
   if (Array.isArray(value))
@@ -200,7 +196,7 @@ function show(value: unknown): string {
     );
   if (typeof value === 'function') return 'a function';
   if (typeof value !== 'object' || value === null) return shortened(String(value));
-  // The names of the fields, not their values, which may be passwords.
+  // Show field names only, because the values may be passwords.
   const keys = Object.keys(value);
   return keys.length === 0
     ? '{}'

@@ -50,7 +50,7 @@ import {
   type SecuritySettings,
 } from './security';
 
-/** The checked settings of a release. The objects are made from them without another refusal. */
+/** A release's validated settings. Building objects from them raises no further errors. */
 export interface ResolvedProps {
   readonly release: Release;
   readonly storage: StorageSettings;

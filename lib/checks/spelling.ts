@@ -1,6 +1,6 @@
 /**
- * The known name that a user probably meant: the same name in another case or with dashes, or else
- * the nearest name that differs by at most two letters, or by one if it is short.
+ * Suggests the known name that the user probably meant. Ignores case, dashes and underscores, and
+ * allows an edit distance of 2 (1 for short names).
  */
 export function meant(name: string, known: readonly string[]): string | undefined {
   const plain = (each: string) => each.toLowerCase().replaceAll(/[-_]/g, '');
@@ -12,10 +12,7 @@ export function meant(name: string, known: readonly string[]): string | undefine
   return near.sort((one, other) => one.distance - other.distance)[0]?.each;
 }
 
-/**
- * The number of letters to insert, to remove or to replace, or of neighbors to swap, to change one
- * word into another.
- */
+/** The edit distance, counting insertions, deletions, substitutions and adjacent swaps. */
 function distance(one: string, other: string): number {
   if (Math.abs(one.length - other.length) > 2) return 3;
   let before: number[] = [];

@@ -3,17 +3,16 @@ import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../imports/props';
 import { refuse } from '../refusal';
 import { meant } from './spelling';
 
-/** An object that a user wrote. */
+/** A user-supplied object. */
 interface Given {
   readonly [key: string]: unknown;
 }
 
 /**
- * Checks a value against its type, for users of JavaScript and YAML. In TypeScript, the compiler
- * checks the same.
+ * Type-checks a value at run time, for JavaScript and YAML users, who have no compiler.
  *
- * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`, which are made from the
- * interfaces: the name of a struct, a class, an enum or a plain type; `[]` is a list, `{}` is a map
+ * @param type a type from the generated `imports/props.ts` or `imports/k8s-fields.ts`: the name of
+ * a struct, class, enum or plain type, with `[]` for a list or `{}` for a map
  * @param path the path of the prop, as the user writes it
  * @throws if the value has another type
  */
@@ -33,7 +32,7 @@ export function checkType(type: string, path: string, value: unknown): void {
   else checkStruct(type, path, value);
 }
 
-/** A plain type: what it accepts, in words, and what to write instead of something else. */
+/** A plain type: its check, its description and the suggested fix for a mismatch. */
 interface Plain {
   readonly allowed: string;
   accepts(value: unknown): boolean;
@@ -44,7 +43,7 @@ const hasMethod = (value: unknown, name: string) =>
   typeof (Object(value) as Given)[name] === 'function';
 const hasValue = (value: unknown) =>
   ['string', 'number'].includes(typeof (Object(value) as Given).value);
-/** Whether a value is a string, or an object that has its string in a field. */
+/** Whether a value is a string, or an object with a string in the given field. */
 const isText = (value: unknown, field: string) =>
   typeof (typeof value === 'object' ? (Object(value) as Given)[field] : value) === 'string';
 const isReference = (kind: string, value: unknown) =>
@@ -54,8 +53,7 @@ const PLAIN: { readonly [type: string]: Plain } = {
   string: {
     allowed: 'a string',
     accepts: (value) => typeof value === 'string',
-    // Without quotes, the version 8.10 arrives as 8.1, so the fix does not repeat a number with a
-    // dot.
+    // An unquoted 8.10 arrives as 8.1, so don't suggest a decimal number back to the user.
     fix: (value) =>
       ['number', 'boolean'].includes(typeof value) && !/\./.test(String(value))
         ? `write it in quotes: '${value}'`
@@ -112,7 +110,7 @@ const PLAIN: { readonly [type: string]: Plain } = {
     accepts: (value) => isText(value, 'amount'),
     fix: (value) => `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
   },
-  // An instance from another copy of the schema works too, for example from cdk8s-plus.
+  // Also accepts instances from another copy of the schema, such as cdk8s-plus's.
   Quantity: {
     allowed: 'a k8s.Quantity',
     accepts: hasValue,
@@ -183,7 +181,9 @@ function checkMap(type: string, path: string, value: unknown): void {
   }
 }
 
-/** Knows a class by its factories, because an app may have two copies of this package. */
+/**
+ * Recognizes a class by its factory methods, because an app may have two copies of this package.
+ */
 function checkInstance(type: string, path: string, value: unknown): void {
   const factories = Object.keys(CLASSES[type]);
   if (factories.every((factory) => hasMethod(Object(value).constructor, factory))) return;
@@ -258,13 +258,13 @@ function refuseField(struct: string, path: string, name: string): void {
 }
 
 function asObject(path: string, value: unknown, allowed: string, fix: string): Given {
-  // Refuses a Map, for example. Its content is not in fields, and labels without any field would
-  // select every pod.
+  // Rejects a Map, for example: it has no enumerable fields, and empty labels would select every
+  // pod.
   if (Object.prototype.toString.call(value) === '[object Object]') return value as Given;
   return refuse({ prop: path, reason: 'must be an object', got: value, allowed, fix });
 }
 
-/** A valid value of a type, as a user writes it. */
+/** An example value of a type, for error messages. */
 function exampleOf(type: string): string {
   if (type.endsWith('[]')) return `[${exampleOf(type.slice(0, -2))}]`;
   if (type.endsWith('{}')) return `{ key: ${exampleOf(type.slice(0, -2))} }`;

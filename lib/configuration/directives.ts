@@ -1,13 +1,10 @@
 import { firstRepeated, refuse } from '../refusal';
 
-/**
- * One line of a config file: the name of the directive, and its arguments in the syntax of the
- * server.
- */
+/** One config file line: a directive name and its arguments in redis.conf syntax. */
 export interface Directive {
-  /** The name in lower case and in today's spelling. */
+  /** The name, lowercased and in its current spelling. */
   readonly name: string;
-  /** The arguments as text, with quotes where they are necessary. */
+  /** The arguments, quoted where necessary. */
   readonly text: string;
 }
 
@@ -16,7 +13,7 @@ export interface UserDirectives {
   readonly [directive: string]: string | number | boolean;
 }
 
-// Directives that may occur several times: the first argument tells what they set.
+// Repeatable directives, whose first argument selects the setting.
 const REPEATABLE = new Set([
   'client-output-buffer-limit',
   'loadmodule',
@@ -24,32 +21,32 @@ const REPEATABLE = new Set([
   'sentinel',
 ]);
 
-// The control characters: all characters below the blank, and DEL.
+// Control characters: everything below the space character, and DEL.
 const CONTROL = /[^ -~\u0080-\u{10ffff}]/gu;
 
-/** A value of a prop in the syntax of a config file: `true` is `yes`. */
+/** Converts a prop value to redis.conf syntax: `true` becomes `yes`. */
 export function written(value: string | number | boolean): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   return String(value);
 }
 
-/** The line of the config file. */
+/** Formats a directive as a config file line. */
 export function line(directive: Directive): string {
   return directive.text === '' ? directive.name : `${directive.name} ${directive.text}`;
 }
 
-/** The directive in a line of a config file; undefined in an empty line. */
+/** Parses a config file line. Returns undefined for an empty line. */
 export function parseLine(text: string): Directive | undefined {
   const [, name, rest] = /^(\S+) ?(.*)$/.exec(text) ?? [];
   return name === undefined ? undefined : { name, text: rest };
 }
 
 /**
- * Splits the arguments of a line as the servers do (sds.c, sdssplitargs): blanks separate
- * arguments, escapes work within double quotes, and within single quotes only \' works.
+ * Splits arguments as the server does (sds.c, sdssplitargs): spaces separate arguments, escapes
+ * work in double quotes, and only \' works in single quotes.
  *
  * @returns the arguments, or undefined if quotes are unbalanced or a closing quote is not followed
- * by a blank
+ * by a space
  */
 export function splitArguments(text: string): string[] | undefined {
   const args: string[] = [];
@@ -80,10 +77,9 @@ function decodeEscape(code: string): string {
 }
 
 /**
- * Parses a directive as users write it: the name as the key, with the first argument for a
- * directive that may occur several times (`client-output-buffer-limit pubsub`), and the arguments
- * in the syntax of the server. The old spelling `slave` becomes `replica`. An empty value is the
- * empty string, `""`.
+ * Parses a directive from props. The key is the name, plus the first argument of a repeatable
+ * directive (`client-output-buffer-limit pubsub`); the value is in redis.conf syntax. The old
+ * spelling `slave` becomes `replica`, and an empty value becomes `""`.
  *
  * @throws if the key is not a valid name, or the value has line breaks, control characters,
  * placeholders or unbalanced quotes
@@ -126,7 +122,8 @@ export function parseDirective(
     });
   }
   const inKey = words.length > 0 && value.trim() === '';
-  // In `'rename-command KEYS': ''` the empty value is the new name; elsewhere the key has it all.
+  // In `'rename-command KEYS': ''`, the empty value is the new name. Elsewhere, an empty value
+  // means that the key holds all arguments.
   const isNewName = modern(name) === 'rename-command' && words.length === 1;
   const all = (inKey && !isNewName ? words : [...words, text]).join(' ');
   const args = splitArguments(all);
@@ -142,9 +139,7 @@ export function parseDirective(
   return { directive: { name: modern(name), text: all }, args };
 }
 
-/**
- * A directive that a user wrote: its key and value in the prop, and the setting that it changes.
- */
+/** A user's directive: its key and value in the prop, and the setting that it changes. */
 export interface UserDirective {
   readonly key: string;
   readonly value: string;
@@ -170,8 +165,8 @@ export function checkOnce(prop: string, directives: UserDirective[]): void {
 }
 
 /**
- * The name in today's spelling: Redis accepts `slave` for `replica` since 5, Valkey `primary` for
- * `master` since 8, and all accept `lua-time-limit`.
+ * Normalizes a directive name. Redis 5+ accepts `slave` for `replica`, Valkey 8+ accepts `primary`
+ * for `master`, and all versions accept `lua-time-limit`.
  */
 export function modern(name: string): string {
   const lower = name.toLowerCase();
@@ -182,10 +177,7 @@ export function modern(name: string): string {
     .replace(/^primary(auth|user|-reboot-down-after-period)$/, 'master$1');
 }
 
-/**
- * The setting that a directive changes: of two directives with the same identity, the server uses
- * the last one.
- */
+/** The setting that a directive changes. If two directives share an identity, the last one wins. */
 export function identity(directive: Directive): string {
   if (!REPEATABLE.has(directive.name)) return directive.name;
   const [first] = splitArguments(directive.text) ?? [''];

@@ -2,68 +2,52 @@ import type { Size } from 'cdk8s';
 import { exactBytes, formatBytes, MEBIBYTE, parseBytes } from '../kubernetes';
 import { refuse } from '../refusal';
 
-/** The inputs of the memory plan of the container `redis`. */
+/** The inputs to the `redis` container's memory plan. */
 export interface MemoryProps {
-  /** The memory limit of the container in bytes. */
+  /** The container's memory limit, in bytes. */
   readonly limit: number;
-  /** The size of a volume in memory that counts against the limit, in bytes. */
+  /** The size of an in-memory volume that counts against the limit, in bytes. */
   readonly volumeInMemory?: number;
   /** The user's maxmemory. */
   readonly maxmemory?: Size | string;
   /** The user's repl-backlog-size in bytes. */
   readonly backlog?: number;
-  /** The user's hard limit for the output buffer of a replica, in bytes. */
+  /** The user's hard limit for a replica's output buffer, in bytes. */
   readonly replicaBuffer?: number;
 }
 
-/** The memory plan of the container `redis`, in bytes. */
+/** The `redis` container's memory plan, in bytes. */
 export interface MemorySettings {
-  /**
-   * The directive `maxmemory`: the data, the backlog, and the memory of the server itself and its
-   * clients.
-   */
+  /** `maxmemory`: covers the data, the backlog, and server and client overhead. */
   readonly maxmemory: number;
-  /**
-   * The directive `repl-backlog-size`: the writes from which a replica that reconnects can catch
-   * up.
-   */
+  /** `repl-backlog-size`: the recent writes from which a reconnecting replica can catch up. */
   readonly backlog: number;
-  /**
-   * The hard limit of `client-output-buffer-limit replica`: the largest output queue of one
-   * replica.
-   */
+  /** The hard limit of `client-output-buffer-limit replica`. */
   readonly replicaBuffer: number;
 }
 
-/**
- * The least memory for data: with less, the server would reject nearly every write, or evict a key
- * for nearly every write.
- */
+/** The minimum room for data. With less, almost every write would fail or evict a key. */
 const SMALLEST_DATA = 10 * MEBIBYTE;
-/** The used memory of an empty server, 1 MiB on every engine, and 1 MiB for fifty clients. */
+/** An empty server's used memory: 1 MiB on every engine, plus 1 MiB for 50 clients. */
 const SERVER_USE = 2 * MEBIBYTE;
-/** Memory taken from the system per byte of used memory, because of fragmentation. */
+/** Resident memory per byte of used memory. */
 const FRAGMENTATION = 1.1;
-/**
- * The share of the data that is copied on write while a child process writes the AOF or the full
- * copy for a new replica.
- */
+/** The share of the data that is copied on write during an AOF rewrite or a full sync. */
 const COPIED = 0.25;
 
 /**
- * Divides the memory limit. The server counts the backlog as used memory, so `maxmemory` includes
- * it. The output queues of replicas share the memory of the backlog; the part beyond it does not
- * count as used memory. The kernel kills all processes of the container when their memory exceeds
- * the limit, so the sum must not exceed it: `limit = server + (replica buffer - backlog) + 1.1 x
- * maxmemory + copies`, with
+ * Divides up the memory limit. The backlog counts as used memory, so `maxmemory` includes it.
+ * Replica output buffers share the backlog's memory; any excess does not count as used memory.
+ * Exceeding the limit gets the container OOM-killed, so the plan is:
  *
- * - server: its code and the scripts, 16 MiB plus an eighth of maxmemory, at most 64 MiB;
- * - backlog: a tenth of maxmemory, from 2 to 32 MiB, or a twentieth if that is more; at most 512
- *   MiB;
- * - replica buffer: maxmemory up to 32 MiB, half of it up to 256 MiB, or a quarter of it, whichever
- *   is the largest;
- * - copies: a quarter of the data's pages, but at least 64 MiB, or all pages if the data is
- *   smaller: clients can write to all of them while the child process works.
+ * limit = server + (replica buffer - backlog) + 1.1 x maxmemory + copies
+ *
+ * - server: the binary and scripts; 16 MiB plus an eighth of maxmemory, at most 64 MiB.
+ * - backlog: a tenth of maxmemory (2 to 32 MiB), or a twentieth if that is more; at most 512 MiB.
+ * - replica buffer: the largest of maxmemory (up to 32 MiB), half of it (up to 256 MiB), and a
+ *   quarter of it.
+ * - copies: copy-on-write pages. A quarter of the data, but at least 64 MiB (or all of it if
+ *   smaller), because clients can touch that much while the child process runs.
  *
  * @throws if the limit, the backlog or `maxmemory` leaves less than 10 MiB for data, or if
  * `maxmemory` does not fit into the limit
@@ -84,10 +68,10 @@ export function planMemory(inputs: MemoryProps): MemorySettings {
     : minimalPlan;
 }
 
-/** The buffers whose size the user has set. */
+/** The buffer sizes that the user has set. */
 export type Buffers = Pick<MemoryProps, 'backlog' | 'replicaBuffer'>;
 
-/** The plan for a maxmemory, whatever the limit. */
+/** The plan for a given maxmemory, ignoring the limit. */
 export function memoryPlan({ backlog, replicaBuffer }: Buffers, maxmemory: number): MemorySettings {
   return {
     maxmemory,
@@ -147,7 +131,7 @@ function refuseLimit(
   });
 }
 
-/** The prop without which the plan would fit, or else the limit. */
+/** Finds the prop without which the plan would fit, and otherwise blames the limit. */
 function propToBlame(
   inputs: MemoryProps,
   given: number | undefined,
@@ -169,21 +153,21 @@ function propToBlame(
   return { prop: 'resources.redis.memoryLimit', got: exactBytes(limit), fix };
 }
 
-/** The whole memory that a plan needs, in bytes. */
+/** The total memory that a plan needs, in bytes. */
 export function memoryNeeded(memory: MemorySettings): number {
   const { server, beyondBacklog, data, copies } = parts(memory);
   return Math.ceil(server + beyondBacklog + data + copies);
 }
 
-/** The largest amount of data: the used memory for keys and values, in bytes. */
+/** The memory available for keys and values, in bytes. */
 export function dataStored(memory: MemorySettings): number {
   return memory.maxmemory - memory.backlog - SERVER_USE;
 }
 
 /**
- * The directive `maxmemory-clients`: the buffers of all clients together, and so the largest value
- * or reply. Up to 48 MiB it is part of the server's share of the plan. Large releases get a
- * sixteenth of maxmemory, out of the share for fragmentation.
+ * `maxmemory-clients`: the total for all client buffers, which also caps the size of a value or
+ * reply. Up to 48 MiB comes out of the plan's server share. Large releases get a sixteenth of
+ * maxmemory, out of the fragmentation allowance.
  */
 export function clientMemory(maxmemory: number): number {
   const share = Math.min(maxmemory / 8, 48 * MEBIBYTE);
@@ -212,10 +196,7 @@ function defaultReplicaBuffer(maxmemory: number): number {
   return wholeMebibytes(Math.max(small, Math.min(maxmemory / 2, 256 * MEBIBYTE), maxmemory / 4));
 }
 
-/**
- * The largest whole number of MiB, in bytes, for which `fits` is true. It must be true for the
- * smallest.
- */
+/** The largest multiple of 1 MiB that `fits`, in bytes. `smallest` must fit. */
 export function largest(smallest: number, fits: (bytes: number) => boolean): number {
   let low = smallest / MEBIBYTE;
   let high = low * 2;

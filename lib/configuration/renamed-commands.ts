@@ -1,19 +1,19 @@
 import { checkKnown, closestLines, type Server } from '../engine';
 import { refuse } from '../refusal';
 
-/** The parts of a release that send commands to its members, and that it may lack. */
+/** The optional components that send commands to the members. */
 export interface Senders {
   readonly exporter: boolean;
   readonly copy: boolean;
 }
 
-/** The commands that must keep their names, by who sends them. A test compares the scripts. */
+/** Commands that must not be renamed, by sender. A test checks this against the scripts. */
 const NEEDED: { readonly [sender: string]: string } = {
   Sentinel:
     'auth client config exec failover info multi ping publish replicaof script slaveof subscribe',
   replication: 'psync replconf select sync',
-  // The server rewrites other commands, expiry and eviction as these. A replica or an
-  // append-only file that cannot replay one of them loses the write.
+  // The server propagates other commands, expiry and eviction as these. If a replica or the AOF
+  // cannot replay one, the write is lost.
   'replication, in place of other commands,': `del hdel hmset hpersist hpexpireat hset hsetex lmove
     lpop persist pexpireat rpop rpoplpush rpush sadd set srem unlink xadd xclaim xgroup xsetid zadd
     zpopmax zpopmin`,
@@ -28,7 +28,7 @@ const OF_COPY = {
     scan scard sscan time type xinfo xlen xpending xrange xread zcard zscan`,
 };
 
-/** Who needs a command under its own name; undefined if nobody does. */
+/** The component that needs a command under its original name, if any. */
 function senderOf(command: string, { exporter, copy }: Senders): string | undefined {
   const needed = Object.entries({ ...NEEDED, ...(exporter && OF_EXPORTER), ...(copy && OF_COPY) });
   return needed.find(([, commands]) => commands.split(/\s+/).includes(command))?.[0];
@@ -68,7 +68,7 @@ export function checkRename(
       fix: 'leave it out, and deny the command to applications with Auth.acl()',
     });
   }
-  // Modules are loaded after the file is read, so their commands cannot be renamed.
+  // Modules load after the config file is read, so their commands cannot be renamed.
   checkKnown(
     { ...server, modules: [] },
     {

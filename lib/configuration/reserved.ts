@@ -12,7 +12,7 @@ const VERSION =
   'the value depends on the version: on some versions, it makes Sentinel list replicas that do not exist';
 const STOP = 'the grace period depends on it, and a server that stops must wait for its replicas';
 
-// Directives of redis.conf that the release sets, each with the reason and the fix.
+// Reserved redis.conf directives, each with the reason and the fix.
 const REDIS = new Map<string, [reason: string, fix: string]>([
   ['port', ['Services and probes use the default port', 'leave it out']],
   ['bind', ['a member listens on every address of its pod', 'leave it out']],
@@ -82,8 +82,7 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
 ]);
 
 const MASTER = 'a release has one master, whose name and quorum are props';
-// Directives of sentinel.conf that the release sets. The directives of redis.conf above are refused
-// there too.
+// Reserved sentinel.conf directives, in addition to the redis.conf directives above.
 const SENTINEL = new Map<string, [reason: string, fix: string]>([
   ['monitor', [MASTER, 'use the props masterName and failover.quorum']],
   [
@@ -120,7 +119,7 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
   ['known-replica', ['Sentinel discovers the replicas itself', 'leave it out']],
 ]);
 
-// Directives about the master that a user may set, as `sentinel <directive>`.
+// Per-master directives that a user may set, as `sentinel <directive>`.
 export const OF_MASTER = new Map([
   ['master-reboot-down-after-period', integer(0n)],
   ['notification-script', TEXT],
@@ -128,7 +127,7 @@ export const OF_MASTER = new Map([
 ]);
 
 /**
- * Refuses a directive of `redisConfig` that the release sets.
+ * Rejects a reserved directive in `redisConfig`.
  *
  * @throws with the reason and the prop to use instead
  */
@@ -139,7 +138,7 @@ export function refuseReservedByRedis(key: string, value: string, name: string):
 }
 
 /**
- * Refuses a directive of `sentinelConfig` that the release sets.
+ * Rejects a reserved directive in `sentinelConfig`.
  *
  * @throws with the reason and the prop to use instead
  */
@@ -150,7 +149,7 @@ export function refuseReservedBySentinel(
 ): void {
   const path = `sentinelConfig['${key}']`;
   if (!ofMaster) refuseFamilies(path, value, name);
-  // A server does not start with a directive of Sentinel that lacks the word `sentinel`.
+  // Sentinel fails to start if one of its own directives lacks the `sentinel` prefix.
   refuseIfReserved(
     path,
     value,

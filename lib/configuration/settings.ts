@@ -10,41 +10,41 @@ import { loadedModules, userRedisDirectives, userSentinelDirectives } from './us
 import { bufferSize, redisBytes } from './values';
 import { defaultRewrites, type Rewrites } from './volume';
 
-/** What the settings of the servers depend on. */
+/** The inputs to the server settings. */
 export interface ServerProps {
-  /** The name of the release, for warnings. */
+  /** The release name, for warnings. */
   readonly release: string;
   readonly engine: Engine;
   readonly senders: Senders;
   readonly masterName: string;
   readonly sizes: GivenSizes;
-  /** Whether a member can receive a copy of the data: from its master, or from a backup. */
+  /** Whether a member can receive a full sync, from its master or from a backup. */
   readonly receivesCopies: boolean;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** The files of the modules that Redis loads. */
+  /** The module files that Redis loads. */
   readonly modules: readonly string[];
   readonly redisConfig?: UserDirectives;
   readonly sentinelConfig?: UserDirectives;
 }
 
-/** The settings of the servers, checked and complete. */
+/** The validated server settings, with defaults applied. */
 export interface ServerSettings extends Sizes {
   readonly rewrites: Rewrites;
   readonly maxmemoryPolicy: string;
-  /** Whether writes go to an append-only file, and not only into snapshots. */
+  /** Whether the append-only file is enabled. */
   readonly appendOnly: boolean;
-  /** Whether Redis writes snapshots by itself (`save`). */
+  /** Whether periodic snapshots (`save`) are enabled. */
   readonly snapshots: boolean;
   /** The user's directives for redis.conf, and those that load modules. */
   readonly redis: Directive[];
-  /** The files of all modules that Redis loads, also by `loadmodule`. */
+  /** All module files that Redis loads, including those from `loadmodule`. */
   readonly modules: string[];
   /** The user's directives for sentinel.conf. */
   readonly sentinel: Directive[];
 }
 
 /**
- * Resolves the settings of the servers.
+ * Resolves the server settings.
  *
  * @throws if the memory or the volume is too small, or the release refuses a directive
  */

@@ -16,7 +16,7 @@ const GIBIBYTE = 1024 * MEBIBYTE;
 const DEFAULTS = { memoryLimit: GIBIBYTE, volume: 8 * GIBIBYTE };
 const IN_DEVELOPMENT = { memoryLimit: 256 * MEBIBYTE, volume: GIBIBYTE };
 
-/** A data volume of a size that the user has set. */
+/** A data volume whose size the user has set. */
 export interface GivenVolume {
   /** The prop that limits the size. */
   readonly prop: string;
@@ -31,22 +31,22 @@ export interface GivenSizes {
   readonly memoryLimit?: number;
   readonly memoryRequest?: number;
   readonly maxmemory?: Size | string;
-  /** Undefined for the default volume, and for one without a limit. */
+  /** Undefined for the default volume and for one without a size limit. */
   readonly volume?: GivenVolume;
 }
 
-/** Sizes that fit together, in bytes. */
+/** Mutually consistent sizes, in bytes. */
 export interface Sizes {
   readonly memoryLimit: number;
   readonly memory: MemorySettings;
-  /** The size of the volume in a release without the prop `storage`. */
+  /** The volume size to use if `storage` is unset. */
   readonly defaultVolume: number;
 }
 
 /**
- * Derives the sizes that the user has not set from the others: the limit grows with `maxmemory`,
- * the buffers and the request, `maxmemory` follows the limit or else shrinks to the volume, and the
- * default volume grows with `maxmemory`.
+ * Derives the unset sizes from the others. The limit grows with `maxmemory`, the buffers and the
+ * request. `maxmemory` follows the limit, or else shrinks to fit the volume. The default volume
+ * grows with `maxmemory`.
  *
  * @throws if the sizes that the user has set do not fit together
  */
@@ -70,7 +70,8 @@ export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles)
     });
   } else {
     memory = planWithoutLimit(usual, buffers);
-    // A request above the default asks for memory, as a limit does: it is not given up silently.
+    // Like a limit, a request above the default is an explicit ask for memory, so don't silently
+    // shrink maxmemory.
     if (usual === defaults.memoryLimit && !fits(memory.maxmemory))
       memory = memoryPlan(buffers, fits(smallest) ? largest(smallest, fits) : smallest);
   }
@@ -78,7 +79,8 @@ export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles)
     refuseVolume(volume, memory, files, fits(smallest) ? largest(smallest, fits) : undefined);
 
   const needed = memoryNeeded(memory) + volumeInMemory;
-  // A claim template is immutable. In steps of a factor of two, few changes of memory touch it.
+  // Claim templates are immutable. Growing in powers of two keeps most memory changes from
+  // affecting the size.
   const doublings = Math.ceil(Math.log2(volumeNeeded(memory.maxmemory, files) / defaults.volume));
   return {
     memory,
@@ -87,7 +89,7 @@ export function planSizes(given: GivenSizes, buffers: Buffers, files: DataFiles)
   };
 }
 
-/** The plan for the usual limit. If larger buffers would take room from the data, it needs more. */
+/** The plan for the default limit. If larger buffers would displace data, it exceeds that limit. */
 function planWithoutLimit(usual: number, buffers: Buffers): MemorySettings {
   const { maxmemory, backlog } = planMemory({ limit: usual });
   const withSameData = maxmemory - backlog + roundedUp(buffers.backlog ?? backlog, MEBIBYTE);

@@ -5,7 +5,7 @@ import { redisBytes } from './values';
 
 /** The arguments that a directive accepts. */
 export interface ValueType {
-  /** The same in words, for a refusal. */
+  /** A description of the accepted values, for error messages. */
   readonly allowed: string;
   readonly accepts: (args: string[]) => boolean;
 }
@@ -43,7 +43,7 @@ export const integer = (minimum: bigint, maximum = LARGEST_INT) =>
 
 export const TEXT = single('one argument, in double quotes if it contains spaces', () => true);
 
-/** Directives with a syntax of their own, which the error messages of a server do not reveal. */
+/** Directives with their own syntax, which can't be inferred from the server's error messages. */
 const SPECIAL = new Map<string, ValueType>(
   Object.entries({
     save: several(
@@ -116,7 +116,7 @@ function valueType(name: string, entry: string): ValueType {
 }
 
 /**
- * Checks a directive against what the real servers accept.
+ * Checks a directive against what real servers accept.
  *
  * @throws if the server does not know the directive, or would reject its arguments
  */

@@ -31,7 +31,7 @@ const UNSAFE = new Map<string, Unsafe>(
   }),
 );
 
-/** Switches that the servers keep off, and what each makes possible. */
+/** Risky features that are disabled by default, and what each one allows. */
 const GUARDS = new Map([
   ['enable-debug-command', 'a client with admin rights crash the server and read its memory'],
   ['enable-module-command', 'a client with admin rights run code in the pod'],
@@ -41,8 +41,7 @@ const GUARDS = new Map([
 ]);
 
 /**
- * Checks a directive whose value has the right type. Warns if it switches a guard of the server
- * off.
+ * Checks a well-typed directive for unsafe values, and warns if it disables a safeguard.
  *
  * @throws if the value would break the release or widen the rights of its users
  */

@@ -23,7 +23,7 @@ export function loadedModules(directives: Directive[]): string[] {
 }
 
 /**
- * Parses the directives of the prop `redisConfig`.
+ * Parses `redisConfig`.
  *
  * @throws if the server would reject a directive, the release sets it, or it occurs twice
  */
@@ -69,8 +69,8 @@ function checkModule({ modules }: Server, prop: string, file: string): void {
 }
 
 /**
- * Parses the directives of the prop `sentinelConfig`. A key that begins with `sentinel` is about
- * the master, and the release adds its name.
+ * Parses `sentinelConfig`. A key that starts with `sentinel` is a per-master directive, into which
+ * the master name is inserted.
  *
  * @throws if Sentinel would reject a directive, the release sets it, or it occurs twice
  */
@@ -122,7 +122,7 @@ function checkOfMaster(server: Server, prop: string, name: string, args: string[
   });
 }
 
-/** Refuses a key with arguments, which could set what the release sets. */
+/** Rejects a key with arguments, which could override a reserved setting. */
 function checkKey(key: string, value: string): void {
   const words = key.trim().split(/\s+/);
   if (words[0]?.toLowerCase() === 'sentinel' ? words.length === 2 : words.length === 1) return;

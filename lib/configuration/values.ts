@@ -3,8 +3,8 @@ import { refuse } from '../refusal';
 const FACTORS = { b: 1, k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 };
 
 /**
- * The bytes of a size in the syntax of redis.conf, where `1mb` is 1024 x 1024 bytes and `1m` is
- * 1000 x 1000; undefined if it is not a size.
+ * Parses a size in redis.conf syntax, where `1mb` is 1024 x 1024 bytes and `1m` is 1000 x 1000.
+ * Returns undefined if the text is not a size.
  */
 export function redisBytes(text: string): bigint | undefined {
   const [, digits, unit = 'b'] = /^(\d+)(b|[kmg]b?)?$/.exec(text.toLowerCase()) ?? [];
@@ -16,7 +16,7 @@ export function redisBytes(text: string): bigint | undefined {
 /**
  * Parses the size of a buffer that is part of the memory plan.
  *
- * @throws if the size is 0, which means no limit, or is beyond any memory
+ * @throws if the size is 0 (unlimited) or too large
  */
 export function bufferSize(prop: string, text: string): number {
   const bytes = Number(redisBytes(text));

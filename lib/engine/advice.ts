@@ -2,19 +2,19 @@ import { IMAGES } from '../images';
 import { Engine } from './engine';
 import { LINES } from './facts';
 
-/** The default engine of a release: the Redis line with extended support. */
+/** The default engine: the Redis line with extended support. */
 export function defaultEngine(): Engine {
   return Engine.redis(IMAGES.redis.tag);
 }
 
-/** The last day of an engine's support, or `ended`, if that day has passed. */
+/** An engine's end-of-life date (or `ended` if undated); undefined while it is still supported. */
 export function endOfSupport(engine: Engine): string | undefined {
   const support = engine._line?.support;
   const today = new Date().toISOString().slice(0, 10);
   return support === 'ended' || (support !== undefined && support < today) ? support : undefined;
 }
 
-/** The version with the last known security fixes of an engine's line, if the engine is older. */
+/** The line's latest known security release, if the engine is older than that. */
 export function missingSecurityPatch(engine: Engine): string | undefined {
   const { _line: line, _patch: patch } = engine;
   const secure = line?.securePatch ?? line?.fixedIn;
@@ -23,7 +23,7 @@ export function missingSecurityPatch(engine: Engine): string | undefined {
   return `${line.major}.${line.minor}.${secure}`;
 }
 
-/** The call that gives a supported, patched engine which can read the data of this one. */
+/** The code for a supported, patched engine that can read this engine's data. */
 export function upgradeOf(engine: Engine): string {
   const family = engine.family === 'valkey' ? 'valkey' : 'redis';
   const patched = endOfSupport(engine) === undefined ? missingSecurityPatch(engine) : undefined;
@@ -35,9 +35,7 @@ export function upgradeOf(engine: Engine): string {
   return `Engine.${family}('${patched ?? otherLine}')`;
 }
 
-/**
- * What synth warns about: an unknown version, a line past its support, or missing security fixes.
- */
+/** The synth warning for an unknown, end-of-life or unpatched version. */
 export function engineWarning(engine: Engine): string | undefined {
   const { family, version, _newestKnown: newest } = engine;
   if (newest !== undefined)

@@ -1,7 +1,7 @@
 import { SERVERS } from '../../imports/servers';
 import type { Engine } from './engine';
 
-/** What the real server of one engine line accepts. */
+/** What a real server of one release line accepts. */
 export interface Capabilities {
   /** The type of each directive, followed by its range or its values: `integer 0 100`. */
   readonly directives: ReadonlyMap<string, string>;
@@ -14,9 +14,9 @@ export interface Capabilities {
   readonly dangerous: ReadonlyMap<string, string>;
 }
 
-/** The probed lines that are closest to an engine. */
+/** The probed release lines closest to an engine. */
 export interface ClosestLines {
-  /** The engine's own line; else the lines before and after it; else the newest line. */
+  /** The engine's own line, or else its neighbors, or else the newest line. */
   readonly lines: Capabilities[];
   /** Whether the engine is newer than all probed lines, and so may have names that they lack. */
   readonly newer: boolean;
@@ -24,10 +24,10 @@ export interface ClosestLines {
 
 const PROBED = [...new Set(SERVERS.flatMap(({ lines }) => lines.split(' ')))];
 
-/** Valkey was forked from this line, and has its directives and commands in 7.2. */
+/** Valkey 7.2 was forked from this line and has the same directives and commands. */
 const FORK = 'redis-7.2';
 
-/** The probed lines by which directives and commands are checked for an engine. */
+/** The probed lines against which an engine's directives and commands are checked. */
 export function closestLines({ family, version }: Engine): ClosestLines {
   const history = PROBED.filter((line) => line.startsWith(family) || line === FORK).sort(
     (one, other) => rank(one) - rank(other),

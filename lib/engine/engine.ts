@@ -124,7 +124,7 @@ export class Engine {
   }
 
   /**
-   * Whether this version has a directive of the release's `redis.conf`.
+   * Whether this version supports a directive in the release's `redis.conf`.
    *
    * @internal
    */
@@ -134,8 +134,8 @@ export class Engine {
   }
 
   /**
-   * The newest data formats that the server reads, of Redis and of Valkey, by the first bytes of
-   * the files: `REDIS0011`. It writes the last one.
+   * The newest Redis and Valkey RDB formats that the server reads, as file headers such as
+   * `REDIS0011`. It writes the last one.
    */
   private get readable(): string[] {
     const { line, newer } = this.line;
@@ -145,8 +145,8 @@ export class Engine {
   }
 
   /**
-   * The vulnerability of this version that TLS exposes, and the versions without it. A
-   * version without a patch level counts as the newest of its line.
+   * This version's TLS vulnerability, and the versions that fix it. A version without a patch level
+   * is treated as the latest patch release.
    *
    * @internal
    */

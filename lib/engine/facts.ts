@@ -1,32 +1,32 @@
 /**
- * The facts about each line of server versions, with their sources. No other file of the library
- * depends on a version.
+ * Facts about each release line, with their sources.
  *
- * - Data files: RDB_VERSION in src/rdb.h of each line. A server reads its own format and every
- *   older format of its family. Valkey reads the formats of Redis up to 11
- *   (RDB_FOREIGN_VERSION_MIN). Redis reads no format that begins with VALKEY.
- * - Vulnerabilities: Redis has CVE-2026-81934, a use after free in the list of TLS connections with
- *   pending data, by which a remote attacker may run code. The CVE record refers to the releases
- *   with the fix; 7.0 and 8.0 have none. Valkey has CVE-2026-56684 in the same list, for an
- *   authenticated client (GHSA-53mc-f3m3-99vh; fixed in the releases of 21 July 2026; the first
- *   candidate of 9.2 is of September).
+ * - Data formats: RDB_VERSION in each line's src/rdb.h. A server reads its own format and all older
+ *   formats of its family. Valkey reads Redis formats up to 11 (RDB_FOREIGN_VERSION_MIN). Redis
+ *   reads no VALKEY format.
+ * - Vulnerabilities: Redis has CVE-2026-81934, a use-after-free in the list of TLS connections with
+ *   pending data that allows remote code execution. The CVE record lists the fixed releases; 7.0
+ *   and 8.0 have none. Valkey has CVE-2026-56684 in the same list, exploitable by an authenticated
+ *   client (GHSA-53mc-f3m3-99vh; fixed in the releases of 21 July 2026, before the first 9.2
+ *   release candidate in September).
  * - Support: Redis publishes dates for its extended lines (redis/docs#3518), and supports a
- *   standard line until six months after the next one (redis/docs#3725): 8.6 came on 10 February
- *   2026, and 8.8 on 25 May. SECURITY.md of redis/redis lists 8.0 as unsupported since Redis#14747,
- *   and no line as old as 7.0. Valkey: valkey.io/topics/releases. A date that these sources do not
- *   give is left out.
+ *   standard line until six months after the next one (redis/docs#3725): 8.6 was released on 10
+ *   February 2026, and 8.8 on 25 May. SECURITY.md in redis/redis lists 8.0 as unsupported since
+ *   redis#14747, and omits 7.0. Valkey: valkey.io/topics/releases. Dates that these sources do not
+ *   give are omitted.
  * - Security patches: the Redis releases of 18 September 2026
  *   (docker-library/official-images#22312) and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944, in
  *   Sentinel's hello messages).
- * - The data format of Redis 8.12 is assumed to be new, so that no older line counts as reading it.
+ * - Redis 8.12 is assumed to have a new data format, so that no older line is considered able to
+ *   read it.
  */
 
-/** A line of versions, for example Redis 8.6, and its facts. */
+/** A release line, such as Redis 8.6. */
 export interface EngineLine {
   readonly family: string;
   readonly major: number;
   readonly minor: number;
-  /** The first bytes of its data files. */
+  /** The header of the RDB files that it writes. */
   readonly writes: string;
   /** The first patch level without the known vulnerability; undefined if there is none. */
   readonly fixedIn?: number;
@@ -40,7 +40,7 @@ export interface EngineLine {
   readonly support?: string;
 }
 
-/** The vulnerability of all versions before `fixedIn`. TLS exposes it. */
+/** The TLS vulnerability in all versions before `fixedIn`. */
 export const VULNERABILITIES: {
   readonly [family: string]: { readonly name: string; readonly problem: string };
 } = {
@@ -62,7 +62,7 @@ export interface KnownVulnerability {
   readonly fixed: string[];
 }
 
-/** The newest format of Redis that Valkey reads. */
+/** The newest Redis data format that Valkey reads. */
 export const NEWEST_OF_REDIS_IN_VALKEY = 'REDIS0011';
 
 /** The lines of each family, from the oldest to the newest. */
@@ -101,9 +101,7 @@ export const LINES: readonly EngineLine[] = [
   { family: 'valkey', major: 9, minor: 2, writes: 'VALKEY081', fixedIn: 0, securePatch: 2 },
 ];
 
-/**
- * A feature that a family has since the version `from`, and no longer has in the version `before`.
- */
+/** A feature that a family has from version `from` up to, but excluding, `before`. */
 export interface EngineFeature {
   readonly family: string;
   readonly from: readonly [number, number];
@@ -111,25 +109,25 @@ export interface EngineFeature {
 }
 
 /**
- * Directives of the release's `redis.conf` that only these versions have.
+ * Directives in the release's `redis.conf` that exist only in these versions.
  *
- * With the first two, a replica loads its first copy through a second connection, and announces the
- * address of its pod there instead of the configured one. Sentinel then registers a replica that
- * does not exist. The release turns the feature off in versions that may lack the fix:
- * - Redis: on by default (src/config.c 8.0.2); Redis#14728, fixed by Redis#14729 (January 2026).
- *   The tag `8.x` of an image does not tell whether it has the fix.
+ * The first two make a replica run its full sync over a second connection, where it announces its
+ * pod IP instead of the configured address. Sentinel then registers a ghost replica. The release
+ * disables the feature in versions that may lack the fix:
+ * - Redis: on by default (src/config.c 8.0.2); redis#14728, fixed by redis#14729 (January 2026). An
+ *   `8.x` image tag does not show whether it has the fix.
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
  */
 export const DIRECTIVES: { readonly [directive: string]: EngineFeature } = {
   'repl-rdb-channel': { family: 'redis', from: [8, 0] },
   'dual-channel-replication-enabled': { family: 'valkey', from: [8, 0], before: [9, 1] },
-  // `CONFIG GET` of 8.2 does not list it, and that of 8.6 does.
+  // `CONFIG GET` lists it in 8.6, but not in 8.2.
   'aof-load-corrupt-tail-max-size': { family: 'redis', from: [8, 6] },
 };
 
 /**
- * CLIENT SETINFO, by which newer clients send their name and version. A server does not start with
- * an ACL rule for an unknown command.
+ * Versions with CLIENT SETINFO, which newer clients use to send their name and version. A server
+ * fails to start if an ACL rule names an unknown command.
  */
 export const CLIENT_SETINFO: readonly EngineFeature[] = [
   { family: 'redis', from: [7, 2] },
@@ -137,8 +135,8 @@ export const CLIENT_SETINFO: readonly EngineFeature[] = [
 ];
 
 /**
- * The oldest versions that a release works with. The stop of a master depends on shutdown-timeout
- * (SIGTERM waits for replicas), which Redis has since 7.0. The first version of Valkey is 7.2.
+ * The oldest supported versions. A master's graceful shutdown relies on shutdown-timeout (SIGTERM
+ * waits for replicas), added in Redis 7.0. Valkey's first version is 7.2.
  */
 export const OLDEST: readonly EngineFeature[] = [
   { family: 'redis', from: [7, 0] },
@@ -146,10 +144,9 @@ export const OLDEST: readonly EngineFeature[] = [
 ];
 
 /**
- * Whether a server reads data of a format.
+ * Whether a server can read a data format.
  *
- * @param readable the newest format of each family that it reads, by the first bytes of the files:
- * `REDIS0011`
+ * @param readable the newest format that it reads per family, as file headers: `REDIS0011`
  */
 export function reads(readable: readonly string[], format: string): boolean {
   const [family, version] = partsOf(format);

@@ -6,14 +6,14 @@ import { mayDefine } from './modules';
 
 /** The server that reads a config file. */
 export interface Server {
-  /** The name of the release, for warnings. */
+  /** The release name, for warnings. */
   readonly release: string;
   readonly engine: Engine;
-  /** The files of the modules that it loads. */
+  /** The module files that it loads. */
   readonly modules: readonly string[];
 }
 
-/** Something that the server must know by name, or else it does not start. */
+/** A name that the server must know in order to start. */
 export interface Named {
   readonly prop: string;
   readonly kind: 'directive' | 'command' | 'ACL category';
@@ -33,7 +33,7 @@ export function checkKnown(server: Server, { prop, kind, name, among }: Named): 
   const known = lines.map((line) => [...among(line)]);
   if (known.every((names) => names.includes(name))) return;
   const inSome = known.some((names) => names.includes(name));
-  // The names of modules have a dot, and may well resemble others: `ft.info`.
+  // Module names contain a dot and can resemble built-in ones: `ft.info`.
   const near = inSome || name.includes('.') ? undefined : meant(name, known.flat());
   if (near === undefined && mayDefine(modules, name)) return;
   if (inSome || (newer && near === undefined && !name.includes('.'))) {

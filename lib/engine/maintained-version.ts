@@ -1,8 +1,8 @@
 import { LINES } from './facts';
 
 /**
- * The nearest version that gets fixes and reads the data of a version: itself, the newest patch
- * level of its line, or the next line.
+ * The closest maintained version that can read a version's data: the version itself, its line's
+ * latest patch release, or the next line.
  *
  * @param family `redis` or `valkey`
  * @param version for example `7.2.4`

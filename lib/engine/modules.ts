@@ -17,8 +17,8 @@ export enum RedisModule {
 }
 
 /**
- * The files of modules, which redis.conf names. The image loads them only in its entrypoint, which
- * a release does not use: it would load them into Sentinel too.
+ * The module files to load in redis.conf. The image's entrypoint would load them too, but the
+ * release bypasses it because it would also load them into Sentinel.
  *
  * @throws if the engine has no modules
  * @see https://github.com/redis/docker-library-redis/blob/release/8.6/debian/docker-entrypoint.sh
@@ -36,7 +36,7 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
   return modules.map((module) => `/usr/local/lib/redis/modules/${module}.so`);
 }
 
-/** How the directives, commands and ACL categories of each official module begin. */
+/** The prefixes of each official module's directives, commands and ACL categories. */
 const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
   [RedisModule.JSON]: /^(re)?json\b/,
   [RedisModule.SEARCH]: /^(search|_?ft)\b/,

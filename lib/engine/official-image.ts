@@ -4,7 +4,7 @@ import { imageDigest } from '../kubernetes';
 import { refuse } from '../refusal';
 import { type EngineLine, LINES } from './facts';
 
-/** What refusals and warnings propose for each family. */
+/** The engine that errors and warnings suggest for each family. */
 export const PROPOSED: { readonly [family: string]: string } = {
   redis: `Engine.redis('${IMAGES.redis.tag}')`,
   valkey: `Engine.valkey('${IMAGES.valkey.tag}')`,
@@ -37,7 +37,7 @@ export function officialImage(
   return digest === undefined ? image : `${image}@${imageDigest('engine.digest', digest)}`;
 }
 
-/** Refuses a version that was never released. It is often a version of the other family. */
+/** Rejects a version that was never released, often one from the other family. */
 function checkReleased(family: string, major: number, minor: number): void {
   const lines = LINES.filter((line) => line.family === family);
   const isNewer = (line: EngineLine) =>
@@ -58,7 +58,7 @@ function checkReleased(family: string, major: number, minor: number): void {
   });
 }
 
-/** Refuses the tag of another build, whose image has other programs and folders. */
+/** Rejects the tags of other builds, whose images have different binaries and paths. */
 function checkSuffix(tag: string, suffix: string): void {
   if (/^(-(rc|m)\d+[a-z\d-]*)?(-(alpine(\d+\.\d+)?|[a-z]+))?$/.test(suffix)) return;
   refuse({

@@ -9,16 +9,16 @@ import type { MigrationProps, StandbyProps } from './follow-props';
 import { migrationReadme, standbyReadme } from './readme';
 import type { SourceSettings } from './source';
 
-/** What a release has while it follows another server. */
+/** What changes in a release while it replicates from another server. */
 export interface FollowSettings {
   /** The prop that is set. */
   readonly prop: 'migration' | 'standby';
   readonly part: PodPart;
-  /** The Services that the release has meanwhile. */
+  /** The Services that the release has in the meantime. */
   readonly services: ServicesSettings;
 }
 
-/** The props of a release that decide whether it follows, and those that need a master. */
+/** The `migration` and `standby` props, and those that require a master. */
 interface FollowProps
   extends Partial<Record<'backup' | 'restore' | 'copy' | 'verification', object>> {
   readonly migration?: MigrationProps;
@@ -30,7 +30,7 @@ interface FollowProps
 const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
 /**
- * Resolves the props `migration` and `standby`; undefined without either.
+ * Resolves `migration` and `standby`. Returns undefined if neither is set.
  *
  * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a
  * username
@@ -91,7 +91,7 @@ export function resolveFollow(
       allowed: 'no username: the user default',
       fix: 'give the password of the user default, or copy the data: docs/how-to/copy-data.md',
     });
-  // Not refused: the release file stays the same through the promotion, except for this prop.
+  // Only a warning, so that removing this prop is the only edit needed after a promotion.
   const deferred = Object.entries({
     services: props.services,
     'metrics.serviceMonitor': !standby && props.metrics?.serviceMonitor,
@@ -103,12 +103,12 @@ export function resolveFollow(
       `the objects of ${deferred.join(', ')} are left out until ${prop} is removed`,
     );
   const { passwordSecret: secret } = source;
-  // The proxy of a release in the same cluster has its replicas on a port of their own.
+  // The proxy of a release in the same cluster serves reads on a separate port.
   const ports = [source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])];
   return {
     prop,
-    // No Service sends clients to a release without a master. The source of a migration may be in
-    // this namespace, with Services of the same names and alerts of its own.
+    // Omit client Services while there is no master. A migration's source may also be in this
+    // namespace, with Services of the same names and its own alerts.
     services: standby ? { members, ipFamilies, headless, metrics } : { members, ipFamilies },
     part: {
       scripts: { redis: 'follow-redis.sh', sentinel: 'follow-sentinel.sh' },
@@ -124,7 +124,7 @@ export function resolveFollow(
         },
       ],
       redisMounts: secret && [MOUNT],
-      // The ConfigMap cannot have a value that is only known at deployment.
+      // The ConfigMap cannot hold a value that is known only at deploy time.
       memberEnv: hasToken(source.hosts)
         ? [{ name: 'SOURCE_HOSTS', value: source.hosts.join(' ') }]
         : [],
@@ -144,7 +144,7 @@ export function resolveFollow(
 
 const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
 
-/** The file `source.env`: what the scripts need to know of the source, as shell variables. */
+/** Renders `source.env`: the source's settings as shell variables. */
 function sourceEnv(
   source: SourceSettings,
   standby: boolean,

@@ -64,18 +64,18 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
   readonly masterName?: string;
 }
 
-/** How to log in to a source, checked. */
+/** Validated credentials for a source. */
 interface Login extends Omit<ExternalRedisProps, 'passwordSecret'> {
   readonly passwordSecret?: SecretReference;
 }
 
-/** A checked source. */
+/** A validated source. */
 export interface SourceSettings extends Login {
-  /** The hosts of the Sentinels, or the host of the server. */
+  /** The Sentinel hosts, or the server's host. */
   readonly hosts: string[];
-  /** The port of the Sentinels, or the port of the server. */
+  /** The Sentinel port, or the server's port. */
   readonly port: number;
-  /** The name of the master in Sentinel; undefined without Sentinels. */
+  /** The Sentinel master name; undefined without Sentinel. */
   readonly masterName?: string;
 }
 

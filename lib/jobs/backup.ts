@@ -10,13 +10,13 @@ import { rclone, storeJob } from './store-job';
 const TRIES = 3;
 
 /**
- * A backup that hangs, or whose pod never starts, keeps all later ones from starting. So it fails
- * after 30 minutes, plus 2 for each GiB of the memory limit.
+ * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
+ * plus 2 per GiB of the memory limit.
  */
 const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryLimit / 2 ** 30);
 
 /**
- * The CronJob that makes backups.
+ * Builds the backup CronJob.
  *
  * @throws if a prop is invalid
  */

@@ -6,7 +6,7 @@ import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { CopyProps } from './job-props';
 
-/** The password of the source, and the certificate of its authority. */
+/** The source's password and CA certificate. */
 const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
 /**
@@ -36,8 +36,8 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
     component: 'copy',
     props,
     files: ['copy.sh', 'copy.lua'],
-    // After an error or the loss of its node, the next pod goes on. The script ends with exit code
-    // 3 if that would not help.
+    // After an error or a node failure, the next pod resumes. The script exits with code 3 if a
+    // retry would not help.
     spec: {
       podFailurePolicy: {
         rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
@@ -49,7 +49,7 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
       { name: 'SOURCE_MASTER_NAME', value: source.masterName ?? '' },
       { name: 'SOURCE_OPTIONS', value: options(source, caSecret !== undefined).join(' ') },
     ],
-    // The Job has several copies of a whole key in its memory.
+    // The Job holds several copies of an entire key in memory.
     resources: { cpuRequest: '100m', memoryRequest: '64Mi', memoryLimit: '512Mi' },
     volumes:
       secrets.length > 0 ? [{ name: MOUNT.name, projected: { defaultMode: 0o440, sources } }] : [],
@@ -58,14 +58,14 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
   });
 }
 
-/** The options of redis-cli for the source. */
+/** The redis-cli options for the source. */
 function options(
   { username, tls, hosts, masterName }: SourceSettings,
   hasAuthority: boolean,
 ): string[] {
   const user = username === undefined ? [] : ['--user', username];
   if (!tls) return user;
-  // Some services find the server by the name in the TLS handshake.
+  // Some managed services route connections by SNI.
   const named = masterName === undefined && isIP(hosts[0]) === 0 ? ['--sni', hosts[0]] : [];
   return [
     ...user,

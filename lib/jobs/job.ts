@@ -19,7 +19,7 @@ import { LIBRARY_FILES } from '../runtime';
 import { PASSWORD_MOUNT, passwordVolume, type SecuritySettings } from '../security';
 import type { RedisJobProps } from './job-props';
 
-/** The Jobs that a release can have. Each is the name of a prop and the value of a label. */
+/** The Jobs that a release can have. Each is both a prop name and a label value. */
 export const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
 
 /** The manifests of one Job. */
@@ -36,7 +36,7 @@ export interface JobSettings {
   readonly placement: PlacementSettings;
   readonly network: NetworkSettings;
   readonly security: SecuritySettings;
-  /** The files of the members. A Job has some of them too. */
+  /** The members' files, some of which the Jobs use too. */
   readonly files: StringMap;
   /** The paths of the modules that the members load. */
   readonly modules: readonly string[];
@@ -49,22 +49,22 @@ export interface JobTemplate {
   readonly component: (typeof JOB_COMPONENTS)[number];
   /** What the user has set. */
   readonly props: RedisJobProps;
-  /** The names of its files in this folder. The first one is the script that it runs. */
+  /** Its files in this folder. The first is the script that it runs. */
   readonly files: string[];
   /**
-   * The names of files that it has from the members, besides those of every Job.
+   * The members' files that it needs, beyond those that every Job gets.
    *
    * @default - none
    */
   readonly memberFiles?: string[];
   /**
-   * When it runs, as in a CronJob.
+   * The cron schedule.
    *
    * @default - once, when it is applied
    */
   readonly schedule?: string;
   /**
-   * Containers that run before the script, and those that run after it.
+   * Containers that run before and after the script.
    *
    * @default - none
    */
@@ -76,7 +76,7 @@ export interface JobTemplate {
   readonly spec: Omit<k8s.JobSpec, 'template'>;
   readonly env: k8s.EnvVar[];
   readonly resources: ResourceDefaults;
-  /** Volumes besides those that all Jobs have, and their mounts. */
+  /** Additional volumes and their mounts. */
   readonly volumes?: k8s.Volume[];
   readonly mounts?: k8s.VolumeMount[];
   /** What it connects to. */
@@ -84,9 +84,9 @@ export interface JobTemplate {
 }
 
 /**
- * The manifests of a Job, which logs in as the release itself.
+ * Builds the manifests for a Job, which authenticates as the release's internal user.
  *
- * @throws if the name of the release is too long for the Job, or one of its props is invalid
+ * @throws if the release name is too long for the Job, or one of its props is invalid
  */
 export function jobManifests(
   release: Release,
@@ -168,7 +168,7 @@ function jobPod(
   const { before = [], after = [] } = plan;
   const account = plan.props.serviceAccountName;
   const { nodeSelector, tolerations, priorityClassName } = inputs.placement;
-  // `status` reads in the pod why a container has failed.
+  // `status` reads the termination message to explain a failed container.
   const inOrder = [...before, script, ...after].map((each) => ({
     ...each,
     terminationMessagePolicy: 'FallbackToLogsOnError',
@@ -182,7 +182,7 @@ function jobPod(
       account === undefined
         ? inputs.pod.serviceAccountName
         : objectName(`${plan.component}.serviceAccountName`, account),
-    // Those before the last one end before the next one starts.
+    // All but the last are init containers, so they run in sequence.
     initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,
     containers: inOrder.slice(-1),
     volumes: [
@@ -199,8 +199,8 @@ function jobPod(
 }
 
 /**
- * The name of a Job. Kubernetes uses it as a label, which has at most 63 characters, and a CronJob
- * adds 11 of them.
+ * The Job's name. Kubernetes uses it as a label value, limited to 63 characters, and a CronJob
+ * appends 11.
  */
 function jobName({ name }: Release, { component, schedule }: JobTemplate): string {
   const maximum = (schedule === undefined ? 62 : 51) - component.length;

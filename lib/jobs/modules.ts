@@ -10,7 +10,7 @@ export interface ModuleVolumes {
   readonly initContainers: k8s.Container[];
 }
 
-/** The names of the volumes and containers that a backup or a restore has itself. */
+/** The volume and container names that backup and restore Jobs already use. */
 const TAKEN = ['backup', 'restore', 'upload', 'download', 'store', 'authority', 'cluster'];
 
 const contains = (directory: string, file: string) =>

@@ -16,10 +16,10 @@ export interface RestoreSettings extends JobManifests {
 }
 
 /**
- * The Job that loads a backup and serves it to the first member. So no member knows the store, and
- * a volume with backups is mounted on one node only.
+ * Builds the Job that loads a backup and serves it to the first member. This way, members need no
+ * access to the store, and a backup PVC is mounted on only one node.
  *
- * @param memoryLimit the memory limit of Redis in the members, in bytes
+ * @param memoryLimit the members' Redis memory limit, in bytes
  * @throws if a prop is invalid
  */
 export function resolveRestore(
@@ -34,7 +34,7 @@ export function resolveRestore(
     ...template,
     env: [],
     files: ['restore.sh', 'server.sh', 'download.sh', 'store.sh'],
-    // The scripts end with exit code 3 if another try would not help.
+    // The scripts exit with code 3 if a retry would not help.
     spec: {
       podFailurePolicy: {
         rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
@@ -68,7 +68,7 @@ ${inputs.files.README}`;
   };
 }
 
-/** The environment variables by which download.sh finds the file. */
+/** The environment variables that tell download.sh which file to fetch. */
 function selection(
   { name }: Release,
   { backup = 'latest', release, namespace }: RestoreProps,

@@ -8,19 +8,19 @@ import type { StoreClientProps } from './job-props';
 import { moduleVolumes } from './modules';
 import type { BackupStore } from './store';
 
-// What the Jobs of a backup and of a restore have in common.
+// Shared by the backup and restore Jobs.
 
 const MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
-/** The cluster's CA certificate, by which store.sh tells this cluster's backups from others'. */
+/** The cluster's CA certificate, which store.sh uses to recognize this cluster's backups. */
 const CLUSTER: k8s.VolumeMount = { name: 'cluster', mountPath: '/run/cluster', readOnly: true };
 const RCLONE = defaultImage('rclone');
 
 type Component = 'backup' | 'restore';
 
 /**
- * A server of the release's image that holds all data, and a volume for the file.
+ * The Job template: a temporary server large enough for all data, and a volume for the RDB file.
  *
- * @param memoryLimit the memory limit of Redis in the members, in bytes
+ * @param memoryLimit the members' Redis memory limit, in bytes
  * @throws if the data may not fit, or a store without a Secret has no service account
  */
 export function storeJob(
@@ -63,7 +63,7 @@ export function storeJob(
     before: forModules.initContainers,
     props,
     memberFiles: ['redis.conf'],
-    // Keeps the token that EKS injects out of the container that has the password of Redis.
+    // Keeps the token that EKS injects out of the container that has the Redis password.
     podAnnotations: store.usesPodIdentity ? { 'eks.amazonaws.com/skip-containers': component } : {},
     resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
     volumes: [
@@ -94,7 +94,7 @@ function scratchVolume(
   return { name: MOUNT.name, ephemeral: { volumeClaimTemplate: { spec } } };
 }
 
-/** The container that knows the store. */
+/** The rclone container, the only one with access to the store. */
 export function rclone(
   release: Release,
   inputs: JobSettings,

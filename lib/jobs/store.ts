@@ -67,16 +67,16 @@ export interface S3Props {
   readonly caSecret?: SecretKeyReference;
 }
 
-/** The certificate of the server's CA. */
+/** The endpoint's CA certificate. */
 const AUTHORITY: k8s.VolumeMount = {
   name: 'authority',
   mountPath: '/run/secrets/authority',
   readOnly: true,
 };
 
-/** How the containers with rclone reach a store. */
+/** How the rclone containers access a store. */
 export interface StoreSettings {
-  /** Whether rclone logs in with the identity of the pod's service account. */
+  /** Whether rclone authenticates as the pod's ServiceAccount. */
   readonly usesPodIdentity?: boolean;
   readonly env: k8s.EnvVar[];
   readonly volumes: k8s.Volume[];
@@ -161,12 +161,10 @@ export class BackupStore {
   }
 }
 
-/** rclone reads the settings of the remote `store` from such environment variables. */
+/** rclone reads the `store` remote's settings from these environment variables. */
 const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
 
-/**
- * How rclone gets its credentials: from a Secret, or as the AWS SDK finds them in its environment.
- */
+/** rclone's credentials: from a Secret, or from the AWS SDK's default credential chain. */
 function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSettings {
   if (secret !== undefined && roleArn !== undefined)
     refuse({
@@ -207,7 +205,7 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
   };
 }
 
-/** Refuses what is not the address of an HTTP server, without a path. */
+/** Requires an HTTP or HTTPS URL without a path. */
 export function checkUrl(prop: string, url: string, example: string): void {
   check(
     prop,

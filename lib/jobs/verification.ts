@@ -23,7 +23,7 @@ export function resolveVerification(
     props,
     files: ['verify.sh'],
     annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
-    // A second try would hide what the first one has found.
+    // A retry would hide the first failure.
     spec: { backoffLimit: 0 },
     env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],
     resources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
@@ -35,8 +35,8 @@ export function resolveVerification(
 }
 
 /**
- * The addresses of the Services, for the script. The script reads no encrypted metrics: the Debian
- * images have no program for them.
+ * The Service addresses for the script. It skips HTTPS metrics, because the Debian images have no
+ * client for them.
  */
 function addresses(
   release: Release,

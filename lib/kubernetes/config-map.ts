@@ -7,7 +7,7 @@ import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
 
-/** The annotation that keeps the variable substitution of Flux away from `${...}` in scripts. */
+/** Stops Flux from substituting `${...}` in scripts. */
 export const UNCHANGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
 
 /**
@@ -28,12 +28,12 @@ export function checkFiles(files: StringMap): StringMap {
 }
 
 /**
- * An immutable ConfigMap whose name ends with a hash of its files: `redis-config-1a2b3c4d`. A
- * change makes a new one, so running pods keep their files, a bad change stops at the first pod,
+ * An immutable ConfigMap whose name ends with a hash of its files: `redis-config-1a2b3c4d`. Each
+ * change creates a new one, so running pods keep their files, a bad change stops at the first pod,
  * and `kubectl rollout undo` restores the files too.
  */
 export class VersionedConfigMap extends ApiObject {
-  /** The name as it is rendered, after the user's JSON patches, for a volume of a pod template. */
+  /** The final name after the user's JSON patches, for use in a pod template's volume. */
   public readonly reference: string = lazy(() => this.toJson().metadata.name);
 
   public constructor(scope: Construct, id: string, metadata: k8s.ObjectMeta, files: StringMap) {
@@ -51,8 +51,8 @@ export class VersionedConfigMap extends ApiObject {
         .update(unescapeForHelm(JSON.stringify(content ?? {})))
         .digest('hex')
         .slice(0, 8)}`;
-    // Patches can change the files, so the name needs the rendered object, which has the name in
-    // it.
+    // Patches can change the files, so the name depends on the rendered object, which in turn
+    // contains the name.
     let isRendering = false;
     const get = () => {
       if (isRendering) return nameOf(data);

@@ -3,12 +3,12 @@ import type { IConstruct } from 'constructs';
 import { refusalText } from '../refusal';
 import { VersionedConfigMap } from './config-map';
 
-/** The releases, and the apps that have one. */
+/** The releases, and the apps that contain one. */
 const watched = new WeakSet<IConstruct>();
 
 /**
- * Fails the synth if an object of this release has the kind, namespace and name of another object
- * of the app. The one applied last would replace the other.
+ * Fails synth if one of this release's objects has the same kind, namespace and name as another
+ * object in the app, because one would overwrite the other.
  */
 export function refuseConflicts(release: IConstruct): void {
   const { root } = release.node;
@@ -22,7 +22,8 @@ function conflictsIn(root: IConstruct): string[] {
     node.scopes.slice(1).some((each) => watched.has(each));
   const seen = new Map<string, ApiObject>();
   return (root.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]).flatMap((object) => {
-    // With one name they have the same files. cdk8s makes instanceof true forevery ApiObject.
+    // The same name implies the same files. Avoid instanceof, which cdk8s makes true for every
+    // ApiObject.
     if (object.constructor === VersionedConfigMap) return [];
     const identity = [object.apiGroup, object.kind, object.metadata.namespace, object.name].join();
     const other = seen.get(identity);

@@ -4,20 +4,20 @@ import { refuse } from '../refusal';
 const MILLISECONDS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 type Unit = keyof typeof MILLISECONDS;
 
-/** Which durations a prop takes. */
+/** The durations that a prop accepts. */
 export interface Durations {
   /** The units that the prop accepts, the smallest one first. */
   readonly units: Unit[];
-  /** The shortest duration, as text. */
+  /** The minimum duration, as text. */
   readonly minimum?: string;
-  /** What is wrong with a shorter duration. */
+  /** Why a shorter duration is rejected. */
   readonly below?: string;
-  /** A duration to show in the refusal. */
+  /** An example for the error message. */
   readonly example: string;
 }
 
 /**
- * Reads a duration: a Duration of cdk8s, or an integer with one unit, `30s`.
+ * Parses a cdk8s Duration, or an integer with a unit such as `30s`.
  *
  * @returns the duration in milliseconds
  * @throws if the text is not a valid duration, or the duration is shorter than the minimum
@@ -40,10 +40,10 @@ export function parseDuration(
   });
 }
 
-/** The durations of the servers and of Kubernetes that a release sets. */
+/** The default rules for server and Kubernetes durations. */
 export const SECONDS: Durations = { units: ['ms', 's', 'm', 'h'], example: '30s' };
 
-/** A duration as text, in the largest unit in which it is an integer: `30s`. */
+/** Formats a duration in the largest unit that divides it evenly: `30s`. */
 export function durationText(given: Duration | string | number): string {
   if (typeof given === 'string') return given;
   const duration = typeof given === 'number' ? given : given.toMilliseconds();

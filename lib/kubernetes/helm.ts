@@ -5,8 +5,8 @@ import type { Construct } from 'constructs';
 const BRACES = '{{`{{`}}';
 
 /**
- * Keeps Helm from evaluating the templates of Prometheus, Grafana and others in the objects of a
- * construct, if the app is synthesized into a Helm chart.
+ * Escapes Prometheus, Grafana and other templates in a construct's objects if the app is
+ * synthesized into a Helm chart.
  */
 export function escapeForHelm(construct: Construct): void {
   const app = App.of(construct);
@@ -20,7 +20,7 @@ export function escapeForHelm(construct: Construct): void {
   app.resolvers.push({ resolve });
 }
 
-/** A text as Helm will render it. */
+/** Returns the text as Helm will render it. */
 export const unescapeForHelm = (text: string) => text.replaceAll(BRACES, '{{');
 
 /** `cdk8s synth --format helm` tells an app nothing but its output directory. */

@@ -1,7 +1,7 @@
 import { hasToken, refuse } from '../refusal';
 
-// The grammar of the OCI distribution project (reference/reference.go): a host has a dot or a port,
-// or is localhost. Anything else is a path.
+// The OCI distribution grammar (reference/reference.go): a host has a dot or a port, or is
+// localhost. Anything else is a path.
 const LABEL = '[a-zA-Z0-9-]+';
 const HOST = `(?:localhost|${LABEL}(?:\\.${LABEL})+|${LABEL}(?:\\.${LABEL})*:[0-9]+)`;
 const WORD = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
@@ -17,8 +17,8 @@ const WHOLE_DIGEST = new RegExp(`^${DIGEST}$`);
 const DOCKER_HUB = 'docker.io';
 
 /**
- * Checks the reference of a container image with a tag, a digest, or both. With both, nodes pull
- * the digest, and the tag is for readers.
+ * Checks an image reference, which needs a tag, a digest or both. With both, nodes pull by digest
+ * and the tag is informational.
  *
  * @throws if the image has neither a tag nor a digest, its digest is invalid, or it is not a valid
  * reference
@@ -43,7 +43,7 @@ export function imageReference(prop: string, image: string, example = 'redis:8.2
 }
 
 /**
- * Checks the digest of an image.
+ * Checks an image digest.
  *
  * @throws if it is not `sha256:` and 64 hexadecimal digits
  */
@@ -52,7 +52,7 @@ export function imageDigest(prop: string, digest: string): string {
 }
 
 /**
- * Checks the registry from which nodes pull the images of Docker Hub: a host with an optional path.
+ * Checks a Docker Hub mirror: a host with an optional path.
  *
  * @throws if the registry does not begin with a host, or is not a valid prefix of an image
  * reference
@@ -69,16 +69,13 @@ export function imageRegistry(prop: string, registry: string): string {
   });
 }
 
-/**
- * The same image from a mirror of Docker Hub. Without a mirror, and for images of other registries,
- * the image does not change.
- */
+/** Rewrites a Docker Hub image to use the mirror, if there is one. Other images are unchanged. */
 export function mirrored(registry: string | undefined, image: string): string {
-  // Only the part before a token is known. It may stand for the tag or the digest.
+  // Only the part before a token is known. The token may be the tag or the digest.
   const [, name, version] = /^(.*?)((?::[^/]*)?(?:@.*)?)$/.exec(image) ?? [];
   const [, host = DOCKER_HUB, path] = REFERENCE.exec(name) ?? [];
   if (registry === undefined || path === undefined || host !== DOCKER_HUB) return image;
-  // An image without a folder is in the folder `library` of Docker Hub.
+  // Unqualified Docker Hub images live under `library`.
   return `${registry}/${path.includes('/') ? path : `library/${path}`}${version}`;
 }
 

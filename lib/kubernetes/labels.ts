@@ -7,7 +7,7 @@ const VALUE = /^([a-zA-Z0-9]([-._a-zA-Z0-9]{0,61}[a-zA-Z0-9])?)?$/;
 /** Labels or annotations as in `metadata`. */
 export type StringMap = { [key: string]: string };
 
-/** Whether Kubernetes accepts a text as the value of a label. */
+/** Whether a string is a valid label value. */
 export const isLabelValue = (value: string) => VALUE.test(value);
 
 /**

@@ -1,11 +1,11 @@
 import { Lazy } from 'cdk8s';
 
 /**
- * A value that cdk8s computes at synth, before it applies JSON patches. This is the only way in
- * which an object of a release depends on what happens after its construction.
+ * A value that cdk8s computes at synth time, before it applies JSON patches. This is the only way
+ * for a release's objects to depend on anything that happens after construction.
  */
 export function lazy<T>(produce: () => T): T {
-  // cdk8s finds a Lazy by instanceof, which fails in an app with two copies of it. `resolve` works
-  // there too.
+  // cdk8s detects a Lazy with instanceof, which fails if an app has two copies of cdk8s. `resolve`
+  // works there too.
   return Object.assign(Lazy.any({ produce }), { resolve: produce });
 }

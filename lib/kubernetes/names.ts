@@ -6,8 +6,8 @@ const NAMESPACE = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const SECRET_KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 
 /**
- * Checks the name of a release, with which the names of its Services, pods and StatefulSet begin: a
- * DNS label that begins with a letter (RFC 1035), as Kubernetes requires of a Service.
+ * Checks a release name, which prefixes its Service, pod and StatefulSet names. Services require a
+ * DNS label that starts with a letter (RFC 1035).
  *
  * @param reason what limits the length
  * @throws if the name is not a valid label, or longer than `maximum`
@@ -44,16 +44,13 @@ export function nameFromId(id: string): string {
     : id;
 }
 
-/**
- * Whether a name is a DNS subdomain (RFC 1123) in lower case: labels with dots between them, at
- * most 253 characters.
- */
+/** Whether a name is a lowercase DNS subdomain (RFC 1123) of at most 253 characters. */
 export function isDnsName(name: string): boolean {
   return (DNS_NAME.test(name) && name.length <= 253) || hasToken(name);
 }
 
 /**
- * Checks the name of an object outside the release: a Secret, a StorageClass, a PriorityClass.
+ * Checks the name of an external object, such as a StorageClass or PriorityClass.
  *
  * @throws if the name is not a valid DNS subdomain (RFC 1123)
  */
@@ -70,9 +67,9 @@ export function objectName(prop: string, name: string): string {
 }
 
 /**
- * The name of a Service: the name of the release and a suffix.
+ * A Service name: the release name plus a suffix.
  *
- * @throws if Kubernetes would not accept so long a name
+ * @throws if the name is too long for Kubernetes
  */
 export function serviceName(release: string, suffix: string): string {
   const name = release + suffix;
@@ -87,7 +84,7 @@ export function serviceName(release: string, suffix: string): string {
 }
 
 /**
- * Checks the name of a namespace.
+ * Checks a namespace name.
  *
  * @throws if the name is not a valid DNS label (RFC 1123)
  */
@@ -104,7 +101,7 @@ export function namespaceName(prop: string, name: string): string {
 }
 
 /**
- * Checks a key of a Secret.
+ * Checks a Secret key.
  *
  * @throws if Kubernetes would not accept the key
  */
@@ -121,7 +118,7 @@ export function secretKey(prop: string, key: string): string {
   });
 }
 
-/** The names that Kubernetes accepts. Before version 1.32, it accepts fewer names of variables. */
+/** The names that Kubernetes accepts. Environment variable names are stricter before 1.32. */
 const LABEL = {
   pattern: /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/,
   allowed: '1 to 63 lower-case letters, digits and dashes',
@@ -138,9 +135,8 @@ const KINDS = {
 };
 
 /**
- * Checks the names in a list that Kubernetes reads as a map. The API server accepts a repeated
- * variable and uses the last one; it rejects other repeated names only when the manifest is
- * applied.
+ * Checks the names in a list that Kubernetes treats as a map. The API server accepts duplicate
+ * environment variables and uses the last; it rejects other duplicates only at apply time.
  *
  * @param kind the kind of the elements, for example `variable`
  * @param reserved the names that the release uses itself

@@ -1,7 +1,7 @@
 import { ApiObject, type ApiObjectProps } from 'cdk8s';
 import type { Construct } from 'constructs';
 
-/** The object of a manifest; undefined if the release has no such object. */
+/** Creates an object from a manifest, if there is one. */
 export function optionalObject(
   scope: Construct,
   id: string,

@@ -2,29 +2,29 @@ import type { k8s } from './k8s';
 import type { StringMap } from './labels';
 
 /**
- * An addition of a feature to the pods: the volume with the passwords, the exporter, a sidecar of
- * the user. The StatefulSet keeps their order.
+ * What a feature adds to the member pods, such as the password volume, the exporter or a user's
+ * sidecar. The StatefulSet preserves the order of parts.
  */
 export interface PodPart {
   readonly initContainers?: k8s.Container[];
   /** Containers besides `redis` and `sentinel`. */
   readonly containers?: k8s.Container[];
   readonly volumes?: k8s.Volume[];
-  /** Mounts of both containers, `redis` and `sentinel`. */
+  /** Mounts for both the `redis` and `sentinel` containers. */
   readonly memberMounts?: k8s.VolumeMount[];
-  /** Variables of both containers, `redis` and `sentinel`. */
+  /** Environment variables for both the `redis` and `sentinel` containers. */
   readonly memberEnv?: k8s.EnvVar[];
-  /** Variables of the container `redis` only. */
+  /** Environment variables for the `redis` container only. */
   readonly redisEnv?: k8s.EnvVar[];
-  /** Mounts of the container `redis` only. */
+  /** Mounts for the `redis` container only. */
   readonly redisMounts?: k8s.VolumeMount[];
   /**
-   * Scripts that start the containers in place of the usual ones. A script for Sentinel may start
-   * it much later, so that container then has no probes.
+   * Replacement startup scripts. A Sentinel script may delay Sentinel indefinitely, so that
+   * container then has no probes.
    */
   readonly scripts?: { readonly redis: string; readonly sentinel?: string };
-  /** Files of the members' ConfigMap. */
+  /** Files for the members' ConfigMap. */
   readonly files?: StringMap;
-  /** Rules of the members' NetworkPolicy. */
+  /** Egress rules for the members' NetworkPolicy. */
   readonly egress?: k8s.NetworkPolicyEgressRule[];
 }

@@ -4,7 +4,7 @@ import { refuse } from '../refusal';
 /** One mebibyte in bytes. */
 export const MEBIBYTE = 1024 * 1024;
 
-// The suffixes of Kubernetes: apimachinery/pkg/api/resource/suffix.go
+// Kubernetes quantity suffixes: apimachinery/pkg/api/resource/suffix.go
 const FACTORS = new Map<string, number>([
   ['', 1],
   ['k', 1e3],
@@ -21,16 +21,15 @@ const FACTORS = new Map<string, number>([
 
 const BYTES = /^(\d+(?:\.\d+)?)([kMGTP]|[KMGTP]i)?$/;
 const CPU = /^(\d+(?:\.\d+)?)(m)?$/;
-/** A hundred CPUs, in thousandths. Nobody gives a server so many: the suffix `m` is missing. */
+/** 100 CPUs, in millicores. A value this large means that the `m` suffix is missing. */
 const TOO_MUCH_CPU = 100_000;
 
 /**
- * Reads a size: a Size of cdk8s, or a Kubernetes quantity of bytes: `512Mi`, `1.5Gi`, `8G`,
- * `1048576`. Fractions of a byte are rounded down. Kubernetes also accepts the suffix `m`,
- * thousandths of a byte. This function refuses it, because it is always a mistake.
+ * Parses a cdk8s Size or a Kubernetes quantity (`512Mi`, `1.5Gi`, `8G`, `1048576`), rounding down
+ * to whole bytes. Unlike Kubernetes, it rejects the `m` suffix (millibytes), which is always a
+ * mistake.
  *
- * @throws if the text is not a valid size, the size is zero, or the suffix is missing: no size here
- * is below a mebibyte
+ * @throws if the size is invalid or zero, or is below 1 MiB and has no suffix
  */
 export function parseBytes(prop: string, given: Size | string): number {
   const text = sizeText(given);
@@ -53,10 +52,9 @@ export function parseBytes(prop: string, given: Size | string): number {
 }
 
 /**
- * Parses a Kubernetes quantity of CPU, in thousandths of a CPU: `250m` is 250, `1.5` is 1500.
+ * Parses a CPU quantity into millicores: `250m` is 250, `1.5` is 1500.
  *
- * @throws if the text is not a valid amount of CPU, is zero, not an integer of thousandths, or 100
- * CPUs and more
+ * @throws if the quantity is invalid, zero, finer than a millicore, or 100 CPUs or more
  */
 export function parseMillicores(prop: string, text: string): number {
   const match = CPU.exec(text);
@@ -77,22 +75,19 @@ export function parseMillicores(prop: string, text: string): number {
   });
 }
 
-/** A size as Kubernetes writes it. */
+/** Formats a size as a Kubernetes quantity. */
 export function sizeText(given: Size | string): string {
   if (typeof given === 'string') return given;
   const kibibytes = given.toKibibytes();
   return kibibytes % 1024 === 0 ? formatBytes(kibibytes * 1024) : `${kibibytes}Ki`;
 }
 
-/** Bytes as text without rounding: `512Mi`, or `8 bytes`. */
+/** Formats bytes without rounding: `512Mi`, or `8 bytes`. */
 export function exactBytes(bytes: number): string {
   return bytes % MEBIBYTE === 0 ? formatBytes(bytes) : `${bytes} bytes`;
 }
 
-/**
- * Bytes as text, `512Mi`. Fractions of a mebibyte are rounded up, so that a suggested minimum is
- * large enough.
- */
+/** Formats bytes as in `512Mi`, rounding up so that a suggested minimum is large enough. */
 export function formatBytes(bytes: number): string {
   const mebibytes = Math.ceil(bytes / MEBIBYTE);
   return mebibytes % 1024 === 0 && mebibytes > 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;

@@ -3,17 +3,17 @@ import { hasToken, refuse } from '../refusal';
 
 const MACRO = /^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/;
 
-/** `@every` and a duration in the syntax of Go. */
+/** `@every` and a Go duration. */
 const INTERVAL = /^@every [-+]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/;
 
 /**
- * Checks the schedule of a CronJob, as the API server does.
+ * Checks a CronJob schedule as the API server does.
  *
  * @throws if Kubernetes would reject the schedule
  */
 export function cronSchedule(prop: string, schedule: string): string {
   if (hasToken(schedule) || MACRO.test(schedule) || INTERVAL.test(schedule)) return schedule;
-  // The library replaces names by digits, and so would read `jan1` as 11.
+  // The cron parser replaces names with digits, so it would read `jan1` as 11.
   const mixesNames = /[a-z]\d|\d[a-z]|[a-z]{4}/i.test(schedule);
   if (!mixesNames && isValidCron(standardized(schedule), { alias: true })) return schedule;
   return refuse({

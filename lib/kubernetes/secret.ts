@@ -28,7 +28,7 @@ export interface SecretKeyReference {
 }
 
 /**
- * The name of a Secret.
+ * Resolves a Secret reference to its name.
  *
  * @throws if Kubernetes would not accept the name
  */
@@ -39,7 +39,7 @@ export function secretName(prop: string, secret: INamedSecret | string): string 
     prop,
     reason: 'not a valid Secret name',
     got: name,
-    // People put the password itself here.
+    // Users sometimes put the password itself here.
     sensitive: true,
     allowed: 'at most 253 lowercase letters, digits, dashes and dots',
     fix: "store the value in a Secret, and write the Secret's name here",
@@ -47,7 +47,7 @@ export function secretName(prop: string, secret: INamedSecret | string): string 
 }
 
 /**
- * The name and the key that a reference stands for.
+ * Resolves a Secret key reference to its name and key.
  *
  * @throws if Kubernetes would not accept one of them
  */

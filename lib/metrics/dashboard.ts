@@ -27,10 +27,7 @@ interface Model {
   readonly templating: { readonly list: Variable[] };
 }
 
-/**
- * The ConfigMap `<name>-dashboard`, with the label by which the usual sidecar of Grafana finds
- * dashboards.
- */
+/** Builds the `<name>-dashboard` ConfigMap, labeled for the Grafana dashboard sidecar. */
 export function dashboardConfigMap(release: Release, props: DashboardProps): ApiObjectProps {
   const metadata = monitoringMetadata(release, 'metrics.dashboard', props, '-dashboard', {
     grafana_dashboard: '1',
@@ -46,7 +43,7 @@ export function dashboardConfigMap(release: Release, props: DashboardProps): Api
     const value = selected[variable.name];
     return value === undefined ? variable : { ...variable, current: { text: value, value } };
   });
-  // Grafana refuses two dashboards with one id.
+  // Grafana requires unique dashboard UIDs.
   const uid = createHash('sha256').update(`cdk8s-redis-ha ${subject}`).digest('hex').slice(0, 32);
   const dashboard = { ...model, uid, title: `Redis ${subject}`, templating: { list } };
   return k8s.KubeConfigMap.manifest({

@@ -5,12 +5,10 @@ import type { Login, SecuritySettings } from '../security';
 import type { MetricsSettings } from './metrics';
 import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
 
-// CONFIG GET returns the password that Redis sends to its master. INFO contains the necessary
-// settings too.
+// CONFIG GET would reveal the replication password. INFO has the necessary settings too.
 const NO_CONFIG: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
 
-// An exporter connects to its server through the loopback device of the pod, so it does not verify
-// the name in the certificate.
+// The exporter connects over the pod's loopback interface, so it skips certificate verification.
 const TO_MEMBER: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_SKIP_TLS_VERIFICATION', value: 'true' },
   { name: 'REDIS_EXPORTER_TLS_CLIENT_CERT_FILE', value: '/run/tls/tls.crt' },
@@ -23,18 +21,19 @@ const TO_PROMETHEUS: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: '/run/tls/tls.key' },
 ];
 
-// `/scrape` lets any client read keys, or have the password sent to any host. An argument and not a
-// variable: an exporter that is older than its tag says then exits, instead of ignoring it.
+// `/scrape` lets any client read keys, or have the password sent to any host. Use a flag rather
+// than an environment variable, so that an exporter older than its tag claims exits instead of
+// ignoring it.
 const NO_OTHER_TARGETS = '--disable-scrape-endpoint';
 
-// An exporter has little to do, so one thread at a time and more frequent collections of garbage
-// are enough. Both exporters of a pod take 20 MiB with these settings, and 23 MiB without.
+// The exporter does little work, so one thread and more frequent garbage collection are enough. A
+// pod's two exporters use 20 MiB with these settings and 23 MiB without.
 const LESS_MEMORY: k8s.EnvVar[] = [
   { name: 'GOGC', value: '20' },
   { name: 'GOMAXPROCS', value: '1' },
 ];
 
-/** What differs between the exporters of Redis and of Sentinel. */
+/** What differs between the Redis and Sentinel exporters. */
 interface Exporter {
   readonly name: string;
   readonly port: number;
@@ -42,7 +41,7 @@ interface Exporter {
   readonly memberPort: number;
 }
 
-/** Resolves the containers of the exporters. */
+/** Builds the exporter containers. */
 export function resolveExporters(
   release: Release,
   metrics: MetricsSettings,

@@ -18,7 +18,7 @@ export interface MonitoringManifests {
 /**
  * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
  *
- * @param service the settings of the metrics Service; without it, nothing is scraped or alerted on
+ * @param service the metrics Service's settings; without them, there is no scraping or alerting
  * @throws if one of their props is invalid
  */
 export function resolveMonitoring(

@@ -4,17 +4,14 @@ import { type ServiceSettings, service } from '../network';
 import { METRICS_LABEL, type Release } from '../release';
 import type { MetricsSettings } from './metrics';
 
-// The names of the ports for metrics. Prometheus writes them into the label `endpoint`.
+// The metrics port names, which Prometheus uses as the `endpoint` label.
 
-/** The exporters of Redis, and the proxies. */
+/** The Redis exporters and the proxies. */
 export const REDIS_ENDPOINT = 'http-metrics';
-/** The exporters of Sentinel. */
+/** The Sentinel exporters. */
 export const SENTINEL_ENDPOINT = 'http-sentinel';
 
-/**
- * The Service `<name>-metrics` of all exporters. It includes members that are not ready, whose
- * metrics matter most.
- */
+/** Builds the `<name>-metrics` Service. It includes unready members, whose metrics matter most. */
 export function metricsService(
   release: Release,
   { port, sentinelPort, encrypted }: MetricsSettings,
@@ -34,7 +31,7 @@ export function metricsService(
 }
 
 /**
- * The spec of a Service for metrics, of members or of proxies.
+ * The spec of a metrics Service for members or proxies.
  *
  * @param ports the ports by their names
  */

@@ -17,21 +17,21 @@ import type { DashboardProps } from './dashboard';
 import type { MetricsProps } from './metrics-props';
 import { type ServiceMonitorProps, scrapeInterval } from './service-monitor';
 
-/** The metrics of a release, resolved from the prop `metrics`. */
+/** The resolved `metrics` prop. */
 export interface MetricsSettings {
   readonly enabled: boolean;
   readonly port: number;
-  /** The port of the exporter of Sentinel; undefined without one. */
+  /** The Sentinel exporter's port; undefined without that exporter. */
   readonly sentinelPort?: number;
   readonly image: string;
-  /** Whether exporters and proxies present the certificate of the release. */
+  /** Whether exporters and proxies serve metrics over HTTPS. */
   readonly encrypted: boolean;
   readonly env: k8s.EnvVar[];
   readonly args: string[];
   readonly volumeMounts: k8s.VolumeMount[];
   /** The keys that the exporter may read; undefined if there is no exporter. */
   readonly readableKeys?: string[];
-  /** The ports of the exporters; none if there are none. */
+  /** The exporters' ports; empty if metrics are disabled. */
   readonly ports: number[];
   readonly scrapeSeconds: number;
   readonly serviceMonitor?: ServiceMonitorProps;
@@ -41,7 +41,7 @@ export interface MetricsSettings {
 
 const EXPORTER = defaultImage('exporter');
 
-/** The options of the exporter that the release sets. Each has a variable of the same name. */
+/** Reserved exporter flags. Each has a matching environment variable. */
 const RESERVED_OPTIONS = [
   'config-command',
   'disable-scrape-endpoint',
@@ -57,7 +57,7 @@ const RESERVED_OPTIONS = [
   'web.listen-address',
 ];
 
-/** `redis.addr` has the variable REDIS_ADDR, and `config-command` REDIS_EXPORTER_CONFIG_COMMAND. */
+/** `redis.addr` maps to REDIS_ADDR, and `config-command` to REDIS_EXPORTER_CONFIG_COMMAND. */
 const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
   `${option.startsWith('redis.') ? '' : 'REDIS_EXPORTER_'}${option}`
     .toUpperCase()
@@ -65,11 +65,11 @@ const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
 );
 
 /**
- * Resolves the prop `metrics`.
+ * Resolves the `metrics` prop.
  *
  * @param encryption whether the release has a certificate
- * @throws if a port is used or out of range, the image is invalid, the release sets an option or a
- * variable itself
+ * @throws if a port is taken or out of range, the image is invalid, or a flag or environment
+ * variable is reserved
  */
 export function resolveMetrics(
   release: Release,
@@ -145,7 +145,7 @@ export function resolveMetrics(
   };
 }
 
-/** Before 1.83, the endpoint `/scrape` cannot be switched off. */
+/** Before 1.83, the `/scrape` endpoint cannot be disabled. */
 function exporterImage(image: string): string {
   imageReference('metrics.image', image, EXPORTER);
   const [, major, minor] = /:v?(\d+)\.(\d+)[^/]*$/.exec(image.split('@')[0]) ?? [];
@@ -177,10 +177,7 @@ function exporterPort(release: Release, prop: string, given: number, others: num
   });
 }
 
-/**
- * Refuses the options that the release sets, also as `--name=value`, as `-name`, and with the value
- * in the next element.
- */
+/** Rejects reserved flags in every form: `--name`, `-name` and `--name=value`. */
 function checkOptions(options: string[]): string[] {
   // Kubernetes expands `$(NAME)` in arguments, which could spell any option.
   const hidden = options.findIndex((option) => /^[^=]*\$\(/.test(option));
@@ -207,7 +204,7 @@ function checkOptions(options: string[]): string[] {
   });
 }
 
-/** The time between two scrapes, on which the alerts depend. */
+/** The scrape interval that the alerts assume. */
 function scrapeSeconds(serviceMonitor?: ServiceMonitorProps, alerts?: AlertsProps): number {
   if (alerts === undefined) return 30;
   const [prop, interval] =

@@ -36,7 +36,7 @@ export interface MonitoringObjectProps {
  * The metadata of an object for Prometheus or Grafana.
  *
  * @param path the path of the prop
- * @param suffix the end of the name
+ * @param suffix the name suffix
  * @param defaults labels that the user can change
  * @throws if a label or the namespace is invalid, or the namespace of the release is unknown and
  * needed
@@ -63,7 +63,7 @@ export function monitoringMetadata(
 }
 
 /**
- * The namespace of the release.
+ * The release's namespace.
  *
  * @throws if the chart has none
  */

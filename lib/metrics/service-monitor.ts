@@ -132,8 +132,8 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
   readonly metricRelabelings?: RelabelingProps[];
 }
 
-// The exporter of Sentinel also has metrics of a Redis without data, which would count as another
-// Redis in dashboards.
+// The Sentinel exporter also reports the metrics of an empty Redis, which dashboards would count as
+// another server.
 const OF_SENTINEL: RelabelingProps = {
   sourceLabels: ['__name__'],
   regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
@@ -141,8 +141,8 @@ const OF_SENTINEL: RelabelingProps = {
 };
 
 /**
- * The ServiceMonitor `<name>`. It selects the Services `<name>-metrics` and `<name>-proxy-metrics`,
- * whose names become the `job` of the metrics.
+ * Builds the `<name>` ServiceMonitor. It selects the `<name>-metrics` and `<name>-proxy-metrics`
+ * Services, whose names become the `job` label.
  *
  * @throws if a duration is invalid, the timeout is longer than the interval, a label is invalid or
  * the release sets it, or the namespace of the release is unknown and needed
@@ -178,7 +178,7 @@ export function serviceMonitor(
   const endpoint = {
     interval,
     scrapeTimeout,
-    // Prometheus connects to the addresses of pods, which are not in the certificate.
+    // Prometheus connects to pod IPs, which are not in the certificate.
     ...(encrypted && authority
       ? { scheme: 'https', tlsConfig: { serverName, ca: { secret: authority } } }
       : {}),
@@ -207,7 +207,7 @@ export function serviceMonitor(
   });
 }
 
-/** The interval between two scrapes. */
+/** The scrape interval. */
 export function scrapeInterval({
   interval,
   scrapeTimeout,

@@ -11,7 +11,7 @@ import { notAWorkload, objectOf, Workload } from './workload';
 
 const COMPONENT = 'app.kubernetes.io/component';
 
-/** How applications get access to a release, of this app or of another one. */
+/** Gives applications access to a release, whether it is defined in this app or another. */
 export class Access {
   /**
    * @param clients the clients in its NetworkPolicy; undefined if this app renders none

@@ -1,5 +1,5 @@
 // cdk8s-plus has one package per Kubernetes version, so the library depends on none of them. This
-// file reads and writes the shapes that they share.
+// file uses only the shapes that they share.
 
 import type { IConstruct } from 'constructs';
 import type { k8s } from '../kubernetes';
@@ -44,7 +44,7 @@ export function isPlusIsolated(construct: IConstruct): boolean {
   return (construct as PlusConstruct).isolate === true;
 }
 
-/** Pods in the form in which cdk8s-plus selects them. */
+/** Converts a selector to cdk8s-plus's pod selector format. */
 export function toPlusPods(selector: k8s.LabelSelector, namespace: string | undefined): PlusPods {
   return {
     labelSelector: Object.assign({ _toKube: () => selector }, { isEmpty: () => false }),

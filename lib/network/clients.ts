@@ -8,7 +8,7 @@ import { type PlusPeer, plusPeer } from './cdk8s-plus';
 import { inNamespace, Peer } from './peer';
 import { objectOf, Workload } from './workload';
 
-/** The peers that may connect as clients. The NetworkPolicies read them at synth. */
+/** The peers that may connect as clients. The NetworkPolicies read them at synth time. */
 export class Clients {
   private named?: Peer[];
   private readonly connected: { readonly peer: Peer; readonly isLocal: boolean }[] = [];
@@ -19,8 +19,7 @@ export class Clients {
   }
 
   /**
-   * Adds peers, the pods of workloads, and whatever cdk8s-plus accepts as a peer. As with the
-   * prop, naming peers ends the default.
+   * Adds peers, workloads and cdk8s-plus peers. As with the prop, naming any replaces the default.
    *
    * @throws if a value is none of these, or its namespace is unknown
    */
@@ -33,7 +32,7 @@ export class Clients {
     this.named = [...(this.named ?? []), ...all];
   }
 
-  /** Adds the pods of a workload that `connect()` was called with. The default stays. */
+  /** Adds the pods of a workload passed to `connect()`, without replacing the default. */
   public allowWorkload(release: Release, workload: Workload): void {
     const isLocal = workload.object.metadata.namespace === release.namespace;
     this.connected.push({ peer: peerOf(release, workload), isLocal });

@@ -53,7 +53,7 @@ class ConnectionSecret implements IConnectionSecret {
   public readonly kind = 'Secret';
   public readonly resourceType = 'secrets';
   public readonly resourceName: string;
-  // Hidden, so that printing or comparing a connection does not walk the whole app.
+  // Private, so that printing or comparing a connection does not walk the whole app.
   readonly #node: Node;
 
   public constructor(

@@ -14,13 +14,13 @@ import {
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import { type EnvProps, EnvStyle, type IConnection, type WaitForMasterProps } from './iconnection';
 
-/** What clients need to know of a proxy. */
+/** The proxy settings that affect clients. */
 export interface ClientProxy {
-  /** Whether clients send plain text, and the proxy encrypts. */
+  /** Whether clients send plaintext and the proxy originates TLS. */
   readonly originatesTls: boolean;
 }
 
-/** The connection to a release whose settings are known. */
+/** A release's connection, derived from its settings. */
 export class Connection implements IConnection {
   public readonly serviceName: string;
   public readonly address: string;
@@ -135,7 +135,7 @@ export class Connection implements IConnection {
       { name: `${prefix}REDIS_REPLICAS_PORT`, value: String(this.port) },
       ...this.accountEnv(user, `${prefix}REDIS_`),
       ...tls,
-      // Kubernetes fills in the password, if its variable comes before this one.
+      // Kubernetes expands the password only if its variable is defined before this one.
       {
         name: `${prefix}REDIS_URL`,
         value: `redis${tls.length > 0 ? 's' : ''}://${login}${this.masterAddress}:${this.port}`,
@@ -174,7 +174,7 @@ export class Connection implements IConnection {
     ];
   }
 
-  /** The name and the password of a user, by default of the first one. */
+  /** A user's name and password, by default the first user's. */
   private account(user?: string): { username?: string; secret?: SecretReference } {
     const { users, secret } = this.security.credentials;
     const found = userNamed('user', users, user);
@@ -193,7 +193,7 @@ export class Connection implements IConnection {
         fix: "add one: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] })",
       });
     }
-    // A Sentinel that asks for no password refuses one.
+    // A Sentinel that requires no password rejects clients that send one.
     const withPassword =
       users.length === 0 && discovery
         ? prefixes.filter((prefix) => !prefix.endsWith('SENTINEL_'))

@@ -20,10 +20,10 @@ const TO_DNS: k8s.NetworkPolicyEgressRule = {
 };
 
 /**
- * Lets the pods of a workload reach the release and DNS, if their egress is restricted. Pods with
- * unrestricted egress must not get this policy: it would cut them off from everything else.
+ * Allows egress from a workload to the release and DNS, if its egress is restricted. Unrestricted
+ * pods must not get this policy, because it would block all their other egress.
  *
- * @param restricted whether their egress is restricted; undefined to find out from the app
+ * @param restricted whether its egress is restricted; undefined to detect that from the app
  */
 export function allowEgress(
   workload: Workload,
@@ -58,8 +58,8 @@ export function allowEgress(
   };
   if (restricted ?? isPlusIsolated(construct)) addPolicy();
   else if (restricted === undefined) {
-    // Whether an object exists cannot be lazy. Validation is the only phase in which the app is
-    // complete and cdk8s has not yet collected its objects.
+    // An object's existence cannot be lazy. Validation is the only phase in which the app is
+    // complete but cdk8s has not yet collected its objects.
     const validate = () => {
       if (hasEgressPolicy(workload)) addPolicy();
       return [];

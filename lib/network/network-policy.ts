@@ -6,7 +6,7 @@ import { Clients } from './clients';
 import type { EgressRule, RedisNetworkPolicyProps } from './network-policy-props';
 import { Peer } from './peer';
 
-/** The allowed connections of a release, resolved from the prop `networkPolicy`. */
+/** The resolved `networkPolicy` prop. */
 export interface NetworkSettings {
   readonly enabled: boolean;
   readonly clients: Clients;
@@ -18,7 +18,7 @@ export interface NetworkSettings {
 }
 
 /**
- * Resolves the prop `networkPolicy`.
+ * Resolves the `networkPolicy` prop.
  *
  * @param jobs the pod labels of each Job of the release
  * @throws if there are peers for metrics although metrics are disabled, or an egress rule is
@@ -73,9 +73,9 @@ function userEgress(rule: EgressRule, index: number): k8s.NetworkPolicyEgressRul
 }
 
 /**
- * The NetworkPolicy `<name>`; undefined if it is disabled. It selects members by the labels of
- * their pods, because a policy applies to the addresses of pods, not of Services. It lists port
- * numbers, because not every network plugin supports port names.
+ * Builds the `<name>` NetworkPolicy, unless it is disabled. It selects members by pod label,
+ * because policies apply to pod IPs rather than Service IPs. It uses port numbers, because not
+ * every CNI plugin supports named ports.
  *
  * @param egress the rules that other features of the release need
  */
@@ -94,9 +94,7 @@ export function networkPolicy(
   });
 }
 
-/**
- * The NetworkPolicy `<name>-proxy`: clients may connect to the proxies, and those to the members.
- */
+/** Builds the `<name>-proxy` NetworkPolicy: clients to proxies, and proxies to members. */
 export function proxyNetworkPolicy(
   release: Release,
   network: NetworkSettings,
@@ -109,20 +107,20 @@ export function proxyNetworkPolicy(
   });
 }
 
-/** The connections of a Job of the release. */
+/** The network access that a Job needs. */
 export interface JobReach {
-  /** The ports of the members to which it connects. */
+  /** The member ports that it connects to. */
   readonly memberPorts: number[];
-  /** The ports of the proxies to which it connects. */
+  /** The proxy ports that it connects to. */
   readonly proxyPorts?: number[];
-  /** Whether it connects to other addresses too, inside and outside the cluster. */
+  /** Whether it also connects to arbitrary addresses, inside or outside the cluster. */
   readonly anywhere?: boolean;
-  /** Whether the members connect to a Redis in it. Nobody else may. */
+  /** Whether it runs a Redis server that the members, and only they, may connect to. */
   readonly serves?: boolean;
 }
 
 /**
- * The NetworkPolicy of a Job of the release.
+ * Builds a Job's NetworkPolicy.
  *
  * @param labels the labels of its pods
  */
@@ -138,14 +136,14 @@ export function jobNetworkPolicy(
     egress: [
       ...egressTo(selectorLabels, memberPorts),
       ...egressTo(proxyLabels, proxyPorts),
-      // All ports: a policy applies to the ports of pods, and only the port of their Service is
-      // known. This also covers STS and the credential endpoints of a node.
+      // Allow all ports: policies match pod ports, and only the Service port is known. This also
+      // covers STS and the node's credential endpoints.
       ...(anywhere ? [{ ports: [] }] : []),
     ],
   });
 }
 
-/** A rule for the pods with these labels; none without ports, because an empty list means all. */
+/** An egress rule to the pods with these labels. Omitted without ports, since empty means all. */
 export function egressTo(labels: StringMap, ports: number[]): k8s.NetworkPolicyEgressRule[] {
   if (ports.length === 0) return [];
   return [{ to: [{ podSelector: { matchLabels: labels } }], ports: portRules(ports) }];
@@ -168,7 +166,7 @@ function clientIngress(
   ];
 }
 
-/** A rule; none without peers or ports, because an empty list means all of them. */
+/** An ingress rule. Omitted without peers or ports, since an empty list means all. */
 function ingressFrom(peers: readonly Peer[], ports: number[]): k8s.NetworkPolicyIngressRule[] {
   if (peers.length === 0 || ports.length === 0) return [];
   return [{ from: peers.map((peer) => peer._toKube()), ports: portRules(ports) }];

@@ -121,7 +121,7 @@ export class Peer {
   private constructor(private readonly rule: k8s.NetworkPolicyPeer) {}
 
   /**
-   * The peer as in a rule of a NetworkPolicy.
+   * The peer in Kubernetes format.
    *
    * @internal
    */
@@ -130,7 +130,7 @@ export class Peer {
   }
 }
 
-/** The part of a peer that selects a namespace, which a policy in that namespace does not need. */
+/** A peer's namespace selector, omitted if the policy is in the same namespace. */
 export function inNamespace(
   namespace: string | undefined,
   policy: { readonly namespace?: string },
@@ -159,7 +159,7 @@ function refuseEmpty(prop: string, selectAll: string): never {
 }
 
 /**
- * Checks a range of addresses in CIDR notation.
+ * Checks an IP range in CIDR notation.
  *
  * @throws if the text is not a valid range
  */

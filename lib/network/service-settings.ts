@@ -14,16 +14,13 @@ export interface ServiceSettings {
   readonly labels: StringMap;
   readonly annotations: StringMap;
   readonly spec: k8s.ServiceSpec;
-  /** The port of the nodes. */
+  /** The node port. */
   readonly nodePort?: number;
 }
 
 type ServiceName = 'client' | 'master' | 'replicas' | 'headless' | 'members' | 'metrics';
 
-/**
- * The Services of the release, with what the user adds to each. Those that it withholds are
- * missing.
- */
+/** The release's Services, with the user's settings for each. Withheld Services are absent. */
 export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, ServiceSettings>>> {
   readonly members: ServiceSettings;
   readonly ipFamilies?: string[];
@@ -32,7 +29,7 @@ export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, S
 }
 
 /**
- * Resolves the prop `services`.
+ * Resolves the `services` prop.
  *
  * @param proxies the Services of the proxy; empty without a proxy
  * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of
@@ -74,7 +71,7 @@ export function resolveServices(
   };
 }
 
-/** Only a single member is always the master, so that a Service can select it without a proxy. */
+/** A single member is always the master, so a Service can select it without a proxy. */
 function directMasterName(release: Release, { master }: ServicesProps): string | undefined {
   const prop = 'services.master.name';
   if (master?.name === undefined)
@@ -96,8 +93,8 @@ function directMasterName(release: Release, { master }: ServicesProps): string |
 }
 
 /**
- * The families of the Services for clients and metrics, and the one family of the Services by which
- * members know each other: Redis and Sentinel name a member by one address.
+ * The IP families for client and metrics Services, and the single family for member Services. Redis
+ * and Sentinel identify a member by one address.
  */
 function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
   families: k8s.ServiceSpec;

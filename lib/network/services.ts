@@ -3,7 +3,7 @@ import { k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
 import type { ServiceSettings, ServicesSettings } from './service-settings';
 
-/** The Service `<name>-headless`, which the StatefulSet needs for the DNS names of its pods. */
+/** Builds the `<name>-headless` Service, which gives the StatefulSet's pods their DNS names. */
 export function headlessService(release: Release, settings: ServiceSettings): ApiObjectProps {
   const spec = { clusterIp: 'None', publishNotReadyAddresses: true };
   return memberServiceOf(
@@ -16,10 +16,10 @@ export function headlessService(release: Release, settings: ServiceSettings): Ap
 }
 
 /**
- * The Service of one member, with the name of its pod. Its address identifies the member for the
- * lifetime of the release: Redis and Sentinel use addresses only, and the address of a pod changes
- * with each restart. The Service publishes a member before it is ready, because members connect to
- * each other before they are ready.
+ * Builds a member's Service, named after its pod. Its cluster IP identifies the member for the
+ * lifetime of the release, because Redis and Sentinel use only IP addresses and a pod's IP changes
+ * when it is recreated. It publishes unready addresses, because members must connect to each other
+ * to become ready.
  */
 export function memberService(
   release: Release,
@@ -35,17 +35,17 @@ export function memberService(
   );
 }
 
-/** The labels that select the pod of one member. */
+/** The labels that select one member's pod. */
 export function memberSelector({ selectorLabels }: Release, member: string): StringMap {
   return { ...selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
 }
 
-/** The Service `<name>` for clients: the Redis and the Sentinel of every member that is ready. */
+/** Builds the `<name>` client Service, which exposes Redis and Sentinel on every ready member. */
 export function clientService(release: Release, settings: ServiceSettings): ApiObjectProps {
   return memberServiceOf(release, release.name, release.selectorLabels, {}, settings);
 }
 
-/** The Service for writes of a release with one member, which needs no proxy to find the master. */
+/** Builds the write Service of a single-member release, which needs no proxy. */
 export function directMasterService(
   release: Release,
   { directMaster: name, master }: ServicesSettings,
@@ -90,8 +90,8 @@ export function service(
   });
 }
 
-// Service meshes read the protocol from the prefix of the name or from appProtocol. It is `tcp` and
-// not `redis`, because their filters for Redis support commands only and would break replication.
+// Service meshes detect the protocol from the name prefix or appProtocol. Use `tcp` rather than
+// `redis`, because their Redis filters handle only commands and would break replication.
 export function clientPort(name: string, port: number, target = name): k8s.ServicePort {
   return {
     name,

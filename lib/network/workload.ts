@@ -27,7 +27,7 @@ interface PodTemplate {
   readonly spec?: PodSpec;
 }
 
-/** What the pods of a workload get when they connect to a release. */
+/** What `connect()` adds to a workload's pods. */
 export interface Additions {
   readonly env: k8s.EnvVar[];
   /** The names of the containers that get `env`; undefined for the default. */
@@ -36,7 +36,7 @@ export interface Additions {
   readonly waiter: k8s.Container;
 }
 
-/** An application's Deployment, Job or other object with pods: of cdk8s-plus, `k8s` or YAML. */
+/** An application's Deployment, Job or other workload, from cdk8s-plus, `k8s` or YAML. */
 export class Workload {
   public readonly object: ApiObject;
   /** Selects the pods of this workload and no others, within its namespace. */
@@ -67,13 +67,12 @@ export class Workload {
   }
 
   /**
-   * Adds environment variables and the first init container to the pods.
+   * Adds environment variables to the pods, and prepends an init container.
    *
    * @throws at synth, if a container does not exist or already has one of the variables
    */
   public add({ env, containers: names, waiter }: Additions): void {
-    // A class from `cdk8s import` converts its fields to those of Kubernetes after they are
-    // resolved.
+    // Classes from `cdk8s import` convert their fields to Kubernetes names after resolution.
     const converts = 'manifest' in this.object.constructor;
     const variables = converts ? env : env.map((each) => k8s.toJson_EnvVar(each) as Named);
     const first = converts ? waiter : (k8s.toJson_Container(waiter) as Container);
@@ -117,9 +116,9 @@ export class Workload {
   }
 
   /**
-   * Does for a field of the user's object what `Lazy` does for a field of ours, by the same
-   * mechanism, a resolver. It runs at synth, so it sees containers that were added after
-   * `connect()`, and before JSON patches, so they see the result.
+   * Lazily changes a field of the user's object, using a resolver as `Lazy` does. It runs at synth
+   * time, so it sees containers added after `connect()`, and before JSON patches, so they see its
+   * result.
    */
   private amend<T extends object>(path: string[], change: (value: T) => T): void {
     // cdk8s resolves a replaced value again. It ignores symbols when it writes the manifest.
@@ -155,7 +154,7 @@ export class Workload {
   }
 }
 
-/** A value of the user's manifest, which may be lazy. */
+/** Resolves a possibly lazy value from the user's manifest. */
 function settled<T>(value: T): T {
   const { produce, resolve } = Object(value);
   const compute = produce ?? resolve;

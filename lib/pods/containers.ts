@@ -7,20 +7,20 @@ import type { ResourceSettings } from './resources';
 import { containerSecurityContext } from './security-context';
 import { DATA_VOLUME } from './storage';
 
-/** The mount path of the ConfigMap with the scripts and the config files. */
+/** The mount path of the ConfigMap with the scripts and config files. */
 export const SCRIPTS_PATH = '/etc/redis';
 
-/** The mount of the ConfigMap. */
+/** The ConfigMap mount. */
 export const CONFIG_MOUNT: k8s.VolumeMount = {
   name: 'config',
   mountPath: SCRIPTS_PATH,
   readOnly: true,
 };
 
-/** The data volume, which also holds the state of Sentinel. */
+/** The data volume, which also holds Sentinel's state. */
 const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
 
-/** A text that Kubernetes replaces with the address of a Service, in the value of a variable. */
+/** An environment variable reference that Kubernetes expands to a Service's cluster IP. */
 export function addressOf(service: string): string {
   return `$(${service.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST)`;
 }
@@ -38,11 +38,11 @@ export interface MemberSettings {
   readonly resources: ResourceSettings;
   readonly encryption: EncryptionSettings;
   readonly pod: PodSettings;
-  /** The additions of other features and of the user, in this order. */
+  /** The additions from other features, then the user's. */
   readonly parts: readonly PodPart[];
 }
 
-/** The container `redis` with the data. */
+/** Builds the `redis` container. */
 export function redisContainer(
   release: Release,
   { parts, resources, encryption, pod }: MemberSettings,
@@ -61,7 +61,7 @@ export function redisContainer(
   };
 }
 
-/** The container `sentinel`, which monitors the master and has one vote in every election. */
+/** Builds the `sentinel` container, which monitors the master and has one vote in elections. */
 export function sentinelContainer(
   release: Release,
   { parts, resources, encryption, pod }: MemberSettings,
@@ -78,8 +78,8 @@ export function sentinelContainer(
 
 const scriptsOf = (parts: readonly PodPart[]) => parts.find((part) => part.scripts)?.scripts;
 
-// The command replaces the entrypoint of the image, because the entrypoint of Redis 8 adds modules
-// to the command line, and Sentinel then writes them into its config file (Redis#14178).
+// The command replaces the image's entrypoint. Redis 8's entrypoint adds modules to the command
+// line, and Sentinel then writes them into its config file (redis#14178).
 function member(
   release: Release,
   parts: readonly PodPart[],
@@ -107,7 +107,7 @@ function memberEnv(release: Release, parts: readonly PodPart[]): k8s.EnvVar[] {
 }
 
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {
-  // Each container has a folder of its own in memory, for its config file and the passwords that it
+  // Each container has its own in-memory directory for its config file and the passwords that it
   // started with.
   const run = { name: 'run', mountPath: '/run/redis', subPath: container };
   return [CONFIG_MOUNT, DATA_MOUNT, run, ...parts.flatMap((part) => part.memberMounts ?? [])];

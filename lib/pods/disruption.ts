@@ -3,15 +3,14 @@ import { k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
 
 /**
- * The PodDisruptionBudget `<name>`: a drain or an upgrade of nodes evicts one member at a time, and
- * waits until the member is ready again. A release with one member has none, because it would block
- * every drain forever.
+ * Builds the `<name>` PodDisruptionBudget, so that node drains and upgrades evict one member at a
+ * time. A single-member release has none.
  */
 export function memberDisruptionBudget(release: Release): ApiObjectProps {
   return disruptionBudget(release.metadata(release.name), release.selectorLabels);
 }
 
-/** A PodDisruptionBudget that lets one pod go at a time. */
+/** A PodDisruptionBudget that allows one unavailable pod. */
 export function disruptionBudget(
   metadata: k8s.ObjectMeta,
   matchLabels: StringMap,

@@ -8,16 +8,16 @@ import { restrictedContext } from './security-context';
 // accepts an invalid one, and the rollout deletes a member that it then cannot recreate. That is
 // why this folder repeats checks that Kubernetes makes for a pod.
 
-// The variables that the scripts read: another value would lead them to other members.
+// Environment variables that the scripts use to identify the members.
 const RESERVED_ENV = ['MEMBERS', 'POD_NAME'];
-// The variables of redis-cli and valkey-cli begin with these texts. VALKEYCLI_AUTH, for example,
-// would override the REDISCLI_AUTH that the scripts set.
+// Prefixes of the redis-cli and valkey-cli environment variables. For example, VALKEYCLI_AUTH would
+// override the REDISCLI_AUTH that the scripts set.
 const CLIENT_ENV = ['REDISCLI_', 'VALKEYCLI_'];
 const RESERVED_CONTAINERS = ['redis', 'sentinel', 'exporter', 'sentinel-exporter'];
 
 /**
- * Resolves the user's variables, volumes, mounts and containers. A container without a security
- * context gets the one that Pod Security `restricted` requires.
+ * Resolves the user's environment variables, volumes, mounts and containers. A container without a
+ * security context gets one that meets the `restricted` Pod Security Standard.
  *
  * @param ports the ports of the release's own containers
  * @throws if the release or another element of the list has the same name, path or port
@@ -88,7 +88,7 @@ function checkClientEnv(variables: k8s.EnvVar[]): void {
   });
 }
 
-/** The containers of the user, by prop. */
+/** The user's containers, by prop. */
 interface UserContainers {
   readonly sidecars: k8s.Container[];
   readonly initContainers: k8s.Container[];
@@ -126,8 +126,8 @@ function checkPortNumbers(containers: UserContainers): void {
 }
 
 /**
- * Refuses a port that two containers use. Init containers end before the members start, except
- * native sidecars.
+ * Rejects port conflicts. Init containers exit before the member starts, so only native sidecars
+ * count.
  */
 function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[]): void {
   const given = portsOf({
@@ -153,10 +153,7 @@ function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[
   });
 }
 
-/**
- * Refuses a volume with several sources. A volume without one is valid: Kubernetes uses an empty
- * directory.
- */
+/** Rejects a volume with several sources. One without a source is valid and becomes an emptyDir. */
 function checkSources(volumes: k8s.Volume[]): void {
   const sources = volumes.map(({ name, ...source }) =>
     Object.entries(source).flatMap(([kind, given]) => (given === undefined ? [] : [kind])),

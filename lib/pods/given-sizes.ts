@@ -5,7 +5,7 @@ import type { RedisContainerResources } from './resources';
 import type { RedisStorage } from './storage';
 
 /**
- * The sizes that the user has set in the props `storage` and `resources.redis`.
+ * The sizes that the user has set in `storage` and `resources.redis`.
  *
  * @throws if a quantity is invalid
  */

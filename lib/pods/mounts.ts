@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { k8s, PodPart } from '../kubernetes';
 import { firstRepeated, refuse } from '../refusal';
 
-/** The volumes of the release. */
+/** The release's own volume names. */
 export const RESERVED_VOLUMES = ['config', 'data', 'run', 'auth', 'tls', 'source'];
 const RESERVED_PATHS = [
   '/',

@@ -91,30 +91,30 @@ export interface PlacementProps {
 const HOST = 'kubernetes.io/hostname';
 const ZONE = 'topology.kubernetes.io/zone';
 
-/** The fields of a pod that decide where it runs. */
+/** A pod's scheduling fields. */
 export type PlacementSettings = Pick<
   k8s.PodSpec,
   'affinity' | 'topologySpreadConstraints' | 'nodeSelector' | 'tolerations' | 'priorityClassName'
 >;
 
-/** The pods to place: the members of a release, or its proxies. */
+/** The pods to schedule: a release's members or its proxies. */
 export interface PodGroup {
   /** The path of the prop, as the user writes it. */
   readonly path: string;
   readonly selectorLabels: StringMap;
   /** The number of pods. One pod needs no anti-affinity and no spread constraint. */
   readonly size: number;
-  /** Whether two of the pods may run on one node, by default. */
+  /** The default anti-affinity. */
   readonly antiAffinity: AntiAffinity;
   /**
-   * Only pods with the same values of these labels are counted together, so the old pods of a
-   * rollout do not count for the new ones.
+   * Counts only pods with the same values for these labels, so that a rollout's old pods don't skew
+   * the spread of the new ones.
    */
   readonly matchLabelKeys?: string[];
 }
 
 /**
- * Resolves the prop `placement` of the members.
+ * Resolves the members' `placement` prop.
  *
  * @throws if two constraints are the same, or a label or name is invalid
  */

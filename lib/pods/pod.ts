@@ -12,10 +12,7 @@ import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
 import type { RedisPodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 
-/**
- * What all pods of a release have in common, resolved from the prop `pod`: members, proxies and
- * Jobs.
- */
+/** The resolved `pod` prop, shared by member, proxy and Job pods. */
 export interface PodSettings {
   readonly labels: StringMap;
   readonly annotations: StringMap;
@@ -23,12 +20,12 @@ export interface PodSettings {
   readonly imagePullSecrets: string[];
   readonly serviceAccountName?: string;
   readonly ids: UserIds;
-  /** Only for the pods of the members. */
+  /** Applies only to member pods. */
   readonly terminationGracePeriodSeconds: number;
 }
 
 /**
- * Resolves the settings of the pods as a whole.
+ * Resolves the pod-level settings.
  *
  * @throws if a label or annotation is invalid or the release sets it, or another value is invalid
  */
@@ -61,7 +58,7 @@ export function resolvePod(release: Release, props: RedisPodProps = {}): PodSett
   };
 }
 
-/** The spec of a pod of the release: of a member, a proxy or a Job. */
+/** Adds the shared settings to a member, proxy or Job pod spec. */
 export function podSpec(
   { ids, imagePullSecrets, serviceAccountName }: PodSettings,
   spec: k8s.PodSpec,
@@ -69,7 +66,7 @@ export function podSpec(
   return {
     serviceAccountName,
     automountServiceAccountToken: false,
-    // Gives each container the variables with the addresses of the Services.
+    // Provides the environment variables with the Services' cluster IPs.
     enableServiceLinks: true,
     securityContext: podSecurityContext(ids),
     imagePullSecrets:

@@ -9,12 +9,12 @@ export interface Probes {
   readonly readinessProbe?: k8s.Probe;
 }
 
-// Each of these probes costs the node and the pod some 15 ms of CPU time, so they are rare.
+// Each exec probe costs about 15 ms of CPU time, so they run infrequently.
 
 /**
- * The probes of Redis. The startup probe succeeds when the member is master, or a replica whose
- * copy is on its disk. With much data, or while the Sentinels name no master, that can take hours.
- * After that, the member is ready while it is master or in sync.
+ * The Redis probes. The startup probe succeeds once the member is the master, or a replica with its
+ * data on disk. That can take hours with a large dataset, or while the Sentinels report no master.
+ * After that, the member is ready while it is the master or in sync.
  */
 export function redisProbes(release: Release, encryption: EncryptionSettings): Probes {
   return {
@@ -34,16 +34,16 @@ export function redisProbes(release: Release, encryption: EncryptionSettings): P
 }
 
 /**
- * A server that hangs is killed after a minute or more, and at least half a minute after Sentinel
- * has replaced it.
+ * A hung server is killed after a minute or more, and at least 30 seconds after Sentinel has
+ * replaced it.
  */
 function livenessFailures({ failover }: Release): number {
   return Math.max(3, Math.ceil(failover.downAfterMilliseconds / 30_000) + 2);
 }
 
 /**
- * The probe of Sentinel. The preStop hook would wait until Redis ends, so Kubernetes kills a
- * Sentinel that hangs after 5 seconds.
+ * The Sentinel probe. The preStop hook would wait for Redis to exit, so a hung Sentinel gets only a
+ * 5-second grace period.
  */
 export function sentinelProbes(release: Release, encryption: EncryptionSettings): Probes {
   return {
@@ -56,8 +56,8 @@ export function sentinelProbes(release: Release, encryption: EncryptionSettings)
 }
 
 /**
- * The probe of the exporter. It has no readiness probe, because an exporter that hangs must not
- * make its member unready.
+ * The exporter probe. There is no readiness probe, because a hung exporter must not make its member
+ * unready.
  */
 export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
   return {
@@ -73,8 +73,8 @@ export function exporterProbes(port: string, scheme?: 'HTTPS'): Probes {
 const TIMEOUT = 5;
 
 /**
- * A probe that succeeds with any answer, even an error. It accepts an expired certificate, which is
- * no reason to kill a server.
+ * A probe that succeeds on any reply, even an error. It accepts an expired certificate, which is no
+ * reason to kill a server.
  */
 function ping(
   { engine }: Release,

@@ -100,13 +100,13 @@ export interface ResourceSettings {
   readonly redis: k8s.ResourceRequirements;
   readonly sentinel: k8s.ResourceRequirements;
   readonly exporter: k8s.ResourceRequirements;
-  /** The memory limit of the container `redis` in bytes. */
+  /** The `redis` container's memory limit, in bytes. */
   readonly memoryLimit: number;
-  /** The memory limit of the container `sentinel` in bytes. */
+  /** The `sentinel` container's memory limit, in bytes. */
   readonly sentinelMemoryLimit: number;
 }
 
-/** The requests and the limit of a container by default. */
+/** A container's default requests and limit. */
 export interface ResourceDefaults {
   readonly cpuRequest: string;
   readonly memoryRequest?: string;
@@ -126,7 +126,7 @@ const EXPORTER: ResourceDefaults = {
 const SMALLEST_LIMIT = '16Mi';
 
 /**
- * Resolves the prop `resources`.
+ * Resolves the `resources` prop.
  *
  * @param memoryLimit the memory limit of the container `redis` in bytes, given or derived
  * @throws if a quantity is invalid, or a request is larger than its limit
@@ -153,7 +153,7 @@ export function resolveResources(
   };
 }
 
-/** The given memory limit of a container, or else the default, or the request if that is larger. */
+/** A container's memory limit: the user's, or else the larger of the default and the request. */
 export function memoryLimitOf(
   path: string,
   defaults: ResourceDefaults,
@@ -235,7 +235,7 @@ function quantities(given: { readonly [resource: string]: Size | string | undefi
 }
 
 /**
- * The given request, or else the default, or the limit if it is lower than the default.
+ * The user's request, or else the default capped at the limit.
  *
  * @param path the path of both props, without `Request` and `Limit`
  */

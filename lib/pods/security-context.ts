@@ -37,7 +37,7 @@ export interface SecurityContextProps {
 
 const DEFAULT_USER = 999;
 
-/** The user and group ids of the processes; empty if the platform assigns them. */
+/** The user and group IDs; empty if the platform assigns them. */
 export interface UserIds {
   readonly runAsUser?: number;
   readonly runAsGroup?: number;
@@ -49,8 +49,8 @@ export function podSecurityContext(ids: UserIds): k8s.PodSecurityContext {
   return {
     ...ids,
     runAsNonRoot: true,
-    // Change the group of the files only if the root of the volume has another group: the change
-    // takes minutes on large volumes.
+    // Change file ownership only if the volume root's group differs, because it takes minutes on
+    // large volumes.
     fsGroupChangePolicy: 'OnRootMismatch',
     seccompProfile: { type: 'RuntimeDefault' },
   };
@@ -62,16 +62,16 @@ export function containerSecurityContext(): k8s.SecurityContext {
 }
 
 /**
- * The minimum for Pod Security `restricted`. Containers of the user get it, because they may need
- * to write to their file systems.
+ * The minimum for the `restricted` Pod Security Standard. Used for the user's containers, which may
+ * need a writable root file system.
  */
 export function restrictedContext(): k8s.SecurityContext {
   return { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
 }
 
 /**
- * The security context of a container that runs in a pod of an application: it repeats what the pod
- * itself may leave out.
+ * The security context for a container injected into an application's pod. It includes the
+ * pod-level settings, which that pod may lack.
  */
 export function applicationSecurityContext({
   runAsUser,
@@ -87,7 +87,7 @@ export function applicationSecurityContext({
 }
 
 /**
- * Resolves the user and group ids.
+ * Resolves the user and group IDs.
  *
  * @param path the path of the prop
  * @throws if an id is 0 or invalid, or set although the platform assigns the ids

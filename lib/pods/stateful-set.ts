@@ -11,24 +11,22 @@ export interface StatefulSetSettings extends MemberSettings {
   readonly pod: PodSettings;
   readonly storage: StorageSettings;
   readonly placement: PlacementSettings;
-  /** The name of the ConfigMap, which is known at synth. */
+  /** The ConfigMap's name, resolved at synth time. */
   readonly configMapName: string;
 }
 
 /**
- * The StatefulSet `<name>`: each member is a pod with the containers `redis` and `sentinel` and the
- * containers of the parts.
+ * Builds the `<name>` StatefulSet. Each pod has the `redis` and `sentinel` containers, plus those
+ * that the parts add.
  */
 export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiObjectProps {
   const { storage } = inputs;
   const manifest = k8s.KubeStatefulSet.manifest({
     metadata: release.metadata(release.name),
     spec: {
-      // The fields up to the selector, and the claim templates, cannot change on an installed
-      // release.
+      // The fields down to the selector, and the claim templates, are immutable.
       serviceName: release.headlessServiceName,
-      // Members elect the master together, so they start together: with OrderedReady, the first one
-      // would wait forever.
+      // Members elect the master together. With OrderedReady, the first would wait forever.
       podManagementPolicy: 'Parallel',
       selector: { matchLabels: release.selectorLabels },
       persistentVolumeClaimRetentionPolicy: storage.retention,
@@ -51,8 +49,8 @@ export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiO
       },
     },
   });
-  // With `apiVersion` and `kind`: the schema of a template omits them, but the API server adds
-  // them, and Argo CD would always show a difference.
+  // Include `apiVersion` and `kind`. The template schema omits them but the API server adds them,
+  // so Argo CD would always show a diff.
   const claims = storage.claimTemplate && [
     k8s.KubePersistentVolumeClaim.manifest(storage.claimTemplate),
   ];

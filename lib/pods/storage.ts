@@ -100,10 +100,7 @@ export interface EmptyDirProps {
   readonly medium?: StorageMedium;
 }
 
-/**
- * The name of the data volume. It must never change, because the names of existing claims contain
- * it: `data-redis-0`.
- */
+/** The data volume's name. It must never change, because PVC names contain it: `data-redis-0`. */
 export const DATA_VOLUME = 'data';
 
 /** The volume for a member's data and Sentinel state: a PVC or an emptyDir. */
@@ -202,22 +199,22 @@ export class RedisStorage {
   }
 }
 
-/** The data volume of a member. */
+/** A member's data volume. */
 export interface StorageSettings {
   /** The size in bytes; undefined without a limit. */
   readonly size?: number;
   /** Whether the content counts against the memory limit. */
   readonly inMemory: boolean;
-  /** The volume of the pod; undefined with a claim. */
+  /** The pod volume; undefined with a PVC. */
   readonly podVolume?: k8s.Volume;
-  /** The claim template; undefined with a volume of the pod. */
+  /** The claim template; undefined with a pod volume. */
   readonly claimTemplate?: k8s.KubePersistentVolumeClaimProps;
-  /** What happens to the claims of removed members. */
+  /** The PVC retention policy. */
   readonly retention?: k8s.StatefulSetPersistentVolumeClaimRetentionPolicy;
 }
 
 /**
- * Resolves the prop `storage`.
+ * Resolves the `storage` prop.
  *
  * @param defaultSize the size of the default volume in bytes
  */

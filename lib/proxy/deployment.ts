@@ -10,22 +10,22 @@ import type { ProxySettings } from './proxy';
 export interface DeploymentSettings {
   readonly pod: PodSettings;
   readonly security: SecuritySettings;
-  /** The name of the ConfigMap of the proxy, which is known at synth. */
+  /** The proxy ConfigMap's name, resolved at synth time. */
   readonly configMapName: string;
 }
 
 /**
- * How long an old proxy runs on after it has left the Services. That is enough for all new proxies
- * to become ready, if the nodes have the image, and for all nodes to learn their addresses.
+ * How long an old proxy keeps running after it leaves the Services. That is enough for all new
+ * proxies to become ready (if the image is cached) and for their endpoints to propagate.
  */
 const GRACE_SECONDS = 20;
 
 const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, readOnly: true };
 
 /**
- * The Deployment `<name>-proxy`. A rollout starts all new proxies at once, and an old one ends some
- * time after it has left the Services. So each client reconnects at most once, if the new proxies
- * become ready within that time.
+ * Builds the `<name>-proxy` Deployment. A rollout starts all new proxies at once, and old ones keep
+ * running for a grace period. If the new ones become ready in that time, each client reconnects at
+ * most once.
  */
 export function proxyDeployment(
   release: Release,
@@ -45,7 +45,7 @@ export function proxyDeployment(
         },
         type: 'RollingUpdate',
       },
-      // A new proxy that ends soon after its start does not replace an old one.
+      // A new proxy that crashes right after starting must not replace an old one.
       minReadySeconds: 5,
       revisionHistoryLimit: 3,
       template: {
@@ -96,9 +96,9 @@ function haproxy(proxy: ProxySettings, { security, pod }: DeploymentSettings): k
     volumeMounts: [CONFIG_MOUNT, ...(encryption.mount ? [encryption.mount] : [])],
     livenessProbe: { ...ask('/alive'), periodSeconds: 10, failureThreshold: 3 },
     // A failover takes less than 20 seconds. If this proxy sees no master for longer, another one
-    // may see it.
+    // might.
     readinessProbe: { ...ask('/ready'), periodSeconds: 2, failureThreshold: 10 },
-    // New connections shall go to other proxies before the sessions of this one end.
+    // Let new connections move to other proxies before this one closes its sessions.
     lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },
   };
 }

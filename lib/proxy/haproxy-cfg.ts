@@ -6,14 +6,13 @@ import type { ProxySettings } from './proxy';
 export const PROXY_PATH = '/etc/haproxy';
 
 /**
- * The text of `haproxy.cfg`. Kubernetes gives the container the address of each member in a
- * variable, and the password from the Secret. HAProxy does not start before the Services exist: it
- * cannot resolve the name `no-Service`.
+ * Renders `haproxy.cfg`. Member addresses and the password come from environment variables. HAProxy
+ * does not start until the Services exist, because it cannot resolve the fallback name
+ * `no-Service`.
  *
- * HAProxy asks the master every 200 ms whether it still is the master, and the others every 50 ms,
- * to find the next one soon. That takes 0.017 of a core in each proxy, and 0.006 in each replica.
- * With TLS each question is a full handshake, so it asks all of them every 200 ms, which takes
- * 0.03.
+ * HAProxy checks the master's role every 200 ms, and the other members' every 50 ms to detect a
+ * failover quickly. That costs 0.017 cores per proxy and 0.006 per replica. With TLS, every check
+ * is a full handshake, so all members are checked every 200 ms, which costs 0.03 cores.
  */
 export function haproxyCfg(
   release: Release,
@@ -32,7 +31,7 @@ export function haproxyCfg(
     )
     .join('');
   const ask = `${login(proxy)}  tcp-check send "INFO replication\\r\\nQUIT\\r\\n"`;
-  // The server says how many replicas follow it only if it needs some for writes.
+  // INFO reports the number of good replicas only if min-replicas-to-write is set.
   const followed = minReplicasToWrite > 0 ? `min_slaves_good_slaves:[${minReplicasToWrite}-9]` : '';
   return `# Clients of port ${proxy.masterPort} reach the master, those of port ${proxy.replicasPort} a replica.
 # HAProxy asks each member what it is, by INFO replication.
@@ -84,14 +83,14 @@ const RENEWAL = `  # HAProxy reads its certificate at the start. Three minutes b
   http-request return status 503 if { path /alive } { date(180),utime(%y%m%d%H%M%S),sub(txn.end) gt 0 }
 `;
 
-/** Sends the user and the password, whatever characters they have. */
+/** Sends AUTH in RESP format, so that the password may contain any character. */
 function login({ user }: ProxySettings): string {
   if (user === undefined) return '';
   const [length, password] = ['%[env(REDIS_PASSWORD),length]', '%[env(REDIS_PASSWORD)]'];
   return `  tcp-check send-lf "*3\\r\\n\\$4\\r\\nAUTH\\r\\n\\$${user.length}\\r\\n${user}\\r\\n\\$${length}\\r\\n${password}\\r\\n"\n`;
 }
 
-/** With TLS, the checks are encrypted, and with ProxyTls.ORIGINATE also what clients send. */
+/** With TLS, health checks are encrypted. With ProxyTls.ORIGINATE, so is client traffic. */
 function encryption({ membersUseTls, originatesTls, clientAuthentication }: ProxySettings): string {
   if (!membersUseTls) return '';
   const certificate =

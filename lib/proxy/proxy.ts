@@ -21,29 +21,26 @@ import type { Release } from '../release';
 import type { ClientAuthentication, SecuritySettings } from '../security';
 import { type ProxyProps, ProxyTls } from './proxy-props';
 
-/** The proxy of a release, resolved from the prop `proxy`. */
+/** The resolved `proxy` prop. */
 export interface ProxySettings {
   readonly replicas: number;
   readonly image: string;
-  /** How many connections of clients fit into the memory, on each port. */
+  /** The number of client connections per port that fit in memory. */
   readonly maxConnections: number;
-  /** The Services that clients use, by their names in the prop `services`. */
+  /** The client-facing Services, by their keys in the `services` prop. */
   readonly services: ('master' | 'replicas')[];
   readonly masterPort: number;
   readonly replicasPort: number;
   readonly metricsPort: number;
-  /** Whether the port for metrics and probes is encrypted. */
+  /** Whether the metrics and probe port uses TLS. */
   readonly metricsUseTls: boolean;
-  /** Whether the proxy encrypts the connections of clients that send plain text. */
+  /** Whether the proxy originates TLS for plaintext clients. */
   readonly originatesTls: boolean;
-  /** The user as which the proxy asks members for their role; undefined without passwords. */
+  /** The user for the proxy's role checks; undefined without authentication. */
   readonly user?: string;
   /** Whether members accept encrypted connections only. */
   readonly membersUseTls: boolean;
-  /**
-   * Whether members ask for a client certificate. The proxy then presents the certificate of the
-   * release.
-   */
+  /** Whether members request a client certificate. If so, the proxy presents the release's. */
   readonly clientAuthentication: ClientAuthentication;
   readonly resources: k8s.ResourceRequirements;
   readonly placement: PlacementSettings;
@@ -55,16 +52,13 @@ const RESOURCES: ResourceDefaults = {
   memoryRequest: '64Mi',
   memoryLimit: '128Mi',
 };
-/** The memory of HAProxy without clients. */
+/** HAProxy's memory usage without clients. */
 const BASE_BYTES = 48 * MEBIBYTE;
-/**
- * A connection of a client: a stream, and a buffer of 16 KiB for each direction. TLS takes about as
- * much again.
- */
+/** Memory per client connection: a stream and a 16 KiB buffer per direction. TLS doubles it. */
 const CONNECTION_BYTES = 40 * 1024;
 
 /**
- * Resolves the prop `proxy`.
+ * Resolves the `proxy` prop.
  *
  * @throws if the release has one member, a number is out of range, the image is invalid, the memory
  * is too small for the connections, or the release has no TLS for ProxyTls.ORIGINATE
@@ -95,7 +89,7 @@ export function resolveProxy(
       fix: 'leave it out, or give the release certificates by the prop tls',
     });
   const memoryLimit = memoryLimitOf('proxy.resources', RESOURCES, props.resources);
-  // A connection on each of the ports for writes and reads.
+  // One connection on the write port and one on the read port.
   const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
   const maxConnections = Math.floor(
     (parseBytes('proxy.resources.memoryLimit', memoryLimit) - BASE_BYTES) / eachBytes,
@@ -144,7 +138,7 @@ export function resolveProxy(
   };
 }
 
-/** Checks the image, and its version where the tag of an image `haproxy` has one. */
+/** Checks the image, and its version if it is a `haproxy` image with a version tag. */
 function proxyImage(image: string): string {
   const [, major, minor] = /(?:^|\/)haproxy:(\d+)\.(\d+)/.exec(image) ?? [];
   if (major !== undefined && (Number(major) < 3 || (major === '3' && Number(minor) < 2)))

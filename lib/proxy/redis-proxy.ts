@@ -58,7 +58,7 @@ export class RedisProxy extends Construct {
       [proxy.masterPort, proxy.replicasPort],
       [proxy.metricsPort],
     );
-    // A proxy has no data, so one that is not ready blocks no drain.
+    // Proxies are stateless, so an unready one need not block a drain.
     const budget = disruptionBudget(metadata, release.proxyLabels, {
       unhealthyPodEvictionPolicy: 'AlwaysAllow',
     });

@@ -4,7 +4,7 @@ import { clientPort, type ServiceSettings, service } from '../network';
 import { METRICS_LABEL, type Release } from '../release';
 import type { ProxySettings } from './proxy';
 
-/** The Service `<name>-master` for writes or `<name>-replicas` for reads: every ready proxy. */
+/** Builds the `<name>-master` or `<name>-replicas` Service, which selects every ready proxy. */
 export function roleService(
   release: Release,
   role: 'master' | 'replicas',
@@ -15,10 +15,7 @@ export function roleService(
   return service(metadata, { selector: release.proxyLabels, ports }, settings);
 }
 
-/**
- * The Service `<name>-proxy-metrics` of all proxies. The ServiceMonitor of the release selects it
- * too.
- */
+/** Builds the `<name>-proxy-metrics` Service, which the release's ServiceMonitor also selects. */
 export function proxyMetricsService(
   release: Release,
   proxy: ProxySettings,

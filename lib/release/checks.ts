@@ -2,8 +2,7 @@ import { checkType } from '../checks';
 import { namespaceName } from '../kubernetes';
 import { refuse } from '../refusal';
 
-// The addresses contain the namespace. A value that cdk8s resolves only at synth would become
-// `[object Object]` there.
+// Hostnames contain the namespace, where a lazy value would become `[object Object]`.
 export function checkNamespace(namespace: unknown): string {
   checkType('string', 'namespace', namespace);
   return namespaceName('namespace', namespace as string);

@@ -2,7 +2,7 @@ import { durationText, parseDuration, SECONDS } from '../kubernetes';
 import { refuse, wholeNumber } from '../refusal';
 import type { FailoverProps } from './failover-props';
 
-/** When the Sentinels replace the master, resolved from the prop `failover`. */
+/** The resolved `failover` prop. */
 export interface FailoverSettings {
   readonly quorum: number;
   readonly downAfterMilliseconds: number;
@@ -12,10 +12,10 @@ export interface FailoverSettings {
 }
 
 /**
- * Resolves the prop `failover`.
+ * Resolves the `failover` prop.
  *
- * @throws if a number is out of range, or a master that is cut off would take writes after its
- * successor was elected
+ * @throws if a number is out of range, or an isolated master could accept writes after a new master
+ * is elected
  */
 export function resolveFailover(members: number, props: FailoverProps = {}): FailoverSettings {
   const majority = Math.floor(members / 2) + 1;
@@ -81,8 +81,8 @@ function defaultDownAfter({ minReplicasMaxLag }: FailoverProps): string {
 const defaultLag = (downAfter: number) => `${Math.max(2, Math.floor(downAfter / 1000) - 1)}s`;
 
 /**
- * With the default, a master and the replicas that answered lately are a majority, so no other
- * member can be elected while the master accepts writes.
+ * By default, the master and its healthy replicas form a majority, so no other member can be
+ * elected while the master accepts writes.
  */
 function checkReplicasToWrite(
   members: number,

@@ -12,18 +12,18 @@ import { checkMasterName, checkMembers, checkName, checkNamespace } from './chec
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { ReleaseProps } from './release-props';
 
-/** The annotation by which `kubectl logs` and `kubectl exec` select a container. */
+/** The annotation that sets the default container for `kubectl logs` and `kubectl exec`. */
 export const DEFAULT_CONTAINER_ANNOTATION = 'kubectl.kubernetes.io/default-container';
 
 /**
- * The label by which the ServiceMonitor selects the metrics Service. `app.kubernetes.io/instance`
- * does not work for this, because Argo CD overwrites it with the name of its Application.
+ * The label that the ServiceMonitor selects metrics Services by. `app.kubernetes.io/instance` is
+ * unsuitable, because Argo CD overwrites it with the Application name.
  */
 export const METRICS_LABEL = 'redis-sentinel/metrics-of';
 
 /**
- * The label with the name of the release. It keeps the selectors from matching the pods of another
- * chart that is also named `redis`, and the command line finds releases by it.
+ * The label with the release name. It keeps selectors from matching the pods of another chart named
+ * `redis`, and the CLI uses it to find releases.
  */
 export const RELEASE_LABEL = 'redis-sentinel/release';
 
@@ -35,15 +35,15 @@ interface ObjectMetadata {
 }
 
 /**
- * What all modules need to know of a release: names, labels, members, quorum, ports and timings,
- * derived from the props and checked. It has no constructs and no manifests.
+ * A release's validated names, labels, members, quorum, ports and timings, shared by all modules.
+ * It holds no constructs or manifests.
  */
 export class Release {
-  /** The port of Redis. */
+  /** The Redis port. */
   public readonly redisPort = 6379;
-  /** The port of Sentinel. */
+  /** The Sentinel port. */
   public readonly sentinelPort = 26379;
-  /** The port of the proxies for reads. Their port for writes is the port of Redis. */
+  /** The proxy's read port. Its write port is the Redis port. */
   public readonly proxyReplicasPort = 6380;
   /** The ports to which members and clients connect. */
   public readonly ports = [this.redisPort, this.sentinelPort];
@@ -51,24 +51,18 @@ export class Release {
   public readonly name: string;
   public readonly namespace: string | undefined;
   public readonly engine: Engine;
-  /** The image of the server, from the mirror if there is one. */
+  /** The engine image, from the mirror if there is one. */
   public readonly image: string;
   public readonly members: number;
   public readonly masterName: string;
   public readonly failover: FailoverSettings;
-  /**
-   * The labels by which Services and the StatefulSet select pods. They cannot change on an
-   * installed release.
-   */
+  /** The member pods' selector labels. Immutable after installation. */
   public readonly selectorLabels: StringMap;
-  /** The labels by which Services and the Deployment select the pods of the proxy. */
+  /** The proxy pods' selector labels. */
   public readonly proxyLabels: StringMap;
   /** The selector labels and the version. Users cannot set them. */
   public readonly versionedLabels: StringMap;
-  /**
-   * The labels that users cannot set on objects: the selector labels, the version, and the label of
-   * the metrics Services.
-   */
+  /** The labels that users cannot set: the selector, version and metrics labels. */
   public readonly reservedLabels: StringMap;
   /** The labels of every object: the selector labels, the version, and the user's labels. */
   public readonly labels: StringMap;
@@ -78,8 +72,8 @@ export class Release {
   private readonly registry: string | undefined;
 
   public constructor(id: string, namespace: string | undefined, props: ReleaseProps) {
-    // 52: the label controller-revision-hash of a StatefulSet is the name, a dash and ten
-    // characters, and a label has at most 63 characters.
+    // The controller-revision-hash label is the StatefulSet name plus 11 characters, and a label
+    // value is limited to 63.
     this.name = dnsLabel(
       'name',
       props.name ?? nameFromId(id),
@@ -119,7 +113,7 @@ export class Release {
     ]);
   }
 
-  /** The names of the members in ordinal order, which are the names of their pods and Services. */
+  /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
   public get memberNames(): string[] {
     return Array.from({ length: this.members }, (_, ordinal) => `${this.name}-${ordinal}`);
   }
@@ -141,7 +135,7 @@ export class Release {
     return `${this.name}-metrics`;
   }
 
-  /** The name of the Deployment of the proxy, and of its ConfigMap. */
+  /** The name of the proxy's Deployment and ConfigMap. */
   public get proxyName(): string {
     return `${this.name}-proxy`;
   }
@@ -160,7 +154,7 @@ export class Release {
     return `${this.name}-replicas`;
   }
 
-  /** The names of the Services that lead to the proxy. */
+  /** The names of the proxy's Services. */
   public get proxyServiceNames(): string[] {
     return [this.masterServiceName, this.replicasServiceName, this.proxyMetricsServiceName];
   }
@@ -170,12 +164,12 @@ export class Release {
     return { ...this.selectorLabels, 'app.kubernetes.io/component': component };
   }
 
-  /** An image of the release, from the mirror if there is one. */
+  /** Applies the registry mirror, if any, to an image. */
   public pulled(image: string): string {
     return mirrored(this.registry, image);
   }
 
-  /** The metadata of an object of this release. */
+  /** The metadata for one of this release's objects. */
   public metadata(name: string): ObjectMetadata {
     return {
       name,
@@ -184,15 +178,12 @@ export class Release {
     };
   }
 
-  /** The metadata of an object of the proxy. */
+  /** The metadata for one of the proxy's objects. */
   public proxyMetadata(name: string): ObjectMetadata {
     return { ...this.metadata(name), labels: { ...this.labels, ...this.proxyLabels } };
   }
 
-  /**
-   * The host name of a Service of this release, which also works in other namespaces if the
-   * namespace is known.
-   */
+  /** A Service's hostname, qualified with the namespace if it is known. */
   public hostName(service: string): string {
     return this.namespace === undefined ? service : `${service}.${this.namespace}.svc`;
   }

@@ -6,17 +6,17 @@ import { cliOptions, type EncryptionSettings, type SecuritySettings } from '../s
 import { readme } from './readme';
 import { fillTemplate } from './template';
 
-/** What the files of the members depend on, besides the release. */
+/** What the members' files depend on, besides the release. */
 export interface RuntimeSettings {
   readonly settings: ServerSettings;
   readonly security: SecuritySettings;
   /** Whether the data outlives the pods. */
   readonly persistent: boolean;
-  /** The memory limit of the container `sentinel`, in bytes. */
+  /** The `sentinel` container's memory limit, in bytes. */
   readonly sentinelMemoryLimit: number;
 }
 
-/** What a script needs beside it to source `library.sh`, also in a Job. */
+/** The files that a script needs in order to source `library.sh`, including in Jobs. */
 export const LIBRARY_FILES = ['library.sh', 'timing.sh', 'release.env'];
 
 const SCRIPTS = [
@@ -63,12 +63,12 @@ export function memberFiles(release: Release, runtime: RuntimeSettings): StringM
 
 const persistence = ({ appendOnly }: ServerSettings) => (appendOnly ? 'aof' : 'snapshots');
 
-/** Whether a member that is stopped comes back with its data. */
+/** Whether a member's data survives a restart. */
 function isDurable({ persistent, settings }: RuntimeSettings): boolean {
   return persistent && (settings.appendOnly || settings.snapshots);
 }
 
-/** The scripts that run beside Sentinel. */
+/** The helper scripts that run alongside Sentinel. */
 function helpers({ members, engine }: Release, encryption: EncryptionSettings): string[] {
   return [
     ...(members > 1 ? ['failover.sh', 'report-disk.sh'] : []),
@@ -112,7 +112,7 @@ function sentinelConf(
 ): string {
   const { credentials, encryption } = security;
   const values = {
-    // Sentinel counts only a sixth of what a command with many tiny arguments takes.
+    // Sentinel accounts for only a sixth of the memory used by a command with many tiny arguments.
     clients: size(Math.max(4, Math.floor(sentinelMemoryLimit / 10 / MEBIBYTE)) * MEBIBYTE),
     'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
     listen: listen(release.sentinelPort, encryption),
@@ -120,17 +120,13 @@ function sentinelConf(
     'master-name': release.masterName,
     quorum: release.failover.quorum,
     'failover-timeout': release.failover.timeoutMilliseconds,
-    // A replica follows the new master while it still serves its old data, so all of them may do so
-    // at once.
+    // Replicas keep serving their old data while they resync, so all may resync at once.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
   return fillTemplate(textFile('runtime', 'sentinel.conf'), values, { added: sentinel });
 }
 
-/**
- * The port of a server. With TLS, no port accepts plain text, and members encrypt what they send
- * each other.
- */
+/** A server's listen directives. With TLS, the plaintext port is off and replication uses TLS. */
 function listen(port: number, { enabled, clientAuthentication }: EncryptionSettings): string {
   if (!enabled) return `port ${port}`;
   return `port 0
@@ -142,7 +138,7 @@ tls-ca-cert-file /run/tls/ca.crt
 tls-auth-clients ${clientAuthentication}`;
 }
 
-/** The file `release.env`: what the scripts need to know of the release, as shell variables. */
+/** Renders `release.env`: the release's settings as shell variables. */
 function releaseEnv(release: Release, runtime: RuntimeSettings): string {
   const { engine, failover, members } = release;
   const { credentials, encryption } = runtime.security;
@@ -166,10 +162,7 @@ HELPERS='${helpers(release, encryption).join(' ')}'
 `;
 }
 
-/**
- * A size in the syntax of redis.conf: `mb` is 1024 x 1024 bytes, `m` would be 1000 x 1000. Other
- * sizes are written in bytes.
- */
+/** Formats a size for redis.conf, in `mb` (1024 x 1024 bytes) if exact, and otherwise in bytes. */
 function size(bytes: number): string {
   return bytes % MEBIBYTE === 0 ? `${bytes / MEBIBYTE}mb` : String(bytes);
 }

@@ -10,15 +10,15 @@ export interface ReadmeSettings {
   readonly appendOnly: boolean;
   /** The user's `appendfsync`. */
   readonly appendFsync?: string;
-  /** Where the password of clients is; undefined without passwords. */
+  /** The location of the client password; undefined without authentication. */
   readonly password?: SecretReference;
-  /** Whether clients log in as the release itself does, with all rights. */
+  /** Whether clients share the release's own, fully privileged login. */
   readonly sharedLogin: boolean;
 }
 
 /**
- * The first file of the ConfigMap: a card for the person on call, with the emergency first. It has
- * at most 30 lines, of 100 columns unless the names are long.
+ * Renders the ConfigMap's README: an on-call card that starts with the emergency. It has at most 30
+ * lines, and 100 columns unless names are long.
  */
 export function readme(release: Release, settings: ReadmeSettings): string {
   const sections =
@@ -119,7 +119,7 @@ function about(release: Release, { password, sharedLogin }: ReadmeSettings): str
 }
 
 function passwordChange(name: string, password: SecretReference, shared: boolean): string[] {
-  // The ConfigMap cannot have a value that is only known at deployment.
+  // The ConfigMap cannot hold a value that is known only at deploy time.
   const secret = hasToken(password.name) ? 'NAME' : password.name;
   const key = hasToken(password.key) ? 'KEY' : password.key;
   return [

@@ -1,17 +1,16 @@
 import { type Directive, identity, line, parseLine } from '../configuration';
 
-/** The values of a template, by their names; a line whose value is undefined is left out. */
+/** Template values by name. A line with an undefined value is omitted. */
 export interface TemplateValues {
   readonly [name: string]: string | number | undefined;
 }
 
 /**
- * Fills a template of a config file. Texts like `{{maxmemory}}` become values. Texts like `@SELF@`
- * stay: only the pod knows them. A comment is left out if all lines below it are.
+ * Renders a config file template. Placeholders like `{{maxmemory}}` are replaced; those like
+ * `@SELF@` are left for the pod to fill in. A comment is omitted if all lines below it are.
  *
- * @param knows whether the version of the server has a directive
- * @param added the directives of the user: each replaces the line with the same setting, or is
- * added at the end
+ * @param knows whether the server version supports a directive
+ * @param added the user's directives; each replaces the line for the same setting, or is appended
  */
 export function fillTemplate(
   template: string,

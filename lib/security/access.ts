@@ -3,10 +3,7 @@ import { refuse } from '../refusal';
 
 const RULE = /^[+-](@[a-z]+|[a-z][a-z0-9_.-]*(\|[a-z][a-z0-9_.-]*)?)$/;
 
-/**
- * The commands that change functions and scripts for all users, regardless of the keys of their
- * user.
- */
+/** Commands that change functions and scripts for all users, regardless of key permissions. */
 const SHARED_CODE = [
   '-function|load',
   '-function|delete',
@@ -16,18 +13,17 @@ const SHARED_CODE = [
 ];
 
 /**
- * Commands that the servers call dangerous and common frameworks need: BullMQ and its dashboards
- * list their workers, and Rails and others sort. SORT reads other keys than its own only for users
- * that may read all.
+ * Commands in `@dangerous` that common frameworks need: BullMQ and its dashboards list workers, and
+ * Rails and others sort. SORT can read other keys only if the user may read all keys.
  */
 export const OF_FRAMEWORKS = ['+client|list', '+sort', '+sort_ro'];
 
 /** Not in `@dangerous`, although a debugging session blocks the server for all clients. */
 const NO_DEBUGGER = '-script|debug';
 
-/** The rights of a user in the ACL files. */
+/** A user's ACL permissions. */
 export interface AclRights {
-  /** The rules for commands, in the syntax of the server. */
+  /** The command rules, in ACL syntax. */
   readonly rules: string[];
   /** The rules as the user listed them, with `AclAccess.commands()`. */
   readonly listed: string[];
@@ -39,7 +35,7 @@ export interface AclRights {
   readonly unlimited: boolean;
   /** Additional rules for a user that may write all keys. */
   readonly rulesForAllKeys: string[];
-  /** Additional rules for a user that may not. */
+  /** Additional rules for a user that may write only some keys. */
   readonly rulesForSomeKeys: string[];
 }
 

@@ -5,13 +5,13 @@ import type { AclProps, AclUserProps } from './acl-props';
 import { globMatches } from './glob';
 import type { SecretReference } from './secret-reference';
 
-/** A checked application user. */
+/** A validated application user. */
 export interface ApplicationUser {
   readonly name: string;
   readonly secret: SecretReference;
   /** Whether the user exists in Redis too, and not only in Sentinel. */
   readonly onRedis: boolean;
-  /** The rules for keys and channels, in the syntax of the server. */
+  /** The key and channel rules, in ACL syntax. */
   readonly reach: string[];
   /** The rules for commands. */
   readonly commands: string[];
@@ -19,17 +19,14 @@ export interface ApplicationUser {
   readonly listed: string[];
 }
 
-/**
- * The users of the release: `default` is the release itself, and `members` too where everybody may
- * ask Sentinel.
- */
+/** Reserved usernames. The release uses `default`, and `members` with passwordless discovery. */
 const TAKEN = ['default', 'members', 'exporter', 'proxy'];
 
 const HELPER_KEYS = ['exporter-password', 'proxy-password'];
 
 /**
- * Every channel but those of Sentinel, which begin with `__sentinel__`. Rails and .NET have names
- * with underscores too.
+ * All channels except Sentinel's, which start with `__sentinel__`. Rails and .NET also use names
+ * with underscores.
  */
 const CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
@@ -72,7 +69,7 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
 }
 
 /**
- * The user of that name, by default the first one; undefined without users.
+ * Finds a user by name, by default the first. Returns undefined without ACL users.
  *
  * @param prop the prop that names the user
  * @throws if there is no user of that name
@@ -94,9 +91,9 @@ export function userNamed(
   });
 }
 
-// An application that knows the internal key may do everything. The value of `<key>-other` is a
-// password for the user of `<key>`, so it must not be the password of another user. Two users may
-// have the same key: they are two names for one application.
+// An application that knows the internal password has full access. `<key>-other` is a second
+// password for the user of `<key>`, so it must not be another user's password. Two users may share
+// a key, as two names for one application.
 function checkKeys(own: SecretReference, users: SecretReference[]): void {
   const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
     name === taken.name && key === taken.key;
@@ -185,13 +182,13 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
     ...keys.map((pattern) => (rights.readsOnly ? `%R~${pattern}` : `~${pattern}`)),
     ...readable.map((pattern) => `%R~${pattern}`),
   ];
-  // `~*` includes every other pattern, and the server does not start with one after it.
+  // `~*` covers every pattern, and the server fails to start if another follows it.
   return [...(ofKeys.includes('~*') ? ['~*'] : ofKeys), ...channels.map((each) => `&${each}`)];
 }
 
 /**
- * Warns of users that can log in and do nothing, which is rarely meant. In Python, a dict with
- * wrong keys is such a user.
+ * Warns about users that can log in but access nothing, which is rarely intended. In Python, a dict
+ * with the wrong keys produces such a user.
  */
 export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
   for (const { name, onRedis, reach } of users) {
@@ -203,7 +200,9 @@ export function warnOfIdleUsers(release: string, users: readonly ApplicationUser
   }
 }
 
-/** The props for keys and channels would have no effect: the user has all of them, or none. */
+/**
+ * Rejects key and channel props that would have no effect, because the user has full or no access.
+ */
 function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights): void {
   const given = (['keys', 'readableKeys', 'channels'] as const).find(
     (name) => user[name] !== undefined,
@@ -220,11 +219,11 @@ function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights)
   });
 }
 
-/** The prefixes of patterns in ACL files. */
+/** The pattern prefixes in ACL syntax. */
 const PREFIX = /^(?:[~&]|%(?:R|W|RW|WR)~)/i;
 
 /**
- * Checks patterns of keys or channels.
+ * Checks key or channel patterns.
  *
  * @throws if a pattern is not a single word of an ACL file, or begins like a rule of an ACL file
  */
@@ -264,7 +263,7 @@ export function checkPatterns(prop: string, patterns: string[]): string[] {
   return patterns;
 }
 
-/** The channel of Redis on which the Sentinels tell each other the master. */
+/** The channel on which Sentinels announce the master to each other. */
 const HELLO = '__sentinel__:hello';
 
 function checkChannel(prop: string, pattern: string): void {

@@ -9,7 +9,7 @@ import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
 import { type Password, passwordVolume } from './volume';
 
-/** The passwords and the TLS settings of a release, resolved from the props `auth` and `tls`. */
+/** The resolved `auth` and `tls` props. */
 export interface SecuritySettings {
   readonly credentials: CredentialSettings;
   readonly encryption: EncryptionSettings;
@@ -83,7 +83,7 @@ export class Auth {
     checkType('AclProps', 'auth', props);
     const name = props.secret === undefined ? undefined : secretName('auth.secret', props.secret);
     const key = secretKey('auth.internalKey', props.internalKey ?? 'internal-password');
-    // The empty name stands for the name of the release, which is still unknown.
+    // The empty name stands in for the release name, which is not known yet.
     applicationUsers(props, { name: name ?? '', key });
     return new Auth(name, key, props, props.passwordlessDiscovery);
   }
@@ -150,26 +150,20 @@ export class Auth {
   }
 }
 
-/** How a part of the release logs in. */
+/** The credentials of one of the release's components. */
 export type Login = Password;
 
-/** The passwords of a release, resolved from the prop `auth`. */
+/** The resolved `auth` prop. */
 export interface CredentialSettings {
-  /** The users of applications; empty without `Auth.acl()`. */
+  /** The application users; empty without `Auth.acl()`. */
   readonly users: ApplicationUser[];
-  /** Whether clients without a password may ask Sentinel. */
+  /** Whether clients may query Sentinel without a password. */
   readonly discovery: boolean;
-  /**
-   * The key with the one password of all clients; undefined without passwords, and with
-   * `Auth.acl()`.
-   */
+  /** The shared client password; undefined with `Auth.none()` or `Auth.acl()`. */
   readonly secret?: SecretReference;
-  /**
-   * The key with the password of the release itself, the user `default`; undefined without
-   * passwords.
-   */
+  /** The `default` user's password, which the release itself uses; undefined with `Auth.none()`. */
   readonly itself?: SecretReference;
-  /** All passwords; none without passwords. */
+  /** All passwords; empty with `Auth.none()`. */
   readonly passwords: Password[];
   /** How the exporter logs in; undefined without an exporter or without passwords. */
   readonly exporter?: Login;
@@ -177,12 +171,12 @@ export interface CredentialSettings {
   readonly proxy?: Login;
   /** The file `users.acl`. */
   readonly usersFile: string;
-  /** The volume with the passwords, and its mount in both containers. */
+  /** The password volume, and its mount in both containers. */
   readonly part: PodPart;
 }
 
 /**
- * Resolves the prop `auth`.
+ * Resolves the `auth` prop.
  *
  * @param others what besides members and applications logs in
  */
@@ -205,7 +199,7 @@ export function resolveCredentials(
   return credentials;
 }
 
-// Files, because `kubectl describe`, /proc and crash reports show environment variables.
+// Mount passwords as files, because environment variables leak through /proc and crash reports.
 export const PASSWORD_MOUNT: k8s.VolumeMount = {
   name: 'auth',
   mountPath: '/run/secrets/redis',

@@ -167,7 +167,7 @@ function checkKind(kind: string): void {
   });
 }
 
-/** The Certificate `<name>-tls`. cert-manager creates the Secret of the same name. */
+/** Builds the `<name>-tls` Certificate. cert-manager creates a Secret of the same name. */
 export function certificate(
   release: Release,
   props: CertManagerProps,
@@ -185,7 +185,7 @@ export function certificate(
       },
       duration: durationText(props.duration ?? DURATION),
       renewBefore: props.renewBefore && durationText(props.renewBefore),
-      // ECDSA signs fastest, and every call of a probe or hook opens a connection.
+      // ECDSA signs fastest, and every probe and hook opens a new connection.
       privateKey: { algorithm: 'ECDSA', size: 256, rotationPolicy: 'Always' },
       // Members connect to each other as clients with the same certificate.
       usages: ['digital signature', 'key encipherment', 'server auth', 'client auth'],

@@ -5,8 +5,8 @@ import type { ApplicationUser } from './acl';
 import { CONNECT } from './rules';
 
 /**
- * Checks the rules of `AclAccess.commands()` against the server. Warns of dangerous commands that
- * a user gets only as part of a category: key patterns do not limit FLUSHALL, KEYS or CONFIG.
+ * Checks `AclAccess.commands()` rules against the server. Warns about dangerous commands that are
+ * granted only through a category, because key patterns do not restrict FLUSHALL, KEYS or CONFIG.
  *
  * @throws if the server does not know a command or a category
  */
@@ -40,7 +40,7 @@ function impliedDangerous({ engine }: Server, rules: string[]): string[] {
     const [last = ''] = rules.filter((rule) => names.includes(rule.slice(1))).slice(-1);
     return /^\+@(?!admin$|dangerous$)/.test(last) && !usual.includes(command);
   });
-  // The best known first: they are the ones that a reader recognizes as a problem.
+  // List the best-known commands first, since readers will recognize them as a problem.
   const rank = (command: string) => (/^(flush|keys$|config\|[gs]et)/.test(command) ? 0 : 1);
   return implied.map(([command]) => command).sort((one, other) => rank(one) - rank(other));
 }

@@ -1,6 +1,6 @@
 /**
- * Matches as the servers do (util.c, stringmatchlen): a class without a closing bracket ends with
- * the pattern, and a range may be reversed. Takes time in proportion to pattern times text.
+ * Matches globs as the server does (util.c, stringmatchlen): an unclosed class extends to the end
+ * of the pattern, and a range may be reversed. Runs in O(pattern x text).
  */
 export function globMatches(pattern: string, text: string): boolean {
   // The lengths of the prefixes of the text that match the pattern so far, in ascending order.

@@ -1,7 +1,7 @@
 import type { Release } from '../release';
 import type { ApplicationUser } from './acl';
 
-/** The commands with which clients connect and find out whether a server is a master. */
+/** The commands that clients use to connect and to check a server's role. */
 export const CONNECT = [
   'ping',
   'echo',
@@ -17,16 +17,13 @@ export const CONNECT = [
 const sentinel = (...questions: string[]) => questions.map((question) => `sentinel|${question}`);
 const SUBSCRIBE = ['subscribe', 'psubscribe', 'unsubscribe', 'punsubscribe'];
 
-/**
- * What a client without a password may send to Sentinel with `passwordlessDiscovery`: it asks for
- * addresses, and hears of events.
- */
+/** The Sentinel commands that `passwordlessDiscovery` allows: address lookups and subscriptions. */
 const DISCOVER = [
   ...['ping', 'client|setname', ...SUBSCRIBE],
   ...sentinel('get-master-addr-by-name', 'master', 'masters', 'replicas', 'slaves', 'sentinels'),
 ];
 
-/** The commands that clients send to Sentinel. They read and subscribe, and change nothing. */
+/** The read-only commands that clients send to Sentinel. */
 const ASK_SENTINEL = [
   ...DISCOVER,
   'role',
@@ -39,7 +36,7 @@ const ASK_SENTINEL = [
 
 const EVERYTHING = '~* &* +@all';
 
-/** What besides members and applications logs in. */
+/** The components that log in, besides members and applications. */
 export interface OtherUsers {
   /** The keys that the exporter may read; undefined if there is no exporter. */
   readonly exporterKeys?: string[];
@@ -47,19 +44,19 @@ export interface OtherUsers {
   readonly proxy?: boolean;
 }
 
-/** The users of a release, besides those of applications. */
+/** The inputs to a release's ACL file. */
 export interface OwnUsers extends OtherUsers {
   /** Whether clients log in with a password. */
   readonly passwords: boolean;
   /** Whether clients without a password may ask Sentinel for addresses. */
   readonly discovery: boolean;
-  /** The users of applications; undefined if they log in as the release itself does. */
+  /** The application users; undefined if applications share the `default` user. */
   readonly applications?: ApplicationUser[];
 }
 
 /**
- * The file `users.acl`: on each line the server, a user, and its rights in the syntax of the
- * servers. The scripts add the passwords.
+ * Renders `users.acl`. Each line has a server, a user and its ACL rules. The scripts add the
+ * passwords.
  */
 export function userRules(
   release: Release,
@@ -105,9 +102,9 @@ export function userRules(
   return `# Server, user, rights. ${applications ? 'Members' : 'Members and clients'} log in as default.\n${text}`;
 }
 
-// CONFIG GET is denied, because it returns the password that Redis sends to its master. The
-// exporter may read keys only if it has patterns. Patterns do not limit KEYS, which returns the
-// names of all keys and blocks the server meanwhile, so dangerous commands are denied.
+// CONFIG GET is denied, because it reveals the replication password. The exporter may read keys
+// only if it has key patterns. Patterns do not restrict KEYS, which lists every key and blocks the
+// server, so dangerous commands are denied.
 function exporterCommands(keys: string[]): string[] {
   const statistics = [
     'slowlog|get',

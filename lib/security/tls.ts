@@ -136,13 +136,13 @@ export class Tls {
   }
 }
 
-/** The TLS settings of a release, resolved from the prop `tls`. */
+/** The resolved `tls` prop. */
 export interface EncryptionSettings {
   readonly enabled: boolean;
   readonly clientAuthentication: ClientAuthentication;
   /** Whether the user accepts a server with a known vulnerability. */
   readonly acceptsRemoteCodeExecution: boolean;
-  /** The key with the CA certificate; undefined without TLS. */
+  /** The Secret key with the CA certificate; undefined without TLS. */
   readonly authority?: SecretReference;
   /** The manifest of the Certificate; undefined without cert-manager. */
   readonly certificate?: ApiObjectProps;
@@ -153,7 +153,7 @@ export interface EncryptionSettings {
 }
 
 /**
- * Resolves the prop `tls`.
+ * Resolves the `tls` prop.
  *
  * @param services the names of Services besides those of the members
  */
@@ -166,9 +166,9 @@ export function resolveEncryption(
 }
 
 /**
- * The options with which redis-cli connects to a member; none without TLS.
+ * The redis-cli options for connecting to a member; empty without TLS.
  *
- * @param verifies whether it verifies the certificate of the member
+ * @param verifies whether to verify the member's certificate
  */
 export function cliOptions(
   { enabled, clientAuthentication }: EncryptionSettings,
@@ -182,5 +182,5 @@ export function cliOptions(
   return ['--tls', ...(verifies ? ['--cacert', '/run/tls/ca.crt'] : ['--insecure']), ...own];
 }
 
-/** The mount of the certificate, under fixed names. */
+/** The certificate mount, with fixed filenames. */
 const TLS_MOUNT: k8s.VolumeMount = { name: 'tls', mountPath: '/run/tls', readOnly: true };

@@ -1,16 +1,15 @@
 import type { k8s } from '../kubernetes';
 import type { SecretReference } from './secret-reference';
 
-/** The password of a user, in a Secret. */
+/** A user's password, as a Secret key. */
 export interface Password {
   readonly user: string;
   readonly secret: SecretReference;
 }
 
 /**
- * The volume `auth`: the password of each user as a file with the user's name, readable only by the
- * group of the pod. Pods wait until these keys exist. A file `<user>.other` has the second
- * password, whose key is optional.
+ * Builds the `auth` volume: one file per user, named after the user and readable only by the pod's
+ * group. Pods wait until these keys exist. `<user>.other` holds the optional second password.
  */
 export function passwordVolume(passwords: Password[]): k8s.Volume {
   const secrets = [...new Set(passwords.map(({ secret }) => secret.name))];

@@ -5,26 +5,26 @@ import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from '../metrics-service';
 export interface Alert {
   /** The name, which is also the title of its section in docs/runbooks/alerts.md. */
   readonly name: string;
-  /** `critical`: clients notice, or data is in danger. `warning`: it can wait until the morning. */
+  /** `critical`: clients are affected or data is at risk. `warning`: it can wait until morning. */
   readonly severity: 'critical' | 'warning';
-  /** The expression in PromQL. */
+  /** The PromQL expression. */
   readonly expression: string;
-  /** How long the expression must have a result. */
+  /** The rule's `for` duration. */
   readonly seconds: number;
   /** What is wrong, in a few words. */
   readonly summary: string;
-  /** What clients notice, and what to look at first. */
+  /** The impact on clients, and what to check first. */
   readonly description: string;
 }
 
 /** What the alerts depend on. */
 export interface AlertSettings {
   readonly release: Release;
-  /** The time between two scrapes. */
+  /** The scrape interval. */
   readonly scrapeSeconds: number;
   /** The directive `maxmemory-policy`. */
   readonly maxmemoryPolicy: string;
-  /** Whether the data is on claims, whose use the kubelets measure. */
+  /** Whether the data is on PVCs, whose usage the kubelet reports. */
   readonly hasClaims: boolean;
   readonly hasPasswords: boolean;
   readonly hasProxy: boolean;
@@ -34,10 +34,7 @@ export interface AlertSettings {
   readonly certificate?: { readonly secret: string; readonly managed: boolean };
 }
 
-/**
- * Selects the series of one release. A name alone would also select the releases of this name in
- * other namespaces.
- */
+/** Selects one release's series. The name alone would also match releases in other namespaces. */
 export class Series {
   private readonly members: string;
   private readonly proxies: string;
@@ -47,28 +44,28 @@ export class Series {
     this.proxies = `namespace="${namespace}",job="${proxyMetricsServiceName}"`;
   }
 
-  /** A metric of the exporters of Redis. */
+  /** A Redis exporter metric. */
   public redis(metric: string, ...matchers: string[]): string {
     return `${metric}{${[this.members, `endpoint="${REDIS_ENDPOINT}"`, ...matchers].join(',')}}`;
   }
 
-  /** A metric of the exporters of Sentinel. */
+  /** A Sentinel exporter metric. */
   public sentinel(metric: string, ...matchers: string[]): string {
     return `${metric}{${[this.members, `endpoint="${SENTINEL_ENDPOINT}"`, ...matchers].join(',')}}`;
   }
 
-  /** A metric of both exporters, or of Prometheus about them, like `up`. */
+  /** A metric from or about both exporters, such as `up`. */
   public member(metric: string, ...matchers: string[]): string {
     return `${metric}{${[this.members, ...matchers].join(',')}}`;
   }
 
-  /** A metric of the proxies. */
+  /** A proxy metric. */
   public proxy(metric: string, ...matchers: string[]): string {
     return `${metric}{${[this.proxies, ...matchers].join(',')}}`;
   }
 }
 
-/** The time until another member is master, including one repeated election. */
+/** The time a failover takes, including one election retry. */
 export function electionSeconds({ failover }: Release): number {
   return Math.ceil((failover.downAfterMilliseconds + 2 * failover.timeoutMilliseconds) / 1000);
 }

@@ -1,11 +1,11 @@
 import { type Alert, type AlertSettings, electionSeconds, Series } from './alert';
 
-/** The alerts about the master, and about the Sentinels that choose it. */
+/** Alerts for the master and the Sentinels. */
 export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
   const series = new Series(release);
   const { members } = release;
   const masters = `count(${series.redis('redis_instance_info', 'role="master"')})`;
-  // A member that has just been replaced is a master in the series until its next scrape.
+  // A demoted member still shows as master until its next scrape.
   const twoScrapes = 2 * scrapeSeconds;
   const election = electionSeconds(release);
   const forAnySize: Alert[] = [
@@ -85,7 +85,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisFailoversFlap',
       severity: 'warning',
-      // A rolling update changes the master at most twice, so this is more than two updates do.
+      // A rolling update changes the master at most twice, so two updates don't trigger this.
       expression: `changes(max(${series.sentinel('redis_sentinel_master_config_epoch')})[1h:${scrapeSeconds}s]) > 4`,
       seconds: 0,
       summary: 'the master changed {{ $value }} times within an hour',
@@ -96,7 +96,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       name: 'RedisSentinelTilt',
       severity: 'warning',
       expression: `max(${series.sentinel('redis_sentinel_tilt')}) == 1`,
-      // Sentinel leaves the state after 30 seconds, if the reason is gone.
+      // Sentinel leaves TILT mode 30 seconds after the cause is gone.
       seconds: 60 + twoScrapes,
       summary: 'a sentinel does not trust its clock',
       description:

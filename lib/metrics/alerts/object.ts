@@ -29,9 +29,9 @@ const REASON =
   'without it the alerts would also fire for the releases of this name in other namespaces';
 
 /**
- * The PrometheusRule `<name>`, or the ConfigMap `<name>-alerts` with the same rules as a file.
+ * Builds the `<name>` PrometheusRule, or the `<name>-alerts` ConfigMap with the same rules.
  *
- * @throws if the name of a label is invalid or taken, or the namespace of the release is unknown
+ * @throws if a label name is invalid or reserved, or the release's namespace is unknown
  */
 export function alertsObject(
   release: Release,

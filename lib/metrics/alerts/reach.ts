@@ -1,6 +1,6 @@
 import { type Alert, type AlertSettings, electionSeconds, Series } from './alert';
 
-/** The alerts about exporters and proxies. */
+/** Alerts for the exporters and proxies. */
 export function proxyAndExporterAlerts({
   release,
   scrapeSeconds,

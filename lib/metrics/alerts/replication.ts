@@ -1,9 +1,9 @@
 import { type Alert, type AlertSettings, Series } from './alert';
 
-/** The addresses that the members of a standby announce: see follow-redis.sh. */
+/** The addresses that a standby's members announce; see follow-redis.sh. */
 const STANDBY = '".*standby.invalid"';
 
-/** The alerts about the copies of the data, and about the writes that need them. */
+/** Alerts for replication, and for the writes that depend on it. */
 export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
   if (release.members === 1) return [];
   const series = new Series(release);
@@ -14,7 +14,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
   const blocked: Alert = {
     name: 'RedisWritesBlocked',
     severity: 'critical',
-    // The exporter has no metric for this. Without any replica, `vector(0)` makes a result.
+    // The exporter has no metric for this. `vector(0)` covers the case of no replicas.
     expression:
       `(count(${lags('slave_state="online"')} <= ${lag}) or vector(0)) < ${minReplicasToWrite}` +
       ` and count(${series.redis('redis_instance_info', 'role="master"')})`,
@@ -63,7 +63,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
     {
       name: 'RedisFullSyncLoop',
       severity: 'warning',
-      // Each member copies all data once after its start, if it has no volume.
+      // A member without a persistent volume runs one full sync after each start.
       expression: `sum(increase(${series.redis('redis_replica_resyncs_full')}[1h])) > ${3 * members}`,
       seconds: 0,
       summary: 'replicas copied all data {{ printf "%.0f" $value }} times within an hour',

@@ -1,17 +1,17 @@
 import { PACKAGE } from '../../../imports/files';
 
-/** The fields of package.json that say where the sources of this version are. */
+/** The package.json fields that locate this version's sources. */
 interface Package {
   readonly version: string;
   readonly repository: { readonly url: string };
 }
 
 /**
- * The address of the runbook of an alert: by default its section in docs/runbooks/alerts.md of this
- * version. The workflow that publishes the package writes the address of the repository into
- * package.json. Without it, the result is only the path in the repository.
+ * An alert's runbook URL, by default its section in this version's docs/runbooks/alerts.md. The
+ * publish workflow writes the repository URL into package.json. Without it, the result is only the
+ * path within the repository.
  *
- * @param template an address with `{alert}` in place of the name
+ * @param template a URL with an `{alert}` placeholder
  */
 export function runbookOf(
   alert: string,

@@ -1,12 +1,10 @@
 import { type Alert, type AlertSettings, Series } from './alert';
 
-/**
- * The alerts about each server: its writes, its disk, its memory, its clients and its certificate.
- */
+/** Per-server alerts: writes, disk, memory, clients and certificate. */
 export function serverAlerts(settings: AlertSettings): Alert[] {
   const { release, scrapeSeconds } = settings;
   const series = new Series(release);
-  // Four scrapes: a rate needs two values, and a scrape may fail.
+  // Four scrapes: a rate needs two samples, and a scrape may fail.
   const window = `${4 * scrapeSeconds}s`;
   return [
     {
@@ -39,7 +37,7 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
     {
       name: 'RedisConnectionsRejected',
       severity: 'warning',
-      // A full server refuses the exporter too, so the alert must fire before.
+      // At maxclients the server rejects the exporter too, so the alert must fire earlier.
       expression: [
         `sum by (pod) (increase(${series.redis('redis_rejected_connections_total')}[${window}])) > 0`,
         `max by (pod) (${series.redis('redis_connected_clients')} / ${series.redis('redis_max_clients')}) > 0.9`,
@@ -57,8 +55,8 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
 }
 
 /**
- * With `allkeys-...`, a full memory is normal, because the server makes room. With other policies,
- * writes fail then.
+ * With `allkeys-...`, full memory is normal because the server evicts keys. With other policies,
+ * writes can fail.
  */
 function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert[] {
   const full: Alert = {
@@ -98,7 +96,7 @@ function volumeAlert({ release }: AlertSettings): Alert {
   };
 }
 
-/** By kube-state-metrics. They never fire in a release without backups. */
+/** Based on kube-state-metrics. These never fire for a release without backups. */
 function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] {
   const cronJob = (metric: string) =>
     `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
@@ -126,7 +124,7 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
 }
 
 /**
- * During a rotation, log-ins may fail for some minutes. With a wrong password, they fail forever.
+ * Logins may fail for a few minutes during a rotation. With a wrong password, they keep failing.
  */
 function passwordAlert(series: Series): Alert {
   return {
@@ -147,8 +145,8 @@ function certificateAlerts({ release, certificate }: AlertSettings): Alert[] {
     {
       name: 'RedisCertificateExpires',
       severity: 'warning',
-      // cert-manager says when it will renew; for other Secrets, the usual exporter says when the
-      // certificate ends.
+      // cert-manager reports the renewal time. For other Secrets, x509-certificate-exporter reports
+      // the expiry.
       expression: managed
         ? `time() - certmanager_certificate_renewal_timestamp_seconds{namespace="${release.namespace}",name="${secret}"} > 3600`
         : `x509_cert_not_after{secret_namespace="${release.namespace}",secret_name="${secret}"} - time() < ${14 * 24 * 3600}`,
