@@ -455,7 +455,12 @@ export const STORIES: readonly Story[] = [
       {
         rows: ['add-source'],
         to: (release) => ({ standby: sourceAt(release, 110) }),
-        withoutSteps: stopsAtFirstPod,
+        // The new pod stays a member of its release, and follows nothing.
+        withoutSteps: async ({ controller, release }) => {
+          await controller.replace(2);
+          expect(await controller.isReady(2)).toBe(true);
+          await release.settled();
+        },
       },
     ],
   },
