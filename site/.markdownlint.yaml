@@ -4,3 +4,5 @@ line-length: { line_length: 100, tables: false, code_blocks: false }
 no-duplicate-heading: { siblings_only: true }
 no-inline-html: { allowed_elements: [a, br, details, summary] }
 table-column-style: false
+# Runbooks label their parts in bold, which keeps them out of the outline.
+no-emphasis-as-heading: false

@@ -16,6 +16,8 @@ const PLAYGROUND = 'site/playground/README.md';
 export const pageOf = (file) =>
   file === PLAYGROUND ? 'playground.md' : file.replace(/(^|\/)README\.md$/, '$1index.md');
 
+export const linkTo = (file) => `/${pageOf(file)}`.replace(/\/index\.md$/, '/');
+
 /**
  * Resolves a relative link in a Markdown file: to a `page` of the site, or else to a `source` file
  * or directory of the repository. Other links resolve to neither.
@@ -25,7 +27,7 @@ export function resolve(file, href) {
   if (path === '' || /^(\w+:|\/)/.test(path)) return {};
   const target = posix.join(posix.dirname(file), path).replace(/\/$/, '');
   const page = [target, `${target}/README.md`].find((it) => [...pages, PLAYGROUND].includes(it));
-  return page ? { page: `/${pageOf(page)}${hash}` } : { source: target, hash };
+  return page ? { page: `${linkTo(page)}${hash}` } : { source: target, hash };
 }
 
 /** Without a repository to link to, the site carries a plain-text copy. */

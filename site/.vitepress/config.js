@@ -41,6 +41,10 @@ function searchable(text, env, markdown) {
   return markdown.render(env.relativePath === 'API.md' ? types() : text, env);
 }
 
+/** The browser itself blocks requests to other hosts. VitePress needs inline scripts and eval. */
+const POLICY =
+  "default-src 'self' 'unsafe-inline' 'unsafe-eval' data:; connect-src 'none'; form-action 'none'";
+
 export default defineConfig({
   title: name,
   description,
@@ -55,7 +59,7 @@ export default defineConfig({
       'meta',
       {
         'http-equiv': 'Content-Security-Policy',
-        content: "default-src 'self' 'unsafe-inline' data:; connect-src 'none'; form-action 'none'",
+        content: POLICY,
       },
     ],
   ],
@@ -73,7 +77,7 @@ export default defineConfig({
       { text: 'API', link: '/API' },
       { text: 'Changelog', link: '/CHANGELOG' },
     ],
-    sidebar: sidebar(read('docs/README.md')),
+    sidebar: sidebar(),
     outline: [2, 3],
     socialLinks: repository ? [{ icon: 'github', link: repository }] : [],
     search: {

@@ -35,6 +35,8 @@ export function aligned(writesPer100Ms) {
   return writesPer100Ms.map((writes, index) => ({ time: (index - start) / 10, rate: writes * 10 }));
 }
 
+const short = (rate) => (rate < 1000 ? rate : `${rate / 1000}k`);
+
 function panel({ fault, stall, points }, index, domains) {
   const line = { x: 'time', y: 'rate', curve: 'step-after' };
   const plot = Plot.plot({
@@ -45,7 +47,7 @@ function panel({ fault, stall, points }, index, domains) {
     marginLeft: 48,
     marginBottom: 26,
     x: { domain: domains.x, label: null, ticks: 7 },
-    y: { domain: domains.y, label: null, ticks: 3, tickFormat: '~s', grid: true, nice: true },
+    y: { domain: domains.y, label: null, ticks: 3, tickFormat: short, grid: true, nice: true },
     marks: [
       Plot.areaY(points, { ...line, fill: COLORS.blueFill }),
       Plot.lineY(points, { ...line, stroke: COLORS.blue }),

@@ -1,5 +1,5 @@
 <script setup>
-import { computed, onMounted, onUnmounted, ref, shallowRef, watchEffect } from 'vue';
+import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import engineUrl from '../.pages/engine.js?url';
 import { inputEditor, outputViewer } from './editor.js';
 
@@ -21,6 +21,7 @@ const copied = ref();
 const inputElement = ref();
 const outputElement = ref();
 let input;
+let output;
 let timer;
 
 const names = computed(() => Object.keys(result.value.files));
@@ -59,6 +60,7 @@ function download() {
   URL.revokeObjectURL(href);
 }
 
+watch([file, text], () => output.show(file.value, text.value));
 onMounted(async () => {
   try {
     engine.value = await import(/* @vite-ignore */ engineUrl);
@@ -67,8 +69,7 @@ onMounted(async () => {
     return;
   }
   input = inputEditor(inputElement.value, convertSoon);
-  const output = outputViewer(outputElement.value);
-  watchEffect(() => output.show(file.value, text.value));
+  output = outputViewer(outputElement.value);
   loadExample('values', 'bitnami-redis');
 });
 onUnmounted(() => clearTimeout(timer));

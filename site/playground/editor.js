@@ -21,7 +21,6 @@ export function inputEditor(parent, onChange) {
       lineNumbers(),
       lintGutter(),
       yaml(),
-      EditorView.lineWrapping,
       EditorView.updateListener.of(({ docChanged }) => docChanged && onChange()),
     ],
   });
@@ -54,7 +53,6 @@ export function outputViewer(parent) {
       const extensions = [
         common('Output'),
         EditorState.readOnly.of(true),
-        EditorView.lineWrapping,
         LANGUAGES[file.split('.').at(-1)],
       ];
       view.setState(EditorState.create({ doc, extensions }));

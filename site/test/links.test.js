@@ -45,5 +45,5 @@ test('the sidebar has every page of docs/', () => {
       const path = pageOf(page).replace('index.md', '').replace('.md', '.html');
       return !sidebar.includes(`href="${base}${path}"`);
     });
-  assert.deepEqual(missing, [], 'link to these pages from docs/README.md');
+  assert.deepEqual(missing, []);
 });

@@ -1,4 +1,8 @@
-# Values of bitnami/redis. Replace them with yours: helm get values redis
+# Values of bitnami/redis. Paste yours:
+# helm get values redis
+fullnameOverride: redis
+image:
+  tag: 8.2.1-debian-12-r0
 architecture: replication
 sentinel:
   enabled: true

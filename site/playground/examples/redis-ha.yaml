@@ -1,4 +1,5 @@
-# Values of dandydeveloper/redis-ha. Replace them with yours: helm get values redis
+# Values of redis-ha. Paste yours:
+# helm get values redis
 replicas: 3
 auth: true
 existingSecret: redis
