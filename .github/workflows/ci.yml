@@ -36,6 +36,7 @@ jobs:
       - run: npm run generate && git diff --exit-code
       - run: npm run compatibility
       - run: npm test -- --built --only quick
+      - run: npm --prefix site run ci
 
   languages:
     name: Python, Java and Go
