@@ -53,8 +53,8 @@ class Play implements Stage {
   }
 
   async close(): Promise<void> {
-    await this.release.close();
     await this.source?.close();
+    await this.release.close();
   }
 
   async play(move: Move): Promise<void> {
