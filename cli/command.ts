@@ -1,31 +1,31 @@
 import type { Session } from './session';
 
-/** How the command line is called in help and messages. */
+/** The program name in help text and messages. */
 export const PROGRAM = 'cdk8s-redis-ha';
 
 interface Described {
   readonly name: string;
   /** One line in the list of commands, at most 60 characters. */
   readonly summary: string;
-  /** The help of the command. Paragraphs are wrapped for the terminal. */
+  /** The command's help text. Paragraphs are wrapped to the terminal width. */
   readonly description: string;
 }
 
 /** A command of `npx cdk8s-redis-ha`. */
 export interface Command extends Described {
-  /** Descriptions by commander's notation: `<required>`, `[optional]`, `[many...]`. */
+  /** Descriptions, keyed by commander notation: `<required>`, `[optional]`, `[many...]`. */
   readonly arguments?: { readonly [notation: string]: string };
-  /** Replaces the usage line that follows from the arguments. */
+  /** Overrides the usage line generated from the arguments. */
   readonly usage?: string;
-  /** Descriptions by commander's notation: `-w, --watch`, `--to <pod>`. */
+  /** Descriptions, keyed by commander notation: `-w, --watch`, `--to <pod>`. */
   readonly options?: { readonly [flags: string]: string | Option };
   /** Whether it changes the cluster: it takes --yes and --dry-run, and must call `confirm`. */
   readonly changes?: boolean;
-  /** Whether the words after `--` go to another program, as `options.rest`. */
+  /** Whether the arguments after `--` are passed to another program, as `options.rest`. */
   readonly passesOn?: boolean;
-  /** Command lines, without the program, by what they do. */
+  /** Example command lines without the program name, keyed by purpose. */
   readonly examples: { readonly [purpose: string]: string };
-  /** @throws CommandError for anything that the user can change */
+  /** @throws CommandError for anything that the user can fix */
   run(args: readonly string[], options: Options, session: Session): Promise<CommandResult>;
 }
 
@@ -41,22 +41,26 @@ export interface Option {
   readonly repeatable?: boolean;
 }
 
-/** The options that a user gave, by their names in camel case, including kubectl's. */
+/** The parsed options by camelCase name, including the kubectl flags. */
 export interface Options {
   readonly [name: string]: unknown;
 }
 
-/** What a command leaves to the shell. */
+/** A command's output and exit code. */
 export interface CommandResult {
   /** The text for standard output. */
   readonly output?: string;
   /** The text for standard error. */
   readonly stderr?: string;
-  /** The exit code. @default 0 */
+  /**
+   * The exit code.
+   *
+   * @default 0
+   */
   readonly code?: number;
 }
 
-/** A command that cannot do its work, for a reason that the user can change. */
+/** A command failure that the user can fix. */
 export class CommandError extends Error {
   public constructor(
     message: string,
@@ -69,7 +73,7 @@ export class CommandError extends Error {
 /** The argument of every command that works on an installed release. */
 export const RELEASE_ARGUMENT = { '[name]': 'the release; optional if the namespace has only one' };
 
-/** The option of every command whose result a script may want. */
+/** The `--output` option, for commands with machine-readable results. */
 export const JSON_OPTION = {
   '-o, --output <format>': { description: 'print for scripts', choices: ['json'] },
 };

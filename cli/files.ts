@@ -3,9 +3,13 @@ import { basename, dirname, join } from 'node:path';
 import { CommandError } from './command';
 
 export interface WriteOptions {
-  /** The files that the command has read. They are never overwritten, under any name. */
+  /** The command's input files, which are never overwritten, even through a link. */
   readonly inputs?: readonly string[];
-  /** Whether an existing file with this text is earlier output of the command. @default no */
+  /**
+   * Whether an existing file with this content is the command's earlier output.
+   *
+   * @default - never
+   */
   readonly replaces?: (existing: string) => boolean;
   /** The permissions of a new file. */
   readonly mode?: number;
@@ -30,7 +34,7 @@ export function checkOutput(file: string, { inputs = [], replaces }: WriteOption
     );
 }
 
-/** Writes a whole file or nothing, after `checkOutput`. */
+/** Writes a file atomically, after `checkOutput`. */
 export function writeOutput(file: string, content: string | Buffer, options: WriteOptions = {}) {
   checkOutput(file, options);
   const existing = statSync(file, { throwIfNoEntry: false });
@@ -45,5 +49,5 @@ export function writeOutput(file: string, content: string | Buffer, options: Wri
   }
 }
 
-/** Where a file is written before it gets its name, so that an interrupted one is not mistaken. */
+/** The temporary path for a file, so that a partial write is never mistaken for the result. */
 export const partialOf = (file: string) => join(dirname(file), `.${basename(file)}.partial`);

@@ -9,11 +9,15 @@ export type Json = any;
 
 export interface RunOptions {
   readonly input?: string | Buffer | Readable;
-  /** Gets standard output, which is then not returned. It is ended with the command. */
+  /** Receives standard output instead of it being returned. Closed when the command ends. */
   readonly output?: Writable;
-  /** Gets each line of standard output as it arrives, which is then not returned. */
+  /** Receives each line of standard output as it arrives, instead of it being returned. */
   readonly onLine?: (line: string) => void;
-  /** The time limit; `Infinity` for none. @default 60 */
+  /**
+   * The timeout in seconds; `Infinity` for none.
+   *
+   * @default 60
+   */
   readonly seconds?: number;
   /** Stops kubectl. */
   readonly signal?: AbortSignal;
@@ -30,7 +34,7 @@ export type Failure =
   | 'command'
   | 'other';
 
-/** A failure of kubectl, with one sentence as its message. */
+/** A kubectl failure, with a one-sentence message. */
 export class KubectlError extends CommandError {
   public constructor(
     public readonly failure: Failure,
@@ -59,7 +63,7 @@ export class Kubectl {
     } = {},
   ) {}
 
-  /** The same cluster with another namespace; undefined for that of the context. */
+  /** The same cluster with another namespace; undefined for the context's default. */
   public in(namespace: string | undefined): Kubectl {
     return new Kubectl({ ...this.flags, namespace });
   }
@@ -94,7 +98,9 @@ export class Kubectl {
     await this.run(['delete', ...references, '--ignore-not-found', ...flags], { seconds: 600 });
   }
 
-  /** Deletes an object when this process exits, as on Ctrl-C. Returns a function that cancels it. */
+  /**
+   * Deletes an object when this process exits, as on Ctrl-C. Returns a function that cancels it.
+   */
   public deleteAtExit(reference: string): () => void {
     const args = this.withFlags(['delete', reference, '--ignore-not-found', '--wait=false']);
     const remove = () => spawnSync('kubectl', args, { stdio: 'ignore', timeout: 15_000 });
@@ -133,7 +139,8 @@ export class Kubectl {
       child.stdout.on('data', (chunk) => stdout.push(chunk));
     if (onLine) createInterface({ input: child.stdout }).on('line', onLine);
 
-    // If kubectl stops reading, its exit code says why. A failure at our end must not pass for EOF.
+    // If kubectl stops reading, its exit code says why. An error on our side must not look like
+    // EOF.
     let streamError: unknown;
     const fail = (error: unknown) => {
       streamError = error;
@@ -205,7 +212,7 @@ function explained(stderr: string): [Failure, string] {
   const exit = /^command terminated with exit code (\d+)/.exec(last);
   if (exit) return ['command', lines.at(-2) ?? `the command in the pod exited with ${exit[1]}`];
 
-  // For objects that the API server refuses, kubectl prints the whole objects, then the reason.
+  // For rejected objects, kubectl prints the entire objects before the reason.
   const refused = [...stderr.matchAll(/\w+ "[^"]*" is invalid: .*/g)].map(([text]) => `  ${text}`);
   if (refused.length > 0) return ['invalid', `Kubernetes refuses:\n${refused.join('\n')}`];
 

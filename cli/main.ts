@@ -10,7 +10,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
-// The library prints warnings with examples in TypeScript.
+// The library's warnings use TypeScript examples, so translate them to YAML.
 const { warn } = console;
 const warned = new Set<string>();
 console.warn = (warning: string) => {
@@ -18,7 +18,7 @@ console.warn = (warning: string) => {
   warned.add(warning);
 };
 
-// A spinner swallows signals, and reads Ctrl-C as a key, on which it exits with 0.
+// The spinner swallows signals, and exits with 0 when it reads Ctrl-C as a keypress.
 let exitCode = INTERRUPTED;
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(INTERRUPTED));
 process.on('exit', (code) => {
@@ -27,7 +27,7 @@ process.on('exit', (code) => {
 });
 
 run(process.argv.slice(2), process).then(({ output = '', stderr = '', code = 0 }) => {
-  // On a terminal the positions are bold.
+  // On a terminal, show file positions in bold.
   process.stderr.write(
     process.stderr.hasColors?.()
       ? stderr.replaceAll(/^\S+:\d+:\d+:/gm, '\u001b[1m$&\u001b[0m')

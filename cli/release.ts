@@ -12,7 +12,7 @@ export interface InstalledRelease {
   readonly pods: readonly string[];
   /** The kubectl flag that selects its objects. */
   readonly selector: string;
-  /** For its namespace. */
+  /** Scoped to the release's namespace. */
   readonly kubectl: Kubectl;
 }
 
@@ -32,7 +32,7 @@ const KINDS = [
   'certificates.cert-manager.io',
 ];
 
-/** The kinds of a release that this cluster knows. */
+/** The release kinds that this cluster supports. */
 export async function kindsOn(kubectl: Kubectl): Promise<string[]> {
   const known = await kubectl.run([
     'api-resources',

@@ -2,9 +2,9 @@ import { CommandError, type Options } from './command';
 import { Kubectl } from './kubectl';
 import type { Terminal } from './terminal';
 
-/** What a command works with: the user's cluster, the user's terminal, and the user's consent. */
+/** A command's context: the cluster, the terminal and user confirmation. */
 export class Session {
-  /** With the context, kubeconfig and namespace of the command line. */
+  /** Uses the context, kubeconfig and namespace from the command line. */
   public readonly kubectl: Kubectl;
   public readonly yes: boolean;
   public readonly dryRun: boolean;
@@ -19,7 +19,7 @@ export class Session {
   }
 
   /**
-   * Names the cluster and the namespace, and asks unless --yes is given.
+   * Shows the cluster and namespace, and asks for confirmation unless --yes is given.
    *
    * @param action an imperative without a period, such as `Uninstall redis`
    * @param typed for a step that deletes data: what the user must type, instead of a yes

@@ -32,7 +32,7 @@ export class Terminal {
     this.streams.stdout.write(text);
   }
 
-  /** Tells the user something that is not the result of the command. */
+  /** Prints a message that is not part of the command's result. */
   public info(text: string): void {
     this.streams.stderr.write(
       `${wrapped(text, this.streams.stderr.columns || Number.POSITIVE_INFINITY)}\n`,

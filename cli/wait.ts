@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Repeats a check once a second, until it returns something. Undefined if the time is up. */
+/** Polls once a second until the check returns a value. Returns undefined on timeout. */
 export async function waitFor<T>(
   seconds: number,
   check: () => Promise<T | undefined | false>,

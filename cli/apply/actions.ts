@@ -20,7 +20,7 @@ const TITLES: { readonly [id in Step['id']]?: string } = {
   'restart-all': 'Stopping all pods',
 };
 
-/** A step of the table of changes, as a task. */
+/** Converts a step from the table of changes into a task. */
 export function taskOf(context: Context, { id, text, actions }: Step): Task {
   if (actions.length === 0) return { text };
   const { terminal, kubectl, release } = context;
@@ -71,7 +71,8 @@ async function perform(context: Context, action: Action): Promise<unknown> {
       return kubectl.delete(pods);
     }
     case 'switchover':
-      // After an interrupted scale-down, the Sentinels miss members, and the master is in place.
+      // After an interrupted scale-down, the master is already in place, and the Sentinels report
+      // missing members.
       if ((await stateOf(kubectl, release.name)).master === action.to) return;
       await awaitWhole(context);
       return makeMaster(context, action.to);

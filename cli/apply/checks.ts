@@ -1,4 +1,4 @@
-// What stops an apply before it changes anything. Each check throws a CommandError.
+// Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
 import { CommandError } from '../command';
 import { type Facts, type Manifest, podNames } from '../diff';
@@ -10,7 +10,7 @@ import { waitFor } from '../wait';
 import { isMember, isReady, lostMember, revisionOf, stateOf } from './rollout';
 import type { Context, Task } from './task';
 
-/** Another tool would revert the apply, or be surprised by it. */
+/** Rejects a release that another tool manages, because that tool could revert the apply. */
 export function checkOwner({ metadata }: Json): void {
   const owner = ownerOf({ metadata });
   if (owner)
@@ -37,7 +37,7 @@ export async function checkKinds(kubectl: Kubectl, manifests: readonly Manifest[
   }
 }
 
-/** Whether there are enough nodes for the required anti-affinity. */
+/** Checks that there are enough nodes for the required anti-affinity. */
 export async function checkNodes({ kubectl, release }: Context): Promise<void> {
   const nodes = await kubectl.list('nodes').catch(unless('forbidden'));
   if (nodes === undefined) return;
@@ -87,10 +87,10 @@ export async function checkStorageClass({ kubectl, release }: Context): Promise<
   throw new CommandError(`the cluster has no ${lack}; ${fix}`);
 }
 
-/** How long a member may take to come back, as after an interrupted switchover, in seconds. */
+/** How long to wait for a member to return, such as after an interrupted switchover, in seconds. */
 const RETURN = 30;
 
-/** Kubernetes stops the last pod even if another one is down, and two down are an outage. */
+/** Kubernetes replaces the last pod even if another is down, and two pods down is an outage. */
 export async function checkMembers({ kubectl, release }: Context, set: Json): Promise<void> {
   const { name } = release;
   const names = podNames(name, 0, set.spec.replicas);
@@ -100,7 +100,7 @@ export async function checkMembers({ kubectl, release }: Context, set: Json): Pr
     const down = names.filter((each) => !ready.some(({ metadata }) => metadata.name === each));
     const lost = down.length > 0 && lostMember(await stateOf(kubectl, name));
     if (lost) throw refusal(`${lost.name} is down (${lost.pod})`);
-    // The apply may be the cure for a release that is down, or for the pods of a stuck rollout.
+    // The apply may be the fix for a release that is down, or for a stuck rollout.
     if (ready.length <= names.length / 2) return undefined;
     const isStuck = (member: string) => {
       const pod = pods.find(({ metadata }) => metadata.name === member);
@@ -120,7 +120,7 @@ export async function checkMembers({ kubectl, release }: Context, set: Json): Pr
   if (down) throw refusal(`${down} is not ready`);
 }
 
-/** A missing permission must not show halfway through the steps. */
+/** Checks permissions up front, so that a missing one doesn't surface halfway through. */
 export async function checkPermissions({ kubectl }: Context, tasks: readonly Task[]) {
   const needs = [...new Set(tasks.flatMap((task) => task.needs ?? []))];
   const answers = await Promise.all(

@@ -9,7 +9,7 @@ const isFinished = ({ status }: Json) =>
   status?.conditions?.some(({ type }: Json) => type === 'Complete' || type === 'Failed');
 
 /**
- * What deletes the objects that the file no longer has, once the rollout has finished.
+ * The tasks that prune objects no longer in the file, once the rollout has finished.
  *
  * @param left the objects that the last apply declared and this one does not
  * @param installed all objects of the release on the cluster
@@ -26,7 +26,7 @@ export function leftoverTasks(
   const objects = left
     .filter((each) => isOurs(each) && !isVersioned(each))
     .filter((each) => each.kind !== 'Job' || isFinished(each));
-  // The PVCs go first: the Service of a removed member tells a later run that its PVC is due.
+  // Delete PVCs first: a removed member's Service is how a later run knows to delete its PVC.
   const removed = objects
     .filter(({ kind, metadata }) => kind === 'Service' && /-\d+$/.test(metadata.name))
     .map(({ metadata }) => claimName(release, metadata.name));
@@ -50,7 +50,7 @@ export function leftoverTasks(
     needs: ['delete configmaps'],
     run: () =>
       terminal.step('Deleting old ConfigMaps', async () => {
-        // A backup that is running keeps its scripts until the next apply.
+        // A running backup keeps its scripts until the next apply.
         const users = await kubectl.list('pods,jobs.batch', selectorOf(release.name));
         const specs = JSON.stringify(
           users

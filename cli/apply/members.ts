@@ -8,10 +8,10 @@ import { waitFor } from '../wait';
 import { lostMember, stateOf } from './rollout';
 import type { Context } from './task';
 
-/** How long the Sentinels may take to learn of a member that is ready, in seconds. */
+/** How long the Sentinels may take to discover a ready member, in seconds. */
 const SETTLE = 60;
 
-/** Why the release could not lose any one member now; undefined if it could. */
+/** Why the release could not tolerate losing a member right now; undefined if it could. */
 function weaknessOf({ master, members, sentinels }: ReleaseState): string | undefined {
   if (members.find(({ name }) => name === master)?.role !== 'master') return 'there is no master';
   const weak = members.find(
@@ -24,7 +24,7 @@ function weaknessOf({ master, members, sentinels }: ReleaseState): string | unde
 }
 
 /**
- * Waits until every member has the data, and returns the state of the release.
+ * Waits until every member is in sync, and returns the release's state.
  *
  * @throws CommandError if that does not happen soon
  */
@@ -42,10 +42,10 @@ export async function awaitWhole({ kubectl, release }: Context): Promise<Release
   return whole;
 }
 
-/** Makes a replica of a whole release the master, and waits until it is whole again. */
+/** Promotes a replica of a healthy release, and waits until the release is healthy again. */
 export async function makeMaster(context: Context, to: string): Promise<void> {
   const { kubectl, release } = context;
-  // The user has agreed to the whole plan, and sees its progress.
+  // Run silently: the user has already confirmed the plan and sees its progress.
   const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
   const silent = new Terminal({ stdout: nowhere, stderr: nowhere });
   await switchover.run(

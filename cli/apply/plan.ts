@@ -34,14 +34,14 @@ import { claimsOf, sizeOf, volumeTasks } from './volumes';
 export interface ApplyPlan {
   readonly changes: Changes;
   readonly isInstall: boolean;
-  /** Empty if the release is up to date, or if the change can't be done. */
+  /** Empty if the release is up to date or the change is impossible. */
   readonly tasks: readonly Task[];
 }
 
 const ORDER = Object.keys(STEPS);
 const isBeforeApply = ({ id }: Step) => ORDER.indexOf(id) < ORDER.indexOf('apply');
 
-/** The steps that follow from the Secrets, the PVCs and the Services on the cluster instead. */
+/** Steps that are derived from the cluster's Secrets, PVCs and Services instead of the table. */
 const OBSERVED: readonly Step['id'][] = [
   'create-secrets',
   'copy-passwords',
@@ -53,10 +53,10 @@ const OBSERVED: readonly Step['id'][] = [
 ];
 
 /**
- * The tasks that bring a release to its manifests. They follow from the cluster alone, and no
- * journal is kept: after an interruption, the same call returns what is left to do.
+ * Plans the tasks that reconcile a release with its manifests. They depend only on the cluster's
+ * state, with no journal, so after an interruption the same call returns the remaining work.
  *
- * @throws CommandError if the apply could not succeed, or is not ours to make
+ * @throws CommandError if the apply cannot succeed, or another tool manages the release
  */
 export async function planOf(
   context: Context,
@@ -101,7 +101,7 @@ export async function planOf(
   if (!force && set && (replacesPods || volumes.replace.length > 0))
     await checkMembers(context, set);
 
-  // Once the StatefulSet has the new template, what had to prepare the pods for it is over.
+  // Once the StatefulSet has the new template, the preparation steps are no longer due.
   const isDue = (step: Step) =>
     replacesPods || !isBeforeApply(step) || step.actions.every(({ kind }) => kind === 'delete');
   const steps = (plan?.steps ?? []).filter((step) => !OBSERVED.includes(step.id) && isDue(step));

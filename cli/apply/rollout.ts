@@ -7,13 +7,13 @@ import { look, type ReleaseState } from '../status';
 import { conditionOf, podState } from '../status/objects';
 import type { Terminal } from '../terminal';
 
-/** The default for how long a wait may go without progress, in seconds. */
+/** The default timeout for a wait without progress, in seconds. */
 export const PATIENCE = 900;
 
-/** For how many seconds a pod may show a symptom. Autoscalers and registries need a moment. */
+/** How long to tolerate each pod symptom, in seconds. Autoscalers and registries need some time. */
 const GRACE = { crash: 0, start: 15, schedule: 60 };
 const CANNOT_START = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer)/;
-/** How often a rollout without progress is examined as `status` does, in seconds. */
+/** How often to run the `status` checks on a stalled rollout, in seconds. */
 const EXAMINE = 20;
 
 export const revisionOf = (pod: Json): string => pod.metadata.labels['controller-revision-hash'];
@@ -66,7 +66,8 @@ export async function watchRollout(
       const { name: podName, uid, deletionTimestamp } = pod.metadata;
       if (deletionTimestamp || !isObserved(set)) continue;
       if (members.includes(pod) && revisionOf(pod) !== set.status.updateRevision) {
-        // Kubernetes can wait forever for a pod of an abandoned revision. It serves nothing.
+        // Kubernetes can wait forever for a pod from an abandoned revision. It serves no traffic,
+        // so delete it.
         if (hasStarted(pod) || age(uid) < GRACE.start || evicted.has(podName)) continue;
         evicted.add(podName);
         await kubectl.delete([`pod/${podName}`], '--wait=false');
@@ -130,7 +131,7 @@ export function rolloutOf(name: string, objects: readonly Json[]) {
     return { set, members, waiting, text: [count, ...busy].join(', ') };
   }
 
-  // A proxy is not ready without a master, which a release that follows a source does not have.
+  // Proxies are not ready without a master, which a migration or standby does not have.
   const proxy = objects.find(({ kind }) => kind === 'Deployment');
   const { replicas = 0, updatedReplicas = 0 } = proxy?.status ?? {};
   const hasRolled = !proxy || (isObserved(proxy) && replicas === updatedReplicas);
@@ -165,7 +166,7 @@ function symptomOf(pod: Json): keyof typeof GRACE | undefined {
   return conditionOf(pod, 'PodScheduled')?.status === 'False' ? 'schedule' : undefined;
 }
 
-/** Names the cause as `status` does. */
+/** Reports the cause as `status` does. */
 function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseState): StuckError {
   const { name } = pod.metadata;
   const { lastWords = [] } = members.find((each) => each.name === name) ?? {};
@@ -175,7 +176,7 @@ function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseState)
   return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...lines].join('\n'));
 }
 
-/** Why the controller creates no pod, such as a quota or an admission policy. */
+/** Why the controller cannot create a pod, such as a quota or an admission policy. */
 async function refusalOf(kubectl: Kubectl, { metadata }: Json): Promise<string | undefined> {
   const selector = `--field-selector=involvedObject.uid=${metadata.uid},reason=FailedCreate`;
   const events = await kubectl.list('events', selector).catch(unless());

@@ -7,16 +7,16 @@ import type { Context } from './task';
 import { sizeOf } from './volumes';
 
 export interface Installed {
-  /** Undefined before the first install, and after a run was interrupted while recreating it. */
+  /** Undefined before the first install, or if a run was interrupted while recreating it. */
   readonly set?: Json;
   readonly pods: readonly Json[];
   readonly claims: readonly Json[];
 }
 
 /**
- * Compares with what the pods run and what the PVCs hold. The StatefulSet only says what the last
- * apply wanted: it hides the steps that an interrupted one left undone, and makes the way back
- * from a stuck one look like a downgrade. Of several running revisions, the hardest change counts.
+ * Compares against the running pods and the PVCs. The StatefulSet shows only the last apply's
+ * intent, which would hide unfinished steps and make reverting a stuck apply look like a downgrade.
+ * If several revisions are running, the hardest change wins.
  */
 export async function changesFromRunning(
   context: Context,
@@ -63,7 +63,7 @@ async function runningTemplates({ kubectl, release }: Context, { set, pods }: In
     (set === undefined ||
       (revisionOf(pod) === currentRevision && currentRevision !== updateRevision));
   const names = new Set(pods.filter((pod) => isReady(pod) || hasRun(pod)).map(revisionOf));
-  // A single member has no ready pod left when its new one cannot start.
+  // A single-member release has no ready pod left if the new one cannot start.
   const isPending = pods.length > 0 && pods.every(({ status }) => status.phase === 'Pending');
   if (isPending && currentRevision) names.add(currentRevision);
   const declared: Json[] = set ? [set.spec.template] : [];

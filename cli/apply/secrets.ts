@@ -10,9 +10,9 @@ const keyText = ({ secret, key }: SecretKey) =>
 const randomPassword = () => btoa(randomBytes(24).toString('hex'));
 
 /**
- * What creates the passwords that the members need. An existing key is never changed.
+ * The tasks that create missing passwords. Existing keys are never changed.
  *
- * @throws CommandError if something is missing that cannot be made up, such as a certificate
+ * @throws CommandError if something is missing that cannot be generated, such as a certificate
  */
 export async function secretTasks(context: Context, steps: readonly Step[]): Promise<Task[]> {
   const { kubectl, release } = context;
@@ -23,7 +23,7 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
   const reading = Promise.all(
     [...names].map(async (name) => [name, await kubectl.get('secret', name)] as const),
   );
-  // Many who deploy may not read Secrets. A missing one then shows in the rollout.
+  // Many deployers cannot read Secrets. A missing one then surfaces during the rollout.
   const found = await (copies.length > 0 ? reading : reading.catch(unless('forbidden')));
   if (found === undefined) return [];
   const secrets = new Map<string, Json>(found);
@@ -42,7 +42,7 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
     each.key === undefined ? !secrets.get(each.secret) : stored(each) === undefined,
   );
   const originOf = (key: SecretKey) => copies.find(([to]) => isSameKey(to, key))?.[1];
-  // A migration must have the password of its source.
+  // A migration must use its source's password.
   const passwords = release.follows === 'migration' ? [] : [...release.passwords.values()];
   const foreign = missing.find((key) => !passwords.some((each) => isSameKey(each, key)));
   if (foreign)
@@ -68,7 +68,7 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
     return {
       text: `${existing ? 'Add to' : 'Create'} the Secret ${name}: ${described.join(', ')}.`,
       needs: [existing ? `update secrets/${name}` : 'create secrets'],
-      // Both verbs fail if somebody else has written the Secret since it was read.
+      // Both verbs fail if the Secret has been written since it was read.
       run: () =>
         context.terminal.step(`Writing the Secret ${name}`, () =>
           kubectl.run([existing ? 'replace' : 'create', '--filename=-'], { input }),

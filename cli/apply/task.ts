@@ -2,26 +2,26 @@ import type { Facts } from '../diff';
 import type { Kubectl } from '../kubectl';
 import type { Terminal } from '../terminal';
 
-/** What every part of an apply works with. */
+/** The shared context of an apply. */
 export interface Context {
   readonly terminal: Terminal;
-  /** For the namespace of the release. */
+  /** Scoped to the release's namespace. */
   readonly kubectl: Kubectl;
-  /** The release as the file has it. */
+  /** The release as defined in the file. */
   readonly release: Facts;
-  /** How long a wait may go without progress. */
+  /** The timeout for a wait without progress. */
   readonly seconds: number;
-  /** Skips the checks of nodes, StorageClass and members, and accepts a slow switchover. */
+  /** Skips the node, StorageClass and member checks, and accepts a slow switchover. */
   readonly force: boolean;
 }
 
-/** A step of an apply. It is safe to run again, also after it was interrupted. */
+/** One step of an apply. It is idempotent, even after an interruption. */
 export interface Task {
-  /** How the plan describes it. */
+  /** Its description in the plan. */
   readonly text: string;
-  /** The permissions that it needs, as `kubectl auth can-i` takes them. */
+  /** The required permissions, as arguments for `kubectl auth can-i`. */
   readonly needs?: readonly string[];
-  /** Absent if the step is up to the user. */
+  /** Absent for a manual step. */
   readonly run?: () => Promise<unknown>;
 }
 

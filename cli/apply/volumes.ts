@@ -5,13 +5,13 @@ import { awaitWhole, makeMaster } from './members';
 import { watchRollout } from './rollout';
 import { type Context, EXEC, type Task } from './task';
 
-/** Of a PVC, or of a template for PVCs. */
+/** The requested size of a PVC or claim template. */
 export const sizeOf = (claim: Json): string => claim?.spec.resources.requests.storage;
 
 export const claimName = ({ claimTemplate }: Facts, pod: string) =>
   `${claimTemplate?.metadata.name}-${pod}`;
 
-/** The PVCs of the members that a release has, by pod. */
+/** The members' PVCs, by pod name. */
 export function claimsOf(release: Facts, objects: readonly Json[]): Map<string, Json> {
   return new Map(
     podNames(release.name, 0, release.members).flatMap((pod) =>
@@ -24,8 +24,8 @@ export function claimsOf(release: Facts, objects: readonly Json[]): Map<string, 
 }
 
 /**
- * What brings the PVCs to the size in the file: `expand` runs before the apply, `replace` after
- * the rollout. Both follow from the PVCs alone, so a later apply finishes an interrupted one.
+ * The tasks that resize the PVCs: `expand` runs before the apply, and `replace` after the rollout.
+ * Both depend only on the PVCs, so a later apply resumes an interrupted one.
  */
 export async function volumeTasks(
   context: Context,
@@ -39,7 +39,7 @@ export async function volumeTasks(
   const patch = JSON.stringify({ spec: { resources: { requests: { storage: size } } } });
   const resize = ({ metadata }: Json, ...flags: string[]) =>
     kubectl.run(['patch', 'persistentvolumeclaim', metadata.name, `--patch=${patch}`, ...flags]);
-  // The API server knows, also when the user may not read StorageClasses.
+  // A server-side dry run works even if the user cannot read StorageClasses.
   const isExpandable = await Promise.all(
     small.map(([, claim]) =>
       resize(claim, '--dry-run=server').then(
@@ -95,7 +95,7 @@ async function checkReplaceable({ kubectl, release }: Context, claim: Json): Pro
 async function replaceVolumes(context: Context, claims: Map<string, Json>): Promise<void> {
   const { kubectl, release, terminal, seconds } = context;
   const members = podNames(release.name, 0, release.members);
-  // A PVC that an interrupted run has deleted is gone with its pod, so it must be the next one.
+  // A PVC that an interrupted run deleted disappears with its pod, so it must go next.
   const isDoomed = (pod: string) => Number(Boolean(claims.get(pod).metadata.deletionTimestamp));
   const left = [...claims.keys()].reverse().sort((one, other) => isDoomed(other) - isDoomed(one));
   while (left.length > 0) {
@@ -109,7 +109,7 @@ async function replaceVolumes(context: Context, claims: Map<string, Json>): Prom
         await makeMaster(context, next);
       }
       const { name, uid } = claims.get(pod).metadata;
-      // The rollout may have finished what an interrupted run began.
+      // The rollout may have finished what an interrupted run started.
       if ((await kubectl.get('persistentvolumeclaim', name))?.metadata.uid === uid) {
         progress(`deleting ${name}`);
         await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');

@@ -7,7 +7,7 @@ import { counted, wrapped } from '../terminal';
 import { manifestsIn, objectsIn } from './diff';
 import { manifestsOf } from './synth';
 
-/** Installs or changes releases, with all steps that the change needs. */
+/** Installs or updates releases, including any steps that the change requires. */
 export const apply: Command = {
   name: 'apply',
   summary: 'Install or change a release, with all steps it needs',
@@ -111,7 +111,7 @@ async function applyRelease(
     const advice = `To continue, fix the cause and run this command again. ${wayBack}`;
     throw new CommandError(`${error.message}\n${advice}`);
   }
-  // Ready pods are not yet known to every Sentinel, and the next command may rely on that.
+  // Sentinels may not have discovered every ready pod yet, and the next command may need them to.
   if (!release.follows && release.statefulSet.spec?.replicas > 0 && (await mayExec(context))) {
     const { problems } = await terminal.step('Checking replication', () => awaitWhole(context));
     for (const { what } of problems) terminal.warn(`${what}.`);

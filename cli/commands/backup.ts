@@ -19,7 +19,7 @@ import { waitFor } from '../wait';
 
 const NO_BACKUPS = 'add "backup" to its release file, or save its data with backup download';
 
-/** upload.sh takes a Job with this prefix as consent. */
+/** upload.sh accepts a backup with fewer keys if its Job name has this prefix. */
 const ACCEPTING = 'accept-fewer-keys';
 const STUCK_SECONDS = 120;
 
@@ -76,7 +76,7 @@ const containersOf = ({ status }: Json): Json[] => [
   ...(status.containerStatuses ?? []),
 ];
 
-/** Waits for a backup Job, and returns what upload.sh has reported. */
+/** Waits for a backup Job, and returns the result that upload.sh reported. */
 async function resultOf(
   { kubectl }: InstalledRelease,
   name: string,
@@ -205,7 +205,7 @@ async function fromStore(
   });
 }
 
-/** Makes, lists and downloads backups. */
+/** Creates, lists and downloads backups. */
 export const backup: CommandGroup = {
   name: 'backup',
   summary: 'Create, list and download backups',

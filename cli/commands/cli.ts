@@ -2,7 +2,7 @@ import { type Command, CommandError, RELEASE_ARGUMENT } from '../command';
 import { type Json, KubectlError } from '../kubectl';
 import { findRelease, type InstalledRelease } from '../release';
 
-/** Prints the position of the master among the members, from 1, if the Sentinels agree on one. */
+/** Prints the master's 1-based position among the members, if the Sentinels agree on one. */
 const ASK_FOR_MASTER = `
 . /etc/redis/library.sh
 has_master() { master=$(agreed_master) && [ -n "$master" ]; }
@@ -36,7 +36,7 @@ Without a command it is interactive, or reads commands from standard input and p
     const { stdin, stdout } = terminal.streams;
 
     if (words.length === 0 && !stdin?.isTTY) {
-      // redis-cli ignores -e for commands from a pipe, and marks errors only in this format.
+      // redis-cli ignores -e for piped commands, and marks errors only in this output format.
       let code = 0;
       const onLine = (line: string) => {
         if (line.startsWith('(error) ')) code = 1;
@@ -53,7 +53,7 @@ Without a command it is interactive, or reads commands from standard input and p
       const role = options.replica ? 'a replica' : 'the master';
       terminal.info(`${pod}, ${role}, in the namespace ${release.namespace} of ${context}`);
     }
-    // A plain command must not consume the input of a shell loop around it.
+    // A plain command must not consume the stdin of an enclosing shell loop.
     const reads = words.length === 0 || words[0].startsWith('-');
     const streams = hasTerminal ? ['--stdin', '--tty'] : reads ? ['--stdin'] : [];
     const exec = ['exec', pod, '--container=redis', ...streams, '--', ...CLIENT, '-e', ...words];
@@ -81,7 +81,7 @@ async function podOf(release: InstalledRelease, wantsReplica: boolean): Promise<
   );
 }
 
-/** Takes the first answer, so that a pod on a lost node delays nothing. */
+/** Takes the first answer, so that a pod on a failed node causes no delay. */
 async function masterOf(
   { kubectl, pods }: InstalledRelease,
   running: readonly string[],

@@ -38,7 +38,7 @@ export async function onCluster(
         2,
       );
   }
-  // With a change that the API server refuses, kubectl would show no object at all.
+  // If the API server rejects one change, kubectl prints no objects at all.
   const accepted = next.map((each) => {
     const pair = pairs.find(({ after }) => after === each);
     return pair === undefined ? each : withImmutableFields(each, pair.before);
@@ -50,7 +50,7 @@ export async function onCluster(
   ];
 }
 
-/** The objects of these releases on the cluster, and those of other owners with the same names. */
+/** These releases' live objects, plus other owners' objects with the same names. */
 async function installed(kubectl: Kubectl, manifests: readonly Manifest[]): Promise<Manifest[]> {
   const kinds = (await kindsOn(kubectl)).join(',');
   // Outside a release's namespace, its label may belong to another release of the same name.
@@ -68,8 +68,8 @@ async function installed(kubectl: Kubectl, manifests: readonly Manifest[]): Prom
 }
 
 /**
- * Compares, and asks the cluster what manifests do not show. Without the permission, the answer is
- * unknown. The comparison is synchronous, so it is repeated until it has no new question.
+ * Compares the manifests, querying the cluster for what they don't show. An answer stays unknown
+ * without permission. The comparison is synchronous, so it is rerun until it raises no new queries.
  */
 export async function liveChanges(
   kubectl: Kubectl,
@@ -104,7 +104,7 @@ function clusterOf(ask: (release: Facts, ...args: string[]) => string | undefine
       return sizes.length === 0 ? undefined : Math.max(...sizes);
     },
     hasSecret(release, { secret, key }) {
-      // The template prints the names of the keys, and no value.
+      // The template prints key names only, never values.
       const template = '--output=go-template={{range $key, $_ := .data}}{{$key}} {{end}}';
       const keys = ask(release, 'get', 'secret', secret, template)?.split(' ');
       return keys && (key === undefined || keys.includes(key));
@@ -112,7 +112,7 @@ function clusterOf(ask: (release: Facts, ...args: string[]) => string | undefine
   };
 }
 
-/** The bytes that count towards `maxmemory`, unless the member has only part of the data yet. */
+/** The bytes that count toward `maxmemory`; undefined while the member's data is incomplete. */
 export function usedMemoryIn(info: string): number | undefined {
   const field = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
   const isComplete = field('loading') === 0 && /role:master|link_status:up/.test(info);

@@ -4,7 +4,7 @@ import { changesOf, isOfRelease, type Manifest, textOf } from '../diff';
 import { documentsOf, YamlFileError } from '../release-file';
 import { liveChanges, onCluster } from './cluster';
 
-/** Says what an apply would do. */
+/** Shows what an apply would do. */
 export const diff: Command = {
   name: 'diff',
   summary: 'Show what applying manifests would change',
@@ -29,7 +29,7 @@ export const diff: Command = {
       const rolls = changes.plans.every(({ verdict }) => verdict === 'rolls');
       return { output: textOf(changes, files[files.length - 1]), code: rolls ? 0 : 2 };
     } catch (error) {
-      // Any field of a file that was edited by hand can have the wrong type.
+      // In a hand-edited file, any field can have the wrong type.
       throw new CommandError(
         `cannot compare these manifests (${(error as Error).message}); check them with kubectl apply --dry-run=server`,
       );
@@ -37,7 +37,7 @@ export const diff: Command = {
   },
 };
 
-/** The objects of releases in a file. */
+/** The objects in a file that belong to a release. */
 export function manifestsIn(
   file: string,
   namespace: string | undefined,

@@ -10,7 +10,7 @@ const FORMS: { readonly [form: string]: typeof releaseFile } = {
   typescript: typescriptApp,
 };
 
-/** Makes a release from the values of a chart. */
+/** Converts a chart's values into a release. */
 export const importCommand: Command = {
   name: 'import',
   summary: 'Convert the values of a Helm chart to a release file',
@@ -83,7 +83,7 @@ function textOf(file: string): string {
   return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
 }
 
-/** A refusal is the user's to change. */
+/** Reports a refusal as a user error. */
 function attempt<T>(work: () => T): T {
   try {
     return work();

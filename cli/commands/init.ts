@@ -5,7 +5,7 @@ import { writeOutput } from '../files';
 
 const SCHEMA = 'node_modules/cdk8s-redis-ha/release.schema.json';
 
-/** Writes a first release file. */
+/** Writes a starter release file. */
 export const init: Command = {
   name: 'init',
   summary: 'Write a first release file',
@@ -20,7 +20,7 @@ export const init: Command = {
   },
 };
 
-/** The path of the schema, as an editor resolves it: from the folder of the file. */
+/** The schema path relative to the file's directory, as editors resolve it. */
 function schemaFor(file: string): string {
   const folder = dirname(resolve(file));
   let project = folder;

@@ -7,19 +7,19 @@ import { look, type ReleaseState } from '../status';
 import type { Terminal } from '../terminal';
 import { waitFor } from '../wait';
 
-/** What the scripts of the release say of the members' copies, and how one is promoted. */
+/** What the release's scripts report about each member's data, and how to promote one. */
 interface Copies {
   /** The table of all copies, and warnings. */
   readonly report: string;
   /** The pod whose copy provably contains all others. */
   readonly certain?: string;
-  /** The pod in which to run a command, and that command. */
+  /** The pod to exec into, and the promotion command. */
   promotion(pod: string): [string, string[]];
 }
 
 const AGREE_SECONDS = 120;
 
-/** Makes a member the master of a release that has none. */
+/** Promotes a member in a release that has no master. */
 export const promote: Command = {
   name: 'promote',
   summary: 'Promote a standby, or a copy when the master is lost',
@@ -76,7 +76,7 @@ It shows every member's copy, and you pick one. It proposes a pod only in a stan
   },
 };
 
-/** The members that run and have keys. Only a standby that has no keys at all may start empty. */
+/** The running members that have keys. Only a completely empty standby may promote an empty one. */
 function candidatesOf({ members, follows }: ReleaseState): string[] {
   const running = members.filter(({ role }) => role === 'replica');
   const filled = running.filter(({ keys }) => keys);
@@ -108,7 +108,7 @@ async function standbyCopies(
 ): Promise<Copies> {
   const pod = reachable(state);
   const command = ['sh', '/etc/redis/promote.sh', ...(twoMasters ? ['--two-masters'] : [])];
-  // Without a certain choice it fails, after the table.
+  // Without a certain choice, the script prints the table and then fails.
   const text = await kubectl.exec(pod, [...command, '--dry-run']).catch((error) => {
     if (!(error instanceof KubectlError) || error.failure !== 'command') throw error;
     if (error.stdout !== '') return error.stdout;
@@ -131,7 +131,7 @@ async function survivingCopies(
   const text = await kubectl.exec(reachable(state), ['sh', '/etc/redis/status.sh']);
   const busy = /^.*: choose nothing now/m.exec(text)?.[0];
   if (busy) throw new CommandError(busy);
-  // The script's advice is for those who use kubectl.
+  // Drop the script's advice, which is meant for kubectl users.
   const report = text
     .split('\n')
     .filter((line) => line !== '' && !/^( |Take |No running)/.test(line))

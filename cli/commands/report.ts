@@ -11,7 +11,7 @@ import { counted } from '../terminal';
 
 const LOG_LINES = 5000;
 
-/** Collects what a bug report needs. */
+/** Collects diagnostics for a bug report. */
 export const report: Command = {
   name: 'report',
   summary: 'Write one archive for a bug report',
@@ -42,7 +42,7 @@ The archive has no Secrets, no keys or values, and no logs of your own sidecars.
   },
 };
 
-/** A broken release is the usual case, so whatever can't be read is noted and left out. */
+/** The release is usually broken, so anything unreadable is noted and skipped. */
 async function collect(release: InstalledRelease, progress: (text: string) => void) {
   const { kubectl, selector } = release;
   const missing: string[] = [];
@@ -101,7 +101,7 @@ async function collect(release: InstalledRelease, progress: (text: string) => vo
     ['events.yaml', yamlOf([ownEvents])],
   ]);
   if (state !== undefined) {
-    // The last words of a pod are in its log, unless they are a sidecar's.
+    // A pod's last log lines are already in its log file, unless they come from a sidecar.
     const members = state.members.map(({ lastWords: _, ...member }) => member);
     const problems = state.problems.map(({ lastWords: _, ...problem }) => problem);
     const shown = redaction.value({ ...state, members, problems });

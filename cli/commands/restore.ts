@@ -13,8 +13,8 @@ import { look, type MemberState, type ReleaseState } from '../status';
 import { counted, size, type Terminal } from '../terminal';
 import { waitFor } from '../wait';
 
-// A helper pod loads the file and serves it, and the master replicates from it for a moment. No
-// object of the release changes and no pod restarts, so a GitOps tool has nothing to revert.
+// A helper pod loads and serves the file, and the master briefly replicates from it. None of the
+// release's objects change and no pod restarts, so a GitOps tool has nothing to revert.
 
 const SETTLE_SECONDS = 60;
 const HEARTBEAT_MS = 3000;
@@ -27,7 +27,7 @@ interface Origin {
   read(output: Writable, signal: AbortSignal): Promise<void>;
 }
 
-/** Replaces the data of a running release. */
+/** Replaces a running release's data. */
 export const restore: Command = {
   name: 'restore',
   summary: 'Replace the data with a backup or a dump.rdb',
@@ -76,7 +76,7 @@ Before anything is deleted, a temporary pod as large as a member proves that the
 
 function localFile(file: string): Origin | undefined {
   const isPath = /[/\\]/.test(file) || !isBackupName(file);
-  // A stray file must not take the place of the latest backup: that one is ./latest.
+  // A stray local file must not shadow the latest backup. Use ./latest to name such a file.
   const found = file === 'latest' ? undefined : statSync(file, { throwIfNoEntry: isPath });
   if (found === undefined) return undefined;
   if (!found.isFile() || found.size === 0) throw new CommandError(`${file} is not an RDB file`);
@@ -140,7 +140,7 @@ async function whole(
   return found;
 }
 
-/** Proves that the release can load the file, and leaves it served by a helper. */
+/** Verifies that the release can load the file, and leaves a helper serving it. */
 async function load(
   release: InstalledRelease,
   origin: Origin,
@@ -178,7 +178,7 @@ async function load(
   return { helper, keys };
 }
 
-/** Stops writes, saves the data, and only then lets the master copy the helper. */
+/** Stops writes and saves the current data, and only then has the master sync from the helper. */
 async function replace(
   release: InstalledRelease,
   { master, source }: { readonly master: string; readonly source: string },

@@ -10,7 +10,7 @@ import {
 import { findRelease, findReleases } from '../release';
 import { isWell, look, overviewOf, textOf } from '../status';
 
-/** Shows the state of an installed release. */
+/** Shows an installed release's state. */
 export const status: Command = {
   name: 'status',
   summary: 'Show the master, each member, and what is wrong',
@@ -54,7 +54,7 @@ export const status: Command = {
     if (!watch) return shown();
     const { stdout } = terminal.streams;
     const clear = stdout.isTTY ? '\u001b[H\u001b[2J' : '';
-    // Until Ctrl-C or the end of the pipe, also while the release or the cluster is away.
+    // Loop until Ctrl-C or a closed pipe, even while the release or cluster is unavailable.
     while (!stdout.errored) {
       try {
         terminal.print(`${clear}${(await shown()).output}`);

@@ -9,9 +9,9 @@ const MAX_LAG_BYTES = 16 * 2 ** 20;
 const RETURN_SECONDS = 600;
 
 /**
- * Runs in the pod of the next master. It probes the old master until that stops taking writes, then
- * all members until one takes them, and prints the time in between in ms. PERSIST counts as a
- * write, but changes nothing for a key that does not exist.
+ * Runs in the next master's pod. Probes the old master until it stops accepting writes, then all
+ * members until one accepts them, and prints the gap in ms. PERSIST counts as a write, but is a
+ * no-op on a missing key.
  */
 const MEASURE = `
 . /etc/redis/library.sh
@@ -69,7 +69,7 @@ No write is lost, and writes pause for less than a second. It refuses whenever t
     // An interrupted run may have handed over already.
     if (to === undefined || to !== old) {
       next = plan(state, to);
-      // Without the permission to delete the pod, nothing must be changed.
+      // Check the permission to delete the pod before changing anything.
       await release.kubectl.delete([`pod/${old}`], '--dry-run=server', '--wait=false');
       if (!(await session.confirm(`Make ${next} the master instead of ${old}`, release)))
         return { output: output ? jsonOf({ master: old, next, dryRun: true }) : '' };
@@ -107,7 +107,7 @@ No write is lost, and writes pause for less than a second. It refuses whenever t
   },
 };
 
-/** What keeps a release from being whole. */
+/** Why a release is not fully healthy; undefined if it is. */
 function whatIsMissing({ members, sentinels }: ReleaseState): string | undefined {
   const down = members.find(
     ({ pod, ready, role, connected }) =>
@@ -120,7 +120,10 @@ function whatIsMissing({ members, sentinels }: ReleaseState): string | undefined
   return undefined;
 }
 
-/** Why the handover could be slow, or the old master might not come back as the replica that the new one needs. */
+/**
+ * Why the handover could be slow, or why the old master might not return as the replica that the
+ * new one needs.
+ */
 function riskOf(state: ReleaseState): string | undefined {
   const { members, update, missingSecrets } = state;
   const behind = members.find(({ lag = 0 }) => lag > MAX_LAG_BYTES);
@@ -139,7 +142,7 @@ function riskOf(state: ReleaseState): string | undefined {
   return reasons.find(Boolean) || undefined;
 }
 
-/** Returns for how many ms writes have paused; undefined if they have not resumed. */
+/** Returns the write pause in ms, or undefined if writes have not resumed. */
 async function handOver(
   { kubectl }: InstalledRelease,
   { master: old, members }: ReleaseState,
@@ -167,9 +170,9 @@ async function handOver(
 }
 
 /**
- * The replica that becomes the master.
+ * Chooses the replica to promote.
  *
- * @throws if the wanted one can't, or none can
+ * @throws if the requested replica is not eligible, or none is
  */
 function nextMaster(
   { members, master, follows, sentinels, unseen }: ReleaseState,

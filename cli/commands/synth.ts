@@ -5,7 +5,7 @@ import { type Command, CommandError } from '../command';
 import { writeOutput } from '../files';
 import { type Problem, readReleases, YamlFileError } from '../release-file';
 
-/** Writes the manifests of release files. */
+/** Renders release files to manifests. */
 export const synth: Command = {
   name: 'synth',
   summary: 'Render release files to Kubernetes manifests',
@@ -43,7 +43,7 @@ export function releaseFiles(path: string): string[] {
   return files.sort().map((name) => join(path, name));
 }
 
-/** @param outdir where the manifests go: those for the templates of a Helm chart are escaped */
+/** @param outdir the output directory; manifests for a Helm chart's templates are escaped */
 export function manifestsOf(files: readonly string[], outdir: string): string {
   const app = new App({ outdir });
   const problems: Problem[] = [];

@@ -6,12 +6,12 @@ import { podSpecOf, secretsOf } from '../secrets';
 import { counted, wrapped } from '../terminal';
 import { waitFor } from '../wait';
 
-/** What makes pods or Secrets, and so goes first. */
+/** Kinds that create pods or Secrets, and so are deleted first. */
 const PRODUCERS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
 const WORKLOADS = 'pods,statefulsets.apps,deployments.apps,daemonsets.apps,cronjobs.batch';
 const IS_DATA = 'only --delete-data deletes it';
 
-/** An object that stays, and why. */
+/** A retained object, and the reason. */
 interface Kept {
   readonly object: string;
   readonly reason: string;
@@ -39,7 +39,7 @@ export const uninstall: Command = {
     const set = objects.find(({ kind }) => kind === 'StatefulSet');
     if (set !== undefined) checkRemovable(set, deleteData === true);
 
-    // Pods go with their owners.
+    // Pods are garbage-collected with their owners.
     const own = objects.filter(
       ({ kind, metadata }) =>
         kind !== 'PersistentVolumeClaim' && !(kind === 'Pod' && metadata.ownerReferences),
@@ -63,7 +63,7 @@ export const uninstall: Command = {
     const hasPods = objects.some(({ kind }) => kind === 'Pod');
     if (deleted.length === 0 && !hasPods) return result(`${name} is already uninstalled.\n`);
 
-    // With a missing permission, nothing must be deleted.
+    // Check permissions before deleting anything.
     await kubectl.delete(deleted, '--dry-run=server', '--wait=false');
     if (deleted.length > 0) terminal.info(`To delete:\n  ${deleted.join(' ')}`);
     const action = deleteData
@@ -72,18 +72,18 @@ export const uninstall: Command = {
     if (!(await session.confirm(action, { namespace, typed: deleteData ? name : undefined })))
       return result('');
 
-    // Once the StatefulSet is gone, only a label leads a later --delete-data to the Secrets.
+    // Once the StatefulSet is gone, a later --delete-data can find the Secrets only by label.
     for (const { object, reason } of kept)
       if (reason === IS_DATA && object.startsWith('secret/'))
         await kubectl
           .run(['label', object, `${RELEASE_LABEL}=${name}`, '--overwrite'])
           .catch(unless('forbidden', 'not found'));
     await terminal.step('Stopping the pods', async (progress) => {
-      // Only the StatefulSet and the Certificate name the Secrets, so these go in the same call.
+      // Only the StatefulSet and the Certificate name the Secrets, so delete them in the same call.
       await kubectl.delete([...first, ...dataOf('secret/')], '--wait=false');
       await podsGone(kubectl, name, set, progress);
     });
-    // The pods need their Services to stop cleanly, and their NetworkPolicies for as long as they run.
+    // Pods need their Services to stop cleanly, and their NetworkPolicies while they run.
     await terminal.step('Deleting the other objects', () =>
       kubectl.delete([...second, ...dataOf('persistentvolumeclaim/')]),
     );
@@ -141,7 +141,7 @@ function claimsOf(name: string, objects: readonly Json[]): Kept[] {
   );
 }
 
-/** The Secrets of a release. Only those that are its own, and that nothing else uses, can go. */
+/** A release's Secrets. Only those that it owns and nothing else uses can be deleted. */
 async function secretsFor(
   kubectl: Kubectl,
   name: string,

@@ -13,12 +13,12 @@ import { explain, script } from './scripts';
 
 type Progress = (text: string) => void;
 
-/** The length of the mark that follows a snapshot which Redis streams without a file. */
+/** The length of the EOF marker that follows a diskless snapshot. */
 const MARK = 40;
 /** An RDB file ends with the byte 0xff and a checksum. */
 const TRAILER = 9;
 
-/** For file names, in UTC: `2026-12-24T02-00-10Z`. */
+/** A UTC timestamp for filenames: `2026-12-24T02-00-10Z`. */
 export const timestamp = () => new Date().toISOString().replace(/\.\d+/, '').replaceAll(':', '-');
 
 /** @throws CommandError if the file exists, and Node's error if its directory does not */
@@ -28,7 +28,7 @@ export function checkNew(file: string): void {
     throw new CommandError(`${file} already exists and was not changed; name another file`);
 }
 
-/** Passes bytes on, and reports how many every two seconds. */
+/** A pass-through stream that reports progress every two seconds. */
 export function metered(progress: Progress, total?: number): PassThrough {
   let [bytes, reported] = [0, Date.now()];
   return new PassThrough({
@@ -44,8 +44,8 @@ export function metered(progress: Progress, total?: number): PassThrough {
 }
 
 /**
- * Writes an RDB file that only the user can read. It gets its name when it is complete and on the
- * disk, and never replaces a file.
+ * Writes an RDB file that only the user can read. It is renamed into place once it is complete and
+ * synced, and never overwrites a file.
  *
  * @param total its size, if that is known
  * @returns its size
@@ -80,7 +80,7 @@ export async function saveDump(
   }
 }
 
-/** The length of the snapshot in what the CLI has printed; undefined if its end is missing. */
+/** The snapshot's length within redis-cli's output; undefined if it is truncated. */
 async function lengthOf(handle: FileHandle, received: number): Promise<number | undefined> {
   const tail = Buffer.alloc(Math.min(received, TRAILER + MARK));
   await handle.read(tail, 0, tail.length, received - tail.length);
@@ -89,7 +89,7 @@ async function lengthOf(handle: FileHandle, received: number): Promise<number | 
   return tail.at(-TRAILER) === 0xff ? received : undefined;
 }
 
-/** Saves what a member has now. */
+/** Saves a member's current data. */
 export function saveMember(
   { kubectl }: InstalledRelease,
   pod: string,
@@ -103,7 +103,7 @@ export function saveMember(
   return saveDump(file, read, progress);
 }
 
-/** The member to take a snapshot from: a replica in sync, which spares the master a fork. */
+/** The member to snapshot: preferably an in-sync replica, which spares the master a fork. */
 export function sourceOf(state: ReleaseState): MemberState {
   const { members, master, follows } = state;
   const running = members.find(({ name, role }) => name === master && role === 'master');
@@ -116,7 +116,7 @@ export function sourceOf(state: ReleaseState): MemberState {
   throw new CommandError('no member is the master or in sync with it; status says why');
 }
 
-/** @throws CommandError if kubectl could ask no member, as without the right to exec */
+/** @throws CommandError if no member could be queried, for example without exec permission */
 export function checkAsked({ name, members, unseen }: ReleaseState): void {
   if (members.some(({ asked }) => asked)) return;
   const reason = unseen.find((text) => members.some((each) => text.startsWith(`${each.name}: `)));

@@ -12,9 +12,11 @@ export interface Helper {
 }
 
 export interface HelperPlan {
-  /** A pod template of the release, whose identity, placement and security settings it gets. */
+  /**
+   * The release's pod template from which it inherits identity, placement and security settings.
+   */
   readonly template: Json;
-  /** The container of that template whose image, environment and mounts it gets. */
+  /** The container from which it inherits its image, environment and mounts. */
   readonly container: string;
   /** The volume that becomes an emptyDir. */
   readonly scratch: string;
@@ -28,18 +30,21 @@ const START_SECONDS = 300;
 const LEASE = { name: 'helper-lease', mountPath: '/run/lease' };
 const LEASE_FILE = `${LEASE.mountPath}/renewed`;
 
-/** Ends when the command line has stopped renewing. It fails, so `status` sees no backup in it. */
+/**
+ * Exits once the CLI stops renewing the lease. It fails, so `status` doesn't mistake it for a
+ * backup.
+ */
 const IDLE = `trap 'exit 1' TERM
 while sleep 300 & wait $! && rm ${LEASE_FILE}; do :; done
 exit 1`;
 
-/** The helpers of one command. They are deleted however it ends, even if its machine is lost. */
+/** A command's helper pods. They are deleted however the command ends, even if its machine dies. */
 export class Helpers {
   private readonly stops = new Map<string, () => Promise<void>>();
 
   public constructor(private readonly release: InstalledRelease) {}
 
-  /** Runs the work, and deletes the helpers that it has started. */
+  /** Runs the work, then deletes the helpers that it started. */
   public static async during<T>(
     release: InstalledRelease,
     work: (helpers: Helpers) => Promise<T>,
@@ -64,7 +69,7 @@ export class Helpers {
       keep();
     });
     const job = await create(helperJob(release, name, plan));
-    // An egress policy for members that have none would cut them off from each other.
+    // Adding an egress policy to members that have none would cut them off from each other.
     if (plan.serves && (await kubectl.get('networkpolicies.networking.k8s.io', release.name)))
       await Promise.all(helperPolicies(release, job).map(create));
 
@@ -107,7 +112,7 @@ export class Helpers {
 
 const isRunningHelper = ({ name, state }: Json) => name === 'helper' && state.running;
 
-/** Why a pod has no node, or a container can't start. */
+/** Why a pod is unscheduled or a container can't start. */
 export function whyWaiting(pod: Json): string | undefined {
   const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
   return [
@@ -116,7 +121,7 @@ export function whyWaiting(pod: Json): string | undefined {
   ].find((each) => each?.message)?.message;
 }
 
-/** A Job, because unlike a pod it deletes itself when it has ended. */
+/** A Job rather than a bare pod, because a Job can delete itself when it finishes. */
 export function helperJob(
   release: Pick<InstalledRelease, 'name'>,
   name: string,
@@ -133,7 +138,7 @@ export function helperJob(
     resources: { requests: compute(resources.requests), limits: compute(resources.limits) },
     volumeMounts: [...model.volumeMounts, LEASE],
   };
-  // They may provide modules. One with a restart policy is a sidecar.
+  // Init containers may provide modules. Those with a restart policy are sidecars.
   const before = serves ? initContainers.filter((each: Json) => !each.restartPolicy) : [];
   const mounted = [helper, ...before].flatMap(({ volumeMounts = [] }: Json) => volumeMounts);
   const volumeOf = (volume: string) =>
@@ -141,7 +146,7 @@ export function helperJob(
       name: volume,
       emptyDir: {},
     };
-  // With a member's component, Services and the disruption budget would count it as one.
+  // With a member's component label, Services and the PodDisruptionBudget would count it as one.
   const labels = { ...template.metadata.labels, ...(serves && { [COMPONENT]: 'helper' }) };
   const annotations = {
     ...template.metadata.annotations,
@@ -150,7 +155,7 @@ export function helperJob(
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
-    // Without the instance label, by which Argo CD would claim and prune it.
+    // Omit the instance label, or Argo CD would claim and prune the Job.
     metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT]: 'helper' } },
     spec: {
       backoffLimit: 0,
@@ -172,7 +177,7 @@ export function helperJob(
   };
 }
 
-/** Lets the members connect to the helper, and nobody else. The Job owns the policies. */
+/** Allows only the members to connect to the helper. The Job owns the policies. */
 function helperPolicies({ statefulSet }: InstalledRelease, job: Json): Json[] {
   const { name, uid, labels } = job.metadata;
   const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }];

@@ -2,17 +2,17 @@ import { textFile } from '../../lib/internal';
 import { CommandError } from '../command';
 import { KubectlError } from '../kubectl';
 
-/** The command that runs a script of lib/operations, which no release carries. */
+/** The command that runs a script from lib/operations. These scripts are not in the ConfigMap. */
 export function script(name: 'dump' | 'load' | 'replace', ...args: string[]): string[] {
   const before = name === 'load' ? ['. /etc/redis/library.sh', textFile('jobs', 'server.sh')] : [];
   const text = [...before, textFile('operations', `${name}.sh`)].join('\n');
   return ['sh', '-c', text, `${name}.sh`, ...args];
 }
 
-/** A log line of a script, without the time and the name of the script. */
+/** Strips the timestamp and script name from a script's log line. */
 export const withoutPrefix = (line: string) => line.replace(/^\S+Z \S+: /, '');
 
-/** For `catch`: puts the last words of a failed script or of kubectl into a sentence. */
+/** For `catch`: wraps the last line from a failed script or kubectl in a sentence. */
 export const explain =
   (sentence: (reason: string) => string) =>
   (error: unknown): never => {

@@ -8,13 +8,16 @@ import { explain } from './scripts';
 
 /** A file in the store, as `backup list --output json` prints it. */
 export interface StoredBackup {
-  /** What `restore` and `backup download` take: the time for an own backup, or else the file. */
+  /**
+   * The name for `restore` and `backup download`: the timestamp of this release's backups, or else
+   * the filename.
+   */
   readonly id: string;
   readonly file: string;
   readonly bytes: number;
-  /** Whether this release has made it, in this namespace and cluster. */
+  /** Whether this release created it, in this namespace and cluster. */
   readonly own: boolean;
-  /** In ISO 8601. Like `keys`, undefined for a file that no release has made. */
+  /** In ISO 8601. Like `keys`, undefined for a file that no release created. */
   readonly time?: string;
   readonly keys?: number;
   /** Whether it has less than half the keys of the last good backup. */
@@ -28,7 +31,7 @@ const LIST = `. /etc/redis/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
 rclone lsf --files-only --format sp "$STORE"`;
 
-/** Whether a word has the form of a backup in the store. No release can have such a name. */
+/** Whether an argument looks like a backup name. No release name has this form. */
 export const isBackupName = (word: string) => word === 'latest' || /\.|\dT\d/.test(word);
 
 /** @throws CommandError if the release has no backups set up */
@@ -39,7 +42,7 @@ export async function backupCronJob(release: InstalledRelease, hint: string): Pr
   return cronJob;
 }
 
-/** The store of a release's backups, seen through a pod that has the access of its CronJob. */
+/** A release's backup store, accessed through a pod with the backup CronJob's credentials. */
 export class Store {
   private constructor(
     private readonly release: InstalledRelease,
@@ -73,7 +76,7 @@ export class Store {
   }
 }
 
-/** Reads the output of LIST. */
+/** Parses the output of LIST. */
 export function backupsIn(listing: string): StoredBackup[] {
   const [series, ...lines] = listing.trim().split('\n');
   return lines

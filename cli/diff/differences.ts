@@ -3,7 +3,7 @@ import type { Manifest } from './manifest';
 
 /** A value that differs. */
 export interface Difference {
-  /** The fields that lead to it, with the names of list elements: `containers.redis.image`. */
+  /** Its path, using names for list elements: `containers.redis.image`. */
   readonly path: string;
   readonly before: unknown;
   readonly after: unknown;
@@ -37,7 +37,7 @@ function nameOf(
   return element?.mountPath ?? element?.name ?? element?.metadata?.name;
 }
 
-/** The part of a path that only says how Kubernetes nests a pod and its containers. */
+/** The path prefix that only reflects how Kubernetes nests pods and containers. */
 const NESTING = /^(spec\.)?(jobTemplate\.spec\.)?(template\.)?(spec\.)?((initC|c)ontainers\.)?/;
 
 /** `redis.image: redis:8.4 -> redis:8.6`. Long values are left out. */
@@ -57,7 +57,7 @@ export function directivesIn(text = ''): string[] {
     .filter((line) => line !== '' && !line.startsWith('#'));
 }
 
-/** What differs between two ConfigMaps: the lines of configuration files, the names of others. */
+/** Diffs two ConfigMaps: line by line for config files, and by name for other files. */
 export function changedFiles(before: Manifest['data'] = {}, after: Manifest['data'] = {}) {
   const files = differences(before, after).map(({ path }) => path);
   const lines = files.map((file) =>

@@ -56,7 +56,7 @@ export function objectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
   return details.length === 0 ? [] : [{ what: titleOf(after), details }];
 }
 
-/** One line for each difference. In place of a ConfigMap's new name, what changes in its files. */
+/** One line per difference. A ConfigMap's new name is replaced with the changes to its files. */
 function described(before: unknown, after: unknown, pairs: readonly Pair[], path = ''): string[] {
   const lines = differences(before, after, path).flatMap((each) => {
     // The image shows the version.
@@ -73,7 +73,7 @@ function described(before: unknown, after: unknown, pairs: readonly Pair[], path
   return [...new Set(lines)];
 }
 
-/** An object without its pods and files, and without what only the cluster writes. */
+/** An object without its pod template, files and server-managed fields. */
 function remainder(object: Manifest): Spec {
   const {
     apiVersion: _,

@@ -15,9 +15,9 @@ export interface SecretKey {
   readonly key?: string;
 }
 
-/** What only a running release can tell. `undefined` means that it is not known. */
+/** Facts that only a running release can provide. `undefined` means unknown. */
 export interface Cluster {
-  /** The bytes that count towards `maxmemory`. */
+  /** The bytes that count toward `maxmemory`. */
   usedMemory(release: Facts): number | undefined;
   hasSecret(release: Facts, key: SecretKey): boolean | undefined;
 }
@@ -37,12 +37,12 @@ export class Facts {
   readonly name: string;
   readonly namespace?: string;
   readonly objects: readonly Manifest[];
-  /** The pod spec of the members. */
+  /** The members' pod spec. */
   readonly pod: Spec;
   /** The files in the members' ConfigMap. */
   readonly files: { readonly [name: string]: string | undefined };
 
-  /** @param all objects that include those of this release */
+  /** @param all any list of objects that includes this release's */
   constructor(
     readonly statefulSet: Manifest,
     all: readonly Manifest[],
@@ -141,7 +141,7 @@ export class Facts {
     return this.claimTemplate !== undefined && this.persistence !== 'none';
   }
 
-  /** The password of each user. */
+  /** Each user's password. */
   get passwords(): Map<string, SecretKey> {
     const sources: Spec[] = this.volume('auth')?.projected?.sources ?? [];
     return new Map(
@@ -193,7 +193,7 @@ export class Facts {
     return this.files['take-over.sh'] === undefined ? 'standby' : 'migration';
   }
 
-  /** The Secrets without which a member does not start, except the one that cert-manager makes. */
+  /** The Secrets that a member needs to start, except the one that cert-manager creates. */
   get secrets(): SecretKey[] {
     const { volumes = [], containers = [], initContainers = [] } = this.pod;
     const references: Spec[] = [

@@ -1,4 +1,4 @@
-// What the rows of the table and their steps both need to know about a change.
+// Facts about a change that both the table's rows and their steps need.
 
 import { isDeepStrictEqual } from 'node:util';
 import { type Difference, differences } from './differences';
@@ -6,7 +6,7 @@ import { type Change, type Facts, isSameKey, type SecretKey } from './facts';
 import { immutableChanges } from './immutable';
 import type { Manifest } from './manifest';
 
-/** Whether a setting has another value after the change. */
+/** Whether a change modifies a setting. */
 export const differs = ({ before, after }: Change, setting: (release: Facts) => unknown) =>
   !isDeepStrictEqual(setting(before), setting(after));
 
@@ -22,7 +22,7 @@ export const changedJobs = ({ pairs }: Change): Manifest[] =>
     .filter((pair) => pair.after.kind === 'Job' && immutableChanges(pair).length > 0)
     .map(({ after }) => after);
 
-/** The load balancers whose class changes, which the API server allows only on a new Service. */
+/** The load balancers whose class changes, which requires recreating the Service. */
 export const reclassedServices = ({ pairs }: Change): Manifest[] =>
   pairs
     .filter(
@@ -32,7 +32,7 @@ export const reclassedServices = ({ pairs }: Change): Manifest[] =>
     )
     .map(({ after }) => after);
 
-/** The passwords that the same users get from another Secret or key. */
+/** The existing users' passwords that move to another Secret or key. */
 export function movedPasswords({ before, after }: Change): { from: SecretKey; to: SecretKey }[] {
   if (before.auth !== after.auth) return [];
   return [...after.passwords].flatMap(([user, to]) => {
@@ -58,7 +58,7 @@ export function renamedCommands({ before, after }: Change): string[] {
   const [old, next] = [before, after].map((each) => each.directives('rename-command'));
   const changed = [
     ...next.filter((line) => !old.includes(line)),
-    // A command that was disabled is in no file.
+    // A disabled command cannot be in the AOF.
     ...old.filter((line) => !next.includes(line) && !/ (""|'')$/.test(line)),
   ];
   const names = changed.map((line) => line.split(' ')[0].replaceAll(/["']/g, '').toLowerCase());

@@ -31,7 +31,7 @@ const fieldsOf = (object: Manifest, immutable: boolean): Spec =>
     Object.entries(object.spec ?? {}).filter(([name]) => isImmutable(object, name) === immutable),
   );
 
-/** An object with the immutable fields of another one. */
+/** Copies another object's immutable fields onto an object. */
 export function withImmutableFields(object: Manifest, other: Manifest): Manifest {
   if (object.spec === undefined) return object;
   return { ...object, spec: { ...fieldsOf(object, false), ...fieldsOf(other, true) } };

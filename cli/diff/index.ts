@@ -22,7 +22,7 @@ export { type Action, STEPS, type Step, stepsOf } from './steps';
 export { propsOf, type Row, TABLE } from './table';
 export { summaryOf, textOf } from './text';
 
-/** What an apply of changed manifests does to installed releases. */
+/** The effects of applying changed manifests to installed releases. */
 export interface Changes {
   readonly plans: readonly Plan[];
   readonly pods: readonly Effect[];
@@ -30,7 +30,7 @@ export interface Changes {
   readonly added: readonly Manifest[];
   /** Objects of another owner, such as a Helm chart, that the manifests overwrite. */
   readonly taken: readonly Manifest[];
-  /** Objects that stay although the manifests no longer have them, and that no step deletes. */
+  /** Objects that are no longer in the manifests, but that no step deletes. */
   readonly left: readonly Manifest[];
 }
 

@@ -46,8 +46,8 @@ export const isVersioned = ({ kind, metadata }: Manifest) =>
   kind === 'ConfigMap' && HASH.test(metadata.name);
 
 /**
- * The objects that the last apply declared. A cluster also has the ConfigMaps of earlier
- * revisions, and the Jobs that were created from the backup CronJob, by it or by hand.
+ * The objects that the last apply declared. Excludes the ConfigMaps of earlier revisions, and Jobs
+ * created from the backup CronJob, whether on schedule or manually.
  */
 export function declared(objects: readonly Manifest[]): Manifest[] {
   const own = objects.filter(
@@ -89,9 +89,9 @@ const isSame = (one: Manifest, other: Manifest) =>
 const lastingName = ({ kind, metadata: { name } }: Manifest) =>
   kind === 'ConfigMap' ? name.replace(HASH, '') : name;
 
-/** The names of the pods of a StatefulSet, from one ordinal up to, not including, another. */
+/** A StatefulSet's pod names, from ordinal `from` up to but excluding `to`. */
 export const podNames = (name: string, from: number, to: number) =>
   Array.from({ length: Math.max(0, to - from) }, (_, index) => `${name}-${from + index}`);
 
-/** The number of pods that a workload asks for. */
+/** A workload's desired replica count. */
 export const replicasOf = ({ spec }: Manifest): number => spec?.replicas ?? 1;

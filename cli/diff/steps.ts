@@ -19,7 +19,7 @@ export type Action =
   /** The key must exist, with the value of `sameAs` if that is given. */
   | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
 
-/** A step of a particular change. One without actions is up to a person. */
+/** One step of a change. A step without actions is manual. */
 export interface Step {
   readonly id: StepId;
   readonly text: string;
@@ -40,13 +40,13 @@ const claimOf = ({ before }: Change, pod: string) =>
 const exec = (pod: string, ...command: string[]): Action => ({ kind: 'exec', pod, command });
 const redis = (pod: string, ...command: string[]): Action => ({ kind: 'redis', pod, command });
 
-/** Turning the append-only file on rewrites it too, which helps if BGREWRITEAOF is disabled. */
+/** Re-enabling the AOF also rewrites it, which works even if BGREWRITEAOF is disabled. */
 const rewrite = ({ before }: Change, pod: string): Action[] =>
   before.directives('rename-command').some((line) => /^bgrewriteaof /i.test(line))
     ? ['no', 'yes'].map((value) => redis(pod, 'CONFIG', 'SET', 'appendonly', value))
     : [redis(pod, 'BGREWRITEAOF')];
 
-/** All steps, in the order in which they run when one apply needs those of several rows. */
+/** All steps, in execution order. */
 export const STEPS = {
   backup: { text: 'Take a backup, unless the data is disposable.' },
   'check-memory': {
@@ -177,7 +177,7 @@ export const STEPS = {
 
 export type StepId = keyof typeof STEPS;
 
-/** These steps for a change, each once, in the order in which they run. */
+/** Resolves these steps for a change, deduplicated and in execution order. */
 export function stepsOf(ids: readonly StepId[], change: Change): Step[] {
   return (Object.entries(STEPS) as [StepId, StepType][])
     .filter(([id]) => ids.includes(id))

@@ -1,5 +1,6 @@
-// The table of changes: what it takes to change each prop of an installed release. `diff` and
-// docs/reference/changes.md are made from it, and test/servers/changes.test.ts plays its rows.
+// The table of changes: what it takes to change each prop of an installed release. It drives
+// `diff`, `apply` and docs/reference/changes.md, and test/servers/changes.test.ts exercises its
+// rows.
 
 import type { Change, Facts } from './facts';
 import {
@@ -25,8 +26,8 @@ export type Row = {
   /** The reason for the verdict, or what to expect. */
   readonly why: string;
   /**
-   * Whether a change is of this kind. A string says yes, with the particulars. Rows without it are
-   * the ordinary case, on which `diff` has nothing to add.
+   * Whether a change is of this kind. A string means yes and gives details. Rows without `when` are
+   * the ordinary case, which `diff` does not comment on.
    */
   readonly when?: (change: Change) => boolean | string;
 } & (

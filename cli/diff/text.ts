@@ -20,7 +20,7 @@ export function textOf(changes: Changes, file: string): string {
   const effects = [
     ...effectSections(changes),
     section('Taken from another owner:', takenLines(taken)),
-    // Nobody should delete the objects of a release that is to stay as it is.
+    // Don't suggest deleting objects if the change is impossible.
     section('Left behind, because an apply deletes nothing:', isImpossible ? [] : leftLines(left)),
   ].filter((lines) => lines.length > 0);
   const paragraphs = [
@@ -110,7 +110,7 @@ const quoted = (word: string) =>
 
 const keyText = ({ secret, key }: SecretKey) => `Secret ${secret}${key ? `, key ${key}` : ''}`;
 
-/** An action as lines for a shell. */
+/** Formats an action as shell commands. */
 function commandsOf(action: Action, release: Facts, file: string): string[] {
   const { name, namespace } = release;
   const k = kubectl(namespace);
@@ -164,7 +164,7 @@ function commandsOf(action: Action, release: Facts, file: string): string[] {
   }
 }
 
-/** Prose as indented lines. A word that is longer than a line stays whole. */
+/** Wraps and indents text, without breaking long words. */
 function wrapped(text: string, indent: number, hanging = indent): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').filter((each) => each !== '')) {

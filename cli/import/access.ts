@@ -3,7 +3,7 @@ import { isOff } from './switch';
 import type { Translation } from './translation';
 import { isEmpty, leavesOf, type Path } from './tree';
 
-/** Whether the release allows more without the prop at this path. */
+/** Whether removing the prop at this path would widen access. */
 export function restrictsAccess({ release }: Translation, path: Path): boolean {
   const isExposed = /LOAD_BALANCER/.test(JSON.stringify(release.services ?? {}));
   return (
@@ -14,16 +14,16 @@ export function restrictsAccess({ release }: Translation, path: Path): boolean {
   );
 }
 
-/** What restricts access, in a script, a configuration or a manifest that is left out. */
+/** Signs of an access restriction in a dropped script, configuration or manifest. */
 const RESTRICTION =
   /aclfile|rename-command|\bacl\s+setuser|--user\b|--tls-|NetworkPolicy|AuthorizationPolicy|PeerAuthentication|tcp-request\s+\w+\s+reject/i;
 
-/** The switches of protections. */
+/** The inputs that toggle a security feature. */
 const SWITCHES = /^(auth|sentinelAuth|sentinelPasswordEnabled|acl|policy|tlsClients)$/;
 
 /**
- * Marks as dangerous each value that may have restricted access and that the release does not have.
- * This is the safety net below the rules of the charts: it goes by the value, whatever its key.
+ * Marks as dangerous every dropped value that may have restricted access. This is a safety net
+ * under the charts' rules: it inspects the value, regardless of its key.
  */
 export function reportLostRestrictions(translation: Translation): void {
   const { release } = translation;
@@ -53,7 +53,7 @@ export function reportLostRestrictions(translation: Translation): void {
     else if (isExposed && hasSourceRanges(key, value))
       warn('the load balancer accepts every address: set loadBalancerSourceRanges in services');
   }
-  // The chart may be another one, or newer than its table.
+  // The values may be for a different chart, or a version newer than its table.
   const missing = [
     ...(isOpen ? [/pass|secret|auth|acl/i] : []),
     ...(release.tls === undefined ? [/tls|ssl/i] : []),

@@ -1,7 +1,10 @@
 import { propText } from './translation';
 import type { Path } from './tree';
 
-/** Comments for lines that the import adds to keep a default of the chart, by prop. Users may delete these lines. */
+/**
+ * Comments for the lines that the importer adds to preserve a chart default, by prop. Users may
+ * delete these lines.
+ */
 const DEFAULT_COMMENTS: readonly (readonly [prop: RegExp, text: string])[] = [
   [/^members$/, 'A single server. Without the line: three members with failover.'],
   [/^services\.master$/, "The chart's Service for clients, <name>-master."],

@@ -3,15 +3,16 @@ import { synthesize } from './synthesis';
 import type { Translation } from './translation';
 import { leavesOf, type Path, put } from './tree';
 
-/** Props whose value is never that of the default, or is the user's own: a try takes 10 ms. */
+/** Props that are never redundant, and so not worth a trial synth, which takes 10 ms. */
 const NEVER_REMOVED =
   /^(name|namespace|engine|labels|annotations|pod|resources|imageRegistry|maxmemory)$/;
-/** Keys below props that have no default. */
+/** Nested keys that have no default. */
 const WITHOUT_DEFAULT =
   /^(rename-command .+|storageClassName|tolerations|nodeSelector|priorityClassName|affinity|allowFrom|serviceMonitor)$/;
 
 /**
- * Removes the props that do not change the manifests. Values that the import changed stay, so that a reader finds them.
+ * Removes the props that do not affect the manifests. Values that the importer changed are kept, so
+ * that they stay visible.
  *
  * @param manifests the manifests of the release as JSON text
  */
@@ -35,8 +36,8 @@ export function removeDefaults(translation: Translation, manifests: string): voi
 }
 
 /**
- * A chart default is listed only if the release behaves otherwise, so its line stays. For masterName, storage and
- * placement that depends on other props.
+ * A chart default is listed only if the release would behave differently, so its line is kept. For
+ * masterName, storage and placement, that depends on other props.
  */
 function isKept({ outcome, isChartDefault }: Entry, [prop]: Path): boolean {
   return (

@@ -1,33 +1,33 @@
 import type { Path } from './tree';
 
-/** What becomes of a value. */
+/** The outcome of importing a value. */
 export type Outcome =
-  /** The value is the value of a prop. */
+  /** The value was copied to a prop. */
   | 'taken over'
-  /** The library refuses the value: the prop has the nearest value that works. */
+  /** The library rejects the value, so the prop has the nearest valid one. */
   | 'changed'
-  /** The release does the same without a line in its file. */
+  /** The release behaves the same by default. */
   | 'default'
   | 'without effect'
   | 'not needed'
   | 'not possible'
-  /** Data, clients or a protection may be lost: the user accepts the key by name. */
+  /** Data, clients or a security control may be lost, so the user must accept the key by name. */
   | 'dangerous'
   | 'accepted'
   /** The key is in the file, but it is not one of the chart's values. */
   | 'not a value';
 
-/** A line of the report: a key, and what becomes of its value. */
+/** A line in the report: a key and its outcome. */
 export interface Entry {
-  /** The keys that lead to the value in the file, with dots. */
+  /** The value's dotted path in the file. */
   readonly key: string;
-  /** A part of the value with an outcome of its own: a directive of redis.conf. */
+  /** A part of the value with its own outcome, such as a redis.conf directive. */
   readonly part?: string;
   readonly outcome: Outcome;
-  /** The path in the release file of the prop that has the value now. */
+  /** The path of the resulting prop in the release file. */
   readonly prop?: Path;
   /** The reason, and what to do instead. */
   readonly why?: string;
-  /** Whether the value is the default of the chart, because the file does not have the key. */
+  /** Whether the value is a chart default rather than from the file. */
   readonly isChartDefault?: boolean;
 }

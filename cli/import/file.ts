@@ -4,17 +4,17 @@ import { defaultComment } from './default-comments';
 import type { ImportedRelease } from './import';
 import type { Path, Tree } from './tree';
 
-/** The props in the order of the reference. */
+/** The prop order of the reference documentation. */
 const ORDER = ['name', 'namespace', ...Object.keys(STRUCTS.RedisProps)];
 
-/** The props of a release, in the order of the reference. */
+/** Sorts a release's props into reference order. */
 export function ordered(release: Tree): Tree {
   return Object.fromEntries(
     Object.entries(release).sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other)),
   );
 }
 
-/** The release file, with a comment above the chart defaults, each text only once. */
+/** Renders the release file, with each chart default's comment shown once. */
 export function releaseFile({ chart, release, entries }: ImportedRelease): string {
   const document = new yaml.Document(ordered(release));
   document.commentBefore = ` Made from values of ${chart.name}. The lines with a comment are not in the values: they keep what the chart did by default.`;
@@ -25,7 +25,7 @@ export function releaseFile({ chart, release, entries }: ImportedRelease): strin
     comment(document, prop, defaultComment(prop));
   }
   const text = document.toString({ lineWidth: 0 });
-  // The library for YAML leaves the last line end out after an empty map.
+  // The YAML library omits the final newline after an empty map.
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 

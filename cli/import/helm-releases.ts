@@ -1,7 +1,7 @@
 import { refuse } from '../../lib/internal';
 import { allMerged, isEmpty, isTree, type Path, type Tree, valueAt } from './tree';
 
-/** Values of a chart in a document. */
+/** A block of chart values in a document. */
 export interface ValuesSection {
   readonly values: Tree;
   /** The path of the values in the document. */
@@ -9,29 +9,29 @@ export interface ValuesSection {
 }
 
 /**
- * A Helm release in a document: its values, of which a later section overrides earlier ones, and what else the document
- * says.
+ * A Helm release in a document: its values, where later sections override earlier ones, and its
+ * metadata.
  */
 export interface HelmRelease {
   readonly sections: readonly ValuesSection[];
   /** The keys that refer to further values, which are not in the document. */
   readonly references: readonly string[];
-  /** The name of the chart, if the document tells it. */
+  /** The chart name, if the document specifies it. */
   readonly chart?: string;
-  /** The name of the chart and its repository. */
+  /** The chart's name and repository. */
   readonly words: string;
   readonly version?: string;
   readonly name?: string;
   readonly namespace?: string;
 }
 
-/** Reads YAML in a text of a document. */
+/** Parses YAML embedded in a string. */
 type Parse = (text: string) => unknown;
 
 /**
- * The Helm releases in a document: a HelmRelease of Flux, an Application or ApplicationSet of Argo CD, a HelmChart of
- * k3s, `helmCharts` of kustomize, `releases` of helmfile. Any other document is taken as values, unless it is a
- * Kubernetes object.
+ * Finds the Helm releases in a Flux HelmRelease, an Argo CD Application or ApplicationSet, a k3s
+ * HelmChart, kustomize `helmCharts` or helmfile `releases`. Any other document is treated as
+ * values, unless it is a Kubernetes object.
  */
 export function releasesIn(document: Tree, parse: Parse): HelmRelease[] {
   const { kind, helmCharts, releases } = document;
@@ -45,7 +45,7 @@ export function releasesIn(document: Tree, parse: Parse): HelmRelease[] {
   return [{ sections: [{ values: document, path: [] }], references: [], words: '' }];
 }
 
-/** @throws if a document is the custom resource of an operator, or the values of a chart for one */
+/** @throws if a document is an operator's custom resource, or values for an operator's chart */
 export function refuseOperators(documents: readonly Tree[]): void {
   for (const document of documents) {
     const { apiVersion, kind } = document;
@@ -84,7 +84,7 @@ function ofFlux(document: Tree): HelmRelease {
   };
 }
 
-/** Argo CD takes values as a text, as an object, as parameters, and from a variable of a plugin. */
+/** Argo CD accepts values as a string, an object, parameters or a plugin environment variable. */
 function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
   const spec = tree(valueAt(document, at));
   const sources = Array.isArray(spec.sources) ? spec.sources.filter(isTree) : [];
@@ -118,7 +118,7 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
   });
 }
 
-/** Other variables of a plugin hold options, not YAML. */
+/** A plugin's other environment variables hold options, not YAML. */
 function valuesIn({ name, value }: Tree): unknown {
   return /values/i.test(String(name)) && /:\s/.test(String(value)) ? value : undefined;
 }
@@ -186,7 +186,7 @@ function sectionOf(values: unknown, path: string): ValuesSection {
   return { values: tree(values), path: path.split('.') };
 }
 
-/** `--set` as a list: dots part the steps of a name, but for those after a backslash. */
+/** Parses `--set` parameters. Dots separate path segments unless escaped with a backslash. */
 function parameters(given: unknown): Tree {
   return allMerged(
     (Array.isArray(given) ? given : []).filter(isTree).map(({ name, value }) => {

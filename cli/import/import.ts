@@ -14,20 +14,36 @@ import { type EntryDetails, Translation } from './translation';
 import { allMerged, isTree, leavesOf, type Path, type Tree, valueAt } from './tree';
 import { unknownKeys } from './unknown';
 
-/** A file with values, or an overlay over the files before it. */
+/** A values file, or an overlay on the preceding files. */
 export interface ValuesFile {
   readonly name: string;
   readonly text: string;
 }
 
 export interface ImportOptions {
-  /** The name of the chart, also with its version: `bitnami/redis@18.4.0`. @default - by the keys */
+  /**
+   * The chart name, optionally with a version: `bitnami/redis@18.4.0`.
+   *
+   * @default - detected from the keys
+   */
   readonly chart?: string;
-  /** Whether the release has the names of the chart's objects, so that applications find them. @default true */
+  /**
+   * Whether to keep the chart's object names, so that applications need no change.
+   *
+   * @default true
+   */
   readonly keepNames?: boolean;
-  /** The namespace of the release. @default - that of the file, if it has one */
+  /**
+   * The release's namespace.
+   *
+   * @default - the namespace in the file, if any
+   */
   readonly namespace?: string;
-  /** The dangerous keys that the user accepts. @default - none */
+  /**
+   * The dangerous keys that the user accepts.
+   *
+   * @default - none
+   */
   readonly accepted?: readonly string[];
 }
 
@@ -37,19 +53,19 @@ export interface ImportedRelease {
   readonly range: VersionRange;
   /** The content of the release file. */
   readonly release: Tree;
-  /** What becomes of each key of the values. */
+  /** The outcome for each key in the values. */
   readonly entries: readonly Entry[];
-  /** What the user does before the release is applied. */
+  /** The steps that the user must take before applying the release. */
   readonly steps: readonly string[];
-  /** The name that the objects of the chart begin with. */
+  /** The prefix of the chart's object names. */
   readonly oldName: string;
 }
 
 /**
- * A release from the values of a chart.
+ * Converts a chart's values into a release.
  *
  * @param files the values, as Helm reads them: a later file overrides earlier ones
- * @throws if a file is no YAML, or the chart is unknown
+ * @throws if a file is not valid YAML, or the chart is unknown
  */
 export function importValues(
   files: readonly ValuesFile[],
@@ -131,7 +147,7 @@ export function importValues(
   };
 }
 
-/** What becomes of each key, in the order of the files, and of the keys beside the values. */
+/** The outcome for every key in file order, including keys outside the values. */
 function everyKey(
   translation: Translation,
   contents: readonly Tree[],
@@ -167,7 +183,10 @@ const MODULES = 'If it has JSON, search, Bloom or time series data, set `modules
 const DATA =
   'The release starts without data. To take over that of the running server, read docs/how-to/move-a-running-redis.md.';
 
-/** A chart without maxmemory stores data until the kernel kills the server, and a release as much as fits safely. */
+/**
+ * Without maxmemory, a chart stores data until it is OOM-killed. A release stores only what fits
+ * safely.
+ */
 function memoryStep(manifests: string): string {
   const [, maxmemory] = /\\nmaxmemory (\w+)/.exec(manifests) ?? [];
   return `The release has a maxmemory of ${maxmemory}. If the running server has more data, raise resources.redis.memoryLimit: \`redis-cli info memory\` shows used_memory_human.`;
@@ -191,7 +210,7 @@ function contentsOf({ name, text }: ValuesFile): Tree[] {
   });
 }
 
-/** A key that would change how JavaScript treats its map. */
+/** Finds a key that would shadow a built-in JavaScript object property. */
 function reservedKeyIn(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   return (
@@ -200,7 +219,7 @@ function reservedKeyIn(value: unknown): string | undefined {
   );
 }
 
-/** The release of Redis or Valkey in a file, which may have others beside it. */
+/** Finds the Redis or Valkey release in a file that may also contain others. */
 function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
   const all = contents
     .flatMap((content) => releasesIn(content, embedded))
@@ -222,7 +241,7 @@ function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
   });
 }
 
-/** Values in a string of another document. Ignoring broken ones could drop a password. */
+/** Parses embedded values. Ignoring invalid ones could drop a password. */
 function embedded(text: string): unknown {
   const isBlank = text.split('\n').every((line) => /^\s*(#|$)/.test(line));
   return isBlank ? {} : contentsOf({ name: 'the embedded values', text })[0];

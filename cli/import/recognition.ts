@@ -5,9 +5,9 @@ import { versionOf } from './version';
 
 /** What a file says about the chart besides the values. */
 export interface Hints {
-  /** Words about the chart: its name, its repository, the name of the file. */
+  /** Text that may identify the chart: its name, its repository and the filename. */
   readonly words: string;
-  /** The name of the chart whose values the file has. An umbrella chart has those of others too. */
+  /** The chart that the file's values are for. An umbrella chart includes other charts' values. */
   readonly chart?: string;
   /** The version of that chart. */
   readonly version?: string;
@@ -20,19 +20,21 @@ export interface Recognized {
   /** The path of the values in the file. */
   readonly path: Path;
   readonly values: Tree;
-  /** The charts that the values fit as well, if the chart is an assumption. */
+  /** The other charts that also fit, if this one is a guess. */
   readonly alternatives: readonly Chart[];
 }
 
-/** The score of a distinctive key, or of the chart's name in the file; any other known key scores 1. */
+/**
+ * The score of a distinctive key, or of the chart's name in the file; any other known key scores 1.
+ */
 const DISTINCTIVE_KEY_SCORE = 10;
-/** Umbrella charts have the values of another chart one or two levels deep. */
+/** Umbrella charts nest a subchart's values one or two levels deep. */
 const DEEPEST = 2;
 
 /**
- * Finds the values of a chart in a file, and tells the chart and its version range by the keys.
+ * Locates a chart's values in a file, and detects the chart and version range from the keys.
  *
- * @param named the name of the chart, if the user says it, and its version: `bitnami/redis@18.4.0`
+ * @param named the chart that the user specified, optionally with a version: `bitnami/redis@18.4.0`
  * @throws if no chart fits, or several do
  */
 export function recognize(content: Tree, hints: Hints, named?: string): Recognized {
@@ -96,7 +98,7 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
     !/(redis|valkey)(-ha)?(-\d[^/]*)?$/i.test(hints.chart)
   )
     return refuseChart('the values are for another chart', hints.chart);
-  // An umbrella chart shares its global values with the charts in it.
+  // An umbrella chart shares its global values with its subcharts.
   const values =
     isWhole || !isTree(content.global)
       ? first.values
@@ -118,12 +120,12 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
   };
 }
 
-/** A key of the chart below `redis`, as if an umbrella chart read the file. */
+/** Whether a chart key is nested under `redis` or `valkey`, as for an umbrella chart. */
 function isMisplaced(keys: Keys, [first, ...below]: Path): boolean {
   return /^(redis|valkey)$/.test(first) && isKnown(keys, below);
 }
 
-/** The keys of the values that no version of the chart has. */
+/** The keys that no version of the chart has. */
 function foreignKeys({ ranges }: Chart, values: Tree): string[] {
   const tables = ranges.map(({ keys }) => keys);
   return settingsIn(values)
@@ -131,14 +133,16 @@ function foreignKeys({ ranges }: Chart, values: Tree): string[] {
     .map((path) => path.join('.'));
 }
 
-/** The paths of the values that say something, without those that only an umbrella chart reads. */
+/** The paths of non-empty values, except those that only an umbrella chart reads. */
 function settingsIn(values: Tree): Path[] {
   return leavesOf(values)
     .filter(({ path, value }) => !isEmpty(value) && !/^(enabled|global|common)$/.test(path[0]))
     .map(({ path }) => path);
 }
 
-/** The fewest unknown keys that speak for another chart, which knows nearly all of them. */
+/**
+ * The number of unknown keys that suggests another chart, if that chart knows nearly all of them.
+ */
 const FEW = 5;
 
 /** @throws if the values are evidently not for this chart: its defaults would replace them */
@@ -162,8 +166,8 @@ function refuseUnknownKeys(chart: Chart, values: Tree): void {
 }
 
 /**
- * Whether values with no distinctive key are for this chart: it has nearly all of their keys, and
- * something speaks for Redis or Valkey. Charts for other databases have `auth` and `primary` too.
+ * Whether values without a distinctive key match this chart: it knows nearly all their keys, and
+ * something points to Redis or Valkey. Other database charts have `auth` and `primary` too.
  */
 function isShort(
   { chart, path, values }: Pick<Recognized, 'chart' | 'path' | 'values'>,
@@ -180,7 +184,7 @@ function isShort(
       (key) => key in values,
     );
   const isLikely = family === undefined ? isTypical : family === chart.family;
-  // Without Sentinel, Bitnami's tables list the keys below `master`, so that a foreign one counts.
+  // The variant without Sentinel lists each key under `master`, so unknown ones count against it.
   const known = Math.max(
     ...chart.ranges.map((range) => {
       const { keys } = range.variant?.(range, values) ?? range;
@@ -204,12 +208,12 @@ function refuseChart(
   });
 }
 
-/** Whether neither of two paths leads through the other. */
+/** Whether neither path is a prefix of the other. */
 function isBeside(one: Path, other: Path): boolean {
   return one.some((key, index) => index < other.length && key !== other[index]);
 }
 
-/** The maps of a file that may be the values of a chart, the outermost first. */
+/** The maps in a file that could be a chart's values, outermost first. */
 function sectionsOf(content: Tree, path: Path = []): [Path, Tree][] {
   const below = path.length < DEEPEST ? Object.entries(content) : [];
   return [
@@ -222,11 +226,11 @@ function scoreOf(chart: Chart, path: Path, values: Tree, words: string): number 
   const count = (keys: readonly string[] = []) =>
     keys.filter((key) => valueAt(values, key.split('.')) !== undefined).length;
   const exclusive = count(chart.exclusiveKeys);
-  // Only with a key of its own does such a chart compete for the keys that it shares.
+  // A chart with exclusive keys scores on shared keys only if an exclusive one is present.
   const distinctive =
     chart.exclusiveKeys && exclusive === 0 ? 0 : count(chart.distinctiveKeys) + 2 * exclusive;
   const isNamed = chart.origin.test(words);
-  // Charts of other software have keys like `image`, `persistence` and `primary` too.
+  // Charts for other software also have keys like `image`, `persistence` and `primary`.
   if (
     distinctive < 2 &&
     values.sentinel === undefined &&
@@ -250,7 +254,7 @@ function familyIn(words: string): string | undefined {
   return ['valkey', 'redis'].find((family) => words.toLowerCase().includes(family));
 }
 
-/** The version range by the version of the chart, or else by the keys, or else by the version of the server. */
+/** Picks the version range by chart version, or else by the keys, or else by server version. */
 function rangeOf({ ranges }: Chart, values: Tree, major?: number): VersionRange {
   const byVersion = ranges.find(({ since }) => major !== undefined && major >= since);
   if (byVersion) return byVersion;

@@ -5,12 +5,13 @@ import { synthesize } from './synthesis';
 import type { Translation } from './translation';
 import { isTree } from './tree';
 
-/** The most repairs before the import gives up. */
+/** The maximum number of repairs before the import gives up. */
 const MOST = 200;
 
 /**
- * Changes what the library refuses to the nearest value that works, until the release can be made. The library is the
- * judge, and its refusals say what would work: only the rules for members and name are repeated here.
+ * Replaces each value that the library rejects with the nearest valid one, until the release
+ * synthesizes. The library's refusals supply the fixes; only the rules for `members` and `name` are
+ * duplicated here.
  *
  * @returns the manifests of the release as JSON text
  */
@@ -23,13 +24,13 @@ export function repair(translation: Translation): string {
     const times = seen.get(key) ?? 0;
     seen.set(key, times + 1);
     const path = pathOf(translation, refusal.prop);
-    // The details after a colon are about the value that goes.
+    // Drop the details after the colon, which describe the removed value.
     const [reason] = refusal.reason.split(': ');
     const why = needsNamespace(refusal, translation)
       ? `${reason}: import again with --namespace`
       : reason;
     const outcome = refusal.reserved ? 'not needed' : 'not possible';
-    // A repair that did not help is not tried again: the value goes, and if that does not help either, the whole prop.
+    // Don't retry a failed repair: remove the value, and if that fails too, the whole prop.
     const changes = times === 0 ? changesFor(refusal, translation) : {};
     if (path.length === 0) refuse(refusal);
     if (restrictsAccess(translation, path) || path[0] === 'engine')
@@ -83,7 +84,10 @@ function needsNamespace({ prop }: Refusal, { release }: Translation): boolean {
 
 type Changes = { readonly [prop: string]: unknown };
 
-/** The nearest values that work: the minimum that the refusal names, or the nearest valid number of members or name. */
+/**
+ * The nearest values that work: the minimum that the refusal names, or the nearest valid number of
+ * members or name.
+ */
 function changesFor({ prop, minimum = {} }: Refusal, translation: Translation): Changes {
   if (prop === 'members') return { members: nearestMembers(Number(translation.get('members'))) };
   if (prop === 'name') return { name: nearestName(String(translation.get('name'))) };
@@ -96,7 +100,7 @@ function changesFor({ prop, minimum = {} }: Refusal, translation: Translation): 
   );
 }
 
-/** An even number of members survives no more losses than the odd number below it. */
+/** An even number of members tolerates no more failures than the odd number below it. */
 function nearestMembers(members: number): number {
   if (!(members >= 2)) return 3;
   const whole = Math.min(Math.floor(members), 9);
@@ -119,7 +123,7 @@ function sizeOf(translation: Translation): string {
     : 'storage.emptyDir.sizeLimit';
 }
 
-/** Removes the value at a path, or the nearest one above it. Of a list, the element goes. */
+/** Removes the value at a path, or its nearest parent. In a list, removes only the element. */
 function remove(translation: Translation, path: readonly string[], problem: string): void {
   const index = path.findIndex((_, length) =>
     Array.isArray(translation.get(path.slice(0, length))),
@@ -138,7 +142,7 @@ function remove(translation: Translation, path: readonly string[], problem: stri
     );
 }
 
-/** The path in the release file: the library leaves out names of factories. */
+/** Maps a prop path to the release file. The library's paths omit factory names. */
 function pathOf(translation: Translation, prop: string): string[] {
   const path: string[] = [];
   let value: unknown = translation.release;

@@ -24,7 +24,7 @@ const SECTIONS: readonly (readonly [Outcome, string])[] = [
 /** The width of the report in characters. */
 const WIDTH = 110;
 
-/** The report of an import: what to do first, and every key of the values with what becomes of it. */
+/** Renders the import report: the next steps, and the outcome for every key. */
 export function reportOf(imported: ImportedRelease): string {
   const { chart, range, release, entries, steps } = imported;
   const given = entries.filter(
@@ -58,7 +58,7 @@ function section(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
 }
 
-/** A step: words, and commands on lines of their own. */
+/** Formats a step: its text, then each command on its own line. */
 function step(text: string): string[] {
   const [words, ...commands] = text.split('\n');
   return [
@@ -67,7 +67,7 @@ function step(text: string): string[] {
   ];
 }
 
-/** Keys with a prop have a line each. The others are listed below their reason. */
+/** Keys that map to a prop get one line each. The others are grouped by reason. */
 function grouped(entries: readonly Entry[], release: Tree): string[] {
   const reasons = new Map<string, string[]>();
   const lines: string[] = [];
@@ -88,7 +88,7 @@ function grouped(entries: readonly Entry[], release: Tree): string[] {
   return lines;
 }
 
-/** Free text may hold a password, and the new name of a command is one. */
+/** Free text may hold a password, and a renamed command's new name is effectively one. */
 function isPrivate(prop: Path): boolean {
   return prop.includes('annotations') || prop.some((key) => key.startsWith('rename-command'));
 }
@@ -109,7 +109,7 @@ function defaultEntry(release: Tree): (entry: Entry) => Entry {
   });
 }
 
-/** The names that applications use, where the release has others. */
+/** The names that applications use and that change in the release. */
 function renamed({ chart, release, oldName }: ImportedRelease): string[] {
   const found = chart.renamed.filter(([old, , prop], index, all) => {
     const isThere = prop === undefined || valueAt(release, prop.split('.')) !== undefined;

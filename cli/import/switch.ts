@@ -13,8 +13,8 @@ export function isOn(value: unknown): boolean {
 }
 
 /**
- * Whether a switch for a protection is on. Helm treats any non-empty string as true, so a
- * placeholder such as `${AUTH}` must not turn the protection off.
+ * Whether a security toggle is on. Helm treats any non-empty string as true, so a placeholder such
+ * as `${AUTH}` must not disable it.
  */
 export function isNotOff(value: unknown): boolean {
   return !isOff(value) && value !== 0;

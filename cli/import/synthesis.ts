@@ -4,11 +4,11 @@ import { type Refusal, refusalOf } from '../../lib/internal';
 import { propValue } from '../release-file';
 import type { Tree } from './tree';
 
-/** The manifests of a release as JSON text, or the first refusal. */
+/** Returns a release's manifests as JSON text, or the first refusal. */
 export function synthesize({ namespace, ...release }: Tree): string | Refusal {
   const { warn } = console;
   try {
-    // The release is made many times until it works, and would warn each time.
+    // The release is synthesized repeatedly, and would warn each time.
     console.warn = () => {};
     const chart = new Chart(new App(), 'import', { namespace: namespace as string | undefined });
     new Redis(chart, 'redis', propValue('RedisProps', release, '') as RedisProps);

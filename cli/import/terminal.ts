@@ -1,4 +1,4 @@
-/** The text with control and invisible characters escaped, so that it can't drive a terminal. */
+/** Escapes control and invisible characters, so that the text can't control a terminal. */
 export function printable(text: string): string {
   return text.replaceAll(
     /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
@@ -6,7 +6,7 @@ export function printable(text: string): string {
   );
 }
 
-/** A value as one word of a shell command, on one line. */
+/** Quotes a value as a single shell word on one line. */
 export function shellWord(value: unknown): string {
   const text = printable(String(value));
   return /^\w[\w.-]*$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;

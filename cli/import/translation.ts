@@ -2,15 +2,17 @@ import type { InputName, Rule, VersionRange } from './charts';
 import type { Entry } from './entry';
 import { isEmpty, isTree, type Leaf, leavesOf, type Path, put, type Tree, valueAt } from './tree';
 
-/** A value of the chart, from the file or a default, that one rule is about, with all keys below it. */
+/**
+ * A chart value that one rule covers, including nested keys. It comes from the file or a default.
+ */
 export interface ChartValue {
   /** The key as the chart has it. */
   readonly key: string;
   readonly rule: Rule;
   readonly value: unknown;
-  /** The last keys: each by its whole name in the file, and by its path below the key of the rule. */
+  /** The leaf keys, each with its full name in the file and its path under the rule's key. */
   readonly leaves: readonly { readonly key: string; readonly below: Path }[];
-  /** Whether the value is not in the file, but the default of the chart. */
+  /** Whether the value is a chart default rather than from the file. */
   readonly isChartDefault: boolean;
 }
 
@@ -19,18 +21,18 @@ export type EntryDetails = Omit<Entry, 'key' | 'isChartDefault' | 'prop'> & {
   readonly prop?: PropPath;
 };
 
-/** The path of a prop in a release file. In a text, dots part the steps. */
+/** A prop's path in a release file, as a list or a dotted string. */
 export type PropPath = string | Path;
 
-/** A release file in the making, and what becomes of each value of a chart. */
+/** A release file under construction, and the outcome for each chart value. */
 export class Translation {
   /** The content of the release file. */
   public readonly release: { [prop: string]: unknown } = {};
   /** The values that have a rule, in the order of the chart's table. */
   public readonly chartValues: readonly ChartValue[];
-  /** What becomes of each value. */
+  /** The outcome for each value. */
   public entries: Entry[] = [];
-  /** What the user does before the release is applied. */
+  /** The steps that the user must take before applying the release. */
   public readonly steps: string[] = [];
   /** The values that the chart does not have, each with its key in the file. */
   public readonly unknownValues: (Leaf & { readonly key: string })[] = [];
@@ -89,7 +91,7 @@ export class Translation {
     return this.nonEmpty(this.chartValues.filter(({ rule }) => rule === input));
   }
 
-  /** The value of an input that counts: the first one in the table. The others are reported. */
+  /** An input's effective value: the first in the table. The others are reported. */
   public one(input: InputName): ChartValue | undefined {
     return this.first(this.all(input));
   }
@@ -117,13 +119,13 @@ export class Translation {
     return first;
   }
 
-  /** Adds an entry for each key of a value: what becomes of it. */
+  /** Records an outcome for each of a value's keys. */
   public addEntries(chartValue: ChartValue | undefined, details: EntryDetails): undefined {
     for (const { key } of chartValue?.leaves ?? [])
       this.addEntry(key, details, chartValue?.isChartDefault);
   }
 
-  /** Adds an entry for one key: what becomes of it. */
+  /** Records an outcome for one key. */
   public addEntry(key: string, { prop, ...details }: EntryDetails, isChartDefault = false): void {
     this.entries.push({
       key,
@@ -144,7 +146,7 @@ export class Translation {
     if (!this.steps.includes(text)) this.steps.push(text);
   }
 
-  /** Reports the values of a prop as those of another one. */
+  /** Reassigns a prop's entries to another prop. */
   public move(prop: PropPath, to: PropPath): void {
     this.updateEntries(prop, { prop: stepsOf(to) });
   }
@@ -160,7 +162,10 @@ export class Translation {
     for (const each of from) this.addEntries(each, { outcome: 'taken over', prop });
   }
 
-  /** Removes a prop with everything below it, and updates the entries of the values that it came from. */
+  /**
+   * Removes a prop with everything below it, and updates the entries of the values that it came
+   * from.
+   */
   public drop(prop: PropPath, details: Pick<EntryDetails, 'outcome' | 'why'>): void {
     put(this.release, stepsOf(prop), undefined);
     this.updateEntries(prop, { ...details, prop: undefined });
@@ -179,8 +184,8 @@ export class Translation {
   }
 
   /**
-   * Ends the translation: a value whose prop was removed gets the outcome `default`, and each value without an entry
-   * gets one.
+   * Ends the translation: a value whose prop was removed gets the outcome `default`, and each value
+   * without an entry gets one.
    */
   public end(): void {
     const reported = new Set(this.entries.map(({ key }) => key));
@@ -221,12 +226,15 @@ function isBelow(entry: Entry, prop: PropPath): boolean {
   return entry.prop !== undefined && stepsOf(prop).every((step, at) => entry.prop?.[at] === step);
 }
 
-/** The key without its section: of `master.persistence.size` and `replica.persistence.size`, it is the same. */
+/**
+ * The key without its section: of `master.persistence.size` and `replica.persistence.size`, it is
+ * the same.
+ */
 function lastKeys({ key }: ChartValue): string {
   return key.replace(/^\w+\./, '');
 }
 
-/** The path of a prop as refusals write it: `redisConfig['rename-command KEYS']`. */
+/** Formats a prop path as in error messages: `redisConfig['rename-command KEYS']`. */
 export function propText(prop: PropPath): string {
   return stepsOf(prop).reduce((path, step) => {
     if (!/^[a-zA-Z]\w*$/.test(step)) return `${path}['${step}']`;
@@ -239,8 +247,8 @@ function stepsOf(prop: PropPath): Path {
 }
 
 /**
- * The defaults that a chart adds: the whole default if the value is missing or empty; for a map, the keys that it
- * lacks.
+ * The defaults that a chart adds: the whole default if the value is missing or empty; for a map,
+ * the keys that it lacks.
  */
 function missingDefaults(standard: unknown, given: unknown): unknown {
   if (given === undefined || given === null || given === '') return standard;

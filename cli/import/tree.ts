@@ -1,9 +1,9 @@
-/** A map of YAML: values of a chart, or a part of them. */
+/** A YAML map: a chart's values, or part of them. */
 export interface Tree {
   readonly [key: string]: unknown;
 }
 
-/** The keys that lead from the beginning of a file to a value. */
+/** The keys from the root of a file to a value. */
 export type Path = readonly string[];
 
 /** A value without further keys below it: a scalar, a list, or an empty map. */
@@ -31,7 +31,7 @@ export function valueAt(value: unknown, path: Path): unknown {
   );
 }
 
-/** A later value over an earlier one, as Helm merges them: maps by key, everything else whole. */
+/** Merges a later value over an earlier one as Helm does: maps by key, anything else replaced. */
 export function merged(earlier: unknown, later: unknown): unknown {
   if (!isTree(earlier) || !isTree(later)) return later;
   const keys = new Set([...Object.keys(earlier), ...Object.keys(later)]);
@@ -48,14 +48,14 @@ export function allMerged(values: readonly unknown[]): Tree {
   return values.filter(isTree).reduce<Tree>((earlier, later) => merged(earlier, later) as Tree, {});
 }
 
-/** Whether a value says nothing, so that a chart uses its default: null, an empty text, an empty map or list. */
+/** Whether a value is null or an empty string, map or list, so that a chart uses its default. */
 export function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null || value === '') return true;
   if (Array.isArray(value)) return value.length === 0;
   return isTree(value) && Object.values(value).every(isEmpty);
 }
 
-/** Sets the value at a path; undefined removes it, and the maps that have no other key. */
+/** Sets the value at a path. Undefined removes it, along with any maps left empty. */
 export function put(tree: { [key: string]: unknown }, [key, ...below]: Path, value: unknown): void {
   if (below.length === 0 && value === undefined) delete tree[key];
   else if (below.length === 0) tree[key] = value;

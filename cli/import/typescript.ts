@@ -8,12 +8,12 @@ import { isTree, type Tree } from './tree';
 /** The longest line that a formatter would not break. */
 const WIDTH = 100;
 
-/** An app in TypeScript with the release. */
+/** Generates a TypeScript app for the release. */
 export function typescriptApp({ chart, release }: ImportedRelease): string {
   return `// Made from values of ${chart.name}.\n${typescriptOfReleases([release])}`;
 }
 
-/** An app in TypeScript with the releases of a valid release file. */
+/** Generates a TypeScript app for the releases in a valid release file. */
 export function typescriptOfReleases(releases: readonly Tree[]): string {
   const used = new Set(['Redis']);
   const statements = releases.map((release, index) => {
@@ -35,7 +35,7 @@ app.synth();
 }
 
 /**
- * A value in TypeScript.
+ * Formats a value as TypeScript.
  *
  * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`
  * @param used the names that the app imports
@@ -71,7 +71,7 @@ function code(type: string, value: unknown, used: Set<string>): string {
   return quoted(value);
 }
 
-/** The call of a factory. */
+/** Formats a factory call. */
 function instance(type: string, value: Tree, used: Set<string>): string {
   used.add(type);
   const [[factory, given]] = Object.entries(value);

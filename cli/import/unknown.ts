@@ -6,7 +6,8 @@ import type { Path } from './tree';
 /**
  * The entries for keys that the chart does not have.
  *
- * @param isPart whether the values are a part of an umbrella chart's, whose global values are for other charts too
+ * @param isPart whether the values are a part of an umbrella chart's, whose global values are for
+ * other charts too
  */
 export function unknownKeys(
   { ranges }: Chart,
@@ -15,7 +16,8 @@ export function unknownKeys(
 ): (path: Path) => EntryDetails {
   const known = knownPaths(range);
   return (path) => {
-    // Not values: `enabled` from an umbrella chart, `common` for the library chart, the title of `helm get values`.
+    // Not values: `enabled` from an umbrella chart, `common` for the library chart, the title of
+    // `helm get values`.
     if (/^(enabled$|common,|[A-Z-]+ VALUES$)/.test(path.join()) || (isPart && path[0] === 'global'))
       return { outcome: 'not a value' };
     const others = ranges.filter(
@@ -33,7 +35,7 @@ export function unknownKeys(
   };
 }
 
-/** The keys that have an effect, each with its last key, and the ones above them. */
+/** Maps each parent path to its child keys, for the keys that have an effect. */
 function knownPaths({ keys }: VersionRange): ReadonlyMap<string, Set<string>> {
   const paths = new Map<string, Set<string>>();
   for (const [key, rule] of Object.entries(keys)) {
@@ -48,7 +50,7 @@ function knownPaths({ keys }: VersionRange): ReadonlyMap<string, Set<string>> {
   return paths;
 }
 
-/** Where the key belongs that a user may have meant: deeper, less deep, or in another spelling. */
+/** Suggests the key that the user may have meant: at another depth, or spelled differently. */
 function hint(path: Path, known: ReadonlyMap<string, Set<string>>): string {
   const isKnown = (steps: Path) =>
     known.get(steps.slice(0, -1).join('.'))?.has(steps[steps.length - 1]) ?? false;

@@ -1,4 +1,4 @@
-/** The version at the beginning of an image's tag: `7.2` of `v7.2.4-debian-12-r9`. */
+/** The version at the start of an image tag: `7.2.4` in `v7.2.4-debian-12-r9`. */
 export interface Version {
   readonly major: number;
   readonly minor: number;

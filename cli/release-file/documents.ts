@@ -3,24 +3,27 @@ import * as yaml from 'yaml';
 import { plainContent, YamlFault } from './plain';
 import { offsetOf } from './positions';
 
-/** A line and a column of a file, as editors count them: from 1. */
+/** A 1-based line and column. */
 export interface Position {
   readonly line: number;
   readonly column: number;
 }
 
-/** What is wrong at a position of a file. */
+/** An error at a position in a file. */
 export interface Fault extends Position {
   readonly text: string;
 }
 
-/** A document of a YAML file. */
+/** One document in a YAML file. */
 export interface YamlDocument {
-  /** Objects, lists, strings, numbers, `true`, `false` and `null`. Undefined if the document is not valid YAML. */
+  /**
+   * Objects, lists, strings, numbers, `true`, `false` and `null`. Undefined if the document is not
+   * valid YAML.
+   */
   readonly content?: unknown;
-  /** What is wrong with the document; of several errors, the first. */
+  /** The document's first error. */
   readonly fault?: Fault;
-  /** The position of the key or the list element that a path of props leads to, or of the nearest one above it. */
+  /** The position of the key or list element at a prop path, or of its nearest parent. */
   positionOf(path: string): Position;
 }
 
@@ -43,13 +46,13 @@ const TOO_DEEP = 'the YAML is nested too deeply';
 const OTHERWISE =
   'not valid YAML; quote a value that begins with a character such as ! | > @ % or has a backslash';
 
-/** What messages call a file. */
+/** How error messages describe a file. */
 export interface FileWords {
   /** What the file is. */
   readonly kind: string;
-  /** What is wrong with an empty file. */
+  /** The error message for an empty file. */
   readonly empty: string;
-  /** The most characters that it may have. */
+  /** The maximum length in characters. */
   readonly limit?: number;
 }
 
@@ -61,7 +64,7 @@ const RELEASE_FILE: FileWords = {
 const template = ({ kind }: FileWords) =>
   `${kind} has no templates: replace {{ }} by values, or let your template tool write the file first`;
 
-/** The documents of a YAML file. Empty documents are left out, unless all of them are empty. */
+/** Parses a YAML file's documents. Empty ones are skipped, and an all-empty file is an error. */
 export function documentsOf(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
   const { limit = MOST_CHARACTERS } = words;
   if (text.length > limit)

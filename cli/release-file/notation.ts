@@ -1,6 +1,6 @@
 import * as library from '../../lib';
 
-/** The words of TypeScript in the messages of the library, and those of YAML. */
+/** Replacements that turn TypeScript terms in the library's messages into YAML terms. */
 const WORDS: readonly [RegExp, string][] = [
   [/\bk8s\.\w+\.from\w+\(([^)]+)\)/g, '$1'],
   [/\ba (Size|Duration|Cron|Cpu) of cdk8s(-plus)?,? or a string/g, 'a string'],
@@ -14,8 +14,9 @@ const WORDS: readonly [RegExp, string][] = [
 ];
 
 /**
- * A message of the library in the notation of release files. `RedisStorage.emptyDir({ sizeLimit:
- * '8Gi' })` becomes `{ emptyDir: { sizeLimit: '8Gi' } }`, and `PullPolicy.NEVER` becomes `Never`.
+ * Rewrites a library message in release file notation.
+ * `RedisStorage.emptyDir({ sizeLimit: '8Gi' })` becomes `{ emptyDir: { sizeLimit: '8Gi' } }`, and
+ * `PullPolicy.NEVER` becomes `Never`.
  */
 export function inYaml(message: string): string {
   const text = WORDS.reduce((each, [words, inFile]) => each.replaceAll(words, inFile), message);
@@ -25,7 +26,7 @@ export function inYaml(message: string): string {
   );
 }
 
-/** Replaces calls of factories, from the innermost one outwards. */
+/** Replaces factory calls, innermost first. */
 function withoutCalls(text: string): string {
   const replaced = text.replaceAll(
     /\b([A-Z]\w*)\.([a-z]\w*)\(([^()]*)\)/g,
@@ -36,8 +37,9 @@ function withoutCalls(text: string): string {
 }
 
 /**
- * How a file best spells each member of an enum: as Kubernetes or Redis does (`allkeys-lru`), or by
- * its name if the values are other words (`NONE` is `no`). A file may use both.
+ * The preferred spelling of each enum member in a file: the Kubernetes or Redis value
+ * (`allkeys-lru`), or the member name if the value is a different word (`NONE` is `no`). Both are
+ * accepted.
  */
 export function spellings(type: string): ReadonlyMap<string, string> {
   const members: [string, string][] = Object.entries(Object(library)[type] ?? {});

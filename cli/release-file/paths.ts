@@ -2,7 +2,7 @@ import { CLASSES, STRUCTS } from '../../imports/props';
 import { isMap } from './plain';
 import { stepsOf } from './positions';
 
-/** Where a prop of the library is in a release file. */
+/** A prop's location in a release file. */
 export interface FilePath {
   /** The path of the prop, or of the value that stands for it, or of its first missing key. */
   readonly path: string;
@@ -11,8 +11,8 @@ export interface FilePath {
 }
 
 /**
- * The library says `storage.size`, and a file has `storage.persistentVolumeClaim.size`. Of
- * `engine.version`, a file may only have `engine.redis`.
+ * Maps a library prop path to the file: `storage.size` becomes
+ * `storage.persistentVolumeClaim.size`, and `engine.version` may be just `engine.redis`.
  *
  * @param factories the factories of the file by their paths
  */
@@ -45,7 +45,7 @@ export function filePath(
   return { path, isSet: true };
 }
 
-/** A text with the props that it mentions as a file has them: `storage.emptyDir.sizeLimit`. */
+/** Rewrites the prop paths in a message as file paths: `storage.emptyDir.sizeLimit`. */
 export function withFactories(text: string, factories: ReadonlyMap<string, string>): string {
   return text.replaceAll(/(?<![\w./"-])([a-z]\w*)\.(\w+)/g, (mention, prop, field) => {
     const type = Object.hasOwn(STRUCTS.RedisProps, prop) ? STRUCTS.RedisProps[prop] : '';

@@ -1,7 +1,7 @@
 import type { Alias, ParsedNode, YAMLMap } from 'yaml';
 import * as yaml from 'yaml';
 
-/** What is wrong at an offset of the text. It never quotes a value, which may be a password. */
+/** An error at an offset in the text. It never quotes a value, which may be a password. */
 export class YamlFault extends Error {
   public constructor(
     public readonly offset: number,
@@ -80,7 +80,7 @@ function plainMap(
   return Object.fromEntries(entries);
 }
 
-/** A map of YAML. */
+/** A YAML map. */
 export interface PlainMap {
   readonly [key: string]: unknown;
 }

@@ -8,7 +8,8 @@ interface Child {
 }
 
 /**
- * Finds where in the text the key or list element at `path` begins. If it does not exist, the nearest parent counts.
+ * Finds where in the text the key or list element at `path` begins. If it does not exist, the
+ * nearest parent counts.
  */
 export function offsetOf(document: Document.Parsed, path: string): number | undefined {
   let found: Child | undefined;

@@ -12,18 +12,18 @@ import { MOST_REFUSALS, Reader } from './values';
 export interface FileRelease {
   /** The namespace. Without one, `kubectl apply` chooses it. */
   readonly namespace?: string;
-  /** The props, as an app in TypeScript would write them. */
+  /** The props, as a TypeScript app would pass them. */
   readonly props: RedisProps;
   /** The construct. */
   readonly redis: Redis;
 }
 
-/** What is wrong at a position of a YAML file. */
+/** An error at a position in a YAML file. */
 export interface Problem extends Fault {
   readonly file: string;
 }
 
-/** The problems of YAML files. The message has a line for each: file, line, column and text. */
+/** Errors in YAML files. The message has one line for each: file, line, column and text. */
 export class YamlFileError extends Error {
   public constructor(public readonly problems: readonly Problem[]) {
     super(
@@ -66,7 +66,7 @@ function faultOf(refusal: Refusal, document: YamlDocument, { factories }: Reader
   const { where, what } = refusalParts({ ...refusal, prop: path });
   const subject = path === '' ? 'the release' : `${where}${isSet ? '' : ' (not set)'}`;
   const text = `${subject}: ${withFactories(inYaml(what), factories)}`;
-  // A key can have line breaks and escape sequences for the terminal.
+  // A key can contain newlines and terminal escape sequences.
   return { ...document.positionOf(path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
 }
 
@@ -94,8 +94,8 @@ function checkIsRelease(content: unknown): PlainMap {
 }
 
 /**
- * Makes a release, or records why it cannot. The library stops at its first refusal, so a refused
- * directive is left out for another attempt: people paste a whole redis.conf.
+ * Builds a release, or records why it cannot. The library stops at its first refusal, so retry
+ * without each rejected directive to report them all: users paste entire redis.conf files.
  */
 function build(app: App, fields: PlainMap, reader: Reader): FileRelease[] {
   const release = reader.attempt(() => newRelease(app, fields));
@@ -105,13 +105,13 @@ function build(app: App, fields: PlainMap, reader: Reader): FileRelease[] {
     const [remaining, earlier] = [rest, reader.refusals.length];
     reader.attempt(() => newRelease(new App(), remaining));
     rest = withoutDirective(remaining, reader.refusals[earlier]);
-    // Another refusal may only be the result of the missing directives.
+    // Any other refusal may just be a side effect of the removed directives.
     if (rest === undefined) reader.refusals.length = earlier;
   }
   return [];
 }
 
-/** The fields without the directive that a refusal is about; undefined if it is about none. */
+/** The fields without the rejected directive; undefined if the refusal is not about a directive. */
 function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undefined {
   const [prop, key] = stepsOf(refusal?.prop ?? '');
   const directives = /^(redis|sentinel)Config$/.test(prop) ? fields[prop] : undefined;
@@ -128,7 +128,7 @@ function newRelease(app: App, fields: PlainMap): FileRelease {
   return { namespace, props, redis };
 }
 
-/** The release that has each object of an app. */
+/** The release that owns each of an app's objects. */
 const owners = new WeakMap<App, Map<string, Redis>>();
 
 /** `redis` with a proxy has a Service `redis-master`, and so has a release `redis-master`. */

@@ -4,12 +4,12 @@ import * as library from '../../lib';
 import { checkType, meant, type Refusal, refusalOf, refuse } from '../../lib/internal';
 import { isMap, type PlainMap } from './plain';
 
-/** The classes of the library by their names. */
+/** The library's classes, by name. */
 const named = library as unknown as {
   readonly [name: string]: { readonly [factory: string]: (...values: unknown[]) => unknown };
 };
 
-/** The types of the fields of a struct, or of the parameters of a factory. */
+/** The types of a struct's fields or a factory's parameters. */
 interface Types {
   readonly [name: string]: string;
 }
@@ -17,14 +17,14 @@ interface Types {
 /** The type of a field or a parameter. A required one has an exclamation mark in the table. */
 const typeOf = (types: Types, name: string) => types[name].replace('!', '');
 
-/** cdk8s spells a few fields of Kubernetes differently: `hostIP` is `hostIp`. */
+/** cdk8s spells a few Kubernetes fields differently: `hostIP` is `hostIp`. */
 const WRITTEN = new Map(Object.entries(K8S_SPELLINGS).map(([written, name]) => [name, written]));
 
-/** Nobody reads more, and a file can have thousands. */
+/** A file can have thousands of errors, and nobody reads more than this. */
 export const MOST_REFUSALS = 50;
 
 /**
- * The value of a prop, made from the plain value in a file.
+ * Converts a plain value from a file into a prop value.
  *
  * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`
  * @param path of the value in the file
@@ -36,10 +36,10 @@ export function propValue(type: string, given: unknown, path: string): unknown {
   return reader.refusals.length > 0 ? refuse(reader.refusals[0]) : value;
 }
 
-/** Makes props from plain values, and goes on after a wrong one to find the others. */
+/** Converts plain values into props, and continues after an error to find the rest. */
 export class Reader {
   public readonly refusals: Refusal[] = [];
-  /** The factory that the file has at a path. The library leaves it out of its own paths. */
+  /** The factory used at each path in the file. The library's own paths omit it. */
   public readonly factories = new Map<string, string>();
 
   /** Runs some work, and records its refusal. */
@@ -89,7 +89,8 @@ export class Reader {
         : given;
     const fields = STRUCTS[type] ?? K8S_FIELDS[type];
     if (fields !== undefined) return isMap(given) ? this.fields(fields, given, path) : given;
-    // Where TypeScript takes an object or a string, such as a Secret or a size, a file has the string.
+    // Where TypeScript takes an object or a string, such as a Secret or a size, a file has the
+    // string.
     if (/^[A-Z]\w*$/.test(type) && isMap(given)) checkType('string', path, given);
     return given;
   }
@@ -104,7 +105,7 @@ export class Reader {
     return Object.fromEntries(entries);
   }
 
-  /** The result of the factory that is the one key of a map. */
+  /** Calls the factory named by a map's only key. */
   private instance(type: string, given: unknown, path: string): unknown {
     const factories = Object.keys(CLASSES[type]);
     const [factory, ...others] = isMap(given) ? Object.keys(given) : [];
@@ -174,7 +175,7 @@ function scalar(given: unknown, path: string): unknown {
   return refuse({ prop: path, reason: `must be ${allowed}`, got: given, allowed, fix });
 }
 
-/** What Helm charts and manifests call a field. */
+/** Common names for our fields in Helm charts and manifests. */
 const OTHER_NAMES = new Map([
   ['replicas', 'members'],
   ['replicaCount', 'members'],
@@ -195,7 +196,7 @@ function refuseKey(path: string, key: string, names: readonly string[]): never {
   });
 }
 
-/** The arguments of a factory in their order. The fields of `props` stand beside the others. */
+/** A factory's positional arguments. In a file, the fields of `props` sit alongside the others. */
 export function positional(parameters: Types, given: PlainMap): unknown[] {
   const others = Object.entries(given).filter(([name]) => !Object.hasOwn(parameters, name));
   const props = others.length > 0 ? Object.fromEntries(others) : undefined;

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 
 const BLOCK = 512;
 
-/** A .tar.gz of text files. A path's folder has at most 155 bytes, and its file name 100. */
+/** Builds a .tar.gz of text files. Directories are limited to 155 bytes and filenames to 100. */
 export function archiveOf(files: ReadonlyMap<string, string>): Buffer {
   const entries = [...files].flatMap(([path, text]) => {
     const content = Buffer.from(text);
@@ -12,7 +12,7 @@ export function archiveOf(files: ReadonlyMap<string, string>): Buffer {
   return gzipSync(Buffer.concat([...entries, Buffer.alloc(2 * BLOCK)]));
 }
 
-/** The ustar header of POSIX. */
+/** A POSIX ustar header. */
 function headerOf(path: string, size: number): Buffer {
   const header = Buffer.alloc(BLOCK);
   const octal = (value: number, offset: number, digits: number) =>

@@ -4,7 +4,7 @@ import type { Json } from '../kubectl';
 
 const MASK = '[redacted]';
 
-/** The library's containers. Any other is the user's, and may have anything in its spec and log. */
+/** The library's containers. Any other is the user's, and its spec and log may contain anything. */
 const OWN_CONTAINERS =
   /^(redis|sentinel|(sentinel-)?exporter|haproxy|verification|backup|upload|download|restore|copy)$/;
 
@@ -51,7 +51,7 @@ export class Redaction {
     );
   }
 
-  /** A copy of any JSON value. */
+  /** Returns a redacted copy of any JSON value. */
   public value(value: Json): Json {
     return JSON.parse(JSON.stringify(value), (key, each) => {
       if (key === 'managedFields') return undefined;

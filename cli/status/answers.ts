@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import type { Share } from './state';
 
-/** Runs in the container `redis` of a member. Each question has two seconds, because a server may hang. */
+/** Runs in a member's container. Each query times out after two seconds, in case a server hangs. */
 export const QUESTIONS = `
 . /etc/redis/release.env
 ask() { timeout 2 sh /etc/redis/cli.sh "$@" 2>&1; }
@@ -21,25 +21,25 @@ echo '=== certificate'; cat /run/tls/tls.crt 2> /dev/null
 echo; echo '=== authorities'; cat /run/tls/ca.crt 2> /dev/null
 true`;
 
-/** What the questions have found out. */
+/** The parsed results of QUESTIONS. */
 export interface Answers {
-  /** The addresses of all members, in the order of their pods. */
+  /** All members' addresses, in pod order. */
   readonly members: readonly string[];
-  /** The fields of INFO; empty if redis does not answer. */
+  /** The fields of INFO; empty if Redis does not answer. */
   readonly info: ReadonlyMap<string, string>;
-  /** The error with which redis answers instead. */
+  /** The error that Redis returns instead. */
   readonly error?: string;
-  /** What Sentinel says of the master; empty if it does not answer. */
+  /** Sentinel's view of the master; empty if it does not respond. */
   readonly sentinel: ReadonlyMap<string, string>;
   readonly canFailOver: boolean;
   readonly minReplicas?: number;
   readonly hasOldPassword: boolean;
-  /** Whether it waits for a backup, or copies one, before its redis starts. */
+  /** Whether it is waiting for or loading a backup before Redis starts. */
   readonly takesBackup: boolean;
   readonly volume?: Share;
-  /** How much the server has that a standby follows, in bytes. */
+  /** The replication offset of the server that a standby follows, in bytes. */
   readonly sourceOffset?: number;
-  /** When the certificate ends, or its authority if that ends sooner, in ISO 8601. */
+  /** When the certificate or its CA expires, whichever is sooner, in ISO 8601. */
   readonly certificateEnds?: string;
 }
 
@@ -59,7 +59,7 @@ export function answersIn(text: string): Answers {
         value,
       ]),
     ),
-    // names and values take turns
+    // Names and values alternate.
     sentinel: new Map(
       lines.flatMap((name, index) =>
         index % 2 === 0 && index + 1 < lines.length ? [[name, lines[index + 1]]] : [],
@@ -78,7 +78,7 @@ export function answersIn(text: string): Answers {
   };
 }
 
-/** The replicas of a server, each with the bytes that it has not confirmed yet. */
+/** A server's replicas, each with its unacknowledged bytes. */
 export function replicasIn(info: Answers['info'] = new Map()): { host: string; lag: number }[] {
   return [...info.values()].flatMap((value) => {
     const [, host, offset] = /^ip=([^,]+),.*\boffset=(\d+)/.exec(value) ?? [];
@@ -91,7 +91,7 @@ const certificatesIn = (text: string) =>
     (each) => new X509Certificate(each),
   );
 
-/** The first end in a chain. Of the authorities that have signed it, the one that lasts longest counts. */
+/** The earliest expiry in a chain. Of the CAs that signed it, the longest-lived one counts. */
 function endOf(chain: X509Certificate[], authorities: X509Certificate[]): string | undefined {
   const ends = (list: X509Certificate[]) =>
     list.map(({ validTo }) => new Date(validTo).toISOString()).sort();

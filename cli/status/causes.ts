@@ -8,19 +8,19 @@ import { secretsOf } from '../secrets';
 import { conditionOf } from './objects';
 import type { MemberState, ReleaseState } from './state';
 
-// What lies behind the symptoms of a release.
+// The root causes behind a release's symptoms.
 
-/** A pod that is not ready after this long needs more than patience, unless it is loading data. */
+/** A pod that is unready for this long counts as stuck, unless it is loading data. */
 const PATIENCE_MS = 120_000;
 const LAST_WORDS = 3;
 
-/** The Secrets and keys that a new pod would wait for. Without the permission, there are none. */
+/** The Secrets and keys that a new pod would wait for. Empty without permission to read them. */
 export async function missingSecrets(
   kubectl: Kubectl,
   set: Json,
 ): Promise<ReleaseState['missingSecrets']> {
   const required = secretsOf(set.spec.template?.spec).filter(({ optional }) => !optional);
-  // The template prints the names of the keys, and no value.
+  // The template prints key names only, never values.
   const template = '--output=go-template=keys:{{range $key, $_ := .data}} {{$key}}{{end}}';
   const missing = [...new Set(required.map(({ name }) => name))].map(async (secret) => {
     try {
@@ -38,7 +38,7 @@ export async function missingSecrets(
   return (await Promise.all(missing)).flat();
 }
 
-/** Why a pod that is not ready does not start: what Kubernetes last said of it, or its own log. */
+/** Why an unready pod does not start: its latest warning event, or the end of its log. */
 export async function lastWords(kubectl: Kubectl, pod: Json): Promise<string[] | undefined> {
   if (pod === undefined || pod.metadata.deletionTimestamp || isReady(pod)) return undefined;
   const { name, uid } = pod.metadata;
@@ -54,7 +54,7 @@ export async function lastWords(kubectl: Kubectl, pod: Json): Promise<string[] |
   }
   const { terminated } = container.state.terminated ? container.state : (container.lastState ?? {});
   if (terminated?.reason === 'OOMKilled') return [`${container.name} exceeded its memory limit`];
-  // Between two crashes, the present log has not reached the error yet.
+  // Between crashes, the current log has not reached the error yet.
   const previous = container.state.running && terminated?.exitCode > 0 ? ['--previous'] : [];
   const log = await kubectl.logs(name, container.name, '--tail=20', ...previous).catch(unless());
   const lines = (log ?? '').split('\n').filter((line) => line.trim() !== '');
@@ -85,7 +85,7 @@ export function isStuck(pod: Json, isLoading: boolean): boolean {
   );
 }
 
-/** The rolling update that has not finished, if there is one. */
+/** The unfinished rolling update, if any. */
 export function updateOf(
   { metadata, status = {} }: Json,
   pods: readonly Json[],
@@ -93,7 +93,7 @@ export function updateOf(
 ): ReleaseState['update'] {
   const isSeen = !(status.observedGeneration < metadata.generation);
   const revisions = pods.map((pod) => pod?.metadata.labels?.['controller-revision-hash']);
-  // After a rollback the two revisions of the StatefulSet are the same, and one pod has another.
+  // After a rollback, the StatefulSet's two revisions match, but one pod has another.
   const all = [status.currentRevision, ...revisions].filter((each) => each !== undefined);
   if (isSeen && all.every((each) => each === status.updateRevision)) return undefined;
   if (status.updateRevision === undefined) return undefined;
@@ -105,7 +105,7 @@ export function updateOf(
   return { updated: done.length, total: members.length, stuckAt };
 }
 
-/** The PVCs of members that are smaller than the StatefulSet's template. */
+/** The member PVCs that are smaller than the StatefulSet's template. */
 export function smallClaims(
   set: Json,
   pods: readonly string[],
@@ -124,7 +124,7 @@ export function smallClaims(
   );
 }
 
-/** What synth would say of the versions that really run, such as `redis 8.2.3`. */
+/** The synth warnings for the versions actually running, such as `redis 8.2.3`. */
 export function engineWarnings(engines: readonly string[]): string[] {
   return engines.flatMap((engine) => {
     const [family, version] = engine.split(' ') as ['redis' | 'valkey', string];

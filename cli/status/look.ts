@@ -14,7 +14,7 @@ import { CLAIMS, NODES, problemsOf } from './problems';
 import type { MemberState, ReleaseState } from './state';
 
 /**
- * The state of a release, as far as the user's rights go.
+ * Reads a release's state, as far as the user's permissions allow.
  *
  * @throws if kubectl can't read its pods
  */
@@ -58,7 +58,7 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
   const answers = await Promise.all(
     placed.map(({ member, pod, node }) => {
       if (pod?.status.phase !== 'Running' || isLost(node)) return undefined;
-      // While Redis crashes, its Sentinel still has a vote.
+      // While Redis is crash-looping, its Sentinel still has a vote.
       const redis = pod.status.containerStatuses?.find(({ name }: Json) => name === 'redis');
       const container = redis === undefined || redis.state.running ? 'redis' : 'sentinel';
       return attempt(
@@ -148,7 +148,7 @@ const isLoading = (answers: Answers | undefined) =>
     (name) => answers?.info.get(name) === '1',
   );
 
-/** What a release follows that has no master of its own: a server that is no member. */
+/** The external server that a release without its own master replicates from. */
 function standby(answers: readonly (Answers | undefined)[]): ReleaseState['follows'] {
   const infos = answers.flatMap((each) => (each?.info.size ? [each.info] : []));
   const host = infos[0]?.get('master_host');
@@ -200,7 +200,7 @@ function serverState(
   };
 }
 
-/** The value that more than half of a list has. */
+/** The majority value in a list, if any. */
 function majority(values: readonly (string | undefined)[]): string | undefined {
   return values.find(
     (value) =>

@@ -1,7 +1,7 @@
 import type { Json } from '../kubectl';
 import type { JobState, ReleaseState } from './state';
 
-// What the objects of Kubernetes say of a release.
+// What Kubernetes objects report about a release.
 
 export const conditionOf = (object: Json, name: string) =>
   (object?.status?.conditions ?? []).find(({ type }: Json) => type === name);
@@ -34,7 +34,7 @@ export function backupState(
   };
 }
 
-/** The newest Job of a component; undefined if there is none. */
+/** A component's newest Job, if any. */
 export function jobState(
   component: string,
   jobs: readonly Json[],
@@ -53,7 +53,7 @@ export function jobState(
     : { state: 'under way', reason };
 }
 
-/** What the first of these pods that has succeeded wrote into its status. */
+/** The termination message of the first successful pod. */
 function resultOf(pods: readonly Json[]): string | undefined {
   const succeeded = pods.find(({ status }) => status.phase === 'Succeeded');
   return succeeded && containerStates(succeeded).at(-1).terminated.message?.trim();
@@ -72,7 +72,7 @@ const containerStates = ({ status }: Json): Json[] =>
     ({ state }) => state,
   );
 
-/** Why a pod has no node, or a container can't start. */
+/** Why a pod is unscheduled or a container can't start. */
 function waitsFor(pod: Json): string | undefined {
   return (
     conditionOf(pod, 'PodScheduled')?.message ??
@@ -82,7 +82,7 @@ function waitsFor(pod: Json): string | undefined {
   );
 }
 
-/** The last line of a container that has failed, without the time and the name of the pod. */
+/** A failed container's last log line, without the timestamp and prefix. */
 function lastError(pod: Json): string | undefined {
   const { reason, message } =
     containerStates(pod).find(({ terminated }) => terminated?.exitCode > 0)?.terminated ?? {};

@@ -8,14 +8,16 @@ const SECURITY = 'docs/how-to/secure-a-release.md';
 const RESTORE = 'docs/how-to/back-up.md#restore';
 const RESTORE_JOB = 'docs/how-to/back-up.md#restore-into-a-new-release';
 
-/** How `unseen` names the nodes. Most users may not read them, and a release can be judged without them. */
+/**
+ * The label for nodes in `unseen`. Most users cannot read nodes, and the verdict doesn't need them.
+ */
 export const NODES = 'the zones of the nodes';
 export const CLAIMS = 'the sizes of the PVCs';
 
 type Facts = Omit<ReleaseState, 'problems'>;
 type Check = [applies: boolean, what: string, page: string, lastWords?: readonly string[]];
 
-/** What is wrong with a release, the worst first. What could not be seen is not called wrong. */
+/** A release's problems, worst first. Anything that could not be read is not reported as one. */
 export function problemsOf(state: Facts): Problem[] {
   if (state.members.length === 0)
     return [
@@ -27,7 +29,7 @@ export function problemsOf(state: Facts): Problem[] {
   const { update, missingSecrets } = state;
   const isDown = ({ pod, ready }: MemberState) => pod !== 'Running' || !ready;
   const down = state.members.filter(isDown);
-  // Symptoms are left out where their cause is known. A pod that is being replaced is expected.
+  // Omit symptoms whose cause is known. A pod that is being replaced is expected to be down.
   const isExplained = (member: MemberState) =>
     missingSecrets.length > 0
       ? /^(Pending|PodInitializing|ContainerCreating|does not exist)$/.test(member.pod)
@@ -41,7 +43,7 @@ export function problemsOf(state: Facts): Problem[] {
     : isHidden(state) || members.length === 0
       ? []
       : ofFailover(state, members.length);
-  // A release that waits for its backup has no master, and that is as it should be.
+  // A release that is waiting for its backup is expected to have no master.
   const checks = [
     ...ofCauses(state),
     ...ofRestore(state),
@@ -63,7 +65,7 @@ export const isWell = ({ problems, update, unseen }: ReleaseState) =>
   update === undefined &&
   unseen.every((each) => each.startsWith(NODES) || each.startsWith(CLAIMS));
 
-/** Whether most members run and could not be asked, as without the right to `kubectl exec`. */
+/** Whether most members are running but could not be queried, as without exec permission. */
 export const isHidden = ({ members }: Facts) =>
   members.filter(({ pod, asked }) => pod === 'Running' && !asked).length > members.length / 2;
 

@@ -1,28 +1,31 @@
-/** The state of a release, as `status --output json` prints it. Sizes are in bytes, times in seconds. */
+/**
+ * The state of a release, as `status --output json` prints it. Sizes are in bytes, times in
+ * seconds.
+ */
 export interface ReleaseState {
   readonly name: string;
   readonly namespace: string;
   /** For example `redis 8.6.6`. */
   readonly engine?: string;
-  /** The master that most sentinels name. */
+  /** The master that a majority of Sentinels report. */
   readonly master?: string;
-  /** For how long at least it has been the master. */
+  /** A lower bound on how long it has been the master. */
   readonly masterFor?: number;
-  /** For a standby: the server that it follows, and how many seconds ago all members had heard of it. */
+  /** For a standby: its source, and the longest time since a member last heard from it. */
   readonly follows?: { readonly source: string; readonly heard: number };
-  /** For a release that a standby follows: how far each member of the standby is behind the master. */
+  /** For a primary: each standby member's lag behind the master. */
   readonly standbyLags: readonly number[];
-  /** How many of the sentinels that could be asked name this master, and how many say that they could replace it now. */
+  /** How many reachable Sentinels report this master, and how many could fail over now. */
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
   readonly members: readonly MemberState[];
   readonly proxies?: { readonly ready: number; readonly wanted: number };
-  /** When the certificate or its authority ends, in ISO 8601. */
+  /** When the certificate or its CA expires, in ISO 8601. */
   readonly certificateEnds?: string;
-  /** Undefined if the release makes no backups. */
+  /** Undefined if backups are not configured. */
   readonly backups?: {
-    /** When one last succeeded, in ISO 8601. */
+    /** The time of the last successful backup, in ISO 8601. */
     readonly last?: string;
-    /** What that one has reported, while its pod exists. */
+    /** That backup's result, while its pod exists. */
     readonly result?: {
       readonly file: string;
       readonly keys: number;
@@ -37,16 +40,20 @@ export interface ReleaseState {
   };
   /** The Job that restores a backup, if there is one. */
   readonly restore?: JobState;
-  /** Whether a member waits for a backup, or copies one. Until it has it, the release has no master. */
+  /** Whether a member is waiting for or loading a backup. Until then, the release has no master. */
   readonly takesBackup: boolean;
-  /** A rolling update that has not finished: how many pods are new and ready, and which is stuck. */
+  /**
+   * A rolling update that has not finished: how many pods are new and ready, and which is stuck.
+   */
   readonly update?: { readonly updated: number; readonly total: number; readonly stuckAt?: string };
-  /** The Secrets that pods need and that do not exist, or that lack these keys. */
+  /** The required Secrets that do not exist or lack these keys. */
   readonly missingSecrets: readonly {
     readonly secret: string;
     readonly keys?: readonly string[];
   }[];
-  /** The PVCs that are smaller than the release says, with both sizes as Kubernetes quantities. */
+  /**
+   * The PVCs that are smaller than the release requests, with both sizes as Kubernetes quantities.
+   */
   readonly smallClaims: readonly {
     readonly name: string;
     readonly capacity: string;
@@ -64,50 +71,50 @@ export interface MemberState {
   readonly name: string;
   /** `Running`, or why it does not run. */
   readonly pod: string;
-  /** Whether kubectl could ask its servers. */
+  /** Whether kubectl could query its servers. */
   readonly asked: boolean;
-  /** Whether its Service has another address than a pod has started with, or is gone. */
+  /** Whether its Service is gone, or has a different address than a pod started with. */
   readonly moved: boolean;
-  /** The error with which its redis answers. */
+  /** The error that its Redis returns. */
   readonly error?: string;
-  /** Whether it gets clients. */
+  /** Whether the pod is ready. */
   readonly ready: boolean;
   /** Whether it is not going to become ready by itself. */
   readonly stuck: boolean;
-  /** For a pod that is not ready: the end of its log, or the last warning of Kubernetes. */
+  /** For an unready pod: the end of its log, or its latest warning event. */
   readonly lastWords?: readonly string[];
   /** Whether it and a pod that starts now would reject each other's internal password. */
   readonly hasOldPassword?: boolean;
   readonly node?: string;
   readonly zone?: string;
   readonly restarts: number;
-  /** `master`, `replica`, or undefined if redis does not answer. */
+  /** `master`, `replica`, or undefined if Redis does not answer. */
   readonly role?: string;
   /** Whether a replica is connected to its master. */
   readonly connected?: boolean;
-  /** What a replica has not received yet. */
+  /** A replica's replication lag, in bytes. */
   readonly lag?: number;
   /** Whether Sentinel may promote a replica. */
   readonly promotable?: boolean;
   /** Sentinel promotes the replica with the lowest `replica-priority` above 0. */
   readonly priority?: number;
-  /** How many replicas it needs to take writes as master. */
+  /** How many replicas it needs to accept writes as master. */
   readonly minReplicas?: number;
-  /** Whether it deletes any key to make room, so that a full memory is normal. */
+  /** Whether it can evict any key, so that full memory is normal. */
   readonly evicts?: boolean;
   readonly keys?: number;
   readonly memory?: Share;
   readonly volume?: Share;
   readonly clients?: Share;
-  /** Whether the last write into the files of its data failed. */
+  /** Whether the last AOF or RDB write failed. */
   readonly persistenceFails?: boolean;
 }
 
 export interface JobState {
   readonly state: 'under way' | 'complete' | 'failed';
-  /** Why its last try failed, or can't start. */
+  /** Why its last attempt failed or can't start. */
   readonly reason?: string;
-  /** What it has reported when it succeeded, while its pod exists. */
+  /** Its result on success, while its pod exists. */
   readonly result?: string;
 }
 
@@ -118,8 +125,8 @@ export interface Share {
 
 export interface Problem {
   readonly what: string;
-  /** Those of the pod that it is about. */
+  /** The last log lines of the affected pod. */
   readonly lastWords?: readonly string[];
-  /** The page of the documentation that helps. */
+  /** The relevant documentation page. */
   readonly page: string;
 }

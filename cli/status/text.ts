@@ -3,7 +3,7 @@ import { counted, size, table, wrapped } from '../terminal';
 import { isHidden, isWell } from './problems';
 import type { JobState, MemberState, ReleaseState, Share } from './state';
 
-/** The state of a release on a screen of this width. */
+/** Formats a release's state for a terminal of this width. */
 export function textOf(state: ReleaseState, context: string | undefined, columns: number): string {
   const {
     name,
@@ -140,7 +140,9 @@ function tables(rows: readonly string[][], columns: number): string[] {
   ];
 }
 
-/** Whether the sentinels name a master, whose pod runs, and it was not seen to be something else. */
+/**
+ * Whether the Sentinels report a master whose pod is running and not known to have another role.
+ */
 const leads = ({ master, members }: ReleaseState) =>
   members.some(
     ({ name, pod, asked, role }) =>
@@ -204,7 +206,7 @@ function rowOf({
     share(volume),
     clients === undefined ? '' : String(clients.used),
   ];
-  // The reason why a pod does not run can be a sentence, which is among the problems.
+  // The reason can be a whole sentence, which is listed under the problems instead.
   return [
     name,
     state.length > 30 ? 'does not run' : state,

@@ -14,7 +14,7 @@ import {
   unneeded,
 } from './rule';
 
-/** What a pod with a server has, in today's and in older keys. */
+/** The server pod's keys, both current and legacy. */
 export const POD_BEFORE_14: Keys = {
   ...POD,
   command: unneeded(reasons.START),

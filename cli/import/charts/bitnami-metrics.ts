@@ -16,7 +16,7 @@ import {
   unneeded,
 } from './rule';
 
-/** A PrometheusRule. The charts have no alerts, only a place for those of the user. */
+/** The PrometheusRule keys. The charts ship no alerts, only a slot for the user's. */
 export const ALERTS: Keys = {
   enabled: switches('metrics.alerts'),
   namespace: text('metrics.alerts.namespace'),
@@ -35,7 +35,7 @@ const MONITOR: Keys = {
   additionalLabels: stringMap('metrics.serviceMonitor.labels'),
   labels: ineffective('the chart reads additionalLabels'),
   honorLabels: flag('metrics.serviceMonitor.honorLabels'),
-  // The name before 18.19.3 has two l.
+  // Before 18.19.3, the key was spelled with a double l.
   ...sameRule('relabelings relabellings', list('metrics.serviceMonitor.relabelings')),
   metricRelabelings: list('metrics.serviceMonitor.metricRelabelings'),
   port: unneeded(reasons.MONITOR),
@@ -48,7 +48,7 @@ const MONITOR: Keys = {
   ),
 };
 
-/** The keys under `metrics` of bitnami, and most of those of CloudPirates. */
+/** Bitnami's `metrics` keys, which also cover most of CloudPirates'. */
 export const METRICS: Keys = {
   enabled: switches('metrics'),
   'image.registry': 'exporterRegistry',

@@ -16,13 +16,13 @@ import {
   unneeded,
 } from './rule';
 
-/** The probes of a container. */
+/** A container's probe keys. */
 export const PROBES: Keys = sameRule(
   'startupProbe livenessProbe readinessProbe customStartupProbe customLivenessProbe customReadinessProbe',
   unneeded(reasons.PROBES),
 );
 
-/** What a pod with a server has. The chart repeats it for each role. */
+/** The server pod's keys, which the chart repeats for each role. */
 export const POD: Keys = {
   ...underKey('resources', resources('resources.redis')),
   resourcesPreset: 'preset',

@@ -16,8 +16,8 @@ import {
 } from './rule';
 
 /**
- * Adds the keys and defaults that these chart versions have without Sentinel: separate ones for master and replicas. In
- * a release, the proxy's Service replaces the chart's.
+ * Adds the keys and defaults for running without Sentinel, where master and replicas are configured
+ * separately. In a release, the proxy's Service replaces the chart's.
  *
  * @param master the section of the master in the values
  * @param replica the section of the replicas
@@ -37,7 +37,8 @@ export function addKeysWithoutSentinel(
     const count = isOld ? 'cluster.slaveCount' : 'replica.replicaCount';
     const isStandalone = isSingle || String(at(count)) === '0';
     const isOther = (key: string) => ![master, replica, 'sentinel'].includes(key.split('.')[0]);
-    // The defaults are written for the replicas. The master has the same, and its own commands count.
+    // The defaults are written for replicas. The master shares them, but its own disabled commands
+    // apply.
     const keyOf = (key: string) =>
       isStandalone || key.endsWith('.disableCommands')
         ? key.replace(`${replica}.`, `${master}.`)
@@ -49,7 +50,7 @@ export function addKeysWithoutSentinel(
       isStandalone,
       masterSuffix: isStandalone && master === 'primary' ? '-primary' : undefined,
       keys: {
-        // An invented key, because the chart always has this Service.
+        // A synthetic key, because the chart always has this Service.
         [`${master}.service.enabled`]: isStandalone ? switches('services.master') : PROXY,
         ...underKey(master, {
           ...role('master', pod),
@@ -81,7 +82,7 @@ export function addKeysWithoutSentinel(
   return { ...range, variant };
 }
 
-/** An overlay may have settings for Sentinel without the switch. Many set all images, used or not. */
+/** An overlay may configure Sentinel without enabling it. Many set every image, used or not. */
 export function hasSentinel({ sentinel }: Tree): boolean {
   if (!isTree(sentinel)) return false;
   return sentinel.enabled === undefined

@@ -18,10 +18,10 @@ import {
   unneeded,
 } from './rule';
 
-/** Services for clients that do not speak Sentinel. */
+/** Services for clients without Sentinel support. */
 export const PROXY = switches('proxy', 'services.master', 'services.replicas');
 
-/** A Service for clients that do not speak Sentinel: the master's or the replicas'. */
+/** The master or replicas Service, for clients without Sentinel support. */
 export function roleService(role: 'master' | 'replicas'): Keys {
   const service = `services.${role}`;
   return {
@@ -44,14 +44,14 @@ export function roleService(role: 'master' | 'replicas'): Keys {
  */
 export const ONLY_SERVICE: Keys = underKey('service', roleService('master'));
 
-/** What becomes of the claims of a StatefulSet. */
+/** The StatefulSet's PVC retention policy. */
 export const RETENTION: Keys = underKey('persistentVolumeClaimRetentionPolicy', {
   whenDeleted: enumValue('storage.persistentVolumeClaim.retentionWhenDeleted'),
   whenScaled: enumValue('storage.persistentVolumeClaim.retentionWhenScaled'),
   enabled: 'retention',
 });
 
-/** The Service of clients that speak Sentinel, and the Services for clients that do not. */
+/** The Services for clients with and without Sentinel support. */
 const SERVICES: Keys = {
   'service.type': enumValue('services.client.type', reasons.OUTSIDE_SENTINEL),
   'service.annotations': stringMap('services.client.annotations'),

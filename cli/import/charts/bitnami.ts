@@ -72,7 +72,7 @@ const SINCE_14: Keys = {
   useExternalDNS: impossible(reasons.EXTERNAL),
 };
 
-/** What all versions do without being told. */
+/** The defaults that all versions share. */
 const DEFAULTS = {
   'sentinel.downAfterMilliseconds': 60000,
   'networkPolicy.allowExternal': true,
@@ -94,7 +94,7 @@ const renamed = (master: string): Chart['renamed'] => [
   ...(master === '-master' ? [] : [[master, '-master', 'proxy'] as const]),
 ];
 
-/** What both charts have, and others have not. */
+/** Keys that both Bitnami charts have and other charts lack. */
 const DISTINCTIVE_KEYS = [
   'replica',
   'commonConfiguration',
@@ -187,7 +187,7 @@ export const BITNAMI_VALKEY: Chart = {
       keys: {
         'global.valkey.password': 'password',
         ...SINCE_14,
-        // The chart says primary where that of Redis says master.
+        // This chart says "primary" where the Redis chart says "master".
         ...Object.fromEntries(
           Object.entries(SINCE_14).map(([key, rule]) => [
             key.replace('Master', 'Primary').replace('master', 'primary'),

@@ -1,7 +1,7 @@
 import type { Tree } from '../tree';
 import type { Keys } from './rule';
 
-/** What the import knows of a chart. */
+/** What the importer knows about a chart. */
 export interface Chart {
   /** The name for `--chart`. */
   readonly name: string;
@@ -9,48 +9,72 @@ export interface Chart {
   readonly origin: RegExp;
   /** The server: `redis` or `valkey`. */
   readonly family: 'redis' | 'valkey';
-  /** The name of the chart itself, which is part of the names of its objects. */
+  /** The chart's own name, which is part of its object names. */
   readonly chart: string;
-  /** What the name of the chart's Secret has after the name of the release. @default - nothing */
+  /**
+   * The suffix of the chart's Secret name.
+   *
+   * @default - nothing
+   */
   readonly secretSuffix?: string;
-  /** The key of the password in the Secret that the chart makes. */
+  /** The password's key in the Secret that the chart creates. */
   readonly secretKey: string;
-  /** Before this major version of the chart, the default engine reads its data. @default - unknown */
+  /**
+   * The default engine can read the data of chart versions before this major version.
+   *
+   * @default - unknown
+   */
   readonly olderServerBefore?: number;
-  /** Whether the images need the scripts of the chart. */
+  /** Whether the images depend on the chart's scripts. */
   readonly hasCustomImages: boolean;
-  /** Keys by which the chart differs from others. */
+  /** Keys that distinguish the chart from others. */
   readonly distinctiveKeys: readonly string[];
-  /** Keys that no other chart has: one of them identifies the chart. @default - none */
+  /**
+   * Keys that no other chart has: one of them identifies the chart.
+   *
+   * @default - none
+   */
   readonly exclusiveKeys?: readonly string[];
-  /** The version ranges of the chart, the newest first. */
+  /** The chart's version ranges, newest first. */
   readonly ranges: readonly VersionRange[];
-  /** What has another name in the release. */
+  /** The objects whose names change in the release. */
   readonly renamed: readonly Renamed[];
 }
 
-/** The end of an old name and of the new one, and the prop that the release needs for the new name. */
+/** The old and new name suffixes, and the prop that the new name requires. */
 export type Renamed = readonly [old: string, now: string, prop?: string];
 
 /** The versions of a chart that read the same keys, and have the same defaults. */
 export interface VersionRange {
-  /** The versions in words. */
+  /** A human-readable description of the range. */
   readonly name: string;
   /** The first major version. */
   readonly since: number;
-  /** The oldest line of the server in the images of these versions. */
+  /** The oldest server release line in these versions' images. */
   readonly server?: number;
-  /** What becomes of the keys. */
+  /** The rule for each key. */
   readonly keys: Keys;
-  /** The values that the chart uses for keys that are not given, where the release would behave otherwise. */
+  /** The chart's defaults, where the release would otherwise behave differently. */
   readonly defaults: { readonly [key: string]: unknown };
-  /** Whether the chart's version says that the default engine reads its data. @default false */
+  /**
+   * Whether the chart version implies that the default engine can read its data.
+   *
+   * @default false
+   */
   readonly hasOlderServer?: boolean;
-  /** Whether the chart runs a single server. @default false */
+  /**
+   * Whether the chart runs a single server.
+   *
+   * @default false
+   */
   readonly isStandalone?: boolean;
-  /** The suffix of the single server's Service, unless it is `-master`. @default - none */
+  /**
+   * The suffix of the single server's Service, unless it is `-master`.
+   *
+   * @default - none
+   */
   readonly masterSuffix?: string;
-  /** What differs in the mode that the values choose, if the chart then reads other keys. */
+  /** Overrides for the mode that the values select, if the chart reads other keys in that mode. */
   readonly variant?: (range: VersionRange, values: Tree) => Variant | undefined;
 }
 

@@ -7,7 +7,7 @@ import { VALKEY } from './valkey';
 export type { Chart, VersionRange } from './chart';
 export type { Copied, Directive, InputName, Keys, Omitted, Rule, Switch } from './rule';
 
-/** The charts whose values the import knows. */
+/** The charts that the importer supports. */
 export const CHARTS: readonly Chart[] = [
   BITNAMI_REDIS,
   BITNAMI_VALKEY,

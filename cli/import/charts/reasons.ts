@@ -1,4 +1,4 @@
-/** The reasons that several keys of several charts share. */
+/** Explanations shared by several keys and charts. */
 
 export const START = 'the release starts and stops its servers with its own scripts';
 export const NO_COPY =
@@ -37,7 +37,7 @@ export const EXTERNAL =
   'clients outside of the cluster connect through the proxy: set proxy, and services.master.type (docs/how-to/reach-from-outside.md)';
 export const OUTSIDE_SENTINEL = `this Service exposes the server and Sentinel, and Sentinel returns addresses that only work inside the cluster; ${EXTERNAL}`;
 
-/** What a release file cannot say, and a JSON patch in TypeScript can. */
+/** For settings that need a JSON patch in TypeScript, because a release file can't express them. */
 export const patch = (object: string): string =>
   `a release file has no prop for it; import with --as typescript and add a JSON patch on redis.${object}`;
 

@@ -210,7 +210,7 @@ const KEYS: Keys = {
   extraVolumes: list('pod.volumes'),
 };
 
-/** The keys of 2.x, where sentinels had pods of their own. */
+/** The keys of 2.x, where Sentinels had pods of their own. */
 const KEYS_2: Keys = {
   ...KEYS,
   'replicas.servers': 'members',

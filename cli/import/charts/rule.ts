@@ -1,13 +1,14 @@
-/** What the import makes of a key of a chart. */
+/** How the importer handles a chart key. */
 export type Rule = Copied | Directive | Switch | InputName | Omitted;
 
-/** The value becomes the value of a prop. */
+/** The value is copied to a prop. */
 export interface Copied {
-  /** The path of the prop in a release file, with dots. */
+  /** The prop's dotted path in a release file. */
   readonly prop: string;
   /**
-   * The type of the prop, because values files often have numbers and `true` in quotes. `enumValue` is a
-   * value of an enum: Kubernetes writes `LoadBalancer`, a release file `LOAD_BALANCER`. `enumValues` is a list of them.
+   * The prop's type, needed because values files often quote numbers and booleans. `enumValue`
+   * converts Kubernetes spelling (`LoadBalancer`) to a member name (`LOAD_BALANCER`), and
+   * `enumValues` does so for a list.
    */
   readonly type:
     | 'text'
@@ -19,25 +20,25 @@ export interface Copied {
     | 'list'
     | 'enumValue'
     | 'enumValues';
-  /** What a reader must know besides. */
+  /** An additional note for the report. */
   readonly note?: string;
 }
 
-/** The value is the argument of a directive of redis.conf. */
+/** The value is the argument of a redis.conf directive. */
 export interface Directive {
   readonly directive: string;
 }
 
-/** The value decides whether props exist, with everything below them. */
+/** The value enables or disables props, including everything under them. */
 export interface Switch {
   /**
-   * The paths of the props in a release file. The first prop may be an empty map; the others exist only together with
-   * it.
+   * The paths of the props in a release file. The first prop may be an empty map; the others exist
+   * only together with it.
    */
   readonly switches: readonly [string, ...string[]];
 }
 
-/** The value is read in `cli/import/props`, which asks for it by this name: it makes a prop together with others. */
+/** A named input that `cli/import/props` combines with others to produce a prop. */
 export type InputName =
   | 'name'
   | 'nameOverride'
@@ -95,14 +96,14 @@ export type InputName =
   | 'ingress'
   | 'port';
 
-/** The value does not become a value of the release. */
+/** The value is not carried over to the release. */
 export interface Omitted {
   readonly omitted: 'without effect' | 'not needed' | 'not possible' | 'dangerous';
   /** The reason, and what to do instead. */
   readonly why: string;
 }
 
-/** The keys of a chart. A key stands for all keys below it that are not in the table themselves. */
+/** A chart's rules by key. A key also covers any keys under it that have no rule of their own. */
 export interface Keys {
   readonly [key: string]: Rule;
 }
@@ -132,12 +133,12 @@ export function sameRule(keys: string, rule: Rule): Keys {
   return Object.fromEntries(keys.split(' ').map((key) => [key, rule]));
 }
 
-/** The keys of a table below another key. */
+/** Nests a table's keys under another key. */
 export function underKey(key: string, keys: Keys): Keys {
   return Object.fromEntries(Object.entries(keys).map(([name, rule]) => [`${key}.${name}`, rule]));
 }
 
-/** The requests and limits of a container. */
+/** A container's requests and limits. */
 export function resources(container: string): Keys {
   const props = (suffix: string): Keys => ({
     cpu: text(`${container}.cpu${suffix}`),

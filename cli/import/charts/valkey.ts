@@ -244,7 +244,7 @@ const BEFORE_1: Keys = {
   'networkPolicy.egress': unneeded(reasons.EGRESS),
 };
 
-/** Keys that the chart does not have: each holds a default that the chart has no value for. */
+/** Synthetic keys for chart behavior that no value controls. */
 const IMPLIED: Keys = {
   'implied.antiAffinity': 'antiAffinity',
   'implied.policy': 'policy',
@@ -260,7 +260,7 @@ const DEFAULTS = {
 /** The chart's valkey.conf leaves persistence to the server. */
 const SNAPSHOTS = 'appendonly no\nsave 3600 1 300 100 60 10000';
 
-/** The keys without these sections, each of which has no effect for one reason. */
+/** Marks these sections as having no effect, all for the same reason. */
 function without(keys: Keys, sections: string, why: string): Keys {
   const names = sections.split(' ');
   const isKept = (key: string) => !names.some((name) => `${key}.`.startsWith(`${name}.`));
@@ -311,7 +311,7 @@ function variantOf(range: VersionRange, values: Tree): Variant {
         'persistence.enabled': false,
         [`${sentinel}.masterSet`]: 'mymaster',
         [`${sentinel}.downAfterMilliseconds`]: 5000,
-        // Sentinel always has a password of its own, which may come from a Secret.
+        // Sentinel always has its own password, which may come from a Secret.
         [`${sentinel}.password`]: true,
       },
       renamed: [

@@ -1,6 +1,8 @@
 import type { Tree } from '../tree';
 
-/** The permissions that ACL rules give a user, as far as the props of a release can express them. */
+/**
+ * The permissions that ACL rules give a user, as far as the props of a release can express them.
+ */
 export interface Permissions {
   readonly isEnabled: boolean;
   /** Whether any password is accepted. */
@@ -82,7 +84,7 @@ export function permissionsOf(rules: string): Permissions {
   };
 }
 
-/** The server rejects other patterns beside `*`. */
+/** The server rejects other patterns alongside `*`. */
 function widest(patterns: readonly string[]): string[] {
   return patterns.includes('*') ? ['*'] : [...new Set(patterns)];
 }

@@ -13,8 +13,8 @@ import {
 } from './users';
 
 /**
- * Where the password of the user `default` comes from, unless an existing Secret has it: from the
- * Secret that the chart created, from the user, or from a generator.
+ * The source of the `default` user's password if no existing Secret has it: the chart's Secret,
+ * user input, or a generator.
  */
 export type PasswordSource = 'chart' | 'typed' | 'new';
 
@@ -28,7 +28,7 @@ const FROM_SECRET: EntryDetails = {
 };
 
 /**
- * The passwords and the users. `copied` has set the name and the key of the Secret. The release has
+ * Converts passwords and users. `copied` has already set the Secret's name and key. The release has
  * no password only if nothing in the values sets one.
  */
 export function auth(translation: Translation, configuration: Configuration): PasswordSource {
@@ -84,7 +84,7 @@ function passwordLines(lines: readonly Line[]): Line[] {
   return lines.filter(({ name, args }) => name === 'requirepass' && !/^(""|'')$/.test(args));
 }
 
-/** The values that give Sentinel a password of its own. */
+/** The values that give Sentinel its own password. */
 function sentinelPasswords(
   translation: Translation,
   { sentinel }: Configuration,
@@ -100,7 +100,7 @@ function sentinelPasswords(
   ];
 }
 
-/** Clients may ask Sentinel without a password if the chart let them. */
+/** Allows passwordless discovery if the chart did. */
 function discovery(translation: Translation, hasOwnPassword: boolean): void {
   const sentinel = translation.one('sentinelAuth') ?? translation.one('sentinelPasswordEnabled');
   if (sentinel === undefined || (hasOwnPassword && sentinel.rule !== 'sentinelAuth')) return;
@@ -112,7 +112,7 @@ function discovery(translation: Translation, hasOwnPassword: boolean): void {
   translation.set(`${path}.passwordlessDiscovery`, true, sentinel);
 }
 
-/** The users in the chart's own values for ACLs. */
+/** The users in the chart's ACL values. */
 function chartUsers(translation: Translation): ChartUser[] {
   const enabled = translation.one('acl');
   const [list, map, file, secret] = USER_INPUTS.map((input) => translation.all(input));
@@ -146,7 +146,7 @@ function chartUsers(translation: Translation): ChartUser[] {
   return users;
 }
 
-/** The name of the existing Secret with the passwords of the users. */
+/** The name of the existing Secret with the users' passwords. */
 function secretName(translation: Translation, secret?: ChartValue): string | undefined {
   if (secret === undefined) return undefined;
   if (/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(String(secret.value))) return String(secret.value);
@@ -158,8 +158,8 @@ function secretName(translation: Translation, secret?: ChartValue): string | und
 }
 
 /**
- * Sets `auth` for a chart with users. An unrestricted user `default` keeps its password, which
- * becomes that of the release itself, so that clients without a user name still log in.
+ * Sets `auth` for a chart with users. An unrestricted `default` user's password becomes the
+ * release's internal password, so that clients without a username can still log in.
  */
 function acl(
   translation: Translation,

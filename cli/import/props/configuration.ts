@@ -3,7 +3,7 @@ import type { ChartValue, Translation } from '../translation';
 import { flagsOf, type Line, linesOf } from './lines';
 import { variablesOf } from './pods';
 
-/** The directives that the chart gives its servers, from all values. A later one wins. */
+/** The directives that the chart passes to its servers, from all values. The last one wins. */
 export interface Configuration {
   readonly redis: readonly Line[];
   readonly sentinel: readonly Line[];
@@ -11,7 +11,7 @@ export interface Configuration {
 
 export function configurationOf(translation: Translation): Configuration {
   const lines = (value: ChartValue) => linesOf(value);
-  // The defaults of the chart first.
+  // Chart defaults come first.
   const common = translation.all('redisConf').reverse().flatMap(lines);
   const variables = (input: 'env' | 'sentinelEnv') =>
     translation.chartValues.filter(({ rule }) => rule === input).flatMap(ofVariables);
@@ -56,8 +56,8 @@ function forMaster(translation: Translation, lines: readonly Line[]): readonly L
 }
 
 /**
- * A user's own configuration replaces the chart's, so a directive that it lacks gets the default of
- * the server, not of the chart.
+ * A user's configuration replaces the chart's, so missing directives get the server's default
+ * rather than the chart's.
  */
 function serverDefaults(common: readonly Line[]): Line[] {
   const [first] = common;
@@ -78,7 +78,7 @@ function argumentsOf(translation: Translation): Line[] {
   });
 }
 
-/** A list of commands, or a string with commas. */
+/** Accepts a list of commands or a comma-separated string. */
 function disabled(chartValue: ChartValue): Line[] {
   const commands =
     [chartValue.value]
@@ -93,7 +93,7 @@ function disabled(chartValue: ChartValue): Line[] {
   }));
 }
 
-/** The directives that the entrypoint of an image makes from environment variables. */
+/** The directives that an image's entrypoint derives from environment variables. */
 function ofVariables(chartValue: ChartValue): Line[] {
   return variablesOf(chartValue).flatMap(({ name: variable, value }): Line[] => {
     const part = String(variable);

@@ -3,7 +3,10 @@ import { isOn } from '../switch';
 import type { ChartValue, Translation } from '../translation';
 import { isEmpty, isTree } from '../tree';
 
-/** The values that become a prop as they are. Of several values for one prop, the first one counts; maps and lists are joined. */
+/**
+ * Copies values directly to props. If several map to one prop, the first wins, except that maps and
+ * lists are merged.
+ */
 export function copied(translation: Translation, keys: Keys): void {
   const byProp = new Map<string, ChartValue[]>();
   for (const chartValue of translation.chartValues) {
@@ -49,8 +52,8 @@ export function copied(translation: Translation, keys: Keys): void {
 }
 
 /**
- * The switch of the section that a key is in, if it is off: `metrics.enabled` of `metrics.podLabels`, which are labels of
- * the whole pod. `switches` removes the props of the section itself.
+ * The `enabled` key of a key's section, if it is off. For example, `metrics.enabled` gates
+ * `metrics.podLabels`, which apply to the whole pod. `switches` removes the section's own props.
  */
 function switchedOff(
   { chartValues }: Translation,
@@ -65,7 +68,7 @@ function switchedOff(
   return chartValues.some((each) => each.key === above && isOn(each.value)) ? undefined : above;
 }
 
-/** The elements of several lists, each once. */
+/** Concatenates and deduplicates lists. */
 function joined(lists: readonly unknown[]): unknown {
   if (lists.length === 1) return lists[0];
   const byText = new Map(lists.flat().map((each) => [JSON.stringify(each), each]));
@@ -86,7 +89,7 @@ function isCopied(rule: Rule): rule is Copied {
   return typeof rule === 'object' && 'prop' in rule;
 }
 
-/** The value as the prop wants it. What does not fit stays as it is: the library refuses it, with the reason. */
+/** Coerces a value to the prop's type. Anything else is left for the library to reject. */
 function typed(type: Copied['type'], value: unknown): unknown {
   if (type === 'number')
     return typeof value === 'string' && value.trim() !== '' && Number.isFinite(Number(value))
@@ -111,7 +114,7 @@ function durationOf(milliseconds: number): string {
   return milliseconds % 1000 === 0 ? `${milliseconds / 1000}s` : `${milliseconds}ms`;
 }
 
-/** Numbers, `true` and `false` without quotes are texts for Kubernetes. */
+/** Converts unquoted numbers and booleans to the strings that Kubernetes expects. */
 export function text(value: unknown): unknown {
   return ['number', 'boolean'].includes(typeof value) ? String(value) : value;
 }

@@ -2,7 +2,7 @@ import type { EntryDetails, PropPath, Translation } from '../translation';
 import type { Configuration } from './configuration';
 import { joinedSaves, type Line } from './lines';
 
-/** Directives with a prop of their own. */
+/** Directives that have a dedicated prop. */
 const PROPS: { readonly [directive: string]: string } = {
   'maxmemory-policy': 'maxmemoryPolicy',
   'min-replicas-to-write': 'failover.minReplicasToWrite',
@@ -18,11 +18,11 @@ const UNITS: { readonly [directive: string]: string } = {
   'failover-timeout': 'ms',
 };
 
-/** The settings of the process of Sentinel. Its other directives are about the master. */
+/** Sentinel's process-level settings. Its other directives are per-master. */
 const OF_PROCESS =
   /^(loglevel|log-|syslog|port$|bind|dir$|daemonize|pidfile|logfile|protected-mode|tls-|aclfile|user$|requirepass|include$|maxclients|timeout$|tcp-)/;
 
-/** The directives of redis.conf and sentinel.conf. A later one counts, as in the files. */
+/** Converts redis.conf and sentinel.conf directives. The last one wins, as in the files. */
 export function directives(translation: Translation, { redis, sentinel }: Configuration): void {
   // `auth` has reported the passwords and the users.
   const isOther = (line: Line) => line.name !== 'requirepass' && !reported(translation, line);
@@ -31,7 +31,7 @@ export function directives(translation: Translation, { redis, sentinel }: Config
   for (const line of sentinel.filter(isOther)) sentinelDirective(translation, line);
 }
 
-/** Reports a line that can't become a prop, and says whether it is one. */
+/** Reports a line that can't become a prop, and returns whether it did so. */
 function reported(translation: Translation, line: Line): boolean {
   const { chartValue, part, name, args } = line;
   const isComputed = /[`$]|{{/.test(args);
@@ -50,7 +50,7 @@ function reported(translation: Translation, line: Line): boolean {
   return true;
 }
 
-/** Why the release may allow more than the chart, because it can't have this line. */
+/** Why dropping this line could make the release more permissive than the chart. */
 function dangerOf(
   translation: Translation,
   { name, args }: Line,
@@ -95,7 +95,7 @@ function redisDirective(translation: Translation, line: Line): void {
   else directive(translation, line, 'redisConfig');
 }
 
-/** The modules of the official image, by the names of their files. */
+/** The official image's modules, by filename. */
 const MODULES: { readonly [file: string]: string } = {
   rejson: 'JSON',
   redisearch: 'SEARCH',
@@ -141,8 +141,9 @@ function maxmemory(translation: Translation, line: Line): void {
 }
 
 /**
- * A size of redis.conf as Kubernetes writes it: `400mb`, also in quotes, is `400Mi`, and `400m` is `400M`. Undefined
- * for 0, which means no limit. What is no size stays as it is: the library refuses it, with the reason.
+ * Converts a redis.conf size to a Kubernetes quantity: `400mb` (quoted or not) is `400Mi`, and
+ * `400m` is `400M`. Returns undefined for 0, which means no limit. Anything else is left for the
+ * library to reject.
  */
 function quantity(size: string): string | undefined {
   const [, digits, unit = ''] = /^["']?(\d+)([a-z]*)["']?$/i.exec(size) ?? [];
@@ -155,7 +156,10 @@ function quantity(size: string): string | undefined {
     : `${Math.floor(Number(digits) / 2 ** 20)}Mi`;
 }
 
-/** `sentinel down-after-milliseconds mymaster 5000`, or the same without the first word and the name of the master. */
+/**
+ * Accepts `sentinel down-after-milliseconds mymaster 5000`, or the same without the first word and
+ * the master name.
+ */
 function sentinelDirective(translation: Translation, line: Line): void {
   const [first, , ...others] = line.args.split(/\s+/);
   const normalized =
@@ -173,7 +177,10 @@ function sentinelDirective(translation: Translation, line: Line): void {
     );
 }
 
-/** A directive of its own name. If the library refuses it, `repair` takes it out again, with the reason. */
+/**
+ * Copies a directive under its own name. If the library rejects it, `repair` removes it and reports
+ * why.
+ */
 function directive(translation: Translation, line: Line, prop: string): void {
   const [, first, rest] = /^(\S+)\s+(.*)$/.exec(line.args) ?? [];
   const isRepeatable =

@@ -8,8 +8,8 @@ const OFFICIAL =
   /^(docker\.io\/?|public\.ecr\.aws\/docker\/)?(library\/redis|redis|valkey\/valkey)?$/;
 
 /**
- * The server, its version and its image. The engine always reads the chart's data: where the values
- * don't give the version, it is the newest of its family, not the default.
+ * Converts the server, version and image. The engine must be able to read the chart's data, so if
+ * the version is unknown, it is the family's newest rather than the default.
  */
 export function engine(
   translation: Translation,
@@ -25,7 +25,7 @@ export function engine(
     .join('/');
   // redis-ha 2 has the whole image in one value.
   const [, path = '', inPath] = /^(.*?)(?::([^/:]+))?$/.exec(image) ?? [];
-  // A chart for Redis also runs the image of Valkey.
+  // A Redis chart can also run the Valkey image.
   const family = /(redis|valkey)[^/]*$/.exec(repository ? path : '')?.[1] ?? usual;
   // YAML reads an unquoted 8.10 as 8.1, a version that Redis does not have.
   const tagText = tag?.value === 8.1 && family === 'redis' ? '8.10' : (tag?.value ?? inPath ?? '');
@@ -108,7 +108,7 @@ function newer({ text, major, minor }: Version, version = ''): string {
   return `${text} gets no more fixes; ${version} does, and reads its data`;
 }
 
-/** The images of bitnami need the scripts of their chart. */
+/** Bitnami's images depend on their chart's scripts. */
 function bitnami(
   translation: Translation,
   registry: ChartValue | undefined,

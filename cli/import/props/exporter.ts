@@ -6,7 +6,7 @@ import { versionOf } from '../version';
 import { flagsOf, linesOf } from './lines';
 import { isSecret } from './secrets';
 
-/** The image of the exporter and its options. */
+/** Converts the exporter's image and flags. */
 export function exporter(translation: Translation): void {
   image(translation);
   options(translation);
@@ -28,7 +28,7 @@ function image(translation: Translation): void {
       translation.addEntries(each, { outcome: 'not needed', why: EXPORTER });
 }
 
-/** The options: a map, as bitnami and redis-ha have it, or a list. */
+/** Converts the flags, given as a map (Bitnami and redis-ha) or a list. */
 function options(translation: Translation): void {
   const all = translation
     .all('exporterArguments')

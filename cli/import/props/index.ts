@@ -19,9 +19,9 @@ import { tls } from './tls';
 export type { Names } from './name';
 
 /**
- * Makes the props of a release from the values of a chart.
+ * Converts a chart's values into release props.
  *
- * @returns the name that the chart's objects begin with, and where the password comes from
+ * @returns the prefix of the chart's object names, and the source of the password
  */
 export function props(
   translation: Translation,

@@ -1,14 +1,14 @@
 import type { ChartValue } from '../translation';
 import { isTree } from '../tree';
 
-/** A directive of redis.conf or sentinel.conf, as the values have it. */
+/** A redis.conf or sentinel.conf directive from the values. */
 export interface Line {
   readonly chartValue: ChartValue;
   /** The directive, where the value has several. */
   readonly part?: string;
-  /** The name in today's spelling. */
+  /** The name in its current spelling. */
   readonly name: string;
-  /** The arguments in the syntax of the server. */
+  /** The arguments in redis.conf syntax. */
   readonly args: string;
   /** What is wrong with the line as it stands. */
   readonly fault?: string;
@@ -17,7 +17,7 @@ export interface Line {
 const COMMENT =
   'the comment after the directive is left out, because a server does not start with one';
 
-/** The directives of a text in the syntax of redis.conf, or of a map. */
+/** Parses directives from redis.conf text or from a map. */
 export function linesOf(chartValue: ChartValue): Line[] {
   const { value } = chartValue;
   if (isTree(value)) {
@@ -43,7 +43,9 @@ export function linesOf(chartValue: ChartValue): Line[] {
     });
 }
 
-/** The directives of arguments for the server: `--maxmemory 400mb`, in one element of a list or in several. */
+/**
+ * Parses directives from server flags such as `--maxmemory 400mb`, in one list element or several.
+ */
 export function flagsOf(chartValue: ChartValue): Line[] {
   const words = (Array.isArray(chartValue.value) ? chartValue.value : [chartValue.value])
     .map(String)
@@ -54,7 +56,7 @@ export function flagsOf(chartValue: ChartValue): Line[] {
     .map((each) => line(chartValue, each.trim()));
 }
 
-/** The name in today's spelling, so that a later line replaces an earlier one. */
+/** Normalizes a name's spelling, so that a later line replaces an earlier one. */
 const modern = (name: string) => name.toLowerCase().replace('slave', 'replica');
 
 function line(chartValue: ChartValue, directive: string, fault?: string): Line {
@@ -64,7 +66,7 @@ function line(chartValue: ChartValue, directive: string, fault?: string): Line {
   return { chartValue, part: word, name: modern(word), args: `${rest} ${args}`.trim(), fault };
 }
 
-/** Several `save` lines add up: one prop has all of them. `save ""` removes the ones before it. */
+/** Merges `save` lines, which are cumulative, into one. `save ""` clears the preceding ones. */
 export function joinedSaves(lines: readonly Line[]): Line[] {
   const saves = lines.filter(({ name }) => name === 'save');
   if (saves.length < 2) return [...lines];

@@ -3,7 +3,7 @@ import { isOn } from '../switch';
 import type { Translation } from '../translation';
 import { valueAt } from '../tree';
 
-/** The memory limits of bitnami's presets: common, templates/_resources.tpl. */
+/** The memory limits of Bitnami's presets: common, templates/_resources.tpl. */
 const PRESETS: { readonly [preset: string]: string } = {
   nano: '192Mi',
   micro: '384Mi',
@@ -60,7 +60,7 @@ export function members(translation: Translation, { isStandalone }: VersionRange
   }
 }
 
-/** How a release with one member gets failover. */
+/** The advice for adding failover to a single-member release. */
 export function failoverSteps({ release }: Translation): string[] {
   if (release.members !== 1) return [];
   const isNamed = valueAt(release, ['services', 'master', 'name']) !== undefined;

@@ -2,7 +2,7 @@ import type { Chart } from '../charts';
 import { shellWord } from '../terminal';
 import type { Translation } from '../translation';
 
-/** What a file tells about the release besides its values. */
+/** A file's metadata about the release, outside the values. */
 export interface Names {
   /** The name of the Helm release. */
   readonly release?: string;
@@ -12,11 +12,11 @@ export interface Names {
 }
 
 /**
- * The name of the release, by the rule of the charts: the name of the Helm release, followed by the chart's name,
- * unless the release name already contains that.
+ * Derives the release name as the charts do: the Helm release name, followed by the chart name
+ * unless it already contains that.
  *
- * @param keep whether the release has the names of the chart's objects, so that applications find them
- * @returns the name that the chart's objects begin with
+ * @param keep whether to keep the chart's object names, so that applications need no change
+ * @returns the prefix of the chart's object names
  */
 export function name(
   translation: Translation,
@@ -39,7 +39,7 @@ export function name(
     );
   }
   if (keep) return old;
-  // The library's own names. A Secret of the user's own keeps its name and its key.
+  // Use the library's default names. A user-provided Secret keeps its name and key.
   const why = 'with --names new, clients ask for the name of the release';
   translation.drop('masterName', { outcome: 'not needed', why });
   if (translation.get('auth.fromSecret.secret') === undefined)
@@ -50,7 +50,7 @@ export function name(
   return old;
 }
 
-/** Another name, so that both releases fit into one namespace. */
+/** A different name, so that both releases can share a namespace. */
 function renamed(old: string): string {
   return old.endsWith('-ha') ? old.slice(0, -'-ha'.length) : `${old}-ha`;
 }

@@ -5,7 +5,7 @@ import { text } from './copied';
 
 const USUAL_PORTS = [6379, 26379];
 
-/** Who may connect. Where the chart has a NetworkPolicy, the release admits no other peers. */
+/** Converts network access. If the chart has a NetworkPolicy, the release admits no other peers. */
 export function network(translation: Translation, name: string): void {
   const enabled = translation.one('policy');
   const open = translation.one('openPolicy');
@@ -56,7 +56,7 @@ export function network(translation: Translation, name: string): void {
       translation.addEntries(each, { outcome: 'default' });
 }
 
-/** The peer for labels of namespaces and labels of pods. */
+/** Builds a peer from namespace and pod labels. */
 function selected([namespaces, pods]: readonly (ChartValue | undefined)[]): Tree[] {
   const labels = (each?: ChartValue) => each && stringMapOf(each.value);
   if (namespaces === undefined) return pods ? [{ pods: labels(pods) }] : [];
@@ -64,7 +64,7 @@ function selected([namespaces, pods]: readonly (ChartValue | undefined)[]): Tree
   return [{ podsInNamespaces: { namespaceLabels, ...(pods ? { labels: labels(pods) } : {}) } }];
 }
 
-/** What is not a map stays as it is, and the library refuses it: an empty map would select all. */
+/** A non-map is left for the library to reject, because an empty map would select everything. */
 function stringMapOf(value: unknown): unknown {
   if (!isTree(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, text(each)]));
@@ -96,14 +96,14 @@ function peersOf({ from, selectors, ...others }: Tree): Tree[] | undefined {
   return Object.keys(others).every((key) => key === 'ports') ? undefined : [];
 }
 
-/** Whether a Service has an address outside of the cluster: its clients are no pods. */
+/** Whether a Service is exposed outside the cluster, so that its clients are not pods. */
 function isReachedFromOutside(translation: Translation): boolean {
   return ['client', 'master', 'replicas'].some((service) =>
     /LOAD_BALANCER|NODE_PORT/.test(String(translation.get(`services.${service}.type`))),
   );
 }
 
-/** Ports: clients find redis and Sentinel at the usual ones. */
+/** Reports custom ports, because a release always uses the standard ones. */
 export function ports(translation: Translation): void {
   for (const each of translation.all('port')) {
     const unusual = numbersIn(each.value).filter((port) => !USUAL_PORTS.includes(port));

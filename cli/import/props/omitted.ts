@@ -3,7 +3,7 @@ import { isOff } from '../switch';
 import type { Translation } from '../translation';
 import { isEmpty, isTree, valueAt } from '../tree';
 
-/** Reports each value that the release does not take over, with the reason. */
+/** Reports each value that is not carried over, with the reason. */
 export function omitted(translation: Translation): void {
   for (const chartValue of translation.chartValues) {
     if (!isOmitted(chartValue.rule)) continue;

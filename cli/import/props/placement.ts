@@ -4,10 +4,10 @@ import { isEmpty, isTree, type Path, type Tree } from '../tree';
 
 const HOST = 'kubernetes.io/hostname';
 const ZONE = 'topology.kubernetes.io/zone';
-/** The label of zones before Kubernetes 1.17. */
+/** The zone label before Kubernetes 1.17. */
 const OLD_ZONE = 'failure-domain.beta.kubernetes.io/zone';
 
-/** How the members keep apart, and to which nodes they go. */
+/** Converts affinity and topology spread settings. */
 export function placement(translation: Translation): void {
   const affinity = translation.one('affinity');
   const preset = translation.one('antiAffinity');
@@ -25,8 +25,8 @@ export function placement(translation: Translation): void {
 }
 
 /**
- * The affinity of a chart. Its rules against other pods become the release's own, which select the members: the labels
- * in the values are those of the chart's pods.
+ * Converts a chart's affinity. Its anti-affinity rules become the release's own, because their
+ * selectors match the chart's pods rather than the members.
  */
 function rules(translation: Translation, affinity: ChartValue): void {
   if (!isTree(affinity.value)) {
@@ -53,7 +53,7 @@ function rules(translation: Translation, affinity: ChartValue): void {
 
 const WHEN = 'DuringSchedulingIgnoredDuringExecution';
 
-/** What becomes of a rule: the members keep apart by nodes and by zones, not by anything else. */
+/** A rule's outcome. Anti-affinity carries over only for nodes and zones. */
 function ruleDetails([kind, when]: Path, podAntiAffinity: unknown): EntryDetails {
   if (kind !== 'podAntiAffinity')
     return { outcome: 'taken over', prop: ['placement', 'affinity', kind] };
@@ -81,7 +81,7 @@ function isZone(topologyKey: unknown): boolean {
   return topologyKey === ZONE || topologyKey === OLD_ZONE;
 }
 
-/** Spread constraints, each for the members: the selectors in the values are for the chart's pods. */
+/** Converts spread constraints, dropping their selectors, which match the chart's pods. */
 function spread(translation: Translation, chartValue: ChartValue): void {
   const all = constraintsOf(chartValue.value);
   if (all.length === 0) {
@@ -109,7 +109,7 @@ function spread(translation: Translation, chartValue: ChartValue): void {
   }
 }
 
-/** A list, or the one constraint of redis-ha with its switch and its defaults. */
+/** Accepts a list, or redis-ha's single constraint with its `enabled` key and defaults. */
 function constraintsOf(value: unknown): Tree[] {
   if (Array.isArray(value)) return value.filter(isTree);
   if (!isTree(value) || !isOn(value.enabled)) return [];

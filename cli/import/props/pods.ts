@@ -4,7 +4,7 @@ import type { ChartValue, Translation } from '../translation';
 import { isTree, type Tree } from '../tree';
 import { text } from './copied';
 
-/** The ids of the processes, the Secrets of registries, the environment. */
+/** Converts user IDs, image pull Secrets and environment variables. */
 export function pods(translation: Translation): void {
   securityContext(translation);
   for (const each of translation.all('budget')) budget(translation, each);
@@ -18,7 +18,7 @@ export function pods(translation: Translation): void {
   env(translation, translation.all('sentinelEnv'));
 }
 
-/** A chart without a security context leaves the ids to the platform, as OpenShift wants it. */
+/** A chart without a security context leaves the IDs to the platform, as OpenShift requires. */
 function securityContext(translation: Translation): void {
   const chartValues = translation.all('securityContext');
   const off = chartValues.filter(
@@ -34,7 +34,7 @@ function securityContext(translation: Translation): void {
   translation.set('pod.securityContext.assignedByPlatform', true, ...off);
 }
 
-/** Who switches the chart's PodDisruptionBudget off often has another one. */
+/** Users who disable the chart's PodDisruptionBudget often have their own. */
 function budget(translation: Translation, chartValue: ChartValue): void {
   if (!isOff(chartValue.value))
     translation.addEntries(chartValue, { outcome: 'not needed', why: BUDGET });
@@ -44,7 +44,7 @@ function budget(translation: Translation, chartValue: ChartValue): void {
   }
 }
 
-/** The variables from which an image makes directives. */
+/** The environment variables that an image turns into directives. */
 const SETTINGS =
   /^(REDIS|VALKEY)_(SENTINEL_)?(PASSWORD(_FILE)?|ACLFILE|TLS_.*|EXTRA_FLAGS|ARGS|DISABLE_COMMANDS)$/;
 
@@ -56,13 +56,13 @@ export function variablesOf({ value }: ChartValue): Tree[] {
   );
 }
 
-/** Environment variables. Those that only the scripts of the chart read are left out. */
+/** Converts environment variables, except those that only the chart's scripts read. */
 function env(translation: Translation, all: readonly ChartValue[], prop?: string): void {
   for (const chartValue of all) {
     const taken: Tree[] = [];
     for (const each of variablesOf(chartValue)) {
       const name = String(each.name);
-      // `configurationOf` has made directives of these.
+      // `configurationOf` has already turned these into directives.
       if (prop !== 'metrics.env' && SETTINGS.test(name)) continue;
       if (
         /^(REDIS|VALKEY|BITNAMI|ALLOW_EMPTY)_/.test(name) &&

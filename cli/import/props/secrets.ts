@@ -6,7 +6,7 @@ import type { PasswordSource } from './auth';
 const SECRET_NAME =
   /pass(word|wd|phrase)?(?![a-z])|pwd|(^|_)pw$|secret|token|credential|(private|api|access)[_-]?key|auth$/i;
 
-/** Whether a variable or an option with this name has a password as its value. */
+/** Whether an environment variable or flag name suggests a password. */
 export function isSecret(name: string): boolean {
   return SECRET_NAME.test(name) || /password/i.test(name);
 }
@@ -81,13 +81,13 @@ function textOf(value: unknown): string {
   return Object.values(value).map(textOf).join(' ');
 }
 
-/** The Secret that the chart creates, and the key of the password in it. */
+/** The Secret that the chart creates, and its password key. */
 export interface ChartSecret {
   readonly name: string;
   readonly key: string;
 }
 
-/** The commands that create the Secret of the finished release. No password is in an argument. */
+/** The commands that create the release's Secret, without putting a password in an argument. */
 export function secretSteps(
   translation: Translation,
   old: ChartSecret,

@@ -3,11 +3,11 @@ import type { Translation } from '../translation';
 
 const CLAIM = 'storage.persistentVolumeClaim';
 
-/** The volume of a member: a claim, or a volume of the pod. */
+/** Converts each member's volume to a PVC or an emptyDir. */
 export function storage(translation: Translation): void {
   const enabled = translation.one('persistence');
   const storageClass = translation.one('storageClass');
-  // With `-`, a chart writes the empty class.
+  // Charts use `-` for the empty storage class.
   if (storageClass)
     translation.set(
       `${CLAIM}.storageClassName`,

@@ -6,7 +6,7 @@ import { isEmpty } from '../tree';
 /** Props that are on by default. */
 const ON_BY_DEFAULT = ['metrics'];
 
-/** The props that a chart switches on and off, with everything below them. */
+/** Applies the chart's feature toggles to props and everything under them. */
 export function switches(translation: Translation, keys: Keys): void {
   const rules = Object.entries(keys).filter((entry): entry is [string, Switch] =>
     isSwitch(entry[1]),

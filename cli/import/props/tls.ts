@@ -1,7 +1,7 @@
 import { isNotOff, isOn } from '../switch';
 import type { Translation } from '../translation';
 
-/** The certificates. The name of the Secret and its keys were set by `copied`. */
+/** Converts the TLS settings. `copied` has already set the Secret's name and keys. */
 export function tls(translation: Translation, name: string): void {
   const port = translation.one('tlsPort');
   const clients = translation.all('tlsClients');
@@ -19,7 +19,7 @@ export function tls(translation: Translation, name: string): void {
     ? undefined
     : `clients find redis at 6379 with TLS too: change ${port?.value} in the applications`;
   translation.addEntries(port, { outcome: 'taken over', prop: 'tls', why });
-  // One setting is for the server and Sentinel: the stricter one counts.
+  // One setting covers both the server and Sentinel, so the stricter value wins.
   const asked = clients.map(({ value }) => value).filter(isNotOff);
   const optional = asked.length > 0 ? 'OPTIONAL' : 'NONE';
   if (clients.length > 0)

@@ -4,14 +4,14 @@ import { isEmpty, isTree, type Tree } from '../tree';
 import { type Permissions, permissionsOf } from './acl-rules';
 import { type Line, linesOf } from './lines';
 
-/** An ACL user of a chart. */
+/** An ACL user from a chart. */
 export interface ChartUser extends Permissions {
   readonly name: string;
   /** The value that defines the user. */
   readonly from: ChartValue;
   /** The existing Secret with the password, and its key. */
   readonly password?: { readonly secret: string; readonly key: string };
-  /** Whether the chart writes the password into a Secret of its own. */
+  /** Whether the chart writes the password to its own Secret. */
   readonly isInChartSecret?: boolean;
 }
 
@@ -63,7 +63,7 @@ export function mappedUsers(all: ChartValue | undefined, secret?: string): Chart
   });
 }
 
-/** The users of `user` lines, in redis.conf or in an ACL file. */
+/** Parses users from `user` lines in redis.conf or an ACL file. */
 export function declaredUsers(lines: readonly Line[], file?: ChartValue): ChartUser[] {
   return [...lines, ...(file ? linesOf(file) : [])]
     .filter(({ name }) => name === 'user')
@@ -78,7 +78,7 @@ const CONNECT = /^-(ping|echo|select|info|role|command|client|@connection)(\||$)
 const CONNECT_NOTE =
   'every user may also send what clients need to connect: PING, ECHO, SELECT, INFO, ROLE, COMMAND, and CLIENT SETNAME, GETNAME, SETINFO and ID';
 
-/** The props of the users that the release can have. Reports each user by name. */
+/** Converts the users that the release can represent, and reports each by name. */
 export function userProps(translation: Translation, users: readonly ChartUser[]): Tree[] {
   const isTaken = (name: string) => users.some((user) => user.name === name);
   return users.flatMap((user) => {
@@ -121,7 +121,7 @@ export function userProps(translation: Translation, users: readonly ChartUser[])
   });
 }
 
-/** Why the release can't have the user. */
+/** Why the release can't represent the user. */
 function obstacleOf(
   translation: Translation,
   user: ChartUser,
