@@ -7,7 +7,7 @@ import { Access, Connection, type ConnectProps, type IConnection } from './netwo
 import { resolveUserIds, type SecurityContextProps } from './pods';
 import { type ProxyProps, resolveProxy } from './proxy';
 import { Release } from './release';
-import { type Auth, resolveCredentials, resolveEncryption, type Tls } from './security';
+import { Auth, resolveEncryption, type Tls } from './security';
 
 /** A release that applications can connect to, defined in this cdk8s app or in another. */
 export interface IRedis extends IConstruct {
@@ -21,6 +21,9 @@ export interface IRedis extends IConstruct {
    * Connects a workload to the release. Adds the environment variables of `connection.env()` and an
    * init container that waits for a master.
    *
+   * For a release from `fromReleaseAttributes()`, this cannot open the release's NetworkPolicy. Its
+   * owner must allow a workload in another namespace with `allowFrom`.
+   *
    * @throws if the construct has no pods, the user does not exist, or a required client certificate
    * is missing
    */
@@ -30,7 +33,11 @@ export interface IRedis extends IConstruct {
   /** Selects the members for cdk8s-plus: `web.scheduling.colocate(redis)`. */
   toPodSelectorConfig(): any;
 
-  /** Selects the members and proxies for cdk8s-plus: `web.connections.allowTo(redis)`. */
+  /**
+   * Selects the members and proxies for cdk8s-plus: `web.connections.allowTo(redis)`. That call
+   * blocks all other egress, including DNS, unless you also call `connect()`. For a release from
+   * `fromReleaseAttributes()`, pass `{ isolation: PodConnectionsIsolation.POD }`.
+   */
   toNetworkPolicyPeerConfig(): any;
 
   /**
@@ -52,8 +59,8 @@ export interface RedisAttributes {
   readonly name: string;
 
   /**
-   * The release's namespace. An application in another namespace needs its own copy of the
-   * release's Secret.
+   * The release's namespace. An application in another namespace needs its own copies of the
+   * release's password and TLS Secrets.
    *
    * @default - the namespace of the chart
    */
@@ -141,7 +148,8 @@ export class ExistingRelease extends Construct implements IRedis {
     });
     const ids = resolveUserIds('securityContext', attributes.securityContext);
     const security = {
-      credentials: resolveCredentials(release, attributes.auth),
+      // Not resolveCredentials(): its checks and warnings are for the owner of the release.
+      credentials: (attributes.auth ?? Auth.fromSecret())._credentials(release),
       encryption: resolveEncryption(release, attributes.tls),
     };
     const proxyProps = ifEnabled(attributes.proxy);

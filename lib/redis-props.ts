@@ -109,7 +109,7 @@ export interface RedisProps extends ReleaseProps {
   readonly tls?: Tls;
 
   /**
-   * Scheduling settings for the member pods.
+   * Scheduling settings for the member pods. They do not apply to the proxy; use `proxy.placement`.
    *
    * @default - one member per node, spread across zones where possible
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/

@@ -190,8 +190,10 @@ export class Redis extends Construct implements IRedis {
    * Naming any client replaces the default, so add `Peer.pods()` to keep allowing every pod in the
    * release's namespace. Workloads passed to `connect()` are always allowed.
    *
-   * @param peers any mix of `Peer` values, workloads as for `connect()`, and cdk8s-plus peers such
-   * as `Pods`, `Namespace` or `NetworkPolicyIpBlock`
+   * A workload that is not made with cdk8s-plus gets a pod label, which restarts its pods once.
+   *
+   * @param peers any mix of `Peer` values, workloads as for `connect()`, other releases, and
+   * cdk8s-plus peers such as `Pods`, `Namespace` or `NetworkPolicyIpBlock`
    * @throws if the policy is disabled, or a construct has no pods, or has no namespace although the
    * release has one
    * @example
@@ -209,7 +211,8 @@ export class Redis extends Construct implements IRedis {
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
    * the user does not exist, a required client certificate is missing, or the release has
-   * `migration` or `standby`
+   * `migration` or `standby`; if the workload is part of a release, or already reads a Secret of
+   * the same name for a release in another namespace
    * @example
    * redis.connect(deployment);
    */

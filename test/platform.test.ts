@@ -1,6 +1,6 @@
 import { BackupStore, ExternalRedis, Peer, type RedisProps } from '../lib';
 import { faults } from './manifests/schema';
-import { type Json, render } from './support';
+import { type Json, refusal, render } from './support';
 
 // What platform teams set on every pod of a release.
 
@@ -107,4 +107,23 @@ test('only the container that talks to S3 gets the identity of the pod, and may 
   expect(rendered.object('NetworkPolicy', 'redis-backup').spec.egress).toContainEqual({
     ports: [],
   });
+});
+
+test('Jobs with a volume store reach only the members, unless they push metrics', () => {
+  const egress = (name: string, more = {}) =>
+    render({ backup: { schedule: '@daily', to: store, ...more }, restore: { from: store } }).object(
+      'NetworkPolicy',
+      name,
+    ).spec.egress;
+  const toMembers = egress('redis').slice(0, 1);
+  expect([egress('redis-backup'), egress('redis-restore')]).toEqual([toMembers, toMembers]);
+  expect(egress('redis-backup', { pushgateway: 'http://push:9091' })).toEqual([{ ports: [] }]);
+});
+
+test.each([
+  [{ roleArn: 'arn:aws:iam::1:role/backup' }, /got "arn:aws:iam::1:role\/backup"/],
+  [{ endpoint: 'http://minio', caSecret: { secret: 'ca', key: 'ca.crt' } }, /no effect/],
+])('an S3 store with a Secret refuses %j', (props, message) => {
+  const s3 = () => BackupStore.s3({ bucket: 'backups', secret: 's3', ...props });
+  expect(refusal(s3)).toMatch(message);
 });

@@ -36,7 +36,7 @@ export function resolveBackup(
   checkNotOwnVolume(release, to);
   const deadline = deadlineSeconds(members.memoryLimit);
   return jobManifests(release, inputs, {
-    ...storeJob('backup', inputs, props, to, members.memoryLimit),
+    ...storeJob(release, 'backup', inputs, props, to, members.memoryLimit),
     env: [
       { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
       ...(members.isStandby ? [{ name: 'STANDBY', value: 'yes' }] : []),

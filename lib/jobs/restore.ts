@@ -29,7 +29,7 @@ export function resolveRestore(
   memoryLimit: number,
 ): RestoreSettings {
   const { from } = props;
-  const template = storeJob('restore', inputs, props, from, memoryLimit);
+  const template = storeJob(release, 'restore', inputs, props, from, memoryLimit);
   const manifests = jobManifests(release, inputs, {
     ...template,
     env: [],

@@ -24,9 +24,10 @@ type Component = 'backup' | 'restore';
  * @throws if the data may not fit, or a store without a Secret has no service account
  */
 export function storeJob(
+  release: Release,
   component: Component,
   { pod, modules, extras }: JobSettings,
-  props: StoreClientProps,
+  props: StoreClientProps & { readonly pushgateway?: string },
   { _settings: store }: BackupStore,
   memoryLimit: number,
 ): Omit<JobTemplate, 'env' | 'files' | 'spec'> & { readonly before: k8s.Container[] } {
@@ -57,6 +58,7 @@ export function storeJob(
       allowed: 'the name of a ServiceAccount that may access the bucket',
       fix: 'set it, or give the store a secret',
     });
+  const anywhere = !store.isVolume || props.pushgateway !== undefined;
   const forModules = moduleVolumes(component, modules, extras);
   return {
     component,
@@ -74,7 +76,11 @@ export function storeJob(
       ...forModules.volumes,
     ],
     mounts: [MOUNT, ...forModules.mounts],
-    reach: { memberPorts: [], anywhere: true, serves: component === 'restore' },
+    reach: {
+      memberPorts: anywhere ? [] : release.ports,
+      anywhere,
+      serves: component === 'restore',
+    },
   };
 }
 

@@ -78,6 +78,8 @@ const AUTHORITY: k8s.VolumeMount = {
 export interface StoreSettings {
   /** Whether rclone authenticates as the pod's ServiceAccount. */
   readonly usesPodIdentity?: boolean;
+  /** Whether the store is a mounted volume, which needs no network access. */
+  readonly isVolume?: boolean;
   readonly env: k8s.EnvVar[];
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];
@@ -113,6 +115,14 @@ export class BackupStore {
     if (region !== undefined)
       check('store.region', region, /^\w[\w.-]*$/, 'letters, digits and . - _', 'eu-west-1');
     if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
+    if (authority && endpoint?.startsWith('http://'))
+      refuse({
+        prop: 'store.endpoint',
+        reason: 'the endpoint does not use TLS, so caSecret would have no effect',
+        got: endpoint,
+        allowed: 'an https:// endpoint with caSecret',
+        fix: 'use https://, or remove caSecret',
+      });
     const login = s3Login(props);
     const ca = authority && {
       name: AUTHORITY.name,
@@ -147,6 +157,7 @@ export class BackupStore {
     checkType('Claim', 'store.claim', claim);
     const claimName = objectName('store.claim', typeof claim === 'string' ? claim : claim.name);
     return new BackupStore({
+      isVolume: true,
       env: [{ name: 'STORE', value: '/store' }],
       volumes: [{ name: 'store', persistentVolumeClaim: { claimName } }],
       mounts: [{ name: 'store', mountPath: '/store' }],
@@ -170,8 +181,8 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
     refuse({
       prop: 'store.roleArn',
       reason: 'the static keys of the Secret would be used instead',
-      got: 'secret and roleArn',
-      allowed: 'one of them',
+      got: roleArn,
+      allowed: 'either secret or roleArn',
       fix: 'leave secret out',
     });
   if (secret !== undefined) {

@@ -17,9 +17,12 @@ export function refuseConflicts(release: IConstruct): void {
   watched.add(root).add(release);
 }
 
+/** Whether a construct is a release or inside one. */
+export function isOfRelease({ node }: IConstruct): boolean {
+  return node.scopes.slice(1).some((each) => watched.has(each));
+}
+
 function conflictsIn(root: IConstruct): string[] {
-  const isOfRelease = ({ node }: ApiObject) =>
-    node.scopes.slice(1).some((each) => watched.has(each));
   const seen = new Map<string, ApiObject>();
   return (root.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]).flatMap((object) => {
     // The same name implies the same files. Avoid instanceof, which cdk8s makes true for every

@@ -1,5 +1,6 @@
 import type { IConstruct } from 'constructs';
 import { checkType } from '../checks';
+import type { k8s } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
@@ -10,6 +11,9 @@ import type { Peer } from './peer';
 import { notAWorkload, objectOf, Workload } from './workload';
 
 const COMPONENT = 'app.kubernetes.io/component';
+
+/** For each workload, the Secrets that `connect()` made it read, and the release of each. */
+const secretsRead = new WeakMap<IConstruct, Map<string, Release>>();
 
 /** Gives applications access to a release, whether it is defined in this app or another. */
 export class Access {
@@ -42,6 +46,7 @@ export class Access {
     const waiter = this.connection.waitForMaster({ user: props.user, certificate });
     const env = this.connection.env(envProps);
     this.checkClient(construct);
+    this.claimSecrets(objectOf('connect', construct), [...env, ...(waiter.env ?? [])]);
 
     const workload = new Workload('connect', construct);
     workload.add({ env, containers, waiter });
@@ -51,7 +56,8 @@ export class Access {
 
   /** The members, for the scheduling rules of cdk8s-plus. */
   public memberPods(): PlusPods {
-    return toPlusPods({ matchLabels: this.release.selectorLabels }, this.release.namespace);
+    const { selectorLabels, namespace } = this.release;
+    return toPlusPods({ matchLabels: { ...selectorLabels } }, namespace);
   }
 
   /** The members and the proxies, for the NetworkPolicies of cdk8s-plus. */
@@ -85,6 +91,25 @@ export class Access {
       allowed: 'a release of this app that has its NetworkPolicy enabled',
       fix: 'use redis.connect(), or pass { isolation: PodConnectionsIsolation.POD }',
     });
+  }
+
+  /** A pod reads Secrets in its own namespace, where one name cannot stand for two of them. */
+  private claimSecrets(workload: IConstruct, env: k8s.EnvVar[]): void {
+    const { release } = this;
+    const read = new Map(secretsRead.get(workload));
+    for (const name of env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? [])) {
+      const other = read.get(name) ?? release;
+      if (other.namespace !== release.namespace)
+        refuse({
+          prop: 'connect',
+          reason: `the releases ${other.namespace}/${other.name} and ${release.namespace}/${release.name} each have a Secret ${name}, and the workload would read the same one for both`,
+          got: workload.node.path,
+          allowed: 'different Secret names for releases in different namespaces',
+          fix: `give each copy its own name with auth or tls: auth: Auth.fromSecret('${release.namespace}-${name}')`,
+        });
+      read.set(name, release);
+    }
+    secretsRead.set(workload, read);
   }
 
   private checkClient(construct: IConstruct): void {

@@ -26,7 +26,6 @@ export class Connection implements IConnection {
   public readonly address: string;
   public readonly port: number;
   public readonly sentinelPort: number;
-  public readonly sentinels: string[];
   public readonly masterName: string;
   public readonly username?: string;
   public readonly passwordSecret?: ConnectionSecretKey;
@@ -47,9 +46,6 @@ export class Connection implements IConnection {
     this.address = release.hostName(release.name);
     this.port = release.redisPort;
     this.sentinelPort = release.sentinelPort;
-    this.sentinels = release.memberNames.map(
-      (member) => `${release.hostName(member)}:${release.sentinelPort}`,
-    );
     this.masterName = release.masterName;
     const account = this.account();
     this.username = account.username;
@@ -59,6 +55,11 @@ export class Connection implements IConnection {
     this.tlsServerName = this.caSecret && this.address;
     this.masterAddress = proxy && release.hostName(release.masterServiceName);
     this.replicasAddress = proxy && release.hostName(release.replicasServiceName);
+  }
+
+  public get sentinels(): string[] {
+    const { release } = this;
+    return release.memberNames.map((member) => `${release.hostName(member)}:${this.sentinelPort}`);
   }
 
   public env(props: EnvProps = {}): k8s.EnvVar[] {

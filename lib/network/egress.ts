@@ -1,5 +1,5 @@
-import { ApiObject } from 'cdk8s';
-import { k8s, type StringMap } from '../kubernetes';
+import { ApiObject, Names } from 'cdk8s';
+import { isDnsName, k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
 import { isPlusIsolated } from './cdk8s-plus';
 import { inNamespace } from './peer';
@@ -42,8 +42,11 @@ export function allowEgress(
     .join('.');
   const addPolicy = () => {
     if (construct.node.tryFindChild(id)) return;
+    // A generated name is truncated, and so not unique with `disableResourceNameHashes`.
+    const readable = `${object.kind.toLowerCase()}.${object.name}.${id}`;
+    const name = isDnsName(readable) ? readable : `${Names.toDnsLabel(object)}.${id}`;
     const manifest = k8s.KubeNetworkPolicy.manifest({
-      metadata: { namespace: object.metadata.namespace },
+      metadata: { name, namespace: object.metadata.namespace },
       spec: {
         podSelector: selector,
         policyTypes: ['Egress'],

@@ -97,6 +97,8 @@ export interface ConnectProps extends EnvProps {
 
   /**
    * A volume mount that provides the client certificate as `tls.crt` and `tls.key`.
+   * Only the init container gets this mount. The pod must have the volume, and the application's
+   * container must mount it itself.
    *
    * @default - none
    * @constraint required with ClientAuthentication.REQUIRED
@@ -109,7 +111,7 @@ export interface ConnectProps extends EnvProps {
  * can supply their own implementation.
  *
  * If the chart has a namespace, the addresses include it and resolve from any namespace. An
- * application in another namespace needs its own copy of the Secret.
+ * application in another namespace needs its own copies of the password and TLS Secrets.
  */
 export interface IConnection {
   /** The client Service's name, for example `redis`. */
@@ -157,6 +159,7 @@ export interface IConnection {
   readonly replicasAddress?: string;
   /**
    * Returns the environment variables, for containers that you configure without `redis.connect()`.
+   * For a cdk8s-plus container, use `envVariables()`.
    *
    * @throws if the user does not exist, or the style is PROXY and the release has no proxy
    */

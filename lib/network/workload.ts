@@ -1,6 +1,6 @@
 import { ApiObject, App, Names, type ResolutionContext } from 'cdk8s';
-import type { IConstruct } from 'constructs';
-import { isLabelValue, k8s, type StringMap } from '../kubernetes';
+import { Construct, type IConstruct } from 'constructs';
+import { isLabelValue, isOfRelease, k8s, type StringMap } from '../kubernetes';
 import { refusalText, refuse } from '../refusal';
 import { plusPodSelector } from './cdk8s-plus';
 
@@ -20,6 +20,7 @@ interface Container extends Named {
 interface PodSpec {
   readonly initContainers?: Container[];
   readonly containers?: Container[];
+  readonly volumes?: Named[];
 }
 
 interface PodTemplate {
@@ -97,6 +98,22 @@ export class Workload {
         ],
       };
     });
+    for (const { name } of waiter.volumeMounts ?? [])
+      this.object.node.addValidation({ validate: () => this.validateVolume(name) });
+  }
+
+  private validateVolume(wanted: string): string[] {
+    const volumes = (this.template()?.spec?.volumes ?? []).map(({ name }) => name);
+    if (volumes.includes(wanted)) return [];
+    return [
+      refusalText({
+        prop: 'connect.certificate',
+        reason: `${this.object.node.path} has no volume of this name`,
+        got: wanted,
+        allowed: volumes.join(', ') || 'a volume of the pod',
+        fix: "add a volume with the client certificate, and mount it in the application's container",
+      }),
+    ];
   }
 
   /** The workload's own labels won't do: it may have none, or share them with other pods. */
@@ -195,8 +212,10 @@ function unusedName(name: string, taken: string[], count = 1): string {
   return taken.includes(candidate) ? unusedName(name, taken, count + 1) : candidate;
 }
 
-/** @throws if the construct is not one object */
+/** @throws if the construct is not one object, or is part of a release */
 export function objectOf(method: string, construct: IConstruct): ApiObject {
+  if (Construct.isConstruct(construct) && isOfRelease(construct))
+    refuse(notAWorkload(method, construct.node.path, 'the construct is part of a release'));
   try {
     return ApiObject.of(construct);
   } catch {

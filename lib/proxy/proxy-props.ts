@@ -55,7 +55,8 @@ export interface ProxyProps {
    * Resource requests and limits for the `haproxy` container. The memory limit determines how many
    * client connections a proxy accepts per port: 1024 with 128Mi. Further connections are queued.
    *
-   * @default - requests of 50m and 64Mi, a memory limit of 128Mi, no CPU limit
+   * @default - a CPU request of 50m, a memory request of 64Mi, a memory limit of 128Mi, no CPU
+   * limit
    */
   readonly resources?: RedisContainerResources;
 

@@ -32,9 +32,10 @@ export interface ReleaseProps {
   readonly engine?: Engine;
 
   /**
-   * A Docker Hub mirror for the release's images. For example, `registry.example.com/mirror` turns
-   * `docker.io/library/redis:8.2.11` into `registry.example.com/mirror/library/redis:8.2.11`.
-   * Images from other registries and those of your own containers are not affected.
+   * A Docker Hub mirror for the release's images, including HAProxy and rclone. For example,
+   * `registry.example.com/mirror` turns `docker.io/library/redis:8.2.11` into
+   * `registry.example.com/mirror/library/redis:8.2.11`. Images from other registries and those of
+   * your own containers are not affected.
    *
    * @default - none: docker.io
    * @constraint a host with an optional path; no scheme or trailing slash

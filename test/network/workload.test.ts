@@ -2,7 +2,7 @@ import { ApiObject, type App, Chart, Cron, JsonPatch, Lazy, Testing } from 'cdk8
 import * as kplus from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import type { IConstruct } from 'constructs';
-import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps } from '../../lib';
+import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps, Tls } from '../../lib';
 import { type Json, refusal } from '../support';
 import { Network, podSpec } from './network';
 
@@ -224,8 +224,60 @@ test('allowFrom takes the peers of cdk8s-plus', () => {
   ).toEqual([]);
 });
 
+test('egress policies have different names without name hashes', () => {
+  const app = Testing.app();
+  const data = new Chart(app, 'data', { namespace: 'databases-production' });
+  const redis = new Redis(data, 'shop-session-cache', { proxy: {} });
+  const chart = new Chart(app, 'shop', { namespace: 'shop', disableResourceNameHashes: true });
+  for (const id of ['checkout-web', 'checkout-api'])
+    redis.connect(plain('Job', { template })(chart, id), { egress: true, style: EnvStyle.PROXY });
+  const policies = Testing.synth(chart).filter(({ kind }) => kind === 'NetworkPolicy');
+  expect(new Set(policies.map(({ metadata }) => metadata.name)).size).toBe(2);
+});
+
+test('allowFrom takes another release, and leaves it unchanged', () => {
+  const { app, redis, chart } = setUp();
+  const other = new Redis(chart, 'other');
+  const before = Testing.synth(chart);
+  redis.allowFrom(other);
+  expect(Testing.synth(chart)).toEqual(before);
+  const { ingress } = redis.networkPolicy?.toJson().spec ?? {};
+  expect(JSON.stringify(ingress)).toContain('"other"');
+  expect(() => new Network(app)).not.toThrow();
+});
+
+const certificate = { name: 'tls', mountPath: '/tls' };
+
+test('the init container mounts the certificate from a volume of the pod', () => {
+  const { app, redis, chart } = setUp();
+  const volumes = [{ name: 'tls', secret: { secretName: 'client' } }];
+  redis.connect(plain('Pod', { containers, volumes })(chart, 'web'), { certificate });
+  expect(rendered(app).initContainers[0].volumeMounts).toEqual([certificate]);
+});
+
+test('changing the list of Sentinels does not change the connection', () => {
+  const { connection } = setUp().redis;
+  connection.sentinels.pop();
+  expect(connection.sentinels).toHaveLength(3);
+});
+
+test('a referenced release does not warn about users without keys', () => {
+  const { chart } = setUp();
+  const warn = jest.spyOn(console, 'warn').mockClear();
+  const auth = Auth.acl({ users: [{ name: 'shop' }] });
+  Redis.fromReleaseAttributes(chart, 'cache', { name: 'cache', auth });
+  expect(warn).not.toHaveBeenCalled();
+});
+
 describe('refuses', () => {
   const job = plain('Job', { template });
+  const tls = Tls.fromSecret('tls');
+  const connectBoth = (redis: Redis, chart: Chart, props: Pick<RedisProps, 'auth' | 'tls'>) => {
+    const web = job(chart, 'web');
+    const attributes = { name: 'redis', namespace: 'cache', ...props };
+    redis.connect(web);
+    Redis.fromReleaseAttributes(chart, 'cache', attributes).connect(web, { prefix: 'CACHE_' });
+  };
 
   test.each<[string, (redis: Redis, chart: Chart) => unknown, RegExp, Parameters<typeof setUp>?]>([
     [
@@ -234,7 +286,48 @@ describe('refuses', () => {
         [job(chart, 'web')].flatMap((web) => [web, web].map((w) => redis.connect(w))),
       /the container main already has the environment variable REDIS_SENTINELS/,
     ],
-    ['the release itself', (redis) => redis.connect(redis), /would wait forever for themselves/],
+    ['the release itself', (redis) => redis.connect(redis), /is part of a release/],
+    [
+      'the proxy of the release',
+      (redis) => redis.connect(redis.proxy as IConstruct),
+      /^connect: .* part of a release/,
+      [{ proxy: {} }],
+    ],
+    [
+      'another release',
+      (redis, chart) => redis.connect(new Redis(chart, 'other')),
+      /^connect: .* part of a release/,
+    ],
+    [
+      'a Job of the release',
+      (redis) => redis.allowFrom(redis.verification as IConstruct),
+      /^allowFrom: .* part of a release/,
+      [{ verification: {} }],
+    ],
+    [
+      'a certificate without its volume',
+      (redis, chart) => redis.connect(job(chart, 'web'), { certificate }),
+      /connect.certificate: app\/web has no volume of this name/,
+    ],
+    [
+      'one password Secret for releases in two namespaces',
+      (redis, chart) => connectBoth(redis, chart, {}),
+      /shop\/redis and cache\/redis each have a Secret redis,/,
+    ],
+    [
+      'one TLS Secret for releases in two namespaces',
+      (redis, chart) => connectBoth(redis, chart, { auth: Auth.fromSecret('cache'), tls }),
+      /each have a Secret tls,/,
+      [{ tls }],
+    ],
+    [
+      'a password Secret in another namespace',
+      (_, chart) => {
+        const secret = new kplus.Secret(chart, 'secret', { metadata: { namespace: 'vault' } });
+        return new Redis(chart, 'other', { auth: Auth.fromSecret(secret) });
+      },
+      /^auth.secret.namespace: .*got "vault"/,
+    ],
     ['a chart', (redis, chart) => redis.connect(chart), /the construct is not one object/],
     [
       'an object without pods',
