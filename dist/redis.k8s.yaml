@@ -9,11 +9,11 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-04e15237
+  name: redis-config-adbcacdb
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
-    1. Get at least 2 of the 3 pods running, and read their logs. Do not delete a PVC.
+    1. Get 2 of the 3 pods running, and read their logs. Don't delete or roll back a PVC with data.
     2. Compare the copies, from any running pod. This only reads, and prints the command for step 3:
          kubectl exec redis-0 -- sh /etc/redis/status.sh
     3. If the last master can't come back with its data, run that command. The copy that you choose
@@ -22,13 +22,13 @@ data:
     EVENT                        WRITES STOP FOR                          ACKNOWLEDGED WRITES LOST
     master drained or deleted    ~1 s; up to 50 s if replicas lag         none
       and no replica catches up  until that pod is back                   none
-    master crashes, OOM-killed   ~2 s                                     writes not yet replicated
-    master deleted with --force  ~2 s                                     writes not yet replicated
+    master crash, force delete   ~2 s                                     writes not yet replicated
     master's node dies           ~6 s                                     writes not yet replicated
     master hangs or is cut off   ~6 s                                     unreplicated, plus up to 5 s
     all pods restart             until the last master and 1 more are up  none
     power cut on all nodes       until the last master and 1 more are up  the last 2 s
-
+    This assumes healthy replicas. Writes need 1 of them. If no current one can be promoted, Sentinel
+    may promote one that was unreachable or frozen, and all that it missed is lost.
     After a full restart, the last master first waits up to 40 s for any pod that is missing.
     A dead node's pod stays down until the node returns or you delete the node.
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.
@@ -140,7 +140,7 @@ data:
   failover.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-    # Changes:   sets Sentinel's INFO period. When this pod's Redis exits as master, planned or not,
+    # Changes:   calls tune_sentinel. When this pod's Redis exits as master, planned or not,
     #            orders a failover at once; Sentinel itself would wait DOWN_AFTER_MS and hold a vote.
     # An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
     # ordered only well before another Sentinel would start one: see timing.sh.
@@ -162,8 +162,8 @@ data:
     }
 
     while true; do
-      until retry "$IDLE_SECONDS" set_info_period "$INFO_PERIOD_MS"; do
-        log 'SENTINEL DEBUG info-period fails; safe failovers rely on it'
+      until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
+        log 'SENTINEL DEBUG fails; safe failovers rely on it'
       done
       sleep "$WARM_UP_SECONDS"
       flock "$REDIS_LOCK" true # blocks until Redis exits
@@ -225,7 +225,7 @@ data:
     }
 
     main() {
-      local master='' previous named_at=0 reason logged=''
+      master='' named_at=0 logged=''
       prepare_container /data
       clean_up_after_last_run
       remember_last_write
@@ -257,7 +257,8 @@ data:
     #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
     #   released    replica-priority 100, replica-announced yes
     #
-    # Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0.
+    # Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0,
+    # which lasts until Redis restarts or becomes master.
     #
     #   CONTAINER  SCRIPT          WHEN             WHAT
     #   redis      init.sh         start            waits until it is safe to start, runs Redis
@@ -392,9 +393,10 @@ data:
       redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
     }
 
-    # How often this pod's Sentinel reads INFO from each Redis. See SENTINEL HELP.
-    set_info_period() {
-      [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1")" = OK ]
+    # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
+    tune_sentinel() {
+      [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1" \
+        min-link-reconnect-period "$RECONNECT_MS")" = OK ]
     }
 
     # --- Reading replies. INFO is the output of redis_info or sentinel_info.
@@ -480,7 +482,7 @@ data:
     elif is_master "$info"; then
       exit 0
     elif ! is_linked "$info"; then
-      die 'not connected to the master; if there is none, see /etc/redis/README'
+      die 'not connected to a master; see /etc/redis/README'
     elif is_held_back "$info" && follows_member "$info"; then
       die 'catching up with the master, or writing its copy to disk'
     fi
@@ -511,18 +513,22 @@ data:
     reconcile() {
       ! is_loading "$1" || return 1
       reconcile_disk "$1"
+      if is_master "$1" && ! is_master "$2"; then
+        hold_back "$LOCALHOST" || return
+        log 'master: held back, in case it returns stale'
+      elif is_held_back "$1" && follows_member "$1"; then
+        # A Sentinel that still takes our master for down would replace it with this replica.
+        is_in_sync "$1" && ! sentinel_info MASTER | grep -q s_down &&
+          [ ! -e "$STOPPING" ] && release "$1" || return
+      fi
+      # Only now: a replica that has loaded a copy, but not caught up, must not look newest.
       if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
         rm "$LAST_WRITE"
-      fi
-      if is_master "$1" && ! is_master "$2"; then
-        hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
-      elif is_held_back "$1" && follows_member "$1"; then
-        is_in_sync "$1" && [ ! -e "$STOPPING" ] && release "$1"
       fi
     }
 
     main() {
-      local info previous=''
+      previous=''
       while true; do
         if info=$(redis_info "$LOCALHOST") && reconcile "$info" "$previous"; then
           previous=$info
@@ -581,8 +587,8 @@ data:
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
 
-    # Exit on SIGTERM even during a rewrite. A last snapshot delays the failover, so it is taken only
-    # if there is no append-only file.
+    # Exit on SIGTERM even during a rewrite. `nosave` skips the last snapshot, which would delay the
+    # failover; a release with `appendonly no` needs that snapshot.
     shutdown-on-sigterm nosave force
   release.env: |
     # The settings of this release that the scripts need.
@@ -702,7 +708,7 @@ data:
     }
 
     main() {
-      local master helper conf="$SAVED_CONF"
+      conf="$SAVED_CONF"
       prepare_container /data/sentinel
       master=$(initial_master)
       print_config "$master" > "$NEW_CONF"
@@ -762,7 +768,7 @@ data:
       touch "$1/lock" || die "user $(id -u) can't write to the volume"
       cd "$1" || exit 1
       exec 9>> lock
-      flock -n 9 || log 'waiting: another pod uses the volume, or it does not support locks'
+      flock -n 9 || log 'waiting: another pod uses the volume, or it has no locks'
       until flock -n 9; do
         sleep "$BUSY_SECONDS"
       done
@@ -816,7 +822,7 @@ data:
     run_redis() {
       sh /etc/redis/reconcile.sh 9>&- &
       "$SERVER" "$REDIS_CONF" &
-      trap 'kill $!; wait $!; exit' TERM
+      trap 'kill $!; wait $!; exit $?' TERM
       wait $!
       exit
     }
@@ -825,11 +831,10 @@ data:
     # Called by: operators, in any pod. Shows every member's copy, and which to take without a master.
     # Changes:   nothing.
     . /etc/redis/library.sh
-    set -f # "?" is not a file name
 
     # describe HOST: prints pod, role, keys, last write, state of the disk, and last write in seconds.
     describe() {
-      local position info role=down keys='?' disk time='?'
+      local position info role=down keys=- disk time=-
       position=$(list_members | grep -nxF "$1")
       if info=$(redis_info "$1"); then
         role=replica
@@ -858,7 +863,7 @@ data:
           if (stop) print stop
           else if (!copies) print note "No running member has keys. See the logs."
           else if (copies == 1) print note "Take the newest running copy:" commands
-          else print note "TIE: no copy is clearly newest. Compare KEYS, then run ONE of:" commands
+          else print note "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
         }'
     }
 
@@ -912,9 +917,9 @@ data:
     }
 
     refresh_sentinel() {
-      set_info_period "$REFRESH_PERIOD_MS"
+      tune_sentinel "$REFRESH_PERIOD_MS"
       sleep "$REFRESH_SECONDS"
-      set_info_period "$INFO_PERIOD_MS"
+      tune_sentinel "$INFO_PERIOD_MS"
     }
 
     # A new master needs replicas of its own to take writes, so waiting for one that is restarting
@@ -957,7 +962,8 @@ data:
       done
 
       # Without a successor there is then no master until this pod is back with its data. If its data
-      # does not outlive it, a stale replica is the best that is left.
+      # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
+      # stays promotable: waiting for it would delay every stop of all pods.
       stale=$(field "$replicas" stale)
       if [ -n "$stale" ] && { has "$replicas" successor || [ "$DURABLE" = yes ]; }; then
         log 'holding back stale or silent replicas:' $stale
@@ -1021,6 +1027,11 @@ data:
     # After this long, Sentinel has seen a new priority.
     # Requires: NOTICE_SECONDS * 1000 > INFO_PERIOD_MS + 100
     NOTICE_SECONDS=1.2
+
+    # A connection to a Service that still pointed at a deleted pod hangs. By default Sentinel keeps
+    # such a connection for 15 s, and would meanwhile replace a healthy master.
+    # Requires: RECONNECT_MS * 2 < DOWN_AFTER_MS
+    RECONNECT_MS=1000
 
     # A restarted master gives Sentinel this long to promote a member that kept running.
     # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
@@ -1582,7 +1593,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-04e15237
+            name: redis-config-adbcacdb
           name: config
         - emptyDir:
             medium: Memory
