@@ -12,12 +12,13 @@ import { story } from './story';
 
 const { release, folder, edit, command, step, attempt } = story();
 
-step('a release is installed', async () => {
-  const file = edit({ resources: { redis: { memoryLimit: '256Mi' } } });
-  await release.kubectl('create secret generic redis --from-literal=redis-password=day-two-secret');
-  await command('synth', file, '--output', 'redis.k8s.yaml');
-  await release.kubectl(['apply', '-f', join(folder, 'redis.k8s.yaml')]);
-  await release.rolledOut();
+const sized = (memoryLimit: string, size: string) => ({
+  resources: { redis: { memoryLimit } },
+  storage: { persistentVolumeClaim: { size } },
+});
+
+step('`apply` installs a release, with its Secret', async () => {
+  await command('apply', edit(sized('256Mi', '1Gi')), '--yes');
   await release.locate();
   await release.settled();
 });
@@ -58,6 +59,35 @@ step('`cli` finds the master that has moved, and fails with an error reply', asy
 });
 
 // Changing the release.
+
+step('`apply` doubles the memory and the volumes, and loses no write', async () => {
+  const report = await release.underLoad(
+    'twice the memory and the volumes',
+    () => command('apply', edit(sized('512Mi', '2Gi')), '--yes'),
+    { writers: 2, pauseMilliseconds: 20 },
+  );
+  expect([report, ...report.replicas].map(({ lost }) => lost)).toEqual([0, 0, 0]);
+  expect(report.longestStallMs).toBeLessThan(3000);
+  expect(await release.field('pvc', '.items[*].status.capacity.storage')).toBe('2Gi 2Gi 2Gi');
+  expect(await release.field('pods', '..containers[0].resources.limits.memory')).toBe(
+    '512Mi 512Mi 512Mi',
+  );
+  expect((await release.kubectl('get configmaps -o name')).match(/redis-config/g)).toHaveLength(1);
+});
+
+step('`apply` turns on users, and loses no write', async () => {
+  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  await load.steady();
+  await command('apply', edit({ auth: { acl: {} } }), '--yes');
+  await load.stop();
+  const { password } = release.connection;
+  await release.locate('internal-password');
+  const { connection } = release;
+  const app = { ...connection, username: 'app', password };
+  const master = await findMaster(connection);
+  expect(await asking(master, app, (redis) => redis.set('written-by', 'app'))).toBe('OK');
+  expect((await readBack(load.ledger, master, connection)).lost).toBe(0);
+});
 
 // Losing the data, and getting it back.
 
