@@ -22,7 +22,7 @@ const TITLES: { readonly [id in Step['id']]?: string } = {
 
 /** Converts a step from the table of changes into a task. */
 export function taskOf(context: Context, { id, text, actions }: Step): Task {
-  if (actions.length === 0) return { text };
+  if (actions.length === 0) return { text, isPrerequisite: id !== 'update-clients' };
   const { terminal, kubectl, release } = context;
   const run = () =>
     terminal.step(TITLES[id] ?? text, async () => {

@@ -2,7 +2,6 @@ import { isVersioned, type Manifest, referenceOf } from '../diff';
 import type { Json } from '../kubectl';
 import { selectorOf } from '../release';
 import type { Context, Task } from './task';
-import { claimName } from './volumes';
 
 const isFinished = ({ status }: Json) =>
   ['Succeeded', 'Failed'].includes(status?.phase) ||
@@ -26,14 +25,8 @@ export function leftoverTasks(
   const objects = left
     .filter((each) => isOurs(each) && !isVersioned(each))
     .filter((each) => each.kind !== 'Job' || isFinished(each));
-  // Delete PVCs first: a removed member's Service is how a later run knows to delete its PVC.
-  const removed = objects
-    .filter(({ kind, metadata }) => kind === 'Service' && /-\d+$/.test(metadata.name))
-    .map(({ metadata }) => claimName(release, metadata.name));
-  const claims = installed.filter(
-    ({ kind, metadata }) => kind === 'PersistentVolumeClaim' && removed.includes(metadata.name),
-  );
-  const references = [...claims, ...objects].map(referenceOf);
+  // PVCs are never among them: `retentionWhenScaled` decides about those of removed members.
+  const references = objects.map(referenceOf);
   const configMaps: Manifest[] = installed
     .filter((each) => isVersioned(each) && isOurs(each))
     .filter(

@@ -29,7 +29,7 @@ import { awaitRollout, isMember, rolloutOf } from './rollout';
 import { changesFromRunning } from './running';
 import { secretTasks } from './secrets';
 import type { Context, Task } from './task';
-import { claimsOf, sizeOf, volumeTasks } from './volumes';
+import { claimsOf, reuseTasks, sizeOf, volumeTasks } from './volumes';
 
 export interface ApplyPlan {
   readonly changes: Changes;
@@ -88,6 +88,13 @@ export async function planOf(
   const isInstall = plan === undefined;
   if (plan?.verdict === 'impossible') return { changes, isInstall, tasks: [] };
 
+  if (release.follows && plan && release.members < plan.change.before.members)
+    throw new CommandError(
+      `cannot remove members while the file has ${release.follows}, because one of them may hold the newest data; end the ${release.follows} first`,
+      2,
+    );
+  const reuse = isInstall ? reuseTasks(context, objects) : [];
+
   const next: Json = after.find(({ kind }) => kind === 'StatefulSet');
   const replacesPods = set && differences(set.spec.template, next.spec.template).length > 0;
   const [size, nextSize] = [set, next].map((each) => sizeOf(each?.spec.volumeClaimTemplates?.[0]));
@@ -132,11 +139,12 @@ export async function planOf(
     rolloutOf(name, [set, ...objects]).text === undefined &&
     (['pods', 'objects', 'added', 'taken'] as const).every((part) => !declaredChanges[part].length);
   const tasks = [
+    ...reuse,
     ...namespace,
     ...secrets,
     ...(isCurrent ? volumes.expand : rollout),
     ...volumes.replace,
-    ...leftoverTasks(context, without(declared(own), after), [...own, ...objects]),
+    ...leftoverTasks(context, without(declared(own), after), own),
   ];
   if (namespace.length === 0) await checkPermissions(context, tasks);
   return { changes, isInstall, tasks };

@@ -23,6 +23,8 @@ export interface Task {
   readonly needs?: readonly string[];
   /** Absent for a manual step. */
   readonly run?: () => Promise<unknown>;
+  /** Whether the user must have done it before anything changes. */
+  readonly isPrerequisite?: boolean;
 }
 
 export const EXEC = 'create pods --subresource=exec';

@@ -8,7 +8,7 @@ import { type Context, EXEC, type Task } from './task';
 /** The requested size of a PVC or claim template. */
 export const sizeOf = (claim: Json): string => claim?.spec.resources.requests.storage;
 
-export const claimName = ({ claimTemplate }: Facts, pod: string) =>
+const claimName = ({ claimTemplate }: Facts, pod: string) =>
   `${claimTemplate?.metadata.name}-${pod}`;
 
 /** The members' PVCs, by pod name. */
@@ -119,4 +119,31 @@ async function replaceVolumes(context: Context, claims: Map<string, Json>): Prom
       left.splice(left.indexOf(pod), 1);
     });
   }
+}
+
+/**
+ * An install on the PVCs that an uninstall has kept. Nothing records the settings that wrote them.
+ *
+ * @throws CommandError if the install would overwrite their data, or start from only some copies
+ */
+export function reuseTasks({ release }: Context, objects: readonly Json[]): Task[] {
+  const kept = objects
+    .filter(({ kind }) => kind === 'PersistentVolumeClaim')
+    .map(({ metadata }): string => metadata.name)
+    .filter((name) => name.replace(/-\d+$/, '') === `data-${release.name}`);
+  if (kept.length === 0) return [];
+  const used = [...claimsOf(release, objects).values()].map(({ metadata }) => metadata.name);
+  const danger = release.follows
+    ? `a ${release.follows} would overwrite their data`
+    : kept.some((name) => !used.includes(name))
+      ? 'this file does not use all of them, so it could lose the newest data'
+      : undefined;
+  const names = kept.sort().join(', ');
+  if (danger)
+    throw new CommandError(
+      `an earlier install has left ${names}, and ${danger}; install with the earlier settings, or run uninstall --delete-data first`,
+      2,
+    );
+  const text = `The release starts with the data on ${names}. Check that the engine and the persistence settings are those that wrote it.`;
+  return [{ text, isPrerequisite: true }];
 }

@@ -16,6 +16,7 @@ export const apply: Command = {
   arguments: { '<file>': 'a release file, or manifests from synth or cdk8s' },
   options: {
     '--create-namespace': 'create the namespace if it does not exist',
+    '--checked': 'confirm that you have done the steps that are up to you',
     '--timeout <seconds>': `give up after this long without progress (default: ${PATIENCE})`,
     '--force': 'go on although a member is down, or nodes or a StorageClass are missing',
     ...JSON_OPTION,
@@ -99,6 +100,14 @@ async function applyRelease(
   }
 
   say(textOf(plan));
+  if (tasks.some((task) => task.isPrerequisite) && !options.checked && !session.dryRun) {
+    const question = 'Have you done the steps that are up to you and precede the apply?';
+    if (session.yes || !terminal.isInteractive || !(await terminal.agrees(question)))
+      throw new CommandError(
+        'nothing was changed; do the steps that are up to you, then add --checked',
+        2,
+      );
+  }
   if (!(await session.confirm(`${isInstall ? 'Install' : 'Change'} ${name}`, { namespace })))
     return ended('dry run');
   try {

@@ -116,6 +116,14 @@ test('copies a password that moves to another Secret', async () => {
   expect(cluster.find('Secret', 'moved').data).toEqual(secret());
 });
 
+test('--yes does not vouch for a step that is up to the user', async () => {
+  await install();
+  const cache = { redisConfig: { appendonly: 'no' } };
+  expect(await apply(cache)).toMatchObject({ code: 2 });
+  expect(cluster.writes).toEqual([]);
+  await succeed(cache, ['--yes', '--checked']);
+});
+
 test('--dry-run, and a missing --yes, change nothing', async () => {
   await install();
   const { output = '' } = await succeed(DOUBLED, ['--dry-run', '-o', 'json']);
@@ -165,7 +173,7 @@ const CHANGES: { readonly [name: string]: Change } = {
     from: { members: 5 },
     to: { members: 3 },
     check: () => {
-      expect(sizes()).toHaveLength(3);
+      expect(sizes()).toHaveLength(5); // retentionWhenScaled is Retain
       expect(cluster.find('Service', 'redis-3')).toBeUndefined();
       expect(cluster.writes[0]).toBe('switchover redis-0');
     },
@@ -242,6 +250,8 @@ describe('stops with one sentence, before it changes anything:', () => {
     spoil();
     cluster.tick();
   };
+  const uninstalled = spoiled(() => ['StatefulSet', 'Pod'].map((kind) => without(kind)));
+  const standby = { standby: { from: { server: { host: 'redis.example.org' } } } };
   const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
   const moved = { auth: { fromSecret: { secret: 'moved' } } };
 
@@ -255,6 +265,10 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
     [/something else has made/, mark({ labels: {} }), {}],
     [/Service redis-1 belongs to the release redis,/, install, { name: 'redis-1' }],
+    [/add --checked/, uninstalled, {}],
+    [/does not use all of them/, uninstalled, { members: 1 }],
+    [/standby would overwrite/, uninstalled, standby],
+    [/end the standby first/, () => install({ ...standby, members: 5 }), standby],
     [/can't be done/, install, { engine: { valkey: '9.1' } }],
     [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [
