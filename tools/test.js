@@ -118,8 +118,11 @@ function servers(without = []) {
     return absent.length === 0;
   });
   // With six at a time, two cores are so busy that writes stall longer than the tests allow.
-  if (files.length > 0)
-    jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${files.join('|')})`);
+  // The matrix plays several releases at once, and so runs alone.
+  const isMatrix = (/** @type {string} */ file) => file === 'matrix.test.ts';
+  for (const group of [files.filter((file) => !isMatrix(file)), files.filter(isMatrix)])
+    if (group.length > 0)
+      jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${group.join('|')})`);
 }
 
 /** @param {string} name for example `redis-8.6` */

@@ -37,6 +37,7 @@ jobs:
       - run: npm run compatibility
       - run: npm test -- --built --only quick
       - run: npm --prefix site run ci
+      - run: npm --prefix site run lint
 
   languages:
     name: Python, Java and Go

@@ -104,7 +104,7 @@ function unknownVersionStep(family: string, version: string): string {
 /** Why the release has a newer version than the values. */
 function newer({ text, major, minor }: Version, version = ''): string {
   if (version === `${major}.${minor}`)
-    return `${text} lacks fixes for vulnerabilities; ${version} is the newest version of its line`;
+    return `${text} lacks fixes for vulnerabilities; the tag ${version} is the newest patch release of its line`;
   return `${text} gets no more fixes; ${version} does, and reads its data`;
 }
 
