@@ -133,17 +133,13 @@ export function reuseTasks({ release }: Context, objects: readonly Json[]): Task
     .filter((name) => name.replace(/-\d+$/, '') === `data-${release.name}`);
   if (kept.length === 0) return [];
   const used = [...claimsOf(release, objects).values()].map(({ metadata }) => metadata.name);
+  const unused = kept.filter((name) => !used.includes(name)).sort();
   const danger = release.follows
-    ? `a ${release.follows} would overwrite their data`
-    : kept.some((name) => !used.includes(name))
-      ? 'this file does not use all of them, so it could lose the newest data'
-      : undefined;
+    ? `a ${release.follows} would overwrite their data; install with the earlier settings, or run uninstall --delete-data first`
+    : unused.length > 0 &&
+      `this file does not use all of them, so it could lose the newest data; install with the earlier settings, or, if ${unused.join(' and ')} held no master when the release stopped, delete only those`;
   const names = kept.sort().join(', ');
-  if (danger)
-    throw new CommandError(
-      `an earlier install has left ${names}, and ${danger}; install with the earlier settings, or run uninstall --delete-data first`,
-      2,
-    );
+  if (danger) throw new CommandError(`an earlier install has left ${names}, and ${danger}`, 2);
   const text = `The release starts with the data on ${names}. Check that the engine and the persistence settings are those that wrote it.`;
   return [{ text, isPrerequisite: true }];
 }

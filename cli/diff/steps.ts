@@ -162,7 +162,7 @@ export const STEPS = {
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
   wait: { text: 'Wait for the rollout.', actions: () => [{ kind: 'await-rollout' }] },
   'delete-members': {
-    text: 'Delete the Services and the PVCs of the removed members.',
+    text: 'Delete the Services of the removed members, and their PVCs unless you want to keep them.',
     actions: (change) => [
       {
         kind: 'delete',

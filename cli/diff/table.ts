@@ -126,7 +126,7 @@ export const TABLE: readonly Row[] = [
       '{copy,verification}',
     ],
     verdict: 'rolls',
-    why: 'Clients of a proxy reconnect when its pods are replaced. An apply deletes nothing: `diff` lists the objects that you have to delete.',
+    why: 'Clients of a proxy reconnect when its pods are replaced. `kubectl apply` deletes nothing: `diff` lists the objects that you have to delete.',
   },
   {
     id: 'failover',

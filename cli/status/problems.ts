@@ -129,6 +129,7 @@ function ofSource({ members, follows }: Facts): Check[] {
 function ofFailover({ members, master, sentinels }: Facts, expected: number): Check[] {
   const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
   const several = members.length > 1;
+  const needed = members.find(({ name }) => name === master)?.minReplicas ?? 0;
   return [
     [
       master === undefined,
@@ -139,6 +140,11 @@ function ofFailover({ members, master, sentinels }: Facts, expected: number): Ch
       master !== undefined && !masters.includes(master),
       `the sentinels name ${master}, which does not answer as master`,
       runbookOf('RedisNoMaster'),
+    ],
+    [
+      needed >= members.length,
+      `${master} refuses all writes: min-replicas-to-write is ${needed}. A restore or a planned stop sets that for a moment`,
+      `${ON_CALL}#clients-cannot-connect-or-write`,
     ],
     [masters.length > 1, `${masters.join(' and ')} are masters`, runbookOf('RedisSeveralMasters')],
     [

@@ -47,6 +47,11 @@ test('a restore says what it has brought, and there is no master before', async 
 
 test.each<[string, Cluster, RegExp]>([
   [
+    'a master that needs more replicas than there are',
+    { answers: [`${answer(0)}=== replicas\n99\n`] },
+    /redis-0 refuses all writes/,
+  ],
+  [
     'a pod that finds no node',
     {
       pods: {
