@@ -9,7 +9,11 @@ export function run(program: string, words: readonly string[], input = ''): Prom
       { maxBuffer: 2 ** 28, timeout: 300_000 },
       (error, stdout, stderr) => {
         if (error)
-          reject(new Error(`${program} ${words.join(' ')}: ${stderr.trim() || error.message}`));
+          reject(
+            new Error(
+              `${program} ${words.join(' ')}: ${stderr.trim() || `${error.message}${stdout}`}`,
+            ),
+          );
         else resolve(stdout);
       },
     );

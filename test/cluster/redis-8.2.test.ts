@@ -6,8 +6,8 @@ import { findMaster, readBack } from '../load';
 import { notRun } from '../not-run';
 import { until } from '../servers/poll';
 import { run } from './command';
-import { backups } from './day-two';
 import { FAULTS, throughProxy } from './faults';
+import { backups } from './scenarios';
 import { stage } from './stage';
 
 // The settings of the release, as they change from test to test.

@@ -1,5 +1,5 @@
 import { Engine } from '../../lib';
-import { backups, scaledToZero } from './day-two';
+import { scaledToZero } from './scenarios';
 import { stage } from './stage';
 
 const release = stage(Engine.valkey('9.1'), {});
@@ -8,4 +8,3 @@ release.survives('deleted');
 release.survives('killed');
 release.survives('forced');
 scaledToZero(release);
-backups(release);

@@ -43,6 +43,8 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
   scenario('when a gigabyte is lost, a backup has every key with its expiry', async () => {
     const props = { resources: { redis: { memoryLimit: '2560Mi' } } };
     await release.remove(); // sooner than a rolling update
+    // More memory makes the default volumes larger.
+    await release.kubectl('delete persistentvolumeclaim -l app.kubernetes.io/instance=redis');
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     await release.kubectl('create -f -', {
       apiVersion: 'v1',
