@@ -85,6 +85,8 @@ const SOURCE = 50;
 /** A key that the release has before its first write, from a restore or from a standby's source. */
 const INHERITED = 'load:inherited';
 
+const answer = <T>(question: () => Promise<T>) => until('an answer', 20, question);
+
 class Life {
   event = 'synth';
   private readonly folder = mkdtempSync(join(tmpdir(), 'matrix-'));
@@ -325,7 +327,12 @@ class Life {
   private async expectAllWrites(): Promise<void> {
     const { release } = this;
     const master = await release.settled(90);
-    deepStrictEqual(await release.masters(), [master]);
+    // On a busy machine, a question can time out. Only answers count.
+    const masters = await until('an answer of the master', 20, async () => {
+      const found = await release.masters();
+      return found.length > 0 && found;
+    });
+    deepStrictEqual(masters, [master]);
     const replicas = release.members - 1;
     await until('all replicas have all writes', 20, () =>
       release.ask(master, async (redis) => {
@@ -336,11 +343,14 @@ class Life {
     for (const ordinal of this.ordinals) {
       const address = { host: release.network.address(ordinal), port: 6379 };
       for (const ledger of this.ledgers) {
-        const { lost } = await readBack(ledger, address, release.connection);
+        const { lost } = await answer(() => readBack(ledger, address, release.connection));
         strictEqual(lost, 0, `redis-${ordinal} lacks ${lost} of ${ledger.acknowledged} writes`);
       }
       if (this.hasInherited)
-        strictEqual(await release.ask(ordinal, (redis) => redis.get(INHERITED)), 'yes');
+        strictEqual(
+          await answer(() => release.ask(ordinal, (redis) => redis.get(INHERITED))),
+          'yes',
+        );
     }
   }
 

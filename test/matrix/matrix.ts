@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import {
   type Case,
@@ -19,7 +20,7 @@ Plays every pair of options through the whole life of a release, on real servers
 npm run test:servers needs, and haproxy, rclone and redis_exporter in PATH.
 
   --seed N       chooses the cases that cover the pairs (default: a random one)
-  --parallel N   cases at a time (default: 4)
+  --pods N       pods at a time; one with TLS counts twice (default: 7 for each core)
   --case TITLE   plays only this case, as in --case 'members 5, tls on'
   --no-shrink    does not search for the smallest release file that fails`;
 
@@ -27,7 +28,7 @@ async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
       seed: { type: 'string', default: String(Math.floor(Math.random() * 1e6)) },
-      parallel: { type: 'string', default: '4' },
+      pods: { type: 'string', default: String(7 * availableParallelism()) },
       case: { type: 'string' },
       'no-shrink': { type: 'boolean' },
       help: { type: 'boolean' },
@@ -39,11 +40,22 @@ async function main(): Promise<void> {
   const waiting = values.case === undefined ? plan(Number(values.seed)) : [parse(values.case)];
   const total = waiting.length;
   const failed: Case[] = [];
-  async function worker(): Promise<void> {
-    for (let choices = waiting.shift(); choices; choices = waiting.shift())
-      if (await fails(choices)) failed.push(choices);
+  const running = new Map<Case, Promise<void>>();
+  const load = () => [...running.keys()].reduce((sum, each) => sum + weightOf(each), 0);
+  while (waiting.length > 0 || running.size > 0) {
+    const fits = (each: Case) =>
+      running.size === 0 || load() + weightOf(each) <= Number(values.pods);
+    const index = waiting.findIndex(fits);
+    if (index === -1) await Promise.race(running.values());
+    else {
+      const [choices] = waiting.splice(index, 1);
+      const play = async () => {
+        if (await fails(choices)) failed.push(choices);
+        running.delete(choices);
+      };
+      running.set(choices, play());
+    }
   }
-  await Promise.all(Array.from({ length: Number(values.parallel) }, worker));
 
   if (failed.length > 0) {
     const smallest = values['no-shrink'] ? failed[0] : await shrink(failed[0], fails);
@@ -53,6 +65,9 @@ async function main(): Promise<void> {
   console.log(`\n${total - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;
 }
+
+/** The scripts start the CLI often, which costs twice the CPU with TLS. */
+const weightOf = ({ members, tls }: Case) => Number(members) * (tls === 'off' ? 1 : 2);
 
 /** The cases of a seed. It prints what they leave out. */
 function plan(seed: number): Case[] {
