@@ -87,13 +87,16 @@ const SLOW = [
   'configuration',
   'credentials',
   'elections',
+  'faults',
   'follow',
   'hostile',
-  'matrix',
+  'jobs',
+  'operations',
   'random',
   'recovery',
   'restore',
   'storage',
+  'store',
 ];
 
 function quickServers() {

@@ -30,11 +30,12 @@ function canDisable(command: string, props: RedisProps = {}): boolean {
   }
 }
 
-test('no command that a script sends to a member can be renamed', () => {
+test('no command that a script depends on can be renamed', () => {
   const call = /\b(?:redis|redis_ok|ask_redis|ask 6379) \S+ (?:-x )?([A-Z]+)\b/g;
   const found = sent(call, /\.(sh|ts)$/, 'lib', 'cli');
   expect(found).toEqual(expect.arrayContaining(['config', 'client', 'set']));
-  expect(found.filter((command) => canDisable(command))).toEqual([]);
+  // dump.sh checks whether BGSAVE is renamed, and then streams the snapshot instead.
+  expect(found.filter((command) => canDisable(command))).toEqual(['bgsave']);
 });
 
 test('no command that the proxy sends can be renamed', () => {
