@@ -120,6 +120,15 @@ export class Reader {
         fix: others.length > 0 ? 'keep one of them' : `write it like ${EXAMPLES[type]}`,
       });
     }
+    if (type === 'Peer' && given[factory] === null)
+      refuse({
+        prop: `${path}.${factory}`,
+        reason:
+          'has no value, as when a template leaves the labels blank, and would select too much',
+        got: null,
+        allowed: 'the pods or addresses to select',
+        fix: 'add them, or write {} to select every pod on purpose',
+      });
     this.factories.set(path, factory);
     const earlier = this.refusals.length;
     const values = this.parameters(CLASSES[type][factory], given[factory], `${path}.${factory}`);
