@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-adbcacdb
+  name: redis-config-ceeec81b
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -43,7 +43,7 @@ data:
   aof.sh: |
     # Sourced by: startup.sh, reconcile.sh and report-disk.sh.
     # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
-    # Redis never loads a dump.rdb while appendonly is on, and no script deletes one.
+    # Redis never loads a dump.rdb while appendonly is on, and no script of this ConfigMap deletes one.
 
     # After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
     # first file while it does that. It has none between failed attempts, so we keep the second.
@@ -1593,7 +1593,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-adbcacdb
+            name: redis-config-ceeec81b
           name: config
         - emptyDir:
             medium: Memory

@@ -1,6 +1,6 @@
 # Sourced by: startup.sh, reconcile.sh and report-disk.sh.
 # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
-# Redis never loads a dump.rdb while appendonly is on, and no script deletes one.
+# Redis never loads a dump.rdb while appendonly is on, and no script of this ConfigMap deletes one.
 
 # After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
 # first file while it does that. It has none between failed attempts, so we keep the second.
