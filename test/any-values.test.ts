@@ -26,7 +26,7 @@ test.each([
 
 test('fails for an invalid namespace, and for a namespace that is resolved too late', () => {
   expect(refusal(() => render({}, 'redis', 'My Shop'))).toMatch(
-    /^namespace: not a valid name of a namespace \(got "My Shop"/,
+    /^namespace: not a valid namespace name \(got "My Shop"/,
   );
   const late = Lazy.any({ produce: () => 'shop' });
   expect(refusal(() => render({}, 'redis', late))).toMatch(/^namespace: must be a string /);

@@ -103,18 +103,14 @@ describe('Redis.fromReleaseAttributes', () => {
     [
       'an invalid namespace',
       { name: 'redis', namespace: 'My Shop' },
-      /^namespace: not a valid name of a namespace/,
+      /^namespace: not a valid namespace name/,
     ],
     [
       'two members',
       { name: 'redis', members: 2 },
       /^members: the loss of one of two members leaves no majority/,
     ],
-    [
-      'a password as text',
-      { name: 'redis', auth: 'secret' },
-      /^auth: must be a value of the class Auth/,
-    ],
+    ['a password as text', { name: 'redis', auth: 'secret' }, /^auth: must be an instance of Auth/],
   ])('fails for %s', (_, props, message) => {
     expect(refusal(() => Redis.fromReleaseAttributes(newChart(), 'redis', props as never))).toMatch(
       message,

@@ -211,7 +211,7 @@ test.each(cases)('$path changes the output or is refused', ({ path, values }) =>
   const verdicts = Object.entries(RELEASES).map(([name, release]) => {
     warnings.mockClear();
     const outputs = values.flatMap((value) => output(merged(release, value)) ?? []);
-    const isDeferred = warnings.mock.calls.some(([text]) => text.includes('left out until'));
+    const isDeferred = warnings.mock.calls.some(([text]) => text.includes('omitted until'));
     const isIgnored = new Set(outputs).size < outputs.length && !isDeferred && !CONSENTS.test(path);
     return { name, isIgnored, isAccepted: outputs.length > 0 && !isDeferred };
   });

@@ -133,7 +133,7 @@ test.each(['migration', 'standby'])('no application connects to a release with %
     kind: 'Pod',
     spec: { containers: [] },
   });
-  expect(refusal(() => redis.connect(pod))).toMatch(/^connect: .* no client Services yet/);
+  expect(refusal(() => redis.connect(pod))).toMatch(/^connect: .* or client Services yet/);
 });
 
 test('the id of a refused release is free for another attempt', () => {

@@ -186,7 +186,7 @@ function build() {
     .withPanel(
       figure(
         'Sentinels without a majority',
-        'If no sentinel reaches a majority, no member can take over from the master.',
+        'If no Sentinel can reach a majority, no member can take over from the master.',
         `count(redis_sentinel_master_ckquorum_status{${SENTINEL}} == 0) or vector(0)`,
         atMostZero,
       ),

@@ -3,7 +3,7 @@ import * as library from '../../lib';
 /** Replacements that turn TypeScript terms in the library's messages into YAML terms. */
 const WORDS: readonly [RegExp, string][] = [
   [/\bk8s\.\w+\.from\w+\(([^)]+)\)/g, '$1'],
-  [/\ba (Size|Duration|Cron|Cpu) of cdk8s(-plus)?,? or a string/g, 'a string'],
+  [/\ba cdk8s(-plus)? (Size|Duration|Cron|Cpu) or a string/g, 'a string'],
   [/\ba Secret or its name/g, 'the name of a Secret'],
   [/\(got undefined,/g, '(got nothing,'],
   [/\ban object(?= (with|of keys|\(got)\b)/g, 'a map'],

@@ -81,14 +81,14 @@ const PLAIN: { readonly [type: string]: Plain } = {
   },
   // A number without a unit would count bytes, which nobody means.
   Size: {
-    allowed: 'a Size of cdk8s, or a string',
+    allowed: 'a cdk8s Size or a string',
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toKibibytes'),
-    fix: () => "write it in quotes and with its unit, like '8Gi' or '512Mi'",
+    fix: () => "quote it and add a unit, like '8Gi' or '512Mi'",
   },
   Duration: {
-    allowed: 'a Duration of cdk8s, or a string',
+    allowed: 'a cdk8s Duration or a string',
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toMilliseconds'),
-    fix: () => "write it in quotes and with its unit, like '30s' or '24h'",
+    fix: () => "quote it and add a unit, like '30s' or '24h'",
   },
   Secret: {
     allowed: 'a Secret or its name',
@@ -98,15 +98,15 @@ const PLAIN: { readonly [type: string]: Plain } = {
   Claim: {
     allowed: 'a PersistentVolumeClaim or its name',
     accepts: (value) => isReference('PersistentVolumeClaim', value),
-    fix: () => "write the name of the claim, like 'redis-backups'",
+    fix: () => "write the PVC's name, like 'redis-backups'",
   },
   Cron: {
-    allowed: 'a Cron of cdk8s, or a string',
+    allowed: 'a cdk8s Cron or a string',
     accepts: (value) => isText(value, 'expressionString'),
     fix: () => "write it in quotes, like '0 2 * * *'",
   },
   Cpu: {
-    allowed: 'a Cpu of cdk8s-plus, or a string',
+    allowed: 'a cdk8s-plus Cpu or a string',
     accepts: (value) => isText(value, 'amount'),
     fix: (value) => `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
   },
@@ -173,7 +173,7 @@ function checkMap(type: string, path: string, value: unknown): void {
         prop: `${path}['${key}']`,
         reason: 'this key cannot be written to a manifest',
         got: key,
-        allowed: 'any key but constructor and __proto__',
+        allowed: 'any key except constructor and __proto__',
         fix: 'use another key',
       });
     }
@@ -189,7 +189,7 @@ function checkInstance(type: string, path: string, value: unknown): void {
   if (factories.every((factory) => hasMethod(Object(value).constructor, factory))) return;
   refuse({
     prop: path,
-    reason: `must be a value of the class ${type}`,
+    reason: `must be an instance of ${type}`,
     got: value,
     allowed: `the result of ${factories.map((factory) => `${type}.${factory}()`).join(', ')}`,
     fix: `write it like ${exampleOf(type)}`,

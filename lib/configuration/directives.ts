@@ -94,7 +94,8 @@ export function parseDirective(
     refuse({
       prop: path,
       reason:
-        'contains a line break or control character, which would begin another directive or end the file',
+        'contains a line break or control character, which would start another directive or ' +
+        'end the file',
       got: value,
       allowed: 'one line of text',
       fix: 'write each directive under its own key, and control characters as escapes in double quotes',
@@ -114,10 +115,11 @@ export function parseDirective(
   if (!/^[a-zA-Z][a-zA-Z0-9._-]*$/.test(name)) {
     refuse({
       prop: path,
-      reason: 'the key is not a valid name of a directive',
+      reason: 'the key is not a valid directive name',
       got: key,
       allowed:
-        'letters, digits, dots, dashes and underscores, and optionally the first argument after a blank',
+        'letters, digits, dots, dashes and underscores, optionally followed by a space and the ' +
+        'first argument',
       fix: "write it like 'slowlog-max-len' or 'client-output-buffer-limit pubsub'",
     });
   }
@@ -132,7 +134,7 @@ export function parseDirective(
       prop: path,
       reason: 'unbalanced quotes, so the server would not start',
       got: value,
-      allowed: 'arguments in the syntax of redis.conf, each quote closed and followed by a blank',
+      allowed: 'arguments in redis.conf syntax, with each quote closed and followed by a space',
       fix: 'close the quote, or escape it with a backslash within double quotes',
     });
   }
@@ -157,9 +159,9 @@ export function checkOnce(prop: string, directives: UserDirective[]): void {
   const { key, value, setting } = directives[repeated];
   refuse({
     prop: `${prop}['${key}']`,
-    reason: `another key sets ${setting} too, in another spelling`,
+    reason: `another key, spelled differently, also sets ${setting}`,
     got: value,
-    allowed: 'every directive once',
+    allowed: 'one key per directive',
     fix: 'remove one of them',
   });
 }

@@ -95,7 +95,10 @@ function refuseMaxmemory(given: number, inputs: MemoryProps): never {
   const { backlog } = memoryPlan(inputs, given);
   return refuse({
     prop: isBacklogTooLarge ? BACKLOG : 'maxmemory',
-    reason: `leaves too little memory for data: ${formatBytes(SERVER_USE)} for the server and ${formatBytes(backlog)} of backlog count as used memory, so the server would reject nearly every write, or evict a key for it`,
+    reason:
+      `leaves too little memory for data: ${formatBytes(SERVER_USE)} for the server and ` +
+      `${formatBytes(backlog)} of backlog count as used memory, so the server would reject ` +
+      'nearly every write, or evict a key on each',
     got: isBacklogTooLarge ? exactBytes(backlog) : exactBytes(given),
     allowed: `${isBacklogTooLarge ? 'with this backlog, a maxmemory of ' : ''}at least ${formatBytes(smallestMaxmemory(inputs))}`,
     fix: isBacklogTooLarge
@@ -115,11 +118,11 @@ function refuseLimit(
   const needs = [
     `${formatBytes(server)} for the server`,
     ...(beyondBacklog > 0
-      ? [`${formatBytes(beyondBacklog)} for the output buffer of a replica beyond the backlog`]
+      ? [`${formatBytes(beyondBacklog)} for a replica's output buffer beyond the backlog`]
       : []),
     `${formatBytes(data)} for a maxmemory of ${formatBytes(minimalPlan.maxmemory)} with ${formatBytes(minimalPlan.backlog)} of backlog`,
-    `${formatBytes(copies)} for copied pages while the server writes a file`,
-    ...(volumeInMemory > 0 ? [`${formatBytes(volumeInMemory)} for the volume in memory`] : []),
+    `${formatBytes(copies)} for copy-on-write while the server saves`,
+    ...(volumeInMemory > 0 ? [`${formatBytes(volumeInMemory)} for the memory-backed volume`] : []),
   ];
   return refuse({
     ...propToBlame(inputs, given),

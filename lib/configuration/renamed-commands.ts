@@ -17,7 +17,7 @@ const NEEDED: { readonly [sender: string]: string } = {
   'replication, in place of other commands,': `del hdel hmset hpersist hpexpireat hset hsetex lmove
     lpop persist pexpireat rpop rpoplpush rpush sadd set srem unlink xadd xclaim xgroup xsetid zadd
     zpopmax zpopmin`,
-  'a script of the release': 'get role',
+  "one of the release's scripts": 'get role',
   'the proxy': 'quit',
 };
 
@@ -62,7 +62,7 @@ export function checkRename(
   if (sender !== undefined) {
     refuse({
       prop,
-      reason: `the release needs this command under its own name: ${sender} sends it`,
+      reason: `the release needs this command under its original name: ${sender} sends it`,
       got: args[0],
       allowed: 'commands that only applications send, like FLUSHALL, FLUSHDB, KEYS and DEBUG',
       fix: 'leave it out, and deny the command to applications with Auth.acl()',
@@ -84,9 +84,9 @@ export function checkRename(
   if (!exists && (target === '' || !taken.some((each) => each.toLowerCase() === target))) return;
   refuse({
     prop,
-    reason: 'another command has the new name, so the server would not start',
+    reason: 'another command already has the new name, so the server would not start',
     got: args[1],
-    allowed: 'a name that no command has',
+    allowed: 'an unused command name',
     fix: 'choose another name, or the empty string to disable the command',
   });
 }

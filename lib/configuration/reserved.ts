@@ -1,16 +1,15 @@
 import { refuse } from '../refusal';
 import { integer, TEXT } from './types';
 
-const IDENTITY =
-  'a member announces the address of its own Service, which it looks up at its start';
-const ROLE = 'the sentinels decide which member is master';
+const IDENTITY = "each member announces its own Service's address, which it looks up at startup";
+const ROLE = 'the Sentinels decide which member is master';
 const PASSWORDS = 'passwords come from a Secret and are never written to a ConfigMap';
 const PLACE =
-  'the data has fixed names on the volume: with another name, an installed release would start empty';
-const PROCESS = 'the process runs in the foreground of a container and logs to its standard output';
+  'the data files have fixed names: with another name, an existing release would start empty';
+const PROCESS = "the process runs in the container's foreground and logs to standard output";
 const VERSION =
   'the value depends on the version: on some versions, it makes Sentinel list replicas that do not exist';
-const STOP = 'the grace period depends on it, and a server that stops must wait for its replicas';
+const STOP = 'the grace period depends on it, and a stopping server must wait for its replicas';
 
 // Reserved redis.conf directives, each with the reason and the fix.
 const REDIS = new Map<string, [reason: string, fix: string]>([
@@ -18,7 +17,7 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
   ['bind', ['a member listens on every address of its pod', 'leave it out']],
   ['bind-source-addr', ['a pod has one address', 'leave it out']],
   ['protected-mode', ['members must reach each other', 'leave it out']],
-  ['dir', [PLACE, 'use the prop storage']],
+  ['dir', [PLACE, 'use the storage prop']],
   ['dbfilename', [PLACE, 'leave it out']],
   ['appendfilename', [PLACE, 'leave it out']],
   ['appenddirname', [PLACE, 'leave it out']],
@@ -37,36 +36,27 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
     'replica-announced',
     ['Sentinel would not see the replica and could not promote it', 'leave it out'],
   ],
-  ['masterauth', [PASSWORDS, 'use the prop auth']],
-  ['masteruser', [PASSWORDS, 'use the prop auth']],
-  ['requirepass', [PASSWORDS, 'use the prop auth']],
-  ['user', [PASSWORDS, 'use the prop auth']],
-  ['aclfile', [PASSWORDS, 'use the prop auth']],
+  ['masterauth', [PASSWORDS, 'use the auth prop']],
+  ['masteruser', [PASSWORDS, 'use the auth prop']],
+  ['requirepass', [PASSWORDS, 'use the auth prop']],
+  ['user', [PASSWORDS, 'use the auth prop']],
+  ['aclfile', [PASSWORDS, 'use the auth prop']],
   [
     'include',
-    [
-      'a change of the included file would not restart the pods',
-      'write the directives into redisConfig',
-    ],
+    ['changing the included file would not restart the pods', 'put the directives in redisConfig'],
   ],
-  ['sentinel', ['redis and Sentinel have separate files', 'use the prop sentinelConfig']],
+  ['sentinel', ['Redis and Sentinel have separate config files', 'use the sentinelConfig prop']],
   ['daemonize', [PROCESS, 'leave it out']],
   ['supervised', [PROCESS, 'leave it out']],
   ['pidfile', [PROCESS, 'leave it out']],
   ['logfile', [PROCESS, 'leave it out']],
-  [
-    'maxmemory',
-    ['it depends on the memory limit and on the size of the volume', 'use the prop maxmemory'],
-  ],
-  ['maxmemory-policy', ['it has a prop of its own', 'use the prop maxmemoryPolicy']],
+  ['maxmemory', ['it depends on the memory limit and the volume size', 'use the maxmemory prop']],
+  ['maxmemory-policy', ['it has its own prop', 'use the maxmemoryPolicy prop']],
   [
     'min-replicas-to-write',
-    ['it depends on the number of members', 'use the prop failover.minReplicasToWrite'],
+    ['it depends on the number of members', 'set failover.minReplicasToWrite'],
   ],
-  [
-    'min-replicas-max-lag',
-    ['it must be below down-after', 'use the prop failover.minReplicasMaxLag'],
-  ],
+  ['min-replicas-max-lag', ['it must be below down-after', 'set failover.minReplicasMaxLag']],
   ['shutdown-timeout', [STOP, 'leave it out']],
   ['shutdown-on-sigterm', [STOP, 'leave it out']],
   ['shutdown-on-sigint', [STOP, 'leave it out']],
@@ -84,23 +74,23 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
 const MASTER = 'a release has one master, whose name and quorum are props';
 // Reserved sentinel.conf directives, in addition to the redis.conf directives above.
 const SENTINEL = new Map<string, [reason: string, fix: string]>([
-  ['monitor', [MASTER, 'use the props masterName and failover.quorum']],
+  ['monitor', [MASTER, 'use the masterName and failover.quorum props']],
   [
     'down-after-milliseconds',
-    ['each member waits a little longer than the previous one', 'use the prop failover.downAfter'],
+    ['each member waits a little longer than the previous one', 'set failover.downAfter'],
   ],
-  ['failover-timeout', ['it must be at least down-after', 'use the prop failover.timeout']],
+  ['failover-timeout', ['it must be at least down-after', 'set failover.timeout']],
   [
     'client-reconfig-script',
     ['its own script demotes a master that was replaced', "use 'sentinel notification-script'"],
   ],
-  ['auth-pass', [PASSWORDS, 'use the prop auth']],
-  ['auth-user', [PASSWORDS, 'use the prop auth']],
-  ['sentinel-pass', [PASSWORDS, 'use the prop auth']],
-  ['sentinel-user', [PASSWORDS, 'use the prop auth']],
+  ['auth-pass', [PASSWORDS, 'use the auth prop']],
+  ['auth-user', [PASSWORDS, 'use the auth prop']],
+  ['sentinel-pass', [PASSWORDS, 'use the auth prop']],
+  ['sentinel-user', [PASSWORDS, 'use the auth prop']],
   [
     'myid',
-    ['all members have the same file, and each sentinel needs an id of its own', 'leave it out'],
+    ['all members share one config file, and each Sentinel needs a unique ID', 'leave it out'],
   ],
   ['announce-ip', [IDENTITY, 'leave it out']],
   ['announce-port', [IDENTITY, 'leave it out']],
@@ -110,11 +100,11 @@ const SENTINEL = new Map<string, [reason: string, fix: string]>([
     'deny-scripts-reconfig',
     ['a client with the password could run programs in the pod', 'leave it out'],
   ],
-  ['rename-command', ['redis keeps the names of all commands that Sentinel sends', 'leave it out']],
-  ['loadmodule', ['Sentinel loads no modules', 'use the prop modules or redisConfig']],
-  ['config-epoch', ['Sentinel counts its elections itself', 'leave it out']],
-  ['leader-epoch', ['Sentinel counts its elections itself', 'leave it out']],
-  ['current-epoch', ['Sentinel counts its elections itself', 'leave it out']],
+  ['rename-command', ['Redis never renames the commands that Sentinel sends', 'leave it out']],
+  ['loadmodule', ['Sentinel loads no modules', 'use the modules or redisConfig prop']],
+  ['config-epoch', ['Sentinel manages its own epochs', 'leave it out']],
+  ['leader-epoch', ['Sentinel manages its own epochs', 'leave it out']],
+  ['current-epoch', ['Sentinel manages its own epochs', 'leave it out']],
   ['known-sentinel', ['Sentinel discovers its peers itself', 'leave it out']],
   ['known-replica', ['Sentinel discovers the replicas itself', 'leave it out']],
 ]);
@@ -158,7 +148,7 @@ export function refuseReservedBySentinel(
   if (ofMaster || !OF_MASTER.has(name)) return;
   refuse({
     prop: path,
-    reason: 'the word sentinel is missing before the directive, so Sentinel would not start',
+    reason: 'the directive lacks the sentinel prefix, so Sentinel would not start',
     got: value,
     allowed: `sentinel ${name}`,
     fix: `write { 'sentinel ${name}': '${value}' }`,
@@ -169,7 +159,7 @@ function refuseFamilies(path: string, value: string, name: string): void {
   if (name.startsWith('tls-'))
     refuseIfReserved(path, value, [
       'every script and client needs the certificates too',
-      'use the prop tls',
+      'use the tls prop',
     ]);
   if (/^(unixsocket|rdma-)/.test(name))
     refuseIfReserved(path, value, [
@@ -177,7 +167,7 @@ function refuseFamilies(path: string, value: string, name: string): void {
       'leave it out',
     ]);
   if (name.startsWith('cluster-'))
-    refuseIfReserved(path, value, ['cluster mode and Sentinel exclude each other', 'leave it out']);
+    refuseIfReserved(path, value, ['cluster mode is incompatible with Sentinel', 'leave it out']);
 }
 
 function refuseIfReserved(

@@ -120,7 +120,7 @@ function checkHeartbeat(directives: Directive[]): void {
   const { name, given } = timeout.given === undefined ? period : timeout;
   refuse({
     prop: `redisConfig['${name}']`,
-    reason: 'replicas would drop their link to an idle master again and again',
+    reason: 'replicas would keep disconnecting from an idle master',
     got: given,
     allowed: `a repl-timeout (${timeout.seconds}) above repl-ping-replica-period (${period.seconds})`,
     fix: 'raise repl-timeout, or lower repl-ping-replica-period',

@@ -109,9 +109,9 @@ function refuseVolume(
   const larger = formatBytes(needed > GIBIBYTE ? roundedUp(needed, GIBIBYTE) : needed);
   return refuse({
     prop,
-    reason: `the volume is too small for ${volumeContent(files)}, and a member fails when it is full`,
+    reason: `the volume is too small for ${volumeContent(files)}, and a full volume makes a member fail`,
     got: exactBytes(size),
-    allowed: `at least ${formatBytes(needed)}, which a maxmemory of ${formatBytes(maxmemory)} needs`,
+    allowed: `at least ${formatBytes(needed)}, for a maxmemory of ${formatBytes(maxmemory)}`,
     fix: `raise the size to ${larger}${fitting ? `, or set maxmemory to at most ${fitting / MEBIBYTE}Mi` : ''}`,
     minimum: { [prop]: larger },
   });

@@ -54,7 +54,8 @@ const SPECIAL = new Map<string, ValueType>(
     ),
     'client-output-buffer-limit': {
       allowed:
-        "one class of clients (normal, replica or pubsub), the hard limit, the soft limit and the seconds: 'pubsub 64mb 16mb 60'",
+        'one client class (normal, replica or pubsub), the hard limit, the soft limit and the ' +
+        "seconds: 'pubsub 64mb 16mb 60'",
       accepts: ([kind, hard, soft, seconds, ...more]: string[]) =>
         seconds !== undefined &&
         more.length === 0 &&
@@ -81,7 +82,7 @@ const SPECIAL = new Map<string, ValueType>(
           )
           .includes('{'),
     ),
-    'locale-collate': single('a locale of the official images: C, C.UTF-8, POSIX or ""', (arg) =>
+    'locale-collate': single('a locale in the official images: C, C.UTF-8, POSIX or ""', (arg) =>
       /^(C|C\.utf-?8|C\.UTF-?8|POSIX|)$/.test(arg),
     ),
   }),
@@ -146,7 +147,7 @@ export function checkValue(
   if (type.accepts(args)) return;
   refuse({
     prop,
-    reason: `not a valid value of this directive in ${engine.family} ${engine.version}`,
+    reason: `not a valid value for this directive in ${engine.family} ${engine.version}`,
     got: args.join(' '),
     allowed: type.allowed,
     fix: 'correct the value, or leave the directive out',

@@ -13,10 +13,9 @@ const UNSAFE = new Map<string, Unsafe>(
   Object.entries<Unsafe>({
     'acl-pubsub-default': {
       is: (value) => value === 'allchannels',
-      reason:
-        'every user could publish on the channel of Sentinel, and so make any address the master',
+      reason: "any user could publish on Sentinel's channel and make any address the master",
       allowed: 'resetchannels',
-      fix: "leave it out, and give the users that need them channels: ['*']",
+      fix: "leave it out, and set channels: ['*'] on the users that need it",
     },
     'import-mode': {
       is: (value) => value === 'yes',

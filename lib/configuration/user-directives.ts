@@ -61,9 +61,9 @@ function checkModule({ modules }: Server, prop: string, file: string): void {
   if (file !== '' && !modules.includes(file)) return;
   refuse({
     prop,
-    reason: file === '' ? 'names no file' : 'the prop modules loads this file too',
+    reason: file === '' ? 'has no file path' : 'the modules prop already loads this file',
     got: file,
-    allowed: 'the path of each module once',
+    allowed: 'unique module paths',
     fix: file === '' ? "write it like { loadmodule: '/modules/json.so' }" : 'remove one of them',
   });
 }
@@ -115,7 +115,7 @@ function checkOfMaster(server: Server, prop: string, name: string, args: string[
   const near = meant(name, known);
   refuse({
     prop,
-    reason: 'Sentinel has no directive of this name, and would not start',
+    reason: 'Sentinel has no such directive and would not start',
     got: name,
     allowed: known.join(', '),
     fix: near ? `write ${near}` : 'leave it out',
@@ -128,10 +128,9 @@ function checkKey(key: string, value: string): void {
   if (words[0]?.toLowerCase() === 'sentinel' ? words.length === 2 : words.length === 1) return;
   refuse({
     prop: `sentinelConfig['${key}']`,
-    reason:
-      'the key must be the name of a directive alone, because the release adds the name of the master',
+    reason: 'the key must be just the directive name, because the release adds the master name',
     got: value,
-    allowed: "'<directive>', or 'sentinel <directive>' for a directive about the master",
+    allowed: "'<directive>', or 'sentinel <directive>' for a per-master directive",
     fix: "write it like { loglevel: 'verbose' } or { 'sentinel master-reboot-down-after-period': '0' }",
   });
 }

@@ -23,9 +23,9 @@ export function bufferSize(prop: string, text: string): number {
   if (bytes > 0 && Number.isSafeInteger(bytes)) return bytes;
   return refuse({
     prop,
-    reason: 'must be a limit above 0, because the memory plan of the release includes it',
+    reason: "must be a limit above 0, because it counts toward the release's memory budget",
     got: text,
-    allowed: 'a size that fits into the memory limit',
+    allowed: 'a size that fits within the memory limit',
     fix: "write it like '64mb', or leave it out to use the default",
   });
 }

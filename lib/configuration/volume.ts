@@ -48,6 +48,6 @@ export function volumeNeeded(maxmemory: number, files: DataFiles): number {
 
 /** Describes what fills the volume, for error messages. */
 export function volumeContent({ appendOnly, snapshots }: DataFiles): string {
-  if (appendOnly) return 'the append-only file, its successor during a rewrite, and a snapshot';
-  return snapshots ? 'a snapshot and its successor' : 'the copy that a replica receives';
+  if (appendOnly) return 'two append-only files (during a rewrite) and a snapshot';
+  return snapshots ? 'two snapshots (during a save)' : 'the snapshot that a replica receives';
 }

@@ -43,9 +43,9 @@ export function engineWarning(engine: Engine): string | undefined {
   const ended = endOfSupport(engine);
   const since = ended === 'ended' ? '' : ` on ${ended}`;
   const problems = [
-    ended && `reached its end of life${since} and gets no security fixes`,
+    ended && `reached end of life${since} and gets no security fixes`,
     (engine._knownVulnerability ?? missingSecurityPatch(engine)) &&
-      'has known vulnerabilities, which also matter without TLS, above all with ACL users',
+      'has known vulnerabilities, which also matter without TLS, especially with ACL users',
   ].filter(Boolean);
   if (problems.length === 0) return undefined;
   return `${family} ${version} ${problems.join(', and ')}; upgrade to ${upgradeOf(engine)}`;

@@ -46,11 +46,11 @@ export const VULNERABILITIES: {
 } = {
   redis: {
     name: 'CVE-2026-81934',
-    problem: 'with TLS, a client that reaches a port may run code in the server',
+    problem: 'with TLS, any client that can reach a port may run code on the server',
   },
   valkey: {
     name: 'CVE-2026-56684',
-    problem: 'with TLS, an authenticated client may run code in the server',
+    problem: 'with TLS, an authenticated client may run code on the server',
   },
 };
 

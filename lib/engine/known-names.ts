@@ -42,7 +42,7 @@ export function checkKnown(server: Server, { prop, kind, name, among }: Named): 
   }
   refuse({
     prop,
-    reason: `${engine.family} ${engine.version} has no ${kind} of this name, and would not start`,
+    reason: `${engine.family} ${engine.version} has no such ${kind} and would not start`,
     got: name,
     allowed: 'the names that this version and its loaded modules define',
     fix: near ? `write ${near}` : 'leave it out, or use an engine or a module that has it',

@@ -27,10 +27,12 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
   if (modules.length > 0 && !engine._hasModules) {
     refuse({
       prop: 'modules',
-      reason: `${engine.family} ${engine.version} has no modules of Redis`,
+      reason: `${engine.family} ${engine.version} does not include the Redis modules`,
       got: modules.join(', '),
       allowed: 'redis 8.0 or newer',
-      fix: "use Engine.redis('8.6'), or name a file of your image: redisConfig: { loadmodule: '/usr/lib/valkey/libjson.so' }",
+      fix:
+        "use Engine.redis('8.6'), or load a file from your image: redisConfig: { loadmodule: " +
+        "'/usr/lib/valkey/libjson.so' }",
     });
   }
   return modules.map((module) => `/usr/local/lib/redis/modules/${module}.so`);

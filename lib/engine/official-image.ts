@@ -28,7 +28,8 @@ export function officialImage(
   if (digest !== undefined && major !== undefined && patch === undefined)
     refuse({
       prop: 'engine.version',
-      reason: 'a digest pins one patch release, whose known vulnerabilities depend on its version',
+      reason:
+        'a digest pins one patch release, and the vulnerability check needs its exact version',
       got: tag,
       allowed: 'major.minor.patch with a digest',
       fix: `add the patch level that ${family}-server --version shows in that image`,
@@ -51,7 +52,7 @@ function checkReleased(family: string, major: number, minor: number): void {
     return;
   refuse({
     prop: 'engine.version',
-    reason: `there is no ${family} ${major}.${minor}, and so no image`,
+    reason: `there is no ${family} ${major}.${minor}, so there is no image`,
     got: `${major}.${minor}`,
     allowed: `${lines.map((line) => `${line.major}.${line.minor}`).join(', ')} and newer`,
     fix: `use ${PROPOSED[family]}`,

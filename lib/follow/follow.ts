@@ -48,7 +48,7 @@ export function resolveFollow(
   if (standby && props.migration)
     refuse({
       prop,
-      reason: 'a release replicates from one server only',
+      reason: 'a release can replicate from only one server',
       got: 'standby and migration',
       allowed: 'one of them',
       fix: 'keep migration to move data once, or standby for disaster recovery',
@@ -56,10 +56,10 @@ export function resolveFollow(
   if (standby && source.masterName !== undefined)
     refuse({
       prop: 'standby.from',
-      reason: "Sentinels name addresses that only work inside the primary's cluster",
+      reason: "Sentinels return addresses that only work inside the primary's cluster",
       got: 'ExternalRedis.sentinel()',
       allowed: 'ExternalRedis.server()',
-      fix: "use the address of the primary's proxy Service for reads, <name>-replicas",
+      fix: "use the address of the primary's read-only proxy Service, <name>-replicas",
     });
   // A standby may have backups: they are taken from a replica, and survive the loss of the primary.
   for (const job of ['restore', 'copy', 'verification', 'backup'] as const)
@@ -67,29 +67,33 @@ export function resolveFollow(
       refuse({
         prop: job,
         reason:
-          'the release replicates from another server, and has no master and no client Services yet',
+          'the release replicates from another server, so it has no master or client Services yet',
         got: `${job} and ${prop}`,
         allowed: 'one of them',
-        fix: `add ${job} after a member was promoted and ${prop} is removed`,
+        fix: `add ${job} after you promote a member and remove ${prop}`,
       });
   const { tls = false, username } = source;
   if (tls !== encryption.enabled)
     refuse({
       prop: `${prop}.from.tls`,
       reason:
-        'both need TLS, or neither: the release follows the old server, later the old server follows the release, and clients keep their settings',
+        'both must use TLS, or neither: the release and the old server replicate from each ' +
+        'other in turn, and clients keep their settings',
       got: tls,
       allowed: `${encryption.enabled}, as in the release`,
-      fix: `${tls ? 'give the release certificates of the same authority by the prop tls' : 'add TLS after the move'}, or copy the data: docs/how-to/copy-data.md`,
+      fix:
+        `${tls ? 'set the tls prop, with certificates from the same CA' : 'add TLS after the migration'}, ` +
+        'or copy the data: docs/how-to/copy-data.md',
     });
   if (username !== undefined)
     refuse({
       prop: `${prop}.from.username`,
       reason:
-        'the release has no user of this name that may replicate, so the old server could not follow it',
+        'the release has no such user with replication rights, so the old server could not ' +
+        'become its replica',
       got: username,
-      allowed: 'no username: the user default',
-      fix: 'give the password of the user default, or copy the data: docs/how-to/copy-data.md',
+      allowed: 'no username (the default user)',
+      fix: "use the default user's password, or copy the data: docs/how-to/copy-data.md",
     });
   // Only a warning, so that removing this prop is the only edit needed after a promotion.
   const deferred = Object.entries({
@@ -100,7 +104,7 @@ export function resolveFollow(
   if (deferred.length > 0)
     warn(
       release.name,
-      `the objects of ${deferred.join(', ')} are left out until ${prop} is removed`,
+      `the objects for ${deferred.join(', ')} are omitted until ${prop} is removed`,
     );
   const { passwordSecret: secret } = source;
   // The proxy of a release in the same cluster serves reads on a separate port.

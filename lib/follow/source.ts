@@ -111,7 +111,7 @@ export class ExternalRedis {
     if (hosts.length === 0)
       refuse({
         prop: 'source.hosts',
-        reason: 'without a sentinel nobody names the master',
+        reason: 'a Sentinel is needed to find the master',
         got: hosts,
         allowed: 'at least one host',
         fix: "write it like hosts: ['redis.shop.svc']",
@@ -119,7 +119,7 @@ export class ExternalRedis {
     if (!/^[A-Za-z0-9._-]+$/.test(masterName) && !hasToken(masterName))
       refuse({
         prop: 'source.masterName',
-        reason: 'not a name that Sentinel accepts',
+        reason: 'not a valid Sentinel master name',
         got: masterName,
         allowed: 'letters, digits, dots, dashes and underscores',
         fix: 'write the name that SENTINEL MASTERS shows',
@@ -144,9 +144,9 @@ function checked({ username, passwordSecret, tls }: ExternalRedisProps): Login {
   if (username !== undefined && !/^[^\s"'\\]+$/.test(username))
     refuse({
       prop: 'source.username',
-      reason: 'not a name that an ACL file can have',
+      reason: 'not a valid ACL user name',
       got: username,
-      allowed: 'a name without blanks, quotes and backslashes',
+      allowed: 'a name without spaces, quotes or backslashes',
       fix: 'write the name that ACL USERS shows',
     });
   return {
@@ -160,9 +160,9 @@ function hostName(prop: string, host: string): string {
   if (isDnsName(host) || /^[0-9a-fA-F.:]+$/.test(host)) return host;
   return refuse({
     prop,
-    reason: 'not a host name or an address',
+    reason: 'not a hostname or an IP address',
     got: host,
-    allowed: 'a name in lower case or an IP address, without a scheme and a port',
+    allowed: 'a lowercase hostname or an IP address, without a scheme or port',
     fix: "write it like 'redis-master.shop.svc'",
   });
 }

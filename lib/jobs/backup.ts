@@ -51,7 +51,7 @@ export function resolveBackup(
           value: String(
             wholeNumber('backup.retention', retention, {
               minimum: 1,
-              below: 'no backup would stay',
+              below: 'no backup would be kept',
             }),
           ),
         },

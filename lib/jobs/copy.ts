@@ -20,9 +20,9 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
   if (caSecret !== undefined && !source.tls)
     refuse({
       prop: 'copy.caSecret',
-      reason: 'without TLS, the source shows no certificate',
+      reason: 'without TLS, the source presents no certificate',
       got: 'from.tls: false',
-      allowed: 'a certificate for a source with TLS',
+      allowed: 'a certificate only if the source uses TLS',
       fix: 'set tls: true on the source, or leave caSecret out',
     });
   const secrets = [

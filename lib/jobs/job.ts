@@ -207,7 +207,7 @@ function jobName({ name }: Release, { component, schedule }: JobTemplate): strin
   if (name.length <= maximum) return `${name}-${component}`;
   return refuse({
     prop: 'name',
-    reason: `the name of the Job ${name}-${component} is too long for Kubernetes`,
+    reason: `the Job name ${name}-${component} is too long for Kubernetes`,
     got: name,
     allowed: `at most ${maximum} characters with a ${component}`,
     fix: `set a shorter name, or leave the ${component} out`,

@@ -50,18 +50,20 @@ export function moduleVolumes(
   if (missing !== undefined)
     refuse({
       prop: component,
-      reason: "its Job loads the release's modules, and one of them needs a volume of the members",
+      reason:
+        "its Job loads the release's modules, and one of them needs a volume that only members " +
+        'have',
       got: missing,
-      allowed: 'modules in the image, or on a volume of pod.volumes',
-      fix: 'put the module on a volume of pod.volumes, and mount no other kind in its init container',
+      allowed: 'modules in the image, or on a volume from pod.volumes',
+      fix: 'put the module on a volume from pod.volumes, and mount only those in its init container',
     });
   const taken = [...volumes, ...initContainers].find(({ name }) => TAKEN.includes(name));
   if (taken !== undefined)
     refuse({
       prop: component,
-      reason: 'its Job needs the volume or init container of a module, and uses that name itself',
+      reason: "its Job needs a module's volume or init container, but already uses that name",
       got: taken.name,
-      allowed: `every name but ${TAKEN.join(', ')}`,
+      allowed: `any name except ${TAKEN.join(', ')}`,
       fix: 'rename it in pod.volumes or pod.initContainers',
     });
   return { volumes, mounts, initContainers };

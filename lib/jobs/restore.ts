@@ -76,17 +76,18 @@ function selection(
   if (!/^\w[\w.:+=@-]*$/.test(backup) && !hasToken(backup))
     refuse({
       prop: 'restore.backup',
-      reason: 'not the name of a file in the store',
+      reason: 'not a valid backup file name',
       got: backup,
       allowed: 'latest, or a name of letters, digits and . : + = @ - _, without a directory',
-      fix: "copy the name from the log of a backup; a directory goes into the store's prefix",
+      fix: "copy the name from a backup's log; put any directory in the store's prefix",
     });
   for (const [field, value] of Object.entries({ release, namespace })) {
     if (value === undefined) continue;
     if (backup !== 'latest')
       refuse({
         prop: `restore.${field}`,
-        reason: 'it selects whose latest backup is restored, but restore.backup names a file',
+        reason:
+          "it selects which release's latest backup to restore, but restore.backup names a file",
         got: value,
         allowed: `restore.${field} or restore.backup`,
         fix: `remove restore.${field}`,
@@ -94,9 +95,9 @@ function selection(
     if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(value) && !hasToken(value))
       refuse({
         prop: `restore.${field}`,
-        reason: `not the name of a ${field}`,
+        reason: `not a valid ${field} name`,
         got: value,
-        allowed: 'up to 63 lower-case letters, digits and dashes',
+        allowed: 'up to 63 lowercase letters, digits and dashes',
         fix: "take it from a backup's file name, which begins with NAMESPACE.RELEASE",
       });
   }

@@ -43,9 +43,9 @@ export function storeJob(
     if (size !== undefined && parseBytes(prop, size) < memoryLimit)
       refuse({
         prop,
-        reason: 'the data of a full release may not fit',
+        reason: 'a full dataset may not fit',
         got: sizeText(size),
-        allowed: `at least the memory limit of redis, ${formatBytes(memoryLimit)}`,
+        allowed: `at least the Redis memory limit, ${formatBytes(memoryLimit)}`,
         fix: `use ${formatBytes(memoryLimit)}`,
         minimum: { [prop]: formatBytes(memoryLimit) },
       });
@@ -53,9 +53,8 @@ export function storeJob(
   if (store.usesPodIdentity && (props.serviceAccountName ?? pod.serviceAccountName) === undefined)
     refuse({
       prop: `${component}.serviceAccountName`,
-      reason:
-        'the store has no Secret with access keys, so it needs the identity of a service account',
-      allowed: 'the name of a ServiceAccount that may access the bucket',
+      reason: 'the store has no Secret with access keys, so it needs a ServiceAccount identity',
+      allowed: 'the name of a ServiceAccount with access to the bucket',
       fix: 'set it, or give the store a secret',
     });
   const anywhere = !store.isVolume || props.pushgateway !== undefined;

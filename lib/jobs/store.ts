@@ -102,7 +102,7 @@ export class BackupStore {
       'store.bucket',
       bucket,
       /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
-      '3 to 63 lower-case letters, digits, dots and dashes',
+      '3 to 63 lowercase letters, digits, dots and dashes',
       'backups',
     );
     check(
@@ -180,7 +180,7 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
   if (secret !== undefined && roleArn !== undefined)
     refuse({
       prop: 'store.roleArn',
-      reason: 'the static keys of the Secret would be used instead',
+      reason: "the Secret's static keys would be used instead",
       got: roleArn,
       allowed: 'either secret or roleArn',
       fix: 'leave secret out',
@@ -222,7 +222,7 @@ export function checkUrl(prop: string, url: string, example: string): void {
     prop,
     url,
     /^https?:\/\/[\w.:[\]-]+$/,
-    'an address with http:// or https://, and no path',
+    'an http:// or https:// URL without a path',
     example,
   );
 }

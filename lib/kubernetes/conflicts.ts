@@ -34,10 +34,12 @@ function conflictsIn(root: IConstruct): string[] {
     if (other === undefined || ![object, other].some(isOfRelease)) return [];
     return refusalText({
       prop: 'name',
-      reason: `there is another ${object.kind} ${object.name} in this namespace, and one would replace the other`,
+      reason:
+        `there is another ${object.kind} ${object.name} in this namespace, and one would ` +
+        'overwrite the other',
       got: [other.node.path, object.node.path],
-      allowed: 'every kind and name once in a namespace',
-      fix: 'give one of them another name or namespace, or an App of its own if it is for another cluster',
+      allowed: 'unique names per kind and namespace',
+      fix: 'give one of them another name or namespace, or its own App if it is for another cluster',
     });
   });
 }

@@ -35,7 +35,7 @@ export function imageReference(prop: string, image: string, example = 'redis:8.2
     reason:
       reference === undefined
         ? 'not a valid image reference'
-        : 'no tag and no digest, so a restarted pod could run another version',
+        : 'no tag or digest, so a restarted pod could run a different version',
     got: image,
     allowed: 'a reference with a tag or a sha256 digest',
     fix: `write it like 'registry.example.com/${example}'`,
@@ -64,7 +64,7 @@ export function imageRegistry(prop: string, registry: string): string {
     reason: 'not a valid registry, which is a host with an optional path',
     got: registry,
     allowed:
-      'a host with a dot or a port, and an optional path in lower case; no scheme, no slash at the end',
+      'a host with a dot or a port, and an optional lowercase path; no scheme or trailing slash',
     fix: "write it like 'registry.example.com/mirror'",
   });
 }
@@ -84,7 +84,7 @@ function refuseDigest(prop: string, got: string): never {
     prop,
     reason: 'not a valid sha256 digest, so no node could pull the image',
     got,
-    allowed: 'sha256: and 64 hexadecimal digits in lower case',
-    fix: "copy the digest from the registry, with 'sha256:' at its beginning",
+    allowed: 'sha256: and 64 lowercase hex digits',
+    fix: "copy the digest from the registry, including the 'sha256:' prefix",
   });
 }

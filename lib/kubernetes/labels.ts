@@ -57,7 +57,7 @@ function checkKey(prop: string, key: string): void {
   if (prefixOk && NAME.test(name) && !hasToken(key)) return;
   refuse({
     prop: `${prop}['${key}']`,
-    reason: 'not a valid key of a label or annotation',
+    reason: 'not a valid label or annotation key',
     got: key,
     allowed:
       'an optional DNS prefix and a slash, then at most 63 letters, digits, dashes, underscores and dots',
@@ -71,7 +71,7 @@ function refuseReserved(prop: string, key: string, reserved: string[]): void {
     prop: `${prop}['${key}']`,
     reason: 'the release sets this key itself',
     got: key,
-    allowed: `every key but ${reserved.join(', ')}`,
+    allowed: `any key except ${reserved.join(', ')}`,
     fix: 'use another key',
   });
 }

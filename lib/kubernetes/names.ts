@@ -16,10 +16,11 @@ export function dnsLabel(prop: string, name: string, maximum: number, reason: st
   if (!DNS_LABEL.test(name)) {
     refuse({
       prop,
-      reason: 'not a valid DNS label, and the names of Services and pods begin with it',
+      reason: 'not a valid DNS label, and Service and pod names start with it',
       got: name,
       allowed:
-        'lower-case letters, digits and dashes, beginning with a letter and ending with a letter or digit',
+        'lowercase letters, digits and dashes, beginning with a letter and ending with a ' +
+        'letter or digit',
       fix: "set a name like 'redis'",
     });
   }
@@ -58,10 +59,11 @@ export function objectName(prop: string, name: string): string {
   if (isDnsName(name)) return name;
   return refuse({
     prop,
-    reason: 'not a valid name of a Kubernetes object',
+    reason: 'not a valid Kubernetes object name',
     got: name,
     allowed:
-      'at most 253 lower-case letters, digits, dashes and dots, each part beginning and ending with a letter or digit',
+      'at most 253 lowercase letters, digits, dashes and dots, each part beginning and ending ' +
+      'with a letter or digit',
     fix: 'write the name of the object as kubectl shows it',
   });
 }
@@ -76,7 +78,7 @@ export function serviceName(release: string, suffix: string): string {
   if (name.length <= 63) return name;
   return refuse({
     prop: 'name',
-    reason: `the name of the Service ${name} has ${name.length} characters, too many for Kubernetes`,
+    reason: `the Service name ${name} has ${name.length} characters, too many for Kubernetes`,
     got: release,
     allowed: `at most ${63 - suffix.length} characters with this Service`,
     fix: 'set a shorter name',
@@ -92,10 +94,11 @@ export function namespaceName(prop: string, name: string): string {
   if (NAMESPACE.test(name) || hasToken(name)) return name;
   return refuse({
     prop,
-    reason: 'not a valid name of a namespace',
+    reason: 'not a valid namespace name',
     got: name,
     allowed:
-      'at most 63 lower-case letters, digits and dashes, beginning and ending with a letter or digit',
+      'at most 63 lowercase letters, digits and dashes, beginning and ending with a letter or ' +
+      'digit',
     fix: 'write the name as kubectl get namespaces shows it',
   });
 }
@@ -110,7 +113,7 @@ export function secretKey(prop: string, key: string): string {
   if (SECRET_KEY.test(key) && key !== '.' && key !== '..') return key;
   return refuse({
     prop,
-    reason: 'not a valid key of a Secret',
+    reason: 'not a valid Secret key',
     got: key,
     sensitive: true,
     allowed: '1 to 253 letters, digits, dashes, underscores and dots',
@@ -121,7 +124,7 @@ export function secretKey(prop: string, key: string): string {
 /** The names that Kubernetes accepts. Environment variable names are stricter before 1.32. */
 const LABEL = {
   pattern: /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/,
-  allowed: '1 to 63 lower-case letters, digits and dashes',
+  allowed: '1 to 63 lowercase letters, digits and dashes',
   example: 'my-agent',
 };
 const KINDS = {
@@ -154,7 +157,7 @@ export function checkNames(
   if (invalid >= 0) {
     refuse({
       prop: `${prop}[${invalid}].name`,
-      reason: `not a valid name of a ${kind}`,
+      reason: `not a valid ${kind} name`,
       got: names[invalid],
       allowed,
       fix: `write it like '${example}'`,
@@ -164,9 +167,9 @@ export function checkNames(
   if (taken >= 0) {
     refuse({
       prop: `${prop}[${taken}].name`,
-      reason: `the release has a ${kind} of this name`,
+      reason: `the release already has a ${kind} with this name`,
       got: names[taken],
-      allowed: `every name but ${reserved.join(', ')}`,
+      allowed: `any name except ${reserved.join(', ')}`,
       fix: `give the ${kind} another name`,
     });
   }
@@ -176,7 +179,7 @@ export function checkNames(
     prop: `${prop}[${repeated}].name`,
     reason: `another ${kind} has this name`,
     got: names[repeated],
-    allowed: 'every name once',
+    allowed: 'unique names',
     fix: 'rename or remove one of them',
   });
 }

@@ -41,7 +41,7 @@ export function parseBytes(prop: string, given: Size | string): number {
   if (bytes > 0 && Number.isSafeInteger(bytes) && !lacksSuffix) return bytes;
   let reason = 'not a valid size';
   if (match) reason = bytes === 0 ? 'must be at least one byte' : 'the size is too large';
-  if (lacksSuffix) reason = 'a number without a suffix counts bytes';
+  if (lacksSuffix) reason = 'a number without a suffix means bytes';
   return refuse({
     prop,
     reason,
@@ -62,15 +62,16 @@ export function parseMillicores(prop: string, text: string): number {
   if (millicores > 0 && millicores < TOO_MUCH_CPU && Number.isSafeInteger(millicores))
     return millicores;
   let reason = match
-    ? 'must be a whole number of thousandths of a CPU, and at least one'
-    : 'not a valid amount of CPU';
-  if (millicores >= TOO_MUCH_CPU) reason = 'a number without the suffix m counts whole CPUs';
+    ? 'must be a whole number of millicores, at least 1m'
+    : 'not a valid CPU quantity';
+  if (millicores >= TOO_MUCH_CPU) reason = 'a number without the m suffix means whole CPUs';
   return refuse({
     prop,
     reason,
     got: text,
     allowed:
-      'CPUs as a whole or decimal number, or thousandths of a CPU with the suffix m, from 1m to less than 100 CPUs',
+      'CPUs as a whole or decimal number, or millicores with the m suffix, from 1m to less ' +
+      'than 100 CPUs',
     fix: "write it like '250m' or '2'",
   });
 }

@@ -18,11 +18,12 @@ export function cronSchedule(prop: string, schedule: string): string {
   if (!mixesNames && isValidCron(standardized(schedule), { alias: true })) return schedule;
   return refuse({
     prop,
-    reason: 'not a valid schedule of a CronJob',
+    reason: 'not a valid CronJob schedule',
     got: schedule,
     allowed:
-      'minute (0-59), hour (0-23), day of the month (1-31), month (1-12) and day of the week (0-6) without a time zone, or a macro like @daily',
-    fix: "write it like '0 2 * * *', which is every night at two",
+      'minute (0-59), hour (0-23), day of month (1-31), month (1-12) and day of week (0-6) ' +
+      'without a time zone, or a macro like @daily',
+    fix: "write it like '0 2 * * *' (daily at 02:00)",
   });
 }
 

@@ -100,7 +100,7 @@ export function resolveMetrics(
   if ((alerts ?? dashboard) !== undefined && !hasSentinel)
     refuse({
       prop: 'metrics.sentinel',
-      reason: 'alerts and the dashboard need the metrics of Sentinel',
+      reason: 'alerts and the dashboard need Sentinel metrics',
       got: false,
       allowed: 'true with alerts or dashboard',
       fix: 'leave it out',
@@ -108,7 +108,7 @@ export function resolveMetrics(
   if (props.sentinelPort !== undefined && !hasSentinel)
     refuse({
       prop: 'metrics.sentinelPort',
-      reason: 'there is no exporter of Sentinel',
+      reason: 'there is no Sentinel exporter',
       got: props.sentinelPort,
       allowed: 'a port with metrics.sentinel: true, alerts or dashboard',
       fix: 'set metrics.sentinel: true, or leave the port out',
@@ -119,7 +119,7 @@ export function resolveMetrics(
       reason: 'the release has no certificate',
       got: true,
       allowed: 'true in a release with TLS',
-      fix: 'leave it out, or give the release a certificate by the prop tls',
+      fix: "leave it out, or set the release's tls prop",
     });
   }
   const env = props.env ?? [];
@@ -152,7 +152,9 @@ function exporterImage(image: string): string {
   if (Number(major) > 1 || (Number(major) === 1 && Number(minor) >= 83)) return image;
   return refuse({
     prop: 'metrics.image',
-    reason: `${major === undefined ? 'no version in the tag, and an exporter' : 'an exporter'} before 1.83 serves the values of keys and its password to anyone who reaches the metrics port`,
+    reason:
+      `${major === undefined ? 'no version in the tag, and an exporter' : 'an exporter'} ` +
+      'before 1.83 exposes key values and its password to anyone who can reach the metrics port',
     got: image,
     allowed: 'redis_exporter 1.83 or newer, with the version as the tag and optionally a digest',
     fix: `leave it out, or write it like '${EXPORTER}'`,
@@ -170,9 +172,9 @@ function exporterPort(release: Release, prop: string, given: number, others: num
   if (!taken.includes(port)) return port;
   return refuse({
     prop,
-    reason: 'another container of the pod listens on this port',
+    reason: 'another container in the pod listens on this port',
     got: port,
-    allowed: `every port but ${taken.join(', ')}`,
+    allowed: `any port except ${taken.join(', ')}`,
     fix: 'leave it out, or use another port',
   });
 }
@@ -184,7 +186,7 @@ function checkOptions(options: string[]): string[] {
   if (hidden >= 0) {
     refuse({
       prop: `metrics.args[${hidden}]`,
-      reason: 'a variable in the name of an option could override an option that the release sets',
+      reason: 'a variable in an option name could override an option that the release sets',
       got: options[hidden].replace(/=.*/s, ''),
       allowed: 'variables in the value only',
       fix: "write it like '--check-keys=$(KEYS)'",
@@ -198,7 +200,7 @@ function checkOptions(options: string[]): string[] {
     prop: `metrics.args[${wrong}]`,
     reason: 'the release sets this option itself',
     got: options[wrong].replace(/=.*/s, ''),
-    allowed: `every option but ${RESERVED_OPTIONS.map((option) => `--${option}`).join(', ')}`,
+    allowed: `any option except ${RESERVED_OPTIONS.map((option) => `--${option}`).join(', ')}`,
     fix: 'leave it out',
     reserved: true,
   });
@@ -215,7 +217,7 @@ function scrapeSeconds(serviceMonitor?: ServiceMonitorProps, alerts?: AlertsProp
   if (seconds <= 120) return seconds;
   return refuse({
     prop,
-    reason: 'too long for alerts, because Prometheus forgets a value after five minutes',
+    reason: 'too long for alerts, because Prometheus treats a sample as stale after five minutes',
     got: durationText(interval),
     allowed: 'at most 2m with alerts',
     fix: 'use 30s',

@@ -56,7 +56,7 @@ export function monitoringMetadata(
   const releaseNamespace = knownNamespace(
     release,
     `${path}.namespace`,
-    'an object in another namespace must name it',
+    'an object in another namespace must refer to it',
   );
   if (namespace === releaseNamespace) return { ...metadata, labels: all };
   return { ...metadata, name: `${releaseNamespace}-${metadata.name}`, namespace, labels: all };
@@ -71,7 +71,7 @@ export function knownNamespace(release: Release, prop: string, reason: string): 
   if (release.namespace !== undefined) return release.namespace;
   return refuse({
     prop,
-    reason: `the namespace of the release is unknown, and ${reason}`,
+    reason: `the release's namespace is unknown, and ${reason}`,
     got: 'a chart without a namespace',
     allowed: 'a chart with a namespace',
     fix: "write it like new Chart(app, 'redis', { namespace: 'shop' })",

@@ -86,9 +86,10 @@ export class Access {
     return refuse({
       prop: 'connections',
       reason:
-        'cdk8s-plus would add a NetworkPolicy for the members, and without the policy of the release it would block replication',
+        "cdk8s-plus would add a NetworkPolicy for the members, and without the release's own " +
+        'policy it would block replication',
       got: node.path,
-      allowed: 'a release of this app that has its NetworkPolicy enabled',
+      allowed: 'a release in this app with its NetworkPolicy enabled',
       fix: 'use redis.connect(), or pass { isolation: PodConnectionsIsolation.POD }',
     });
   }
@@ -119,10 +120,10 @@ export class Access {
       refuse({
         prop: 'connect',
         reason:
-          'the release replicates from another server, and has no master and no client Services yet',
+          'the release replicates from another server, so it has no master or client Services yet',
         got: followProp,
         allowed: 'a release without migration or standby',
-        fix: `connect the application after a member was promoted and ${followProp} is removed`,
+        fix: `connect the application after you promote a member and remove ${followProp}`,
       });
     if (kind === 'StatefulSet' && name === release.name && metadata.namespace === release.namespace)
       refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));

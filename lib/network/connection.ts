@@ -84,8 +84,9 @@ export class Connection implements IConnection {
       refuse({
         prop: 'certificate',
         reason:
-          'the release requires a certificate of every client, and without one the application would wait forever',
-        allowed: 'the mount of a volume with the files tls.crt and tls.key',
+          'the release requires client certificates, and without one the application would ' +
+          'wait forever',
+        allowed: 'a volume mount with the files tls.crt and tls.key',
         fix: "give the pod a certificate, and pass its mount: { certificate: { name: 'tls', mountPath: '/tls' } }",
       });
     }
@@ -120,10 +121,10 @@ export class Connection implements IConnection {
       refuse({
         prop: 'env.style',
         reason:
-          'the release has no proxy, so there is no address for clients that do not speak Sentinel',
+          'the release has no proxy, so there is no address for clients without Sentinel support',
         got: 'EnvStyle.PROXY',
-        allowed: 'EnvStyle.PROXY in a release with the prop proxy',
-        fix: 'set proxy: {} on the release, or leave the style out for a client that speaks Sentinel',
+        allowed: 'EnvStyle.PROXY in a release with the proxy prop',
+        fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
       });
     }
     const { username = '', secret } = this.account(user);
@@ -188,7 +189,7 @@ export class Connection implements IConnection {
     if (secret === undefined && passwords.length > 0) {
       refuse({
         prop: 'auth.users',
-        reason: 'the release has no user as which an application could connect',
+        reason: 'the release has no user for an application to connect as',
         got: [],
         allowed: 'at least one user',
         fix: "add one: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] })",

@@ -114,7 +114,7 @@ export class Peer {
           : 'selects both pods and addresses, which Kubernetes does not accept',
       got: Object.keys(peer),
       allowed: 'ipBlock alone, or podSelector, namespaceSelector or both',
-      fix: 'write one peer for pods, and another one for addresses',
+      fix: 'write one peer for pods, and another for addresses',
     });
   }
 
@@ -177,7 +177,7 @@ export function checkCidr(prop: string, cidr: string): string {
     return cidr;
   return refuse({
     prop,
-    reason: 'not a valid range of addresses',
+    reason: 'not a valid CIDR range',
     got: cidr,
     allowed: 'an IPv4 or IPv6 address, a slash, and the prefix length',
     fix: "write it like '192.0.2.0/24', or '192.0.2.7/32' for one address",

@@ -84,9 +84,9 @@ function directMasterName(release: Release, { master }: ServicesProps): string |
       reason:
         release.members > 1
           ? "the name of the proxy's Service is fixed"
-          : 'the release already has a Service of this name',
+          : 'the release already has a Service with this name',
       got: master.name,
-      allowed: `with members: 1, any name but ${taken.join(', ')}`,
+      allowed: `with members: 1, any name except ${taken.join(', ')}`,
       fix: `leave it out, and connect to ${release.masterServiceName}`,
     });
   return dnsLabel(prop, master.name, 63, 'the name of a Service');
@@ -134,7 +134,7 @@ function settings(
       reason: 'Kubernetes treats an empty list as allowing every address',
       got: [],
       allowed: 'at least one range',
-      fix: "list the ranges of the clients, or write ['0.0.0.0/0'] to allow every IPv4 address",
+      fix: "list the clients' CIDR ranges, or write ['0.0.0.0/0'] to allow every IPv4 address",
     });
   }
   for (const [field, types] of Object.entries(NEEDS) as [
@@ -144,19 +144,19 @@ function settings(
     if (props[field] === undefined || types.includes(type)) continue;
     refuse({
       prop: `${path}.${field}`,
-      reason: `a Service of the type ${type} has no such setting, and Kubernetes refuses it`,
+      reason: `Kubernetes rejects this setting on a Service of type ${type}`,
       got: props[field],
-      allowed: `${field} with the type ${types.join(' or ')}`,
+      allowed: `${field} with type ${types.join(' or ')}`,
       fix: 'set the type, or leave the setting out',
     });
   }
   if (props.nodePort !== undefined && ports > 1)
     refuse({
       prop: `${path}.nodePort`,
-      reason: `the Service has ${ports} ports, and one number cannot be the port of both`,
+      reason: `the Service has ${ports} ports, which cannot share one node port`,
       got: props.nodePort,
       allowed: 'nodePort for a Service with one port: master, replicas',
-      fix: 'leave it out, or set the ports by a JSON patch',
+      fix: 'leave it out, or set the ports with a JSON patch',
     });
   return {
     labels: userLabels(`${path}.labels`, props.labels ?? {}, reserved),

@@ -108,9 +108,9 @@ export class Workload {
     return [
       refusalText({
         prop: 'connect.certificate',
-        reason: `${this.object.node.path} has no volume of this name`,
+        reason: `${this.object.node.path} has no volume with this name`,
         got: wanted,
-        allowed: volumes.join(', ') || 'a volume of the pod',
+        allowed: volumes.join(', ') || "one of the pod's volumes",
         fix: "add a volume with the client certificate, and mount it in the application's container",
       }),
     ];
@@ -162,10 +162,12 @@ export class Workload {
       .map(([key]) =>
         refusalText({
           prop: this.method,
-          reason: `a JSON patch changed the pod label ${key}, by which NetworkPolicies select the pods`,
+          reason:
+            `a JSON patch changed the pod label ${key}, which NetworkPolicies use to select ` +
+            'the pods',
           got: node.path,
           allowed: 'patches that keep this label',
-          fix: 'patch single labels instead of replacing all of them',
+          fix: 'patch individual labels instead of replacing all of them',
         }),
       );
   }
@@ -189,7 +191,7 @@ function withEnv(container: Container, added: readonly Named[]): Container {
     prop: 'connect',
     reason: `the container ${container.name} already has the environment variable ${taken.name}`,
     got: taken.name,
-    allowed: 'every variable once',
+    allowed: 'unique variable names',
     fix: "remove it, or call connect with a prefix for another release: { prefix: 'CACHE_' }",
   });
 }
@@ -199,7 +201,7 @@ function checkExist(wanted: string[], existing: string[]): void {
   if (missing === undefined) return;
   refuse({
     prop: 'connect.containers',
-    reason: 'the pod has no container of this name',
+    reason: 'the pod has no container with this name',
     got: missing,
     allowed: existing.join(', '),
     fix: 'correct the name, or remove it from the list',
@@ -220,7 +222,7 @@ export function objectOf(method: string, construct: IConstruct): ApiObject {
     return ApiObject.of(construct);
   } catch {
     const got = construct?.node?.path ?? construct;
-    return refuse(notAWorkload(method, got, 'the construct is not one object'));
+    return refuse(notAWorkload(method, got, 'the construct is not a single Kubernetes object'));
   }
 }
 
@@ -230,6 +232,6 @@ export function notAWorkload(method: string, got: unknown, reason: string) {
     reason,
     got,
     allowed: "an application's Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod",
-    fix: 'pass the construct of the workload',
+    fix: "pass the workload's construct",
   };
 }

@@ -52,9 +52,9 @@ function checkSidecarNames(sidecars: k8s.Container[], initContainers: k8s.Contai
   if (repeated < 0) return;
   refuse({
     prop: `pod.sidecars[${repeated}].name`,
-    reason: 'an init container of the pod has this name',
+    reason: 'an init container already has this name',
     got: sidecars[repeated].name,
-    allowed: 'every name once',
+    allowed: 'unique names',
     fix: 'rename one of them',
   });
 }
@@ -83,8 +83,10 @@ function checkClientEnv(variables: k8s.EnvVar[]): void {
     reason:
       "the release's scripts call the command-line client, which would read this variable and fail to log in",
     got: variables[wrong].name,
-    allowed: `every name that does not begin with ${CLIENT_ENV.join(' or ')}`,
-    fix: 'leave it out, and ask with the right password by kubectl exec POD -c redis -- sh /etc/redis/cli.sh COMMAND',
+    allowed: `any name that does not begin with ${CLIENT_ENV.join(' or ')}`,
+    fix:
+      'leave it out, and run authenticated commands with kubectl exec POD -c redis -- sh ' +
+      '/etc/redis/cli.sh COMMAND',
   });
 }
 
@@ -121,7 +123,7 @@ function checkPortNumbers(containers: UserContainers): void {
     reason: 'not a valid port',
     got: wrong.containerPort,
     allowed: 'a whole number from 1 to 65535',
-    fix: 'write the port on which the container listens',
+    fix: 'write the port that the container listens on',
   });
 }
 
@@ -146,10 +148,11 @@ function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[
   refuse({
     prop: path,
     reason:
-      'another container of the pod listens on this port, and all containers of a pod share one address',
+      "another container in the pod listens on this port, and a pod's containers share one IP " +
+      'address',
     got: containerPort,
-    allowed: `every port but ${all.slice(0, repeated).join(', ')}`,
-    fix: 'let the container listen on another port',
+    allowed: `any port except ${all.slice(0, repeated).join(', ')}`,
+    fix: 'make the container listen on another port',
   });
 }
 
@@ -162,7 +165,7 @@ function checkSources(volumes: k8s.Volume[]): void {
   if (wrong < 0) return;
   refuse({
     prop: `pod.volumes[${wrong}]`,
-    reason: 'a volume has one source, and Kubernetes does not accept more',
+    reason: 'Kubernetes accepts only one source per volume',
     got: sources[wrong],
     allowed: 'one source, like configMap or emptyDir',
     fix: 'write a volume for each source',

@@ -33,7 +33,7 @@ export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMo
       prop: `${prop}[${taken}].mountPath`,
       reason: 'the release mounts a volume at this path or above it',
       got: paths[taken],
-      allowed: `every path outside ${RESERVED_PATHS.filter((path) => path !== '/').join(', ')}, except /`,
+      allowed: `any path outside ${RESERVED_PATHS.filter((path) => path !== '/').join(', ')}, except /`,
       fix: 'mount the volume at another path',
     });
   }
@@ -43,7 +43,7 @@ export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMo
       prop: `${prop}[${repeated}].mountPath`,
       reason: 'another mount has this path',
       got: paths[repeated],
-      allowed: 'every path once',
+      allowed: 'unique mount paths',
       fix: 'mount one of the volumes at another path',
     });
   }
@@ -51,7 +51,7 @@ export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMo
   if (missing < 0) return;
   refuse({
     prop: `${prop}[${missing}].name`,
-    reason: 'the pod has no volume of this name',
+    reason: 'the pod has no volume with this name',
     got: mounts[missing].name,
     allowed: volumes.join(', '),
     fix: 'add the volume to pod.volumes',

@@ -153,10 +153,10 @@ function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefi
   if (rule !== AntiAffinity.NONE && props.affinity?.podAntiAffinity) {
     refuse({
       prop: `${group.path}.affinity.podAntiAffinity`,
-      reason: 'the release sets podAntiAffinity itself, by the prop antiAffinity',
+      reason: 'the release sets podAntiAffinity itself, from the antiAffinity prop',
       got: 'podAntiAffinity',
       allowed:
-        'podAntiAffinity with antiAffinity: AntiAffinity.NONE, nodeAffinity and podAffinity always',
+        'nodeAffinity and podAffinity; podAntiAffinity only with antiAffinity: AntiAffinity.NONE',
       fix: 'set antiAffinity to AntiAffinity.NONE, or leave podAntiAffinity out',
     });
   }
@@ -206,8 +206,10 @@ function spread(
       reason:
         'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes does not accept',
       got: pairs[repeated],
-      allowed: 'every pair of topologyKey and whenUnsatisfiable once',
-      fix: 'remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the constraint of the release',
+      allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
+      fix:
+        "remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the release's " +
+        'constraint',
     });
   }
   return all.length > 0 ? all : undefined;
@@ -220,10 +222,9 @@ function checkTolerations(path: string, tolerations: k8s.Toleration[] = []): voi
   if (index < 0) return;
   refuse({
     prop: `${path}[${index}]`,
-    reason:
-      'has neither the key of a taint nor the operator Exists, which Kubernetes does not accept',
+    reason: 'has neither a taint key nor the Exists operator, which Kubernetes does not accept',
     got: tolerations[index],
     allowed: "a key, or { operator: 'Exists' } for all taints",
-    fix: 'add the key of the taint',
+    fix: 'add the taint key',
   });
 }

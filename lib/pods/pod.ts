@@ -38,7 +38,8 @@ export function resolvePod(release: Release, props: RedisPodProps = {}): PodSett
       minimum: '60s',
       example: '90s',
       below:
-        'the pod would be killed before its replicas have everything, and acknowledged writes would be lost',
+        'the pod would be killed before its replicas catch up, and acknowledged writes would ' +
+        'be lost',
     },
   );
   const account = props.serviceAccountName;

@@ -98,20 +98,20 @@ export function resolveUserIds(path: string, props: SecurityContextProps = {}): 
     if (given === undefined) return {};
     return refuse({
       prop: `${path}.${given}`,
-      reason: 'the platform assigns the ids',
+      reason: 'the platform assigns the IDs',
       got: props[given],
       allowed: `${given} without assignedByPlatform`,
       fix: `leave ${given} or assignedByPlatform out`,
     });
   }
-  const ids = { minimum: 1, above: 'not a valid id' };
+  const ids = { minimum: 1, above: 'not a valid ID' };
   const runAsUser = wholeNumber(`${path}.runAsUser`, props.runAsUser ?? DEFAULT_USER, {
     ...ids,
-    below: 'the user root violates Pod Security restricted',
+    below: 'running as root violates the restricted Pod Security Standard',
   });
   const runAsGroup = wholeNumber(`${path}.runAsGroup`, props.runAsGroup ?? runAsUser, {
     ...ids,
-    below: 'the processes do not need the group of root',
+    below: 'the processes do not need the root group',
   });
   return { runAsUser, runAsGroup, fsGroup: runAsGroup };
 }

@@ -119,7 +119,7 @@ export class RedisStorage {
     if (accessModes.length === 0) {
       refuse({
         prop: 'storage.accessModes',
-        reason: 'a claim needs at least one access mode',
+        reason: 'a PVC needs at least one access mode',
         got: accessModes,
         allowed: 'at least one access mode',
         fix: 'leave it out, or use AccessMode.READ_WRITE_ONCE',
@@ -165,7 +165,8 @@ export class RedisStorage {
       refuse({
         prop: 'storage.sizeLimit',
         reason:
-          'a volume in memory counts against the memory limit of the container, so it needs a size limit',
+          "a memory-backed volume counts against the container's memory limit, so it needs a " +
+          'size limit',
         got: props.sizeLimit,
         allowed: 'a size that holds the data files',
         fix: "set a sizeLimit like '1Gi', or use StorageMedium.DISK",

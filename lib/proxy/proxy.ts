@@ -72,10 +72,10 @@ export function resolveProxy(
   if (release.members === 1)
     refuse({
       prop: 'proxy',
-      reason: 'with one member there is no majority of sentinels that could name another master',
+      reason: 'with one member there is no failover, so the master never changes',
       got: 'members: 1',
       allowed: 'proxy with 3, 5, 7 or 9 members',
-      fix: `use members: 3, or leave proxy out: the Service ${release.name} leads to the only member`,
+      fix: `use members: 3, or leave proxy out: the Service ${release.name} points to the only member`,
       minimum: { members: 3 },
     });
   serviceName(release.name, release.proxyMetricsServiceName.slice(release.name.length)); // the longest name of the proxy's Services
@@ -83,10 +83,10 @@ export function resolveProxy(
   if (originatesTls && !encryption.enabled)
     refuse({
       prop: 'proxy.tls',
-      reason: 'the members accept plain text only, so there is no TLS to originate',
+      reason: 'the members accept only plaintext, so there is no TLS to originate',
       got: props.tls,
       allowed: 'ProxyTls.ORIGINATE with TLS',
-      fix: 'leave it out, or give the release certificates by the prop tls',
+      fix: "leave it out, or set the release's tls prop",
     });
   const memoryLimit = memoryLimitOf('proxy.resources', RESOURCES, props.resources);
   // One connection on the write port and one on the read port.
@@ -97,7 +97,7 @@ export function resolveProxy(
   if (maxConnections < 10)
     refuse({
       prop: 'proxy.resources.memoryLimit',
-      reason: 'too little memory for ten connections of clients',
+      reason: 'too little memory for ten client connections',
       got: sizeText(memoryLimit),
       allowed: `at least ${formatBytes(BASE_BYTES + 10 * eachBytes)}`,
       fix: `use ${RESOURCES.memoryLimit}`,
@@ -108,10 +108,11 @@ export function resolveProxy(
     refuse({
       prop: 'proxy.placement.antiAffinity',
       reason:
-        'a rollout starts all new proxies before the old ones end, and would wait for free nodes for ever',
+        'a rollout starts all new proxies before the old ones stop, and would wait forever for ' +
+        'free nodes',
       got: 'AntiAffinity.REQUIRED',
       allowed: 'AntiAffinity.PREFERRED or AntiAffinity.NONE',
-      fix: 'leave it out: each proxy runs on another node if possible',
+      fix: 'leave it out: the proxies run on separate nodes if possible',
     });
   const group = {
     path: 'proxy.placement',
@@ -144,7 +145,7 @@ function proxyImage(image: string): string {
   if (major !== undefined && (Number(major) < 3 || (major === '3' && Number(minor) < 2)))
     refuse({
       prop: 'proxy.image',
-      reason: 'the configuration of the proxy needs a newer HAProxy',
+      reason: 'the proxy configuration needs a newer HAProxy',
       got: image,
       allowed: 'HAProxy 3.2 or newer',
       fix: `leave it out to use ${HAPROXY}`,

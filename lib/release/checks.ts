@@ -14,20 +14,20 @@ export function checkMembers(members: number): number {
   let reason = 'must be a whole number';
   if (Number.isInteger(members)) {
     if (members < 1) reason = 'a release has at least one member';
-    else if (members > 9)
-      reason = 'more than nine sentinels slow elections down and make no release safer';
+    else if (members > 9) reason = 'more than nine Sentinels slow down elections and add no safety';
     else if (members === 2)
-      reason =
-        'the loss of one of two members leaves no majority, so the other could not become master';
+      reason = 'losing one of two members leaves no majority, so failover is impossible';
     else
-      reason = `${members} members survive no more losses than ${members - 1}: a majority is ${members / 2 + 1}`;
+      reason =
+        `${members} members tolerate no more failures than ${members - 1}: a majority is ` +
+        `${members / 2 + 1}`;
   }
   return refuse({
     prop: 'members',
     reason,
     got: members,
     allowed: '1 (development), 3, 5, 7 or 9',
-    fix: 'use 3, or 5 to survive the loss of two',
+    fix: 'use 3, or 5 to tolerate two failures',
   });
 }
 
@@ -37,7 +37,7 @@ export function checkMasterName(name: string): string {
   if (/^[a-zA-Z0-9._-]{1,63}$/.test(name)) return name;
   return refuse({
     prop: 'masterName',
-    reason: 'not a valid name of a master for Sentinel',
+    reason: 'not a valid Sentinel master name',
     got: name,
     allowed: '1 to 63 letters, digits, dots, dashes and underscores',
     fix: "leave it out to use the release's name",

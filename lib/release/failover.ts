@@ -23,8 +23,8 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
     minimum: majority,
     maximum: members,
     below:
-      'a minority of the sentinels could declare a master down that the majority still reaches',
-    above: 'there are not that many sentinels, so no master would ever be declared down',
+      'a minority of Sentinels could declare the master down while the majority can still reach it',
+    above: 'there are not that many Sentinels, so no master would ever be declared down',
   });
   const downAfterMilliseconds = parseDuration(
     'failover.downAfter',
@@ -33,7 +33,8 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
       ...SECONDS,
       minimum: '4s',
       below:
-        'a second failover could begin while the failover that a stopping master has requested still runs',
+        'a second failover could start while the one requested by a stopping master is still ' +
+        'running',
     },
   );
   const timeoutMilliseconds = parseDuration(
@@ -58,7 +59,7 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
   else if (props.minReplicasMaxLag !== undefined)
     refuse({
       prop: 'failover.minReplicasMaxLag',
-      reason: 'the master accepts writes without any replica, so their lag would have no effect',
+      reason: 'the master needs no replicas to accept writes, so their lag would have no effect',
       got: durationText(lag),
       allowed: 'minReplicasMaxLag with minReplicasToWrite of at least 1',
       fix: 'leave it out',
@@ -93,12 +94,13 @@ function checkReplicasToWrite(
     minimum: allowMinorityWrites ? 0 : majorityWithoutMaster,
     maximum: members - 1,
     below:
-      'a master that is isolated with a minority of the members would still accept writes, and all of them would be lost',
-    above:
-      'the master would never accept a write: it has one replica less than the release has members',
+      'a master on the minority side of a network partition would still accept writes, and all ' +
+      'of them would be lost',
+    above: 'the master would never accept a write: it has at most members - 1 replicas',
     fix: allowMinorityWrites
       ? undefined
-      : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept that writes are lost',
+      : 'leave it out to use the default, or set failover.allowMinorityWrites: true to accept ' +
+        'the data loss',
   });
 }
 
@@ -111,7 +113,8 @@ function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
     prop:
       props.minReplicasMaxLag === undefined ? 'failover.downAfter' : 'failover.minReplicasMaxLag',
     reason:
-      'an isolated master would still accept writes after the election of its successor, and those writes would be lost',
+      'an isolated master would still accept writes after a new master is elected, and those ' +
+      'writes would be lost',
     got: durationText(props.minReplicasMaxLag === undefined ? downAfter : lag),
     allowed: `minReplicasMaxLag (${durationText(lag)}) below downAfter (${durationText(downAfter)})`,
     fix: `raise downAfter to ${minimum} or more, or lower minReplicasMaxLag`,

@@ -103,11 +103,13 @@ export class AclAccess {
     if (wrong >= 0) {
       refuse({
         prop: `access.rules[${wrong}]`,
-        reason: 'not a valid ACL rule for commands, so the server would not start',
+        reason: 'not a valid ACL command rule, so the server would not start',
         got: rules[wrong],
         allowed:
-          'plus or minus, then a command, a command|subcommand, or @ and a category, in lower case',
-        fix: "write it like '+get', '+@hash' or '+script|load', and keys and channels in the props of the user",
+          'plus or minus, then a command, a command|subcommand, or @ and a category, in lowercase',
+        fix:
+          "write it like '+get', '+@hash' or '+script|load'; set keys and channels in the " +
+          "user's props",
       });
     }
     const impliesDebugger =

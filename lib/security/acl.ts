@@ -83,11 +83,11 @@ export function userNamed(
   if (user !== undefined || wanted === undefined) return user;
   return refuse({
     prop,
-    reason: 'the release has no user of this name',
+    reason: 'the release has no such user',
     got: wanted,
     allowed:
       users.map(({ name }) => name).join(', ') || 'none: without Auth.acl() there are no users',
-    fix: 'name a user of auth, or leave it out',
+    fix: 'name a user defined in auth, or leave it out',
   });
 }
 
@@ -105,9 +105,10 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   if (shared >= 0) {
     refuse({
       prop: shared === 0 ? 'auth.internalKey' : `auth.users[${shared - 1}].key`,
-      reason: 'this is the password of the exporter or the proxy, which would get these rights too',
+      reason:
+        "this is the exporter's or the proxy's password, so it would get these permissions too",
       got: [own, ...users][shared].key,
-      allowed: `in the same Secret, every key but ${HELPER_KEYS.join(', ')} and their -other keys`,
+      allowed: `in the same Secret, any key except ${HELPER_KEYS.join(', ')} and their -other keys`,
       fix: 'choose another key',
     });
   }
@@ -117,11 +118,12 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   if (internal >= 0) {
     refuse({
       prop: `auth.users[${internal}].key`,
-      reason:
-        'this is the password of the release itself, so the application could send every command',
+      reason: "this is the release's own password, so the application could run any command",
       got: users[internal].key,
-      allowed: `in the same Secret, every key but ${own.key}, ${own.key}-other, and a key with ${own.key} as its -other key`,
-      fix: "give the user a key of its own, like '<name>-password', or a Secret of its own",
+      allowed:
+        `in the same Secret, any key except ${own.key}, ${own.key}-other, and a key with ` +
+        `${own.key} as its -other key`,
+      fix: "give the user its own key, like '<name>-password', or its own Secret",
     });
   }
   const second = users.findIndex((user) => users.some((each) => isIn(other(each), user)));
@@ -129,10 +131,11 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   refuse({
     prop: `auth.users[${second}].key`,
     reason:
-      'this is the key of the second password of another user, so one password would be valid for both users',
+      "this key holds another user's second password, so one password would be valid for both " +
+      'users',
     got: users[second].key,
-    allowed: 'in the same Secret, every key but the -other key of another user',
-    fix: "give the user a key of its own, like '<name>-password', or a Secret of its own",
+    allowed: "in the same Secret, any key except another user's -other key",
+    fix: "give the user its own key, like '<name>-password', or its own Secret",
   });
 }
 
@@ -142,12 +145,12 @@ function checkName(prop: string, name: string): void {
   refuse({
     prop,
     reason: isName
-      ? 'the release already has a user of this name'
+      ? 'the release already has a user with this name'
       : 'not a valid user name: it is written unquoted into ACL files and scripts',
     got: name,
     allowed: isName
-      ? `every name but ${TAKEN.join(', ')}`
-      : '1 to 63 lower-case letters, digits and dashes, beginning and ending with a letter or digit',
+      ? `any name except ${TAKEN.join(', ')}`
+      : '1 to 63 lowercase letters, digits and dashes, beginning and ending with a letter or digit',
     fix: "use the name of the application, like 'shop'",
   });
 }
@@ -157,9 +160,9 @@ function checkRepeated(names: string[]): void {
   if (repeated < 0) return;
   refuse({
     prop: `auth.users[${repeated}].name`,
-    reason: 'another user of the list has this name',
+    reason: 'another user in the list has this name',
     got: names[repeated],
-    allowed: 'every name once',
+    allowed: 'unique names',
     fix: 'rename or remove one of them',
   });
 }
@@ -195,7 +198,8 @@ export function warnOfIdleUsers(release: string, users: readonly ApplicationUser
     if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
     warn(
       release,
-      `the user ${name} has no keys, so it reads and writes nothing; list them, or write keys: ['*']`,
+      `the user ${name} has no keys, so it cannot read or write anything; list them, or write ` +
+        "keys: ['*']",
     );
   }
 }
@@ -212,10 +216,10 @@ function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights)
     prop: `${path}.${given}`,
     reason: unlimited
       ? 'the user has AclAccess.unrestricted(): all keys and channels'
-      : 'the user has AclAccess.sentinelOnly(): no access to redis',
+      : 'the user has AclAccess.sentinelOnly(): no access to Redis',
     got: user[given],
     allowed: `${given} with AclAccess.readWrite(), AclAccess.readOnly() or AclAccess.commands()`,
-    fix: `leave ${given} out, or give the user another access`,
+    fix: `leave ${given} out, or change the user's access`,
   });
 }
 
@@ -233,7 +237,7 @@ export function checkPatterns(prop: string, patterns: string[]): string[] {
     const [prefix] = PREFIX.exec(patterns[rule]) ?? [''];
     refuse({
       prop: `${prop}[${rule}]`,
-      reason: `begins with ${prefix} like a rule of an ACL file, and the release adds this prefix itself`,
+      reason: `begins with ${prefix} like an ACL rule, but the release adds this prefix itself`,
       got: patterns[rule],
       allowed: 'patterns that do not begin with ~, &, %R~, %W~ or %RW~',
       fix: `write the pattern alone: '${patterns[rule].slice(prefix.length) || '*'}'`,
@@ -244,16 +248,16 @@ export function checkPatterns(prop: string, patterns: string[]): string[] {
     if (!/^[!#-&(-~]+$/.test(pattern)) {
       refuse({
         prop: `${prop}[${index}]`,
-        reason: 'not a valid pattern: it must be a single word of an ACL file',
+        reason: 'not a valid pattern: it must be a single word in an ACL file',
         got: pattern,
-        allowed: 'one or more printable ASCII characters, without spaces and quotes',
+        allowed: 'one or more printable ASCII characters, without spaces or quotes',
         fix: 'write a question mark in place of such a character',
       });
     }
     if (pattern.replaceAll(/\\[\\*?[\]^-]/g, '').includes('\\')) {
       refuse({
         prop: `${prop}[${index}]`,
-        reason: 'a backslash escapes the next character, so this one would match no backslash',
+        reason: 'a backslash escapes the next character, so this one would not match a backslash',
         got: pattern,
         allowed: 'a backslash before one of \\ * ? [ ] ^ -',
         fix: 'write two backslashes to match one',
@@ -273,6 +277,6 @@ function checkChannel(prop: string, pattern: string): void {
     reason: `the pattern matches ${HELLO}, and a client that publishes there can make any address the master`,
     got: pattern,
     allowed: `patterns that do not match ${HELLO}`,
-    fix: "list the channels of the application, like 'orders:*', or leave it out",
+    fix: "list the application's channels, like 'orders:*', or leave it out",
   });
 }

@@ -115,7 +115,9 @@ export class Auth {
     if (hasToken([namespace, this.namespace])) return;
     refuse({
       prop: 'auth.secret.namespace',
-      reason: `the release is in the namespace ${namespace}, and its pods cannot read a Secret in another`,
+      reason:
+        `the release is in the namespace ${namespace}, and its pods cannot read a Secret from ` +
+        'another namespace',
       got: this.namespace,
       allowed: namespace,
       fix: "create the Secret in the release's chart, or pass the name of a copy in that namespace",

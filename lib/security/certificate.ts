@@ -91,7 +91,7 @@ const DURATION = '2160h';
 const CLUSTER_DOMAIN = 'cluster.local';
 const CERT_MANAGER_DURATION: Durations = {
   units: ['s', 'm', 'h'],
-  below: 'cert-manager does not accept so short a duration',
+  below: 'the duration is too short for cert-manager',
   example: '720h',
 };
 
@@ -118,7 +118,7 @@ export function checkCertificate(props: CertManagerProps): void {
   ) {
     refuse({
       prop: 'tls.renewBefore',
-      reason: 'cert-manager would renew the certificate again and again',
+      reason: 'cert-manager would renew the certificate continuously',
       got: durationText(props.renewBefore),
       allowed: `less than the duration, ${durationText(duration)}`,
       fix: 'leave it out to renew the certificate after two thirds of the duration',
@@ -131,7 +131,7 @@ export function checkCertificate(props: CertManagerProps): void {
       prop: `tls.dnsNames[${wrong}]`,
       reason: 'not a valid DNS name, so no issuer would sign it',
       got: dnsNames[wrong],
-      allowed: 'lower-case letters, digits, dashes and dots, after an optional *.',
+      allowed: 'lowercase letters, digits, dashes and dots, after an optional *.',
       fix: "write it like 'redis.example.com'",
     });
   }
@@ -140,7 +140,7 @@ export function checkCertificate(props: CertManagerProps): void {
       prop: 'tls.clusterDomain',
       reason: 'not a valid DNS domain, so no issuer would sign the names in it',
       got: props.clusterDomain,
-      allowed: 'lower-case letters, digits, dashes and dots, no wildcard',
+      allowed: 'lowercase letters, digits, dashes and dots, no wildcard',
       fix: `leave it out to use ${CLUSTER_DOMAIN}`,
     });
   }
@@ -152,7 +152,7 @@ export function checkCertificate(props: CertManagerProps): void {
     reason: 'not a valid IP address, so no issuer would sign it',
     got: addresses[invalid],
     allowed: 'IPv4 and IPv6 addresses',
-    fix: 'write the address of the Service as kubectl shows it, and names into dnsNames',
+    fix: "write the Service's IP address as kubectl shows it; put names in dnsNames",
   });
 }
 
@@ -160,7 +160,7 @@ function checkKind(kind: string): void {
   if (/^[A-Z][A-Za-z\d]*$/.test(kind) || hasToken(kind)) return;
   refuse({
     prop: 'tls.issuerRef.kind',
-    reason: 'not a kind of Kubernetes, so cert-manager would not find the issuer',
+    reason: 'not a valid Kubernetes kind, so cert-manager would not find the issuer',
     got: kind,
     allowed: 'Issuer, ClusterIssuer, or the kind of an external issuer',
     fix: `write ${meant(kind, ['Issuer', 'ClusterIssuer']) ?? 'it with a capital letter'}`,

@@ -27,7 +27,9 @@ export function checkCommands(server: Server, users: readonly ApplicationUser[])
     const more = implied.length > 8 ? ` and ${implied.length - 8} more` : '';
     warn(
       server.release,
-      `categories give the user ${user} dangerous commands: ${implied.slice(0, 8).join(', ')}${more}; add '-@dangerous' after the categories, then the commands that it needs by name`,
+      `categories give the user ${user} dangerous commands: ` +
+        `${implied.slice(0, 8).join(', ')}${more}; add '-@dangerous' after the categories, then ` +
+        'list the commands it needs',
     );
   });
 }

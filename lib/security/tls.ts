@@ -65,7 +65,7 @@ export class Tls {
         reason: 'the same key as privateKeyKey, so applications would receive the private key',
         got: keys[2],
         allowed: 'the key of the CA certificate',
-        fix: "add the CA certificate to the Secret under a key of its own, like 'ca.crt'",
+        fix: "add the CA certificate to the Secret under its own key, like 'ca.crt'",
       });
     return new Tls(props, keys, name);
   }

@@ -108,7 +108,7 @@ describe('nothing fires in', () => {
 const causes: [alerts: string[], what: string, state: State, rules?: string][] = [
   [
     ['RedisDown', 'RedisProxyWithoutMaster', 'RedisReplicaDown'],
-    'no redis answers',
+    'no Redis server is responding',
     { masters: [], silent: [0, 1, 2] },
   ],
   [['RedisNoMaster', 'RedisProxyWithoutMaster'], 'no member is master', { masters: [] }],
@@ -119,7 +119,7 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
   ],
   [
     ['RedisQuorumUnreachable'],
-    'no sentinel reaches a majority',
+    'no Sentinel can reach a majority',
     { differ: { redis_sentinel_master_ckquorum_status: 0 } },
   ],
   [['RedisReplicaDown', 'RedisSentinelMissing'], 'a pod is gone', { gone: [2] }],

@@ -94,7 +94,7 @@ test.each<[string, Json]>([
   ['tls', Auth.none()],
   ['engine', new Date()],
 ])('fails for an instance of another class as %s', (prop, value) => {
-  expect(refusal(() => render({ [prop]: value }))).toMatch(`${prop}: must be a value of the class`);
+  expect(refusal(() => render({ [prop]: value }))).toMatch(`${prop}: must be an instance of`);
 });
 
 test.each<[string, () => unknown, RegExp]>([
@@ -111,7 +111,7 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'a text as a class',
     () => render({ storage: '8Gi' } as Json),
-    /^storage: must be a value of the class RedisStorage .* write it like RedisStorage\./,
+    /^storage: must be an instance of RedisStorage .* write it like RedisStorage\./,
   ],
   [
     'a password as text',
@@ -126,12 +126,12 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'a size without its unit',
     () => RedisStorage.persistentVolumeClaim({ size: 8 as Json }),
-    /with its unit, like '8Gi' or '512Mi'$/,
+    /add a unit, like '8Gi' or '512Mi'$/,
   ],
   [
     'a duration without its unit',
     () => render({ failover: { downAfter: 5 } } as Json),
-    /with its unit, like '30s' or '24h'$/,
+    /add a unit, like '30s' or '24h'$/,
   ],
   [
     'a missing field',

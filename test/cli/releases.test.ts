@@ -197,11 +197,7 @@ describe.each<[string, string, RegExp]>([
     'pod: { sidecars: [{ name: a, resources: { limits: { memory: [1] } } }] }',
     /memory'\]: must be a string or a number /,
   ],
-  [
-    'an invalid namespace',
-    'namespace: My Shop',
-    /:1:1: namespace: not a valid name of a namespace/,
-  ],
+  ['an invalid namespace', 'namespace: My Shop', /:1:1: namespace: not a valid namespace name/],
   ['an empty name', "name: ''", /:1:1: name: not a valid DNS label/],
   ['a list', '- name: redis', /:1:1: the release: must be a map/],
   [

@@ -379,7 +379,7 @@ test('an update shows its progress, and the pod that is being replaced is no pro
 });
 
 test.each([
-  ['7.0.15', /redis 7.0.15 reached its end of life/],
+  ['7.0.15', /redis 7.0.15 reached end of life/],
   ['8.2.1', /redis 8.2.1 has known vulnerabilities.*upgrade to \{ redis: '8.2.\d+' \}/],
 ])('warns about %s, whatever the image is called', async (version, warning) => {
   kubectl({ answers: { 2: answer(2).replace('8.2.99', version) } });

@@ -134,7 +134,7 @@ describe('planMemory', () => {
     const text = refusal(() =>
       planMemory({ limit: 1024 * MEBIBYTE, volumeInMemory: 1024 * MEBIBYTE }),
     );
-    expect(text).toMatch(/1Gi for the volume in memory .*at least 1085Mi/);
+    expect(text).toMatch(/1Gi for the memory-backed volume .*at least 1085Mi/);
   });
 
   it('fails for a maxmemory that does not fit, and says the limit it needs', () => {

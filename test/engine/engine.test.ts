@@ -55,7 +55,7 @@ describe('Engine', () => {
     const message = refusal(() => Engine[family](version));
     expect(message).toMatch(
       new RegExp(
-        `^engine.version: there is no ${family} \\d\\.\\d, and so no image .*allowed: .*${allowed}$`,
+        `^engine.version: there is no ${family} \\d\\.\\d, so there is no image .*allowed: .*${allowed}$`,
       ),
     );
     expect(message).toMatch(refusalForm);

@@ -90,7 +90,7 @@ it.each([
   [
     'a user of the source',
     { migration: { from: ExternalRedis.server({ host: 'old', username: 'shop' }) } },
-    /^migration.from.username: the release has no user of this name/,
+    /^migration.from.username: the release has no such user/,
   ],
 ])('fails with %s', (_, props, message) => {
   expect(refusal(() => render(props))).toMatch(message);

@@ -79,7 +79,7 @@ test.each<[string, RedisProps, VerificationProps, RegExp]>([
     'a name that is too long for a Job',
     { name: 'r'.repeat(51) },
     {},
-    /^name: the name of the Job r+-verification is too long/,
+    /^name: the Job name r+-verification is too long/,
   ],
   [
     'an annotation that Kubernetes refuses',

@@ -25,7 +25,7 @@ describe('userLabels', () => {
     const message = refusal(() => userLabels('labels', { [key]: 'x' }, {}));
     expect(message).toMatch(refusalForm);
     const shown = key.length > 101 ? `${key.slice(0, 100)}...` : key;
-    expect(message).toContain(`labels['${shown}']: not a valid key of a label or annotation`);
+    expect(message).toContain(`labels['${shown}']: not a valid label or annotation key`);
   });
 
   it.each(['a b', '-a', 'a-', 'ä', 'x'.repeat(64), 'a\n'])('fails for the value %p', (value) => {
@@ -56,6 +56,6 @@ describe('userAnnotations', () => {
   it('fails for a key that the release sets', () => {
     expect(
       refusal(() => userAnnotations('annotations', { 'checksum/config': '' }, ['checksum/config'])),
-    ).toMatch(/allowed: every key but checksum\/config/);
+    ).toMatch(/allowed: any key except checksum\/config/);
   });
 });

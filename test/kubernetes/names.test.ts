@@ -35,9 +35,7 @@ describe('objectName', () => {
   });
 
   it.each(['', 'A', 'a..b', '.a', 'a.', 'a_b', 'x'.repeat(254), 'a\n'])('fails for %p', (name) => {
-    expect(refusal(() => objectName('p', name))).toMatch(
-      /^p: not a valid name of a Kubernetes object/,
-    );
+    expect(refusal(() => objectName('p', name))).toMatch(/^p: not a valid Kubernetes object name/);
   });
 });
 
@@ -47,7 +45,7 @@ describe('namespaceName', () => {
   });
 
   it.each(['', 'Shop', 'a.b', '-a', 'a-', 'x'.repeat(64), 'a\n'])('fails for %p', (name) => {
-    expect(refusal(() => namespaceName('p', name))).toMatch(/^p: not a valid name of a namespace/);
+    expect(refusal(() => namespaceName('p', name))).toMatch(/^p: not a valid namespace name/);
   });
 });
 
@@ -57,7 +55,7 @@ describe('secretKey', () => {
   });
 
   it.each(['', '.', '..', 'a b', 'a/b', 'x'.repeat(254)])('fails for %p', (key) => {
-    expect(refusal(() => secretKey('p', key))).toMatch(/^p: not a valid key of a Secret/);
+    expect(refusal(() => secretKey('p', key))).toMatch(/^p: not a valid Secret key/);
   });
 });
 
@@ -89,13 +87,13 @@ describe('checkNames', () => {
 
   it('fails for a name that the release sets', () => {
     expect(refusal(() => check('A', 'SCRIPTS'))).toBe(
-      'extraEnv[1].name: the release has a variable of this name (got "SCRIPTS", allowed: every name but SCRIPTS); give the variable another name',
+      'extraEnv[1].name: the release already has a variable with this name (got "SCRIPTS", allowed: any name except SCRIPTS); give the variable another name',
     );
   });
 
   it('fails for a name that occurs twice', () => {
     expect(refusal(() => check('A', 'B', 'A'))).toBe(
-      'extraEnv[2].name: another variable has this name (got "A", allowed: every name once); rename or remove one of them',
+      'extraEnv[2].name: another variable has this name (got "A", allowed: unique names); rename or remove one of them',
     );
   });
 });

@@ -28,7 +28,7 @@ describe('parseBytes', () => {
     ['0Mi', 'must be at least one byte'],
     ['0.0001', 'must be at least one byte'],
     ['9999Pi', 'the size is too large'],
-    ['512', 'a number without a suffix counts bytes'],
+    ['512', 'a number without a suffix means bytes'],
   ])('fails for %p, which is valid and out of range', (text, problem) => {
     expect(refusal(() => parseBytes('p', text))).toContain(`p: ${problem} (got "${text}"`);
   });
@@ -103,13 +103,13 @@ describe('parseMillicores', () => {
 
   it.each(['', 'x', '1 ', '-1', '1c', '1M'])('fails for %p', (text) => {
     expect(refusal(() => parseMillicores('p', text))).toMatch(
-      /^p: not a valid amount of CPU \(got /,
+      /^p: not a valid CPU quantity \(got /,
     );
   });
 
   it('fails for 500, which would be whole CPUs', () => {
     expect(refusal(() => parseMillicores('p', '500'))).toMatch(
-      /^p: a number without the suffix m counts whole CPUs \(got "500", /,
+      /^p: a number without the m suffix means whole CPUs \(got "500", /,
     );
   });
 
@@ -117,7 +117,7 @@ describe('parseMillicores', () => {
     'fails for %p, which is not a whole number of thousandths',
     (text) => {
       expect(refusal(() => parseMillicores('p', text))).toMatch(
-        /^p: must be a whole number of thousandths of a CPU, and at least one \(got /,
+        /^p: must be a whole number of millicores, at least 1m \(got /,
       );
     },
   );

@@ -307,7 +307,7 @@ describe('refuses', () => {
     [
       'a certificate without its volume',
       (redis, chart) => redis.connect(job(chart, 'web'), { certificate }),
-      /connect.certificate: app\/web has no volume of this name/,
+      /connect.certificate: app\/web has no volume with this name/,
     ],
     [
       'one password Secret for releases in two namespaces',
@@ -328,7 +328,11 @@ describe('refuses', () => {
       },
       /^auth.secret.namespace: .*got "vault"/,
     ],
-    ['a chart', (redis, chart) => redis.connect(chart), /the construct is not one object/],
+    [
+      'a chart',
+      (redis, chart) => redis.connect(chart),
+      /the construct is not a single Kubernetes object/,
+    ],
     [
       'an object without pods',
       (redis, chart) => redis.allowFrom(new kplus.ConfigMap(chart, 'map')),
@@ -337,7 +341,7 @@ describe('refuses', () => {
     [
       'a container that does not exist',
       (redis, chart) => redis.connect(job(chart, 'web'), { containers: ['mian'] }),
-      /connect.containers: the pod has no container of this name/,
+      /connect.containers: the pod has no container with this name/,
     ],
     [
       'a patch that removes the label of the pods',
@@ -385,7 +389,7 @@ describe('refuses', () => {
     [
       'an instance of another class',
       (redis) => redis.allowFrom(kplus.LabelSelector.of() as never),
-      /^allowFrom\[0\]: must be a value of the class Peer/,
+      /^allowFrom\[0\]: must be an instance of Peer/,
     ],
     [
       'a workload in the prop',
@@ -393,7 +397,7 @@ describe('refuses', () => {
         new Redis(chart, 'other', {
           networkPolicy: { allowFrom: [new kplus.Deployment(chart, 'web', plus('web')) as never] },
         }),
-      /^networkPolicy.allowFrom\[0\]: must be a value of the class Peer/,
+      /^networkPolicy.allowFrom\[0\]: must be an instance of Peer/,
     ],
     [
       'a cdk8s-plus policy that would block replication',

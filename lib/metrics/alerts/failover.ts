@@ -14,18 +14,20 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       severity: 'critical',
       expression: `absent(${series.redis('redis_up')} == 1)`,
       seconds: election + twoScrapes,
-      summary: 'no redis answers',
+      summary: 'no Redis server is responding',
       description:
-        'Reads and writes fail, or Prometheus does not reach the exporters. See whether the pods run.',
+        'Reads and writes fail, or Prometheus cannot reach the exporters. Check that the pods ' +
+        'are running.',
     },
     {
       name: 'RedisNoMaster',
       severity: 'critical',
       expression: `count(${series.redis('redis_up')} == 1) unless ${masters}`,
       seconds: election + twoScrapes,
-      summary: 'no member answers as master',
+      summary: 'no member is responding as master',
       description:
-        'Writes fail: there is no master, or it has as many clients as it takes. The logs of the container redis say what each member waits for.',
+        'Writes fail: there is no master, or it has reached maxclients. The redis container ' +
+        'logs show what each member is waiting for.',
     },
   ];
   if (members === 1) return forAnySize;
@@ -36,51 +38,50 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       severity: 'critical',
       expression: `${masters} > 1`,
       seconds: Math.ceil(release.failover.downAfterMilliseconds / 1000) + twoScrapes,
-      summary: '{{ $value }} members say that they are master',
-      description:
-        'Clients of one of them may write data that is lost when it becomes a replica again.',
+      summary: '{{ $value }} members claim to be master',
+      description: 'Writes to one of them may be lost when it becomes a replica again.',
     },
     {
       name: 'RedisSentinelsDisagree',
       severity: 'critical',
       expression: `count(count by (master_address) (${series.sentinel('redis_sentinel_master_status')})) > 1`,
       seconds: 120,
-      summary: 'the sentinels name {{ $value }} different masters',
-      description: 'Some clients are led to a member that takes no writes.',
+      summary: 'the Sentinels report {{ $value }} different masters',
+      description: 'Some clients are sent to a member that rejects writes.',
     },
     {
       name: 'RedisQuorumUnreachable',
       severity: 'critical',
       expression: `max(${series.sentinel('redis_sentinel_master_ckquorum_status')}) == 0`,
       seconds: twoScrapes,
-      summary: 'no sentinel reaches a majority',
-      description: 'If the master fails now, no other member takes over.',
+      summary: 'no Sentinel can reach a majority',
+      description: 'If the master fails now, there is no failover.',
     },
     {
       name: 'RedisSentinelMissing',
       severity: 'warning',
       expression: `min(${series.sentinel('redis_sentinel_master_ok_sentinels')}) < ${members}`,
       seconds: 600,
-      summary: `a sentinel counts only {{ $value }} of ${members} sentinels`,
+      summary: `a Sentinel sees only {{ $value }} of ${members} Sentinels`,
       description:
-        'The release tolerates fewer failures. See whether a pod is missing, or cut off from the others.',
+        'The release tolerates fewer failures. Check for a missing pod or a network partition.',
     },
     {
       name: 'RedisGhostSentinel',
       severity: 'warning',
       expression: `max(${series.sentinel('redis_sentinel_master_sentinels')}) > ${members}`,
       seconds: 600,
-      summary: `a sentinel counts {{ $value }} sentinels, and there are ${members}`,
+      summary: `a Sentinel knows {{ $value }} Sentinels instead of ${members}`,
       description:
-        'Sentinels that are gone count for the majority, so a failover may find no majority.',
+        'Stale Sentinels count toward the majority, so a failover may not get enough votes.',
     },
     {
       name: 'RedisGhostReplica',
       severity: 'warning',
       expression: `max(${series.sentinel('redis_sentinel_master_slaves')}) > ${members - 1}`,
       seconds: 600,
-      summary: `a sentinel counts {{ $value }} replicas, and there are ${members - 1}`,
-      description: 'Something copies the data that is not a member, or a member has left.',
+      summary: `a Sentinel knows {{ $value }} replicas instead of ${members - 1}`,
+      description: 'A server outside the release is replicating, or a member was removed.',
     },
     {
       name: 'RedisFailoversFlap',
@@ -90,7 +91,8 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       seconds: 0,
       summary: 'the master changed {{ $value }} times within an hour',
       description:
-        'Each change interrupts writes for a moment. See why the masters fail: memory, nodes, long scripts.',
+        'Each change briefly interrupts writes. Check why the masters fail: memory, nodes, ' +
+        'slow scripts.',
     },
     {
       name: 'RedisSentinelTilt',
@@ -98,9 +100,9 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       expression: `max(${series.sentinel('redis_sentinel_tilt')}) == 1`,
       // Sentinel leaves TILT mode 30 seconds after the cause is gone.
       seconds: 60 + twoScrapes,
-      summary: 'a sentinel does not trust its clock',
+      summary: 'a Sentinel is in TILT mode',
       description:
-        'It takes part in no failover meanwhile. Its node has too little CPU, or its clock jumps.',
+        'It cannot take part in a failover. Its node is short of CPU, or its clock is jumping.',
     },
   ];
 }

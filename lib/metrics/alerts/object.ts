@@ -25,8 +25,7 @@ export interface AlertObjectSettings
   readonly security: SecuritySettings;
 }
 
-const REASON =
-  'without it the alerts would also fire for the releases of this name in other namespaces';
+const REASON = 'the alerts would also fire for same-named releases in other namespaces';
 
 /**
  * Builds the `<name>` PrometheusRule, or the `<name>-alerts` ConfigMap with the same rules.
@@ -104,7 +103,7 @@ function alertLabels(path: string, labels: StringMap): StringMap {
     prop: `${path}['${wrong}']`,
     reason: taken.includes(wrong)
       ? 'the release sets this label itself'
-      : 'not a valid name of a label in Prometheus',
+      : 'not a valid Prometheus label name',
     got: wrong,
     allowed: `letters, digits and underscores, not beginning with a digit or __, and not ${taken.join(', ')}`,
     fix: "use another name, like 'team'",

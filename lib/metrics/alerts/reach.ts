@@ -12,8 +12,10 @@ export function proxyAndExporterAlerts({
     severity: 'critical',
     expression: `absent(${series.proxy('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
     seconds: electionSeconds(release) + 2 * scrapeSeconds,
-    summary: 'no proxy finds a master that accepts writes',
-    description: `Writes through the Service ${release.masterServiceName} fail. If the release has a master, see the logs of the proxies.`,
+    summary: 'no proxy can find a master that accepts writes',
+    description:
+      `Writes through the Service ${release.masterServiceName} fail. If the release has a ` +
+      'master, check the proxy logs.',
   };
   return [
     ...(hasProxy ? [proxy] : []),
@@ -22,9 +24,10 @@ export function proxyAndExporterAlerts({
       severity: 'warning',
       expression: `${series.member('up')} == 0`,
       seconds: 600,
-      summary: 'Prometheus gets no metrics of {{ $labels.pod }} from {{ $labels.instance }}',
+      summary: 'Prometheus cannot scrape {{ $labels.pod }} at {{ $labels.instance }}',
       description:
-        'The other alerts do not see this member. If the pod runs, see the logs of its exporters, and the NetworkPolicy.',
+        'The other alerts do not cover this member. If the pod is running, check its exporter ' +
+        'logs and the NetworkPolicy.',
     },
   ];
 }

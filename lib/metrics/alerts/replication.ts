@@ -19,9 +19,12 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       `(count(${lags('slave_state="online"')} <= ${lag}) or vector(0)) < ${minReplicasToWrite}` +
       ` and count(${series.redis('redis_instance_info', 'role="master"')})`,
     seconds: lag + 2 * scrapeSeconds,
-    summary: `the master has {{ $value }} replicas in time, and needs ${minReplicasToWrite} to accept writes`,
+    summary:
+      `the master has {{ $value }} in-sync replicas, but needs ${minReplicasToWrite} to accept ` +
+      'writes',
     description:
-      'Writes fail with NOREPLICAS. Bring the other members back; the master accepts writes again by itself.',
+      'Writes fail with NOREPLICAS. Bring the other members back; writes then resume ' +
+      'automatically.',
   };
   return [
     ...(minReplicasToWrite > 0 ? [blocked] : []),
@@ -30,8 +33,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       severity: 'warning',
       expression: `min(${series.sentinel('redis_sentinel_master_ok_slaves')}) < ${members - 1}`,
       seconds: 600,
-      summary: `a sentinel reaches only {{ $value }} of ${members - 1} replicas`,
-      description: 'The release tolerates fewer failures. See which pod does not run, and why.',
+      summary: `a Sentinel can reach only {{ $value }} of ${members - 1} replicas`,
+      description: 'The release tolerates fewer failures. Check which pod is down, and why.',
     },
     {
       name: 'RedisReplicaDisconnected',
@@ -40,7 +43,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       seconds: 600,
       summary: '{{ $labels.pod }} is not connected to the master',
       description:
-        'Its data gets older, and it cannot become master. Its log says what the master answers.',
+        "Its data is going stale, and it cannot become master. Its log shows the master's reply.",
     },
     {
       name: 'RedisReplicaLags',
@@ -49,7 +52,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       seconds: 300,
       summary: 'the replica {{ $labels.slave_ip }} is {{ $value }} s behind',
       description:
-        'It does not count for writes, and a hand-over leaves it behind. See the CPU, the disk and the network of its node.',
+        'It does not count toward min-replicas-to-write, and a switchover leaves it behind. ' +
+        "Check its node's CPU, disk and network.",
     },
     {
       name: 'RedisStandbyLags',
@@ -58,7 +62,8 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       seconds: 600,
       summary: 'the standby is more than a minute behind',
       description:
-        'If it is promoted now, these writes are lost. The line between the clusters is too slow for the writes.',
+        'If it is promoted now, these writes are lost. The link between the clusters is too ' +
+        'slow for the write load.',
     },
     {
       name: 'RedisFullSyncLoop',
@@ -66,9 +71,10 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       // A member without a persistent volume runs one full sync after each start.
       expression: `sum(increase(${series.redis('redis_replica_resyncs_full')}[1h])) > ${3 * members}`,
       seconds: 0,
-      summary: 'replicas copied all data {{ printf "%.0f" $value }} times within an hour',
+      summary: 'replicas needed {{ printf "%.0f" $value }} full syncs within an hour',
       description:
-        'A copy does not succeed, and starts again. The log of the master says why it closes the connection.',
+        "A full sync keeps failing and restarting. The master's log shows why it closes the " +
+        'connection.',
     },
   ];
 }

@@ -13,10 +13,11 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
       expression: `sum by (err) (rate(${series.redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"')}[${window}])) > 0`,
       // Longer than the window, so that a single burst of errors does not fire.
       seconds: 5 * scrapeSeconds,
-      summary: 'the master refuses writes with {{ $labels.err }}',
+      summary: 'the master is rejecting writes with {{ $labels.err }}',
       description:
-        'The reason: {{ if eq $labels.err "MISCONF" }}it cannot write to its disk' +
-        '{{ else if eq $labels.err "NOREPLICAS" }}too few replicas follow it in time{{ else }}its memory is full{{ end }}.',
+        'The reason: {{ if eq $labels.err "MISCONF" }}it cannot write to its disk{{ else if eq ' +
+        '$labels.err "NOREPLICAS" }}too few replicas are in sync{{ else }}its memory is full{{ ' +
+        'end }}.',
     },
     {
       name: 'RedisPersistenceFails',
@@ -29,9 +30,8 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
         .map((metric) => `${series.redis(metric)} == 0`)
         .join(' or '),
       seconds: 300,
-      summary: '{{ $labels.pod }} cannot write its data to the disk',
-      description:
-        'After a crash, the data since then would be missing there. The usual reason is a full volume.',
+      summary: '{{ $labels.pod }} cannot write its data to disk',
+      description: 'If it crashes, it loses the unsaved writes. The usual cause is a full volume.',
     },
     ...memoryAlerts(settings, series),
     {
@@ -43,9 +43,9 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
         `max by (pod) (${series.redis('redis_connected_clients')} / ${series.redis('redis_max_clients')}) > 0.9`,
       ].join(' or '),
       seconds: 0,
-      summary: '{{ $labels.pod }} has as many clients as maxclients allows, or nearly',
+      summary: '{{ $labels.pod }} is at or near maxclients',
       description:
-        'It refuses more. See which application opens connections and does not close them.',
+        'At the limit, it rejects new connections. Check which application is leaking connections.',
     },
     ...(settings.hasClaims ? [volumeAlert(settings)] : []),
     ...(settings.hasPasswords ? [passwordAlert(series)] : []),
@@ -64,18 +64,19 @@ function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert
     severity: 'warning',
     expression: `max(${series.redis('redis_memory_used_bytes')} / ${series.redis('redis_memory_max_bytes')}) > 0.9`,
     seconds: 600,
-    summary: '{{ $value | humanizePercentage }} of maxmemory are in use',
+    summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:
-      'At 100 % writes fail with OOM. Stop the client that fills it, delete data, or raise maxmemory.',
+      'At 100%, writes fail with OOM. Stop the client that is filling it, delete data, or ' +
+      'raise maxmemory.',
   };
   const evicts: Alert = {
     name: 'RedisEvictsKeys',
     severity: 'warning',
     expression: `sum(increase(${series.redis('redis_evicted_keys_total')}[1h])) > max(sum by (pod) (${series.redis('redis_db_keys')}))`,
     seconds: 600,
-    summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than there are',
+    summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
     description:
-      'The memory is too small for the data that applications use, so most of it is evicted before it is read again.',
+      'The working set does not fit in memory, so most of it is evicted before it is read again.',
   };
   return [
     ...(maxmemoryPolicy.startsWith('allkeys-') ? [] : [full]),
@@ -92,7 +93,7 @@ function volumeAlert({ release }: AlertSettings): Alert {
     seconds: 900,
     summary:
       'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',
-    description: 'A master whose volume is full refuses writes. Grow the claims.',
+    description: 'A master with a full volume rejects writes. Expand the PVCs.',
   };
 }
 
@@ -108,9 +109,10 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
       severity: 'warning',
       expression: `max(kube_job_status_start_time{${jobs}} and on (job_name) kube_job_failed{${jobs},condition="true"} == 1) > ${success}`,
       seconds: 0,
-      summary: 'the backup of {{ $value | humanizeTimestamp }} has failed',
+      summary: 'the backup started at {{ $value | humanizeTimestamp }} failed',
       description:
-        'It could not be made, loaded or stored. Older backups are still there. The log of the Job has the reason.',
+        'It could not be taken, test-restored or uploaded. Older backups are intact. Check the ' +
+        "Job's log.",
     },
     {
       name: 'RedisBackupTooOld',
@@ -118,7 +120,7 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
       expression: `${cronJob('status_last_schedule_time')} > ${success} or ${cronJob('next_schedule_time')} < time() or ${cronJob('spec_suspend')} == 1`,
       seconds: 7200,
       summary: 'a backup is overdue',
-      description: 'Its Job fails, does not end or does not start, or the CronJob is suspended.',
+      description: 'Its Job is failing, stuck or not starting, or the CronJob is suspended.',
     },
   ];
 }
@@ -132,9 +134,10 @@ function passwordAlert(series: Series): Alert {
     severity: 'warning',
     expression: `sum(increase(${series.member('redis_acl_access_denied_auth_total')}[10m])) > 10`,
     seconds: 900,
-    summary: '{{ printf "%.0f" $value }} log-ins failed within ten minutes',
+    summary: '{{ printf "%.0f" $value }} logins failed within ten minutes',
     description:
-      'An application has an old password, or an attacker guesses. ACL LOG has the user and the address, which may be that of a proxy.',
+      'An application has an old password, or an attacker is guessing. ACL LOG shows the user ' +
+      "and the address, which may be a proxy's.",
   };
 }
 
@@ -151,7 +154,9 @@ function certificateAlerts({ release, certificate }: AlertSettings): Alert[] {
         ? `time() - certmanager_certificate_renewal_timestamp_seconds{namespace="${release.namespace}",name="${secret}"} > 3600`
         : `x509_cert_not_after{secret_namespace="${release.namespace}",secret_name="${secret}"} - time() < ${14 * 24 * 3600}`,
       seconds: 600,
-      summary: `the certificate in the Secret ${secret} ${managed ? 'is not renewed' : 'expires in {{ $value | humanizeDuration }}'}`,
+      summary:
+        `the certificate in the Secret ${secret} ` +
+        `${managed ? 'was not renewed' : 'expires in {{ $value | humanizeDuration }}'}`,
       description: 'When it expires, members and clients refuse all new connections.',
     },
   ];
