@@ -134,18 +134,11 @@ export class ExistingRelease extends Construct implements IRedis {
 
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
     checkType('RedisAttributes', '', attributes);
-    const { name, members, masterName, engine, imageRegistry } = attributes;
     const namespace =
       attributes.namespace === undefined
         ? Chart.of(scope).namespace
         : namespaceName('namespace', attributes.namespace);
-    const release = new Release(id, namespace, {
-      name,
-      members,
-      masterName,
-      engine,
-      imageRegistry,
-    });
+    const release = new Release(id, namespace, attributes);
     const ids = resolveUserIds('securityContext', attributes.securityContext);
     const security = {
       // Not resolveCredentials(): its checks and warnings are for the owner of the release.

@@ -1,8 +1,8 @@
-import { ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
+import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
 import { Backup, RedisJob, Restore } from './jobs';
-import { escapeForHelm, optionalObject, refuseConflicts, VersionedConfigMap } from './kubernetes';
+import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from './kubernetes';
 import {
   Access,
   Connection,
@@ -116,9 +116,9 @@ export class Redis extends Construct implements IRedis {
     // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
     const resolved = resolveProps(id, Chart.of(scope).namespace, props);
     super(scope, id);
-    const { release, security, pod, network, services, metrics, monitoring, proxy, parts } =
-      resolved;
-    const { backup, restore, copy, verification } = resolved;
+    const { release, members, security, network, services, metrics, monitoring } = resolved;
+    const { proxy, backup, restore, copy, verification } = resolved;
+    const { pod } = members;
     const object = (child: string, manifest?: ApiObjectProps) =>
       optionalObject(this, child, manifest);
 
@@ -127,7 +127,7 @@ export class Redis extends Construct implements IRedis {
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new Connection(this, release, security, pod.ids, proxy);
     const clients = network.enabled ? network.clients : undefined;
-    this.access = new Access(release, this.connection, clients, resolved.following?.prop);
+    this.access = new Access(release, this.connection, clients);
     this.access.exposePorts(this);
 
     const metadata = release.metadata(release.configMapName);
@@ -139,10 +139,9 @@ export class Redis extends Construct implements IRedis {
       'HeadlessService',
       headless && headlessService(release, headless),
     );
-    const members = new Construct(this, 'MemberServices');
-    this.memberServices = release.memberNames.map(
-      (member, ordinal) =>
-        new ApiObject(members, String(ordinal), memberService(release, member, services.members)),
+    const perMember = new Construct(this, 'MemberServices');
+    this.memberServices = release.memberNames.map((member, ordinal) =>
+      apiObject(perMember, String(ordinal), memberService(release, member, services.members)),
     );
     this.clientService = object('ClientService', client && clientService(release, client));
     this.masterService = object('MasterService', directMasterService(release, services));
@@ -152,36 +151,32 @@ export class Redis extends Construct implements IRedis {
     this.alerts = object('Alerts', monitoring.alerts);
     this.dashboard = object('Dashboard', monitoring.dashboard);
 
-    const egress = parts.flatMap((part) => part.egress ?? []);
+    const egress = members.parts.flatMap((part) => part.egress ?? []);
     this.certificate = object('Certificate', security.encryption.certificate);
     this.networkPolicy = object(
       'NetworkPolicy',
-      networkPolicy(release, network, metrics.ports, proxy !== undefined, egress),
+      networkPolicy(release, network, metrics.ports, egress),
     );
 
     // A container gets environment variables only for Services that already exist, so the restore
     // Service comes before the StatefulSet, and the other Jobs come last.
-    this.proxy = proxy && RedisProxy._create(this, 'Proxy', proxy, resolved);
+    this.proxy =
+      proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
     this.restore = restore && Restore._create(this, 'Restore', restore);
     this.podDisruptionBudget = object(
       'PodDisruptionBudget',
       release.members > 1 ? memberDisruptionBudget(release) : undefined,
     );
-    this.statefulSet = new ApiObject(
+    this.statefulSet = apiObject(
       this,
       'StatefulSet',
-      statefulSet(release, {
-        ...resolved,
-        encryption: security.encryption,
-        configMapName: configMap.reference,
-      }),
+      statefulSet(release, members, configMap.reference),
     );
     this.verification = verification && RedisJob._create(this, 'Verification', verification);
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && Backup._create(this, 'Backup', backup);
 
     refuseConflicts(this);
-    escapeForHelm(this);
     this.node.defaultChild = this.statefulSet;
   }
 

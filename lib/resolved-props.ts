@@ -1,7 +1,7 @@
-import { checkType, ifEnabled } from './checks';
+import { checkNamespaces, checkType, ifEnabled } from './checks';
 import { checkPolicy, resolveSettings } from './configuration';
 import { moduleFiles } from './engine';
-import { type FollowSettings, resolveFollow } from './follow';
+import { resolveFollow } from './follow';
 import {
   JOB_COMPONENTS,
   type JobManifests,
@@ -11,7 +11,7 @@ import {
   resolveRestore,
   resolveVerification,
 } from './jobs';
-import { checkFiles, type PodPart, type StringMap } from './kubernetes';
+import { checkFiles, type StringMap } from './kubernetes';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -28,15 +28,12 @@ import {
 import {
   checkMounts,
   givenSizes,
-  type PlacementSettings,
-  type PodSettings,
-  type ResourceSettings,
+  type MemberSettings,
   resolveExtras,
   resolvePlacement,
   resolvePod,
   resolveResources,
   resolveStorage,
-  type StorageSettings,
 } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
@@ -53,23 +50,17 @@ import {
 /** A release's validated settings. Building objects from them raises no further errors. */
 export interface ResolvedProps {
   readonly release: Release;
-  readonly storage: StorageSettings;
-  readonly resources: ResourceSettings;
-  readonly placement: PlacementSettings;
-  readonly pod: PodSettings;
+  readonly members: MemberSettings;
   readonly security: SecuritySettings;
   readonly network: NetworkSettings;
   readonly services: ServicesSettings;
   readonly metrics: MetricsSettings;
   readonly monitoring: MonitoringManifests;
   readonly proxy?: ProxySettings;
-  readonly following?: FollowSettings;
   readonly backup?: JobManifests;
   readonly restore?: RestoreSettings;
   readonly copy?: JobManifests;
   readonly verification?: JobManifests;
-  /** What the features and the user add to the members. */
-  readonly parts: readonly PodPart[];
   /** The files of the members' ConfigMap. */
   readonly files: StringMap;
 }
@@ -87,10 +78,9 @@ export function resolveProps(
 ): ResolvedProps {
   checkType('RedisProps', '', props);
   const release = new Release(id, namespace, props);
+  checkNamespaces(release.namespace, props);
   const { development } = props;
   const proxyProps = ifEnabled(props.proxy);
-  const hasProxy = proxyProps !== undefined;
-  const isStandby = props.standby !== undefined;
 
   // The members.
   const placement = resolvePlacement(release, props.placement, development);
@@ -103,7 +93,7 @@ export function resolveProps(
   const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
   const credentials = resolveCredentials(release, props.auth, {
     exporterKeys: metrics.readableKeys,
-    proxy: hasProxy,
+    proxy: release.hasProxy,
   });
   const security = { credentials, encryption };
   checkKnownVulnerability(release, encryption);
@@ -142,26 +132,27 @@ export function resolveProps(
   const jobLabels = JOB_COMPONENTS.filter((job) => props[job]).map((job) =>
     release.componentLabels(job),
   );
-  const network = resolveNetwork(metrics.enabled || hasProxy, jobLabels, props.networkPolicy);
+  const network = resolveNetwork(
+    metrics.enabled || release.hasProxy,
+    jobLabels,
+    props.networkPolicy,
+  );
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
-  const allServices = resolveServices(release, proxy?.services ?? [], props.services);
+  const allServices = resolveServices(release, props.services);
   const following = resolveFollow(release, encryption, allServices, props);
   const services = following?.services ?? allServices;
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
     hasClaims: persistent,
-    hasProxy,
-    isStandby,
     security,
   });
 
   // The Jobs.
   const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
-  const shared = { pod, placement, security, network, files, extras, modules: settings.modules };
-  const { memoryLimit } = resources;
-  const backup =
-    props.backup && resolveBackup(release, shared, props.backup, { memoryLimit, isStandby });
-  const restore = props.restore && resolveRestore(release, shared, props.restore, memoryLimit);
+  const shared = { pod, placement, security, network, files };
+  const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
+  const backup = props.backup && resolveBackup(release, shared, props.backup, dataset);
+  const restore = props.restore && resolveRestore(release, shared, props.restore, dataset);
   const copy = props.copy && resolveCopy(release, shared, props.copy);
   const verification =
     props.verification && resolveVerification(release, shared, props.verification, metrics, proxy);
@@ -180,22 +171,17 @@ export function resolveProps(
 
   return {
     release,
-    storage,
-    resources,
-    placement,
-    pod,
+    members: { pod, storage, resources, placement, encryption, parts },
     security,
     network,
     services,
     metrics,
     monitoring,
     proxy,
-    following,
     backup,
     restore,
     copy,
     verification,
-    parts,
     files: checkFiles(Object.assign({}, files, ...parts.map((part) => part.files))),
   };
 }

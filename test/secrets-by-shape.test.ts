@@ -35,6 +35,30 @@ test.each([false, true])('a Secret of cdk8s-plus works wherever its name does (A
   );
 });
 
+test.each([
+  ['password', 'auth.secret'],
+  ['acl', 'auth.secret'],
+  ['user', 'auth.users[0].secret'],
+  ['tls', 'tls.secret'],
+  ['pull', 'pod.imagePullSecrets[0]'],
+  ['s3', 'backup.to.secret'],
+  ['s3-ca', 'backup.to.caSecret.secret'],
+  ['old', 'copy.from.passwordSecret.secret'],
+  ['old-ca', 'copy.caSecret.secret'],
+])('the Secret %s is refused in another namespace', (foreign, prop) => {
+  const made = (chart: Chart, name: string) =>
+    name === foreign ? new kplus.Secret(chart, name, { metadata: { namespace: 'vault' } }) : name;
+  const message = refusal(() => manifests(made, foreign !== 'password'));
+  expect(message.split(': ')[0]).toBe(`${prop}.namespace`);
+});
+
+test('a PVC is refused in another namespace', () => {
+  const chart = new Chart(new App(), 'chart', { namespace: 'shop' });
+  const claim = new kplus.PersistentVolumeClaim(chart, 'old', { metadata: { namespace: 'vault' } });
+  const restore = { from: BackupStore.volume(claim) };
+  expect(refusal(() => new Redis(chart, 'redis', { restore }))).toMatch(/^restore.from.claim/);
+});
+
 test('another kind of object is not taken for a Secret', () => {
   const configMap = new kplus.ConfigMap(Testing.chart(), 'config');
   expect(refusal(() => Auth.fromSecret(configMap))).toMatch(/^auth.secret: must be a Secret/);

@@ -1,3 +1,4 @@
 export { ifEnabled } from './enabled';
+export { checkNamespaces } from './namespaces';
 export { meant } from './spelling';
 export { checkType } from './type';

@@ -11,8 +11,6 @@ import type { SourceSettings } from './source';
 
 /** What changes in a release while it replicates from another server. */
 export interface FollowSettings {
-  /** The prop that is set. */
-  readonly prop: 'migration' | 'standby';
   readonly part: PodPart;
   /** The Services that the release has in the meantime. */
   readonly services: ServicesSettings;
@@ -41,10 +39,10 @@ export function resolveFollow(
   { members, ipFamilies, headless, metrics }: ServicesSettings,
   props: FollowProps,
 ): FollowSettings | undefined {
-  const source = (props.migration ?? props.standby)?.from._settings;
-  if (source === undefined) return undefined;
-  const standby = props.standby !== undefined;
-  const prop = standby ? 'standby' : 'migration';
+  const prop = release.follows;
+  if (prop === undefined) return undefined;
+  const source = (props[prop] as MigrationProps | StandbyProps).from._settings;
+  const standby = prop === 'standby';
   if (standby && props.migration)
     refuse({
       prop,
@@ -110,7 +108,6 @@ export function resolveFollow(
   // The proxy of a release in the same cluster serves reads on a separate port.
   const ports = [source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])];
   return {
-    prop,
     // Omit client Services while there is no master. A migration's source may also be in this
     // namespace, with Services of the same names and its own alerts.
     services: standby ? { members, ipFamilies, headless, metrics } : { members, ipFamilies },

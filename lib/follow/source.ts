@@ -91,7 +91,7 @@ export class ExternalRedis {
   public static server(props: ExternalServerProps): ExternalRedis {
     checkType('ExternalServerProps', 'source', props);
     const { host, port = 6379, ...login } = props;
-    return new ExternalRedis({
+    return new ExternalRedis(props, {
       ...checked(login),
       hosts: [hostName('source.host', host)],
       port: portNumber(port),
@@ -124,7 +124,7 @@ export class ExternalRedis {
         allowed: 'letters, digits, dots, dashes and underscores',
         fix: 'write the name that SENTINEL MASTERS shows',
       });
-    return new ExternalRedis({
+    return new ExternalRedis(props, {
       ...checked(login),
       hosts: hosts.map((host, index) => hostName(`source.hosts[${index}]`, host)),
       port: portNumber(port),
@@ -132,12 +132,12 @@ export class ExternalRedis {
     });
   }
 
-  private constructor(private readonly settings: SourceSettings) {}
-
-  /** @internal */
-  public get _settings(): SourceSettings {
-    return this.settings;
-  }
+  private constructor(
+    /** @internal */
+    public readonly _given: object,
+    /** @internal */
+    public readonly _settings: SourceSettings,
+  ) {}
 }
 
 function checked({ username, passwordSecret, tls }: ExternalRedisProps): Login {

@@ -5,7 +5,7 @@ import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
 import { type BackupStore, checkUrl } from './store';
-import { rclone, storeJob } from './store-job';
+import { type Dataset, rclone, storeJob } from './store-job';
 
 const TRIES = 3;
 
@@ -24,7 +24,7 @@ export function resolveBackup(
   release: Release,
   inputs: JobSettings,
   props: BackupProps,
-  members: { readonly memoryLimit: number; readonly isStandby: boolean },
+  dataset: Dataset,
 ): JobManifests {
   const { schedule: cron, to, retention = 14, pushgateway } = props;
   const schedule = cronSchedule(
@@ -34,12 +34,12 @@ export function resolveBackup(
   if (pushgateway !== undefined)
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   checkNotOwnVolume(release, to);
-  const deadline = deadlineSeconds(members.memoryLimit);
+  const deadline = deadlineSeconds(dataset.memoryLimit);
   return jobManifests(release, inputs, {
-    ...storeJob(release, 'backup', inputs, props, to, members.memoryLimit),
+    ...storeJob(release, 'backup', inputs, props, to, dataset),
     env: [
       { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
-      ...(members.isStandby ? [{ name: 'STANDBY', value: 'yes' }] : []),
+      ...(release.follows === 'standby' ? [{ name: 'STANDBY', value: 'yes' }] : []),
     ],
     schedule,
     files: ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'],

@@ -1,6 +1,6 @@
-import { ApiObject } from 'cdk8s';
+import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { optionalObject } from '../kubernetes';
+import { apiObject, optionalObject } from '../kubernetes';
 import type { JobManifests } from './job';
 import type { RestoreSettings } from './restore';
 
@@ -20,9 +20,9 @@ export class Backup extends Construct {
 
   private constructor(scope: Construct, id: string, manifests: JobManifests) {
     super(scope, id);
-    this.configMap = new ApiObject(this, 'ConfigMap', manifests.configMap);
+    this.configMap = apiObject(this, 'ConfigMap', manifests.configMap);
     this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
-    this.cronJob = new ApiObject(this, 'CronJob', manifests.job);
+    this.cronJob = apiObject(this, 'CronJob', manifests.job);
     this.node.defaultChild = this.cronJob;
   }
 }
@@ -45,10 +45,10 @@ export class Restore extends Construct {
 
   private constructor(scope: Construct, id: string, manifests: RestoreSettings) {
     super(scope, id);
-    this.configMap = new ApiObject(this, 'ConfigMap', manifests.configMap);
+    this.configMap = apiObject(this, 'ConfigMap', manifests.configMap);
     this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
-    this.service = new ApiObject(this, 'Service', manifests.service);
-    this.job = new ApiObject(this, 'Job', manifests.job);
+    this.service = apiObject(this, 'Service', manifests.service);
+    this.job = apiObject(this, 'Job', manifests.job);
     this.node.defaultChild = this.job;
   }
 }
@@ -72,9 +72,9 @@ export class RedisJob extends Construct {
 
   private constructor(scope: Construct, id: string, manifests: JobManifests) {
     super(scope, id);
-    this.configMap = new ApiObject(this, 'ConfigMap', manifests.configMap);
+    this.configMap = apiObject(this, 'ConfigMap', manifests.configMap);
     this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
-    this.job = new ApiObject(this, 'Job', manifests.job);
+    this.job = apiObject(this, 'Job', manifests.job);
     this.node.defaultChild = this.job;
   }
 }

@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { textFile } from '../files';
-import { k8s, objectName, type PodPart, type StringMap, UNCHANGED_BY_FLUX } from '../kubernetes';
+import { k8s, objectName, type StringMap, UNCHANGED_BY_FLUX } from '../kubernetes';
 import { type JobReach, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
   CONFIG_MOUNT,
@@ -38,10 +38,6 @@ export interface JobSettings {
   readonly security: SecuritySettings;
   /** The members' files, some of which the Jobs use too. */
   readonly files: StringMap;
-  /** The paths of the modules that the members load. */
-  readonly modules: readonly string[];
-  /** What the user adds to the members. */
-  readonly extras: PodPart;
 }
 
 /** What differs between the Jobs. */

@@ -7,7 +7,7 @@ import { hasToken, refuse } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { RestoreProps } from './job-props';
-import { rclone, storeJob } from './store-job';
+import { type Dataset, rclone, storeJob } from './store-job';
 
 /** The manifests of a restore, and what the members need for it. */
 export interface RestoreSettings extends JobManifests {
@@ -19,17 +19,16 @@ export interface RestoreSettings extends JobManifests {
  * Builds the Job that loads a backup and serves it to the first member. This way, members need no
  * access to the store, and a backup PVC is mounted on only one node.
  *
- * @param memoryLimit the members' Redis memory limit, in bytes
  * @throws if a prop is invalid
  */
 export function resolveRestore(
   release: Release,
   inputs: JobSettings,
   props: RestoreProps,
-  memoryLimit: number,
+  dataset: Dataset,
 ): RestoreSettings {
   const { from } = props;
-  const template = storeJob(release, 'restore', inputs, props, from, memoryLimit);
+  const template = storeJob(release, 'restore', inputs, props, from, dataset);
   const manifests = jobManifests(release, inputs, {
     ...template,
     env: [],

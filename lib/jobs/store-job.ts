@@ -1,5 +1,13 @@
 import { defaultImage } from '../images';
-import { formatBytes, imageReference, k8s, objectName, parseBytes, sizeText } from '../kubernetes';
+import {
+  formatBytes,
+  imageReference,
+  k8s,
+  objectName,
+  type PodPart,
+  parseBytes,
+  sizeText,
+} from '../kubernetes';
 import { CONFIG_MOUNT, containerSecurityContext, requirements, SCRIPTS_PATH } from '../pods';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
@@ -17,19 +25,28 @@ const RCLONE = defaultImage('rclone');
 
 type Component = 'backup' | 'restore';
 
+/** What a Job's own Redis needs to load the members' data. */
+export interface Dataset {
+  /** The members' Redis memory limit, in bytes. */
+  readonly memoryLimit: number;
+  /** The paths of the modules that the members load. */
+  readonly modules: readonly string[];
+  /** What the user adds to the members, which may provide those modules. */
+  readonly extras: PodPart;
+}
+
 /**
  * The Job template: a temporary server large enough for all data, and a volume for the RDB file.
  *
- * @param memoryLimit the members' Redis memory limit, in bytes
  * @throws if the data may not fit, or a store without a Secret has no service account
  */
 export function storeJob(
   release: Release,
   component: Component,
-  { pod, modules, extras }: JobSettings,
+  { pod }: JobSettings,
   props: StoreClientProps & { readonly pushgateway?: string },
   { _settings: store }: BackupStore,
-  memoryLimit: number,
+  { memoryLimit, modules, extras }: Dataset,
 ): Omit<JobTemplate, 'env' | 'files' | 'spec'> & { readonly before: k8s.Container[] } {
   const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
   const { scratchVolume: scratch, resources } = props;

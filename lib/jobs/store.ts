@@ -128,7 +128,7 @@ export class BackupStore {
       name: AUTHORITY.name,
       secret: { secretName: authority.name, items: [{ key: authority.key, path: 'ca.crt' }] },
     };
-    return new BackupStore({
+    return new BackupStore(props, {
       usesPodIdentity: props.secret === undefined,
       env: [
         { name: 'STORE', value: `store:${bucket}${prefix && `/${prefix}`}` },
@@ -156,20 +156,23 @@ export class BackupStore {
   public static volume(claim: INamedClaim | string): BackupStore {
     checkType('Claim', 'store.claim', claim);
     const claimName = objectName('store.claim', typeof claim === 'string' ? claim : claim.name);
-    return new BackupStore({
-      isVolume: true,
-      env: [{ name: 'STORE', value: '/store' }],
-      volumes: [{ name: 'store', persistentVolumeClaim: { claimName } }],
-      mounts: [{ name: 'store', mountPath: '/store' }],
-    });
+    return new BackupStore(
+      { claim },
+      {
+        isVolume: true,
+        env: [{ name: 'STORE', value: '/store' }],
+        volumes: [{ name: 'store', persistentVolumeClaim: { claimName } }],
+        mounts: [{ name: 'store', mountPath: '/store' }],
+      },
+    );
   }
 
-  private constructor(private readonly settings: StoreSettings) {}
-
-  /** @internal */
-  public get _settings(): StoreSettings {
-    return this.settings;
-  }
+  private constructor(
+    /** @internal */
+    public readonly _given: object,
+    /** @internal */
+    public readonly _settings: StoreSettings,
+  ) {}
 }
 
 /** rclone reads the `store` remote's settings from these environment variables. */

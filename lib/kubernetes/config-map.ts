@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { hasToken, refuse } from '../refusal';
-import { unescapeForHelm } from './helm';
+import { escapeForHelm, unescapeForHelm } from './helm';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
@@ -41,11 +41,8 @@ export class VersionedConfigMap extends ApiObject {
       Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1)),
     );
     const annotations = { ...metadata.annotations, ...UNCHANGED_BY_FLUX };
-    super(
-      scope,
-      id,
-      k8s.KubeConfigMap.manifest({ metadata: { ...metadata, annotations }, immutable: true, data }),
-    );
+    const props = { metadata: { ...metadata, annotations }, immutable: true, data };
+    super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
     const nameOf = (content: unknown) =>
       `${metadata.name}-${createHash('sha256')
         .update(unescapeForHelm(JSON.stringify(content ?? {})))

@@ -8,7 +8,8 @@ const watched = new WeakSet<IConstruct>();
 
 /**
  * Fails synth if one of this release's objects has the same kind, namespace and name as another
- * object in the app, because one would overwrite the other.
+ * object in the app, because one would overwrite the other. The constructor cannot tell: the app
+ * may add the other object later, or remove ours to replace it.
  */
 export function refuseConflicts(release: IConstruct): void {
   const { root } = release.node;

@@ -1,23 +1,19 @@
-import { App, type ResolutionContext } from 'cdk8s';
+import { type ApiObjectProps, App } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 /** The Helm template that prints two opening braces. It has no quotes, which YAML might escape. */
 const BRACES = '{{`{{`}}';
 
-/**
- * Escapes Prometheus, Grafana and other templates in a construct's objects if the app is
- * synthesized into a Helm chart.
- */
-export function escapeForHelm(construct: Construct): void {
-  const app = App.of(construct);
-  if (!isHelmTemplates(app.outdir)) return;
-  const resolve = (context: ResolutionContext) => {
-    const { obj, value } = context;
-    // cdk8s resolves a replaced value again.
-    if (typeof value !== 'string' || !value.includes('{{') || value.includes(BRACES)) return;
-    if (obj.node.scopes.includes(construct)) context.replaceValue(value.replaceAll('{{', BRACES));
-  };
-  app.resolvers.push({ resolve });
+/** Escapes a manifest's Prometheus, Grafana and other templates if the app is a Helm chart. */
+export function escapeForHelm(scope: Construct, manifest: ApiObjectProps): ApiObjectProps {
+  return isHelmTemplates(App.of(scope).outdir) ? (escaped(manifest) as ApiObjectProps) : manifest;
+}
+
+function escaped(value: unknown): unknown {
+  if (typeof value === 'string') return value.replaceAll('{{', BRACES);
+  if (Array.isArray(value)) return value.map(escaped);
+  if (value?.constructor !== Object) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, escaped(each)]));
 }
 
 /** Returns the text as Helm will render it. */

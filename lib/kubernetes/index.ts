@@ -1,15 +1,13 @@
+export * from './api-object';
 export * from './config-map';
 export * from './conflicts';
 export * from './duration';
 export * from './env';
-export * from './helm';
 export * from './image';
 export * from './k8s';
 export * from './labels';
 export * from './lazy';
-export * from './lazy';
 export * from './names';
-export * from './optional-object';
 export type { PodPart } from './pod-part';
 export * from './quantity';
 export { cronSchedule } from './schedule';

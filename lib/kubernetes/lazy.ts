@@ -1,9 +1,6 @@
 import { Lazy } from 'cdk8s';
 
-/**
- * A value that cdk8s computes at synth time, before it applies JSON patches. Where a Lazy does not
- * fit, `connect()` and the Helm escaping use resolvers, and the ConfigMap's name is a getter.
- */
+/** A value that cdk8s computes at synth time, before it applies JSON patches. */
 export function lazy<T>(produce: () => T): T {
   // cdk8s detects a Lazy with instanceof, which fails if an app has two copies of cdk8s. `resolve`
   // works there too.

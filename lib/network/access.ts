@@ -17,15 +17,11 @@ const secretsRead = new WeakMap<IConstruct, Map<string, Release>>();
 
 /** Gives applications access to a release, whether it is defined in this app or another. */
 export class Access {
-  /**
-   * @param clients the clients in its NetworkPolicy; undefined if this app renders none
-   * @param followProp the prop `migration` or `standby`, if the release has one
-   */
+  /** @param clients the clients in its NetworkPolicy; undefined if this app renders none */
   public constructor(
     private readonly release: Release,
     private readonly connection: IConnection,
     private readonly clients?: Clients,
-    private readonly followProp?: string,
   ) {}
 
   public allowFrom(peers: (Peer | IConstruct)[]): void {
@@ -115,15 +111,15 @@ export class Access {
 
   private checkClient(construct: IConstruct): void {
     const { kind, name, metadata, node } = objectOf('connect', construct);
-    const { release, followProp } = this;
-    if (followProp !== undefined)
+    const { release } = this;
+    if (release.follows !== undefined)
       refuse({
         prop: 'connect',
         reason:
           'the release replicates from another server, so it has no master or client Services yet',
-        got: followProp,
+        got: release.follows,
         allowed: 'a release without migration or standby',
-        fix: `connect the application after you promote a member and remove ${followProp}`,
+        fix: `connect the application after you promote a member and remove ${release.follows}`,
       });
     if (kind === 'StatefulSet' && name === release.name && metadata.namespace === release.namespace)
       refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));

@@ -2,13 +2,9 @@ import { ApiObject, Names } from 'cdk8s';
 import { isDnsName, k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
 import { isPlusIsolated } from './cdk8s-plus';
+import { portRules } from './network-policy';
 import { inNamespace } from './peer';
 import type { Workload } from './workload';
-
-const portsOf = (ports: number[], protocols = ['TCP']) =>
-  ports.flatMap((port) =>
-    protocols.map((protocol) => ({ port: k8s.IntOrString.fromNumber(port), protocol })),
-  );
 
 /** The cluster's DNS server, where most distributions and OpenShift run it. */
 const TO_DNS: k8s.NetworkPolicyEgressRule = {
@@ -16,7 +12,7 @@ const TO_DNS: k8s.NetworkPolicyEgressRule = {
     { ...inNamespace('kube-system', {}), podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } } },
     inNamespace('openshift-dns', {}),
   ],
-  ports: portsOf([53, 5353], ['UDP', 'TCP']),
+  ports: portRules([53, 5353], ['UDP', 'TCP']),
 };
 
 /**
@@ -34,7 +30,7 @@ export function allowEgress(
   const { construct, object, selector } = workload;
   const to = (matchLabels: StringMap, ports: number[]) => ({
     to: [{ ...inNamespace(release.namespace, object.metadata), podSelector: { matchLabels } }],
-    ports: portsOf(ports),
+    ports: portRules(ports),
   });
   const proxyPorts = [release.redisPort, release.proxyReplicasPort];
   const id = ['egress-to', release.name, release.namespace, throughProxy && 'proxy']

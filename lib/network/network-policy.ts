@@ -83,10 +83,9 @@ export function networkPolicy(
   release: Release,
   network: NetworkSettings,
   metricsPorts: number[],
-  hasProxy: boolean,
   egress: k8s.NetworkPolicyEgressRule[],
 ): ApiObjectProps | undefined {
-  const { selectorLabels, proxyLabels, ports } = release;
+  const { selectorLabels, proxyLabels, ports, hasProxy } = release;
   const callers = [selectorLabels, ...(hasProxy ? [proxyLabels] : [])].flatMap(podsWith);
   return policy(network, release.metadata(release.name), selectorLabels, {
     ingress: () => [...ingressFrom(callers, ports), ...clientIngress(network, ports, metricsPorts)],
@@ -201,7 +200,7 @@ function podsWith(matchLabels: StringMap): Peer[] {
   return [Peer.of({ podSelector: { matchLabels } })];
 }
 
-function portRules(ports: number[], protocols: string[] = ['TCP']): k8s.NetworkPolicyPort[] {
+export function portRules(ports: number[], protocols: string[] = ['TCP']): k8s.NetworkPolicyPort[] {
   return ports.flatMap((port) =>
     protocols.map((protocol) => ({ port: k8s.IntOrString.fromNumber(port), protocol })),
   );

@@ -31,19 +31,14 @@ export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, S
 /**
  * Resolves the `services` prop.
  *
- * @param proxies the Services of the proxy; empty without a proxy
  * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of
  * Service, or the release does not have the Service
  */
-export function resolveServices(
-  release: Release,
-  proxies: ServiceName[],
-  props: ServicesProps = {},
-): ServicesSettings {
+export function resolveServices(release: Release, props: ServicesProps = {}): ServicesSettings {
   const reserved = release.reservedLabels;
   const directMaster = directMasterName(release, props);
   for (const name of ['master', 'replicas'] as const) {
-    if (props[name] === undefined || proxies.includes(name)) continue;
+    if (props[name] === undefined || release.hasProxy) continue;
     if (name === 'master' && directMaster !== undefined) continue;
     refuse({
       prop: `services.${name}`,

@@ -1,11 +1,12 @@
 import { envFromField, type k8s, type PodPart } from '../kubernetes';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
+import type { PlacementSettings } from './placement';
 import type { PodSettings } from './pod';
 import { redisProbes, sentinelProbes } from './probes';
 import type { ResourceSettings } from './resources';
 import { containerSecurityContext } from './security-context';
-import { DATA_VOLUME } from './storage';
+import { DATA_VOLUME, type StorageSettings } from './storage';
 
 /** The mount path of the ConfigMap with the scripts and config files. */
 export const SCRIPTS_PATH = '/etc/redis';
@@ -33,8 +34,10 @@ export function identity({ memberNames }: Release): k8s.EnvVar[] {
   ];
 }
 
-/** The inputs of both containers, besides the release. */
+/** The settings of the member pods. */
 export interface MemberSettings {
+  readonly storage: StorageSettings;
+  readonly placement: PlacementSettings;
   readonly resources: ResourceSettings;
   readonly encryption: EncryptionSettings;
   readonly pod: PodSettings;

@@ -1,4 +1,4 @@
-export { addressOf, CONFIG_MOUNT, identity, SCRIPTS_PATH } from './containers';
+export { addressOf, CONFIG_MOUNT, identity, type MemberSettings, SCRIPTS_PATH } from './containers';
 export * from './disruption';
 export * from './extras';
 export { givenSizes } from './given-sizes';

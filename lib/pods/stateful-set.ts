@@ -2,25 +2,18 @@ import type { ApiObjectProps } from 'cdk8s';
 import { k8s } from '../kubernetes';
 import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
 import { type MemberSettings, redisContainer, sentinelContainer } from './containers';
-import type { PlacementSettings } from './placement';
-import { type PodSettings, podSpec } from './pod';
-import type { StorageSettings } from './storage';
-
-/** The inputs of the StatefulSet, besides the release. */
-export interface StatefulSetSettings extends MemberSettings {
-  readonly pod: PodSettings;
-  readonly storage: StorageSettings;
-  readonly placement: PlacementSettings;
-  /** The ConfigMap's name, resolved at synth time. */
-  readonly configMapName: string;
-}
+import { podSpec } from './pod';
 
 /**
  * Builds the `<name>` StatefulSet. Each pod has the `redis` and `sentinel` containers, plus those
  * that the parts add.
  */
-export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiObjectProps {
-  const { storage } = inputs;
+export function statefulSet(
+  release: Release,
+  members: MemberSettings,
+  configMapName: string,
+): ApiObjectProps {
+  const { storage } = members;
   const manifest = k8s.KubeStatefulSet.manifest({
     metadata: release.metadata(release.name),
     spec: {
@@ -38,14 +31,14 @@ export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiO
       revisionHistoryLimit: 3,
       template: {
         metadata: {
-          labels: { ...release.labels, ...inputs.pod.labels },
+          labels: { ...release.labels, ...members.pod.labels },
           annotations: {
             ...release.annotations,
-            ...inputs.pod.annotations,
+            ...members.pod.annotations,
             [DEFAULT_CONTAINER_ANNOTATION]: 'redis',
           },
         },
-        spec: memberPod(release, inputs),
+        spec: memberPod(release, members, configMapName),
       },
     },
   });
@@ -57,24 +50,24 @@ export function statefulSet(release: Release, inputs: StatefulSetSettings): ApiO
   return { ...manifest, spec: { ...manifest.spec, volumeClaimTemplates: claims } };
 }
 
-function memberPod(release: Release, inputs: StatefulSetSettings): k8s.PodSpec {
-  const { parts, pod } = inputs;
+function memberPod(release: Release, members: MemberSettings, configMapName: string): k8s.PodSpec {
+  const { parts, pod } = members;
   const initContainers = parts.flatMap((part) => part.initContainers ?? []);
   return podSpec(pod, {
-    ...inputs.placement,
+    ...members.placement,
     terminationGracePeriodSeconds: pod.terminationGracePeriodSeconds,
     initContainers: initContainers.length > 0 ? initContainers : undefined,
     containers: [
-      redisContainer(release, inputs),
-      sentinelContainer(release, inputs),
+      redisContainer(release, members),
+      sentinelContainer(release, members),
       ...parts.flatMap((part) => part.containers ?? []),
     ],
     volumes: [
       // Executable, because Sentinel runs step-down.sh itself.
-      { name: 'config', configMap: { name: inputs.configMapName, defaultMode: 0o555 } },
+      { name: 'config', configMap: { name: configMapName, defaultMode: 0o555 } },
       // In memory, because it holds the passwords.
       { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
-      ...(inputs.storage.podVolume ? [inputs.storage.podVolume] : []),
+      ...(members.storage.podVolume ? [members.storage.podVolume] : []),
       ...parts.flatMap((part) => part.volumes ?? []),
     ],
   });

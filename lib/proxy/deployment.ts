@@ -2,17 +2,8 @@ import type { ApiObjectProps } from 'cdk8s';
 import { envFromSecret, k8s } from '../kubernetes';
 import { containerSecurityContext, type PodSettings, podSpec } from '../pods';
 import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
-import type { SecuritySettings } from '../security';
 import { PROXY_PATH } from './haproxy-cfg';
 import type { ProxySettings } from './proxy';
-
-/** The inputs of the Deployment, besides the release and the proxy. */
-export interface DeploymentSettings {
-  readonly pod: PodSettings;
-  readonly security: SecuritySettings;
-  /** The proxy ConfigMap's name, resolved at synth time. */
-  readonly configMapName: string;
-}
 
 /**
  * How long an old proxy keeps running after it leaves the Services. That is enough for all new
@@ -30,7 +21,8 @@ const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, r
 export function proxyDeployment(
   release: Release,
   proxy: ProxySettings,
-  inputs: DeploymentSettings,
+  pod: PodSettings,
+  configMapName: string,
 ): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyName);
   return k8s.KubeDeployment.manifest({
@@ -50,20 +42,20 @@ export function proxyDeployment(
       revisionHistoryLimit: 3,
       template: {
         metadata: {
-          labels: { ...metadata.labels, ...inputs.pod.labels },
+          labels: { ...metadata.labels, ...pod.labels },
           annotations: {
             ...release.annotations,
-            ...inputs.pod.annotations,
+            ...pod.annotations,
             [DEFAULT_CONTAINER_ANNOTATION]: 'haproxy',
           },
         },
-        spec: podSpec(inputs.pod, {
+        spec: podSpec(pod, {
           ...proxy.placement,
           terminationGracePeriodSeconds: GRACE_SECONDS + 10,
-          containers: [haproxy(proxy, inputs)],
+          containers: [haproxy(proxy, pod)],
           volumes: [
-            { name: 'config', configMap: { name: inputs.configMapName } },
-            ...(inputs.security.encryption.part.volumes ?? []),
+            { name: 'config', configMap: { name: configMapName } },
+            ...(proxy.encryption.part.volumes ?? []),
           ],
         }),
       },
@@ -71,8 +63,8 @@ export function proxyDeployment(
   });
 }
 
-function haproxy(proxy: ProxySettings, { security, pod }: DeploymentSettings): k8s.Container {
-  const { credentials, encryption } = security;
+function haproxy(proxy: ProxySettings, pod: PodSettings): k8s.Container {
+  const { login, encryption } = proxy;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
   const ask = (path: string) => ({
     httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme },
@@ -83,9 +75,7 @@ function haproxy(proxy: ProxySettings, { security, pod }: DeploymentSettings): k
     image: proxy.image,
     imagePullPolicy: pod.imagePullPolicy,
     command: ['haproxy', '-f', `${PROXY_PATH}/haproxy.cfg`],
-    env: credentials.proxy && [
-      envFromSecret('REDIS_PASSWORD', credentials.proxy.secret.name, credentials.proxy.secret.key),
-    ],
+    env: login && [envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key)],
     ports: [
       { name: 'tcp-master', containerPort: proxy.masterPort },
       { name: 'tcp-replicas', containerPort: proxy.replicasPort },

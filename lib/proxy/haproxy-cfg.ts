@@ -39,7 +39,7 @@ global
   nbthread 2
   maxconn ${2 * proxy.maxConnections + 100}
   hard-stop-after 1s
-${proxy.membersUseTls ? '  ssl-load-extra-del-ext   # the key of tls.crt is tls.key\n' : ''}
+${proxy.encryption.enabled ? '  ssl-load-extra-del-ext   # the key of tls.crt is tls.key\n' : ''}
 defaults
   mode tcp
   maxconn ${proxy.maxConnections}
@@ -52,14 +52,14 @@ defaults
   # A member is out when two answers in a row are wrong, or do not come: after ${downAfterMilliseconds} ms, as for Sentinel.
   option tcp-check
   timeout check ${Math.floor(downAfterMilliseconds / 2)}ms
-  default-server check inter 200ms fall 2 rise 1 init-state down on-marked-down shutdown-sessions${encryption(proxy)}
+  default-server check inter 200ms fall 2 rise 1 init-state down on-marked-down shutdown-sessions${tlsOptions(proxy)}
 
 # A master that too few replicas follow refuses writes (min-replicas-to-write), so it gets no clients.
 listen master
   ${bind(proxy.masterPort)}
 ${ask}
   tcp-check expect rstring "role:master\\r\\nconnected_slaves:[0-9]+\\r\\n${followed}"
-${proxy.membersUseTls ? '' : '  default-server downinter 50ms\n'}${servers}
+${proxy.encryption.enabled ? '' : '  default-server downinter 50ms\n'}${servers}
 # Replicas that are in sync, or that lost their master less than ten seconds ago, as in a failover; and a master without replicas.
 listen replicas
   ${bind(proxy.replicasPort)}
@@ -84,15 +84,17 @@ const RENEWAL = `  # HAProxy reads its certificate at the start. Three minutes b
 `;
 
 /** Sends AUTH in RESP format, so that the password may contain any character. */
-function login({ user }: ProxySettings): string {
+function login(proxy: ProxySettings): string {
+  const user = proxy.login?.user;
   if (user === undefined) return '';
   const [length, password] = ['%[env(REDIS_PASSWORD),length]', '%[env(REDIS_PASSWORD)]'];
   return `  tcp-check send-lf "*3\\r\\n\\$4\\r\\nAUTH\\r\\n\\$${user.length}\\r\\n${user}\\r\\n\\$${length}\\r\\n${password}\\r\\n"\n`;
 }
 
 /** With TLS, health checks are encrypted. With ProxyTls.ORIGINATE, so is client traffic. */
-function encryption({ membersUseTls, originatesTls, clientAuthentication }: ProxySettings): string {
-  if (!membersUseTls) return '';
+function tlsOptions({ encryption, originatesTls }: ProxySettings): string {
+  const { enabled, clientAuthentication } = encryption;
+  if (!enabled) return '';
   const certificate =
     clientAuthentication === ClientAuthentication.NONE ? '' : ' crt /run/tls/tls.crt';
   return ` ${originatesTls ? 'ssl' : 'check-ssl'} verify required ca-file /run/tls/ca.crt${certificate}`;

@@ -18,7 +18,7 @@ import {
 } from '../pods';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
-import type { ClientAuthentication, SecuritySettings } from '../security';
+import type { EncryptionSettings, Login, SecuritySettings } from '../security';
 import { type ProxyProps, ProxyTls } from './proxy-props';
 
 /** The resolved `proxy` prop. */
@@ -27,8 +27,6 @@ export interface ProxySettings {
   readonly image: string;
   /** The number of client connections per port that fit in memory. */
   readonly maxConnections: number;
-  /** The client-facing Services, by their keys in the `services` prop. */
-  readonly services: ('master' | 'replicas')[];
   readonly masterPort: number;
   readonly replicasPort: number;
   readonly metricsPort: number;
@@ -36,12 +34,10 @@ export interface ProxySettings {
   readonly metricsUseTls: boolean;
   /** Whether the proxy originates TLS for plaintext clients. */
   readonly originatesTls: boolean;
-  /** The user for the proxy's role checks; undefined without authentication. */
-  readonly user?: string;
-  /** Whether members accept encrypted connections only. */
-  readonly membersUseTls: boolean;
-  /** Whether members request a client certificate. If so, the proxy presents the release's. */
-  readonly clientAuthentication: ClientAuthentication;
+  /** The login for the proxy's role checks; undefined without authentication. */
+  readonly login?: Login;
+  /** The members' TLS. If they request a client certificate, the proxy presents the release's. */
+  readonly encryption: EncryptionSettings;
   readonly resources: k8s.ResourceRequirements;
   readonly placement: PlacementSettings;
 }
@@ -125,15 +121,13 @@ export function resolveProxy(
     replicas,
     image: release.pulled(proxyImage(props.image ?? HAPROXY)),
     maxConnections,
-    services: ['master', 'replicas'],
     masterPort: release.redisPort,
     replicasPort: release.proxyReplicasPort,
     metricsPort: 8405,
     metricsUseTls,
     originatesTls,
-    user: credentials.proxy?.user,
-    membersUseTls: encryption.enabled,
-    clientAuthentication: encryption.clientAuthentication,
+    login: credentials.proxy,
+    encryption,
     resources: requirements('proxy.resources', RESOURCES, props.resources ?? {}),
     placement: placementOf(group, props.placement ?? {}),
   };

@@ -1,10 +1,9 @@
-import { ApiObject } from 'cdk8s';
+import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { optionalObject, VersionedConfigMap } from '../kubernetes';
+import { apiObject, optionalObject, VersionedConfigMap } from '../kubernetes';
 import { type NetworkSettings, proxyNetworkPolicy, type ServicesSettings } from '../network';
 import { disruptionBudget, type PodSettings } from '../pods';
 import type { Release } from '../release';
-import type { SecuritySettings } from '../security';
 import { proxyDeployment } from './deployment';
 import { haproxyCfg } from './haproxy-cfg';
 import type { ProxySettings } from './proxy';
@@ -14,7 +13,6 @@ import { proxyMetricsService, roleService } from './services';
 interface SharedSettings {
   readonly release: Release;
   readonly pod: PodSettings;
-  readonly security: SecuritySettings;
   readonly network: NetworkSettings;
   readonly services: ServicesSettings;
 }
@@ -48,7 +46,7 @@ export class RedisProxy extends Construct {
 
   private constructor(scope: Construct, id: string, proxy: ProxySettings, shared: SharedSettings) {
     super(scope, id);
-    const { release, pod, security, network } = shared;
+    const { release, pod, network } = shared;
     const { master, replicas, metrics, ipFamilies } = shared.services;
     const metadata = release.proxyMetadata(release.proxyName);
     const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
@@ -86,10 +84,10 @@ export class RedisProxy extends Construct {
       'PodDisruptionBudget',
       proxy.replicas > 1 ? budget : undefined,
     );
-    this.deployment = new ApiObject(
+    this.deployment = apiObject(
       this,
       'Deployment',
-      proxyDeployment(release, proxy, { pod, security, configMapName: configMap.reference }),
+      proxyDeployment(release, proxy, pod, configMap.reference),
     );
     this.node.defaultChild = this.deployment;
   }

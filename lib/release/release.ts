@@ -1,3 +1,4 @@
+import { ifEnabled } from '../checks';
 import { defaultEngine, type Engine } from '../engine';
 import {
   dnsLabel,
@@ -26,6 +27,13 @@ export const METRICS_LABEL = 'redis-sentinel/metrics-of';
  * `redis`, and the CLI uses it to find releases.
  */
 export const RELEASE_LABEL = 'redis-sentinel/release';
+
+/** The features that other features must know about. */
+interface Features {
+  readonly proxy?: { readonly enabled?: boolean };
+  readonly migration?: object;
+  readonly standby?: object;
+}
 
 /** The metadata of an object. */
 interface ObjectMetadata {
@@ -56,6 +64,9 @@ export class Release {
   public readonly members: number;
   public readonly masterName: string;
   public readonly failover: FailoverSettings;
+  public readonly hasProxy: boolean;
+  /** The prop that makes the release replicate from another server, so that it has no master. */
+  public readonly follows?: 'migration' | 'standby';
   /** The member pods' selector labels. Immutable after installation. */
   public readonly selectorLabels: StringMap;
   /** The proxy pods' selector labels. */
@@ -71,7 +82,7 @@ export class Release {
 
   private readonly registry: string | undefined;
 
-  public constructor(id: string, namespace: string | undefined, props: ReleaseProps) {
+  public constructor(id: string, namespace: string | undefined, props: ReleaseProps & Features) {
     // The controller-revision-hash label is the StatefulSet name plus 11 characters, and a label
     // value is limited to 63.
     this.name = dnsLabel(
@@ -91,6 +102,8 @@ export class Release {
     this.members = checkMembers(props.members ?? 3);
     this.masterName = checkMasterName(props.masterName ?? this.name);
     this.failover = resolveFailover(this.members, props.failover);
+    this.hasProxy = ifEnabled(props.proxy) !== undefined;
+    this.follows = props.standby ? 'standby' : props.migration && 'migration';
 
     this.selectorLabels = {
       'app.kubernetes.io/name': 'redis',

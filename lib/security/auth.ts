@@ -1,6 +1,6 @@
 import { checkType } from '../checks';
 import { type INamedSecret, type k8s, type PodPart, secretKey, secretName } from '../kubernetes';
-import { hasToken, refuse } from '../refusal';
+import { refuse } from '../refusal';
 import type { Release } from '../release';
 import { type ApplicationUser, applicationUsers, warnOfIdleUsers } from './acl';
 import type { AclProps } from './acl-props';
@@ -59,7 +59,7 @@ export class Auth {
     checkType('AuthProps', 'auth', props);
     const name = secret === undefined ? undefined : secretName('auth.secret', secret);
     const key = secretKey('auth.key', props.key ?? 'redis-password');
-    return new Auth(name, key, undefined, props.passwordlessDiscovery, namespaceOf(secret));
+    return new Auth(name, key, undefined, props.passwordlessDiscovery, { secret });
   }
 
   /**
@@ -85,7 +85,7 @@ export class Auth {
     const key = secretKey('auth.internalKey', props.internalKey ?? 'internal-password');
     // The empty name stands in for the release name, which is not known yet.
     applicationUsers(props, { name: name ?? '', key });
-    return new Auth(name, key, props, props.passwordlessDiscovery, namespaceOf(props.secret));
+    return new Auth(name, key, props, props.passwordlessDiscovery, props);
   }
 
   /**
@@ -103,26 +103,9 @@ export class Auth {
     private readonly key?: string,
     private readonly acl?: AclProps,
     private readonly discovery?: boolean,
-    private readonly namespace?: string,
+    /** @internal */
+    public readonly _given?: object,
   ) {}
-
-  /**
-   * @throws if the Secret is known to be in another namespace than the release
-   * @internal
-   */
-  public _checkNamespace({ namespace }: Release): void {
-    if (namespace === undefined || (this.namespace ?? namespace) === namespace) return;
-    if (hasToken([namespace, this.namespace])) return;
-    refuse({
-      prop: 'auth.secret.namespace',
-      reason:
-        `the release is in the namespace ${namespace}, and its pods cannot read a Secret from ` +
-        'another namespace',
-      got: this.namespace,
-      allowed: namespace,
-      fix: "create the Secret in the release's chart, or pass the name of a copy in that namespace",
-    });
-  }
 
   /**
    * The passwords and users for a release.
@@ -204,7 +187,6 @@ export function resolveCredentials(
   auth: Auth = Auth.fromSecret(),
   others: OtherUsers = {},
 ): CredentialSettings {
-  auth._checkNamespace(release);
   const credentials = auth._credentials(release, others);
   if (others.exporterKeys?.length && credentials.exporter?.user !== 'exporter') {
     refuse({
@@ -225,8 +207,3 @@ export const PASSWORD_MOUNT: k8s.VolumeMount = {
   mountPath: '/run/secrets/redis',
   readOnly: true,
 };
-
-/** The namespace of a Secret that is a construct; undefined for a name or a reference. */
-function namespaceOf(secret?: INamedSecret | string): string | undefined {
-  return Object(secret).metadata?.namespace;
-}

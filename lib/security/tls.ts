@@ -67,7 +67,7 @@ export class Tls {
         allowed: 'the key of the CA certificate',
         fix: "add the CA certificate to the Secret under its own key, like 'ca.crt'",
       });
-    return new Tls(props, keys, name);
+    return new Tls(props, keys, name, undefined, { secret });
   }
 
   /**
@@ -101,6 +101,8 @@ export class Tls {
     private readonly keys?: string[],
     private readonly name?: string,
     private readonly request?: CertManagerProps,
+    /** @internal */
+    public readonly _given?: object,
   ) {}
 
   /**

@@ -27,9 +27,6 @@ export interface AlertSettings {
   /** Whether the data is on PVCs, whose usage the kubelet reports. */
   readonly hasClaims: boolean;
   readonly hasPasswords: boolean;
-  readonly hasProxy: boolean;
-  /** Whether the release is a standby, which has no master of its own. */
-  readonly isStandby: boolean;
   /** The Secret with the certificate, and whether cert-manager renews it; undefined without TLS. */
   readonly certificate?: { readonly secret: string; readonly managed: boolean };
 }

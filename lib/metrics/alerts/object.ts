@@ -18,10 +18,7 @@ import { serverAlerts } from './server';
 
 /** The inputs of the alerts, besides the release. */
 export interface AlertObjectSettings
-  extends Pick<
-    AlertSettings,
-    'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims' | 'hasProxy' | 'isStandby'
-  > {
+  extends Pick<AlertSettings, 'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims'> {
   readonly security: SecuritySettings;
 }
 
@@ -55,7 +52,7 @@ export function alertsObject(
   };
   const subject = `${releaseLabels.namespace}/${releaseLabels.release}`;
   const applies = ({ name }: Alert) =>
-    !(others.isStandby && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
+    !(release.follows === 'standby' && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
   const group = (name: string, alerts: Alert[]): PrometheusRuleSpecGroups => ({
     name: `${subject} ${name}`,
     rules: alerts

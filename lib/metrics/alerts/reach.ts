@@ -1,11 +1,7 @@
 import { type Alert, type AlertSettings, electionSeconds, Series } from './alert';
 
 /** Alerts for the exporters and proxies. */
-export function proxyAndExporterAlerts({
-  release,
-  scrapeSeconds,
-  hasProxy,
-}: AlertSettings): Alert[] {
+export function proxyAndExporterAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
   const series = new Series(release);
   const proxy: Alert = {
     name: 'RedisProxyWithoutMaster',
@@ -18,7 +14,7 @@ export function proxyAndExporterAlerts({
       'master, check the proxy logs.',
   };
   return [
-    ...(hasProxy ? [proxy] : []),
+    ...(release.hasProxy ? [proxy] : []),
     {
       name: 'RedisExporterDown',
       severity: 'warning',

@@ -1,0 +1,17 @@
+import { ApiObject, type ApiObjectProps } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { escapeForHelm } from './helm';
+
+/** Creates one of a release's objects. */
+export function apiObject(scope: Construct, id: string, manifest: ApiObjectProps): ApiObject {
+  return new ApiObject(scope, id, escapeForHelm(scope, manifest));
+}
+
+/** Creates an object from a manifest, if there is one. */
+export function optionalObject(
+  scope: Construct,
+  id: string,
+  manifest: ApiObjectProps | undefined,
+): ApiObject | undefined {
+  return manifest && apiObject(scope, id, manifest);
+}
