@@ -1,7 +1,7 @@
 import { checkNamespaces, checkType, ifEnabled } from './checks';
 import { checkPolicy, resolveSettings } from './configuration';
 import { moduleFiles } from './engine';
-import { resolveFollow } from './follow';
+import { checkNotItself, resolveFollow } from './follow';
 import {
   JOB_COMPONENTS,
   type JobManifests,
@@ -141,6 +141,10 @@ export function resolveProps(
   const allServices = resolveServices(release, props.services);
   const following = resolveFollow(release, encryption, allServices, props);
   const services = following?.services ?? allServices;
+  for (const prop of ['migration', 'standby', 'copy'] as const) {
+    const source = props[prop]?.from._settings;
+    if (source) checkNotItself(`${prop}.from`, source, release, services);
+  }
   const monitoring = resolveMonitoring(release, metrics, services.metrics, {
     maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
     hasClaims: persistent,

@@ -1,6 +1,7 @@
 export { type FollowSettings, resolveFollow } from './follow';
 export type { MigrationProps, StandbyProps } from './follow-props';
 export {
+  checkNotItself,
   ExternalRedis,
   type ExternalRedisProps,
   type ExternalSentinelProps,

@@ -1,6 +1,8 @@
 import { checkType } from '../checks';
 import { isDnsName, resolveSecretKey, type SecretKeyReference } from '../kubernetes';
+import type { ServicesSettings } from '../network';
 import { hasToken, refuse, wholeNumber } from '../refusal';
+import type { Release } from '../release';
 import type { SecretReference } from '../security';
 
 /** The credentials and TLS setting for a server outside this release. */
@@ -138,6 +140,43 @@ export class ExternalRedis {
     /** @internal */
     public readonly _settings: SourceSettings,
   ) {}
+}
+
+/**
+ * Rejects a source that is this release. Applying the release takes over a Service of the same
+ * name, so a host that leads to the source today would lead to the empty release.
+ *
+ * @param services the Services that the release has while it reads from the source
+ * @throws if a host is a member, or one of these Services
+ */
+export function checkNotItself(
+  prop: string,
+  { hosts }: SourceSettings,
+  release: Release,
+  services: ServicesSettings,
+): void {
+  const { namespace, memberNames, headlessServiceName } = release;
+  const names = [
+    ...memberNames,
+    ...memberNames.map((member) => `${member}.${headlessServiceName}`),
+    services.client && release.name,
+    services.headless && headlessServiceName,
+    services.directMaster,
+    ...(release.hasProxy && services.master ? release.proxyServiceNames : []),
+  ].filter((name) => name !== undefined);
+  const domains = namespace === undefined ? [] : ['', '.svc', '.svc.cluster.local'];
+  const suffixes = ['', ...domains.map((domain) => `.${namespace}${domain}`)];
+  const own = hosts.find((host) =>
+    names.some((name) => suffixes.some((suffix) => host.replace(/\.$/, '') === name + suffix)),
+  );
+  if (own === undefined) return;
+  refuse({
+    prop,
+    reason: 'this host leads to the release itself once it is applied, not to the source',
+    got: own,
+    allowed: "any host except the release's own pods and Services",
+    fix: "use the source's address; if it has a Service of this name, rename the release",
+  });
 }
 
 function checked({ username, passwordSecret, tls }: ExternalRedisProps): Login {

@@ -18,7 +18,12 @@ import {
 } from '../pods';
 import { refuse, wholeNumber } from '../refusal';
 import type { Release } from '../release';
-import type { EncryptionSettings, Login, SecuritySettings } from '../security';
+import {
+  ClientAuthentication,
+  type EncryptionSettings,
+  type Login,
+  type SecuritySettings,
+} from '../security';
 import { type ProxyProps, ProxyTls } from './proxy-props';
 
 /** The resolved `proxy` prop. */
@@ -83,6 +88,19 @@ export function resolveProxy(
       got: props.tls,
       allowed: 'ProxyTls.ORIGINATE with TLS',
       fix: "leave it out, or set the release's tls prop",
+    });
+  const reliesOnCertificates =
+    credentials.itself === undefined &&
+    encryption.clientAuthentication === ClientAuthentication.REQUIRED;
+  if (originatesTls && reliesOnCertificates)
+    refuse({
+      prop: 'proxy.tls',
+      reason:
+        "client certificates are the release's only authentication, and the proxy would present " +
+        'one for any client',
+      got: props.tls,
+      allowed: 'ProxyTls.ORIGINATE with a password, or without required client certificates',
+      fix: 'leave it out so that clients present their own certificates, or set a password in auth',
     });
   const memoryLimit = memoryLimitOf('proxy.resources', RESOURCES, props.resources);
   // One connection on the write port and one on the read port.

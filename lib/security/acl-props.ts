@@ -65,7 +65,8 @@ export interface AclUserProps {
    * valid password, for rotation.
    *
    * @default - `<username>-password`
-   * @constraint in the same Secret, not the `internalKey`, and not the `-other` key of another user
+   * @constraint in the same Secret, not the `internalKey`, and not another user's key or its
+   * `-other` key
    */
   readonly key?: string;
 

@@ -92,8 +92,8 @@ export function userNamed(
 }
 
 // An application that knows the internal password has full access. `<key>-other` is a second
-// password for the user of `<key>`, so it must not be another user's password. Two users may share
-// a key, as two names for one application.
+// password for the user of `<key>`, so it must not be another user's password. Usernames are no
+// secret, so whoever has a shared password can log in as either user.
 function checkKeys(own: SecretReference, users: SecretReference[]): void {
   const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
     name === taken.name && key === taken.key;
@@ -123,6 +123,16 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
       allowed:
         `in the same Secret, any key except ${own.key}, ${own.key}-other, and a key with ` +
         `${own.key} as its -other key`,
+      fix: "give the user its own key, like '<name>-password', or its own Secret",
+    });
+  }
+  const repeated = firstRepeated(users.map(({ name, key }) => `${name}/${key}`));
+  if (repeated >= 0) {
+    refuse({
+      prop: `auth.users[${repeated}].key`,
+      reason: "this key holds another user's password, so each could log in as the other",
+      got: users[repeated].key,
+      allowed: 'a different key or Secret for each user',
       fix: "give the user its own key, like '<name>-password', or its own Secret",
     });
   }

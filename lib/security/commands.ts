@@ -7,6 +7,7 @@ import { CONNECT } from './rules';
 /**
  * Checks `AclAccess.commands()` rules against the server. Warns about dangerous commands that are
  * granted only through a category, because key patterns do not restrict FLUSHALL, KEYS or CONFIG.
+ * Also warns about commands with which a user can lift its own restrictions.
  *
  * @throws if the server does not know a command or a category
  */
@@ -22,7 +23,18 @@ export function checkCommands(server: Server, users: readonly ApplicationUser[])
           isCategory ? ['all', ...categories] : [...commands, ...moduleCommands],
       });
     });
-    const implied = impliedDangerous(server, listed);
+    const granted = grantedDangerous(server, listed);
+    const takeover = granted
+      .filter(({ command, isImplied }) => !isImplied && TAKEOVER.includes(command))
+      .map(({ command }) => command);
+    if (takeover.length > 0)
+      warn(
+        server.release,
+        `the user ${user} can gain full access with ${takeover.join(', ')}, by reading the ` +
+          "release's own password or by setting one; deny these commands unless you trust it " +
+          'with all data',
+      );
+    const implied = granted.filter(({ isImplied }) => isImplied).map(({ command }) => command);
     if (implied.length === 0) return;
     const more = implied.length > 8 ? ` and ${implied.length - 8} more` : '';
     warn(
@@ -34,15 +46,20 @@ export function checkCommands(server: Server, users: readonly ApplicationUser[])
   });
 }
 
-function impliedDangerous({ engine }: Server, rules: string[]): string[] {
+/** Commands that lift all of a user's restrictions. CONFIG GET reveals `masterauth`. */
+const TAKEOVER = ['config|get', 'config|set', 'acl|setuser'];
+
+/** The dangerous commands that the rules allow, and whether only a broad category does. */
+function grantedDangerous({ engine }: Server, rules: string[]) {
   const usual = [...CONNECT, ...OF_FRAMEWORKS.map((rule) => rule.slice(1))];
   const [{ dangerous }] = closestLines(engine).lines.slice(-1);
-  const implied = [...dangerous].filter(([command, categories]) => {
+  const granted = [...dangerous].flatMap(([command, categories]) => {
     const names = [command, command.split('|')[0], '@all', ...categories.split(' ')];
     const [last = ''] = rules.filter((rule) => names.includes(rule.slice(1))).slice(-1);
-    return /^\+@(?!admin$|dangerous$)/.test(last) && !usual.includes(command);
+    if (!last.startsWith('+') || usual.includes(command)) return [];
+    return [{ command, isImplied: /^\+@(?!admin$|dangerous$)/.test(last) }];
   });
   // List the best-known commands first, since readers will recognize them as a problem.
   const rank = (command: string) => (/^(flush|keys$|config\|[gs]et)/.test(command) ? 0 : 1);
-  return implied.map(([command]) => command).sort((one, other) => rank(one) - rank(other));
+  return granted.sort((one, other) => rank(one.command) - rank(other.command));
 }

@@ -125,3 +125,28 @@ it.each([
 ])('fails with %s', (_, make, message) => {
   expect(make).toThrow(message);
 });
+
+describe.each<[string, RedisProps]>([
+  ['a proxy', { proxy: {} }],
+  ['no proxy', {}],
+  ['one member', { members: 1, services: { master: { name: 'redis-primary' } } }],
+])('with %s', (_, props) => {
+  const names = ['', '-0', '-2', '-3', '-headless', '-master', '-replicas', '-primary', '-node-0'];
+
+  it.each(['migration', 'standby', 'copy'])('a %s can name any Service but its own', (prop) => {
+    const readsFrom = (host: string) =>
+      render({ ...props, [prop]: { from: ExternalRedis.server({ host }) } }, 'redis', 'shop');
+    const warn = jest.spyOn(console, 'warn').mockImplementation();
+    const own = readsFrom('old')
+      .objects.filter(({ kind }) => kind === 'Service')
+      .map(({ metadata }) => metadata.name);
+    for (const name of names.map((suffix) => `redis${suffix}`)) {
+      if (!own.includes(name)) readsFrom(`${name}.shop.svc`);
+      else
+        for (const domain of ['', '.shop', '.shop.svc', '.shop.svc.cluster.local'])
+          expect(refusal(() => readsFrom(name + domain))).toMatch(`${prop}.from: `);
+    }
+    readsFrom('redis-0.staging.svc');
+    warn.mockRestore();
+  });
+});

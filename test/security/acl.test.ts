@@ -125,7 +125,11 @@ test.each([
   [['-@dangerous', '+@read'], /keys/],
   [['+@all', '-@dangerous', '+keys'], undefined],
   [['+@list', '+@hash', '+flushdb'], undefined],
-])('the rules %p warn of dangerous commands that they do not name: %p', (rules, expected) => {
+  [['+@all', '-@dangerous', '+config|get'], /full access with config\|get,/],
+  [['+get', '+acl'], /full access with acl\|setuser,/],
+  [['+@admin', '-config'], /full access with acl\|setuser,/],
+  [['+config', '-config|get', '-config|set'], undefined],
+])('the rules %p warn of what they allow but do not show: %p', (rules, expected) => {
   const warn = jest
     .spyOn(console, 'warn')
     .mockReset()
