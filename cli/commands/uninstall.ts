@@ -1,5 +1,6 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { Facts } from '../diff';
 import { type Json, type Kubectl, unless } from '../kubectl';
 import { findRelease, kindsOn, ownerOf, selectorOf } from '../release';
 import { podSpecOf, secretsOf } from '../secrets';
@@ -37,7 +38,7 @@ export const uninstall: Command = {
     const { namespace } = objects[0].metadata;
     const kubectl = session.kubectl.in(namespace);
     const set = objects.find(({ kind }) => kind === 'StatefulSet');
-    if (set !== undefined) checkRemovable(set, deleteData === true);
+    if (set !== undefined) checkRemovable(new Facts(set, objects), deleteData === true);
 
     // Pods are garbage-collected with their owners.
     const own = objects.filter(
@@ -108,7 +109,8 @@ async function remainsOf(kubectl: Kubectl, given: string | undefined) {
   return { name, objects: all.filter((each) => releaseOf(each) === name) };
 }
 
-function checkRemovable({ metadata, spec }: Json, deletesData: boolean): void {
+function checkRemovable(release: Facts, deletesData: boolean): void {
+  const { metadata, spec }: Json = release.statefulSet;
   const manager = ownerOf({ metadata });
   if (manager)
     throw new CommandError(`${manager} manages ${metadata.name}; remove the release there`);
@@ -116,8 +118,10 @@ function checkRemovable({ metadata, spec }: Json, deletesData: boolean): void {
   const lost =
     (spec.volumeClaimTemplates ?? []).length === 0
       ? 'it has no PVCs'
-      : spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete' &&
-        'its retentionWhenDeleted is Delete';
+      : release.files['redis.conf'] !== undefined && release.persistence === 'none'
+        ? 'persistence is off'
+        : spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete' &&
+          'its retentionWhenDeleted is Delete';
   if (lost)
     throw new CommandError(
       `the data of ${metadata.name} would be lost, because ${lost}; add --delete-data to accept that`,

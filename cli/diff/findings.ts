@@ -41,6 +41,14 @@ export function movedPasswords({ before, after }: Change): { from: SecretKey; to
   });
 }
 
+/** The users that take over the old key of a user whose password moves, and so is copied. */
+export function reusedPasswords(change: Change): string[] {
+  const moved = movedPasswords(change);
+  return [...change.after.passwords]
+    .filter(([, key]) => moved.some(({ from }) => isSameKey(from, key)))
+    .map(([user]) => user);
+}
+
 /** The keys that only the new pods need, unless the cluster is known to have them. */
 export function missingSecrets(change: Change): SecretKey[] {
   const { before, after, cluster } = change;

@@ -12,6 +12,7 @@ import {
   rejected,
   renamedCommands,
   replacesPods,
+  reusedPasswords,
 } from './findings';
 import { bytes } from './immutable';
 import { replicasOf } from './manifest';
@@ -194,6 +195,16 @@ export const TABLE: readonly Row[] = [
     steps: ['copy-passwords', 'apply', 'wait'],
     why: 'With another value, old and new members reject each other, or their clients.',
     when: (change) => movedPasswords(change).length > 0,
+  },
+  {
+    id: 'password-reuse',
+    title: 'Move a password, and give its old key to another user',
+    props: ['auth.acl.{secret,internalKey}', 'auth.acl.users.{secret,key}'],
+    verdict: 'impossible',
+    why: 'A password keeps its value when it moves, so both users would have the same password, and each could log in as the other.',
+    instead:
+      'First move the password and rotate it: docs/how-to/rotate-passwords.md. Then give the old key to the other user.',
+    when: (change) => reusedPasswords(change).join(', '),
   },
   {
     id: 'new-secret',
@@ -407,6 +418,18 @@ export const TABLE: readonly Row[] = [
       const stops = isLast || replicasOf(after.statefulSet) === 0 || restartsAll(change);
       return stops && !after.isDurable && replicasOf(before.statefulSet) > 0;
     },
+  },
+  {
+    id: 'stop-deletes-volumes',
+    title: 'Scale to zero while scaling down deletes PVCs',
+    props: ['storage.persistentVolumeClaim.retentionWhenScaled'],
+    verdict: 'impossible',
+    why: "Kubernetes deletes every member's PVC, and the data with it.",
+    instead: 'Remove `retentionWhenScaled` and apply that first.',
+    when: ({ before, after: { statefulSet } }) =>
+      replicasOf(before.statefulSet) > 0 &&
+      replicasOf(statefulSet) === 0 &&
+      statefulSet.spec?.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete',
   },
 
   // Engine

@@ -61,7 +61,8 @@ export interface VolumeClaimProps {
   readonly retentionWhenDeleted?: ClaimRetention;
 
   /**
-   * What happens to the PVCs of members that are removed by scaling down.
+   * What happens to the PVCs of members that are removed by scaling down. With `DELETE`, stopping
+   * the release by scaling it to zero deletes all data.
    *
    * @default ClaimRetention.RETAIN
    * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention

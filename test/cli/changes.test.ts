@@ -168,9 +168,35 @@ test.each([
   expect(changesOf(objects, patched).plans[0].rows).toMatchObject([{ row: { id: 'selector' } }]);
 });
 
+test("password-reuse: the release's password does not become an application's", () => {
+  const users = [{ name: 'reports', keys: ['report:*'] }];
+  const before = { auth: Auth.acl({ internalKey: 'redis-password', users }) };
+  const moved = { auth: Auth.acl({ users }) };
+  const reused = {
+    auth: Auth.acl({ users: [...users, { name: 'app', key: 'redis-password', keys: ['app:*'] }] }),
+  };
+  expect(planOf(before, reused)).toMatchObject({ verdict: 'impossible', steps: [] });
+  expect([planOf(before, moved).verdict, planOf(moved, reused).verdict]).toEqual([
+    'steps',
+    'steps',
+  ]);
+});
+
+test.each([
+  [ClaimRetention.DELETE, 'impossible'],
+  [ClaimRetention.RETAIN, 'rolls'],
+])('stop-deletes-volumes: with %s, scaling to zero is %s', (retentionWhenScaled, verdict) => {
+  const objects = objectsOf(claim({ retentionWhenScaled }));
+  const stopped = objects.map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
+  );
+  expect(changesOf(objects, stopped).plans[0].verdict).toBe(verdict);
+});
+
 test('every row is played on servers, or checked here', () => {
   const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
-  const checked = ['objects', 'selector', 'combined', ...ON_MANIFESTS.map(([id]) => id)];
+  const own = ['objects', 'selector', 'combined', 'password-reuse', 'stop-deletes-volumes'];
+  const checked = [...own, ...ON_MANIFESTS.map(([id]) => id)];
   expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...played, ...checked])].sort());
 });
 

@@ -110,6 +110,7 @@ const ofCache = object('Service', 'cache', {
 test.each<[string[], RedisProps, Json[], string]>([
   [['-y'], { storage: RedisStorage.emptyDir() }, [], 'would be lost'],
   [['-y'], { storage: deleting }, [], 'would be lost'],
+  [['-y'], { redisConfig: { appendonly: 'no' } }, [], 'would be lost'],
   [['-y'], { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }, [], 'Flux manages redis'],
   [['-y'], {}, [ofCache], 'name one of redis, cache'],
   [['-y', '--delete-data', '--dry-run'], {}, [], 'dry run'],
