@@ -68,12 +68,22 @@ is_sharded() {
   ask_source CLUSTER INFO | grep -Eq '^cluster_size:([2-9]|1[0-9])'
 }
 
+# An alias can lead back here, and the empty release would then be reported as equal to its source.
+is_member() {
+  local member
+  for member in $MEMBERS; do
+    has "$(redis "$member" INFO server | tr -d '\r')" "run_id:$RUN_ID" && return 0
+  done
+  return 1
+}
+
 connect() {
   local info
   SOURCE=$(find_source) || die "the Sentinels of the source do not name one master: $SOURCE"
   info=$(ask_external "$DISCOVERY_SECONDS" $SOURCE INFO server | tr -d '\r')
   RUN_ID=$(field "$info" run_id)
   [ -n "$RUN_ID" ] || die "no answer from the source at $SOURCE: $info"
+  ! is_member || give_up "Nothing changed: the source at $SOURCE is a member of this release."
   ! is_sharded || give_up 'The source is a cluster: each server has only some of the keys.'
   retry "$MASTER_WAIT_SECONDS" has_master
   MASTER=$(running_master) || die 'the release has no master'

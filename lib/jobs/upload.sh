@@ -58,7 +58,7 @@ report() {
     "$1" "$2" "$bytes" "$3" "${4:+,\"lastGood\":\"$4\"}" | tee "$RESULT"
   if [ -n "${PUSHGATEWAY-}" ]; then
     push_metrics keys "$2" size_bytes "$bytes" duration_seconds "$3" \
-      last_success_timestamp_seconds "$(date +%s)"
+      last_success_timestamp_seconds "$(date +%s)" suspect "$(is_suspect "$1" && echo 1 || echo 0)"
   fi
 }
 

@@ -132,6 +132,7 @@ export function scrape({ name, namespace, members }: Named, state: State, number
     spec_suspend: 0,
   }))
     set(`kube_cronjob_${event}`, time, { cronjob: `${name}-backup` });
+  set('redis_backup_suspect', 0, { job: `${name}-backup` });
   // A backup that failed before the last one that succeeded
   set('kube_job_status_start_time', 1, { job_name: `${name}-backup-1` });
   set('kube_job_failed', 1, { job_name: `${name}-backup-1`, condition: 'true' });

@@ -166,7 +166,7 @@ function backups(): void {
         response.end();
       });
       gateway.listen(9091, release.network.address(253)).unref();
-      const { message, log } = await backUp(release).finally(() => gateway.close());
+      const { message, log } = await backUp(release);
       expect(log).toContain('1 vectorset');
       const [file] = readdirSync(bucket);
       const bytes = statSync(join(bucket, file)).size;
@@ -174,6 +174,7 @@ function backups(): void {
       expect(pushed).toContain(
         `POST /metrics/job/redis-backup/namespace/shop\nredis_backup_keys 1\nredis_backup_size_bytes ${bytes}\n`,
       );
+      expect(pushed).toContain('redis_backup_suspect 0\n');
 
       restores = true;
       release.apply({});
@@ -183,7 +184,9 @@ function backups(): void {
 
       await call('FLUSHALL');
       const flushed = JSON.parse(String((await backUp(release)).message));
+      gateway.close();
       expect(flushed).toMatchObject({ keys: 0, lastGood: file });
+      expect(pushed).toContain('redis_backup_suspect 1\n');
       expect(readdirSync(bucket)).toEqual([file, flushed.file]);
     });
   }, 120_000);

@@ -199,6 +199,12 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     expect(await release.ask(0, (client) => client.get('large'))).toBe('mine');
   });
 
+  test('fails to copy from itself, instead of finding both sides equal', async () => {
+    await empty();
+    const env = { SOURCE_HOSTS: release.network.address(1) };
+    expect((await startJob(release, 'copy', { env }).ended).code).toBe(3);
+  });
+
   describe('with thousands of keys', () => {
     const size = () => release.ask(0, (client) => client.dbsize());
     const arrives = (count: number) =>

@@ -97,7 +97,7 @@ function volumeAlert({ release }: AlertSettings): Alert {
   };
 }
 
-/** Based on kube-state-metrics. These never fire for a release without backups. */
+/** Based on kube-state-metrics and the Pushgateway. These never fire for a release without backups. */
 function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] {
   const cronJob = (metric: string) =>
     `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
@@ -113,6 +113,14 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
       description:
         'It could not be taken, test-restored or uploaded. Older backups are intact. Check the ' +
         "Job's log.",
+    },
+    {
+      name: 'RedisBackupSuspect',
+      severity: 'warning',
+      expression: `max(redis_backup_suspect{namespace="${namespace}",job="${name}-backup"}) == 1`,
+      seconds: 0,
+      summary: 'the latest backup has lost most keys',
+      description: 'Restore the last good backup, or accept the loss if it was intended.',
     },
     {
       name: 'RedisBackupTooOld',
