@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../command';
 import { isSameKey, type SecretKey, type Step } from '../diff';
 import { type Json, unless } from '../kubectl';
@@ -61,8 +62,10 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
       const origin = originOf(each);
       return [each.key, origin ? stored(origin) : randomPassword()];
     });
+    // `uninstall --delete-data` deletes only Secrets with this label.
+    const metadata = { name, labels: { [RELEASE_LABEL]: release.name } };
     const input = JSON.stringify({
-      ...(existing ?? { apiVersion: 'v1', kind: 'Secret', metadata: { name } }),
+      ...(existing ?? { apiVersion: 'v1', kind: 'Secret', metadata }),
       data: { ...Object.fromEntries(added), ...existing?.data },
     });
     return {

@@ -9,7 +9,8 @@ import { waitFor } from '../wait';
 
 /** Kinds that create pods or Secrets, and so are deleted first. */
 const PRODUCERS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
-const WORKLOADS = 'pods,statefulsets.apps,deployments.apps,daemonsets.apps,cronjobs.batch';
+const WORKLOADS =
+  'pods,statefulsets.apps,deployments.apps,daemonsets.apps,jobs.batch,cronjobs.batch';
 const IS_DATA = 'only --delete-data deletes it';
 
 /** A retained object, and the reason. */
@@ -22,11 +23,11 @@ interface Kept {
 export const uninstall: Command = {
   name: 'uninstall',
   summary: 'Remove a release, and keep its data unless told otherwise',
-  description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back. The Secrets get the label of the release, so that --delete-data finds them later.
+  description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back.
 
---delete-data also deletes the members' PVCs, the Secrets with their passwords, and a certificate that the release has requested. Backups always stay, and so does a Secret that another workload in the namespace uses.`,
+--delete-data also deletes the members' PVCs, the Secrets that apply created, and a certificate that the release requested. Backups always stay. So does a Secret that you created, or that another workload in the namespace uses.`,
   arguments: RELEASE_ARGUMENT,
-  options: { '--delete-data': 'also delete the data and the Secrets, for good', ...JSON_OPTION },
+  options: { '--delete-data': 'also delete the data and generated Secrets', ...JSON_OPTION },
   changes: true,
   examples: {
     'Remove the release, and keep its data': 'uninstall -n shop',
@@ -73,14 +74,13 @@ export const uninstall: Command = {
     if (!(await session.confirm(action, { namespace, typed: deleteData ? name : undefined })))
       return result('');
 
-    // Once the StatefulSet is gone, a later --delete-data can find the Secrets only by label.
-    for (const { object, reason } of kept)
-      if (reason === IS_DATA && object.startsWith('secret/'))
-        await kubectl
-          .run(['label', object, `${RELEASE_LABEL}=${name}`, '--overwrite'])
-          .catch(unless('forbidden', 'not found'));
+    // Once the Certificate is gone, a later --delete-data can find its Secret only by label.
+    for (const secret of issuedSecrets(objects))
+      await kubectl
+        .run(['label', `secret/${secret}`, `${RELEASE_LABEL}=${name}`, '--overwrite'])
+        .catch(unless('forbidden', 'not found'));
     await terminal.step('Stopping the pods', async (progress) => {
-      // Only the StatefulSet and the Certificate name the Secrets, so delete them in the same call.
+      // A release that has only Secrets left can't be found again, so they don't go last.
       await kubectl.delete([...first, ...dataOf('secret/')], '--wait=false');
       await podsGone(kubectl, name, set, progress);
     });
@@ -145,26 +145,29 @@ function claimsOf(name: string, objects: readonly Json[]): Kept[] {
   );
 }
 
-/** A release's Secrets. Only those that it owns and nothing else uses can be deleted. */
+const issuedSecrets = (objects: readonly Json[]): string[] =>
+  objects.filter(({ kind }) => kind === 'Certificate').map(({ spec }) => spec.secretName);
+
+/**
+ * A release's Secrets. Only those that were generated for it and that nothing else uses can be
+ * deleted: the user's own may hold other keys, or have readers that no pod spec shows.
+ */
 async function secretsFor(
   kubectl: Kubectl,
   name: string,
   objects: readonly Json[],
 ): Promise<Kept[]> {
-  const [labeled = '', workloads] = await Promise.all([
+  const [labeled, workloads] = await Promise.all([
     kubectl.run(['get', 'secrets', selectorOf(name), '--output=name']).catch(unless('forbidden')),
     kubectl.list(WORKLOADS).catch(unless('forbidden')),
   ]);
   const uses = objects
     .filter(({ kind }) => kind !== 'Pod')
     .flatMap((each) => secretsOf(podSpecOf(each)));
-  const own = [
-    ...(labeled.match(/(?<=^secret\/).+/gm) ?? []),
-    ...uses.filter(({ volume }) => volume === 'auth').map((each) => each.name),
-    ...objects.filter(({ kind }) => kind === 'Certificate').map(({ spec }) => spec.secretName),
-  ];
+  const own = [...(labeled?.match(/(?<=^secret\/).+/gm) ?? []), ...issuedSecrets(objects)];
   const reasonFor = (secret: string) => {
-    if (!own.includes(secret)) return 'it may have other uses';
+    if (labeled === undefined) return 'you may not list Secrets';
+    if (!own.includes(secret)) return 'apply did not create it for this release';
     if (workloads === undefined) return 'you may not list the workloads that could use it';
     const user = workloads.find(
       (each) =>

@@ -12,7 +12,7 @@ const object = (kind: string, name: string, more: Json = {}) => ({
 });
 
 /** A namespace in which deletions take effect. */
-function namespace(props: RedisProps = {}, others: Json[] = []) {
+function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['secret/redis']) {
   let objects: Json[] = [
     ...render(props, 'redis', 'shop').objects,
     object('ConfigMap', 'redis-config-old'),
@@ -22,11 +22,12 @@ function namespace(props: RedisProps = {}, others: Json[] = []) {
     ...others,
   ];
   const nameOf = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
-  const labeled: string[] = [];
+  const labeled = [...generated];
   const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
     if (verb === 'label') labeled.push(kinds);
     if (verb === 'api-resources' || verb === 'label') return '';
-    if (kinds === 'secrets') return labeled.join('\n');
+    if (kinds === 'secrets')
+      return labeled.filter((each) => objects.map(nameOf).includes(each)).join('\n');
     if (kinds === 'pods') return [];
     if (verb === 'get')
       return objects.filter(
@@ -73,6 +74,27 @@ test.each([
   fakeKubectl(script);
   await run(['uninstall', '--yes', '--delete-data']);
   expect(left()).toEqual(expected);
+});
+
+test("--delete-data never deletes the user's own Secret, in one run or in two", async () => {
+  for (const runs of [[['--delete-data']], [[], ['--delete-data']]]) {
+    const { script, left } = namespace({}, [], []);
+    fakeKubectl(script);
+    const results = [];
+    for (const words of runs) results.push(await run(['uninstall', '--yes', ...words]));
+    expect(results[0].output).toContain('secret/redis: apply did not create it');
+    expect(left()).toEqual(['secret/redis', 'secret/tls']);
+  }
+});
+
+test('a later --delete-data finds the Secret that cert-manager issued', async () => {
+  const certificate = object('Certificate', 'redis', { spec: { secretName: 'tls' } });
+  const { script, left } = namespace({}, [certificate]);
+  fakeKubectl(script);
+  await run(['uninstall', '--yes']);
+  expect(left()).toContain('secret/tls');
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual([]);
 });
 
 test('goes on after an interruption', async () => {
@@ -133,6 +155,22 @@ test('deletes nothing unless it may delete everything', async () => {
   );
   expect([(await run(['uninstall', '-y'])).code, left()]).toEqual([1, before]);
 });
+
+test.each([
+  [ENTER, 1],
+  ['y', 0],
+])(
+  'in a terminal, it asks; %j gives %d',
+  async (key, expected) => {
+    const { script, left } = namespace();
+    const { code } = await inTerminal(['uninstall'], {
+      kubectl: script,
+      keys: [[/Uninstall redis\?/, key]],
+    });
+    expect([code, left().includes('statefulset/redis')]).toEqual([expected, expected === 1]);
+  },
+  60_000,
+);
 
 test.each([
   ['y', 1],
