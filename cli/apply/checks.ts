@@ -118,6 +118,10 @@ export async function checkMembers({ kubectl, release }: Context, set: Json): Pr
     return down === undefined;
   });
   if (down) throw refusal(`${down} is not ready`);
+  // A pod stays ready for almost a minute after its node has failed.
+  const { members } = await stateOf(kubectl, name);
+  const silent = members.find(({ ready, asked }) => ready && !asked);
+  if (silent && members.some(({ asked }) => asked)) throw refusal(`${silent.name} does not answer`);
 }
 
 /** Checks permissions up front, so that a missing one doesn't surface halfway through. */

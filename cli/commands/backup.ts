@@ -8,7 +8,7 @@ import {
   RELEASE_ARGUMENT,
 } from '../command';
 import { checkNew, saveDump, saveMember, sourceOf, timestamp } from '../data/dump';
-import { Helpers, whyWaiting } from '../data/helper';
+import { Helpers, silentNodeOf, whyWaiting } from '../data/helper';
 import { withoutPrefix } from '../data/scripts';
 import { backupCronJob, backupsIn, chooseBackup, isBackupName, Store } from '../data/store';
 import type { Json } from '../kubectl';
@@ -98,7 +98,9 @@ async function resultOf(
     if (endOf(job)) throw new CommandError(`no backup: ${failure ?? endOf(job).message}`);
     const pod = pods.at(-1);
     const active = pod && containersOf(pod).find(({ state }) => state.running)?.name;
-    const waiting = whyWaiting(pod) ?? 'waiting for its pod';
+    const node = silentNodeOf(pod);
+    const waiting =
+      whyWaiting(pod) ?? (node ? `its node ${node} does not answer` : 'waiting for its pod');
     if (active) movedAt = Date.now();
     if (Date.now() - movedAt > STUCK_SECONDS * 1000)
       throw new CommandError(

@@ -1,6 +1,7 @@
 import { type Command, CommandError, RELEASE_ARGUMENT } from '../command';
-import { type Json, KubectlError } from '../kubectl';
+import { KubectlError } from '../kubectl';
 import { findRelease, type InstalledRelease } from '../release';
+import { conditionOf } from '../status/objects';
 
 /** Prints the master's 1-based position among the members, if the Sentinels agree on one. */
 const ASK_FOR_MASTER = `
@@ -61,40 +62,35 @@ Without a command it is interactive, or reads commands from standard input and p
   },
 };
 
+/**
+ * Picks a pod that answers for itself. Kubernetes reports a pod as ready for almost a minute after
+ * its node has failed, and a client attached to it would hang.
+ */
 async function podOf(release: InstalledRelease, wantsReplica: boolean): Promise<string> {
-  const members = (await release.kubectl.list('pods', release.selector)).filter(
-    ({ metadata, status }) => release.pods.includes(metadata.name) && status.phase === 'Running',
-  );
-  const names = (pods: Json[]) => pods.map(({ metadata }) => metadata.name as string);
-  const master = await masterOf(release, names(members));
-  const ready = members.filter(
-    ({ metadata, status }) =>
-      !metadata.deletionTimestamp &&
-      status.conditions?.some(({ type, status }: Json) => type === 'Ready' && status === 'True'),
-  );
-  const pod = names(ready).find((each) => (each === master) !== wantsReplica);
-  if (pod !== undefined) return pod;
-  throw new CommandError(
-    wantsReplica
-      ? `no replica of ${release.name} is ready; status says why`
-      : `${release.name} has no master that is ready; status says why, and --replica connects to a replica`,
-  );
-}
-
-/** Takes the first answer, so that a pod on a failed node causes no delay. */
-async function masterOf(
-  { kubectl, pods }: InstalledRelease,
-  running: readonly string[],
-): Promise<string | undefined> {
+  const { kubectl, pods } = release;
+  const ready = (await kubectl.list('pods', release.selector))
+    .filter(({ metadata }) => pods.includes(metadata.name) && !metadata.deletionTimestamp)
+    .filter((pod) => conditionOf(pod, 'Ready')?.status === 'True')
+    .map(({ metadata }): string => metadata.name);
   const abort = new AbortController();
-  const ask = (pod: string) =>
-    kubectl.exec(pod, ['sh', '-c', ASK_FOR_MASTER], { seconds: 15, signal: abort.signal });
+  const options = { seconds: 15, signal: abort.signal };
+  const ifSuitable = async (pod: string) => {
+    const master = pods[Number(await kubectl.exec(pod, ['sh', '-c', ASK_FOR_MASTER], options)) - 1];
+    return (pod === master) !== wantsReplica ? pod : Promise.reject(undefined);
+  };
   try {
-    return running.length === 0 ? undefined : pods[Number(await Promise.any(running.map(ask))) - 1];
+    return await Promise.any(ready.map(ifSuitable));
   } catch (error) {
-    const [first] = (error as AggregateError).errors;
+    const { errors } = error as AggregateError;
+    const [first] = errors;
     if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
-    throw new CommandError(`no member answers (${first.message}); status says why`);
+    if (first && errors.every(Boolean))
+      throw new CommandError(`no member answers (${first.message}); status says why`);
+    throw new CommandError(
+      wantsReplica
+        ? `no replica of ${release.name} is ready; status says why`
+        : `${release.name} has no master that is ready; status says why, and --replica connects to a replica`,
+    );
   } finally {
     abort.abort();
   }

@@ -27,6 +27,8 @@ export interface HelperPlan {
 const COMPONENT = 'app.kubernetes.io/component';
 const HELPER_LABEL = 'redis-sentinel/helper';
 const START_SECONDS = 300;
+/** A working kubelet acknowledges a pod at once, before it pulls images or mounts volumes. */
+const KUBELET_SECONDS = 30;
 const LEASE = { name: 'helper-lease', mountPath: '/run/lease' };
 const LEASE_FILE = `${LEASE.mountPath}/renewed`;
 
@@ -94,6 +96,7 @@ export class Helpers {
   private async running(job: string, progress: (text: string) => void): Promise<Json> {
     const { kubectl } = this.release;
     let reason = 'waiting for the helper pod';
+    let boundAt: number | undefined;
     const pod = await waitFor(START_SECONDS, async () => {
       const [pod] = await kubectl.list('pods', `--selector=${HELPER_LABEL}=${job}`);
       if (pod?.status.containerStatuses?.some(isRunningHelper) && pod.status.podIP) return pod;
@@ -101,6 +104,10 @@ export class Helpers {
       const events = pod ? [] : await kubectl.list('events', selector).catch(unless('forbidden'));
       const failure = events?.[0]?.message ?? (pod?.status.phase === 'Failed' && 'it has failed');
       if (failure) throw new CommandError(`the helper pod did not start: ${failure}`);
+      const node = silentNodeOf(pod);
+      if (node) boundAt ??= Date.now();
+      if (node && Date.now() - (boundAt as number) > KUBELET_SECONDS * 1000)
+        throw new CommandError(`the helper pod's node ${node} does not answer; try again`);
       reason = whyWaiting(pod) ?? reason;
       progress(reason);
       return undefined;
@@ -111,6 +118,10 @@ export class Helpers {
 }
 
 const isRunningHelper = ({ name, state }: Json) => name === 'helper' && state.running;
+
+/** A pod's node, until its kubelet acknowledges the pod. The scheduler uses just-failed nodes too. */
+export const silentNodeOf = (pod: Json): string | undefined =>
+  pod?.status.startTime ? undefined : pod?.spec?.nodeName;
 
 /** Why a pod is unscheduled or a container can't start. */
 export function whyWaiting(pod: Json): string | undefined {

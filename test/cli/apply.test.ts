@@ -282,6 +282,11 @@ describe('stops with one sentence, before it changes anything:', () => {
       USERS,
     ],
     [
+      /redis-1 does not answer, and replacing/,
+      spoiled(() => Object.assign(cluster, { silentPod: 'redis-1' })),
+      USERS,
+    ],
+    [
       /lack.*: delete pods$/,
       spoiled(() => Object.assign(cluster, { denied: /delete pods/ })),
       DOUBLED,
@@ -317,4 +322,17 @@ test.each([
   const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
   expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
   expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
+});
+
+test.each([
+  ['y', /Install redis\?/, 1],
+  [ENTER, /add\s+--checked/, 2],
+])('asks in a terminal about the steps that are up to the user: %j', async (key, next, code) => {
+  await install();
+  cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod'));
+  jest.restoreAllMocks();
+  const keys = [[/Have you done/, key] as const, ...(key === 'y' ? [[next, ENTER] as const] : [])];
+  const result = await inTerminal(['apply', file], { kubectl: cluster.kubectl, keys });
+  expect(result).toMatchObject({ code, screen: expect.stringMatching(next) });
+  expect(cluster.writes).toEqual([]);
 });

@@ -9,7 +9,7 @@ test.each<[string[], string]>([
   [['--', 'GET', 'a'], 'redis-1 --container=redis -- sh /etc/redis/cli.sh -e GET a'],
   [
     ['redis', '--replica', '--', '-n', '2', '--scan'],
-    'redis-0 --container=redis --stdin -- sh /etc/redis/cli.sh -e -n 2 --scan',
+    'redis-2 --container=redis --stdin -- sh /etc/redis/cli.sh -e -n 2 --scan',
   ],
 ])('%j goes to the right member, also while another one hangs', async (words, line) => {
   const calls = fakeKubectl(

@@ -223,6 +223,30 @@ describe('backup', () => {
     expect(readdirSync(folder)).toEqual(['dump.rdb', 'now.rdb']);
   });
 
+  it('asks in a terminal, and creates no Job without a yes', async () => {
+    const calls: Call[] = [];
+    const { screen, code } = await inTerminal(['backup', 'create'], {
+      kubectl: cluster({ instead: (call) => void calls.push(call) }),
+      keys: [[/Back up redis\?/, ENTER]],
+    });
+    expect([screen, code]).toEqual([expect.stringContaining('not confirmed'), 1]);
+    expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
+  });
+
+  it('gives up on a helper pod whose node has just failed', async () => {
+    let now = Date.now();
+    const clock = jest.spyOn(Date, 'now').mockImplementation(() => now);
+    const instead = ({ line }: Call) => {
+      if (!line.includes('helper=')) return undefined;
+      now += 31_000;
+      return [{ spec: { nodeName: 'n2' }, status: { phase: 'Pending' } }];
+    };
+    const calls = fakeKubectl(cluster({ instead }));
+    const { stderr } = await run(['backup', 'list']).finally(() => clock.mockRestore());
+    expect(stderr).toMatch(/node n2 does not answer; try again\n$/);
+    expectNoHelpers(calls);
+  });
+
   it('waits for the backup that is running, and reports why it failed', async () => {
     const job = { metadata: { name: 'redis-backup-1' } };
     const terminated = { exitCode: 1, message: '2026-12-24T02:00:09Z upload.sh: store is full\n' };

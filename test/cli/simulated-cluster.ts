@@ -24,6 +24,8 @@ export class SimulatedCluster {
   master = 'redis-0';
   canExpand = false;
   lostPod?: string;
+  /** Still ready, although its node has just failed. */
+  silentPod?: string;
   /** Matches the permissions that `auth can-i` denies. */
   denied = /^$/;
   readonly harm: string[] = [];
@@ -62,7 +64,8 @@ export class SimulatedCluster {
       const ready = isReady(this.find('Pod', name));
       const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
       const pod = name === this.lostPod ? 'its node b does not answer' : 'Running';
-      return { name, pod, ready, role, connected: ready, promotable: ready };
+      const asked = ready && name !== this.silentPod;
+      return { name, pod, ready, asked, role, connected: ready, promotable: ready };
     });
     const canFailOver = members.filter(({ ready }) => ready).length;
     return {
