@@ -101,7 +101,8 @@ export class Load {
     if (this.running) this.ledger.stop();
     this.running = false;
     await Promise.all(this.loops);
-    for (const connection of this.connections) connection.close();
+    // Only once: ioredis answers a second disconnect with a timer that nothing clears.
+    for (const connection of this.connections.splice(0)) connection.close();
     this.delays.disable();
     if (this.firstFailure !== undefined) throw this.firstFailure;
   }
