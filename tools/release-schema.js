@@ -9,6 +9,7 @@ const compiled = require('../build/lib');
 const { inYaml, spellings } = require('../build/cli/release-file/notation');
 const { compactType, factoriesOf, isText, library, propsOf, typeNamed } = require('./assembly');
 const { limitsOf, TYPES } = require('./schema-limits');
+const { rulesOf } = require('./schema-rules');
 
 /** @typedef {import('./assembly').Item} Item */
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
@@ -57,7 +58,7 @@ function typeSchema(type) {
 /** @param {Item} struct @returns {Schema} */
 function structSchema(struct) {
   const props = propsOf(struct);
-  return objectSchema(
+  const schema = objectSchema(
     sentences(struct),
     props.map((prop) => [
       prop.name,
@@ -69,6 +70,8 @@ function structSchema(struct) {
     ]),
     props.filter(({ optional }) => !optional).map(({ name }) => name),
   );
+  const rules = rulesOf(struct.name, Object.keys(schema.properties));
+  return rules.length > 0 ? { ...schema, allOf: rules } : schema;
 }
 
 /** A struct of Kubernetes, with its first sentences only. @param {Item} struct @returns {Schema} */
@@ -108,7 +111,7 @@ function instanceSchema(type) {
   /** @type {[string, Schema][]} */
   const factories = factoriesOf(type).map((factory) => [
     factory.name,
-    { description: sentences(factory), ...argumentsSchema(factory) },
+    { description: sentences(factory), ...argumentsSchema(factory, type.name !== 'Peer') },
   ]);
   return {
     ...objectSchema(sentences(type), factories, []),
@@ -116,8 +119,12 @@ function instanceSchema(type) {
   };
 }
 
-/** Every form of arguments that a release file may have: see cli/release-file/values.ts. @param {Item} factory @returns {Schema} */
-function argumentsSchema({ parameters = [] }) {
+/** Every form of arguments that a release file may have: see cli/release-file/values.ts. @param {Item} factory @param {boolean} mayBeBlank @returns {Schema} */
+function argumentsSchema({ name: factory, parameters = [] }, mayBeBlank) {
+  const schemaOf = (/** @type {Item} */ { name, type }) => ({
+    ...valueSchema(compactType(type)),
+    ...limitsOf(factory, name),
+  });
   const [first, ...others] = parameters;
   if (first === undefined) return { type: ['object', 'null'], maxProperties: 0 };
   const type = compactType(first.type);
@@ -127,15 +134,15 @@ function argumentsSchema({ parameters = [] }) {
   const byName = parameters.flatMap((/** @type {Item} */ each) =>
     each.name === 'props'
       ? Object.entries(structSchema(typeNamed(compactType(each.type))).properties)
-      : [[each.name, { ...valueSchema(compactType(each.type)), description: sentences(each) }]],
+      : [[each.name, { ...schemaOf(each), description: sentences(each) }]],
   );
   const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
   // An empty map is read as the names of parameters, and so lacks a required one.
   const size = type.endsWith('{}') && required.length > 0 ? { minProperties: 1 } : {};
   /** @type {Schema[]} */
-  const forms = [{ ...valueSchema(type), ...size }];
+  const forms = [{ ...schemaOf(first), ...size }];
   if (!isStruct) forms.push(objectSchema('', byName, required));
-  if (required.length === 0) forms.push({ type: 'null' });
+  if (required.length === 0 && mayBeBlank) forms.push({ type: 'null' });
   return forms.length === 1 ? forms[0] : { anyOf: forms };
 }
 
@@ -175,7 +182,7 @@ function text() {
     ...limitsOf('RedisProps', 'namespace'),
     description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
   };
-  const { properties, ...release } = structSchema(typeNamed('RedisProps'));
+  const { properties, allOf, ...release } = structSchema(typeNamed('RedisProps'));
   const lines = (/** @type {object} */ table) =>
     Object.entries(table)
       .map(([name, each]) => `    ${JSON.stringify(name)}: ${JSON.stringify(each)}`)
@@ -188,6 +195,9 @@ function text() {
   "properties": {
 ${lines({ namespace, ...properties })}
   },
+  "allOf": [
+${allOf.map((/** @type {Schema} */ rule) => `    ${JSON.stringify(rule)}`).join(',\n')}
+  ],
   "definitions": {
 ${lines(definitions)}
   }

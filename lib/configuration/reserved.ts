@@ -12,7 +12,7 @@ const VERSION =
 const STOP = 'the grace period depends on it, and a stopping server must wait for its replicas';
 
 // Reserved redis.conf directives, each with the reason and the fix.
-const REDIS = new Map<string, [reason: string, fix: string]>([
+export const REDIS = new Map<string, [reason: string, fix: string]>([
   ['port', ['Services and probes use the default port', 'leave it out']],
   ['bind', ['a member listens on every address of its pod', 'leave it out']],
   ['bind-source-addr', ['a pod has one address', 'leave it out']],
@@ -73,7 +73,7 @@ const REDIS = new Map<string, [reason: string, fix: string]>([
 
 const MASTER = 'a release has one master, whose name and quorum are props';
 // Reserved sentinel.conf directives, in addition to the redis.conf directives above.
-const SENTINEL = new Map<string, [reason: string, fix: string]>([
+export const SENTINEL = new Map<string, [reason: string, fix: string]>([
   ['monitor', [MASTER, 'use the masterName and failover.quorum props']],
   [
     'down-after-milliseconds',

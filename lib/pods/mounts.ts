@@ -4,7 +4,7 @@ import { firstRepeated, refuse } from '../refusal';
 
 /** The release's own volume names. */
 export const RESERVED_VOLUMES = ['config', 'data', 'run', 'auth', 'tls', 'source'];
-const RESERVED_PATHS = [
+export const RESERVED_PATHS = [
   '/',
   '/data',
   '/etc/redis',

@@ -1,4 +1,5 @@
 import Ajv from 'ajv';
+import { parse } from 'yaml';
 import { ENUMS } from '../../imports/props';
 import schema from '../../release.schema.json';
 import { PLACES, problemsOf } from './release-files';
@@ -14,6 +15,7 @@ const VALUES: { readonly [type: string]: readonly unknown[] } = {
   Size: ['8Gi', '256Mi', '1.5G', '8589934592', '8GB', '8 Gi', '8gi', '512', '0Gi', '500m', 8],
   Duration: ['90s', '2m', '48h', '90000ms', '1.5s', '1d', '30', '0s', '1m30s', 30],
   Secret: ['shop.redis', 'Shop', '-shop', ''],
+  string: ['', 'a.b', 'A_b'],
   Cpu: ['250m', '2', '1.5', '0', '2 cores', 1],
 };
 
@@ -43,7 +45,7 @@ test.each(PLACES)('the schema and synth agree on $path', (place) => {
 });
 
 test('most places take one of the values, or the agreement would prove little', () => {
-  const typed = PLACES.filter(({ type }) => type in VALUES || type in ENUMS);
+  const typed = PLACES.filter(({ type }) => type !== 'string' && (type in VALUES || type in ENUMS));
   const never = typed.filter((place) =>
     valuesAt(place.type).every((value) => problemsOf(place.with(value)).length > 0),
   );
@@ -61,6 +63,48 @@ test.each<object>([
   { pod: { sidecars: [{ name: 'a', ports: [{ hostIp: '10.0.0.1', containerPort: 80 }] }] } },
 ])('both refuse %j', (file) => {
   expect([inSchema(file), problemsOf(file).length]).toEqual([false, 1]);
+});
+
+/** Files in which each `<a|b>` stands for both alternatives. */
+const COMBINATIONS = [
+  '<|members: 1,> <|proxy: {},|proxy: { enabled: false },> services: { <master: {}|master: { name: a }|replicas: {}> }',
+  '<|tls: { none: {} },|tls: { fromSecret: a },> <proxy: { tls: ORIGINATE }|metrics: { tls: true }>',
+  '<|tls: { fromSecret: a },> <migration|standby>: { from: { server: { host: a, <|tls: true|username: a> } } }',
+  '<migration|standby>: { from: { sentinel: { hosts: [a] } } }',
+  '<migration|standby>: { from: { server: { host: a } } }, <verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
+  '<|members: 1,|members: 5,> failover: { <quorum|minReplicasToWrite>: <1|3>, <|allowMinorityWrites: true> }',
+  '<|proxy: {},> metrics: { enabled: false }, <resources: { exporter: {} }|networkPolicy: { allowMetricsFrom: [] }>',
+  '<|namespace: a,> metrics: { <|enabled: false,|sentinel: false,> <alerts: {}|alerts: { enabled: false }|sentinelPort: 9200> }',
+  '<|auth: { acl: {} },> metrics: { readableKeys: <[]|[a]> }',
+  'auth: { acl: { users: [{ name: a, keys: [a], access: { <readOnly|unrestricted|sentinelOnly>: {} } }] } }',
+  'engine: { <redis: "8.6"|valkey: "9.1"> }, <modules: [JSON]|maxmemoryPolicy: allkeys-lrm>',
+  'proxy: {}, services: { <client|master>: { <|type: NodePort,|type: LOAD_BALANCER,> <nodePort: 30000|loadBalancerClass: a> } }',
+  '<|pod: { serviceAccountName: a },> restore: { from: { s3: { bucket: abc, <|secret: a,> <|roleArn: "arn:aws:iam::1:role/a"> } } }',
+  'restore: { from: { volume: a }, <|backup: latest,|backup: a.rdb,> release: a }',
+  'copy: { from: { server: { host: a, tls: <true|false> } }, caSecret: { secret: a, key: a } }',
+  'pod: { securityContext: { assignedByPlatform: <true|false>, runAsUser: 1 } }',
+  'storage: { emptyDir: { medium: <Memory|DISK> } }',
+  'placement: { <|antiAffinity: NONE,> affinity: { podAntiAffinity: {} } }',
+  `name: ${'a'.repeat(45)}<|a|aaaaa>, <proxy: {}|verification: {}|backup: { schedule: "@daily", to: { volume: a } }>`,
+  '<|members: 1,> failover: { minReplicasMaxLag: 2s }',
+  'labels: { app.kubernetes.io/<name|version|part-of>: a }',
+  'networkPolicy: { allowFrom: [{ <pods|podsAnywhere>: <null|{}|{ app.kubernetes.io/name: a }> }] }',
+  'pod: { volumeMounts: [{ name: run, mountPath: </|/data|/data/a|/data/../a|/database> }] }',
+  '<redis|sentinel>Config: { <port|tls-port|maxclients>: 1000 }',
+  'sentinelConfig: { <|sentinel ><parallel-syncs|myid>: 1 }',
+];
+
+function expanded(text: string): string[] {
+  const [choice, alternatives] = /<(.*?)>/.exec(text) ?? [];
+  if (choice === undefined) return [text];
+  return alternatives.split('|').flatMap((each) => expanded(text.replace(choice, each)));
+}
+
+test.each(COMBINATIONS)('the schema underlines exactly what synth refuses in %s', (text) => {
+  const files = expanded(`{ ${text} }`);
+  const refused = files.filter((file) => problemsOf(file).length > 0);
+  expect(files.filter((file) => !inSchema(parse(file)))).toEqual(refused);
+  expect([0, files.length]).not.toContain(refused.length);
 });
 
 test('the schema has what a prop is, and its default', () => {
