@@ -14,8 +14,9 @@ them with the commands for your release, and exits with code 2 unless the change
 See [Change the configuration](../how-to/operate.md#change-the-configuration).
 
 A change that rolls needs only \`kubectl apply\`, and loses no acknowledged write. With three or five
-members, writes pause briefly for each failover. With one member, the release is down while its pod
-is replaced.
+members, writes pause briefly for each failover. If the master's pod is short of CPU, its handover can
+fall back to an election, which takes longer than \`failover.downAfter\`. With one member, the release
+is down while its pod is replaced.
 
 \`npm run generate\` generates this page from [\`cli/diff/table.ts\`](../../cli/diff/table.ts).
 \`npm run changes\` plays the rows on real servers, under writes. The verdicts that depend on the API

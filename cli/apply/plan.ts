@@ -88,11 +88,6 @@ export async function planOf(
   const isInstall = plan === undefined;
   if (plan?.verdict === 'impossible') return { changes, isInstall, tasks: [] };
 
-  if (release.follows && plan && release.members < plan.change.before.members)
-    throw new CommandError(
-      `cannot remove members while the file has ${release.follows}, because one of them may hold the newest data; end the ${release.follows} first`,
-      2,
-    );
   const reuse = isInstall ? reuseTasks(context, objects) : [];
 
   const next: Json = after.find(({ kind }) => kind === 'StatefulSet');

@@ -111,8 +111,7 @@ export const STEPS = {
   },
   switchover: {
     text: 'Make the first member the master, unless it already is.',
-    actions: ({ before }) =>
-      before.follows ? [] : [{ kind: 'switchover', to: `${before.name}-0` }],
+    actions: ({ before }) => [{ kind: 'switchover', to: `${before.name}-0` }],
   },
   'lower-min-replicas': {
     text: 'Let the remaining members accept writes with fewer replicas.',

@@ -492,6 +492,15 @@ export const TABLE: readonly Row[] = [
       after.members < before.members && `${before.members} -> ${after.members}`,
   },
   {
+    id: 'fewer-followers',
+    title: 'Remove members from a standby, or during a migration',
+    props: ['members'],
+    verdict: 'impossible',
+    why: 'A removed member may hold the newest data, or may already be the master.',
+    instead: 'End the standby or the migration first.',
+    when: ({ before, after }) => after.members < before.members && after.follows !== undefined,
+  },
+  {
     id: 'combined',
     title: 'Combine changes that each need a rollout of their own',
     props: ['members', 'placement.antiAffinity', 'redisConfig'],

@@ -268,7 +268,7 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/add --checked/, uninstalled, {}],
     [/does not use all of them/, uninstalled, { members: 1 }],
     [/standby would overwrite/, uninstalled, standby],
-    [/end the standby first/, () => install({ ...standby, members: 5 }), standby],
+    [/can't be done/, () => install({ ...standby, members: 5 }), standby],
     [/can't be done/, install, { engine: { valkey: '9.1' } }],
     [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [

@@ -84,6 +84,7 @@ const backup = (schedule: string) => ({ backup: { schedule, to: BackupStore.volu
 const restore = (props: object) => ({ restore: { from: BackupStore.volume('b'), ...props } });
 const from = ExternalRedis.server({ host: 'old.shop.svc' });
 const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
+const standby = { standby: { from } };
 const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
 
 /** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
@@ -124,6 +125,7 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
     { members: 1, ...snapshots },
     { members: 1, redisConfig: { ...snapshots.redisConfig, appendonly: '"yes"' } },
   ],
+  ['fewer-followers fewer-members', { ...standby, members: 5 }, standby],
   ['add-source', {}, { migration: { from } }],
   ['add-source', {}, { standby: { from } }],
   ['other-source', { migration: { from } }, { standby: { from } }],
@@ -195,7 +197,14 @@ test.each([
 
 test('every row is played on servers, or checked here', () => {
   const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
-  const own = ['objects', 'selector', 'combined', 'password-reuse', 'stop-deletes-volumes'];
+  const own = [
+    'objects',
+    'selector',
+    'combined',
+    'password-reuse',
+    'stop-deletes-volumes',
+    'fewer-followers',
+  ];
   const checked = [...own, ...ON_MANIFESTS.map(([id]) => id)];
   expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...played, ...checked])].sort());
 });

@@ -102,8 +102,10 @@ class Play implements Stage {
     process.stderr.write(
       `figure: ${this.story.name}, ${move.rows}: ${load.ledger.acknowledged} writes, pauses: ${figures.join(', ')}\n`,
     );
-    if (!reconnects && release.members > 1 && milliseconds >= (move.pause ?? 3) * 1000)
+    if (!reconnects && release.members > 1 && milliseconds >= (move.pause ?? 3) * 1000) {
       this.longPauses.push(`${move.rows}: ${Math.round(milliseconds)} ms`);
+      process.stderr.write(`${release.logs()}\n`); // the next move replaces these pods
+    }
   }
 
   private propsAfter(to: Move['to']): RedisProps {
