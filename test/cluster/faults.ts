@@ -35,13 +35,13 @@ const cutOff = (seconds: number): Fault => ({
 export const FAULTS = {
   deleted,
   killed: {
-    event: "the master's redis is killed",
+    event: "the master's Redis is killed",
     play: (release, master) => release.signal(master, 'kill -KILL $pid'),
     lost: 1,
     limit: 3500,
   },
   forced: {
-    event: "the master's pod is deleted by force",
+    event: "the master's pod is force-deleted",
     play: (release, master) => release.deletePods([master], '--force'),
     lost: 0,
     limit: 3500,
@@ -72,12 +72,12 @@ export const FAULTS = {
     limit: 40_000,
   },
   'all-forced': {
-    event: 'all pods are deleted by force at once',
+    event: 'all pods are force-deleted at once',
     play: (release) => release.deletePods(MEMBERS, '--force'),
     lost: 1,
     limit: 40_000,
   },
-  proxy: { ...deleted, event: `${deleted.event}, for clients of the proxy` },
+  proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
 } satisfies Record<string, Fault>;
 
 /** Kubernetes can't unplug a node. These variables have the commands that do it on this cluster; the name of the node follows. */

@@ -8,21 +8,25 @@ import { kubectl } from '../cluster/command';
 import { FAULTS, throughProxy } from '../cluster/faults';
 import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../load';
-import { asking } from '../load/topology';
+import { asking, field } from '../load/topology';
+import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
 import { demandVersion, type Figures, measurements, type Run, timelines } from './page';
 import { atRest } from './rest';
 
-const NAMES = ['rest', ...Object.keys(FAULTS)];
+const NAMES = ['rest', ...Object.keys(FAULTS), 'large'];
 const HELP = `npm run faults -- [options]
 
-Breaks a release again and again on the cluster that KUBECONFIG names, while four clients write
-without a pause. It writes the figures to docs/explanation/measurements.md, and the writes over time
-of a median run to measurements.json beside it. Run nothing else on the machine. Each result is kept
-in faults-report/, so the same command goes on after an interruption.
+Injects faults into a release on the cluster that KUBECONFIG names, while four clients write as fast
+as they can. Writes the figures to docs/explanation/measurements.md, and the writes over time of each
+median run to measurements.json. Run nothing else on the machine. Results are kept in faults-report/,
+so the same command resumes after an interruption.
+
+"rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
+engine; it needs 10 GiB of memory and 25 GiB of disk.
 
   --only NAMES    some of ${NAMES.join(', ')}
   --engine NAMES  default: redis-8.2,valkey-9.1
-  --runs NUMBER   wanted runs of each fault, with those of earlier commands; default: 10
+  --runs NUMBER   runs of each fault, including earlier results; default: 10
   --note TEXT     what else the machine does meanwhile, for the page
   --page          only writes the page, from the results so far
 `;
@@ -71,7 +75,7 @@ async function main(): Promise<void> {
   mkdirSync(dirname(RESULTS), { recursive: true });
   const measureMissing = async (engine: string, names: readonly string[], note?: string) => {
     const missing = (fault: string) => {
-      const wanted = fault === 'rest' ? MEMBERS.length : Number(values.runs);
+      const wanted = { rest: MEMBERS.length, large: GIGABYTES.length }[fault] ?? +values.runs;
       return (
         wanted - results().filter((run) => run.engine === engine && run.fault === fault).length
       );
@@ -83,13 +87,18 @@ async function main(): Promise<void> {
     if (faults.length > 0) await measure(engine, faults, missing, add);
   };
   const engines = values.page ? [] : values.engine.split(',');
-  const alone = NAMES.filter((name) => !AT_ONCE.includes(name));
+  const alone = NAMES.filter((name) => ![...AT_ONCE, 'large'].includes(name));
   for (const engine of engines) await measureMissing(engine, alone);
   await Promise.all(
     engines.map((engine) =>
-      measureMissing(engine, AT_ONCE, engines.length > 1 ? 'all engines at once' : undefined),
+      measureMissing(
+        engine,
+        AT_ONCE,
+        engines.length > 1 ? 'both engines ran at the same time' : undefined,
+      ),
     ),
   );
+  for (const engine of engines.slice(0, 1)) await measureMissing(engine, ['large']);
   writeFileSync(
     join(ROOT, 'docs', 'explanation', 'measurements.md'),
     measurements(results(), await conditions()),
@@ -110,15 +119,19 @@ async function measure(
   );
   process.once('SIGINT', () => release.delete().finally(() => process.exit(130)));
   try {
-    await release.install();
+    await release.install(faults.includes('large') ? LARGE_RELEASE : {});
+    const server = await binaryVersion(release);
+    const runOnce = async (fault: string) => {
+      if (fault === 'rest') return atRest(release);
+      if (fault === 'large')
+        return [await rollingUpdate(release, GIGABYTES[GIGABYTES.length - missing(fault)])];
+      return [await play(release, fault as keyof typeof FAULTS)];
+    };
     for (const fault of faults) {
       if (fault.startsWith('all')) await fill(release);
       if (fault === 'proxy') await release.apply({ proxy: {} });
       while (missing(fault) > 0)
-        for (const figures of fault === 'rest'
-          ? await atRest(release)
-          : [await play(release, fault as keyof typeof FAULTS)])
-          add({ engine, fault, ...figures });
+        for (const figures of await runOnce(fault)) add({ engine, server, fault, ...figures });
     }
   } catch (error) {
     process.stderr.write(`${await release.story()}\n`);
@@ -147,6 +160,14 @@ async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
   };
 }
 
+/** The version of the binary, which can differ from the image's tag on a test cluster. */
+async function binaryVersion(release: ClusterRelease): Promise<string | undefined> {
+  const info = await asking(await findMaster(release.connection), release.connection, (redis) =>
+    redis.info('server'),
+  );
+  return field(info, 'valkey_version') ?? field(info, 'redis_version');
+}
+
 /** Data besides that of the clients, to load and to copy. */
 async function fill(release: ClusterRelease): Promise<void> {
   const script = `for key = 1, ${KEYS} do redis.call('SET', 'key:' .. key, string.rep('x', 100)) end`;
@@ -161,8 +182,10 @@ async function conditions(): Promise<string> {
     .trim()
     .split('\n').length;
   const machine = `${nodes} nodes that share ${cpus().length} cores (${cpus()[0].model.trim()})`;
-  return `Kubernetes ${serverVersion.gitVersion}, ${machine}, default settings. Four clients (ioredis, by Sentinel) write without a pause, and ask again every 100 ms when they find no master.
-When all pods were deleted, the release had ${KEYS.toLocaleString('en')} keys, and those of the clients.`;
+  return `- Kubernetes ${serverVersion.gitVersion}, ${machine}, default settings.
+- Four ioredis clients find the master through Sentinel and write as fast as they can. Without a
+  master, they retry every 100 ms.
+- When all pods were deleted, the release had ${KEYS.toLocaleString('en')} keys besides those of the clients.`;
 }
 
 main().catch((error) => {

@@ -25,12 +25,10 @@ test('the table has the stalls and the lost writes of each event, side by side',
   };
   const page = measurements([...runs, rest], 'a slow machine');
   expect(page).toContain(
-    "| the master's redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / 1100 | 1 | 0 |",
+    "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / 1100 | 1 | 0 |",
   );
-  expect(page).toContain("| the master's pod is deleted | not measured |");
-  expect(page).toContain(
-    'a pod of redis 8.6 takes 12.0 thousandths of a core and starts 1.5 processes a second',
-  );
+  expect(page).toContain("| The master's pod is deleted | not measured |");
+  expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
 });
 
 test('fails when the results are of another version of lib/runtime', () => {

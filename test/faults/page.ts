@@ -5,6 +5,8 @@ import { summarize } from '../load';
 export interface Figures {
   /** As in `redis-8.2`. */
   readonly engine: string;
+  /** The version that the server reports. */
+  readonly server?: string;
   readonly fault: string;
   /** The longest time without an acknowledged write, in ms. */
   readonly stall?: number;
@@ -16,6 +18,9 @@ export interface Figures {
   readonly millicores?: number;
   /** New processes a second. */
   readonly processes?: number;
+  /** The dataset size in a timed rolling update, and how long the update took. */
+  readonly gigabytes?: number;
+  readonly seconds?: number;
 }
 
 export interface Run extends Figures {
@@ -37,52 +42,85 @@ export function demandVersion(runs: readonly Run[], version: string): void {
 /** The page `docs/explanation/measurements.md`. */
 export function measurements(runs: readonly Run[], conditions: string): string {
   const engines = [...new Set(runs.map(({ engine }) => engine))];
-  const row = (cells: readonly unknown[]) => `| ${cells.join(' | ')} |`;
-  const cells = (engine: string, fault: string) => {
-    const found = runs.filter((run) => run.engine === engine && run.fault === fault);
-    if (found.length === 0) return ['not measured', '', ''];
-    const all = found.reduce((sum, { lost = 0 }) => sum + lost, 0);
-    const most = Math.max(...found.map(({ lostByOne = 0 }) => lostByOne));
-    return [
-      summarize(found.map(({ stall = 0 }) => stall)),
-      found.length,
-      all === 0 ? 0 : `${all} (${most})`,
-    ];
-  };
-  const rest = engines.flatMap((engine) => {
-    const pods = runs.filter((run) => run.engine === engine && run.fault === 'rest');
-    const [millicores, processes] = [
-      median(pods.map((pod) => pod.millicores ?? 0)),
-      median(pods.map((pod) => pod.processes ?? 0)),
-    ];
-    return pods.length === 0
-      ? []
-      : [
-          `\nAt rest, a pod of ${nameOf(engine)} takes ${millicores} thousandths of a core and starts ${processes} processes a second, probes included.\n`,
-        ];
-  });
-  const notes = Object.entries({ ...FAULTS, rest: { event: 'at rest' } }).flatMap(
-    ([fault, { event }]) =>
-      [...new Set(runs.flatMap((run) => (run.fault === fault && run.note) || []))].map(
-        (note) => `\n- ${event}: ${note}`,
-      ),
+  const of = (fault: string, engine?: string) =>
+    runs.filter((run) => run.fault === fault && run.engine === (engine ?? run.engine));
+  const events = Object.entries(FAULTS).map(([fault, { event }]) => [
+    capitalized(event),
+    ...engines.flatMap((engine) => downtimeCells(of(fault, engine))),
+  ]);
+  const updates = of('large').map(({ engine, gigabytes, seconds = 0, stall = 0, lost }) => [
+    nameOf(engine),
+    `${gigabytes} GB`,
+    `${Math.round(seconds)} s`,
+    `${Math.round(stall)} ms`,
+    lost,
+  ]);
+  const idle = engines
+    .filter((engine) => of('rest', engine).length > 0)
+    .map((engine) => [
+      nameOf(engine),
+      median(of('rest', engine).map((pod) => pod.millicores ?? 0)),
+      median(of('rest', engine).map((pod) => pod.processes ?? 0)),
+    ]);
+  const servers = runs.flatMap(({ engine, server }) =>
+    server ? [nameOf(engine.replace(/[\d.]+$/, server))] : [],
   );
   return `# Measurements
 
-How long writes stop in each event, and how many acknowledged writes are lost. *Stall* is the longest time without an acknowledged write, in ms: min / median / max.
-*Lost* is the sum of all runs, and in brackets the most that one connection lost in one run.
+How long writes stop in each event, and how many acknowledged writes are lost. \`npm run faults\`
+generates this page. It measured \`lib/runtime\` at commit ${runs[0]?.version}.
 
-${row(['event', ...engines.flatMap((engine) => [`${nameOf(engine)}: stall`, 'runs', 'lost'])])}
-|---|${engines.map(() => '--:|--:|--:|').join('')}
-${Object.entries(FAULTS)
-  .map(([fault, { event }]) => row([event, ...engines.flatMap((engine) => cells(engine, fault))]))
-  .join('\n')}
-${rest.join('')}
-**Conditions**: ${conditions}
-${notes.join('')}
+## Failover
 
-\`npm run faults\` measured this, with \`lib/runtime\` of commit ${runs[0]?.version}.
+![Writes per second around four kinds of failover](../pictures/failover.svg)
+
+*Downtime* is the longest time without an acknowledged write, in ms: min / median / max. *Lost* is
+the total of all runs; the number in parentheses is the most that one connection lost in one run.
+
+${table(['Event', ...engines.flatMap((engine) => [`${nameOf(engine)}: downtime`, 'Runs', 'Lost'])], events)}
+
+## Rolling updates with large datasets
+
+One run each, with one paced writer, a memory limit of 4Gi, and 1 KB values that do not compress.
+Each restarted member does a full sync and rewrites its append-only file.
+
+${table(['Engine', 'Dataset', 'Whole update', 'Longest write downtime', 'Lost'], updates)}
+
+## An idle pod
+
+The median of three pods over one minute, including probes.
+
+${table(['Engine', 'CPU, millicores', 'New processes per second'], idle)}
+
+## Conditions
+
+- Server binaries: ${[...new Set(servers)].join(' and ')}.
+${[conditions, ...notes(runs)].join('\n')}
 `;
+}
+
+function downtimeCells(runs: readonly Run[]): unknown[] {
+  if (runs.length === 0) return ['not measured', '', ''];
+  const total = runs.reduce((sum, { lost = 0 }) => sum + lost, 0);
+  const most = Math.max(...runs.map(({ lostByOne = 0 }) => lostByOne));
+  const stalls = runs.map(({ stall = 0 }) => stall);
+  return [summarize(stalls), runs.length, total === 0 ? 0 : `${total} (${most})`];
+}
+
+/** Each note, with the events that it applies to. */
+function notes(runs: readonly Run[]): string[] {
+  const events = { ...FAULTS, rest: { event: 'an idle pod' }, large: { event: 'large datasets' } };
+  return [...new Set(runs.flatMap(({ note }) => note ?? []))].map((note) => {
+    const affected = Object.entries(events)
+      .filter(([fault]) => runs.some((run) => run.fault === fault && run.note === note))
+      .map(([, { event }]) => `\n  - ${capitalized(event)}`);
+    return `- ${capitalized(note)} in these measurements:${affected.join('')}`;
+  });
+}
+
+function table(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
+  const alignment = head.map((_, column) => (column === 0 ? '---' : '--:'));
+  return [head, alignment, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
 /** The file `measurements.json`, for a plot: of each engine and fault, the run with the median stall. */
@@ -99,7 +137,8 @@ export function timelines(runs: readonly Run[]): string {
   return `[\n  ${lines.join(',\n  ')}\n]\n`;
 }
 
-const nameOf = (engine: string) => engine.replace('-', ' ');
+const capitalized = (text: string) => text[0].toUpperCase() + text.slice(1);
+const nameOf = (engine: string) => capitalized(engine.replace('-', ' '));
 
 function median(figures: readonly number[]): string {
   return [...figures].sort((one, other) => one - other)[figures.length >> 1]?.toFixed(1);
