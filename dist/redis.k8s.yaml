@@ -9,13 +9,13 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-ceeec81b
+  name: redis-config-4a1b8f1f
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
     1. Get 2 of the 3 pods running, and read their logs. Don't delete or roll back a PVC with data.
-    2. Compare the copies, from any running pod. This only reads, and prints the command for step 3:
-         kubectl exec redis-0 -- sh /etc/redis/status.sh
+    2. Compare the copies, from any running pod N. This only reads, and prints the command for step 3:
+         kubectl exec redis-N -- sh /etc/redis/status.sh
     3. If the last master can't come back with its data, run that command. The copy that you choose
        OVERWRITES all others, even a master that returns later. Snapshot volumes you may need first.
 
@@ -30,7 +30,7 @@ data:
     This assumes healthy replicas. Writes need 1 of them. If no current one can be promoted, Sentinel
     may promote one that was unreachable or frozen, and all that it missed is lost.
     After a full restart, the last master first waits up to 40 s for any pod that is missing.
-    A dead node's pod stays down until the node returns or you delete the node.
+    A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.
     DISK LOST? Only while another pod is the master: kubectl delete pvc/data-redis-N pod/redis-N
 
@@ -56,7 +56,7 @@ data:
       ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
     }
 
-    # Prints whether Redis would load all data that this member had: complete, incomplete or empty.
+    # Prints whether the disk has what Redis last had in memory: complete, incomplete or empty.
     disk_state() {
       if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
         echo incomplete
@@ -69,10 +69,10 @@ data:
       fi
     }
 
-    # Prints the time of the newest data in seconds since 1970, or 0.
+    # Prints when the AOF was last written, in seconds since 1970, or 0. A full sync counts as a write.
     last_write() {
-      date -r "$LAST_WRITE" +%s 2> /dev/null || date -r "$(data_file)" +%s 2> /dev/null || echo 0
-    }
+      date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
+    } 2> /dev/null
 
     # Runs just before Redis starts, when init.sh has acted on disk_state.
     prepare_disk() {
@@ -84,7 +84,7 @@ data:
     # An intact file ends in a newline. Redis itself drops a last command that is cut short.
     trim_zeros() {
       local zeros
-      if [ -s "$1" ] && [ "$(tail -c 1 "$1" | tr -c '\0' x | tr '\0' 0)" = 0 ]; then
+      if [ -s "$1" ] && tail -c 1 "$1" | od -An -tx1 | grep -q 00; then
         zeros=$(tr -c '\0' '\n' < "$1" | tr '\0' 0 | tail -n 1 | wc -c)
         log "removing $zeros zero bytes from the end of $1"
         truncate -s $(($(stat -c %s "$1") - zeros)) "$1"
@@ -113,22 +113,25 @@ data:
     #!/bin/sh
     # Called by: operators, in the pod that status.sh names, when there is no master.
     # Changes:   lets Sentinel promote this pod's Redis. Its data then OVERWRITES all other copies.
+    #            If Sentinel does not promote it in time, it is held back again.
     . /etc/redis/library.sh
 
     is_promoted() {
-      is_master "$(redis_info "$LOCALHOST")"
+      is_master "$(local_info)"
     }
 
     master=$(agreed_master)
-    if [ -z "$master" ] || is_master "$(redis_info "$master")"; then
-      die 'nothing changed: there is a master, or too few Sentinels are up'
+    if [ -z "$master" ] || ! is_master_down; then
+      die 'nothing changed: no agreement that the master is down'
     fi
-    [ "$(key_count "$(redis_info "$LOCALHOST")")" != 0 ] || die 'nothing changed: no keys in this pod'
+    [ "$(key_count "$(local_info)")" != 0 ] || die 'nothing changed: no keys in this pod'
 
     # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
-    printf '%s\n' MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" \
-      'CONFIG SET replica-priority 1' EXEC | redis "$LOCALHOST" > /dev/null
-    retry "$PROMOTION_SECONDS" is_promoted || die "not promoted yet: see Sentinel's log"
+    send MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" 'CONFIG SET replica-priority 1' EXEC
+    if ! retry "$PROMOTION_SECONDS" is_promoted; then
+      hold_back "$LOCALHOST" # or Sentinel could promote this copy after you have chosen another
+      die "not promoted: see Sentinel's log"
+    fi
     log "$POD_NAME is the master"
   cli.sh: |
     #!/bin/sh
@@ -168,7 +171,7 @@ data:
       sleep "$WARM_UP_SECONDS"
       flock "$REDIS_LOCK" true # blocks until Redis exits
       if hears_majority && was_master_until_now; then
-        log "master exited; failover: $(ask 26379 "$LOCALHOST" SENTINEL FAILOVER "$MASTER_NAME")"
+        log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
       fi
     done
   init.sh: |
@@ -178,21 +181,16 @@ data:
     #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
     . /etc/redis/startup.sh
 
-    # Each of them answers, and has priority 0.
-    no_other_is_promotable() {
+    # all_others TEST: every other member answers, and its INFO passes the test.
+    all_others() {
       local member
       for member in $OTHERS; do
-        has_priority_zero "$(redis_info "$member")" || return 1
+        "$1" "$(redis_info "$member")" || return 1
       done
     }
 
-    others_are_empty() {
-      local member info
-      for member in $OTHERS; do
-        info=$(redis_info "$member")
-        has_priority_zero "$info" && ! is_loading "$info" || return 1
-        [ "$(key_count "$info")" = 0 ] || return 1
-      done
+    is_empty() {
+      has_priority_zero "$1" && ! is_loading "$1" && [ "$(key_count "$1")" = 0 ]
     }
 
     # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
@@ -203,10 +201,10 @@ data:
       elif [ "$1" = "$SELF" ]; then
         case $(disk_state) in
           complete)
-            no_other_is_promotable || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
+            all_others has_priority_zero || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
               echo 'Sentinel may still promote a member that kept running'
             ;;
-          empty) others_are_empty || echo 'this disk is empty, so all others must be up and empty' ;;
+          empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;
           *) echo 'this disk is incomplete, or appendonly was changed' ;;
         esac
       fi
@@ -257,8 +255,8 @@ data:
     #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
     #   released    replica-priority 100, replica-announced yes
     #
-    # Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0,
-    # which lasts until Redis restarts or becomes master.
+    # Every Redis starts held back. An operator's priority 0 on a released replica looks different (it
+    # is still announced), and lasts until that Redis restarts or becomes master.
     #
     #   CONTAINER  SCRIPT          WHEN             WHAT
     #   redis      init.sh         start            waits until it is safe to start, runs Redis
@@ -284,7 +282,8 @@ data:
     LOCALHOST=127.0.0.1
 
     # The pod sets POD_NAME, and MEMBERS: the addresses of the per-pod Services, in pod order.
-    # In a Job, SELF is empty.
+    # A recreated Service has a new address: delete all pods together to make them learn it.
+    # In a pod that is no member (the optional backup Jobs), SELF is empty.
     ORDINAL="${POD_NAME##*-}"
     MEMBER_COUNT=0
     SELF=''
@@ -359,9 +358,33 @@ data:
       is_master "$info" || has "$info" role:slave
     }
 
+    local_info() {
+      redis_info "$LOCALHOST"
+    }
+
+    # configure DIRECTIVE VALUE...: changes this pod's Redis until it restarts.
+    configure() {
+      redis_ok "$LOCALHOST" CONFIG SET "$@"
+    }
+
+    # send COMMAND...: sends several commands to this pod's Redis, on one connection.
+    send() {
+      printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+    }
+
+    # sentinel SUBCOMMAND...: asks this pod's Sentinel.
+    sentinel() {
+      ask 26379 "$LOCALHOST" SENTINEL "$@"
+    }
+
     # sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
     sentinel_info() {
-      ask 26379 "$LOCALHOST" SENTINEL "$1" "$MASTER_NAME" | paste -d : - -
+      sentinel "$1" "$MASTER_NAME" | paste -d : - -
+    }
+
+    # In the opinion of this pod's Sentinel.
+    is_master_down() {
+      sentinel_info MASTER | grep -q s_down
     }
 
     # master_named_by HOST: the address that this Sentinel gives to clients.
@@ -395,8 +418,7 @@ data:
 
     # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
     tune_sentinel() {
-      [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1" \
-        min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+      [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
     }
 
     # --- Reading replies. INFO is the output of redis_info or sentinel_info.
@@ -436,7 +458,7 @@ data:
       has "$1" slave_priority:0
     }
 
-    # Not true of a standby or during a migration, when the master is outside the release.
+    # Always true, unless the release is set up to replicate from outside (a standby or a migration).
     follows_member() {
       has "$MEMBERS" "$(field "$1" master_host)"
     }
@@ -475,7 +497,7 @@ data:
     # The liveness probes are a plain PING without a login: any reply, even NOAUTH, counts as alive.
     . /etc/redis/library.sh
 
-    if ! info=$(redis_info "$LOCALHOST"); then
+    if ! info=$(local_info); then
       die "no answer from Redis; see its log. $info"
     elif is_loading "$info"; then
       die 'loading its data'
@@ -497,7 +519,7 @@ data:
     is_in_sync() {
       local master info
       is_linked "$1" && master=$(redis_info "$(field "$1" master_host)") || return 1
-      info=$(redis_info "$LOCALHOST")
+      info=$(local_info)
       has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
     }
 
@@ -505,7 +527,7 @@ data:
     release() {
       local priority=100
       has_priority_zero "$1" || priority=$(field "$1" slave_priority)
-      redis_ok "$LOCALHOST" CONFIG SET replica-priority "$priority" replica-announced yes &&
+      configure replica-priority "$priority" replica-announced yes &&
         log 'in sync: released, Sentinel may promote this replica'
     }
 
@@ -513,24 +535,21 @@ data:
     reconcile() {
       ! is_loading "$1" || return 1
       reconcile_disk "$1"
-      if is_master "$1" && ! is_master "$2"; then
-        hold_back "$LOCALHOST" || return
-        log 'master: held back, in case it returns stale'
-      elif is_held_back "$1" && follows_member "$1"; then
-        # A Sentinel that still takes our master for down would replace it with this replica.
-        is_in_sync "$1" && ! sentinel_info MASTER | grep -q s_down &&
-          [ ! -e "$STOPPING" ] && release "$1" || return
-      fi
-      # Only now: a replica that has loaded a copy, but not caught up, must not look newest.
       if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
         rm "$LAST_WRITE"
+      fi
+      if is_master "$1" && ! is_master "$2"; then
+        hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+      elif is_held_back "$1" && follows_member "$1"; then
+        # A Sentinel that still takes our master for down would replace it with this replica.
+        is_in_sync "$1" && ! is_master_down && [ ! -e "$STOPPING" ] && release "$1"
       fi
     }
 
     main() {
       previous=''
       while true; do
-        if info=$(redis_info "$LOCALHOST") && reconcile "$info" "$previous"; then
+        if info=$(local_info) && reconcile "$info" "$previous"; then
           previous=$info
           sleep "$IDLE_SECONDS"
         else
@@ -548,7 +567,7 @@ data:
     replica-announce-ip @SELF@
     tcp-keepalive 60
 
-    # The generator fits this into the container's memory limit, leaving room for buffers and forks.
+    # The rest of the container's memory limit is for buffers, and for forks under moderate write load.
     maxmemory 535mb
     maxmemory-policy noeviction
 
@@ -658,8 +677,8 @@ data:
       [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
     }
 
-    # A wrong guess is corrected by any Sentinel that knows of a later election. A standby or a
-    # migration sets INITIAL_MASTER when it takes over.
+    # A wrong guess is corrected by any Sentinel that knows of a later election. INITIAL_MASTER is set
+    # only in a release that has taken over from an outside master (a standby or a migration).
     initial_master() {
       local master
       master=$(remembered_master)
@@ -832,21 +851,34 @@ data:
     # Changes:   nothing.
     . /etc/redis/library.sh
 
-    # describe HOST: prints pod, role, keys, last write, state of the disk, and last write in seconds.
+    # describe HOST: prints pod, role, keys, last write, state of the disk; then, for ranking, the last
+    # write in seconds, and the replication id and offset.
     describe() {
-      local position info role=down keys=- disk time=-
+      local position info role=down keys=- disk time=- replication=''
       position=$(list_members | grep -nxF "$1")
       if info=$(redis_info "$1"); then
         role=replica
         is_master "$info" && role=master
         is_loading "$info" && role=loading
         keys=$(key_count "$info")
+        is_linked "$info" ||
+          replication="$(field "$info" master_replid) $(field "$info" slave_repl_offset)"
       fi
       # From report-disk.sh. Any client can name itself, so only a local one counts.
       disk=$(ask 26379 "$1" CLIENT LIST | sed -n 's/.* addr=127.0.0.1:.* name=disk:\([^ ]*\).*/\1/p')
       disk=${disk:-unknown:0}
       [ "${disk#*:}" = 0 ] || time=$(date -u -d "@${disk#*:}" +%FT%TZ)
-      echo "${POD_NAME%-*}-$((${position%%:*} - 1)) $role $keys $time ${disk%:*} ${disk#*:}"
+      echo "${POD_NAME%-*}-$((${position%%:*} - 1)) $role $keys $time ${disk%:*} ${disk#*:}" \
+        "$replication"
+    }
+
+    # Among replicas that lost the same master, the offset tells exactly which ones lack writes. That
+    # beats the time of a file, which is also new after a full sync.
+    mark_stale() {
+      sort -k 8,8nr | awk '
+        $8 > best[$7] { best[$7] = $8 }
+        $2 == "replica" && $8 < best[$7] { $2 = "stale" }
+        { print }' | cut -d ' ' -f 1-6
     }
 
     # Reads the lines of `describe`, newest first. Only a running replica with keys can be taken.
@@ -861,13 +893,13 @@ data:
         }
         END {
           if (stop) print stop
-          else if (!copies) print note "No running member has keys. See the logs."
+          else if (!copies) print note "No running copy to take. See the logs."
           else if (copies == 1) print note "Take the newest running copy:" commands
           else print note "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
         }'
     }
 
-    members=$(in_parallel "$MEMBERS" describe | sort)
+    members=$(in_parallel "$MEMBERS" describe | mark_stale | sort)
     printf '%-20s %-8s %10s  %-21s %s%.0s\n' POD REDIS KEYS 'LAST WRITE' 'COPY ON DISK' '' $members
     echo "$members" | sort -k 6,6nr | print_advice
   step-down.sh: |
@@ -883,17 +915,15 @@ data:
     [ "$OLD_MASTER" = "$SELF" ] || exit 0
 
     # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-    until info=$(redis_info "$LOCALHOST"); do
+    until info=$(local_info); do
       sleep "$RETRY_SECONDS"
     done
 
     if is_master "$info" && [ "$(master_named_by "$LOCALHOST")" = "$NEW_MASTER" ]; then
       log "replaced by $NEW_MASTER: stepping down"
       hold_back "$LOCALHOST"
-      redis_ok "$LOCALHOST" REPLICAOF "$NEW_MASTER" 6379
       # As Sentinel does: clients reconnect, and ask for the master again.
-      redis "$LOCALHOST" CLIENT KILL TYPE normal > /dev/null
-      redis "$LOCALHOST" CLIENT KILL TYPE pubsub > /dev/null
+      send "REPLICAOF $NEW_MASTER 6379" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
     fi
   stop-redis.sh: |
     #!/bin/sh
@@ -910,10 +940,6 @@ data:
     # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
     insist() {
       retry $((DEADLINE - $(now))) "$@"
-    }
-
-    own_info() {
-      insist redis_info "$LOCALHOST"
     }
 
     refresh_sentinel() {
@@ -946,7 +972,7 @@ data:
     }
 
     has_connected_member() {
-      own_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
+      insist local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
     }
 
     # catch_up OFFSET REPLICAS: the slow path. REPLICAS is the output of classify.
@@ -954,7 +980,7 @@ data:
       local replicas="$2" stale
       log 'rejecting writes until a replica can take over'
       # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
-      insist redis_ok "$LOCALHOST" CONFIG SET min-replicas-to-write 99 &&
+      insist configure min-replicas-to-write 99 &&
         insist redis_ok "$LOCALHOST" CLIENT UNPAUSE
       while ! has "$replicas" successor && has_connected_member && [ "$(now)" -lt "$DEADLINE" ]; do
         sleep "$RETRY_SECONDS"
@@ -983,17 +1009,17 @@ data:
         retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
         refresh_sentinel
       fi
-      redis_ok "$LOCALHOST" CONFIG SET hz 100 # notice SIGTERM within 10 ms, not 100
+      configure hz 100 # notice SIGTERM within 10 ms, not 100
       sleep "$HEAD_START_SECONDS"
 
       # Safety: from here on no write is acknowledged. Paused clients are disconnected at the exit.
       insist redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-      offset=$(field "$(own_info)" master_repl_offset)
+      offset=$(field "$(insist local_info)" master_repl_offset)
       replicas=$(in_parallel "$OTHERS" classify "$offset")
       if ! has "$replicas" successor || [ -n "$(field "$replicas" stale)" ]; then
         catch_up "$offset" "$replicas"
       fi
-      redis_ok "$LOCALHOST" CONFIG SET shutdown-timeout 0 # do not wait for the replicas again
+      configure shutdown-timeout 0 # do not wait for the replicas again
     }
 
     main() {
@@ -1004,8 +1030,8 @@ data:
       log 'holding back this member'
       insist hold_back "$LOCALHOST"
       # Safety: until Sentinel has noticed that, it may still promote this replica.
-      is_master "$(own_info)" || sleep "$NOTICE_SECONDS"
-      if is_master "$(own_info)"; then
+      is_master "$(insist local_info)" || sleep "$NOTICE_SECONDS"
+      if is_master "$(insist local_info)"; then
         hand_over
       fi
     }
@@ -1593,7 +1619,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-ceeec81b
+            name: redis-config-4a1b8f1f
           name: config
         - emptyDir:
             medium: Memory

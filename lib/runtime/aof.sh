@@ -13,7 +13,7 @@ data_file() {
   ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
 }
 
-# Prints whether Redis would load all data that this member had: complete, incomplete or empty.
+# Prints whether the disk has what Redis last had in memory: complete, incomplete or empty.
 disk_state() {
   if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
     echo incomplete
@@ -26,10 +26,10 @@ disk_state() {
   fi
 }
 
-# Prints the time of the newest data in seconds since 1970, or 0.
+# Prints when the AOF was last written, in seconds since 1970, or 0. A full sync counts as a write.
 last_write() {
-  date -r "$LAST_WRITE" +%s 2> /dev/null || date -r "$(data_file)" +%s 2> /dev/null || echo 0
-}
+  date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
+} 2> /dev/null
 
 # Runs just before Redis starts, when init.sh has acted on disk_state.
 prepare_disk() {
@@ -41,7 +41,7 @@ prepare_disk() {
 # An intact file ends in a newline. Redis itself drops a last command that is cut short.
 trim_zeros() {
   local zeros
-  if [ -s "$1" ] && [ "$(tail -c 1 "$1" | tr -c '\0' x | tr '\0' 0)" = 0 ]; then
+  if [ -s "$1" ] && tail -c 1 "$1" | od -An -tx1 | grep -q 00; then
     zeros=$(tr -c '\0' '\n' < "$1" | tr '\0' 0 | tail -n 1 | wc -c)
     log "removing $zeros zero bytes from the end of $1"
     truncate -s $(($(stat -c %s "$1") - zeros)) "$1"

@@ -28,6 +28,6 @@ while true; do
   sleep "$WARM_UP_SECONDS"
   flock "$REDIS_LOCK" true # blocks until Redis exits
   if hears_majority && was_master_until_now; then
-    log "master exited; failover: $(ask 26379 "$LOCALHOST" SENTINEL FAILOVER "$MASTER_NAME")"
+    log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
   fi
 done

@@ -4,21 +4,16 @@
 #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
 . /etc/redis/startup.sh
 
-# Each of them answers, and has priority 0.
-no_other_is_promotable() {
+# all_others TEST: every other member answers, and its INFO passes the test.
+all_others() {
   local member
   for member in $OTHERS; do
-    has_priority_zero "$(redis_info "$member")" || return 1
+    "$1" "$(redis_info "$member")" || return 1
   done
 }
 
-others_are_empty() {
-  local member info
-  for member in $OTHERS; do
-    info=$(redis_info "$member")
-    has_priority_zero "$info" && ! is_loading "$info" || return 1
-    [ "$(key_count "$info")" = 0 ] || return 1
-  done
+is_empty() {
+  has_priority_zero "$1" && ! is_loading "$1" && [ "$(key_count "$1")" = 0 ]
 }
 
 # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
@@ -29,10 +24,10 @@ reason_to_wait() {
   elif [ "$1" = "$SELF" ]; then
     case $(disk_state) in
       complete)
-        no_other_is_promotable || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
+        all_others has_priority_zero || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
           echo 'Sentinel may still promote a member that kept running'
         ;;
-      empty) others_are_empty || echo 'this disk is empty, so all others must be up and empty' ;;
+      empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;
       *) echo 'this disk is incomplete, or appendonly was changed' ;;
     esac
   fi

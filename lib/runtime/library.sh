@@ -9,8 +9,8 @@
 #   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
 #   released    replica-priority 100, replica-announced yes
 #
-# Every Redis starts held back. replica-announced distinguishes that from an operator's priority 0,
-# which lasts until Redis restarts or becomes master.
+# Every Redis starts held back. An operator's priority 0 on a released replica looks different (it
+# is still announced), and lasts until that Redis restarts or becomes master.
 #
 #   CONTAINER  SCRIPT          WHEN             WHAT
 #   redis      init.sh         start            waits until it is safe to start, runs Redis
@@ -36,7 +36,8 @@ PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
 LOCALHOST=127.0.0.1
 
 # The pod sets POD_NAME, and MEMBERS: the addresses of the per-pod Services, in pod order.
-# In a Job, SELF is empty.
+# A recreated Service has a new address: delete all pods together to make them learn it.
+# In a pod that is no member (the optional backup Jobs), SELF is empty.
 ORDINAL="${POD_NAME##*-}"
 MEMBER_COUNT=0
 SELF=''
@@ -111,9 +112,33 @@ redis_info() {
   is_master "$info" || has "$info" role:slave
 }
 
+local_info() {
+  redis_info "$LOCALHOST"
+}
+
+# configure DIRECTIVE VALUE...: changes this pod's Redis until it restarts.
+configure() {
+  redis_ok "$LOCALHOST" CONFIG SET "$@"
+}
+
+# send COMMAND...: sends several commands to this pod's Redis, on one connection.
+send() {
+  printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+}
+
+# sentinel SUBCOMMAND...: asks this pod's Sentinel.
+sentinel() {
+  ask 26379 "$LOCALHOST" SENTINEL "$@"
+}
+
 # sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
 sentinel_info() {
-  ask 26379 "$LOCALHOST" SENTINEL "$1" "$MASTER_NAME" | paste -d : - -
+  sentinel "$1" "$MASTER_NAME" | paste -d : - -
+}
+
+# In the opinion of this pod's Sentinel.
+is_master_down() {
+  sentinel_info MASTER | grep -q s_down
 }
 
 # master_named_by HOST: the address that this Sentinel gives to clients.
@@ -147,8 +172,7 @@ hold_back() {
 
 # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
 tune_sentinel() {
-  [ "$(ask 26379 "$LOCALHOST" SENTINEL DEBUG info-period "$1" \
-    min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+  [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
 }
 
 # --- Reading replies. INFO is the output of redis_info or sentinel_info.
@@ -188,7 +212,7 @@ has_priority_zero() {
   has "$1" slave_priority:0
 }
 
-# Not true of a standby or during a migration, when the master is outside the release.
+# Always true, unless the release is set up to replicate from outside (a standby or a migration).
 follows_member() {
   has "$MEMBERS" "$(field "$1" master_host)"
 }

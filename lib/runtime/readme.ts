@@ -35,8 +35,8 @@ function noMaster({ name, members, failover }: Release, { durable }: ReadmeSetti
   return [
     'NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.',
     `1. Get ${failover.quorum} of the ${members} pods running, and read their logs. ${care}.`,
-    '2. Compare the copies, from any running pod. This only reads, and prints the command for step 3:',
-    `     kubectl exec ${name}-0 -- sh /etc/redis/status.sh`,
+    '2. Compare the copies, from any running pod N. This only reads, and prints the command for step 3:',
+    `     kubectl exec ${name}-N -- sh /etc/redis/status.sh`,
     "3. If the last master can't come back with its data, run that command. The copy that you choose",
     `   OVERWRITES all others, even a master that returns later.${durable ? ' Snapshot volumes you may need first.' : ''}`,
   ];
@@ -88,7 +88,7 @@ function chores({ name, failover }: Release, { durable }: ReadmeSettings): strin
           `After a full restart, the last master first waits up to ${promotionSeconds} s for any pod that is missing.`,
         ]
       : []),
-    "A dead node's pod stays down until the node returns or you delete the node.",
+    "A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.",
     `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.`,
     ...(durable
       ? [

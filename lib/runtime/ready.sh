@@ -5,7 +5,7 @@
 # The liveness probes are a plain PING without a login: any reply, even NOAUTH, counts as alive.
 . /etc/redis/library.sh
 
-if ! info=$(redis_info "$LOCALHOST"); then
+if ! info=$(local_info); then
   die "no answer from Redis; see its log. $info"
 elif is_loading "$info"; then
   die 'loading its data'

@@ -8,7 +8,7 @@
 is_in_sync() {
   local master info
   is_linked "$1" && master=$(redis_info "$(field "$1" master_host)") || return 1
-  info=$(redis_info "$LOCALHOST")
+  info=$(local_info)
   has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
 }
 
@@ -16,7 +16,7 @@ is_in_sync() {
 release() {
   local priority=100
   has_priority_zero "$1" || priority=$(field "$1" slave_priority)
-  redis_ok "$LOCALHOST" CONFIG SET replica-priority "$priority" replica-announced yes &&
+  configure replica-priority "$priority" replica-announced yes &&
     log 'in sync: released, Sentinel may promote this replica'
 }
 
@@ -24,24 +24,21 @@ release() {
 reconcile() {
   ! is_loading "$1" || return 1
   reconcile_disk "$1"
-  if is_master "$1" && ! is_master "$2"; then
-    hold_back "$LOCALHOST" || return
-    log 'master: held back, in case it returns stale'
-  elif is_held_back "$1" && follows_member "$1"; then
-    # A Sentinel that still takes our master for down would replace it with this replica.
-    is_in_sync "$1" && ! sentinel_info MASTER | grep -q s_down &&
-      [ ! -e "$STOPPING" ] && release "$1" || return
-  fi
-  # Only now: a replica that has loaded a copy, but not caught up, must not look newest.
   if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
     rm "$LAST_WRITE"
+  fi
+  if is_master "$1" && ! is_master "$2"; then
+    hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
+  elif is_held_back "$1" && follows_member "$1"; then
+    # A Sentinel that still takes our master for down would replace it with this replica.
+    is_in_sync "$1" && ! is_master_down && [ ! -e "$STOPPING" ] && release "$1"
   fi
 }
 
 main() {
   previous=''
   while true; do
-    if info=$(redis_info "$LOCALHOST") && reconcile "$info" "$previous"; then
+    if info=$(local_info) && reconcile "$info" "$previous"; then
       previous=$info
       sleep "$IDLE_SECONDS"
     else

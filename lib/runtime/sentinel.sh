@@ -18,8 +18,8 @@ remembered_master() {
   [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
 }
 
-# A wrong guess is corrected by any Sentinel that knows of a later election. A standby or a
-# migration sets INITIAL_MASTER when it takes over.
+# A wrong guess is corrected by any Sentinel that knows of a later election. INITIAL_MASTER is set
+# only in a release that has taken over from an outside master (a standby or a migration).
 initial_master() {
   local master
   master=$(remembered_master)

@@ -22,7 +22,7 @@ disk_state() {
 # more than its snapshot: everything until it lost its master.
 last_write() {
   local info seconds
-  info=$(redis_info "$LOCALHOST")
+  info=$(local_info)
   seconds=$(field "$info" master_link_down_since_seconds)
   if is_master "$info" || is_linked "$info"; then
     now

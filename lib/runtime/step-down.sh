@@ -10,15 +10,13 @@ NEW_MASTER="$6"
 [ "$OLD_MASTER" = "$SELF" ] || exit 0
 
 # Redis may hang. Sentinel kills this script after a minute, and runs it again later.
-until info=$(redis_info "$LOCALHOST"); do
+until info=$(local_info); do
   sleep "$RETRY_SECONDS"
 done
 
 if is_master "$info" && [ "$(master_named_by "$LOCALHOST")" = "$NEW_MASTER" ]; then
   log "replaced by $NEW_MASTER: stepping down"
   hold_back "$LOCALHOST"
-  redis_ok "$LOCALHOST" REPLICAOF "$NEW_MASTER" 6379
   # As Sentinel does: clients reconnect, and ask for the master again.
-  redis "$LOCALHOST" CLIENT KILL TYPE normal > /dev/null
-  redis "$LOCALHOST" CLIENT KILL TYPE pubsub > /dev/null
+  send "REPLICAOF $NEW_MASTER 6379" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
 fi

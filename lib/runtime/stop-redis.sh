@@ -14,10 +14,6 @@ insist() {
   retry $((DEADLINE - $(now))) "$@"
 }
 
-own_info() {
-  insist redis_info "$LOCALHOST"
-}
-
 refresh_sentinel() {
   tune_sentinel "$REFRESH_PERIOD_MS"
   sleep "$REFRESH_SECONDS"
@@ -48,7 +44,7 @@ classify() {
 }
 
 has_connected_member() {
-  own_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
+  insist local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
 }
 
 # catch_up OFFSET REPLICAS: the slow path. REPLICAS is the output of classify.
@@ -56,7 +52,7 @@ catch_up() {
   local replicas="$2" stale
   log 'rejecting writes until a replica can take over'
   # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
-  insist redis_ok "$LOCALHOST" CONFIG SET min-replicas-to-write 99 &&
+  insist configure min-replicas-to-write 99 &&
     insist redis_ok "$LOCALHOST" CLIENT UNPAUSE
   while ! has "$replicas" successor && has_connected_member && [ "$(now)" -lt "$DEADLINE" ]; do
     sleep "$RETRY_SECONDS"
@@ -85,17 +81,17 @@ hand_over() {
     retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
     refresh_sentinel
   fi
-  redis_ok "$LOCALHOST" CONFIG SET hz 100 # notice SIGTERM within 10 ms, not 100
+  configure hz 100 # notice SIGTERM within 10 ms, not 100
   sleep "$HEAD_START_SECONDS"
 
   # Safety: from here on no write is acknowledged. Paused clients are disconnected at the exit.
   insist redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-  offset=$(field "$(own_info)" master_repl_offset)
+  offset=$(field "$(insist local_info)" master_repl_offset)
   replicas=$(in_parallel "$OTHERS" classify "$offset")
   if ! has "$replicas" successor || [ -n "$(field "$replicas" stale)" ]; then
     catch_up "$offset" "$replicas"
   fi
-  redis_ok "$LOCALHOST" CONFIG SET shutdown-timeout 0 # do not wait for the replicas again
+  configure shutdown-timeout 0 # do not wait for the replicas again
 }
 
 main() {
@@ -106,8 +102,8 @@ main() {
   log 'holding back this member'
   insist hold_back "$LOCALHOST"
   # Safety: until Sentinel has noticed that, it may still promote this replica.
-  is_master "$(own_info)" || sleep "$NOTICE_SECONDS"
-  if is_master "$(own_info)"; then
+  is_master "$(insist local_info)" || sleep "$NOTICE_SECONDS"
+  if is_master "$(insist local_info)"; then
     hand_over
   fi
 }

@@ -10,7 +10,7 @@ checksum() {
 
 # Redis rejects a certificate that does not match its key, which would keep Sentinel from starting.
 reload_redis() {
-  redis_ok "$LOCALHOST" CONFIG SET tls-ca-cert-file /run/tls/ca.crt \
+  configure tls-ca-cert-file /run/tls/ca.crt \
     tls-cert-file /run/tls/tls.crt tls-key-file /run/tls/tls.key
 }
 

@@ -21,6 +21,6 @@ is_settled() {
 while sleep "$IDLE_SECONDS"; do
   if has_stale_votes && is_settled; then
     log 'resetting Sentinel, which still holds votes against the previous master'
-    ask 26379 "$LOCALHOST" SENTINEL RESET "$MASTER_NAME" > /dev/null
+    sentinel RESET "$MASTER_NAME" > /dev/null
   fi
 done

@@ -49,7 +49,7 @@ it.each([...RELEASES, ...WITH_OTHER_CARDS])(
 
 it('has the names of the release in its commands', () => {
   const { README } = render({ masterName: 'primary' }, 'orders').files;
-  expect(README).toContain('kubectl exec orders-0 -- sh /etc/redis/status.sh');
+  expect(README).toContain('kubectl exec orders-N -- sh /etc/redis/status.sh');
   expect(README).toContain('pvc/data-orders-N pod/orders-N');
   expect(README).toContain('orders:26379 for "primary"');
 });

@@ -76,7 +76,7 @@ test.each([
       );
       await release.crash(master);
       release.start(restarted);
-      const table = /unknown\n.* replica +10 .*Z.*\n.* replica +1 .*Z.*\nWARNING/;
+      const table = /unknown\n.* (replica|stale) +10 .*Z.*\n.* replica +1 .*Z.*\nWARNING/;
       expect(await status(release, restarted, table)).toEqual([keptRunning]);
       expect((await release.script(keptRunning, 'choose-copy.sh')).code).toBe(0);
       expect(await release.settled()).toBe(keptRunning);
@@ -85,6 +85,30 @@ test.each([
   },
   120_000,
 );
+
+test('status.sh names the replica with the most writes, even if the other has the newer file', async () => {
+  await withRelease('valkey-9.1', {}, async (release) => {
+    const master = await release.settled();
+    const [ahead, behind] = [(master + 1) % 3, (master + 2) % 3];
+    for (const replica of [ahead, behind])
+      await release.ask(replica, (redis) => redis.config('SET', 'replica-priority', 0));
+    await release.ask(master, async (redis) => [
+      await redis.set('a', 1),
+      await redis.wait(2, 5000),
+    ]);
+    release.network.cut(behind, [master]);
+    await release.ask(master, async (redis) => [
+      await redis.set('b', 2),
+      await redis.wait(1, 5000),
+    ]);
+    await release.crash(master);
+    await release.ask(behind, (redis) => redis.call('CLIENT', 'KILL', 'TYPE', 'master'));
+    release.network.heal();
+    execSync(`touch -d '1 minute' data-${behind}/appendonlydir/*`, { cwd: release.folder });
+    await sleep(5500); // until report-disk.sh has seen that
+    expect(await status(release, ahead, / stale .*Z/)).toEqual([ahead]);
+  });
+}, 120_000);
 
 test('a release that is deleted and applied again has its data, although its Services have new addresses', async () => {
   await withRelease('valkey-9.1', {}, async (old) => {
