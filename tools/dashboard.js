@@ -101,9 +101,9 @@ const neutral = [{ value: null, color: BLUE }];
 
 function build() {
   const roles = new statetimeline.PanelBuilder()
-    .title('Who is master')
+    .title('Member roles')
     .description(
-      'The role of each member. A hand-over or a failover moves the master to another row.',
+      'The role of each member. A switchover or a failover moves the master to another row.',
     )
     .datasource(SOURCE)
     .height(6)
@@ -112,7 +112,7 @@ function build() {
       {
         type: dashboard.MappingType.ValueToText,
         options: {
-          0: { text: 'does not answer', color: RED, index: 0 },
+          0: { text: 'not responding', color: RED, index: 0 },
           1: { text: 'replica', color: BLUE, index: 1 },
           2: { text: 'master', color: GREEN, index: 2 },
         },
@@ -120,9 +120,7 @@ function build() {
     ])
     .withTarget(query(ROLES, '{{pod}}'));
   return new dashboard.DashboardBuilder('Redis')
-    .description(
-      'A release of cdk8s-redis-ha: who is master, what clients notice, and how far the replicas are.',
-    )
+    .description('A cdk8s-redis-ha release: the current master, client impact and replication lag.')
     .tags(['redis', 'valkey', 'sentinel'])
     .timezone('browser')
     .refresh('30s')
@@ -149,7 +147,7 @@ function build() {
     )
     .annotation(
       new dashboard.AnnotationQueryBuilder()
-        .name('Hand-over or failover')
+        .name('Switchover or failover')
         .datasource(SOURCE)
         .enable(true)
         .iconColor(RED)
@@ -159,15 +157,16 @@ function build() {
     .withPanel(
       figure(
         'Masters',
-        'Exactly one is right.',
+        'There should be exactly one.',
         `count(redis_instance_info{${REDIS},role="master"}) or vector(0)`,
         fromOne,
       ),
     )
     .withPanel(
       figure(
-        'Replicas in time',
-        'The replicas that answered the master within four seconds. Without enough of them, the master refuses writes.',
+        'In-sync replicas',
+        'Replicas that acknowledged within four seconds. With too few of them, the master ' +
+          'rejects writes.',
         `count(redis_connected_slave_lag_seconds{${REDIS},slave_state="online"} <= 4) or vector(0)`,
         [
           { value: null, color: RED },
@@ -177,8 +176,8 @@ function build() {
     )
     .withPanel(
       figure(
-        'Masters that sentinels name',
-        'More than one: some clients are led to a member that takes no writes.',
+        'Masters reported by Sentinels',
+        'More than one: some clients are sent to a member that rejects writes.',
         `count(count by (master_address) (redis_sentinel_master_status{${SENTINEL}})) or vector(0)`,
         fromOne,
       ),
@@ -186,23 +185,23 @@ function build() {
     .withPanel(
       figure(
         'Sentinels without a majority',
-        'If no Sentinel can reach a majority, no member can take over from the master.',
+        'If no Sentinel can reach a majority, there is no failover.',
         `count(redis_sentinel_master_ckquorum_status{${SENTINEL}} == 0) or vector(0)`,
         atMostZero,
       ),
     )
     .withPanel(
       figure(
-        'Changes of the master in a day',
-        'Planned hand-overs count too: a rolling update takes one or two.',
+        'Master changes in a day',
+        'Switchovers count too: a rolling update causes one or two.',
         `changes(max(redis_sentinel_master_config_epoch{${SENTINEL}})[1d:1m])`,
         neutral,
       ),
     )
     .withPanel(
       figure(
-        'Members that answer',
-        'The number of redis processes that answer.',
+        'Members up',
+        'The number of Redis servers that respond.',
         `count(redis_up{${REDIS}} == 1) or vector(0)`,
         neutral,
       ),
@@ -211,7 +210,8 @@ function build() {
     .withPanel(
       lines(
         'Writes',
-        'The data that the master writes to its replicas, without pauses while clients write. A gap is a stall of all writes.',
+        "The master's replication stream, which is continuous while clients write. A gap means " +
+          'that all writes stalled.',
         'Bps',
         [[`max(rate(redis_master_repl_offset{${REDIS}}[$__rate_interval]))`, 'written']],
       ).span(12),
@@ -219,7 +219,7 @@ function build() {
     .withPanel(
       lines(
         'Refused commands',
-        'What clients got instead of an answer. NOREPLICAS, MISCONF and OOM: the master refuses writes.',
+        'Error replies to clients. NOREPLICAS, MISCONF and OOM: the master rejects writes.',
         'ops',
         [[`sum by (err) (rate(redis_errors_total{${REDIS}}[$__rate_interval]))`, '{{err}}']],
       ).span(12),
@@ -228,15 +228,15 @@ function build() {
     .withPanel(
       steps(
         'Failovers',
-        'The number of the last failover, as each sentinel knows it. A step is a hand-over or a failover.',
+        'The epoch of the last failover, per Sentinel. Each step is a switchover or a failover.',
         'none',
         [[`max by (pod) (redis_sentinel_master_config_epoch{${SENTINEL}})`, '{{pod}}']],
       ),
     )
     .withPanel(
       steps(
-        'Agreement of the sentinels',
-        'How many sentinels name each address as master. All should name one.',
+        'Sentinel agreement',
+        'How many Sentinels report each address as master. All should agree.',
         'none',
         [
           [
@@ -247,36 +247,46 @@ function build() {
       ),
     )
     .withPanel(
-      steps('Sentinels and replicas', 'What the sentinel with the worst view reaches.', 'none', [
-        [`min(redis_sentinel_master_ok_sentinels{${SENTINEL}})`, 'sentinels'],
-        [`min(redis_sentinel_master_ok_slaves{${SENTINEL}})`, 'replicas'],
-      ]),
+      steps(
+        'Sentinels and replicas',
+        'How many are reachable from the Sentinel with the worst view.',
+        'none',
+        [
+          [`min(redis_sentinel_master_ok_sentinels{${SENTINEL}})`, 'sentinels'],
+          [`min(redis_sentinel_master_ok_slaves{${SENTINEL}})`, 'replicas'],
+        ],
+      ),
     )
     .withRow(new dashboard.RowBuilder('Replication'))
     .withPanel(
-      lines('Time behind', "The age of each replica's last answer to the master.", 's', [
+      lines('Time behind', "Time since each replica's last acknowledgement.", 's', [
         [`max by (slave_ip) (redis_connected_slave_lag_seconds{${REDIS}})`, '{{slave_ip}}'],
       ]),
     )
     .withPanel(
-      lines('Data behind', 'What the master has written and a replica has not.', 'bytes', [
+      lines(
+        'Data behind',
+        'Data that the master has written and a replica has not yet received.',
+        'bytes',
         [
-          `scalar(max(redis_master_repl_offset{${REDIS}})) - max by (slave_ip) (redis_connected_slave_offset_bytes{${REDIS}})`,
-          '{{slave_ip}}',
+          [
+            `scalar(max(redis_master_repl_offset{${REDIS}})) - max by (slave_ip) (redis_connected_slave_offset_bytes{${REDIS}})`,
+            '{{slave_ip}}',
+          ],
         ],
-      ]),
+      ),
     )
     .withPanel(
       lines(
-        'Copies of all data',
-        'Replicas that could not go on where they were. Again and again is a loop.',
+        'Full syncs',
+        'Replicas that could not resume with a partial sync. Repeated full syncs indicate a loop.',
         'none',
         [[`sum(increase(redis_replica_resyncs_full{${REDIS}}[$__rate_interval]))`, 'copies']],
       ),
     )
     .withRow(new dashboard.RowBuilder('Load'))
     .withPanel(
-      lines('Commands', 'The commands of clients, of replicas and of the release itself.', 'ops', [
+      lines('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
         [
           `sum by (pod) (rate(redis_commands_processed_total{${REDIS}}[$__rate_interval]))`,
           '{{pod}}',
@@ -284,21 +294,16 @@ function build() {
       ]),
     )
     .withPanel(
-      lines(
-        'Time per command',
-        'The mean time that the server takes for a command, without the network.',
-        's',
+      lines('Time per command', 'Mean server time per command, excluding the network.', 's', [
         [
-          [
-            `sum by (pod) (rate(redis_commands_duration_seconds_total{${REDIS}}[$__rate_interval]))` +
-              ` / sum by (pod) (rate(redis_commands_total{${REDIS}}[$__rate_interval]))`,
-            '{{pod}}',
-          ],
+          `sum by (pod) (rate(redis_commands_duration_seconds_total{${REDIS}}[$__rate_interval]))` +
+            ` / sum by (pod) (rate(redis_commands_total{${REDIS}}[$__rate_interval]))`,
+          '{{pod}}',
         ],
-      ),
+      ]),
     )
     .withPanel(
-      lines('Clients', 'The connections of clients.', 'none', [
+      lines('Clients', 'Client connections.', 'none', [
         [`max by (pod) (redis_connected_clients{${REDIS}})`, '{{pod}}'],
       ]),
     )
@@ -310,8 +315,8 @@ function build() {
     )
     .withPanel(
       lines(
-        'Keys that left by themselves',
-        'Evicted: the memory was full. Expired: their time was over.',
+        'Evicted and expired keys',
+        'Evicted: the memory was full. Expired: their TTL ran out.',
         'ops',
         [
           [`sum(rate(redis_evicted_keys_total{${REDIS}}[$__rate_interval]))`, 'evicted'],
@@ -320,7 +325,7 @@ function build() {
       ),
     )
     .withPanel(
-      lines('Hits', 'The part of reads that found a key.', 'percentunit', [
+      lines('Hits', 'The share of reads that found a key.', 'percentunit', [
         [
           `sum(rate(redis_keyspace_hits_total{${REDIS}}[$__rate_interval])) / ` +
             `(sum(rate(redis_keyspace_hits_total{${REDIS}}[$__rate_interval])) + sum(rate(redis_keyspace_misses_total{${REDIS}}[$__rate_interval])) > 0)`,
@@ -330,15 +335,12 @@ function build() {
     )
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
     .withPanel(
-      steps(
-        'Members that take writes',
-        'As each proxy sees it: one, or none without a master.',
-        'none',
-        [[`max by (pod) (haproxy_backend_active_servers{${PROXY},proxy="master"})`, '{{pod}}']],
-      ),
+      steps('Writable members', 'As each proxy sees it: one, or none without a master.', 'none', [
+        [`max by (pod) (haproxy_backend_active_servers{${PROXY},proxy="master"})`, '{{pod}}'],
+      ]),
     )
     .withPanel(
-      lines('Sessions', 'The connections of clients, by port.', 'none', [
+      lines('Sessions', 'Client connections, by port.', 'none', [
         [
           `sum by (proxy) (haproxy_frontend_current_sessions{${PROXY},proxy=~"master|replicas|sentinel"})`,
           '{{proxy}}',

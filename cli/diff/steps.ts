@@ -53,7 +53,9 @@ export const STEPS = {
     text: 'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. `diff` does this when it compares with the cluster.',
   },
   'empty-databases': {
-    text: 'Stop using the databases that go away, and move or delete their keys. `INFO keyspace` must not list them.',
+    text:
+      'Stop using the databases being removed, and move or delete their keys. `INFO keyspace` ' +
+      'must not list them.',
   },
   'stop-commands': { text: 'Stop sending the renamed commands until the rollout has finished.' },
   'stop-newer-commands': {
@@ -121,7 +123,7 @@ export const STEPS = {
       ),
   },
   'scale-down': {
-    text: 'Remove the surplus pods before the apply, so that no new Sentinel learns of them.',
+    text: 'Remove the extra pods before the apply, so that no new Sentinel learns of them.',
     actions: (change) => [
       { kind: 'scale', replicas: change.after.members, removes: removedOf(change) },
     ],
@@ -140,11 +142,13 @@ export const STEPS = {
     actions: () => [{ kind: 'orphan-pods' }],
   },
   'delete-jobs': {
-    text: 'Delete the Job. The apply creates it anew, and it runs again. If a restore or a copy has completed, remove its prop instead.',
+    text:
+      'Delete the Job. The apply recreates it, and it runs again. If a restore or a copy has ' +
+      'completed, remove its prop instead.',
     actions: (change) => [{ kind: 'delete', objects: changedJobs(change).map(referenceOf) }],
   },
   'delete-services': {
-    text: 'Delete the Service. The apply creates it anew, with a new address.',
+    text: 'Delete the Service. The apply recreates it, with a new address.',
     actions: (change) => [{ kind: 'delete', objects: reclassedServices(change).map(referenceOf) }],
   },
   apply: {

@@ -167,7 +167,9 @@ export const TABLE: readonly Row[] = [
     props: ['auth.acl'],
     verdict: 'steps',
     steps: RESTART,
-    why: 'Members log in to each other with another password, so a rolling update stops at the first pod.',
+    why:
+      'Members log in to each other with a different password, so a rolling update stops at ' +
+      'the first pod.',
     when: ({ before: { auth: one }, after: { auth: other } }) =>
       one !== other && one !== 'none' && other !== 'none',
   },
@@ -177,7 +179,9 @@ export const TABLE: readonly Row[] = [
     props: ['auth.{fromSecret,acl}.passwordlessDiscovery'],
     verdict: 'steps',
     steps: RESTART,
-    why: 'Members log in to Sentinel as another user, and clients must start or stop sending it a password.',
+    why:
+      'Members log in to Sentinel as a different user, and clients must start or stop sending ' +
+      'it a password.',
     when: (change) =>
       change.before.auth !== 'none' &&
       change.after.auth !== 'none' &&
@@ -193,7 +197,7 @@ export const TABLE: readonly Row[] = [
     ],
     verdict: 'steps',
     steps: ['copy-passwords', 'apply', 'wait'],
-    why: 'With another value, old and new members reject each other, or their clients.',
+    why: 'If the value differs, old and new members reject each other, or their clients.',
     when: (change) => movedPasswords(change).length > 0,
   },
   {
@@ -502,7 +506,7 @@ export const TABLE: readonly Row[] = [
   },
   {
     id: 'combined',
-    title: 'Combine changes that each need a rollout of their own',
+    title: 'Combine changes that each need their own rollout',
     props: ['members', 'placement.antiAffinity', 'redisConfig'],
     verdict: 'impossible',
     why: 'Changing `members`, changing persistence, ending a migration or standby, and restarting all pods each rely on the others staying as they are. New members also cannot be scheduled against the anti-affinity of the old pods.',
@@ -597,7 +601,7 @@ export const TABLE: readonly Row[] = [
     props: ['{migration,standby}.from'],
     verdict: 'steps',
     steps: ['check-source', 'apply', 'wait'],
-    why: 'Each new pod replaces its data with that of the new source.',
+    why: "Each new pod replaces its data with the new source's.",
     when: (change) =>
       Boolean(change.before.follows && change.after.follows) &&
       differs(change, ({ files }) => files['source.env']),
@@ -624,7 +628,7 @@ export const TABLE: readonly Row[] = [
   // Other immutable fields
   {
     id: 'job',
-    title: 'Change the pod of an existing Job',
+    title: 'Change the pod template of an existing Job',
     props: [
       'restore.{image,from,backup,namespace,release}',
       'copy.{from,caSecret}',
@@ -657,8 +661,10 @@ export const TABLE: readonly Row[] = [
     title: 'Change the primary IP family',
     props: ['services.ipFamilies'],
     verdict: 'impossible',
-    why: 'The primary family of a Service is immutable, and members know each other by the addresses of their Services.',
-    instead: `Add the new family in second place. Or: ${COPY}`,
+    why:
+      'The primary family of a Service is immutable, and members connect to each other by ' +
+      'their Service IPs.',
+    instead: `Add the new family as the secondary one. Or: ${COPY}`,
     when: ({ pairs }) =>
       pairs.some(({ before, after }) => {
         const family = after.spec?.ipFamilies?.[0];

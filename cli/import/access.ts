@@ -45,13 +45,15 @@ export function reportLostRestrictions(translation: Translation): void {
       continue;
     const text = JSON.stringify(value);
     if (RESTRICTION.test(text))
-      warn('it restricts access, and the release does not have it: set auth, tls or networkPolicy');
+      warn(
+        'it restricts access, and the release has no equivalent: set auth, tls or networkPolicy',
+      );
     else if (isOpen && rule.why === START)
       warn("the release has no password, and import can't tell whether this sets one");
     else if (key.endsWith('networkPolicy.enabled') && !isOff(value) && isPolicyOpen(translation))
-      warn('the release has one policy for members and proxies, which is off: set networkPolicy');
+      warn('members and proxies share one NetworkPolicy, which is disabled: set networkPolicy');
     else if (isExposed && hasSourceRanges(key, value))
-      warn('the load balancer accepts every address: set loadBalancerSourceRanges in services');
+      warn('the load balancer accepts any address: set loadBalancerSourceRanges in services');
   }
   // The values may be for a different chart, or a version newer than its table.
   const missing = [
@@ -63,7 +65,7 @@ export function reportLostRestrictions(translation: Translation): void {
     if (!isEmpty(value) && !isOff(value) && missing.some((each) => each.test(path.join('.'))))
       translation.addEntry(key, {
         outcome: 'dangerous',
-        why: 'import does not know this key, and the release lacks the protection that it seems to ask for',
+        why: 'this key is unknown, and seems to enable a protection that the release lacks',
       });
 }
 

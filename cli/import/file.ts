@@ -2,6 +2,7 @@ import * as yaml from 'yaml';
 import { STRUCTS } from '../../imports/props';
 import { defaultComment } from './default-comments';
 import type { ImportedRelease } from './import';
+import { wrapped } from './terminal';
 import type { Path, Tree } from './tree';
 
 /** The prop order of the reference documentation. */
@@ -17,7 +18,11 @@ export function ordered(release: Tree): Tree {
 /** Renders the release file, with each chart default's comment shown once. */
 export function releaseFile({ chart, release, entries }: ImportedRelease): string {
   const document = new yaml.Document(ordered(release));
-  document.commentBefore = ` Made from values of ${chart.name}. The lines with a comment are not in the values: they keep what the chart did by default.`;
+  document.commentBefore = commentText(
+    `Imported from ${chart.name} values. Settings with a comment are not in your values: ` +
+      "they preserve the chart's defaults.",
+    0,
+  );
   const written = new Set<string>();
   for (const { isChartDefault, prop } of entries) {
     if (!isChartDefault || prop === undefined || written.has(defaultComment(prop))) continue;
@@ -40,5 +45,12 @@ function comment(
   const pair = yaml.isMap(contents)
     ? contents.items.find(({ key }) => String(key) === path[path.length - 1])
     : undefined;
-  if (yaml.isScalar(pair?.key)) pair.key.commentBefore = ` ${text}`;
+  if (yaml.isScalar(pair?.key)) pair.key.commentBefore = commentText(text, path.length - 1);
+}
+
+/** Wraps a comment at 80 columns, for a key that is nested `depth` levels deep. */
+function commentText(text: string, depth: number): string {
+  return wrapped(text, 78 - 2 * depth)
+    .map((line) => ` ${line}`)
+    .join('\n');
 }

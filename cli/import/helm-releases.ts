@@ -58,7 +58,7 @@ export function refuseOperators(documents: readonly Tree[]): void {
     if (isResource || section !== undefined)
       refuse({
         prop: 'values',
-        reason: 'resources of operators are not supported',
+        reason: 'operator custom resources are not supported',
         got: isResource ? kind : section,
         allowed: 'the values of a Helm chart that runs the servers itself',
         fix: 'start a release file with `cdk8s-redis-ha init`, and copy the settings by hand',

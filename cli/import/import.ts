@@ -120,7 +120,7 @@ export function importValues(
   for (const key of releases.flatMap(({ references }) => references))
     translation.addEntry(key, {
       outcome: 'dangerous',
-      why: 'import does not see these values, which may restrict access: pass them as further files',
+      why: "import can't read these values, which may restrict access: pass them as additional files",
     });
   const secret = { name: `${oldName}${chart.secretSuffix ?? ''}`, key: chart.secretKey };
   const steps = [
@@ -176,12 +176,16 @@ function besideValues(key: string, sections: readonly ValuesSection[]): EntryDet
 
 function assumptionStep({ name }: Chart, others: readonly Chart[]): string {
   const names = others.map((chart) => chart.name).join(' or ');
-  return `These values fit several charts, and are read as those of ${name}. If \`helm list\` shows ${names}, import again with --chart.`;
+  return (
+    `These values match several charts, and were read as ${name} values. If \`helm list\` ` +
+    `shows ${names}, import again with --chart.`
+  );
 }
 
 const MODULES = 'If it has JSON, search, Bloom or time series data, set `modules` first.';
 const DATA =
-  'The release starts without data. To take over that of the running server, read docs/how-to/move-a-running-redis.md.';
+  "The release starts empty. To migrate the running server's data, see " +
+  'docs/how-to/move-a-running-redis.md.';
 
 /**
  * Without maxmemory, a chart stores data until it is OOM-killed. A release stores only what fits
@@ -192,7 +196,7 @@ function memoryStep(manifests: string): string {
   return `The release has a maxmemory of ${maxmemory}. If the running server has more data, raise resources.redis.memoryLimit: \`redis-cli info memory\` shows used_memory_human.`;
 }
 
-const VALUES = { kind: 'a file with values', empty: 'the file has no values' };
+const VALUES = { kind: 'a values file', empty: 'the file has no values' };
 
 function contentsOf({ name, text }: ValuesFile): Tree[] {
   return documentsOf(text, VALUES).map(({ content, fault, positionOf }) => {
@@ -204,7 +208,7 @@ function contentsOf({ name, text }: ValuesFile): Tree[] {
     if (isTree(content)) return content;
     const problem = fault ?? {
       ...positionOf(''),
-      text: 'values are a map of keys: pass the file that helm gets with --values',
+      text: 'values must be a map: pass the file that you give to helm --values',
     };
     throw new YamlFileError([{ file: name, ...problem }]);
   });
@@ -230,14 +234,13 @@ function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
   if (found.length === 1) return found[0];
   return refuse({
     prop: 'values',
-    reason:
-      found.length === 0 ? 'the file has no values of a chart' : 'the file has several releases',
+    reason: found.length === 0 ? 'the file has no chart values' : 'the file has several releases',
     got: found.map(({ name, words }) => name ?? words),
-    allowed: 'the values of one release of Redis or Valkey',
+    allowed: 'the values of one Redis or Valkey release',
     fix:
       found.length === 0
-        ? 'pass the file that helm gets with --values'
-        : 'write each release into a file of its own',
+        ? 'pass the file that you give to helm --values'
+        : 'put each release in its own file',
   });
 }
 

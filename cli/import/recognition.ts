@@ -40,7 +40,7 @@ const DEEPEST = 2;
 export function recognize(content: Tree, hints: Hints, named?: string): Recognized {
   const [name, version] = named?.split('@') ?? [];
   const charts = CHARTS.filter((chart) => name === undefined || chart.name === name);
-  if (charts.length === 0) refuseChart('the import does not know this chart', name);
+  if (charts.length === 0) refuseChart('this chart is not supported', name);
   const words = `${hints.words} ${name ?? ''}`;
   const candidates = charts.flatMap((chart) =>
     sectionsOf(content).map(([path, values]) => ({
@@ -58,10 +58,7 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
   const likely = found.filter((each) => each.chart.family === (familyOf(each) ?? 'redis'));
   const [first, ...others] = likely.length > 0 ? likely : found;
   if (best === 0 && short.length === 0 && name === undefined)
-    return refuseChart(
-      'these values have no key of a chart that the import knows',
-      Object.keys(content),
-    );
+    return refuseChart('no key in these values belongs to a supported chart', Object.keys(content));
   const alternatives = CHARTS.filter(
     (chart) =>
       chart !== first.chart &&
@@ -72,7 +69,7 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
   // Most values are for Bitnami's charts, whose defaults are also the strictest.
   if (others.some(({ chart }) => chart !== first.chart) && !first.chart.hasCustomImages) {
     const names = [...new Set([first, ...others].map(({ chart }) => chart.name))];
-    return refuseChart('the keys of these values fit several charts', names, names);
+    return refuseChart('these values match several charts', names, names);
   }
   const second = candidates.find(
     ({ path, values, score }) =>
@@ -87,7 +84,7 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
       reason: 'the file has the values of several releases',
       got: [first, second].map(({ path }) => path.join('.')),
       allowed: 'the values of one release',
-      fix: 'write the values of each into a file of its own',
+      fix: "put each release's values in its own file",
     });
   }
   const isWhole = first.path.length === 0;
@@ -160,7 +157,7 @@ function refuseUnknownKeys(chart: Chart, values: Tree): void {
     got: unknown,
     allowed: `the values of ${CHARTS.map(({ name }) => name).join(', ')}`,
     fix: better
-      ? `they fit another chart: --chart ${better.other.name}`
+      ? `they match another chart: --chart ${better.other.name}`
       : 'if the chart is right, it ignores these keys: remove them, or move them to where it reads them',
   });
 }
@@ -204,7 +201,7 @@ function refuseChart(
     reason,
     got,
     allowed: allowed.join(', '),
-    fix: `say which chart it is: --chart ${allowed[0]}`,
+    fix: `specify the chart: --chart ${allowed[0]}`,
   });
 }
 

@@ -45,7 +45,7 @@ export function repair(translation: Translation): string {
   return refuse({
     prop: 'values',
     reason: `more than ${MOST} values are invalid`,
-    allowed: 'the values of a chart that runs',
+    allowed: 'the values of a working Helm release',
     fix: 'pass the output of `helm get values`',
   });
 }
@@ -62,17 +62,17 @@ function keepClosed(translation: Translation, path: readonly string[], problem: 
   if (Array.isArray(elements) && elements.length > 0) {
     const index = Number(path[list.length] ?? Number.NaN);
     const part = Number.isInteger(index) ? `element ${index + 1}` : undefined;
-    translation.addPart(list, { part, ...danger('it is left out, and its clients are refused') });
+    translation.addPart(list, { part, ...danger('it is omitted, and its clients are rejected') });
     translation.set(list, part === undefined ? [] : elements.filter((_, at) => at !== index));
   } else if (prop === 'tls' && second !== undefined) {
     const isName = (path[2] ?? 'secret') === 'secret';
-    translation.drop(isName ? 'tls.fromSecret.secret' : path, danger('check the prop tls'));
+    translation.drop(isName ? 'tls.fromSecret.secret' : path, danger('check the tls prop'));
     if (isName) translation.set('tls.fromSecret.secret', 'name-your-secret');
   } else if (prop === 'services' && second !== undefined) {
     for (const key of Object.keys(isTree(elements) ? elements : {}))
       if (key !== 'name') translation.drop([...list, key], danger('the Service is not exposed'));
     translation.set(list, translation.get(list) ?? {});
-  } else translation.drop(path, danger('the release does not have it'));
+  } else translation.drop(path, danger('it is omitted'));
 }
 
 /** Whether the release would work in a known namespace. */

@@ -1,28 +1,25 @@
 import { defaultComment } from './default-comments';
 import type { Entry, Outcome } from './entry';
 import type { ImportedRelease } from './import';
-import { printable } from './terminal';
+import { printable, wrapped } from './terminal';
 import { propText } from './translation';
 import { type Path, type Tree, valueAt } from './tree';
 
 /** The outcomes in the order of the report, each with its title. */
 const SECTIONS: readonly (readonly [Outcome, string])[] = [
-  [
-    'dangerous',
-    'Dangerous: data, clients or a protection may be lost. Accept each key with --accept KEY',
-  ],
-  ['accepted', 'Dangerous, and accepted'],
+  ['dangerous', 'Dangerous: risks data, clients or security. Accept each with --accept KEY'],
+  ['accepted', 'Dangerous, but accepted'],
   ['changed', 'Changed to the nearest value that works'],
-  ['not possible', 'Not possible'],
-  ['taken over', 'Taken over'],
-  ['without effect', 'Without effect in the chart too'],
-  ['not needed', 'Not needed here'],
-  ['default', 'The default here too, or switched off'],
-  ['not a value', 'Not values of the chart'],
+  ['not possible', 'Could not be imported'],
+  ['taken over', 'Imported'],
+  ['without effect', 'Ignored by the chart too'],
+  ['not needed', 'Not needed'],
+  ['default', 'Same as the default, or disabled'],
+  ['not a value', 'Not chart values'],
 ];
 
-/** The width of the report in characters. */
-const WIDTH = 110;
+/** The width of a section's lines: 80 columns, less the indentation. */
+const WIDTH = 78;
 
 /** Renders the import report: the next steps, and the outcome for every key. */
 export function reportOf(imported: ImportedRelease): string {
@@ -38,14 +35,15 @@ export function reportOf(imported: ImportedRelease): string {
     (entry) => entry.isChartDefault && entry.prop && valueAt(release, entry.prop) !== undefined,
   );
   return [
-    `The release ${release.name}, from values of ${chart.name}${chart.ranges.length > 1 ? `, version ${range.name}` : ''}`,
+    `Release ${release.name}, imported from ` +
+      `${chart.name}${chart.ranges.length > 1 ? `, version ${range.name}` : ''}`,
     ...section('Before you apply', steps.flatMap(step)),
-    ...section('Names that change', renamed(imported)),
+    ...section('Renamed objects', renamed(imported)),
     ...sections
       .filter(([, lines]) => lines.length > 0)
       .flatMap(([title, lines]) => section(title, lines)),
     ...section(
-      'Not in the values: set so that the release behaves like the chart',
+      "Added to match the chart's defaults",
       grouped(chartDefaults.map(defaultEntry(release)), release),
     ),
     '',
@@ -58,11 +56,11 @@ function section(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
 }
 
-/** Formats a step: its text, then each command on its own line. */
+/** Formats a step: its text, then its commands, unwrapped so that they can be pasted. */
 function step(text: string): string[] {
   const [words, ...commands] = text.split('\n');
   return [
-    ...wrapped(words.split(' '), ' ').map((line, index) => `${index === 0 ? '-' : ' '} ${line}`),
+    ...wrapped(words, WIDTH - 2).map((line, index) => `${index === 0 ? '-' : ' '} ${line}`),
     ...commands.map((command) => `    ${command}`),
   ];
 }
@@ -75,15 +73,17 @@ function grouped(entries: readonly Entry[], release: Tree): string[] {
     const name = part === undefined ? key : `${key} (${part})`;
     if (prop) {
       const value = valueAt(release, prop);
+      const target = `-> ${propText(prop)}${value === undefined ? ': the default' : isPrivate(prop) ? '' : shown(value)}`;
       lines.push(
-        `${name} -> ${propText(prop)}${value === undefined ? ': the default' : isPrivate(prop) ? '' : shown(value)}`,
-        ...(why === '' ? [] : wrapped(why.split(' '), ' ').map((line) => `    ${line}`)),
+        ...(`${name} ${target}`.length > WIDTH ? [name, `  ${target}`] : [`${name} ${target}`]),
+        ...(why === '' ? [] : indented(why)),
       );
     } else if (reasons.get(why)?.push(name) === undefined) reasons.set(why, [name]);
   }
   for (const [why, names] of reasons) {
-    if (why !== '') lines.push(...wrapped(`${why}${why.endsWith('.') ? '' : ':'}`.split(' '), ' '));
-    lines.push(...wrapped(names, ', ').map((line) => (why === '' ? line : `    ${line}`)));
+    const list = names.map((name, index) => (index < names.length - 1 ? `${name},` : name));
+    if (why === '') lines.push(...wrapped(list, WIDTH));
+    else lines.push(...wrapped(`${why}${why.endsWith('.') ? '' : ':'}`, WIDTH), ...indented(list));
   }
   return lines;
 }
@@ -126,14 +126,6 @@ function renamed({ chart, release, oldName }: ImportedRelease): string[] {
   return [...whole, ...found.map(([old, now]) => `${oldName}${old} -> ${release.name}${now}`)];
 }
 
-function wrapped(words: readonly string[], separator: string): string[] {
-  const lines = [''];
-  for (const word of words) {
-    const last = lines[lines.length - 1];
-    if (last !== '' && last.length + word.length + separator.length > WIDTH) {
-      lines[lines.length - 1] += separator.trimEnd();
-      lines.push(word);
-    } else lines[lines.length - 1] = last === '' ? word : `${last}${separator}${word}`;
-  }
-  return lines;
+function indented(text: string | readonly string[]): string[] {
+  return wrapped(text, WIDTH - 4).map((line) => `    ${line}`);
 }

@@ -107,11 +107,11 @@ export class Translation {
   public first([first, ...others]: readonly ChartValue[]): ChartValue | undefined {
     for (const each of others) {
       if (JSON.stringify(each.value) === JSON.stringify(first.value))
-        this.addEntries(each, { outcome: 'taken over', why: `${first.key} says the same` });
+        this.addEntries(each, { outcome: 'taken over', why: `same as ${first.key}` });
       else if (lastKeys(each) === lastKeys(first))
         this.addEntries(each, {
           outcome: 'not possible',
-          why: `the release has one value for both, that of ${first.key}`,
+          why: `the release has one value for both, taken from ${first.key}`,
         });
       else
         this.addEntries(each, { outcome: 'without effect', why: `${first.key} takes precedence` });
@@ -194,7 +194,7 @@ export class Translation {
         !isChartDefault && leaves.some(({ key }) => !reported.has(key)),
     );
     for (const each of open)
-      this.addEntries(each, { outcome: 'without effect', why: 'other values decide about it' });
+      this.addEntries(each, { outcome: 'without effect', why: 'other values override it' });
     const isGone = ({ outcome, prop }: Entry) =>
       outcome === 'taken over' && prop !== undefined && this.get(prop) === undefined;
     // A value that is dangerous as a whole needs no milder entry.

@@ -10,7 +10,7 @@ const WIDTH = 100;
 
 /** Generates a TypeScript app for the release. */
 export function typescriptApp({ chart, release }: ImportedRelease): string {
-  return `// Made from values of ${chart.name}.\n${typescriptOfReleases([release])}`;
+  return `// Imported from ${chart.name} values.\n${typescriptOfReleases([release])}`;
 }
 
 /** Generates a TypeScript app for the releases in a valid release file. */

@@ -30,7 +30,7 @@ export function unknownKeys(
     const names = others.map(({ name }) => name).reverse();
     return {
       outcome: 'without effect',
-      why: `only the chart's versions ${names.join(' and ')} read this key`,
+      why: `only chart versions ${names.join(' and ')} read this key`,
     };
   };
 }
@@ -57,14 +57,14 @@ function hint(path: Path, known: ReadonlyMap<string, Set<string>>): string {
   const [first, ...below] = path;
   if (!isKnown([first])) {
     if (below.length > 1 && isKnown(below.slice(0, 2)))
-      return `; it reads ${below[0]} without ${first} above`;
+      return `; it reads ${below[0]} at the top level, not under ${first}`;
     const section = [...(known.get('') ?? [])].find(
       (each) => each !== 'global' && isKnown([each, first]),
     );
-    if (section !== undefined) return `; it reads ${first} below ${section}`;
+    if (section !== undefined) return `; it reads ${first} under ${section}`;
   }
   const index = path.findIndex((_, length) => !isKnown(path.slice(0, length + 1)));
-  if (index < 0) return '; it has a section of this name, not a value';
+  if (index < 0) return '; it expects a section here, not a value';
   const above = path.slice(0, index);
   const near = meant(path[index], [...(known.get(above.join('.')) ?? [])]);
   return near === undefined ? '' : `; it has ${[...above, near].join('.')}`;

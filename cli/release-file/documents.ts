@@ -58,18 +58,18 @@ export interface FileWords {
 
 const RELEASE_FILE: FileWords = {
   kind: 'a release file',
-  empty: "the file has no release; 'name: redis' is one, with all defaults",
+  empty: "the file has no release; the smallest one is 'name: redis'",
 };
 
 const template = ({ kind }: FileWords) =>
-  `${kind} has no templates: replace {{ }} by values, or let your template tool write the file first`;
+  `${kind} has no templates: replace {{ }} with values, or render the file first`;
 
 /** Parses a YAML file's documents. Empty ones are skipped, and an all-empty file is an error. */
 export function documentsOf(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
   const { limit = MOST_CHARACTERS } = words;
   if (text.length > limit)
     return [
-      withFault(`${words.kind} has at most ${limit} characters, and this one ${text.length}`),
+      withFault(`${words.kind} is limited to ${limit} characters, but this one has ${text.length}`),
     ];
   const lines = new yaml.LineCounter();
   let parsed: Document.Parsed[];

@@ -32,7 +32,7 @@ export function plainContent(root: ParsedNode | null, template: string): unknown
     // The map of `[a: b]` has no range.
     const [offset, end] = node.range ?? [0, 0];
     if (isCopy) size += 10 + (yaml.isScalar(node) ? end - offset : 0);
-    if (size > MOST_COPIED) throw new YamlFault(offset, 'aliases copy too much content');
+    if (size > MOST_COPIED) throw new YamlFault(offset, 'aliases expand to too much content');
     if (level > MOST_LEVELS)
       throw new YamlFault(offset, 'the YAML is nested too deeply, or an anchor contains itself');
     if (yaml.isAlias(node)) {
@@ -71,7 +71,7 @@ function plainMap(
       }
     } else if (written.has(name)) {
       const [word] = name.slice(0, 100).split(/\s/);
-      throw new YamlFault(offset, `the key ${word} is here a second time; keep one of them`);
+      throw new YamlFault(offset, `the key ${word} appears twice; keep one of them`);
     } else {
       written.add(name);
       entries.set(name, value);

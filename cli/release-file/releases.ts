@@ -80,7 +80,7 @@ function checkIsRelease(content: unknown): PlainMap {
           reason: 'a Kubernetes object, not a release',
           got: content.kind,
           allowed,
-          fix: 'apply this object with kubectl, and leave it out here',
+          fix: 'apply this object with kubectl, and remove it from this file',
         }
       : {
           prop: '',
@@ -144,8 +144,9 @@ function checkNamesAreFree(app: App, redis: Redis): void {
       prop: 'name',
       reason:
         other === redis.name
-          ? 'another release of this namespace has this name, and one would replace the other'
-          : `the release ${other} also has a ${object.kind} ${object.name}, and one would replace the other`,
+          ? 'another release in this namespace has this name, and one would overwrite the other'
+          : `the release ${other} also has a ${object.kind} ${object.name}, and one would ` +
+            'overwrite the other',
       got: redis.name,
       allowed: 'releases whose objects have different names',
       fix: 'give one of them another name or namespace',

@@ -123,11 +123,10 @@ export class Reader {
     if (type === 'Peer' && given[factory] === null)
       refuse({
         prop: `${path}.${factory}`,
-        reason:
-          'has no value, as when a template leaves the labels blank, and would select too much',
+        reason: 'is empty, perhaps from a blank template value, and would select too much',
         got: null,
         allowed: 'the pods or addresses to select',
-        fix: 'add them, or write {} to select every pod on purpose',
+        fix: 'add them, or write {} to select every pod explicitly',
       });
     this.factories.set(path, factory);
     const earlier = this.refusals.length;

@@ -11,7 +11,7 @@ export const isLost = (node: Json) => conditionOf(node, 'Ready')?.status === 'Un
 /** `Running`, or the reason why a pod does not run. */
 export function podState(pod: Json, node?: Json): string {
   if (pod === undefined) return 'does not exist';
-  if (isLost(node)) return `its node ${node.metadata.name} does not answer`;
+  if (isLost(node)) return `its node ${node.metadata.name} is not responding`;
   if (pod.metadata.deletionTimestamp) return 'Terminating';
   return (
     waitsFor(pod) ??

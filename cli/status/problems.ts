@@ -11,8 +11,8 @@ const RESTORE_JOB = 'docs/how-to/back-up.md#restore-into-a-new-release';
 /**
  * The label for nodes in `unseen`. Most users cannot read nodes, and the verdict doesn't need them.
  */
-export const NODES = 'the zones of the nodes';
-export const CLAIMS = 'the sizes of the PVCs';
+export const NODES = 'the node zones';
+export const CLAIMS = 'the PVC sizes';
 
 type Facts = Omit<ReleaseState, 'problems'>;
 type Check = [applies: boolean, what: string, page: string, lastWords?: readonly string[]];
@@ -82,7 +82,8 @@ function ofCauses({ members, update, missingSecrets, smallClaims }: Facts): Chec
     ),
     [
       stuck !== undefined,
-      `the update is stuck at ${stuck?.name}: ${stuck?.pod === 'Running' ? 'it does not become ready' : stuck?.pod}`,
+      `the update is stuck at ${stuck?.name}: ` +
+        `${stuck?.pod === 'Running' ? 'it is not becoming ready' : stuck?.pod}`,
       `${ON_CALL}#an-update-went-wrong`,
       stuck?.lastWords,
     ],
@@ -93,7 +94,8 @@ function ofCauses({ members, update, missingSecrets, smallClaims }: Facts): Chec
     ],
     [
       claim !== undefined,
-      `the release asks for volumes of ${claim?.wanted}, but ${smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ')}`,
+      `the release requests volumes of ${claim?.wanted}, but ` +
+        `${smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ')}`,
       'docs/how-to/operate.md#change-the-size',
     ],
   ];
@@ -103,13 +105,14 @@ function ofRestore({ name, restore, takesBackup }: Facts): Check[] {
   return [
     [
       restore?.state === 'under way',
-      `the restore has not ended yet: ${restore?.reason ?? 'its Job runs'}`,
+      `the restore has not finished yet: ${restore?.reason ?? 'its Job is running'}`,
       RESTORE_JOB,
     ],
     [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE_JOB],
     [
       takesBackup && restore?.state !== 'under way',
-      `redis waits for a backup, and no Job brings one: check the setting restore, delete the Job ${name}-restore, and apply again`,
+      'Redis is waiting for a backup, but no Job is providing one: check the restore setting, ' +
+        `delete the Job ${name}-restore, and apply again`,
       RESTORE_JOB,
     ],
   ];
@@ -119,7 +122,8 @@ function ofSource({ members, follows }: Facts): Check[] {
   return [
     [
       members.every(({ connected }) => !connected) && members.some(({ keys }) => keys),
-      `no member follows ${follows?.source} now. If its data is lost, do not create it again yet: it would overwrite this copy`,
+      `no member is replicating from ${follows?.source}. If its data is lost, do not recreate ` +
+        'it yet: it would overwrite this copy',
       'docs/how-to/keep-a-standby.md#when-the-first-release-is-lost',
     ],
   ];
@@ -133,33 +137,34 @@ function ofFailover({ members, master, sentinels }: Facts, expected: number): Ch
   return [
     [
       master === undefined,
-      'no majority of the sentinels names a master',
+      'the Sentinels have no majority for any master',
       runbookOf('RedisNoMaster'),
     ],
     [
       master !== undefined && !masters.includes(master),
-      `the sentinels name ${master}, which does not answer as master`,
+      `the Sentinels report ${master}, which is not responding as master`,
       runbookOf('RedisNoMaster'),
     ],
     [
       needed >= members.length,
-      `${master} refuses all writes: min-replicas-to-write is ${needed}. A restore or a planned stop sets that for a moment`,
+      `${master} rejects all writes: min-replicas-to-write is ${needed}. A restore or a ` +
+        'planned stop sets that briefly',
       `${ON_CALL}#clients-cannot-connect-or-write`,
     ],
     [masters.length > 1, `${masters.join(' and ')} are masters`, runbookOf('RedisSeveralMasters')],
     [
       several && sentinels.canFailOver <= members.length / 2,
-      'the sentinels could not replace the master now',
+      'the Sentinels cannot fail over right now',
       runbookOf('RedisQuorumUnreachable'),
     ],
     [
       several && masters.length > 0 && !members.some(({ promotable }) => promotable),
-      'no replica could become master now',
+      'no replica can be promoted right now',
       runbookOf('RedisReplicaDown'),
     ],
     [
       several && master !== undefined && sentinels.agree < expected,
-      `${sentinels.agree} of ${members.length} sentinels name the master`,
+      `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
       runbookOf('RedisSentinelMissing'),
     ],
   ];
@@ -188,7 +193,7 @@ function ofMember(member: MemberState): Check[] {
   return [
     [
       pod !== 'Running',
-      `${name} does not run: ${pod}`,
+      `${name} is not running: ${pod}`,
       pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookOf('RedisDown'),
       lastWords,
     ],
@@ -199,13 +204,13 @@ function ofMember(member: MemberState): Check[] {
     ],
     [
       pod === 'Running' && silent,
-      `redis in ${name} ${error ? `says ${error}` : 'does not answer'}`,
+      `Redis in ${name} ${error ? `returns ${error}` : 'is not responding'}`,
       runbookOf(error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'),
       lastWords,
     ],
     [
       pod === 'Running' && !silent && connected !== false && !ready,
-      `${name} is not ready yet, and gets no clients`,
+      `${name} is not ready yet, and gets no traffic`,
       runbookOf('RedisReplicaDown'),
     ],
     [
@@ -215,22 +220,18 @@ function ofMember(member: MemberState): Check[] {
     ],
     [
       persistenceFails === true,
-      `${name} can't write its data to the disk`,
+      `${name} can't write its data to disk`,
       runbookOf('RedisPersistenceFails'),
     ],
     [full(volume, 0.85), `the volume of ${name} is nearly full`, runbookOf('RedisVolumeNearFull')],
     [
       !evicts && full(memory, 0.95),
       full(memory, 1)
-        ? `the memory of ${name} is full${role === 'master' ? ': writes are refused' : ''}`
+        ? `the memory of ${name} is full${role === 'master' ? ': writes are rejected' : ''}`
         : `the memory of ${name} is nearly full`,
       runbookOf('RedisMemoryNearLimit'),
     ],
-    [
-      full(clients, 0.9),
-      `${name} has nearly as many clients as it allows`,
-      runbookOf('RedisConnectionsRejected'),
-    ],
+    [full(clients, 0.9), `${name} is close to maxclients`, runbookOf('RedisConnectionsRejected')],
   ];
 }
 
@@ -244,14 +245,14 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts
     ],
     [
       certificateEnds !== undefined && Date.parse(certificateEnds) - Date.now() < SOON,
-      `the certificate or its authority ends on ${certificateEnds?.slice(0, 10)}`,
+      `the certificate or its CA expires on ${certificateEnds?.slice(0, 10)}`,
       runbookOf('RedisCertificateExpires'),
     ],
     [
       backups?.last !== undefined &&
         backups.result?.keys !== 0 &&
         members.every(({ keys }) => keys === 0),
-      'the release has no keys, and there are backups; backup list shows them',
+      'the release has no keys, but backups exist; backup list shows them',
       RESTORE,
     ],
     [

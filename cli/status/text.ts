@@ -32,7 +32,8 @@ export function textOf(state: ReleaseState, context: string | undefined, columns
     [
       'failover',
       leads(state) &&
-        `${sentinels.agree} of ${members.length} sentinels name this master, ${sentinels.canFailOver} could replace it`,
+        `${sentinels.agree} of ${members.length} Sentinels agree, ${sentinels.canFailOver} can ` +
+          'fail over',
     ],
     [
       'update',
@@ -48,7 +49,7 @@ export function textOf(state: ReleaseState, context: string | undefined, columns
           (backups.job?.state === 'under way' ? '; a new one is under way' : ''),
     ],
     ['restore', state.restore && restoreText(state.restore, state.takesBackup)],
-    ['certificate', certificateEnds && `ends on ${certificateEnds.slice(0, 10)}`],
+    ['certificate', certificateEnds && `expires on ${certificateEnds.slice(0, 10)}`],
   ];
   const hanging = (title: string, text: string) =>
     title + wrapped(text, columns, ' '.repeat(title.length)).slice(title.length);
@@ -153,12 +154,15 @@ function masterText(state: ReleaseState): string {
   const { master, masterFor = 0, takesBackup } = state;
   if (leads(state)) return `${master}, for ${duration(masterFor)} or longer`;
   if (master === undefined) return isHidden(state) ? 'not seen' : 'none';
-  return `none: ${master} ${takesBackup ? 'starts when it has the backup' : 'is named, and does not answer as master'}`;
+  return (
+    `none: ${master} ` +
+    `${takesBackup ? 'starts when it has the backup' : 'is expected, but is not responding as master'}`
+  );
 }
 
 function restoreText({ state, result }: JobState, takesBackup: boolean): string {
   if (state !== 'complete') return state;
-  return takesBackup ? 'its Job has ended earlier' : `complete${result ? `: ${result}` : ''}`;
+  return takesBackup ? 'its Job finished earlier' : `complete${result ? `: ${result}` : ''}`;
 }
 
 const standbyText = (lags: readonly number[]) =>
@@ -171,7 +175,7 @@ function backupText({ last, result }: NonNullable<ReleaseState['backups']>): str
   const facts = result
     ? `: ${counted(result.keys, 'key')}, ${size(result.bytes)}, in ${result.seconds} s`
     : '';
-  return `loaded and stored on ${last.slice(0, 16).replace('T', ' at ')} UTC${facts}`;
+  return `verified and uploaded on ${last.slice(0, 16).replace('T', ' at ')} UTC${facts}`;
 }
 
 const coloured = (colour: 'green' | 'red', text: string) =>
@@ -209,7 +213,7 @@ function rowOf({
   // The reason can be a whole sentence, which is listed under the problems instead.
   return [
     name,
-    state.length > 30 ? 'does not run' : state,
+    state.length > 30 ? 'not running' : state,
     ...text,
     String(restarts),
     node ?? '',

@@ -62,10 +62,10 @@ objection() {
     $1 != pod && ($4 > 0 || $3 == "loading") { other = $1 }
     $1 != pod && $3 == "master" { master = $1 }
     END {
-      if (master) print master " is the master already"
+      if (master) print master " is already the master"
       else if (!state) print pod " is not a member"
       else if (state == "down" || state == "loading") print pod " is " state
-      else if (!keys && other) print pod " has no keys, and would erase those of " other
+      else if (!keys && other) print pod " has no keys, and would erase the keys on " other
     }'
 }
 
@@ -93,9 +93,9 @@ main() {
       *) pod=$argument ;;
     esac
   done
-  ! is_monitored || refuse 'this release has a master already'
+  ! is_monitored || refuse 'this release already has a master'
   if [ "$allows_two_masters" = no ] && live_source > /dev/null; then
-    refuse 'the primary site has a master, and its clients would go on writing. Stop it first,' \
+    refuse 'the primary site has a master, and its clients would keep writing. Stop it first,' \
       'or add --two-masters: each site then has its own data.'
   fi
 
@@ -103,7 +103,7 @@ main() {
   print_table "$copies"
   pod=${pod:-$(certain_choice "$copies")}
   [ -n "$pod" ] ||
-    refuse 'no copy is certain to be the best. Choose the newest complete one that has your keys;' \
+    refuse 'cannot tell which copy is best. Choose the newest complete one that has your keys;' \
       "it OVERWRITES the others. Then run: sh $0 ${*:+$* }POD"
   reason=$(objection "$copies" "$pod")
   [ -z "$reason" ] || refuse "$reason"

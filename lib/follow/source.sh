@@ -44,7 +44,7 @@ source_address() {
   fi
   replies=$(in_parallel "$SOURCE_HOSTS" source_named_by | sort -u)
   if [ "$(echo "$replies" | grep -Ecx '[^ ]+ [0-9]+')" != 1 ]; then
-    echo "the Sentinels do not name one master $SOURCE_MASTER_NAME:" \
+    echo "the Sentinels do not agree on the master $SOURCE_MASTER_NAME:" \
       "$(echo "$replies" | paste -s -d ';' -)"
     return 1
   fi

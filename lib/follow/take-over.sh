@@ -17,7 +17,7 @@ require_all_in_sync() {
 require_same_password() {
   local reply
   reply=$(ask_source "$SELF" 6379 PING)
-  [ "$reply" = PONG ] || refuse "this release does not accept the password of the source: $reply"
+  [ "$reply" = PONG ] || refuse "this release does not accept the source's password: $reply"
 }
 
 # roll_back SENTINELS REASON

@@ -80,7 +80,7 @@ save() {
 test_restore() {
   local loaded
   start_server "replicaof $NO_MASTER"
-  wait_for has_loaded || fail "the file does not load: $(last_warnings)"
+  wait_for has_loaded || fail "the file fails to load: $(last_warnings)"
   loaded=$(private_key_count)
   [ "$loaded" = "$1" ] || fail "the file has $loaded keys, but Redis had $1"
   log "saved and loaded $loaded keys: $(private_slow EVAL "$COUNT_TYPES" 0)"

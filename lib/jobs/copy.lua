@@ -8,7 +8,7 @@
 -- `compare` run this script there.
 --
 -- On the release it compares keys. ARGV is the SHA, a database and the horizon of `digest`, and
--- then the name, type, time of expiry and digest of each key on the source.
+-- then the name, type, expiry time and digest of each key on the source.
 local call = redis.call
 local size = 0        -- bytes that this call has read
 local PART = 250000   -- bytes that a call reads: they block the source for a few milliseconds
@@ -174,7 +174,7 @@ if #ARGV > 2 then
     local expired = our_kind == 'none' and tonumber(expires) > 0 and tonumber(expires) <= now()
     local what = our_kind ~= kind and 'type here: ' .. our_kind
       or digest(key, kind, ARGV[2], tonumber(ARGV[3])) ~= theirs and 'value'
-      or math.abs(our_expires - expires) > 5000 and 'time of expiry'
+      or math.abs(our_expires - expires) > 5000 and 'expiry time'
     if what and not expired and theirs ~= FLEETING then
       local name = key:gsub('[%c"\\\127-\255]', function(byte)
         return string.format('\\x%02x', byte:byte())

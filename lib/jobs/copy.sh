@@ -79,7 +79,7 @@ is_member() {
 
 connect() {
   local info
-  SOURCE=$(find_source) || die "the Sentinels of the source do not name one master: $SOURCE"
+  SOURCE=$(find_source) || die "the source's Sentinels do not agree on a master: $SOURCE"
   info=$(ask_external "$DISCOVERY_SECONDS" $SOURCE INFO server | tr -d '\r')
   RUN_ID=$(field "$info" run_id)
   [ -n "$RUN_ID" ] || die "no answer from the source at $SOURCE: $info"
@@ -102,9 +102,9 @@ first_position() {
     'copy '*) log 'the source has restarted: copying everything again' ;;
     '')
       [ "$(ask_release INFO keyspace | tr -d '\r')" = '# Keyspace' ] ||
-        give_up 'Nothing changed: the release has keys already, and this Job needs an empty one.'
+        give_up 'Nothing changed: the release already has keys, and this Job needs an empty one.'
       ;;
-    *) die "the master of the release answered: $saved" ;;
+    *) die "the release's master replied: $saved" ;;
   esac
   echo "copy $RUN_ID 0 0 0"
 }
@@ -122,7 +122,7 @@ run_page() {
     case $next in
       'copy '* | 'compare '*) ask_release --pipe ;;
       *)
-        echo "the source answered: $next"
+        echo "the source replied: $next"
         cat > /dev/null
         false
         ;;
@@ -200,13 +200,13 @@ main() {
   process_all "compare $RUN_ID 0 0 0" || is_equal=no
 
   counts=$(print_different_counts)
-  [ -z "$counts" ] || log "DIFFERENT numbers of keys without an expiry. $counts"
+  [ -z "$counts" ] || log "DIFFERENT counts of keys without a TTL. $counts"
   ask_release DEL "$PROGRESS_KEY" > /dev/null
   if [ "$is_equal" = no ] || [ -n "$counts" ]; then
     give_up 'The release differs from the source. Stop all writers, empty the release, and' \
       'start the Job again.'
   fi
-  log "The release is equal to the source: $(keys_at "$(cat "$NEXT_POSITION")") keys."
+  log "The release matches the source: $(keys_at "$(cat "$NEXT_POSITION")") keys."
 }
 
 main

@@ -66,9 +66,9 @@ health_metric() {
 check_sentinels() {
   local member
   for member in $MEMBERS; do
-    check "Sentinel at $member names the master" "$1 " master_named_by "$member"
+    check "Sentinel at $member reports the master" "$1 " master_named_by "$member"
     if [ "$MEMBER_COUNT" -gt 1 ]; then
-      check "Sentinel at $member could replace the master" 'OK *' \
+      check "Sentinel at $member has a quorum for failover" 'OK *' \
         ask 26379 "$member" SENTINEL CKQUORUM "$MASTER_NAME"
     fi
   done

@@ -28,7 +28,7 @@ start_saving() {
 }
 
 save_and_print() {
-  retry "$START_SECONDS" start_saving || die 'the server does not start a snapshot'
+  retry "$START_SECONDS" start_saving || die 'the server did not start a snapshot'
   until has "$(redis_info "$LOCALHOST")" rdb_bgsave_in_progress:0; do
     sleep "$BUSY_SECONDS"
   done

@@ -112,7 +112,7 @@ stop_replicating() {
   named=$(master_named_by "$LOCALHOST")
   if has "$OTHERS" "$named"; then
     redis "$LOCALHOST" REPLICAOF "$named" 6379 > /dev/null
-    die "Sentinel has promoted $named meanwhile"
+    die "Sentinel promoted $named in the meantime"
   fi
   redis_ok "$LOCALHOST" REPLICAOF NO ONE
 }

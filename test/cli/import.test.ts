@@ -31,7 +31,7 @@ test('release and report go to files, the release as an app in TypeScript', asyn
     await run(['import', values, '--as', 'typescript', '--output', app, '--report', report]),
   ).toEqual({ output: '', stderr: '', code: 2 });
   expect(readFileSync(app, 'utf8')).toContain("masterName: 'shop'");
-  expect(readFileSync(report, 'utf8')).toContain('Taken over');
+  expect(readFileSync(report, 'utf8')).toContain('Imported (');
 });
 
 test('the options name the namespace, and new names', async () => {
@@ -53,7 +53,7 @@ test.each<[string, string[], RegExp]>([
   [
     'values of another chart',
     [file('web.yaml', 'posts: 3')],
-    /chart: these values have no key of a chart that the import knows/,
+    /chart: no key in these values belongs to a supported chart/,
   ],
 ])('fails for %s', async (_, words, message) => {
   const { output, stderr, code } = await run(['import', ...words]);

@@ -208,14 +208,14 @@ describe.each<[string, string, RegExp]>([
   [
     'a repeated name',
     'name: a\n---\n\nname: a',
-    /:4:1: name: another release of this namespace has this name/,
+    /:4:1: name: another release in this namespace has this name/,
   ],
   ['an empty file', '', /:1:1: the file has no release/],
   ['a file with comments only', '# name: redis\n', /:1:1: the file has no release/],
   [
     'a repeated key',
     'name: a\nmembers: 3\nname: b',
-    /:3:1: the key name is here a second time; keep one of them$/,
+    /:3:1: the key name appears twice; keep one of them$/,
   ],
   ['a tab', 'metrics:\n\tenabled: false', /:2:1: Tabs are not allowed as indentation$/],
   ['a template as a value', 'name: {{ .Values.name }}', /:1:8: a release file has no templates: /],
@@ -230,7 +230,7 @@ describe.each<[string, string, RegExp]>([
   [
     '10 MB',
     `name: ${'x'.repeat(10_000_000)}`,
-    /:1:1: a release file has at most 1000000 characters, and this one 10000006$/,
+    /:1:1: a release file is limited to 1000000 characters, but this one has 10000006$/,
   ],
 ])('%s', (_, text, message) => {
   test('fails with the position and the fix', () => {
@@ -244,6 +244,6 @@ test('fails for copies of copies that would fill the memory', () => {
     (_, level) => `l${level + 1}: &l${level + 1} [${`*l${level},`.repeat(9)}]`,
   );
   expect(problems(`l0: &l0 [x]\n${levels.join('\n')}`)).toEqual([
-    expect.stringContaining('aliases copy too much'),
+    expect.stringContaining('aliases expand to too much'),
   ]);
 });

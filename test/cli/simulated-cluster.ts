@@ -63,7 +63,7 @@ export class SimulatedCluster {
       const name = `redis-${ordinal}`;
       const ready = isReady(this.find('Pod', name));
       const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
-      const pod = name === this.lostPod ? 'its node b does not answer' : 'Running';
+      const pod = name === this.lostPod ? 'its node b is not responding' : 'Running';
       const asked = ready && name !== this.silentPod;
       return { name, pod, ready, asked, role, connected: ready, promotable: ready };
     });

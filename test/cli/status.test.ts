@@ -31,7 +31,7 @@ test('all is well', async () => {
 
 test('a master whose node is lost is no master, though the sentinels still name it', async () => {
   kubectl({ nodeIsLost: true });
-  expect((await run(['status'])).output).toMatch(/^master +none: redis-0 is named/m);
+  expect((await run(['status'])).output).toMatch(/^master +none: redis-0 is expected/m);
 });
 
 test('a restore says what it has brought, and there is no master before', async () => {
@@ -49,7 +49,7 @@ test.each<[string, Cluster, RegExp]>([
   [
     'a master that needs more replicas than there are',
     { answers: [`${answer(0)}=== replicas\n99\n`] },
-    /redis-0 refuses all writes/,
+    /redis-0 rejects all writes/,
   ],
   [
     'a pod that finds no node',
@@ -61,17 +61,17 @@ test.each<[string, Cluster, RegExp]>([
         },
       },
     },
-    /redis-2 does not run: 0\/3 nodes are free\n.*#redisdown/,
+    /redis-2 is not running: 0\/3 nodes are free\n.*#redisdown/,
   ],
   [
     'a pod that is not ready',
     { pods: { 1: { conditions: [{ type: 'Ready', status: 'False' }] } } },
-    /redis-1 is not ready yet, and gets no clients/,
+    /redis-1 is not ready yet, and gets no traffic/,
   ],
   [
     'a restore under way',
     { job: { component: 'restore', status: { active: 1 } } },
-    /the restore has not ended yet: its Job runs/,
+    /the restore has not finished yet: its Job is running/,
   ],
   [
     'a first member that waits for a restore which has ended',
@@ -79,7 +79,7 @@ test.each<[string, Cluster, RegExp]>([
       answers: [`${answer(0)}=== restore\nwaits\n`],
       job: { component: 'restore', status: { succeeded: 1 } },
     },
-    /Problems:\n- redis waits for a backup, and no Job brings one/,
+    /Problems:\n- Redis is waiting for a backup, but no Job is providing one/,
   ],
   [
     'a restore that failed',
@@ -115,7 +115,7 @@ test.each<[string, Cluster, RegExp]>([
         pod: { initContainerStatuses: [{ state: { waiting: { message: 'no secret' } } }] },
       },
     },
-    /the restore has not ended yet: no secret/,
+    /the restore has not finished yet: no secret/,
   ],
   [
     'a Service with a new address',
@@ -132,9 +132,13 @@ test.each<[string, Cluster, RegExp]>([
         ),
       ],
     },
-    /redis-0 says ERR max number of clients reached\n.*#redisconnectionsrejected/,
+    /redis-0 returns ERR max number of clients reached\n.*#redisconnectionsrejected/,
   ],
-  ['a lost node', { nodeIsLost: true }, /redis-0 does not run: its node node-0 does not answer/],
+  [
+    'a lost node',
+    { nodeIsLost: true },
+    /redis-0 is not running: its node node-0 is not responding/,
+  ],
   [
     'a release without pods',
     { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] },
@@ -224,12 +228,13 @@ test('tells the last backup, and that a release without keys has one', async () 
     backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' },
     job: { component: 'backup', status: { succeeded: 1 }, pod },
   });
-  const line = /^backup +loaded and stored on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
+  const line =
+    /^backup +verified and uploaded on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
   expect(await run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
   const empty = { 0: answer(0, { keys: 0 }), 1: answer(1, { keys: 0 }), 2: answer(2, { keys: 0 }) };
   kubectl({ answers: empty, backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
   expect(await run(['status'])).toEqual({
-    output: expect.stringContaining('the release has no keys, and there are backups'),
+    output: expect.stringContaining('the release has no keys, but backups exist'),
     code: 2,
   });
 });
@@ -237,7 +242,7 @@ test('tells the last backup, and that a release without keys has one', async () 
 test('says what the rights of the user do not show', async () => {
   kubectl({ nodes: failed('Error from server (Forbidden): nodes is forbidden') });
   const { unseen, members } = JSON.parse((await run(['status', '--output', 'json'])).output ?? '');
-  expect(unseen).toEqual([expect.stringMatching(/^the zones of the nodes: .*forbidden/)]);
+  expect(unseen).toEqual([expect.stringMatching(/^the node zones: .*forbidden/)]);
   expect(members).toHaveLength(3);
   expect((await run(['status'])).code).toBe(0);
 });
@@ -268,7 +273,7 @@ test('an authority that ends before its certificate is a problem, and another au
   kubectl({
     answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`],
   });
-  expect((await run(['status'])).output).toContain('the certificate or its authority ends on');
+  expect((await run(['status'])).output).toContain('the certificate or its CA expires on');
 });
 
 test('fails for a release of a chart, and says where it can go', async () => {
@@ -332,7 +337,7 @@ test.each<[string, Cluster, object]>([
   [
     'full memory',
     { answers: [answer(0, { used: 130 })] },
-    { what: expect.stringContaining('full: writes are refused') },
+    { what: expect.stringContaining('full: writes are rejected') },
   ],
   [
     'a replaced password',
@@ -354,7 +359,7 @@ test.each<[string, Cluster, object]>([
         })),
       },
     },
-    { what: 'the release asks for volumes of 3Gi, but data-redis-1 has 2Gi' },
+    { what: 'the release requests volumes of 3Gi, but data-redis-1 has 2Gi' },
   ],
 ])('%s is named as the one cause', async (_, broken, problem) => {
   kubectl(broken);

@@ -59,7 +59,7 @@ test.each<[string[], Cluster, string, number]>([
   [['-y'], { answers: [stale] }, 'redis-1 is 95 MiB behind', 2],
   [['-y'], { answers: [`${answer(0)}=== replicas\n2\n`] }, 'minReplicasToWrite', 2],
   [['-y'], { answers: [`${answer(0)}=== password\nchanged\n`] }, 'password', 2],
-  [['-y'], { nodeIsLost: true }, 'its node node-0 does not answer', 2],
+  [['-y'], { nodeIsLost: true }, 'its node node-0 is not responding', 2],
   [['-y'], { first: { '^delete': forbidden('delete', 'pods') } }, 'not allowed to delete pods', 1],
   [
     ['-y'],

@@ -195,7 +195,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
   test('fails to copy into a release that has keys', async () => {
     await empty();
     await release.ask(0, (client) => client.set('large', 'mine'));
-    expect(await start('copy').end()).toMatch(/has keys already[\s\S]*ended with 3 at/);
+    expect(await start('copy').end()).toMatch(/already has keys[\s\S]*ended with 3 at/);
     expect(await release.ask(0, (client) => client.get('large'))).toBe('mine');
   });
 
@@ -230,7 +230,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
       );
       const log = await end();
       expect(log).toContain(`"${one}" (value)`);
-      expect(log).toContain(`"${other}" (time of expiry)`);
+      expect(log).toContain(`"${other}" (expiry time)`);
       expect(log).toMatch(/db0: 0 in the source, 2 in the release[\s\S]*ended with 3 at/);
     });
 

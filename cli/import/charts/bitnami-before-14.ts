@@ -49,7 +49,8 @@ export const BEFORE_14: Keys = {
   'cluster.enabled': 'architecture',
   'cluster.slaveCount': 'members',
   master: ineffective(
-    'since 11.0, the chart starts all pods by the keys under slave; before, these were for the first master only',
+    'since 11.0, the chart configures all pods from the slave section; before that, these keys ' +
+      'applied only to the first master',
   ),
   'securityContext.enabled': 'securityContext',
   'securityContext.fsGroup': number('pod.securityContext.runAsGroup'),
@@ -73,6 +74,6 @@ export const BEFORE_14: Keys = {
     ),
     'service.labels': stringMap('services.client.labels'),
   }),
-  'metrics.priorityClassName': unneeded('the exporters run in the pods of the members'),
+  'metrics.priorityClassName': unneeded('the exporters run in the member pods'),
   'metrics.serviceMonitor.selector': stringMap('metrics.serviceMonitor.labels'),
 };

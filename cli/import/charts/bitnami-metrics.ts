@@ -23,7 +23,7 @@ export const ALERTS: Keys = {
   additionalLabels: stringMap('metrics.alerts.labels'),
   interval: unneeded('Prometheus decides how often it evaluates the alerts'),
   rules: impossible(
-    'the release has alerts of its own, in metrics.alerts; keep these in a PrometheusRule of your own',
+    'the release has its own alerts (metrics.alerts); keep these in a separate PrometheusRule',
   ),
 };
 
@@ -57,10 +57,10 @@ export const METRICS: Keys = {
   image: unneeded(reasons.EXPORTER),
   'containerPorts.http': number('metrics.port'),
   'service.annotations': impossible(reasons.patch('metricsService')),
-  service: unneeded('the Service of the metrics has the port of the exporter'),
+  service: unneeded("the metrics Service uses the exporter's port"),
   ...underKey('resources', resources('resources.exporter')),
   resourcesPreset: unneeded(
-    'the release knows what its exporters need: for more, set resources.exporter',
+    'the release sizes its exporters itself: to override, set resources.exporter',
   ),
   podLabels: stringMap('pod.labels'),
   podAnnotations: stringMap('pod.annotations'),
@@ -71,7 +71,7 @@ export const METRICS: Keys = {
   command: impossible(reasons.patch('statefulSet')),
   ...sameRule(
     'redisTargetHost valkeyTargetHost containerSecurityContext',
-    unneeded('the exporter runs beside its server, with the same rights'),
+    unneeded('the exporter runs next to its server, with the same privileges'),
   ),
   ...PROBES,
   ...underKey('serviceMonitor', MONITOR),

@@ -42,10 +42,11 @@ export const POD: Keys = {
   ),
   ...sameRule(
     'persistence.labels persistence.dataSource',
-    ineffective('with Sentinel, the chart leaves this out of the claims'),
+    ineffective('with Sentinel, the chart does not apply this to the PVCs'),
   ),
   'persistence.existingClaim': dangerous(
-    'the chart mounts this one claim into every pod; the release gives each member a claim of its own, and starts without the data of this one',
+    'the chart mounts this PVC in every pod; the release gives each member its own PVC, and ' +
+      'starts without this data',
   ),
   configuration: 'memberConf',
   disableCommands: 'disabledCommands',
@@ -71,7 +72,7 @@ export const POD: Keys = {
   podAntiAffinityPreset: 'antiAffinity',
   ...sameRule(
     'podAffinityPreset nodeAffinityPreset',
-    impossible('write the rule into placement.affinity'),
+    impossible('put the rule in placement.affinity'),
   ),
   topologySpreadConstraints: 'spread',
   ...sameRule(
@@ -90,7 +91,7 @@ export const POD: Keys = {
   sidecars: list('pod.sidecars'),
   initContainers: list('pod.initContainers'),
   autoscaling: impossible(
-    'the number of members is fixed: a majority of the sentinels must know each other',
+    'the number of members is fixed: a majority of the Sentinels must know each other',
   ),
   'pdb.create': 'budget',
   pdb: unneeded(reasons.BUDGET),

@@ -34,7 +34,7 @@ export function roleService(role: 'master' | 'replicas'): Keys {
     externalTrafficPolicy: enumValue(`${service}.externalTrafficPolicy`),
     internalTrafficPolicy: impossible(reasons.patch(`proxy.${role}Service`)),
     ...sameRule('port ports', 'port'),
-    portNames: unneeded('the ports have names of their own'),
+    portNames: unneeded('the port names are fixed'),
   };
 }
 
@@ -59,7 +59,7 @@ const SERVICES: Keys = {
   'service.loadBalancerSourceRanges': list('services.client.loadBalancerSourceRanges'),
   'service.externalTrafficPolicy': enumValue('services.client.externalTrafficPolicy'),
   'service.ports': 'port',
-  'service.portNames': unneeded('the ports have names of their own'),
+  'service.portNames': unneeded('the port names are fixed'),
   'service.createMaster': PROXY,
   'service.headless.annotations': impossible(reasons.patch('headlessService')),
   ...sameRule(
@@ -88,11 +88,11 @@ export const SENTINEL: Keys = {
   externalMaster: dangerous(reasons.NO_COPY),
   ...sameRule('containerPorts port', 'port'),
   ...PROBES,
-  persistence: unneeded('the state of Sentinel lies on the volume of its member'),
+  persistence: unneeded("Sentinel stores its state on the member's volume"),
   ...RETENTION,
   ...underKey('resources', resources('resources.sentinel')),
   resourcesPreset: unneeded(
-    'the release knows what Sentinel needs: for more, set resources.sentinel',
+    'the release sizes Sentinel itself: to override, set resources.sentinel',
   ),
   ...sameRule('podSecurityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
   extraEnvVars: 'sentinelEnv',

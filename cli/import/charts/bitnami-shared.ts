@@ -10,7 +10,7 @@ const IMAGE: Keys = {
   digest: 'imageDigest',
   pullPolicy: text('pod.imagePullPolicy'),
   pullSecrets: 'pullSecrets',
-  debug: unneeded('the scripts of the release log what they do'),
+  debug: unneeded("the release's scripts log what they do"),
 };
 
 const TLS: Keys = {
@@ -42,11 +42,11 @@ export const SHARED_KEYS: Keys = {
   'global.imagePullSecrets': 'pullSecrets',
   ...sameRule(
     'kubeVersion global.security',
-    unneeded('the release has official images and plain YAML'),
+    unneeded('the release uses official images and plain YAML'),
   ),
   nameOverride: 'nameOverride',
   fullnameOverride: 'name',
-  clusterDomain: unneeded('the members know each other by addresses'),
+  clusterDomain: unneeded('the members connect to each other by IP address'),
   ...underKey('image', IMAGE),
   ...underKey('tls', TLS),
   ...underKey('networkPolicy', POLICY),

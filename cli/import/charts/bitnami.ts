@@ -16,7 +16,7 @@ import {
   unneeded,
 } from './rule';
 
-const ROLE = ineffective('with Sentinel, the chart starts all pods by the keys under replica');
+const ROLE = ineffective('with Sentinel, the chart configures all pods from the replica section');
 
 /** The keys under `replica` that the chart reads elsewhere, or not at all, when Sentinel is on. */
 const NOT_WITH_SENTINEL: Keys = {
@@ -38,7 +38,7 @@ const SINCE_14: Keys = {
   namespaceOverride: text('namespace'),
   commonLabels: stringMap('labels'),
   commonAnnotations: stringMap('annotations'),
-  secretAnnotations: impossible('the release does not make the Secret: annotate your own'),
+  secretAnnotations: impossible('the release does not create the Secret: annotate your own'),
   extraDeploy: impossible(reasons.OTHER_OBJECTS),
   ...sameRule(
     'useHostnames nameResolutionThreshold nameResolutionTimeout',
@@ -48,7 +48,7 @@ const SINCE_14: Keys = {
     'configmapChecksumAnnotations secretChecksumAnnotations',
     unneeded('the pods restart when their configuration changes'),
   ),
-  diagnosticMode: unneeded('the pods log what they wait for'),
+  diagnosticMode: unneeded('the pods log what they are waiting for'),
   architecture: 'architecture',
   'auth.enabled': 'auth',
   'auth.sentinel': 'sentinelAuth',
@@ -65,7 +65,7 @@ const SINCE_14: Keys = {
   'global.defaultStorageClass': 'storageClass',
   'pdb.create': 'budget',
   pdb: unneeded(reasons.BUDGET),
-  serviceBindings: impossible('put the address and the password into a Secret of your own'),
+  serviceBindings: impossible('put the address and password in your own Secret'),
   kubectl: unneeded(reasons.NO_HELPER),
   'sysctl.image': unneeded(reasons.NO_HELPER),
   sysctl: impossible(reasons.SYSCTL),

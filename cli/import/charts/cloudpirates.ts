@@ -36,12 +36,14 @@ const SENTINEL: Keys = {
   parallelSyncs: number('sentinelConfig.sentinel parallel-syncs'),
   'config.loglevel': text('sentinelConfig.loglevel'),
   'config.announceHostnames': unneeded(reasons.ADDRESSES),
-  monitorTarget: dangerous('the release watches its own members only, and copies no other server'),
+  monitorTarget: dangerous(
+    'the release monitors only its own members, and replicates from no other server',
+  ),
   port: 'port',
   'service.port': 'port',
   'service.type': impossible(reasons.OUTSIDE_SENTINEL),
   service: impossible(
-    'set the families of all Services in services.ipFamilies and services.ipFamilyPolicy',
+    'set the IP families for all Services in services.ipFamilies and services.ipFamilyPolicy',
   ),
   extraVolumeMounts: impossible(reasons.patch('statefulSet')),
   ...underKey('resources', resources('resources.sentinel')),
@@ -59,7 +61,7 @@ function master(key: string): Keys {
       annotations: stringMap('services.master.annotations'),
       loadBalancerSourceRanges: list('services.master.loadBalancerSourceRanges'),
     }),
-    [key]: unneeded('the release chooses this setting of the proxy'),
+    [key]: unneeded('the release manages this proxy setting'),
   };
 }
 
@@ -69,7 +71,7 @@ const KEYS: Keys = {
   nameOverride: 'nameOverride',
   fullnameOverride: 'name',
   namespaceOverride: text('namespace'),
-  clusterDomain: unneeded('the members know each other by addresses'),
+  clusterDomain: unneeded('the members connect to each other by IP address'),
   commonLabels: stringMap('labels'),
   commonAnnotations: stringMap('annotations'),
   'image.registry': 'imageRegistry',
@@ -96,7 +98,7 @@ const KEYS: Keys = {
   service: impossible(reasons.patch('clientService')),
   'auth.enabled': 'auth',
   'auth.sentinel': 'sentinelAuth',
-  'auth.metrics': unneeded('the exporter has a user of its own'),
+  'auth.metrics': unneeded('the exporter has its own user'),
   'auth.password': 'password',
   'auth.existingSecret': text('auth.fromSecret.secret'),
   'auth.existingSecretPasswordKey': text('auth.fromSecret.key'),
@@ -112,7 +114,7 @@ const KEYS: Keys = {
   'tls.certCAFilename': text('tls.fromSecret.caKey'),
   'tls.port': 'port',
   'tls.authClients': 'tlsClients',
-  'tls.client': unneeded('the members have one certificate'),
+  'tls.client': unneeded('the members share one certificate'),
   'config.content': 'redisConf',
   ...sameRule('extraConfig config.extraConfig', 'memberConf'),
   ...sameRule('config.existingConfigmap config.existingConfigmapKey', dangerous(reasons.UNSEEN)),
@@ -169,7 +171,7 @@ const KEYS: Keys = {
     impossible(reasons.patch('serviceMonitor')),
   ),
   'metrics.port': number('metrics.port'),
-  'metrics.tls': unneeded('with TLS, the exporter has it too'),
+  'metrics.tls': unneeded('with TLS enabled, the exporter uses it too'),
   serviceAccount: unneeded(reasons.NO_API),
   'networkPolicy.enabled': 'policy',
   'networkPolicy.allowExternal': 'openPolicy',
@@ -177,7 +179,7 @@ const KEYS: Keys = {
   ...sameRule('networkPolicy.egressEnabled networkPolicy.extraEgress', unneeded(reasons.EGRESS)),
   extraObjects: impossible(reasons.OTHER_OBJECTS),
   customScripts: impossible(reasons.START),
-  ingress: impossible('an Ingress does not pass the protocol of Redis on'),
+  ingress: impossible('an Ingress cannot route the Redis protocol'),
 };
 
 const DEFAULTS = {

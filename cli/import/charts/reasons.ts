@@ -2,39 +2,42 @@
 
 export const START = 'the release starts and stops its servers with its own scripts';
 export const NO_COPY =
-  'the release copies another server only if you set the prop `migration`; otherwise it starts without data';
-export const EGRESS = 'the members connect to each other and to DNS only';
+  'the release replicates from another server only if you set `migration`; otherwise it starts ' +
+  'empty';
+export const EGRESS = 'the members connect only to each other and to DNS';
 export const OWN_CLAIMS =
-  'the release gives each member a claim of its own, and starts without the data of this one';
+  "the release gives each member its own PVC, and starts without this PVC's data";
 export const UNSEEN =
-  'import does not see these settings, which may restrict access: write them into redisConfig and auth';
+  "import can't read these settings, which may restrict access: put them in redisConfig and auth";
 export const ADDRESSES = 'Sentinel announces IP addresses, which never change';
-export const MONITOR = 'the ServiceMonitor finds the ports of the exporters';
+export const MONITOR = 'the ServiceMonitor finds the exporter ports';
 export const ENV_FROM =
-  'import does not see these variables, which may set a password: list the others in pod.env';
-export const OWN_USER = 'members and Sentinel log in as the user default';
-export const LABELS = 'the labels of a release are for every object: set `labels`';
+  "import can't read these variables, which may set a password: list the others in pod.env";
+export const OWN_USER = 'members and Sentinel log in as the default user';
+export const LABELS = "a release's labels apply to every object: set `labels`";
 export const ONE_SERVICE =
-  'with Sentinel, the chart has one Service for all pods, by sentinel.service';
+  'with Sentinel, the chart has one Service for all pods, set in sentinel.service';
 export const PROBES =
-  'the release has its own probes, which let a server load its data for as long as it takes';
-export const NO_API = 'no pod of the release uses the Kubernetes API';
+  'the release has its own probes, which give a server unlimited time to load its data';
+export const NO_API = "none of the release's pods uses the Kubernetes API";
 export const RESTRICTED =
-  'every container passes Pod Security restricted, with a read-only file system';
-export const ONE_IMAGE = 'Sentinel runs from the image of the server';
+  'every container meets the restricted Pod Security Standard, with a read-only file system';
+export const ONE_IMAGE = 'Sentinel uses the server image';
 export const NO_HELPER = 'the release has no such container';
-export const FIXED = 'the release sets this itself: its start and its stop depend on it';
-export const BUDGET = 'the release has a PodDisruptionBudget, which lets one member go at a time';
+export const FIXED = 'the release sets this itself: startup and shutdown depend on it';
+export const BUDGET = 'the release has a PodDisruptionBudget that allows one eviction at a time';
 export const FILES = 'passwords are always mounted as files';
-export const SCRIPTS = 'the scripts of the release do this themselves';
-export const PLACE = 'the data has a fixed place on the volume of its member';
-export const NO_PERMISSIONS = 'Kubernetes gives the volume to the group of the processes (fsGroup)';
+export const SCRIPTS = "the release's scripts do this themselves";
+export const PLACE = "the data has a fixed path on the member's volume";
+export const NO_PERMISSIONS = "Kubernetes sets the volume's ownership through fsGroup";
 export const SYSCTL =
-  'a privileged container violates Pod Security restricted; set the kernel parameters on the nodes';
+  'a privileged container violates the restricted Pod Security Standard; set the kernel ' +
+  'parameters on the nodes';
 export const OTHER_OBJECTS =
-  'a release file holds the release only; keep these objects in a file of their own';
+  'a release file holds only the release; keep these objects in a separate file';
 export const EXTERNAL =
-  'clients outside of the cluster connect through the proxy: set proxy, and services.master.type (docs/how-to/reach-from-outside.md)';
+  'clients outside the cluster connect through the proxy: set proxy and services.master.type ' +
+  '(docs/how-to/reach-from-outside.md)';
 export const OUTSIDE_SENTINEL = `this Service exposes the server and Sentinel, and Sentinel returns addresses that only work inside the cluster; ${EXTERNAL}`;
 
 /** For settings that need a JSON patch in TypeScript, because a release file can't express them. */
@@ -42,6 +45,7 @@ export const patch = (object: string): string =>
   `a release file has no prop for it; import with --as typescript and add a JSON patch on redis.${object}`;
 
 export const EXPORTER =
-  'the release has an exporter image of its own; for another registry set metrics.image';
+  'the release has its own exporter image; for another registry, set metrics.image';
 export const OPEN_METRICS =
-  'passwords are not copied, so the metrics need none: set the variables for basic auth in metrics.env, from a Secret';
+  'passwords are not copied, so the metrics are unauthenticated: set the basic auth variables ' +
+  'in metrics.env, from a Secret';

@@ -26,7 +26,7 @@ const HAPROXY: Keys = {
   replicas: number('proxy.replicas'),
   'readOnly.enabled': unneeded('the Service <name>-replicas serves reads'),
   ...sameRule('servicePort containerPort', 'port'),
-  'readOnly.port': unneeded('the Service <name>-replicas has the port 6379'),
+  'readOnly.port': unneeded('the Service <name>-replicas uses port 6379'),
   ...underKey('resources', resources('proxy.resources')),
   'service.type': enumValue('services.master.type'),
   'service.annotations': stringMap('services.master.annotations'),
@@ -43,27 +43,27 @@ const HAPROXY: Keys = {
   ),
   ...sameRule(
     'affinity additionalAffinities',
-    impossible('write the rule into proxy.placement.affinity'),
+    impossible('put the rule in proxy.placement.affinity'),
   ),
   'networkPolicy.ingressRules': 'ingress',
-  'networkPolicy.enabled': unneeded('the NetworkPolicy of the release covers the proxy too'),
-  networkPolicy: unneeded('the NetworkPolicy of the release covers the proxy too'),
+  'networkPolicy.enabled': unneeded("the release's NetworkPolicy covers the proxy too"),
+  networkPolicy: unneeded("the release's NetworkPolicy covers the proxy too"),
   ...sameRule(
     'image imagePullSecrets',
-    unneeded('the release has a proxy image of its own; for another registry set proxy.image'),
+    unneeded('the release has its own proxy image; for another registry, set proxy.image'),
   ),
-  tls: dangerous('the proxy does not terminate TLS: set the prop tls, and it passes TLS through'),
+  tls: dangerous('the proxy does not terminate TLS: set tls, and it passes TLS through'),
   ...sameRule(
     'customConfig extraConfig',
     impossible('the release writes haproxy.cfg, because its checks depend on it'),
   ),
   ...sameRule(
     'timeout checkInterval checkFall stickyBalancing lifecycle init tests emptyDir deploymentStrategy podDisruptionBudget IPv6 labels annotations podAnnotations',
-    unneeded('the release chooses this setting of the proxy'),
+    unneeded('the release manages this proxy setting'),
   ),
   ...sameRule('serviceAccount serviceAccountName', unneeded(reasons.NO_API)),
   ...sameRule('securityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
-  metrics: unneeded('the proxy always has metrics, at the Service <name>-proxy-metrics'),
+  metrics: unneeded('the proxy always serves metrics, at the Service <name>-proxy-metrics'),
 };
 
 const REDIS: Keys = {
@@ -94,7 +94,7 @@ const SENTINEL: Keys = {
   customConfig: 'sentinelConf',
   auth: 'sentinelPasswordEnabled',
   ...sameRule('password existingSecret', 'sentinelPassword'),
-  authKey: unneeded('Sentinel has the password of redis'),
+  authKey: unneeded('Sentinel uses the Redis password'),
   ...underKey('resources', resources('resources.sentinel')),
   authClients: 'tlsClients',
   tlsReplication: unneeded('with TLS, all connections are encrypted'),
@@ -128,11 +128,12 @@ const EXPORTER: Keys = {
   serviceMonitor: impossible(reasons.patch('serviceMonitor')),
   extraArgs: 'exporterArguments',
   script: impossible(
-    'put the script into a ConfigMap, mount it by metrics.volumeMounts, and name it in metrics.args: --script=',
+    'put the script in a ConfigMap, mount it with metrics.volumeMounts, and name it in ' +
+      'metrics.args: --script=',
   ),
   ...sameRule(
     'pullPolicy portName scrapePath address sslEnabled livenessProbe readinessProbe',
-    unneeded('the release chooses this setting of the exporter'),
+    unneeded('the release manages this exporter setting'),
   ),
 };
 
@@ -163,9 +164,7 @@ const KEYS: Keys = {
   ),
   'emptyDir.medium': enumValue('storage.emptyDir.medium'),
   'emptyDir.sizeLimit': text('storage.emptyDir.sizeLimit'),
-  'hostPath.path': dangerous(
-    'the release does not use folders of nodes: it starts without the data there',
-  ),
+  'hostPath.path': dangerous('the release uses no hostPath volume: it starts without this data'),
   'hostPath.chown': unneeded(reasons.NO_PERMISSIONS),
   'tls.secretName': text('tls.fromSecret.secret'),
   'tls.certFile': text('tls.fromSecret.certificateKey'),

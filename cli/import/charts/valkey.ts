@@ -43,7 +43,7 @@ const SENTINEL: Keys = {
   service: impossible(reasons.OUTSIDE_SENTINEL),
   ...sameRule(
     'replicas quorum persistence persistentVolumeClaimRetentionPolicy podLabels podAnnotations nodeSelector tolerations affinity topologySpreadConstraints podDisruptionBudget securityContext',
-    unneeded('Sentinel runs in the pod of each member, and the quorum is a majority of them'),
+    unneeded("Sentinel runs in each member's pod, and the quorum is a majority of them"),
   ),
   ...sameRule(
     'preStopFailover preStopFailoverTimeoutSeconds startupTimeoutSeconds masterRecordRefreshSeconds initialTopologyWaitSeconds orphanCheckSeconds minReadySeconds restartFailoverWaitSeconds',
@@ -60,7 +60,7 @@ const HAPROXY: Keys = {
   ...underKey('haproxy.resources', resources('proxy.resources')),
   'haproxy.nodeSelector': stringMap('proxy.placement.nodeSelector'),
   'haproxy.tolerations': list('proxy.placement.tolerations'),
-  haproxy: unneeded('the release chooses this setting of the proxy'),
+  haproxy: unneeded('the release manages this proxy setting'),
 };
 
 const monitor = (key: string): Keys =>
@@ -85,7 +85,7 @@ const EXPORTER: Keys = {
     ...underKey('resources', resources('resources.exporter')),
     ...sameRule(
       'securityContext tlsServerName',
-      unneeded('the release chooses this setting of the exporter'),
+      unneeded('the release manages this exporter setting'),
     ),
   }),
   ...sameRule('service.labels service.extraLabels', impossible(reasons.LABELS)),
@@ -107,7 +107,7 @@ const SHARED: Keys = {
   'image.pullPolicy': text('pod.imagePullPolicy'),
   nameOverride: 'nameOverride',
   fullnameOverride: 'name',
-  clusterDomain: unneeded('the members know each other by addresses'),
+  clusterDomain: unneeded('the members connect to each other by IP address'),
   commonLabels: stringMap('labels'),
   commonAnnotations: stringMap('annotations'),
   podLabels: stringMap('pod.labels'),
@@ -218,7 +218,7 @@ const BEFORE_1: Keys = {
   ...underKey('replica.sentinel', SENTINEL),
   valkeyConfig: 'redisConf',
   env: 'env',
-  replicaCount: unneeded('without replica.enabled, the pods of the chart share no data'),
+  replicaCount: unneeded("without replica.enabled, the chart's pods share no data"),
   ...underKey('dataStorage', {
     enabled: 'persistence',
     requestedSize: text(`${CLAIM}.size`),
@@ -328,7 +328,8 @@ function variantOf(range: VersionRange, values: Tree): Variant {
       ...ONLY_SERVICE,
       'implied.proxy': PROXY,
       'replica.enabled': dangerous(
-        'the Service <name> led to the master, and now leads to all members: point writing clients to <name>-master',
+        'the Service <name> pointed to the master, and now points to all members: send writes ' +
+          'to <name>-master',
       ),
     },
     defaults: { ...shared, 'implied.proxy': true },

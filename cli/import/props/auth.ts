@@ -20,11 +20,11 @@ export type PasswordSource = 'chart' | 'typed' | 'new';
 
 const NOT_COPIED: EntryDetails = {
   outcome: 'not possible',
-  why: 'passwords are not copied from your file: put it into the Secret as shown above',
+  why: 'passwords are never copied: put this one in the Secret, as shown above',
 };
 const FROM_SECRET: EntryDetails = {
   outcome: 'without effect',
-  why: 'the password is read from the Secret that the values name, which must have its key',
+  why: 'the password is read from the Secret named in the values, which must contain its key',
 };
 
 /**
@@ -68,7 +68,8 @@ export function auth(translation: Translation, configuration: Configuration): Pa
       outcome: 'dangerous',
       why:
         isEnabled || hasPassword
-          ? 'Sentinel has no password of its own: clients send it the credentials that they send to the server'
+          ? 'Sentinel has no password of its own: clients use the same credentials as for the ' +
+            'server'
           : 'only Sentinel had a password, and a release has one for both: clients must now send it to the server too',
     });
   const users = [...(isEnabled ? chartUsers(translation) : []), ...declared];
@@ -137,7 +138,8 @@ function chartUsers(translation: Translation): ChartUser[] {
   }
   if (users.length === 0) {
     const why =
-      "import can't see the users and their permissions, and the release's one password allows everything: write them into auth.acl.users";
+      "import can't read the users or their permissions, and the release's one password allows " +
+      'everything: put them in auth.acl.users';
     for (const each of given) translation.addEntries(each, { outcome: 'dangerous', why });
     return [];
   }
@@ -152,7 +154,7 @@ function secretName(translation: Translation, secret?: ChartValue): string | und
   if (/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(String(secret.value))) return String(secret.value);
   translation.addEntries(secret, {
     outcome: 'not possible',
-    why: 'not the name of a Secret: import again with the name that the template produces',
+    why: 'not a Secret name: import again with the name that the template produces',
   });
   return undefined;
 }

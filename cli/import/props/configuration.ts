@@ -49,7 +49,7 @@ function forMaster(translation: Translation, lines: readonly Line[]): readonly L
     translation.addEntries(chartValue, {
       part,
       outcome: isSame ? 'not needed' : 'not possible',
-      why: "any member can be the master, so all of them have the master's setting",
+      why: "any member can be the master, so all of them use the master's setting",
     });
   }
   return kept;

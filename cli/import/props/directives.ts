@@ -43,7 +43,7 @@ function reported(translation: Translation, line: Line): boolean {
       part,
       outcome: 'not possible',
       why: isComputed
-        ? 'the value is computed by a shell or a template: write the result into the release file'
+        ? 'the value is computed by a shell or a template: put the result in the release file'
         : 'not a directive',
     });
   else return false;
@@ -59,15 +59,22 @@ function dangerOf(
   const hasTls = translation.get('tls') !== undefined;
   const isOff = /^["']?(no|false|0)["']?$/i.test(args);
   if (name === 'include' || (name === '' && /^[{$`]/.test(args)))
-    return 'import does not see these directives, which may restrict access: write them into redisConfig and auth';
+    return (
+      "import can't read these directives, which may restrict access: put them in redisConfig " +
+      'and auth'
+    );
   if (name === 'aclfile' || name === 'user')
-    return "import can't take over these users, and the release's one password allows everything: write them into auth.acl.users";
+    return (
+      "import can't convert these users, and the release's one password allows everything: put " +
+      'them in auth.acl.users'
+    );
   if (name === 'rename-command' && isComputed)
-    return 'the new name is computed, so the command keeps its name and every client may send it';
+    return 'the new name is computed, so the command keeps its name and any client can run it';
   if (name.startsWith('tls-') && !isOff && !(hasTls && /-(file|port|replication)$/.test(name)))
     return hasTls
-      ? 'the release takes no TLS directives: check the prop tls, above all clientAuthentication'
-      : 'the release has no TLS: set the prop tls';
+      ? 'the release accepts no TLS directives: check the tls prop, especially ' +
+          'clientAuthentication'
+      : 'the release has no TLS: set the tls prop';
   const isLocal =
     (name === 'bind' && !/(^|\s)["']?-?(0\.0\.0\.0|\*|::\*?)["']?(\s|$)/.test(args)) ||
     (name === 'port' && isOff && !hasTls) ||
@@ -118,7 +125,8 @@ function loadModule(translation: Translation, { chartValue, part, args }: Line):
     return;
   }
   const why =
-    'the official image has no such module, and without it the server cannot read its data types: set engine.fromImage to an image with it';
+    'the official image has no such module, and without it the server cannot read its data ' +
+    'types: set engine.fromImage to an image that includes it';
   translation.addEntries(chartValue, { part, outcome: 'dangerous', why });
 }
 
@@ -131,7 +139,8 @@ function maxmemory(translation: Translation, line: Line): void {
     return;
   }
   const why =
-    'without a limit, the kernel would kill the server: the release derives one from the memory limit';
+    'without a limit, the server would be OOM-killed: the release derives one from the memory ' +
+    'limit';
   translation.addEntries(line.chartValue, {
     part: line.part,
     outcome: 'changed',

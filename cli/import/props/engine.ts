@@ -63,7 +63,7 @@ export function engine(
       return;
     }
     const problem = isCurrent ? 'not a valid image' : `${family} ${given?.text} is too old`;
-    const why = `${problem}: copy the image of ${family} ${version} into your registry, and set engine.fromImage`;
+    const why = `${problem}: copy the ${family} ${version} image to your registry, and set engine.fromImage`;
     for (const each of names.length > 0 ? names : [repository])
       translation.addEntries(each, { outcome: 'not possible', why });
   }
@@ -79,7 +79,7 @@ export function engine(
   if (!hasCustomImages)
     translation.addEntries(digest, {
       outcome: 'not possible',
-      why: `the digest is not that of ${family} ${version}`,
+      why: `the digest does not match ${family} ${version}`,
     });
   if (versioned === undefined)
     translation.addEntry('image.tag', { outcome: 'taken over', prop }, true);
@@ -89,7 +89,7 @@ export function engine(
     translation.addEntries(versioned, {
       outcome: 'changed',
       prop,
-      why: given ? newer(given, version) : 'the tag does not give the exact version of the server',
+      why: given ? newer(given, version) : 'the tag does not give the exact server version',
     });
 }
 
@@ -104,8 +104,8 @@ function unknownVersionStep(family: string, version: string): string {
 /** Why the release has a newer version than the values. */
 function newer({ text, major, minor }: Version, version = ''): string {
   if (version === `${major}.${minor}`)
-    return `${text} lacks fixes for vulnerabilities; the tag ${version} is the newest patch release of its line`;
-  return `${text} gets no more fixes; ${version} does, and reads its data`;
+    return `${text} lacks security fixes; the tag ${version} tracks the latest patch release`;
+  return `${text} is no longer maintained; ${version} is, and can read its data`;
 }
 
 /** Bitnami's images depend on their chart's scripts. */
@@ -118,13 +118,12 @@ function bitnami(
   const isCopy =
     repository === undefined ||
     /^bitnami(legacy|secure)?\/(redis|valkey)$/.test(String(repository.value));
-  const why =
-    'the release runs the official image: those of bitnami need the scripts of their chart';
+  const why = "the release runs the official image: Bitnami images need their chart's scripts";
   if (isCopy) translation.addEntries(repository, { outcome: 'not needed', why });
   else
     translation.addEntries(repository, {
       outcome: 'not possible',
-      why: `${why}; for an image of your own, built on the official one, set engine.fromImage`,
+      why: `${why}; for a custom image built on the official one, set engine.fromImage`,
     });
   translation.addEntries(digest, { outcome: 'not needed', why });
   if (registry === undefined || /^(registry-1\.)?docker\.io$/.test(String(registry.value)))

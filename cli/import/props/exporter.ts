@@ -45,7 +45,7 @@ function options(translation: Translation): void {
     ) {
       const why = isSecret(name)
         ? OPEN_METRICS
-        : 'the release sets how the metrics are served: check metrics.tls';
+        : 'the release controls how metrics are served: check metrics.tls';
       translation.addEntries(chartValue, { part, outcome: 'dangerous', why });
     } else if (typeof refusal !== 'string') {
       translation.addEntries(chartValue, {
@@ -55,7 +55,8 @@ function options(translation: Translation): void {
       });
     } else if (isSecret(name)) {
       const why =
-        'the import copies no password: put it into a Secret, and the variable of this option into metrics.env';
+        "passwords are never copied: put it in a Secret, and set this option's variable in " +
+        'metrics.env';
       translation.addEntries(chartValue, { part, outcome: 'not possible', why });
     } else {
       taken.push(written);

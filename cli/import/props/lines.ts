@@ -14,8 +14,7 @@ export interface Line {
   readonly fault?: string;
 }
 
-const COMMENT =
-  'the comment after the directive is left out, because a server does not start with one';
+const COMMENT = 'the trailing comment is removed, because the server would not start with it';
 
 /** Parses directives from redis.conf text or from a map. */
 export function linesOf(chartValue: ChartValue): Line[] {

@@ -32,7 +32,7 @@ export function members(translation: Translation, { isStandalone }: VersionRange
   if (translation.get('resources.redis') !== undefined) {
     translation.addEntries(preset, {
       outcome: 'without effect',
-      why: 'the chart ignores the preset where resources are given',
+      why: 'the chart ignores the preset when resources are set',
     });
   } else if (limit === undefined) translation.addEntries(preset, { outcome: 'default' });
   else translation.set('resources.redis.memoryLimit', limit, preset);
@@ -55,7 +55,7 @@ export function members(translation: Translation, { isStandalone }: VersionRange
     else
       translation.addEntries(each, {
         outcome: 'changed',
-        why: 'every release has Sentinel, and members that replace each other',
+        why: 'every release has Sentinel and automatic failover',
       });
   }
 }

@@ -35,17 +35,18 @@ export function name(
     translation.set('namespace', namespace);
   if (keep && full === undefined && release === undefined) {
     translation.steps.push(
-      `The values do not tell the name of the objects. \`kubectl get services\` does: correct \`name\` if it is not ${shellWord(old)}.`,
+      'The values do not include the object names. Check `kubectl get services`, and correct ' +
+        `\`name\` if it is not ${shellWord(old)}.`,
     );
   }
   if (keep) return old;
   // Use the library's default names. A user-provided Secret keeps its name and key.
-  const why = 'with --names new, clients ask for the name of the release';
+  const why = 'with --names new, the master name is the release name';
   translation.drop('masterName', { outcome: 'not needed', why });
   if (translation.get('auth.fromSecret.secret') === undefined)
     translation.drop('auth.fromSecret.key', {
       outcome: 'not needed',
-      why: 'the Secret is a new one',
+      why: 'the release uses a new Secret',
     });
   return old;
 }

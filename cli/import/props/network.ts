@@ -16,7 +16,10 @@ export function network(translation: Translation, name: string): void {
   if (enabled && !isNotOff(enabled.value)) {
     translation.set('networkPolicy.enabled', false, enabled);
     for (const each of [open, ...clients, ...ingress, openMetrics, ...scrapers])
-      translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no policy' });
+      translation.addEntries(each, {
+        outcome: 'without effect',
+        why: 'the chart creates no NetworkPolicy',
+      });
     return;
   }
   translation.addEntries(enabled, { outcome: 'default' });
@@ -33,7 +36,7 @@ export function network(translation: Translation, name: string): void {
     for (const each of [...clients, ...ingress])
       translation.addEntries(each, {
         outcome: 'without effect',
-        why: `${open?.key} lets every pod in`,
+        why: `${open?.key} allows all pods`,
       });
   } else {
     const allowFrom = [
@@ -43,7 +46,7 @@ export function network(translation: Translation, name: string): void {
     ];
     translation.set('networkPolicy.allowFrom', allowFrom, open, ...clients, ...ingress);
     if (allowFrom.length === 0)
-      translation.addStep('The values admit no client: list them in networkPolicy.allowFrom.');
+      translation.addStep('The values allow no clients: list them in networkPolicy.allowFrom.');
   }
   const hasMetrics =
     translation.get('metrics.enabled') !== false || translation.get('proxy') !== undefined;
@@ -110,7 +113,9 @@ export function ports(translation: Translation): void {
     const isOfTls = each.key.startsWith('tls.') && translation.get('tls') === undefined;
     if (unusual.length === 0 || isOfTls) translation.addEntries(each, { outcome: 'default' });
     else {
-      const why = `clients find redis at 6379 and Sentinel at 26379: change ${unusual.join(' and ')} in the applications`;
+      const why =
+        `Redis listens on 6379 and Sentinel on 26379: change ${unusual.join(' and ')} in the ` +
+        'applications';
       translation.addEntries(each, { outcome: 'not possible', why });
     }
   }

@@ -32,7 +32,7 @@ function rules(translation: Translation, affinity: ChartValue): void {
   if (!isTree(affinity.value)) {
     translation.addEntries(affinity, {
       outcome: 'not possible',
-      why: 'a template of Helm: write the rule into placement.affinity',
+      why: 'a Helm template: put the rule in placement.affinity',
     });
     return;
   }
@@ -60,7 +60,9 @@ function ruleDetails([kind, when]: Path, podAntiAffinity: unknown): EntryDetails
   const all = topologies(podAntiAffinity, when);
   const unknown = all.filter((each) => each !== HOST && !isZone(each));
   if (unknown.length > 0) {
-    const why = `the members keep apart by nodes and zones: for ${unknown.join(', ')} set placement.topologySpreadConstraints`;
+    const why =
+      `the members are spread across nodes and zones: for ${unknown.join(', ')} set ` +
+      'placement.topologySpreadConstraints';
     return { outcome: 'not possible', why };
   }
   return {
@@ -104,7 +106,7 @@ function spread(translation: Translation, chartValue: ChartValue): void {
     });
   if (broken.length > 0) {
     const why =
-      'a constraint needs maxSkew, topologyKey and whenUnsatisfiable: Kubernetes refuses this one';
+      'a constraint needs maxSkew, topologyKey and whenUnsatisfiable: Kubernetes rejects this one';
     translation.addEntries(chartValue, { outcome: 'not possible', why });
   }
 }

@@ -39,7 +39,9 @@ function budget(translation: Translation, chartValue: ChartValue): void {
   if (!isOff(chartValue.value))
     translation.addEntries(chartValue, { outcome: 'not needed', why: BUDGET });
   else {
-    const why = `${BUDGET}: if you have a PodDisruptionBudget of your own for these pods, delete it, because Kubernetes evicts no pod that two of them select`;
+    const why =
+      `${BUDGET}: if you have your own PodDisruptionBudget for these pods, delete it, because ` +
+      'Kubernetes cannot evict a pod that matches two';
     translation.addEntries(chartValue, { outcome: 'not possible', why });
   }
 }
@@ -71,7 +73,7 @@ function env(translation: Translation, all: readonly ChartValue[], prop?: string
         translation.addEntries(chartValue, {
           part: name,
           outcome: 'not needed',
-          why: 'only the images of the chart read this variable',
+          why: "only the chart's images read this variable",
         });
       } else if (/BASIC_AUTH/.test(name) && each.value !== undefined) {
         translation.addEntries(chartValue, { part: name, outcome: 'dangerous', why: OPEN_METRICS });

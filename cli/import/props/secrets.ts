@@ -35,7 +35,8 @@ export function passwordsIn(values: Tree): string[] {
 }
 
 const REMOVED =
-  'it contains a password, which import does not copy: put that into a Secret, and add the rest to the release yourself';
+  'it contains a password, which import does not copy: put the password in a Secret, and add ' +
+  'the rest to the release yourself';
 
 /** Removes the variables, containers, arguments, labels and annotations that contain a password. */
 export function removeCredentials(translation: Translation, passwords: readonly string[]): void {
@@ -103,7 +104,8 @@ export function secretSteps(
   const read = `kubectl get secret ${shellWord(old.name)}${scope} -o jsonpath='{.data.${old.key}}' | base64 -d`;
   const isReplaced = existing === undefined && source === 'chart' && name === old.name;
   const intro = isReplaced
-    ? `helm uninstall deletes the chart's Secret ${name}. Read the password before, and create the Secret afterwards`
+    ? `helm uninstall deletes the chart's Secret ${name}. Read the password first, and ` +
+      'recreate the Secret afterwards'
     : undefined;
   const fromChart = (write: string) =>
     isReplaced
@@ -123,7 +125,7 @@ export function secretSteps(
   const generate = (key: string) => `openssl rand -hex 32 | tr -d '\\n' | add ${key}`;
   const internal = {
     chart: fromChart('add internal-password'),
-    typed: ['add internal-password # the password of the user default'],
+    typed: ["add internal-password # the default user's password"],
     new: [generate('internal-password')],
   };
   const commands = [
@@ -136,7 +138,7 @@ export function secretSteps(
   ];
   if (commands.length === 0) return [];
   const typing = commands.some((command) => command.startsWith('add '))
-    ? ". Where add waits, type the user's password, then Enter and Ctrl+D"
+    ? ". When add waits for input, type the user's password, then Enter and Ctrl+D"
     : '';
   return step(`${intro ?? `Add the missing keys to the Secret ${name}`}${typing}`, [
     `add() { ${create} --from-file="$1=/dev/stdin" --dry-run=client -o yaml |`,

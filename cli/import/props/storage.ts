@@ -19,7 +19,7 @@ export function storage(translation: Translation): void {
     translation.addEntries(retention, { outcome: 'taken over', prop: CLAIM });
   else if (translation.hasInput('retention')) {
     translation.addEntries(retention, { outcome: 'default' });
-    const why = 'the chart keeps the claims without persistentVolumeClaimRetentionPolicy.enabled';
+    const why = 'the chart retains the PVCs without persistentVolumeClaimRetentionPolicy.enabled';
     for (const prop of ['retentionWhenDeleted', 'retentionWhenScaled'])
       translation.drop(`${CLAIM}.${prop}`, { outcome: 'without effect', why });
   }

@@ -17,7 +17,7 @@ export function tls(translation: Translation, name: string): void {
   const isUsual = Number(port?.value) === 6379;
   const why = isUsual
     ? undefined
-    : `clients find redis at 6379 with TLS too: change ${port?.value} in the applications`;
+    : `Redis listens on 6379 with TLS too: change ${port?.value} in the applications`;
   translation.addEntries(port, { outcome: 'taken over', prop: 'tls', why });
   // One setting covers both the server and Sentinel, so the stricter value wins.
   const asked = clients.map(({ value }) => value).filter(isNotOff);
@@ -41,7 +41,9 @@ export function tls(translation: Translation, name: string): void {
   translation.addEntries(generated, {
     outcome: 'changed',
     prop: 'tls',
-    why: `the release uses the Secret ${name}-crt that the chart made: helm uninstall deletes it, and nothing renews its certificate, so set tls.certManager`,
+    why:
+      `the release uses the Secret ${name}-crt that the chart created: helm uninstall deletes ` +
+      'it, and nothing renews its certificate, so set tls.certManager',
   });
 }
 
@@ -53,15 +55,15 @@ function sentinelPort(translation: Translation): void {
   if (!isOff && translation.get('tls') === undefined)
     translation.addEntries(port, {
       outcome: 'dangerous',
-      why: 'only Sentinel had TLS, and the release has none: set the prop tls for both',
+      why: 'only Sentinel had TLS, and the release has none: set the tls prop for both',
     });
   else if (isOff || Number(port.value) === 26379)
     translation.addEntries(port, { outcome: 'default' });
   else
     translation.addEntries(port, {
       outcome: 'not possible',
-      why: `clients find Sentinel at 26379 with TLS too: change ${port.value} in the applications`,
+      why: `Sentinel listens on 26379 with TLS too: change ${port.value} in the applications`,
     });
 }
 
-const SECRET_FIRST = 'the chart makes no certificate where the values name a Secret with one';
+const SECRET_FIRST = 'the chart generates no certificate when the values name a TLS Secret';

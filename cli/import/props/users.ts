@@ -76,7 +76,8 @@ export function declaredUsers(lines: readonly Line[], file?: ChartValue): ChartU
 /** The commands that every user of a release may send, because clients need them to connect. */
 const CONNECT = /^-(ping|echo|select|info|role|command|client|@connection)(\||$)/;
 const CONNECT_NOTE =
-  'every user may also send what clients need to connect: PING, ECHO, SELECT, INFO, ROLE, COMMAND, and CLIENT SETNAME, GETNAME, SETINFO and ID';
+  'every user can also run the commands needed to connect: PING, ECHO, SELECT, INFO, ROLE, ' +
+  'COMMAND, and CLIENT SETNAME, GETNAME, SETINFO and ID';
 
 /** Converts the users that the release can represent, and reports each by name. */
 export function userProps(translation: Translation, users: readonly ChartUser[]): Tree[] {
@@ -86,7 +87,7 @@ export function userProps(translation: Translation, users: readonly ChartUser[])
     const warn = (why: string) =>
       translation.addEntries(user.from, { part, outcome: 'dangerous', why });
     if (!user.isEnabled) {
-      const why = 'the user is disabled, so the release does not have it';
+      const why = 'the user is disabled, so it is omitted';
       translation.addEntries(user.from, { part, outcome: 'not needed', why });
       return [];
     }
@@ -99,12 +100,13 @@ export function userProps(translation: Translation, users: readonly ChartUser[])
     };
     const obstacle = obstacleOf(translation, user, users, props);
     if (obstacle !== undefined) {
-      warn(`the user is left out and can't log in until you add it to auth.acl.users: ${obstacle}`);
+      warn(`the user is omitted and can't log in until you add it to auth.acl.users: ${obstacle}`);
       return [];
     }
     if (name !== user.name)
       warn(
-        `the user default can't be restricted here, so its permissions go to the user ${name}: clients must send that user name`,
+        `the default user can't be restricted here, so its permissions go to the user ${name}: ` +
+          'clients must send that user name',
       );
     if (user.isOpen) warn('the user had no password, and needs one now');
     if (user.lost.length > 0)
@@ -128,7 +130,7 @@ function obstacleOf(
   users: readonly ChartUser[],
   props: Tree,
 ): string | undefined {
-  if (user.hasUnknownRule) return 'it has an ACL rule that import does not know';
+  if (user.hasUnknownRule) return 'it has an unknown ACL rule';
   if (users.some((other) => other !== user && other.name === user.name))
     return 'it is defined twice';
   const { engine, modules } = translation.release;

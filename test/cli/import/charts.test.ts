@@ -100,7 +100,7 @@ test.each([
   'redisReplication: { clusterSize: 3 }',
 ])('operators are not supported: %j', (text) => {
   expect(refusal(() => imported(text))).toMatch(
-    /^values: resources of operators are not supported/,
+    /^values: operator custom resources are not supported/,
   );
 });
 

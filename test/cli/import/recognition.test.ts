@@ -128,22 +128,22 @@ test.each<[string, string | readonly string[], RegExp]>([
   [
     'keys that fit several charts',
     'valkey: { persistence: { enabled: true, size: 8Gi } }',
-    /^chart: the keys of these values fit several charts .*--chart /,
+    /^chart: these values match several charts .*--chart /,
   ],
   [
     'values of another chart',
     'ingress: { hostname: shop.example.com }\nposts: 3',
-    /^chart: these values have no key of a chart that the import knows/,
+    /^chart: no key in these values belongs to a supported chart/,
   ],
   [
     'values of PostgreSQL',
     'architecture: replication\nauth: { existingSecret: a }\nprimary: { persistence: { size: 8Gi } }\nmetrics: { enabled: true }',
-    /^chart: these values have no key of a chart that the import knows/,
+    /^chart: no key in these values belongs to a supported chart/,
   ],
   [
     'values of Redis Cluster',
     'cluster: { nodes: 6, replicas: 1 }\nredis: { useAOFPersistence: "yes" }\npersistence: { size: 8Gi }',
-    /^chart: these values have no key of a chart that the import knows/,
+    /^chart: no key in these values belongs to a supported chart/,
   ],
   [
     'a HelmRelease of another chart',
@@ -153,19 +153,19 @@ test.each<[string, string | readonly string[], RegExp]>([
   [
     'a HelmRelease whose values are elsewhere',
     'kind: HelmRelease\nspec: { chart: { spec: { chart: redis } }, valuesFrom: [{ kind: ConfigMap, name: a }] }',
-    /^values: the file has no values of a chart .*; pass the file that helm gets with --values$/,
+    /^values: the file has no chart values .*; pass the file that you give to helm --values$/,
   ],
   ['no YAML', 'a: b: c', /^0.yaml:1:\d+: /],
   ['tabs', 'replica:\n\treplicaCount: 3', /^0.yaml:2:1: Tabs are not allowed/],
   [
     'a template',
     'replicas: {{ .Values.replicas }}',
-    /^0.yaml:1:\d+: .*a file with values has no templates/,
+    /^0.yaml:1:\d+: .*a values file has no templates/,
   ],
   ['an empty file', '# nothing\n', /^0.yaml:1:1: the file has no values$/],
   ['a list', '- redis', /^0.yaml:1:1: values are a map of keys/],
   ['a key that occurs twice', 'replica: {}\nreplica: {}', /^0.yaml:2:1: /],
-  ['10 MB', `a: ${'b'.repeat(10_000_000)}`, /^0.yaml:1:1: a file with values has at most/],
+  ['10 MB', `a: ${'b'.repeat(10_000_000)}`, /^0.yaml:1:1: a values file is limited to/],
   [
     'two releases in a file',
     'releases: [{ name: one, chart: bitnami/redis, values: [{ a: 1 }] }, { name: other, chart: bitnami/redis, values: [{ a: 1 }] }]',
@@ -179,7 +179,7 @@ test.each<[string, string | readonly string[], RegExp]>([
   [
     'a file without values',
     'apiVersion: v1\nkind: ConfigMap',
-    /^values: the file has no values of a chart/,
+    /^values: the file has no chart values/,
   ],
 ])('fails for %s', (_, text, message) => {
   expect(refusal(() => imported(text))).toMatch(message);
@@ -193,7 +193,7 @@ test("values that fit several charts are taken for Bitnami's, and the report say
 
 test('fails for a chart that the import does not know', () => {
   expect(refusal(() => imported(bitnami, { chart: 'bitnami/mysql' }))).toMatch(
-    /^chart: the import does not know this chart \(got "bitnami\/mysql", /,
+    /^chart: this chart is not supported \(got "bitnami\/mysql", /,
   );
 });
 
@@ -260,7 +260,7 @@ describe('the chart and its version range', () => {
     ['tolerations: [a]', 'it reads tolerations below replica'],
     ['redis: { replica: { replicaCount: 3 } }', 'it reads replica without redis above'],
     ['replica: { persistance: { size: 8Gi } }', 'it has replica.persistence'],
-    ['auth: none', 'it has a section of this name, not a value'],
+    ['auth: none', 'it expects a section here, not a value'],
   ])('a key that the chart does not have leads to the one that was meant: %s', (text, hint) => {
     expect(reportOf(imported(bitnami + text))).toContain(`the chart has no such key; ${hint}`);
   });
@@ -281,6 +281,6 @@ describe('the chart and its version range', () => {
       `${bitnami}configmap: maxmemory 300000000\nauth: { enabled: true }\nreplica: { replicaCount: 3 }`,
     );
     expect(outcomesOf(found, 'configmap')).toEqual(['without effect']);
-    expect(reportOf(found)).toContain("only the chart's versions older than 14 read this key");
+    expect(reportOf(found)).toContain('only chart versions older than 14 read this key');
   });
 });

@@ -30,7 +30,7 @@ const imported = new Map(
       ];
     } catch (error) {
       expect((error as Error).message).toMatch(
-        / fit several charts .*; say which chart it is: --chart /,
+        / match several charts .*; specify the chart: --chart /,
       );
       return [file, undefined];
     }
@@ -71,6 +71,14 @@ describe.each(known)('$file', ({ file, found }) => {
       expect(reportOf(found)).toMatchSnapshot('report');
       expect(releaseFile(found)).toMatchSnapshot('release');
     });
+
+  test('the prose of the report fits 80 columns', () => {
+    // Commands, and a key or prop that is too long by itself, are not wrapped.
+    const prose = reportOf(found)
+      .split('\n')
+      .filter((line) => !/kubectl |^ *(-> )?\S+( \S+){0,2}$/.test(line));
+    expect(prose.filter((line) => line.length > 80)).toEqual([]);
+  });
 
   test('the release can be made as it is', () => {
     expect(readReleases(releaseFile(found), file)).toHaveLength(1);
