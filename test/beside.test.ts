@@ -108,7 +108,7 @@ describe('Redis.fromReleaseAttributes', () => {
     [
       'two members',
       { name: 'redis', members: 2 },
-      /^members: the loss of one of two members leaves no majority/,
+      /^members: losing one of two members leaves no majority/,
     ],
     ['a password as text', { name: 'redis', auth: 'secret' }, /^auth: must be an instance of Auth/],
   ])('fails for %s', (_, props, message) => {

@@ -35,8 +35,11 @@ export function reportOf(imported: ImportedRelease): string {
     (entry) => entry.isChartDefault && entry.prop && valueAt(release, entry.prop) !== undefined,
   );
   return [
-    `Release ${release.name}, imported from ` +
-      `${chart.name}${chart.ranges.length > 1 ? `, version ${range.name}` : ''}`,
+    ...wrapped(
+      `Release ${release.name}, imported from ` +
+        `${chart.name}${chart.ranges.length > 1 ? `, version ${range.name}` : ''}`,
+      WIDTH,
+    ),
     ...section('Before you apply', steps.flatMap(step)),
     ...section('Renamed objects', renamed(imported)),
     ...sections
@@ -65,7 +68,7 @@ function step(text: string): string[] {
   ];
 }
 
-/** Keys that map to a prop get one line each. The others are grouped by reason. */
+/** Keys that map to a prop are listed one by one. The others are grouped by reason. */
 function grouped(entries: readonly Entry[], release: Tree): string[] {
   const reasons = new Map<string, string[]>();
   const lines: string[] = [];
@@ -93,14 +96,14 @@ function isPrivate(prop: Path): boolean {
   return prop.includes('annotations') || prop.some((key) => key.startsWith('rename-command'));
 }
 
-/** A value that fits into a line. */
+/** The value, if it fits on a line. */
 function shown(value: unknown): string {
   return ['string', 'number', 'boolean'].includes(typeof value) && String(value).length < 60
     ? `: ${value}`
     : '';
 }
 
-/** A default of the chart, as an entry without a key. */
+/** A chart default, as an entry without a key. */
 function defaultEntry(release: Tree): (entry: Entry) => Entry {
   return ({ prop = [] }) => ({
     key: `${propText(prop)}${shown(valueAt(release, prop))}`,

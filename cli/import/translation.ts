@@ -86,7 +86,7 @@ export class Translation {
     return Object.values(this.range.keys).includes(input);
   }
 
-  /** The values of an input. Empty ones are reported, and left out. */
+  /** An input's values. Empty ones are reported and omitted. */
   public all(input: InputName): ChartValue[] {
     return this.nonEmpty(this.chartValues.filter(({ rule }) => rule === input));
   }

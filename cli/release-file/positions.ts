@@ -1,7 +1,7 @@
 import type { Document, Node, ParsedNode } from 'yaml';
 import * as yaml from 'yaml';
 
-/** A key or a list element that a step of a path leads to. */
+/** The key or list element that one path segment selects. */
 interface Child {
   readonly offset?: number;
   readonly node: Node | null;

@@ -8,7 +8,7 @@ import { isMap, type PlainMap } from './plain';
 import { stepsOf } from './positions';
 import { MOST_REFUSALS, Reader } from './values';
 
-/** A release that a document of a file describes. */
+/** A release, as described by one YAML document. */
 export interface FileRelease {
   /** The namespace. Without one, `kubectl apply` chooses it. */
   readonly namespace?: string;

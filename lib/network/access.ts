@@ -50,13 +50,13 @@ export class Access {
     this.clients?.allowWorkload(this.release, workload);
   }
 
-  /** The members, for the scheduling rules of cdk8s-plus. */
+  /** The members, for cdk8s-plus scheduling rules. */
   public memberPods(): PlusPods {
     const { selectorLabels, namespace } = this.release;
     return toPlusPods({ matchLabels: { ...selectorLabels } }, namespace);
   }
 
-  /** The members and the proxies, for the NetworkPolicies of cdk8s-plus. */
+  /** The members and the proxies, for cdk8s-plus NetworkPolicies. */
   public peer(): PlusPeer {
     const { selectorLabels, proxyLabels, namespace } = this.release;
     const { [COMPONENT]: member, ...matchLabels } = selectorLabels;

@@ -8,7 +8,7 @@ interface Renders<T> {
   _toKube(): T;
 }
 
-/** `PodSelectorConfig` of cdk8s-plus. */
+/** The cdk8s-plus `PodSelectorConfig`. */
 export interface PlusPods {
   readonly labelSelector: Renders<k8s.LabelSelector>;
   readonly namespaces?: {
@@ -17,7 +17,7 @@ export interface PlusPods {
   };
 }
 
-/** `NetworkPolicyPeerConfig` of cdk8s-plus. */
+/** The cdk8s-plus `NetworkPolicyPeerConfig`. */
 export interface PlusPeer {
   readonly ipBlock?: Renders<k8s.IpBlock>;
   readonly podSelector?: PlusPods;

@@ -42,7 +42,7 @@ export interface ConnectionSecretKey {
   readonly key: string;
 }
 
-/** @param node of the release: the Secret is not a construct of its own */
+/** @param node the release's node, because the Secret is not a construct */
 export function connectionSecret(node: Node, { name, key }: SecretReference): ConnectionSecretKey {
   return { secret: new ConnectionSecret(node, name), key };
 }

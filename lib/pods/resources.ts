@@ -128,7 +128,7 @@ const SMALLEST_LIMIT = '16Mi';
 /**
  * Resolves the `resources` prop.
  *
- * @param memoryLimit the memory limit of the container `redis` in bytes, given or derived
+ * @param memoryLimit the `redis` container's memory limit in bytes, given or derived
  * @throws if a quantity is invalid, or a request is larger than its limit
  */
 export function resolveResources(

@@ -157,7 +157,7 @@ export class AclAccess {
   }
 
   /**
-   * The rights of the user in the ACL files.
+   * The user's permissions in the ACL files.
    *
    * @internal
    */

@@ -110,7 +110,7 @@ export class Auth {
   /**
    * The passwords and users for a release.
    *
-   * @param others what besides members and applications logs in
+   * @param others the other components that log in
    * @internal
    */
   public _credentials(release: Release, others: OtherUsers = {}): CredentialSettings {
@@ -180,7 +180,7 @@ export interface CredentialSettings {
 /**
  * Resolves the `auth` prop.
  *
- * @param others what besides members and applications logs in
+ * @param others the other components that log in
  */
 export function resolveCredentials(
   release: Release,

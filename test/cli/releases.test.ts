@@ -54,7 +54,7 @@ test('the releases of several files are in one app, which refuses a repeated nam
   const app = new App();
   readReleases('name: orders', 'one.yaml', app);
   expect(() => readReleases('name: orders', 'other.yaml', app)).toThrow(
-    /^other.yaml:1:1: name: another release of this namespace /,
+    /^other.yaml:1:1: name: another release in this namespace /,
   );
 });
 
@@ -136,7 +136,7 @@ test('fails with each wrong field, in every document, as TypeScript does', () =>
   expect(problems('members: "3"\nlabels:\n  team: 7\nmaxmemory: 512Mi\n---\nmembers: 2')).toEqual([
     'release.yaml:1:1: members: must be a number (got "3", allowed: a number); write a number, without quotes',
     "release.yaml:3:3: labels['team']: must be a string (got 7, allowed: a string); write it in quotes: '7'",
-    expect.stringMatching(/^release.yaml:6:1: members: the loss of one of two members /),
+    expect.stringMatching(/^release.yaml:6:1: members: losing one of two members /),
   ]);
 });
 

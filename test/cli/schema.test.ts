@@ -26,7 +26,7 @@ function valuesAt(type: string): readonly unknown[] {
 
 /** Reasons that depend on one value alone, so that a schema can know them. */
 const KNOWABLE =
-  /unknown field|not one of the choices|: must be (a|an|true) |required field|takes no value|not a valid (size|duration|amount|Secret name)|without a suffix|at least one byte/;
+  /unknown field|not one of the choices|: must be (a|an|true) |required field|takes no value|not a valid (size|duration|CPU quantity|Secret name)|without a suffix|at least one byte/;
 
 test.each(PLACES)('the schema and synth agree on $path', (place) => {
   const disagreements: string[] = [];

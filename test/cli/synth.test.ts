@@ -56,7 +56,7 @@ test('fails with the problems of all files, and writes nothing', async () => {
   ];
   const { stderr, code } = await run(['synth', one, right, other, '-o', output]);
   expect(stderr?.trimEnd().split('\n')).toEqual([
-    expect.stringMatching(/one.yaml:1:1: members: the loss of one of two/),
+    expect.stringMatching(/one.yaml:1:1: members: losing one of two/),
     expect.stringMatching(/other.yaml:1:1: memers: unknown field/),
   ]);
   expect(code).toBe(1);

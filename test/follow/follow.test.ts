@@ -80,12 +80,12 @@ it.each([
   [
     'a source that has TLS, and a release without',
     { migration: { from: ExternalRedis.server({ host: 'old', tls: true }) } },
-    /^migration.from.tls: both need TLS/,
+    /^migration.from.tls: both must use TLS/,
   ],
   [
     'a release that has TLS, and a source without',
     { migration: { from }, tls },
-    /^migration.from.tls: both need TLS/,
+    /^migration.from.tls: both must use TLS/,
   ],
   [
     'a user of the source',
@@ -100,7 +100,7 @@ it.each([
   [
     'a host with a port',
     () => ExternalRedis.server({ host: 'old:6379' }),
-    /^source.host: not a host name/,
+    /^source.host: not a hostname/,
   ],
   [
     'a port that does not exist',
@@ -110,7 +110,7 @@ it.each([
   [
     'no sentinels',
     () => ExternalRedis.sentinel({ hosts: [] }),
-    /^source.hosts: without a sentinel/,
+    /^source.hosts: a Sentinel is needed/,
   ],
   [
     'a master name with a blank',

@@ -23,7 +23,7 @@ describe('imageReference', () => {
     (image) => {
       const message = refusal(() => imageReference('p', image));
       expect(message).toMatch(refusalForm);
-      expect(message).toMatch(/^p: no tag and no digest/);
+      expect(message).toMatch(/^p: no tag or digest/);
     },
   );
 

@@ -49,7 +49,7 @@ describe('userAnnotations', () => {
 
   it('fails for an invalid key', () => {
     expect(refusal(() => userAnnotations('annotations', { 'a b': '' }, []))).toMatch(
-      /^annotations\['a b'\]: not a valid key/,
+      /^annotations\['a b'\]: not a valid label or annotation key/,
     );
   });
 

@@ -35,5 +35,7 @@ test.each([
   'CRON_TZ=UTC 0 2 * * *',
   '',
 ])('%p is refused', (schedule) => {
-  expect(() => cronSchedule('schedule', schedule)).toThrow(/^schedule: not a valid schedule/);
+  expect(() => cronSchedule('schedule', schedule)).toThrow(
+    /^schedule: not a valid CronJob schedule/,
+  );
 });

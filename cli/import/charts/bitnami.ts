@@ -88,7 +88,7 @@ const DEFAULTS_SINCE_14 = {
   'replica.persistence.size': '8Gi',
 };
 
-/** The Services keep their names, except that of Valkey's primary; the pods get new ones. */
+/** The Services keep their names, except Valkey's primary Service; the pods get new ones. */
 const renamed = (master: string): Chart['renamed'] => [
   ['-node-N', '-N'],
   ...(master === '-master' ? [] : [[master, '-master', 'proxy'] as const]),

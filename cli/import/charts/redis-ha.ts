@@ -209,7 +209,7 @@ const KEYS: Keys = {
   extraVolumes: list('pod.volumes'),
 };
 
-/** The keys of 2.x, where Sentinels had pods of their own. */
+/** The keys of 2.x, where Sentinels had their own pods. */
 const KEYS_2: Keys = {
   ...KEYS,
   'replicas.servers': 'members',

@@ -10,7 +10,7 @@ export interface Line {
   readonly name: string;
   /** The arguments in redis.conf syntax. */
   readonly args: string;
-  /** What is wrong with the line as it stands. */
+  /** The line's syntax problem, if any. */
   readonly fault?: string;
 }
 

@@ -15,9 +15,9 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
       seconds: 5 * scrapeSeconds,
       summary: 'the master is rejecting writes with {{ $labels.err }}',
       description:
-        'The reason: {{ if eq $labels.err "MISCONF" }}it cannot write to its disk{{ else if eq ' +
-        '$labels.err "NOREPLICAS" }}too few replicas are in sync{{ else }}its memory is full{{ ' +
-        'end }}.',
+        'The reason: {{ if eq $labels.err "MISCONF" }}it cannot write to its disk' +
+        '{{ else if eq $labels.err "NOREPLICAS" }}too few replicas are in sync' +
+        '{{ else }}its memory is full{{ end }}.',
     },
     {
       name: 'RedisPersistenceFails',

@@ -163,7 +163,7 @@ test.each<[string, string | readonly string[], RegExp]>([
     /^0.yaml:1:\d+: .*a values file has no templates/,
   ],
   ['an empty file', '# nothing\n', /^0.yaml:1:1: the file has no values$/],
-  ['a list', '- redis', /^0.yaml:1:1: values are a map of keys/],
+  ['a list', '- redis', /^0.yaml:1:1: values must be a map/],
   ['a key that occurs twice', 'replica: {}\nreplica: {}', /^0.yaml:2:1: /],
   ['10 MB', `a: ${'b'.repeat(10_000_000)}`, /^0.yaml:1:1: a values file is limited to/],
   [
@@ -257,8 +257,11 @@ describe('the chart and its version range', () => {
   });
 
   test.each<[string, string]>([
-    ['tolerations: [a]', 'it reads tolerations below replica'],
-    ['redis: { replica: { replicaCount: 3 } }', 'it reads replica without redis above'],
+    ['tolerations: [a]', 'it reads tolerations under replica'],
+    [
+      'redis: { replica: { replicaCount: 3 } }',
+      'it reads replica at the top level, not under redis',
+    ],
     ['replica: { persistance: { size: 8Gi } }', 'it has replica.persistence'],
     ['auth: none', 'it expects a section here, not a value'],
   ])('a key that the chart does not have leads to the one that was meant: %s', (text, hint) => {
