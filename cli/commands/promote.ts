@@ -13,6 +13,8 @@ interface Copies {
   readonly report: string;
   /** The pod whose copy provably contains all others. */
   readonly certain?: string;
+  /** The pods that provably lack writes that another one has. Only --to can choose them. */
+  readonly stale?: readonly string[];
   /** The pod to exec into, and the promotion command. */
   promotion(pod: string): [string, string[]];
 }
@@ -57,8 +59,9 @@ It shows every member's copy, and you pick one. It proposes a pod only in a stan
       ? standbyCopies(release, state, twoMasters === true)
       : survivingCopies(release, state));
     terminal.info(copies.report);
-    const pod = wanted ?? copies.certain ?? (await pick(state, terminal, session));
     const able = candidatesOf(state);
+    const offered = able.filter((each) => !copies.stale?.includes(each));
+    const pod = wanted ?? copies.certain ?? (await pick(offered, terminal, session));
     if (!able.includes(pod))
       throw new CommandError(`${pod} has no running copy to promote; ${choices(able)}`);
 
@@ -87,11 +90,10 @@ const choices = (pods: readonly string[]) =>
   pods.length > 0 ? `choose ${pods.join(' or ')}` : 'no running member has keys';
 
 async function pick(
-  state: ReleaseState,
+  pods: readonly string[],
   terminal: Terminal,
   { yes, dryRun }: { readonly yes: boolean; readonly dryRun: boolean },
 ): Promise<string> {
-  const pods = candidatesOf(state);
   if (pods.length === 0) throw new CommandError(`${choices(pods)}; status says why`);
   if (yes || dryRun || !terminal.isInteractive)
     throw new CommandError(`nothing was changed: ${choices(pods)} with --to`, 2);
@@ -129,13 +131,22 @@ async function survivingCopies(
   if (state.members.length === 1)
     throw new CommandError(`${name} has one member, so there is no other copy; see status`);
   const text = await kubectl.exec(reachable(state), ['sh', '/etc/redis/status.sh']);
-  const busy = /^.*: choose nothing now/m.exec(text)?.[0];
-  if (busy) throw new CommandError(busy);
-  // Drop the script's advice, which is meant for kubectl users.
-  const report = text
-    .split('\n')
-    .filter((line) => line !== '' && !/^( |Take |No running)/.test(line))
-    .map((line) => line.replace(/, run ONE of:$/, '.'))
-    .join('\n');
-  return { report, promotion: (chosen) => [chosen, ['sh', '/etc/redis/choose-copy.sh']] };
+  // Only the table decides anything: the advice below it is worded for kubectl users.
+  const [header, ...lines] = text.split('\n');
+  const rows = lines.filter((line) =>
+    state.members.some((each) => new RegExp(`^${each.name} +\\w+ +[-?\\d]`).test(line)),
+  );
+  const podsThatAre = (role: string) =>
+    rows.map((row) => row.split(/ +/)).flatMap(([pod, is]) => (is === role ? [pod] : []));
+  for (const role of ['master', 'loading'])
+    for (const pod of podsThatAre(role))
+      throw new CommandError(`nothing was changed: ${pod} is ${role}; wait, then see status`);
+  const notes = lines
+    .filter((line) => /^(WARNING|TIE):/.test(line))
+    .map((line) => line.replace(/, run ONE of:$/, '.'));
+  return {
+    report: [header, ...rows, ...notes].join('\n'),
+    stale: podsThatAre('stale'),
+    promotion: (chosen) => [chosen, ['sh', '/etc/redis/choose-copy.sh']],
+  };
 }
