@@ -10,7 +10,14 @@ import {
 import { checkNew, saveDump, saveMember, sourceOf, timestamp } from '../data/dump';
 import { Helpers, silentNodeOf, whyWaiting } from '../data/helper';
 import { withoutPrefix } from '../data/scripts';
-import { backupCronJob, backupsIn, chooseBackup, isBackupName, Store } from '../data/store';
+import {
+  backupCronJob,
+  backupsIn,
+  causeIn,
+  chooseBackup,
+  isBackupName,
+  Store,
+} from '../data/store';
 import type { Json } from '../kubectl';
 import { findRelease, type InstalledRelease } from '../release';
 import { look } from '../status';
@@ -118,7 +125,11 @@ function lastWordsOf(pod: Json): string | undefined {
   const ended = containersOf(pod).find(({ state }) => state.terminated?.exitCode > 0);
   const { reason, message } = ended?.state.terminated ?? {};
   if (reason === 'OOMKilled' || !message) return reason;
-  return withoutPrefix(message.trim().split('\n').at(-1)).replace(/^No backup: /, '');
+  const [last, before = ''] = message.trim().split('\n').reverse();
+  const words = withoutPrefix(last).replace(/^No backup: /, '');
+  // upload.sh says what has failed, after rclone has said why.
+  const cause = causeIn(before);
+  return cause === before ? words : words.replace(/(?=\. |\.?$)/, () => ` (${cause})`);
 }
 
 const list: Command = {

@@ -94,7 +94,11 @@ async function storedFile(
   helpers: Helpers,
   terminal: Terminal,
 ): Promise<Origin> {
-  const cronJob = await backupCronJob(release, `there is no local file ${wanted} either`);
+  const hint =
+    wanted === 'latest'
+      ? 'name a local RDB file instead, such as one from backup download'
+      : `there is no local file ${wanted} either`;
+  const cronJob = await backupCronJob(release, hint);
   const store = await Store.open(release, cronJob, helpers, terminal);
   const backup = chooseBackup(store.backups, wanted);
   const read = async (output: Writable, signal: AbortSignal) => {

@@ -29,7 +29,14 @@ const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspe
 
 const LIST = `. /etc/redis/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
-rclone lsf --files-only --format sp "$STORE"`;
+rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
+
+/** The cause in an error line of rclone, without its timestamp and the SDK's chain of wrappers. */
+export const causeIn = (line: string) =>
+  line
+    .replace(/^[\d/]{10} [\d:]{8} [A-Z]+ ?: /, '')
+    .replace(/^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/, 'HTTP $1 ')
+    .replace(/^.*(dial tcp|tls: )/, '$1');
 
 /** Whether an argument looks like a backup name. No release name has this form. */
 export const isBackupName = (word: string) => word === 'latest' || /\.|\dT\d/.test(word);
@@ -63,7 +70,7 @@ export class Store {
       const helper = await helpers.start(plan, progress);
       const listing = await release.kubectl
         .exec(helper.pod, ['sh', '-c', LIST], { container: 'helper', seconds: 300 })
-        .catch(explain((reason) => `cannot list the store: ${reason}`));
+        .catch(explain((reason) => `cannot list the store: ${causeIn(reason)}`));
       return new Store(release, helper, backupsIn(listing));
     });
   }
@@ -72,7 +79,7 @@ export class Store {
     const command = ['sh', '-c', 'rclone cat "$STORE/$1"', 'sh', file];
     await this.release.kubectl
       .exec(this.helper.pod, command, { container: 'helper', output, signal, seconds: Infinity })
-      .catch(explain((reason) => `cannot read ${file} from the store: ${reason}`));
+      .catch(explain((reason) => `cannot read ${file} from the store: ${causeIn(reason)}`));
   }
 }
 

@@ -249,7 +249,10 @@ describe('backup', () => {
 
   it('waits for the backup that is running, and reports why it failed', async () => {
     const job = { metadata: { name: 'redis-backup-1' } };
-    const terminated = { exitCode: 1, message: '2026-12-24T02:00:09Z upload.sh: store is full\n' };
+    const message = `2026/12/24 02:00:09 CRITICAL: Failed to create file system for "store:backups/redis": operation error S3: HeadObject, https response error StatusCode: 403, RequestID: , HostID: , api error Forbidden: Forbidden
+2026-12-24T02:00:09Z upload.sh: No backup: cannot list the store. Earlier backups are unchanged.
+`;
+    const terminated = { exitCode: 1, message };
     const instead = ({ line }: Call) => {
       if (line.startsWith('get jobs.batch --selector')) return [job];
       if (line.startsWith('get jobs.batch redis-backup-1'))
@@ -259,7 +262,7 @@ describe('backup', () => {
     };
     const calls = fakeKubectl(cluster({ instead }));
     expect((await run(['backup', 'create', '--yes'])).stderr).toMatch(
-      /no backup: store is full\n$/,
+      /no backup: cannot list the store \(HTTP 403 Forbidden: Forbidden\)\. Earlier.*\n$/,
     );
     expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
   });
@@ -279,6 +282,17 @@ describe('promote', () => {
     const calls = fakeKubectl(cluster(state));
     expect((await run(['promote', '--yes', ...words])).code).toBe(code);
     expect(chosen(calls)).toEqual([]);
+  });
+
+  it.each([
+    ['loading', /redis-1 is loading/],
+    ['master ', /redis-1 is master/],
+    ['stale  ', /choose redis-2 with --to/],
+  ])('does not offer a copy that the table shows as %s', async (role, message) => {
+    const table = COPIES.replace('replica', role);
+    const instead = ({ line }: Call) => (line.endsWith('/status.sh') ? table : undefined);
+    fakeKubectl(cluster({ isMasterLost: true, instead }));
+    expect((await run(['promote', '--yes'])).stderr).toMatch(message);
   });
 
   it('shows all copies, and promotes the one that the user picks', async () => {
