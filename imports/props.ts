@@ -94,7 +94,7 @@ export const EXAMPLES: { readonly [name: string]: string } = {
   "AclUserProps.name": "'shop'",
   "IssuerReference.name": "'redis-ca'",
   "ExternalServerProps.host": "'redis-master'",
-  "ExternalSentinelProps.hosts": "['redis']",
+  "ExternalSentinelProps.hosts": "['old-redis.shop.svc']",
   AclAccess: "AclAccess.readWrite()",
 };
 /** The fields of Kubernetes that cdk8s spells otherwise, by their names in YAML. */

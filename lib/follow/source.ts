@@ -49,7 +49,7 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
   /**
    * The Sentinels' hostnames or IP addresses.
    *
-   * @example ['redis']
+   * @example ['old-redis.shop.svc']
    */
   readonly hosts: string[];
   /**
