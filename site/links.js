@@ -20,12 +20,14 @@ export const linkTo = (file) => `/${pageOf(file)}`.replace(/\/index\.md$/, '/');
 
 /**
  * Resolves a relative link in a Markdown file: to a `page` of the site, or else to a `source` file
- * or directory of the repository. Other links resolve to neither.
+ * or directory of the repository. A link two levels above the root leads to a `tab` of the
+ * repository on GitHub, such as its releases. Other links resolve to nothing.
  */
 export function resolve(file, href) {
   const [, path, hash] = /^([^#]*)(.*)$/.exec(href);
   if (path === '' || /^(\w+:|\/)/.test(path)) return {};
   const target = posix.join(posix.dirname(file), path).replace(/\/$/, '');
+  if (target.startsWith('../../')) return { tab: target.slice('../../'.length) };
   const page = [target, `${target}/README.md`].find((it) => [...pages, PLAYGROUND].includes(it));
   return page ? { page: `${linkTo(page)}${hash}` } : { source: target, hash };
 }

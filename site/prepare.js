@@ -27,6 +27,7 @@ function frontPage(readme) {
       { text: 'Get started', link: `/${tutorial}` },
       { text: 'Try it in your browser', link: '/playground', theme: 'alt' },
       { text: 'Documentation', link: '/docs/', theme: 'alt' },
+      { text: 'Troubleshooting', link: '/docs/runbooks/', theme: 'alt' },
     ],
   };
   return withSettings({ layout: 'home', hero }, rest.join('\n\n'));

@@ -1,5 +1,6 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
+const fs = require('node:fs');
 const path = require('node:path');
 const { STEPS, TABLE } = require('../build/cli/diff');
 
@@ -7,11 +8,13 @@ const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md
 
 const INTRODUCTION = `# Changes to an installed release
 
-Every change to a prop either **rolls**, **needs steps**, or **can't be done**. \`apply\` finds the rows
-that match your change, and performs their steps. It lists those that only you can do, such as
-updating clients, before it asks. With Argo CD or Flux, follow the steps by hand: \`diff\` prints
-them with the commands for your release, and exits with code 2 unless the change rolls.
-See [Change the configuration](../how-to/operate.md#change-the-configuration).
+Every change to a prop either **rolls**, **needs steps**, or **can't be done**. \`apply\` finds
+the rows that match your change, and performs their steps. Before it asks for confirmation, it lists
+the steps that only you can do, such as updating clients.
+
+With Argo CD or Flux, follow the steps manually. \`diff\` prints them with the commands for your
+release, and exits with code 2 unless the change rolls. See
+[Change the configuration](../how-to/operate.md#change-the-configuration).
 
 A change that rolls needs only \`kubectl apply\`, and loses no acknowledged write. With three or five
 members, writes pause briefly for each failover. If the master's pod is short of CPU, its handover can
@@ -19,13 +22,21 @@ fall back to an election, which takes longer than \`failover.downAfter\`. With o
 is down while its pod is replaced.
 
 \`npm run generate\` generates this page from [\`cli/diff/table.ts\`](../../cli/diff/table.ts).
-\`npm run changes\` plays the rows on real servers, under writes. The verdicts that depend on the API
-server, the scheduler or file ownership are only checked on manifests.`;
+\`npm run changes\` tests the rows on real servers, under write load. Verdicts that depend on the API
+server, the scheduler or file ownership are checked only against the manifests.`;
 
 const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be done" };
 
+/** The heading of a page, by its path in docs/. @param {string} page */
+const titleOf = (page) =>
+  /^# (.*)/.exec(fs.readFileSync(path.join(file, '..', '..', page), 'utf8'))?.[1];
+
 /** @param {string} text */
-const linked = (text) => text.replaceAll(/docs\/([\w/-]+\/([\w-]+)\.md(#[\w-]+)?)/g, '[$2](../$1)');
+const linked = (text) =>
+  text.replaceAll(
+    /docs\/(([\w/-]+\.md)(#[\w-]+)?)/g,
+    (_, target, page) => `[${titleOf(page)}](../${target})`,
+  );
 
 /** Breaks lines at 100 columns, but not inside code or a link. @param {string} text */
 function wrapped(text) {
@@ -69,7 +80,7 @@ function page() {
     ({ title, verdict }) => `| [${title}](#${anchor(title)}) | ${VERDICTS[verdict]} |`,
   );
   const table = ['| Change | Verdict |', '|---|---|', ...overview].join('\n');
-  return `${[wrapped(INTRODUCTION), table, ...TABLE.flatMap(section).map(linked).map(wrapped)].join('\n\n')}\n`;
+  return `${[wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')), table, ...TABLE.flatMap(section).map(linked).map(wrapped)].join('\n\n')}\n`;
 }
 
 module.exports = { file, page };

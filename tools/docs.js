@@ -101,8 +101,8 @@ function section(fqn) {
 
 function reference() {
   const parts = [
-    '# Props',
-    "Made from the sources by `npm run generate`. A value that can't work is refused at synth, with the reason and the fix.",
+    '# Settings',
+    'These are the props of the `Redis` construct, and the keys of a [release file](../how-to/write-a-release-file.md). An invalid value is rejected at synth time, with the reason and a fix. `npm run generate` generates this page from the source code.',
   ];
   // A section may add more types to the set during the iteration.
   for (const fqn of sections) parts.push(section(fqn));

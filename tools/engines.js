@@ -7,28 +7,36 @@ const { Engine } = require('../build/lib');
 
 const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'engines.md');
 
-const INTRODUCTION = `# Engines
-
-The facts about each line of server versions that the library uses. \`npm run generate\` generates this page from
-[\`lib/engine/facts.ts\`](../../lib/engine/facts.ts), which lists the sources. A fact that no public source states is left out.
-
-- **reads the data of** says which engines this one can replace: [Change the engine](../how-to/operate.md#change-the-engine).
-- **last security patch** and **support**: synth warns about an older patch release, and about a line past its end of life.
-  Redis 8.8 and later are supported until six months after the next line, unless Redis extends that.
-- The data format of Redis 8.12 is assumed to be new, so no older line is listed as reading it.
-- **TLS flaw fixed in** is the first version without the remote code execution below. With TLS, synth refuses an older one:
-  [Keep the engine free of known vulnerabilities](../how-to/operate.md#keep-the-engine-free-of-known-vulnerabilities).
-${Object.entries(VULNERABILITIES)
-  .map(
-    ([family, { name, problem }]) =>
-      `  - ${family}: ${name}. ${problem[0].toUpperCase()}${problem.slice(1)}.`,
-  )
-  .join('\n')}
-- The library assumes that a line newer than all of these reads every format of its family, and has no known vulnerability.
-`;
-
 /** @param {string} family */
 const titleOf = (family) => (family === 'redis' ? 'Redis' : 'Valkey');
+
+const INTRODUCTION = `# Engine versions
+
+Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
+\`npm run generate\` generates this page from [\`lib/engine/facts.ts\`](../../lib/engine/facts.ts),
+which lists the sources.`;
+
+const NOTES = `## Data compatibility
+
+You can [change a running release](../how-to/operate.md#change-the-engine) only to a version that
+reads its data. The library assumes that Redis 8.12 has a new data format, which no older version
+reads. It also assumes that a version newer than those listed reads all older data of the same
+engine, and has no known vulnerabilities.
+
+## Security fixes
+
+Synth warns about a version that is older than its last security patch, or past its end of life.
+With TLS, it [rejects](../how-to/operate.md#security-patches) a version without the fix for these
+remote code execution vulnerabilities:
+
+${Object.entries(VULNERABILITIES)
+  .map(([family, { name, problem }]) => `- ${titleOf(family)}, ${name}: ${problem}.`)
+  .join('\n')}
+
+## Support
+
+Redis 8.8 and later are supported until six months after the next minor version, unless Redis
+extends that. For licenses, see [Redis or Valkey?](../explanation/choose-an-engine.md)`;
 
 /** @param {string} family @param {string} line */
 const engineOf = (family, line) => (family === 'redis' ? Engine.redis(line) : Engine.valkey(line));
@@ -49,17 +57,17 @@ function readBy(engine) {
 /** @param {import('../lib/engine/facts').EngineLine} line */
 function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }) {
   const line = `${major}.${minor}`;
-  const fixed = fixedIn === undefined ? 'none' : `${line}.${fixedIn}`;
-  const until = support === 'ended' ? 'ended' : support === undefined ? '' : `until ${support}`;
-  return `| ${titleOf(family)} ${line} | ${readBy(engineOf(family, line))} | ${fixed} | ${securePatch === undefined ? 'none' : `${line}.${securePatch}`} | ${until} |`;
+  const fixed = fixedIn === undefined ? 'Not fixed' : `${line}.${fixedIn}`;
+  const until = support === 'ended' ? 'Ended' : (support ?? 'No date published');
+  return `| ${titleOf(family)} ${line} | ${readBy(engineOf(family, line))} | ${fixed} | ${securePatch === undefined ? 'None' : `${line}.${securePatch}`} | ${until} |`;
 }
 
 function page() {
   const head = [
-    '| line | reads the data of | TLS flaw fixed in | last security patch | support |',
+    '| Version | Reads data from | TLS vulnerability fixed in | Last security patch | End of support |',
     '|---|---|---|---|---|',
   ];
-  return `${[INTRODUCTION, ...head, ...LINES.map(row)].join('\n')}\n`;
+  return `${[INTRODUCTION, [...head, ...LINES.map(row)].join('\n'), NOTES].join('\n\n')}\n`;
 }
 
 module.exports = { file, page };

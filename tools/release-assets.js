@@ -14,7 +14,7 @@ const cli = path.join(root, 'build', 'cli', 'main.js');
 const SHAPES = {
   development: 'development: true\nauth: { none: {} }',
   redis: 'name: redis',
-  valkey: "engine: { valkey: '9.1' }",
+  valkey: "engine: { valkey: '9.1.4' }",
   'redis-proxy': 'proxy: {}',
   'redis-cache': 'storage: { emptyDir: {} }\nmaxmemoryPolicy: allkeys-lru',
 };

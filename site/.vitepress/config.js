@@ -15,14 +15,23 @@ const slugify = (heading) =>
 
 const HTML = /^<(!--|\/?(a|b|br|code|details|em|i|img|kbd|strong|sub|summary|sup)\b)/;
 
+/** Leaves only the text of a link. */
+function unlink(open, following) {
+  for (const token of [open, following.find(({ type }) => type === 'link_close')])
+    Object.assign(token, { type: 'text', content: '' });
+}
+
 /** The pages are written for GitHub: no Vue templates, and links relative to the repository. */
 function asOnGitHub(markdown) {
   markdown.core.ruler.push('github', ({ tokens, env }) => {
-    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+    const inline = tokens.flatMap(({ children }) => children ?? []);
+    for (const [index, token] of inline.entries()) {
       if (token.type === 'html_inline' && !HTML.test(token.content)) token.type = 'text';
       if (token.type !== 'link_open') continue;
-      const { page, source, hash } = resolve(env.relativePath ?? '', token.attrGet('href'));
+      const { page, source, hash, tab } = resolve(env.relativePath ?? '', token.attrGet('href'));
       if (page) token.attrSet('href', page);
+      if (tab && repository) token.attrSet('href', `${repository}/${tab}`);
+      else if (tab) unlink(token, inline.slice(index));
       if (!source) continue;
       // With a target, VitePress leaves the link alone.
       token.attrSet('href', sourceUrl(source, hash));
@@ -39,6 +48,14 @@ function asOnGitHub(markdown) {
 function searchable(text, env, markdown) {
   const types = () => text.match(/^### .*\n\n(?:- .*\n\n)?[^#\n]*/gm).join('\n\n');
   return markdown.render(env.relativePath === 'API.md' ? types() : text, env);
+}
+
+/** Someone who searches for an error message most likely needs a runbook. */
+function boostDocument(id) {
+  if (/\/(API|CHANGELOG)\./.test(id)) return 0.3;
+  if (id.includes('/reference/')) return 0.6;
+  // The table at the top of the troubleshooting page only links to the answers.
+  return /\/runbooks\/(?!#troubleshooting)/.test(id) ? 2 : 1;
 }
 
 /** The browser itself blocks requests to other hosts. VitePress needs inline scripts and eval. */
@@ -72,8 +89,9 @@ export default defineConfig({
   vite: { build: { chunkSizeWarningLimit: 2500 } },
   themeConfig: {
     nav: [
-      { text: 'Docs', link: '/docs/', activeMatch: '^/docs/' },
+      { text: 'Docs', link: '/docs/', activeMatch: '^/docs/(?!runbooks/)' },
       { text: 'Playground', link: '/playground' },
+      { text: 'Troubleshooting', link: '/docs/runbooks/' },
       { text: 'API', link: '/API' },
       { text: 'Changelog', link: '/CHANGELOG' },
     ],
@@ -85,9 +103,7 @@ export default defineConfig({
       options: {
         _render: searchable,
         detailedView: true,
-        miniSearch: {
-          searchOptions: { boostDocument: (id) => (/\/(API|CHANGELOG)\./.test(id) ? 0.3 : 1) },
-        },
+        miniSearch: { searchOptions: { boostDocument } },
       },
     },
   },

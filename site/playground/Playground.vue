@@ -1,9 +1,13 @@
 <script setup>
+import { withBase } from 'vitepress';
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
 import engineUrl from '../.pages/engine.js?url';
 import { inputEditor, outputViewer } from './editor.js';
 
 const KINDS = { values: 'Chart values', release: 'Release file' };
+const EXAMPLES = { values: 'Example values', release: 'Example releases' };
+const APPLY = withBase('/docs/how-to/install-without-node.html#apply-the-manifests');
+const MIGRATE = withBase('/docs/how-to/move-from-a-chart.html#2-read-the-report');
 const TITLES = {
   'report.txt': 'Report',
   'release.yaml': 'Release file',
@@ -15,6 +19,7 @@ const engine = shallowRef();
 const result = shallowRef({ files: {}, problems: [] });
 const kind = ref('values');
 const chart = ref('');
+const namespace = ref('');
 const chosen = ref();
 const status = ref('Loading the library...');
 const copied = ref();
@@ -30,7 +35,10 @@ const text = computed(() => result.value.files[file.value]);
 
 function convert() {
   clearTimeout(timer);
-  result.value = engine.value.convert(kind.value, input.text(), chart.value || undefined);
+  result.value = engine.value.convert(kind.value, input.text(), {
+    chart: chart.value || undefined,
+    namespace: namespace.value || undefined,
+  });
   input.mark(result.value.problems);
   status.value = '';
 }
@@ -46,6 +54,14 @@ function loadExample(exampleKind, name) {
   kind.value = exampleKind;
   chart.value = '';
   input.replace(engine.value.examples[exampleKind][name]);
+  convert();
+}
+
+/** Continues with the imported release file as the input. */
+function edit() {
+  kind.value = 'release';
+  chosen.value = 'redis.k8s.yaml';
+  input.replace(result.value.files['release.yaml']);
   convert();
 }
 
@@ -81,8 +97,11 @@ onUnmounted(() => clearTimeout(timer));
     <p>
       Paste the values of your Helm chart, or a release file. The real library runs in your browser:
       <strong>nothing you enter is sent anywhere</strong> or stored.
+      <br />
+      Next, <a :href="APPLY">apply the manifests</a>. If the namespace already has a Redis, follow
+      the <a :href="MIGRATE">migration guide</a>, so that you do not overwrite its Services.
     </p>
-    <div v-for="(title, key) in KINDS" :key="key" class="examples">
+    <div v-for="(title, key) in EXAMPLES" :key="key" class="examples">
       <span>{{ title }}:</span>
       <button
         v-for="(_, name) in engine?.examples[key]"
@@ -104,6 +123,14 @@ onUnmounted(() => clearTimeout(timer));
             <option value="">Detect the chart</option>
             <option v-for="name in engine?.charts" :key="name">{{ name }}</option>
           </select>
+          <input
+            v-if="kind === 'values'"
+            v-model.trim="namespace"
+            type="text"
+            aria-label="Namespace"
+            placeholder="Namespace"
+            @input="convertSoon"
+          />
         </fieldset>
         <div ref="inputElement" class="editor"></div>
         <ul class="problems" aria-live="polite">
@@ -129,6 +156,9 @@ onUnmounted(() => clearTimeout(timer));
           </button>
           <span v-if="!file">{{ status || 'Fix the errors to see the results.' }}</span>
           <fieldset v-else class="actions" :disabled="status !== ''">
+            <button v-if="kind === 'values' && file === 'release.yaml'" type="button" @click="edit">
+              Edit
+            </button>
             <button type="button" @click="copy">{{ copied === text ? 'Copied' : 'Copy' }}</button>
             <button type="button" @click="download">Download</button>
           </fieldset>

@@ -44,7 +44,11 @@ export function inputEditor(parent, onChange) {
   };
 }
 
-const LANGUAGES = { yaml: yaml(), ts: javascript({ typescript: true }), txt: [] };
+const LANGUAGES = {
+  yaml: yaml(),
+  ts: javascript({ typescript: true }),
+  txt: EditorView.lineWrapping,
+};
 
 export function outputViewer(parent) {
   const view = new EditorView({ parent });

@@ -3,6 +3,7 @@
 import { App } from 'cdk8s';
 import {
   CHARTS,
+  type ImportOptions,
   importValues,
   releaseFile,
   reportOf,
@@ -30,14 +31,14 @@ interface Result {
   readonly problems: readonly Problem[];
 }
 
-/** Converts chart values or a release file. Without `chart`, the keys decide which it is. */
-export function convert(kind: 'values' | 'release', text: string, chart?: string): Result {
+/** Converts chart values or a release file. `options` apply only to chart values. */
+export function convert(kind: 'values' | 'release', text: string, options: ImportOptions): Result {
   const { warn } = console;
   const warnings: Problem[] = [];
   // The library reports warnings to the console.
   console.warn = (message) => warnings.push({ severity: 'warning', text: String(message) });
   try {
-    const { files, problems } = kind === 'values' ? fromValues(text, chart) : fromRelease(text);
+    const { files, problems } = kind === 'values' ? fromValues(text, options) : fromRelease(text);
     return { files, problems: [...problems, ...warnings] };
   } catch (error) {
     return { files: {}, problems: problemsOf(error) };
@@ -46,8 +47,8 @@ export function convert(kind: 'values' | 'release', text: string, chart?: string
   }
 }
 
-function fromValues(text: string, chart?: string): Result {
-  const imported = importValues([{ name: 'values.yaml', text }], { chart });
+function fromValues(text: string, options: ImportOptions): Result {
+  const imported = importValues([{ name: 'values.yaml', text }], options);
   const release = releaseFile(imported);
   const [document] = documentsOf(text);
   return {

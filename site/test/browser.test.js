@@ -83,6 +83,20 @@ test('pasted chart values give the same bytes as import and synth', async () => 
   assert.equal(await downloaded('TypeScript'), app.stdout);
 });
 
+test('imported values get a namespace, and their release file can be edited', async () => {
+  const values = read('test/cli/import/fixtures/bitnami-redis.yaml');
+  await paste('Chart values', values);
+  await page.getByRole('textbox', { name: 'Namespace' }).fill('blog');
+  await idle();
+  const { stdout } = cli('values.yaml', values, 'import', '--namespace', 'blog');
+  await click('Release file');
+  await click('Edit');
+  await page.getByRole('textbox', { name: 'Input' }).press('ControlOrMeta+End');
+  await page.keyboard.insertText('verification: {}\n');
+  await idle();
+  assert.equal(await copied('Manifests'), synth(`${stdout}verification: {}\n`).stdout);
+});
+
 for (const name of examples)
   test(`the example ${name} gives the same bytes as synth, and so does its TypeScript`, async () => {
     await click(name);
@@ -134,6 +148,25 @@ test('the playground and the front page fit a phone', async () => {
   assert.equal(await width(), 375);
   await page.goto(site);
   assert.equal(await width(), 375);
+});
+
+test('search has the answer to a symptom among its first three results', async () => {
+  const answers = {
+    "READONLY You can't write against a read only replica": '#clients-cannot-connect-or-write',
+    NOREPLICAS: '#rediswritesblocked',
+    'OOM command not allowed': '#redismemorynearlimit',
+    MISCONF: '#a-volume-is-full',
+    'pod Pending': '#pods-do-not-start',
+    '1/2 ready': '#pods-are-running-but-not-ready',
+  };
+  await page.getByRole('button', { name: 'Search' }).click();
+  for (const [symptom, anchor] of Object.entries(answers)) {
+    await page.getByRole('searchbox').fill('');
+    await page.locator('.result').first().waitFor({ state: 'detached' });
+    await page.getByRole('searchbox').fill(symptom);
+    await page.locator(`.results > li:nth-child(-n+3) .result[href$="${anchor}"]`).waitFor();
+  }
+  await page.keyboard.press('Escape');
 });
 
 test('search finds a runbook by the name of its alert', async () => {

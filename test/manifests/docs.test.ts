@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { readReleases } from '../../cli/release-file';
 import { MaxmemoryPolicy, Tls } from '../../lib';
+import { LINES } from '../../lib/engine/facts';
 import { scripts } from '../../package.json';
 import { PROGRAMS } from '../clients/programs';
 import { render } from '../support';
@@ -13,7 +15,9 @@ const text = (file: string) => readFileSync(join(root, file), 'utf8');
 test.each(markdown)('%s: every link within the repository has a target', (file) => {
   const links = [...text(file).matchAll(/\]\((?!https?:)([^)#]*)(#[^)]*)?\)/g)]
     .map(([, target]) => target)
-    .filter((target) => target !== '');
+    .filter((target) => target !== '')
+    // On GitHub, this leads to the repository's releases, whatever its address.
+    .filter((target) => join(dirname(file), target) !== '../../releases');
   expect(links.filter((target) => !existsSync(join(root, dirname(file), target)))).toEqual([]);
 });
 
@@ -43,6 +47,36 @@ test.each(markdown)('%s: every link to a heading has one', (file) => {
       ({ target, anchor }) => page(target).endsWith('.md') && !anchors(page(target)).has(anchor),
     ),
   ).toEqual([]);
+});
+
+/** YAML blocks other than manifests, and files that a comment on their first line names. */
+const releaseFiles = markdown.flatMap((file) =>
+  [...text(file).matchAll(/^( *)```yaml\n(.*?)^ *```$/gms)]
+    .map(([, indent, block]) => block.replaceAll(new RegExp(`^${indent}`, 'gm'), ''))
+    .filter((block) => !/^(apiVersion:|# \S+\.ya?ml\n)/.test(block))
+    .map((block, index) => ({ file, number: index + 1, block })),
+);
+
+test.each(releaseFiles)('$file: release file $number is valid', ({ file, block }) => {
+  expect(readReleases(block, file)).toHaveLength(1);
+});
+
+test('choose-an-engine.md has the support date of every version', () => {
+  const rows = text('docs/explanation/choose-an-engine.md').matchAll(
+    /^\| \**(Redis|Valkey) ([\d., ]*\d).* \| (.*) \|$/gm,
+  );
+  const documented = [...rows].flatMap(([, family, versions, support]) =>
+    versions.split(', ').map((version) => ({
+      version: `${family.toLowerCase()} ${version}`,
+      support: /\d{4}-\d\d-\d\d|^Ended$/.exec(support)?.[0].toLowerCase(),
+    })),
+  );
+  expect(documented).toEqual(
+    LINES.map(({ family, major, minor, support }) => ({
+      version: `${family} ${major}.${minor}`,
+      support,
+    })),
+  );
 });
 
 const workflows = readdirSync(join(root, '.github/workflows')).map((file) =>
