@@ -93,7 +93,6 @@ export default defineConfig({
       { text: 'Playground', link: '/playground' },
       { text: 'Troubleshooting', link: '/docs/runbooks/' },
       { text: 'API', link: '/API' },
-      { text: 'Changelog', link: '/CHANGELOG' },
     ],
     sidebar: sidebar(),
     outline: [2, 3],

@@ -155,7 +155,7 @@ test('search has the answer to a symptom among its first three results', async (
     "READONLY You can't write against a read only replica": '#clients-cannot-connect-or-write',
     NOREPLICAS: '#rediswritesblocked',
     'OOM command not allowed': '#redismemorynearlimit',
-    MISCONF: '#a-volume-is-full',
+    MISCONF: '#a-volume-is-full-misconf',
     'pod Pending': '#pods-do-not-start',
     '1/2 ready': '#pods-are-running-but-not-ready',
   };
