@@ -37,10 +37,10 @@ const HELP_WIDTH = 80;
 
 const EXIT_CODES = `
 Exit codes:
-  0    done
-  1    not done; standard error says why
-  2    needs your decision: a dangerous value, a change that does not simply
-       roll, or a problem of the release
+  0    success
+  1    failed; see standard error
+  2    needs your decision: a dangerous value, a change that needs more than a
+       rolling update, or an unhealthy release
   130  interrupted; run the same command again to continue`;
 
 /**
@@ -59,7 +59,9 @@ export async function run(args: readonly string[], streams?: Streams): Promise<C
       },
     });
   const terminal = new Terminal(streams ?? { stdout: into('output'), stderr: into('stderr') });
-  const result = await resultOf(args, terminal).catch(failureOf);
+  const result = await resultOf(args, terminal).catch((error) =>
+    failureOf(error, streams?.stderr.columns || Number.POSITIVE_INFINITY),
+  );
   return {
     ...result,
     ...(printed.output && { output: printed.output + (result.output ?? '') }),
@@ -114,10 +116,12 @@ function add(parent: Commander, command: Command | CommandGroup, action: Action)
   const added = parent
     .command(command.name)
     .summary(command.summary)
-    .description(command.description);
+    .description(command.description)
+    .helpOption('-h, --help', 'show this help');
   if ('commands' in command) {
     for (const each of command.commands) add(added, each, action);
-    return added;
+    const firsts = command.commands.map(({ examples }) => Object.entries(examples)[0]);
+    return added.helpCommand(false).addHelpText('after', examplesOf(firsts));
   }
   for (const [notation, text] of Object.entries(command.arguments ?? {}))
     added.argument(notation, text);
@@ -136,21 +140,28 @@ function add(parent: Commander, command: Command | CommandGroup, action: Action)
       .option('-y, --yes', 'do not ask for confirmation')
       .option('--dry-run', 'show what would be done, and change nothing');
   if (command.usage) added.usage(command.usage);
-  const examples = Object.entries(command.examples).map(
-    ([purpose, line]) => `${wrapped(purpose, HELP_WIDTH, '  # ')}\n  ${PROGRAM} ${line}`,
-  );
   return added
     .allowExcessArguments(command.passesOn === true)
-    .addHelpText('after', `\nExamples:\n${examples.join('\n\n')}`)
+    .addHelpText('after', examplesOf(Object.entries(command.examples)))
     .action(() => action(command, added.args, added.optsWithGlobals()));
 }
 
-function failureOf(error: unknown): CommandResult {
+function examplesOf(examples: readonly [purpose: string, line: string][]): string {
+  const paragraphs = examples.map(
+    ([purpose, line]) => `${wrapped(purpose, HELP_WIDTH, '  # ')}\n  ${PROGRAM} ${line}`,
+  );
+  return `\nExamples:\n${paragraphs.join('\n\n')}`;
+}
+
+function failureOf(error: unknown, columns: number): CommandResult {
   // Commander has printed its help or its message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? {} : { code: 1 };
   if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
   if (error instanceof CommandError)
-    return { stderr: `${PROGRAM}: ${error.message}\n`, code: error.exitCode };
+    return {
+      stderr: `${wrapped(`${PROGRAM}: ${error.message}`, columns)}\n`,
+      code: error.exitCode,
+    };
   return { stderr: `${PROGRAM}: ${messageOf(error as NodeJS.ErrnoException)}\n`, code: 1 };
 }
 

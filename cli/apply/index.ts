@@ -1,3 +1,4 @@
+export { connectionOf } from './connection';
 export { awaitWhole } from './members';
 export { type ApplyPlan, planOf } from './plan';
 export { awaitRollout, PATIENCE, StuckError } from './rollout';

@@ -25,6 +25,7 @@ import {
   checkStorageClass,
 } from './checks';
 import { leftoverTasks } from './leftovers';
+import { referenceTasks } from './references';
 import { awaitRollout, isMember, rolloutOf } from './rollout';
 import { changesFromRunning } from './running';
 import { secretTasks } from './secrets';
@@ -94,8 +95,9 @@ export async function planOf(
   const replacesPods = set && differences(set.spec.template, next.spec.template).length > 0;
   const [size, nextSize] = [set, next].map((each) => sizeOf(each?.spec.volumeClaimTemplates?.[0]));
   const recreates = size !== undefined && bytes(size) !== bytes(nextSize);
-  const [secrets, volumes] = await Promise.all([
+  const [secrets, references, volumes] = await Promise.all([
     secretTasks(context, plan?.steps ?? []),
+    referenceTasks(context),
     volumeTasks(context, claims),
     !force && pods.length < release.members && (!set || replacesPods) && checkNodes(context),
     !force && claims.size < release.members && checkStorageClass(context),
@@ -137,6 +139,7 @@ export async function planOf(
     ...reuse,
     ...namespace,
     ...secrets,
+    ...references,
     ...(isCurrent ? volumes.expand : rollout),
     ...volumes.replace,
     ...leftoverTasks(context, without(declared(own), after), own),

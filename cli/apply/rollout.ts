@@ -116,11 +116,14 @@ export function rolloutOf(name: string, objects: readonly Json[]) {
   const podOf = (member: string) => members.find(({ metadata }) => metadata.name === member);
   const isCurrent = (pod: Json) => isObserved(set) && revisionOf(pod) === set.status.updateRevision;
   const done = names.map(podOf).filter((pod) => pod && isReady(pod) && isCurrent(pod));
-  const busy = names.flatMap((member) => {
-    const pod = podOf(member);
-    return pod && isReady(pod) ? [] : [`${member} ${activityOf(pod)}`];
+  const unready = names.filter((member) => !(podOf(member) && isReady(podOf(member))));
+  const activities = unready.map((member) => activityOf(podOf(member)));
+  // Pods that do the same are counted, so that the line fits the terminal.
+  const busy = [...new Set(activities)].map((activity) => {
+    const alike = unready.filter((_, index) => activities[index] === activity);
+    return `${alike.length === 1 ? alike[0] : alike.length} ${activity}`;
   });
-  const count = `${done.length} of ${names.length} ready`;
+  const count = `${done.length} of ${names.length} done`;
   const isDone =
     isObserved(set) &&
     set.status.currentRevision === set.status.updateRevision &&

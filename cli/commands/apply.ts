@@ -1,5 +1,13 @@
 import { readFileSync } from 'node:fs';
-import { type ApplyPlan, awaitWhole, type Context, PATIENCE, planOf, StuckError } from '../apply';
+import {
+  type ApplyPlan,
+  awaitWhole,
+  type Context,
+  connectionOf,
+  PATIENCE,
+  planOf,
+  StuckError,
+} from '../apply';
 import { type Command, CommandError, JSON_OPTION, jsonOf, type Options } from '../command';
 import { Facts, isOfRelease, type Manifest, releaseOf, summaryOf } from '../diff';
 import type { Session } from '../session';
@@ -10,15 +18,16 @@ import { manifestsOf } from './synth';
 /** Installs or updates releases, including any steps that the change requires. */
 export const apply: Command = {
   name: 'apply',
-  summary: 'Install or change a release, with all steps it needs',
+  summary: 'Install or change a release',
   description:
-    'Install or change a release: show what changes, ask, apply, and wait for the pods. It performs the steps that a change needs, such as enlarging volumes, removing members, or restarting all pods for users or TLS. It creates missing passwords, and deletes objects that the release no longer has.\n\nIf it is interrupted, run it again to continue. It does not change a release that Argo CD, Flux or Helm manages.',
+    'Install or change a release: show what changes, ask, apply, and wait for the pods. It performs the steps that a change needs, such as enlarging volumes, removing members, or restarting all pods for users or TLS. It creates missing passwords and a missing backup PVC, and deletes objects that the release no longer has.\n\nIf it is interrupted, run it again to continue. It does not change a release that Argo CD, Flux or Helm manages.',
   arguments: { '<file>': 'a release file, or manifests from synth or cdk8s' },
   options: {
-    '--create-namespace': 'create the namespace if it does not exist',
-    '--checked': 'confirm that you have done the steps that are up to you',
+    '--create-namespace': 'with --yes, create the namespace if it does not exist',
+    '--checked': 'confirm that you have done the steps that the plan marks "Up to you"',
     '--timeout <seconds>': `give up after this long without progress (default: ${PATIENCE})`,
-    '--force': 'go on although a member is down, or nodes or a StorageClass are missing',
+    '--force':
+      'continue even if a member is down, or the cluster lacks nodes, a StorageClass, or a Secret or PVC for a Job',
     ...JSON_OPTION,
   },
   changes: true,
@@ -36,7 +45,7 @@ export const apply: Command = {
     const sets = manifests.filter(({ kind }) => kind === 'StatefulSet');
     if (sets.length === 0) throw new CommandError(`${file} has no StatefulSet of a release`);
 
-    const results = [];
+    const results: Awaited<ReturnType<typeof applyRelease>>[] = [];
     for (const set of sets) {
       const release = new Facts(set, manifests);
       // Monitoring objects can be in another namespace than their release.
@@ -45,7 +54,17 @@ export const apply: Command = {
         !sets.some((other) => new Facts(other, [each]).objects.length > 0);
       const own = manifests.filter((each) => release.objects.includes(each) || isElsewhere(each));
       const context = { terminal, kubectl: kubectl.in(release.namespace), release, seconds, force };
-      results.push(await applyRelease(context, own, options, session));
+      try {
+        results.push(await applyRelease(context, own, options, session));
+      } catch (error) {
+        if (!(error instanceof CommandError) || sets.length === 1) throw error;
+        const states = sets.map(({ metadata }, index) => {
+          const state = results[index]?.result ?? (index > results.length ? 'skipped' : 'failed');
+          return `${metadata.name} ${state}`;
+        });
+        const message = error.message.replace('nothing was', `${release.name} was not`);
+        throw new CommandError(`${message}\nReleases: ${states.join(', ')}.`, error.exitCode);
+      }
     }
     return options.output ? { output: jsonOf(results) } : {};
   },
@@ -80,8 +99,10 @@ async function applyRelease(
   const { name, namespace } = release;
   const say = (text: string) =>
     options.output ? terminal.info(text) : terminal.print(`${wrapped(text, terminal.columns)}\n`);
+  // A user who is asked sees the namespace in the plan, and so would notice a typo.
+  const mayCreate = options.createNamespace === true || (terminal.isInteractive && !session.yes);
   const plan = await terminal.step(`Comparing ${name} with the cluster`, () =>
-    planOf(context, manifests, options.createNamespace === true),
+    planOf(context, manifests, mayCreate),
   );
   const { changes, isInstall, tasks } = plan;
   const ended = (result: string) => ({
@@ -100,6 +121,10 @@ async function applyRelease(
   }
 
   say(textOf(plan));
+  const steps = changes.plans[0]?.steps.map(({ id }) => id) ?? [];
+  const replacesOnlyPod = changes.pods.some(({ what }) => what === `replaced: ${name}-0`);
+  if (steps.includes('restart-all') || replacesOnlyPod)
+    terminal.warn(`this change causes downtime: all pods of ${name} restart at once.`);
   if (tasks.some((task) => task.isPrerequisite) && !options.checked && !session.dryRun) {
     const question = 'Have you done the steps that are up to you and precede the apply?';
     if (session.yes || !terminal.isInteractive || !(await terminal.agrees(question)))
@@ -126,6 +151,8 @@ async function applyRelease(
     for (const { what } of problems) terminal.warn(`${what}.`);
   }
   say(`${name} in ${namespace} is ready.`);
+  if (!release.follows && (isInstall || steps.includes('update-clients')))
+    say(`Clients connect with:\n${connectionOf(release)}`);
   return ended(isInstall ? 'installed' : 'changed');
 }
 

@@ -166,14 +166,14 @@ const download: Command = {
   name: 'download',
   summary: 'Save a backup, or the current data, as a local file',
   description:
-    'Save a backup from the store as an RDB file on this machine. Without a backup, save what the release holds now, which needs no backups set up. An existing file is never overwritten.',
+    'Save a backup from the store as an RDB file on this machine. Without an argument, save the current data, even if backups are not configured. An existing file is never overwritten.',
   arguments: {
     '[backup]': 'a name from backup list, or "latest" (default: the current data)',
     ...RELEASE_ARGUMENT,
   },
   options: { '--to <file>': 'the new file (default: NAME-TIME.rdb)', ...JSON_OPTION },
   examples: {
-    'Take the current data home': 'backup download -n shop --to dump.rdb',
+    'Download the current data': 'backup download -n shop --to dump.rdb',
     'Download the latest backup': 'backup download latest -n shop',
   },
   run: async (args, { to, output }, { kubectl, terminal }) => {

@@ -14,8 +14,8 @@ const CLIENT = ['sh', '/etc/redis/cli.sh'];
 /** Runs redis-cli in a member. */
 export const cli: Command = {
   name: 'cli',
-  summary: 'Run redis-cli on the master, logged in',
-  description: `Run redis-cli or valkey-cli in the pod of the current master, with the TLS settings of the release, as its internal user, who may run every command. Everything after -- goes to redis-cli.
+  summary: 'Run redis-cli on the current master',
+  description: `Run redis-cli or valkey-cli in the pod of the current master, with the TLS settings of the release, authenticated as the internal user, which can run every command. Everything after -- goes to redis-cli.
 
 Without a command it is interactive, or reads commands from standard input and prints the replies as a terminal would. Unless it is interactive, an error reply gives exit code 1.`,
   usage: '[options] [name] [-- command...]',

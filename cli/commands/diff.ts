@@ -46,7 +46,7 @@ export function manifestsIn(
   const objects = objectsIn(file, text).filter(isOfRelease);
   if (objects.length === 0)
     throw new CommandError(
-      `${file} has no object of a release; synth makes manifests of a release file`,
+      `${file} has no manifests of a release; for a release file, run synth first, or use apply --dry-run`,
     );
   for (const { kind, metadata, spec } of objects) {
     if (typeof kind !== 'string' || typeof metadata.name !== 'string')

@@ -8,14 +8,17 @@ const SCHEMA = 'node_modules/cdk8s-redis-ha/release.schema.json';
 /** Writes a starter release file. */
 export const init: Command = {
   name: 'init',
-  summary: 'Write a first release file',
-  description: 'Write a release file with the settings that people change most, at their defaults.',
+  summary: 'Write a starter release file',
+  description: 'Write a release file with the most common settings and their defaults.',
   arguments: { '[file]': 'the file to write (default: release.yaml)' },
-  examples: { 'Write release.yaml': 'init' },
-  run: async ([file = 'release.yaml']) => {
-    writeOutput(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${RELEASE}`);
+  examples: { 'Write release.yaml for the namespace shop': 'init -n shop' },
+  run: async ([file = 'release.yaml'], { namespace }) => {
+    const text = namespace
+      ? RELEASE.replace('# namespace: shop', () => `namespace: ${JSON.stringify(namespace)}`)
+      : RELEASE;
+    writeOutput(file, `# yaml-language-server: $schema=${schemaFor(file)}\n${text}`);
     return {
-      stderr: `${file} is written. Next: npx cdk8s-redis-ha apply ${file}\n`,
+      stderr: `Wrote ${file}. Next: npx cdk8s-redis-ha apply ${file}\n`,
     };
   },
 };
@@ -58,6 +61,7 @@ name: redis
 # or { certManager: { issuerRef: { name: my-issuer } } }.
 # tls: { none: {} }
 
-# There are no backups by default. For one every night, to an existing PVC, add:
+# There are no backups by default, and without one a FLUSHALL cannot be undone.
+# For a nightly backup to a PVC, which apply offers to create, add:
 #   backup: { schedule: '0 2 * * *', to: { volume: redis-backups } }
 `;

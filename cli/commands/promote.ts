@@ -27,7 +27,7 @@ export const promote: Command = {
   summary: 'Promote a standby, or a copy when the master is lost',
   description: `Give a master to a release that has none: a standby whose primary is gone, or a release whose last master is lost for good. The new master's data overwrites all other members.
 
-It shows every member's copy, and you pick one. It proposes a pod only in a standby where one copy provably contains all others. To move a healthy master, use switchover.`,
+It shows every member's copy, and you pick one. It proposes a pod only for a standby in which one copy is known to contain all the others. To move a healthy master, use switchover.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '--to <pod>': 'the member whose copy is kept',

@@ -22,7 +22,7 @@ interface Kept {
 /** Removes a release. */
 export const uninstall: Command = {
   name: 'uninstall',
-  summary: 'Remove a release, and keep its data unless told otherwise',
+  summary: 'Remove a release, keeping its data by default',
   description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back.
 
 --delete-data also deletes the members' PVCs, the Secrets that apply created, and a certificate that the release requested. Backups always stay. So does a Secret that you created, or that another workload in the namespace uses.`,

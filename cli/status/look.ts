@@ -131,6 +131,7 @@ export async function look(installed: InstalledRelease): Promise<ReleaseState> {
       members,
     ),
     missingSecrets: secrets,
+    volumeSize: set.spec.volumeClaimTemplates?.[0]?.spec.resources.requests.storage,
     smallClaims: smallClaims(set, names, claims),
     warnings: engineWarnings(engines),
     unseen,

@@ -211,7 +211,7 @@ function ofMember(member: MemberState): Check[] {
     [
       pod === 'Running' && !silent && connected !== false && !ready,
       `${name} is not ready yet, and gets no traffic`,
-      runbookOf('RedisReplicaDown'),
+      `${ON_CALL}#pods-are-running-but-not-ready`,
     ],
     [
       connected === false,

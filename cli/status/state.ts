@@ -51,6 +51,8 @@ export interface ReleaseState {
     readonly secret: string;
     readonly keys?: readonly string[];
   }[];
+  /** The storage that each member requests, as a Kubernetes quantity; absent with an emptyDir. */
+  readonly volumeSize?: string;
   /**
    * The PVCs that are smaller than the release requests, with both sizes as Kubernetes quantities.
    */

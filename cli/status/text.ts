@@ -1,4 +1,5 @@
 import { styleText } from 'node:util';
+import { bytes } from '../diff';
 import { counted, size, table, wrapped } from '../terminal';
 import { isHidden, isWell } from './problems';
 import type { JobState, MemberState, ReleaseState, Share } from './state';
@@ -40,6 +41,7 @@ export function textOf(state: ReleaseState, context: string | undefined, columns
       update &&
         `${update.updated} of ${update.total} pods${update.stuckAt ? `, stuck at ${update.stuckAt}` : ''}`,
     ],
+    ['storage', storageText(state)],
     ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
     ['standby', standbyText(state.standbyLags)],
     [
@@ -158,6 +160,13 @@ function masterText(state: ReleaseState): string {
     `none: ${master} ` +
     `${takesBackup ? 'starts when it has the backup' : 'is expected, but is not responding as master'}`
   );
+}
+
+/** Provisioners of local directories ignore the requested size, so `df` shows the node's disk. */
+function storageText({ volumeSize, members }: ReleaseState): string | undefined {
+  if (volumeSize === undefined) return undefined;
+  const isLarger = members.some(({ volume }) => volume && volume.limit > 2 * bytes(volumeSize));
+  return `${volumeSize} per member${isLarger ? ' requested; VOLUME shows the larger disk behind it' : ''}`;
 }
 
 function restoreText({ state, result }: JobState, takesBackup: boolean): string {

@@ -116,6 +116,38 @@ test('copies a password that moves to another Secret', async () => {
   expect(cluster.find('Secret', 'moved').data).toEqual(secret());
 });
 
+const BACKUPS = { backup: { schedule: '0 2 * * *', to: { volume: 'backups' } } };
+
+test('creates a missing backup PVC once, without the label of the release', async () => {
+  await install(BACKUPS);
+  const created = calls.filter(({ line, input }) => /^create/.test(line) && /Claim/.test(input));
+  expect(created.map(({ input }) => JSON.parse(input).metadata)).toEqual([{ name: 'backups' }]);
+  expect(cluster.find('PersistentVolumeClaim', 'backups').spec.resources.requests.storage).toBe(
+    '1Gi',
+  );
+  expect((await succeed(BACKUPS)).output).toContain('up to date');
+});
+
+test('warns of downtime, and ends with what clients need after it', async () => {
+  const installed = await succeed();
+  expect(installed.output).toMatch(/redis\.shop\.svc:26379\n.*redis\n.*key redis-password\n$/);
+  expect((await succeed(DOUBLED, ['--dry-run'])).stderr).not.toContain('downtime');
+  const { output, stderr } = await succeed(USERS);
+  expect(stderr).toContain('downtime');
+  expect(output?.match(/User: .*/g)).toEqual([expect.stringMatching(/app, .* redis-password$/)]);
+});
+
+test('with several releases, a failure says which of them have changed', async () => {
+  await install();
+  const others = [{ name: 'cart' }, { name: 'queue' }];
+  const documents = [{ ...BASE, ...USERS }, ...others].map((each) => stringify(each));
+  writeFileSync(file, documents.join('---\n'));
+  override = ({ line }) => /statefulset cart/.test(line) && forbidden('get', 'statefulsets');
+  const { stderr, code } = await run(['apply', file, '--yes']);
+  expect(stderr).toMatch(/redis changed, cart failed, queue skipped\.\n$/);
+  expect(code).toBe(1);
+});
+
 test('--yes does not vouch for a step that is up to the user', async () => {
   await install();
   const cache = { redisConfig: { appendonly: 'no' } };
@@ -253,6 +285,7 @@ describe('stops with one sentence, before it changes anything:', () => {
   const uninstalled = spoiled(() => ['StatefulSet', 'Pod'].map((kind) => without(kind)));
   const standby = { standby: { from: { server: { host: 'redis.example.org' } } } };
   const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
+  const S3 = { s3: { bucket: 'backups', region: 'eu-west-1', secret: 's3' } };
   const moved = { auth: { fromSecret: { secret: 'moved' } } };
 
   test.each<[RegExp, () => unknown, object]>([
@@ -261,6 +294,8 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/no default StorageClass/, () => without('StorageClass'), {}],
     [/no CRD for Certificate/, () => {}, { tls: { certManager: { issuerRef: { name: 'ca' } } } }],
     [/Secret certs does not exist/, () => {}, { tls: { fromSecret: { secret: 'certs' } } }],
+    [/PVC backups does not exist/, () => {}, { ...BACKUPS, storage: { emptyDir: {} } }],
+    [/Secret s3 does not exist/, () => {}, { backup: { ...BACKUPS.backup, to: S3 } }],
     [/Argo CD manages redis/, mark(tracked), DOUBLED],
     [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
     [/something else has made/, mark({ labels: {} }), {}],
@@ -308,13 +343,14 @@ describe('stops with one sentence, before it changes anything:', () => {
 });
 
 test.each([
-  ['y', 0, ['create', 'apply']],
+  ['y', 0, ['create', 'create', 'apply']],
   [ENTER, 1, []],
   [CTRL_C, 130, []],
 ])('asks in a terminal, and takes %j for an answer', async (key, code, verbs) => {
   writeFileSync(file, stringify(BASE));
   jest.restoreAllMocks(); // this test starts a real process
   cluster.denied = /exec/;
+  cluster.remove(...cluster.all('Namespace')); // the plan offers to create it
   const kubectl = (call: Call) => {
     for (let tick = 0; tick < 3; tick++) cluster.tick();
     return cluster.kubectl(call);

@@ -1,3 +1,4 @@
+import { PassThrough } from 'node:stream';
 import { run } from '../../cli';
 import { version } from '../../package.json';
 import { failed, fakeKubectl, forbidden } from './kubectl';
@@ -15,10 +16,7 @@ test('every help fits 80 columns, and every command has examples', async () => {
   expect(all.length).toBeGreaterThan(6);
   for (const [words, help] of all) {
     expect(help.split('\n').filter((line) => line.length > 80)).toEqual([]);
-    const isGroup = all.some(
-      ([other]) => words.every((word, at) => other[at] === word) && other.length > words.length,
-    );
-    if (!isGroup)
+    if (words.length > 0)
       expect(help).toMatch(new RegExp(`Examples:\n.*  cdk8s-redis-ha ${words.join(' ')}`, 's'));
   }
 });
@@ -46,6 +44,14 @@ test.each([
   const calls = fakeKubectl(() => []);
   expect((await run(words)).stderr).toContain('the namespace cart of test');
   expect(calls[0].flags).toEqual({ context: 'test', kubeconfig: 'file', namespace: 'cart' });
+});
+
+test('wraps an error between words on a terminal', async () => {
+  fakeKubectl(() => []);
+  const narrow = Object.assign(new PassThrough(), { columns: 40 });
+  const { stderr = '' } = await run(['status'], { stdout: narrow, stderr: narrow });
+  expect(stderr.split('\n').filter((line) => line.length > 40)).toEqual([]);
+  expect(stderr.split(/\s/)).toEqual((await run(['status'])).stderr?.split(/\s/));
 });
 
 test('says when kubectl is missing', async () => {

@@ -23,6 +23,12 @@ test('writes a file that is a release, and in which the lines after # are the de
   expect((await run(['synth', whole])).output).toBe(output);
 });
 
+test('writes the namespace of the command line', async () => {
+  const file = join(project, 'cart.yaml');
+  await run(['init', file, '-n', '2026']);
+  expect((await run(['synth', file])).output).toContain('namespace: "2026"');
+});
+
 test('its example of a backup works', async () => {
   const file = join(project, 'backup.yaml');
   await run(['init', file]);

@@ -29,6 +29,15 @@ test('all is well', async () => {
   expect(output).toMatch(/\nAll is well\.\n$/);
 });
 
+test.each([
+  ['1000Ki', /^storage +1000Ki per member$/m],
+  ['100Ki', /^storage +100Ki per member requested; VOLUME shows the larger disk/m],
+])('tells a request of %s from the size of the filesystem', async (storage, line) => {
+  const template = { metadata: { name: 'data' }, spec: { resources: { requests: { storage } } } };
+  kubectl({ spec: { volumeClaimTemplates: [template] } });
+  expect((await run(['status'])).output).toMatch(line);
+});
+
 test('a master whose node is lost is no master, though the sentinels still name it', async () => {
   kubectl({ nodeIsLost: true });
   expect((await run(['status'])).output).toMatch(/^master +none: redis-0 is expected/m);
