@@ -37,6 +37,8 @@ export interface ApplyPlan {
   readonly isInstall: boolean;
   /** Empty if the release is up to date or the change is impossible. */
   readonly tasks: readonly Task[];
+  /** The PVCs that outlive the members that this apply removes. */
+  readonly keptClaims?: readonly string[];
 }
 
 const ORDER = Object.keys(STEPS);
@@ -145,7 +147,10 @@ export async function planOf(
     ...leftoverTasks(context, without(declared(own), after), own),
   ];
   if (namespace.length === 0) await checkPermissions(context, tasks);
-  return { changes, isInstall, tasks };
+  const removed = plan ? [...claimsOf(plan.change.before, objects)].slice(release.members) : [];
+  const isKept = set?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete';
+  const keptClaims = isKept ? removed.map(([, { metadata }]) => metadata.name) : [];
+  return { changes, isInstall, tasks, keptClaims };
 }
 
 async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Task[]> {

@@ -104,7 +104,7 @@ async function applyRelease(
   const plan = await terminal.step(`Comparing ${name} with the cluster`, () =>
     planOf(context, manifests, mayCreate),
   );
-  const { changes, isInstall, tasks } = plan;
+  const { changes, isInstall, tasks, keptClaims = [] } = plan;
   const ended = (result: string) => ({
     name,
     namespace,
@@ -151,6 +151,8 @@ async function applyRelease(
     for (const { what } of problems) terminal.warn(`${what}.`);
   }
   say(`${name} in ${namespace} is ready.`);
+  if (keptClaims.length > 0)
+    say(`The PVCs of the removed members are kept: ${keptClaims.join(', ')}.`);
   if (!release.follows && (isInstall || steps.includes('update-clients')))
     say(`Clients connect with:\n${connectionOf(release)}`);
   return ended(isInstall ? 'installed' : 'changed');

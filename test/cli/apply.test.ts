@@ -137,6 +137,11 @@ test('warns of downtime, and ends with what clients need after it', async () => 
   expect(output?.match(/User: .*/g)).toEqual([expect.stringMatching(/app, .* redis-password$/)]);
 });
 
+test('names the PVCs that removed members leave behind', async () => {
+  await install({ members: 5 });
+  expect((await succeed()).output).toMatch(/kept: data-redis-3, data-redis-4\.\n/);
+});
+
 test('with several releases, a failure says which of them have changed', async () => {
   await install();
   const others = [{ name: 'cart' }, { name: 'queue' }];
