@@ -11,7 +11,7 @@ import type { Terminal } from '../terminal';
 export const PATIENCE = 900;
 
 /** How long to tolerate each pod symptom, in seconds. Autoscalers and registries need some time. */
-const GRACE = { crash: 0, start: 15, schedule: 60 };
+const GRACE = { crash: 0, start: 15, schedule: 60, halted: 90 };
 const CANNOT_START = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer)/;
 /** How often to run the `status` checks on a stalled rollout, in seconds. */
 const EXAMINE = 20;
@@ -89,6 +89,12 @@ export async function watchRollout(
     const refusal = members.length < set.spec.replicas && (await refusalOf(kubectl, set));
     if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
     if (waiting.length > 0 && state.missingSecrets.length > 0) throw stuckAt(waiting[0], state);
+    for (const pod of waiting) {
+      const event = `${pod.metadata.uid} halted`;
+      // A server that is loading data can miss a single query.
+      if (!refusesToStart(state, pod.metadata.name)) firstSeen.delete(event);
+      else if (age(event) >= GRACE.halted) throw stuckAt(pod, state);
+    }
     if (idle < seconds) continue;
     if (waiting.length > 0) throw stuckAt(waiting[0], state);
     throw new StuckError(`the rollout has made no progress for ${seconds} seconds: ${text}`);
@@ -100,6 +106,12 @@ export const stateOf = async (kubectl: Kubectl, name: string) =>
 
 export const lostMember = ({ members }: ReleaseState) =>
   members.find(({ pod }) => pod.startsWith('its node'));
+
+/** Whether a member has not started its server, although it has no pod or backup to wait for. */
+const refusesToStart = ({ members, takesBackup }: ReleaseState, member: string) =>
+  !takesBackup &&
+  members.every(({ pod }) => pod === 'Running') &&
+  members.some(({ name, asked, role }) => name === member && asked && role === undefined);
 
 export const isObserved = ({ metadata, status }: Json) =>
   status?.observedGeneration >= metadata.generation;

@@ -100,6 +100,8 @@ export const STEPS = {
         ? [
             redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'yes'),
             { kind: 'await-rewrite', pod: `${name}-0` },
+            // Turning the AOF off left these behind, and the marker would block the new pod.
+            exec(`${name}-0`, 'rm', '-rf', '/data/aof-stalled', '/data/appendonlydir.old'),
           ]
         : [
             redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'no'),

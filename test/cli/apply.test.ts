@@ -275,6 +275,14 @@ test.each([
   expect(inventory()).toEqual(before);
 });
 
+test('a server that never starts ends the wait long before the timeout', async () => {
+  await install();
+  cluster.haltedPod = 'redis-2';
+  const begin = clock;
+  expect((await apply({ redisConfig: { hz: 20 } })).stderr).toContain('stuck at redis-2');
+  expect(clock - begin).toBeLessThan(180_000);
+});
+
 describe('stops with one sentence, before it changes anything:', () => {
   const without = (kind: string, kept = 0) => cluster.remove(...cluster.all(kind).slice(kept));
   const mark = (metadata: Json) => async () => {

@@ -24,6 +24,8 @@ export class SimulatedCluster {
   master = 'redis-0';
   canExpand = false;
   lostPod?: string;
+  /** Its containers run, but its server never starts. */
+  haltedPod?: string;
   /** Still ready, although its node has just failed. */
   silentPod?: string;
   /** Matches the permissions that `auth can-i` denies. */
@@ -64,7 +66,7 @@ export class SimulatedCluster {
       const ready = isReady(this.find('Pod', name));
       const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
       const pod = name === this.lostPod ? 'its node b is not responding' : 'Running';
-      const asked = ready && name !== this.silentPod;
+      const asked = (ready || name === this.haltedPod) && name !== this.silentPod;
       return { name, pod, ready, asked, role, connected: ready, promotable: ready };
     });
     const canFailOver = members.filter(({ ready }) => ready).length;
@@ -129,7 +131,7 @@ export class SimulatedCluster {
     const isRejected = this.all('Pod').some(
       (each) => isReady(each) && this.loginOf(each) !== this.loginOf(pod),
     );
-    const ready = !isRejected && pod.metadata.name !== this.lostPod;
+    const ready = !isRejected && ![this.lostPod, this.haltedPod].includes(pod.metadata.name);
     // A pod needs two ticks, so that a caller can act too early.
     const status = ready && pod.status.phase === 'Running' ? 'True' : 'False';
     pod.status = { phase: 'Running', conditions: [{ type: 'Ready', status }] };

@@ -178,7 +178,14 @@ export const STORIES: readonly Story[] = [
     moves: [
       { rows: ['settings'], to: { redisConfig: { hz: 20 } } },
       { rows: ['persistence-single'], to: SNAPSHOTS, withoutSteps: stopsAtFirstPod },
-      { rows: ['persistence-single'], to: { redisConfig: {} }, withoutSteps: stopsAtFirstPod },
+      {
+        rows: ['persistence-single'],
+        to: { redisConfig: {} },
+        // The old pod writes this marker if it lives long enough after the previous switch.
+        prepare: ({ release }) =>
+          release.pod(0).container('redis').exec(['touch', '/data/aof-stalled']),
+        withoutSteps: stopsAtFirstPod,
+      },
     ],
   },
   {
