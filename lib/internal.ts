@@ -2,6 +2,7 @@
 export { checkType, meant } from './checks';
 export { engineWarning, maintainedVersion, newestVersion } from './engine';
 export { textFile } from './files';
+export { namespaceName } from './kubernetes';
 export { runbookOf } from './metrics';
 export { type Refusal, refusalOf, refusalParts, refuse } from './refusal';
 export { RELEASE_LABEL } from './release';

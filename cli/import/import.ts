@@ -1,4 +1,4 @@
-import { refuse } from '../../lib/internal';
+import { namespaceName, refuse } from '../../lib/internal';
 import { documentsOf, YamlFileError } from '../release-file';
 import { reportLostRestrictions } from './access';
 import type { Chart, VersionRange } from './charts';
@@ -71,6 +71,8 @@ export function importValues(
   files: readonly ValuesFile[],
   { chart: named, keepNames = true, namespace, accepted = [] }: ImportOptions = {},
 ): ImportedRelease {
+  // It is not one of the values, so `repair` would drop it without an entry in the report.
+  if (namespace !== undefined) namespaceName('namespace', namespace);
   const contents = files.map(contentsOf);
   const releases = contents.map(helmReleaseOf);
   const sections = releases

@@ -238,6 +238,10 @@ describe('metrics', () => {
     expect(outcomesOf(found, 'metrics.prometheusRule.rules')).toEqual(['not possible']);
   });
 
+  test('an invalid namespace is refused', () => {
+    expect(() => metrics('', { namespace: 'My Shop' })).toThrow(/^namespace: .*My Shop/);
+  });
+
   test('without a namespace there are no alerts, and the report says how to get them', () => {
     const found = metrics('prometheusRule: { enabled: true }', { namespace: undefined });
     expect(found.release.metrics).toBeUndefined();
