@@ -140,7 +140,7 @@ export const STEPS = {
       })),
   },
   'orphan-pods': {
-    text: 'Delete the StatefulSet, but not its pods.',
+    text: 'Delete the StatefulSet, but not its pods. The apply recreates it.',
     actions: () => [{ kind: 'orphan-pods' }],
   },
   'delete-jobs': {

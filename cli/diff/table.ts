@@ -38,9 +38,10 @@ export type Row = {
 );
 
 const RESTART: StepId[] = ['create-secrets', 'apply', 'restart-all', 'update-clients', 'wait'];
-const COPY = 'Create a second release and copy the data: docs/how-to/copy-data.md.';
+const COPY = 'create a second release and copy the data: docs/how-to/copy-data.md.';
 const DEFAULT_SIZE =
-  'Without a `storage` prop, the size follows the memory limit: set `storage` to the current size to keep it.';
+  'If `storage` is not set, the size follows the memory limit: set `storage` to the current ' +
+  'size to keep it.';
 
 const CONTAINER =
   '{cpuRequest,cpuLimit,memoryRequest,memoryLimit,ephemeralStorageRequest,ephemeralStorageLimit}';
@@ -216,7 +217,9 @@ export const TABLE: readonly Row[] = [
     props: ['auth.acl.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
     verdict: 'steps',
     steps: ['create-secrets', 'apply', 'wait'],
-    why: 'A pod does not start until all its keys exist. If `diff` finds them on the cluster, the change rolls.',
+    why:
+      'A pod does not start until all its keys exist. If they are already on the cluster, a ' +
+      'rolling update is enough.',
     when: (change) => missingSecrets(change).length > 0,
   },
   {
@@ -359,7 +362,7 @@ export const TABLE: readonly Row[] = [
     props: ['modules', 'redisConfig'],
     verdict: 'impossible',
     why: 'A server without the module cannot load any data that the module has written, and manifests do not show whether there is any.',
-    instead: `Keep the module. Or delete its keys first, then: ${COPY}`,
+    instead: `Keep the module. Or delete its keys first, then ${COPY}`,
     when: ({ before, after }) => modulesOnlyIn(before, after),
   },
   {
@@ -415,7 +418,7 @@ export const TABLE: readonly Row[] = [
     props: ['storage.emptyDir', 'redisConfig', 'members'],
     verdict: 'impossible',
     why: 'With an emptyDir or without persistence, the data exists only while a member runs. Replacing the only pod, or all pods at once, loses it.',
-    instead: `If the data is disposable, apply, and delete all pods and any PVCs. Otherwise: ${COPY}`,
+    instead: `If the data is disposable, apply, and delete all pods and any PVCs. Otherwise, ${COPY}`,
     when: (change) => {
       const { before, after } = change;
       const isLast = after.members === 1 && replacesPods(change);
@@ -471,7 +474,7 @@ export const TABLE: readonly Row[] = [
     props: ['engine'],
     verdict: 'impossible',
     why: 'The rollout stops at the first pod. This applies to most downgrades, and from Redis 7.4 or newer to Valkey.',
-    instead: `${COPY} To undo an upgrade, see docs/how-to/operate.md#roll-back.`,
+    instead: `To change the engine, ${COPY} To undo an upgrade, see docs/how-to/operate.md#roll-back.`,
     when: (change) => !canRead(change.after, change.before) && engines(change),
   },
 
@@ -491,7 +494,10 @@ export const TABLE: readonly Row[] = [
     props: ['members'],
     verdict: 'steps',
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'apply', 'wait', 'delete-members'],
-    why: 'With an apply alone, the master waits for replicas that are gone and rejects writes, and Sentinels keep counting the removed members. With these steps, writes still pause once for several seconds.',
+    why:
+      'If you only apply the manifests, the master waits for replicas that are gone and ' +
+      'rejects writes, and Sentinels keep counting the removed members. With these steps, ' +
+      'writes still pause once for several seconds.',
     when: ({ before, after }) =>
       after.members < before.members && `${before.members} -> ${after.members}`,
   },
@@ -546,7 +552,7 @@ export const TABLE: readonly Row[] = [
     ],
     verdict: 'impossible',
     why: `The API server rejects these changes to a StatefulSet and to its PVCs. ${DEFAULT_SIZE}`,
-    instead: `Keep the old value. Or: ${COPY}`,
+    instead: `Keep the old value, or ${COPY}`,
     when: (change) =>
       rejected(change, 'StatefulSet').some(
         ({ path }) =>
@@ -560,7 +566,7 @@ export const TABLE: readonly Row[] = [
     props: ['pod.securityContext.{runAsUser,assignedByPlatform}'],
     verdict: 'impossible',
     why: 'The files on the volumes belong to the old user, and the new one may not be able to write to them.',
-    instead: `Keep the old user. Or: ${COPY}`,
+    instead: `Keep the old user, or ${COPY}`,
     when: (change) =>
       change.before.claimTemplate !== undefined &&
       differs(change, ({ pod }) => pod.securityContext?.runAsUser),
@@ -664,7 +670,7 @@ export const TABLE: readonly Row[] = [
     why:
       'The primary family of a Service is immutable, and members connect to each other by ' +
       'their Service IPs.',
-    instead: `Add the new family as the secondary one. Or: ${COPY}`,
+    instead: `Add the new family as the secondary one, or ${COPY}`,
     when: ({ pairs }) =>
       pairs.some(({ before, after }) => {
         const family = after.spec?.ipFamilies?.[0];
@@ -677,7 +683,7 @@ export const TABLE: readonly Row[] = [
     props: [],
     verdict: 'impossible',
     why: 'These fields are immutable. No prop changes them, but a JSON patch or a tool that adds labels can.',
-    instead: `Keep the old value. Or: ${COPY}`,
+    instead: `Keep the old value, or ${COPY}`,
     when: (change) =>
       [...rejected(change, 'StatefulSet'), ...rejected(change, 'Deployment')].some(
         ({ path }) => !path.startsWith('volumeClaimTemplates'),

@@ -172,10 +172,10 @@ export function checkNotItself(
   if (own === undefined) return;
   refuse({
     prop,
-    reason: 'this host leads to the release itself once it is applied, not to the source',
+    reason: 'once the release is applied, this host points to the release itself, not the source',
     got: own,
     allowed: "any host except the release's own pods and Services",
-    fix: "use the source's address; if it has a Service of this name, rename the release",
+    fix: "use the source's address; if it has a Service with this name, rename the release",
   });
 }
 

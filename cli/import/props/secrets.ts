@@ -104,8 +104,8 @@ export function secretSteps(
   const read = `kubectl get secret ${shellWord(old.name)}${scope} -o jsonpath='{.data.${old.key}}' | base64 -d`;
   const isReplaced = existing === undefined && source === 'chart' && name === old.name;
   const intro = isReplaced
-    ? `helm uninstall deletes the chart's Secret ${name}. Read the password first, and ` +
-      'recreate the Secret afterwards'
+    ? `helm uninstall deletes the chart's Secret ${name}. If you run it, read the password ` +
+      'first and recreate the Secret afterwards'
     : undefined;
   const fromChart = (write: string) =>
     isReplaced
