@@ -1,13 +1,13 @@
 # Sourced by: startup.sh, reconcile.sh and report-disk.sh.
 # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
-# Redis never loads a dump.rdb while appendonly is on, and no script of this ConfigMap deletes one.
+# With appendonly on, Redis ignores dump.rdb at startup. No script of this ConfigMap deletes one.
 
 # After a full sync the data is only in memory until Redis has rewritten the AOF. Redis has the
 # first file while it does that. It has none between failed attempts, so we keep the second.
 AOF_REWRITING=/data/appendonlydir/temp-appendonly.aof.incr
 AOF_STALLED=/data/aof-stalled
 
-# The file that gets the writes, or nothing.
+# The newest part of the AOF, or nothing.
 data_file() {
   # shellcheck disable=SC2012 # Redis chooses these names
   ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
@@ -26,12 +26,12 @@ disk_state() {
   fi
 }
 
-# Prints when the AOF was last written, in seconds since 1970, or 0. A full sync counts as a write.
+# Prints when the AOF was last written or rewritten, in seconds since 1970, or 0.
 last_write() {
   date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
 } 2> /dev/null
 
-# Runs just before Redis starts, when init.sh has acted on disk_state.
+# Runs just before Redis starts. From then on its memory has no more than the disk has.
 prepare_disk() {
   rm -f "$AOF_REWRITING" "$AOF_STALLED"
   trim_zeros "$(data_file)"

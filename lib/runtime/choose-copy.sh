@@ -12,7 +12,7 @@ master=$(agreed_master)
 if [ -z "$master" ] || ! is_master_down; then
   die 'nothing changed: no agreement that the master is down'
 fi
-[ "$(key_count "$(local_info)")" != 0 ] || die 'nothing changed: no keys in this pod'
+[ "$(key_count "$(local_info)")" != 0 ] || die 'nothing changed: no keys, or no reply'
 
 # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
 send MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" 'CONFIG SET replica-priority 1' EXEC

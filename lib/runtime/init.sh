@@ -16,6 +16,11 @@ is_empty() {
   has_priority_zero "$1" && ! is_loading "$1" && [ "$(key_count "$1")" = 0 ]
 }
 
+# The Sentinel of a member that has never had data remembers no master, and may only guess.
+has_blank_voter() {
+  in_parallel "$OTHERS" disk_report | grep -q ' 0$'
+}
+
 # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
 # overwrites all other copies, so it needs the most care.
 reason_to_wait() {
@@ -24,8 +29,12 @@ reason_to_wait() {
   elif [ "$1" = "$SELF" ]; then
     case $(disk_state) in
       complete)
-        all_others has_priority_zero || [ "$2" -gt "$PROMOTION_SECONDS" ] ||
+        all_others has_priority_zero && return
+        if [ "$2" -le "$PROMOTION_SECONDS" ]; then
           echo 'Sentinel may still promote a member that kept running'
+        elif has_blank_voter; then
+          echo 'another disk is new: all members must be up'
+        fi
         ;;
       empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;
       *) echo 'this disk is incomplete, or appendonly was changed' ;;

@@ -20,9 +20,9 @@
 #   sentinel   sentinel.sh     start            runs Sentinel
 #              failover.sh     Redis exits      orders a failover if that was the master
 #              step-down.sh    after failover   demotes this pod's Redis if it was replaced
-#              report-disk.sh  always           tells status.sh in other pods what is on this disk
+#              report-disk.sh  always           tells the other pods what is on this disk
 #
-# timing.sh lists every wait. A release with one member carries no scripts for failover.
+# timing.sh lists the scripts' waits. A release with one member has no failover scripts.
 set -u
 . /etc/redis/release.env
 . /etc/redis/timing.sh
@@ -154,6 +154,13 @@ agreed_master() {
       END { if (NR == 1 && votes > members / 2) print address }'
 }
 
+# disk_report HOST: prints "STATE LAST_WRITE" from report-disk.sh in that pod, or nothing.
+# Any client can name itself, so only a local one counts.
+disk_report() {
+  ask 26379 "$1" CLIENT LIST |
+    sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
+}
+
 # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
 in_parallel() (
   for host in $1; do
@@ -212,7 +219,7 @@ has_priority_zero() {
   has "$1" slave_priority:0
 }
 
-# Always true, unless the release is set up to replicate from outside (a standby or a migration).
+# True of any replica, unless the release replicates from outside (a standby or a migration).
 follows_member() {
   has "$MEMBERS" "$(field "$1" master_host)"
 }

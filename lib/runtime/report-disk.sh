@@ -1,6 +1,6 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   only the name of its own connection to Sentinel. status.sh reads that from any pod,
+# Changes:   only the name of its own connection to Sentinel. Other pods read it with disk_report,
 #            even while this pod's Redis can't start.
 . /etc/redis/library.sh
 . "/etc/redis/$PERSISTENCE.sh"

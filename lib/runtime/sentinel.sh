@@ -2,7 +2,7 @@
 # Called by: Kubernetes, as the command of the container "sentinel".
 # Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
 #            any Sentinel's file, it contains the password. Runs Sentinel and the HELPERS of
-#            release.env, and stays PID 1 so that SIGTERM can't interrupt a failover.
+#            release.env, and stays PID 1 to hold SIGTERM back: see exit_after_failover.
 . /etc/redis/startup.sh
 
 SAVED_CONF=/data/sentinel/sentinel.conf
@@ -18,7 +18,7 @@ remembered_master() {
   [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
 }
 
-# A wrong guess is corrected by any Sentinel that knows of a later election. INITIAL_MASTER is set
+# The last resort is a guess, pod 0: see has_blank_voter in init.sh. INITIAL_MASTER is set
 # only in a release that has taken over from an outside master (a standby or a migration).
 initial_master() {
   local master

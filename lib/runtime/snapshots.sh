@@ -2,10 +2,6 @@
 # Changes:    nothing by itself. This is what the scripts know about the disk with appendonly off,
 #             when Redis loads dump.rdb if there is one.
 
-data_file() {
-  ls /data/dump.rdb 2> /dev/null
-}
-
 # Prints complete, incomplete or empty. An append-only file from before appendonly was turned off
 # may have newer data than dump.rdb.
 disk_state() {

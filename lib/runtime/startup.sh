@@ -52,9 +52,9 @@ clean_up_after_last_run() {
 }
 
 # A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
-# keeps the original mtime until the member gets writes again, when reconcile.sh deletes it.
+# keeps the original mtime (0 on a new disk) until Redis is master or linked to one.
 remember_last_write() {
-  [ -e "$LAST_WRITE" ] || [ -z "$(data_file)" ] || touch -r "$(data_file)" "$LAST_WRITE"
+  touch -d "@$(last_write)" "$LAST_WRITE"
 }
 
 # print_template MASTER FILE...

@@ -3,11 +3,17 @@
 # Changes:   nothing.
 . /etc/redis/library.sh
 
-# describe HOST: prints pod, role, keys, last write, state of the disk; then, for ranking, the last
-# write in seconds, and the replication id and offset.
+# Each member is one line, with these columns. The first five are shown.
+#   $1 pod   $2 role   $3 keys   $4 last write   $5 disk_state
+#   $6 last write in seconds, 0 if unknown       $7 replication id   $8 replication offset
+
+# pod_of ADDRESS
+pod_of() {
+  list_members | awk -v host="$1" -v name="${POD_NAME%-*}" '$0 == host { print name "-" NR - 1 }'
+}
+
 describe() {
-  local position info role=down keys=- disk time=- replication=''
-  position=$(list_members | grep -nxF "$1")
+  local info role=down keys=- disk time=- replication=''
   if info=$(redis_info "$1"); then
     role=replica
     is_master "$info" && role=master
@@ -16,16 +22,15 @@ describe() {
     is_linked "$info" ||
       replication="$(field "$info" master_replid) $(field "$info" slave_repl_offset)"
   fi
-  # From report-disk.sh. Any client can name itself, so only a local one counts.
-  disk=$(ask 26379 "$1" CLIENT LIST | sed -n 's/.* addr=127.0.0.1:.* name=disk:\([^ ]*\).*/\1/p')
-  disk=${disk:-unknown:0}
-  [ "${disk#*:}" = 0 ] || time=$(date -u -d "@${disk#*:}" +%FT%TZ)
-  echo "${POD_NAME%-*}-$((${position%%:*} - 1)) $role $keys $time ${disk%:*} ${disk#*:}" \
-    "$replication"
+  disk=$(disk_report "$1")
+  disk=${disk:-unknown 0}
+  ! has "$disk" incomplete || disk='incomplete 0' # memory may be newer than the file
+  [ "${disk#* }" = 0 ] || time=$(date -u -d "@${disk#* }" +%FT%TZ)
+  echo "$(pod_of "$1") $role $keys $time $disk $replication"
 }
 
-# Among replicas that lost the same master, the offset tells exactly which ones lack writes. That
-# beats the time of a file, which is also new after a full sync.
+# Offsets are exact, but only comparable between replicas that lost the same master and have not
+# restarted since. One that is behind is stale, however new its file is.
 mark_stale() {
   sort -k 8,8nr | awk '
     $8 > best[$7] { best[$7] = $8 }
@@ -33,21 +38,25 @@ mark_stale() {
     { print }' | cut -d ' ' -f 1-6
 }
 
-# Reads the lines of `describe`, newest first. Only a running replica with keys can be taken.
+# Reads the lines newest first, and skips those that are clearly older than the first candidate.
+# A candidate runs and has keys. It may call itself master, if a failover was aborted halfway.
 print_advice() {
-  awk -v tie="$TIE_SECONDS" '
-    $2 == "master" || $2 == "loading" { stop = $1 " is " $2 ": choose nothing now." }
+  awk -v master="$(pod_of "$(agreed_master)")" -v tie="$TIE_SECONDS" '
+    BEGIN { if (!master) stop = "Too few Sentinels agree" }
+    $2 == "loading" || $2 == "master" && $1 == master { stop = $1 " is " $2 }
     copies && $6 && $6 < newest - tie { next }
-    $2 == "down" && $5 != "empty" { note = note "WARNING: " $1 " is down and may be newer.\n" }
-    $2 == "replica" && $3 {
+    $2 == "down" && $1 != master && $5 != "empty" { down = down " " $1 }
+    $2 ~ /replica|master/ && $3 {
       if (!copies++) newest = $6
       commands = commands "\n  kubectl exec " $1 " -- sh /etc/redis/choose-copy.sh"
     }
     END {
-      if (stop) print stop
-      else if (!copies) print note "No running copy to take. See the logs."
-      else if (copies == 1) print note "Take the newest running copy:" commands
-      else print note "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
+      if (stop) { print stop ": choose nothing now."; exit }
+      print "The last master was " master "."
+      if (down) print "WARNING: down, and may be newer:" down ". Fix that first if you can."
+      if (!copies) print "No running copy to take. See the logs."
+      else if (copies == 1) print "Take the newest running copy:" commands
+      else print "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
     }'
 }
 

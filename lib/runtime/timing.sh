@@ -1,6 +1,6 @@
 # shellcheck disable=SC2034
 # Sourced by: library.sh.
-# Changes:    nothing. This is the table of all timing constants.
+# Changes:    nothing. This is the table of the scripts' timing constants.
 #
 # Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS (release.env,
 # at least 4000) and to GRACE_SECONDS (the pod's terminationGracePeriodSeconds, at least 60).

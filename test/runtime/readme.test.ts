@@ -51,7 +51,7 @@ it('has the names of the release in its commands', () => {
   const { README } = render({ masterName: 'primary' }, 'orders').files;
   expect(README).toContain('kubectl exec orders-N -- sh /etc/redis/status.sh');
   expect(README).toContain('pvc/data-orders-N pod/orders-N');
-  expect(README).toContain('orders:26379 for "primary"');
+  expect(README).toContain('orders-N:26379 (list all) for "primary"');
 });
 
 it('follows the failover settings', () => {

@@ -43,7 +43,7 @@ test.each([
       await lose(release, master);
       release.start();
       const [copy, other] = [(master + 1) % 3, (master + 2) % 3];
-      const table = new RegExp(`down .* ${state}\\n(.* replica +1 .*Z +complete\\n){2}(.*\\n)?TIE`);
+      const table = new RegExp(`down .* ${state}\\n(.* replica +1 .*Z +complete\\n){2}(.*\\n)*TIE`);
       expect((await status(release, master, table)).sort()).toEqual([copy, other]);
       expect(await release.masters()).toEqual([]);
       expect((await release.script(copy, 'choose-copy.sh')).code).toBe(0);
@@ -76,7 +76,8 @@ test.each([
       );
       await release.crash(master);
       release.start(restarted);
-      const table = /unknown\n.* (replica|stale) +10 .*Z.*\n.* replica +1 .*Z.*\nWARNING/;
+      const table =
+        /unknown\n.* (replica|stale) +10 .*Z.*\n.* replica +1 .*Z.*\nThe last master was redis-0/;
       expect(await status(release, restarted, table)).toEqual([keptRunning]);
       expect((await release.script(keptRunning, 'choose-copy.sh')).code).toBe(0);
       expect(await release.settled()).toBe(keptRunning);
@@ -109,6 +110,25 @@ test('status.sh names the replica with the most writes, even if the other has th
     expect(await status(release, ahead, / stale .*Z/)).toEqual([ahead]);
   });
 }, 120_000);
+
+test('a former master does not start on the vote of a Sentinel that lost its disk', async () => {
+  await withRelease('redis-8.2', {}, async (release) => {
+    await release.stop(0); // its Sentinel still names it
+    const master = await until('a new master', 30, async () => (await release.masters())[0]);
+    const other = 3 - master;
+    await until('a write', 30, () =>
+      release.ask(master, (redis) => redis.set('greeting', 'hello')),
+    );
+    await Promise.all([release.crash(master), release.crash(other)]);
+    await release.loseVolume(other);
+    for (const ordinal of [0, other]) release.start(ordinal);
+    await until('it waits', 60, () => release.logs(20).includes('another disk is new'));
+    expect(await release.masters()).toEqual([]);
+    release.start(master);
+    expect(await release.settled(60)).toBe(master);
+    expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
+  });
+}, 180_000);
 
 test('a release that is deleted and applied again has its data, although its Services have new addresses', async () => {
   await withRelease('valkey-9.1', {}, async (old) => {
