@@ -24,9 +24,10 @@ export function statefulSet(
       selector: { matchLabels: release.selectorLabels },
       persistentVolumeClaimRetentionPolicy: storage.retention,
       replicas: release.members,
-      updateStrategy: { type: 'RollingUpdate' },
-      // Sentinel queries replicas every ten seconds, and must find the restarted member before the
-      // next one stops.
+      // Without `partition`, an evicted pod can return at the old revision, whose ConfigMap GitOps
+      // tools have pruned.
+      updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
+      // Every Sentinel must have found the restarted member before the next one stops.
       minReadySeconds: 10,
       revisionHistoryLimit: 3,
       template: {

@@ -13,7 +13,8 @@ data_file() {
   ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
 }
 
-# Prints whether the disk has what Redis last had in memory: complete, incomplete or empty.
+# Prints empty, incomplete (a full sync has not reached the disk, or there is only a dump.rdb), or
+# complete. Complete does not mean current, or undamaged.
 disk_state() {
   if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
     echo incomplete
@@ -26,7 +27,7 @@ disk_state() {
   fi
 }
 
-# Prints when the AOF was last written or rewritten, in seconds since 1970, or 0.
+# Prints the mtime of LAST_WRITE, or else of the AOF, in seconds since 1970, or 0.
 last_write() {
   date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
 } 2> /dev/null

@@ -21,13 +21,16 @@ hears_majority() {
   [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
 }
 
+exec 8>> "$ORDER_LOCK"
 while true; do
   until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
     log 'SENTINEL DEBUG fails; safe failovers rely on it'
   done
   sleep "$WARM_UP_SECONDS"
+  flock 8                  # sentinel.sh does not exit before the failover is ordered
   flock "$REDIS_LOCK" true # blocks until Redis exits
   if hears_majority && was_master_until_now; then
     log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
   fi
+  flock -u 8
 done

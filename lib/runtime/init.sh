@@ -16,9 +16,10 @@ is_empty() {
   has_priority_zero "$1" && ! is_loading "$1" && [ "$(key_count "$1")" = 0 ]
 }
 
-# The Sentinel of a member that has never had data remembers no master, and may only guess.
-has_blank_voter() {
-  in_parallel "$OTHERS" disk_report | grep -q ' 0$'
+# The Sentinel of a member that has never had data may only have guessed the master. So this member
+# and those that report data must be a majority.
+has_witnesses() {
+  [ "$(in_parallel "$OTHERS" disk_report | grep -cv ' 0$')" -ge $((MEMBER_COUNT / 2)) ]
 }
 
 # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
@@ -32,8 +33,8 @@ reason_to_wait() {
         all_others has_priority_zero && return
         if [ "$2" -le "$PROMOTION_SECONDS" ]; then
           echo 'Sentinel may still promote a member that kept running'
-        elif has_blank_voter; then
-          echo 'another disk is new: all members must be up'
+        elif ! has_witnesses; then
+          echo 'too few disks have data: all members must be up'
         fi
         ;;
       empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;

@@ -28,6 +28,7 @@ set -u
 . /etc/redis/timing.sh
 
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
+ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
 STOPPING=/run/redis/stopping     # stop-redis.sh has begun: do not release this member
 LAST_WRITE=/data/last-write      # see remember_last_write in startup.sh

@@ -73,7 +73,7 @@ function events({ failover }: Release, settings: ReadmeSettings): string[] {
 function powerCut({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): string {
   if (!appendOnly) return 'all since the last snapshot';
   if (/always/i.test(appendFsync)) return 'none';
-  return /everysec/i.test(appendFsync) ? 'the last 2 s' : 'the last 30 s or so';
+  return /everysec/i.test(appendFsync) ? 'about the last 2 s' : 'the last 30 s or so';
 }
 
 function chores({ name, failover }: Release, { durable }: ReadmeSettings): string[] {
@@ -85,14 +85,14 @@ function chores({ name, failover }: Release, { durable }: ReadmeSettings): strin
     'may promote one that was unreachable or frozen, and all that it missed is lost.',
     ...(durable
       ? [
-          `After a full restart, the last master first waits up to ${promotionSeconds} s for any pod that is missing.`,
+          `After a full restart the master waits up to ${promotionSeconds} s for missing pods; if a disk is new, forever.`,
         ]
       : []),
     "A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.",
     `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.`,
     ...(durable
       ? [
-          `DISK LOST? Only while another pod is the master: kubectl delete pvc/data-${name}-N pod/${name}-N`,
+          `DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-${name}-N pod/${name}-N`,
         ]
       : []),
   ];
@@ -128,7 +128,7 @@ function passwordChange(name: string, password: SecretReference, shared: boolean
   const key = hasToken(password.key) ? 'KEY' : password.key;
   return [
     `PASSWORD: ${key} in the Secret "${secret}", which must exist.${shared ? ' It grants all rights.' : ''}`,
-    `${shared ? 'It' : "The members' own password"} is also on each volume, in Sentinel's file. To change ${key}:`,
+    `${shared ? 'It' : "The members' own password"} is also on each volume, in Sentinel's file. With all pods Ready, to change ${key}:`,
     `1. Add NEW as ${key}-other. 2. Swap the two values. 3. Move clients, remove -other.`,
     `After EACH step: kubectl rollout restart sts/${name} && kubectl rollout status sts/${name}`,
   ];

@@ -18,7 +18,7 @@ remembered_master() {
   [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
 }
 
-# The last resort is a guess, pod 0: see has_blank_voter in init.sh. INITIAL_MASTER is set
+# The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
 # only in a release that has taken over from an outside master (a standby or a migration).
 initial_master() {
   local master
@@ -62,7 +62,7 @@ no_failover_in_progress() {
 # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
 exit_after_failover() {
   flock "$REDIS_LOCK" true
-  sleep "$FAILOVER_START_SECONDS"
+  flock "$ORDER_LOCK" true
   retry "$FAILOVER_END_SECONDS" no_failover_in_progress
   exit 0
 }

@@ -52,7 +52,7 @@ clean_up_after_last_run() {
 }
 
 # A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
-# keeps the original mtime (0 on a new disk) until Redis is master or linked to one.
+# keeps the original mtime (0 on a new disk) until the disk has current data again.
 remember_last_write() {
   touch -d "@$(last_write)" "$LAST_WRITE"
 }

@@ -73,6 +73,5 @@ REFRESH_PERIOD_MS=50
 REFRESH_SECONDS=0.15
 HEAD_START_SECONDS=0.4
 
-# After Redis has exited, Sentinel stays up for the failover to begin, and then for it to end.
-FAILOVER_START_SECONDS=0.5
+# After Redis has exited, Sentinel stays up this long for an ordered failover to end.
 FAILOVER_END_SECONDS=3

@@ -113,7 +113,7 @@ test('status.sh names the replica with the most writes, even if the other has th
 
 test('a former master does not start on the vote of a Sentinel that lost its disk', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
-    await release.stop(0); // its Sentinel still names it
+    await release.crash(0); // its Sentinel still names it
     const master = await until('a new master', 30, async () => (await release.masters())[0]);
     const other = 3 - master;
     await until('a write', 30, () =>
@@ -122,7 +122,7 @@ test('a former master does not start on the vote of a Sentinel that lost its dis
     await Promise.all([release.crash(master), release.crash(other)]);
     await release.loseVolume(other);
     for (const ordinal of [0, other]) release.start(ordinal);
-    await until('it waits', 60, () => release.logs(20).includes('another disk is new'));
+    await until('it waits', 60, () => release.logs(20).includes('too few disks have data'));
     expect(await release.masters()).toEqual([]);
     release.start(master);
     expect(await release.settled(60)).toBe(master);
