@@ -128,7 +128,9 @@ function passwordChange(name: string, password: SecretReference, shared: boolean
   const key = hasToken(password.key) ? 'KEY' : password.key;
   return [
     `PASSWORD: ${key} in the Secret "${secret}", which must exist.${shared ? ' It grants all rights.' : ''}`,
-    `${shared ? 'It' : "The members' own password"} is also on each volume, in Sentinel's file. With all pods Ready, to change ${key}:`,
+    shared
+      ? "It is also on each volume, in Sentinel's file. To change it, with all pods Ready:"
+      : `The members' own is on each volume. To change ${key}, with all pods Ready:`,
     `1. Add NEW as ${key}-other. 2. Swap the two values. 3. Move clients, remove -other.`,
     `After EACH step: kubectl rollout restart sts/${name} && kubectl rollout status sts/${name}`,
   ];

@@ -68,7 +68,7 @@ it('follows the failover settings', () => {
 it('follows the persistence settings', () => {
   const lost = (event: string, redisConfig: RedisProps['redisConfig']) =>
     row(event, { redisConfig })?.[1];
-  expect(lost('power cut', {})).toBe('the last 2 s');
+  expect(lost('power cut', {})).toBe('about the last 2 s');
   expect(lost('power cut', { appendfsync: 'always' })).toBe('none');
   expect(lost('power cut', { appendonly: false, save: '300 1' })).toMatch(/last snapshot/);
   expect(lost('all pods restart', { appendonly: false })).toMatch(/^ALL/);
