@@ -61,9 +61,12 @@ function keepClosed(translation: Translation, path: readonly string[], problem: 
   const elements = translation.get(list);
   if (Array.isArray(elements) && elements.length > 0) {
     const index = Number(path[list.length] ?? Number.NaN);
-    const part = Number.isInteger(index) ? `element ${index + 1}` : undefined;
-    translation.addPart(list, { part, ...danger('it is omitted, and its clients are rejected') });
-    translation.set(list, part === undefined ? [] : elements.filter((_, at) => at !== index));
+    const details = danger('it is omitted, and its clients are rejected');
+    if (Number.isInteger(index)) translation.omitElement(list, index, details);
+    else {
+      translation.addPart(list, details);
+      translation.set(list, []);
+    }
   } else if (prop === 'tls' && second !== undefined) {
     const isName = (path[2] ?? 'secret') === 'secret';
     translation.drop(isName ? 'tls.fromSecret.secret' : path, danger('check the tls prop'));

@@ -141,6 +141,29 @@ export class Translation {
     for (const key of new Set(from.map((entry) => entry.key))) this.addEntry(key, details);
   }
 
+  /**
+   * Reports that an element of a list is omitted. If each element has its own entries, as users do,
+   * those of this element are replaced. Otherwise, the values of the list get one more entry.
+   */
+  public omitElement(list: Path, index: number, details: EntryDetails): void {
+    const parts = [
+      ...new Set(
+        this.entries.filter((entry) => isBelow(entry, list)).flatMap(({ part }) => part ?? []),
+      ),
+    ];
+    const elements = this.get(list) as unknown[];
+    if (parts.length !== elements.length)
+      this.addPart(list, { part: `element ${index + 1}`, ...details });
+    else
+      this.entries = this.entries.map((entry) =>
+        entry.part === parts[index] ? { ...entry, ...details, prop: undefined } : entry,
+      );
+    this.set(
+      list,
+      elements.filter((_, at) => at !== index),
+    );
+  }
+
   /** Adds a step, once. */
   public addStep(text: string): void {
     if (!this.steps.includes(text)) this.steps.push(text);

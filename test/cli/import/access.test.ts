@@ -304,3 +304,29 @@ test.each([
   };
   expect(outcome).toThrow(/^(a release$|0\.yaml:\d+:\d+: )/);
 });
+
+test('a user that is omitted is reported as dangerous only, and the others as imported', () => {
+  const user = (passwordKey: string) => ({ permissions: '~* +get', passwordKey });
+  const aclUsers = {
+    default: { permissions: '~* &* +@all' },
+    first: user('shared'),
+    second: user('shared'),
+    third: user('default'),
+    fourth: user('own'),
+  };
+  const found = of('valkey-io/valkey', {
+    auth: { enabled: true, usersExistingSecret: 'users', aclUsers },
+  });
+  const outcomes = (name: string) => [
+    ...new Set(found.entries.filter(({ key }) => key.includes(`.${name}.`)).map((e) => e.outcome)),
+  ];
+  expect(found.release).toMatchObject({
+    auth: { acl: { users: [{ name: 'first' }, { name: 'fourth' }] } },
+  });
+  expect(['first', 'second', 'third', 'fourth'].map(outcomes)).toEqual([
+    ['taken over'],
+    ['dangerous'],
+    ['dangerous'],
+    ['taken over'],
+  ]);
+});
