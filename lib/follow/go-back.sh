@@ -31,6 +31,15 @@ old_master() {
   return 1
 }
 
+# An older engine lacks some commands: Redis 8 replicates HINCRBYFLOAT as HSETEX, for example.
+require_no_skipped_writes() {
+  local count
+  count=$(skipped_writes "$1")
+  [ "$count" = 0 ] ||
+    refuse "$1 has skipped ${count:-an unknown number of} writes of this release; see its log." \
+      'To go back and LOSE them, run CONFIG RESETSTAT there first.'
+}
+
 # Otherwise our Sentinels would undo the handover. Prints what went wrong.
 stop_monitoring() {
   local member reply
@@ -63,6 +72,7 @@ main() {
   local source sentinels reason
   is_master "$(redis_info "$LOCALHOST")" || refuse "$POD_NAME is not the master"
   source=$(old_master "$@") || refuse "$source"
+  require_no_skipped_writes "$source"
 
   ignore_interrupts
   if ! reason=$(stop_monitoring); then

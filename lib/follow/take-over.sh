@@ -20,6 +20,28 @@ require_same_password() {
   [ "$reply" = PONG ] || refuse "this release does not accept the source's password: $reply"
 }
 
+require_no_skipped_writes() {
+  local member count
+  for member in $MEMBERS; do
+    count=$(skipped_writes "$member 6379")
+    [ "$count" = 0 ] ||
+      refuse "$(pod_at "$member") has skipped ${count:-an unknown number of} writes of the source;" \
+        'see its log. Match the engine, modules and databases of the source.'
+  done
+}
+
+# A replica ignores maxmemory. As master it would reject writes, or evict keys from the source too.
+require_room() {
+  local info used limit
+  info=$(redis "$SELF" INFO memory | tr -d '\r')
+  limit=$(field "$info" maxmemory)
+  [ -n "$limit" ] || refuse "$POD_NAME does not answer"
+  used=$(($(field "$info" used_memory) - $(field "$info" mem_not_counted_for_evict)))
+  [ "$limit" = 0 ] || [ "$used" -lt "$limit" ] ||
+    refuse "the data needs $((used >> 20)) MiB, and maxmemory is $((limit >> 20)) MiB." \
+      'Raise the memory limit.'
+}
+
 # roll_back SENTINELS REASON
 roll_back() {
   in_parallel "$1" resume_sentinel
@@ -51,10 +73,13 @@ main() {
   source=$(live_source) || refuse "$source"
   require_all_in_sync "$source"
   require_same_password
+  require_no_skipped_writes
+  require_room
   sentinels=$(old_sentinels_of "$source")
 
   ignore_interrupts
   suspend_all "$sentinels"
+  ask_source $source CONFIG RESETSTAT > /dev/null # go-back.sh counts skipped writes from here
   reason=$(hand_over "$source" "$SELF 6379") || roll_back "$sentinels" "$reason"
 
   in_parallel "$sentinels" redirect_here &

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis as Client } from 'ioredis';
 import { BackupStore } from '../../lib';
 import { describeReport, type Load, type LoadOptions, openPlainWriter, type Writer } from '../load';
 import { installedEngine } from './engines';
@@ -175,6 +176,32 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
     return { write, close: () => writers.map((writer) => writer.close()) };
   }
 
+  const atSource = <T>(question: (redis: Client) => Promise<T>) =>
+    release.askAt(servers.hosts[0], 6379, question);
+  const configure = (...words: string[]) => release.ask(0, (redis) => redis.call('CONFIG', words));
+
+  test('does not take over with more data than maxmemory', async () => {
+    const [, limit] = (await configure('GET', 'maxmemory')) as string[];
+    await configure('SET', 'maxmemory', '100kb');
+    expect(await run('take-over.sh')).toMatch(/nothing changed.*maxmemory/);
+    expect(await masters()).toEqual(servers.hosts);
+    await configure('SET', 'maxmemory', limit);
+  }, 30_000);
+
+  test('does not take over if a member has skipped a write', async () => {
+    // This member has a key of another type, so the write fails there.
+    await release.ask(2, async (redis) => {
+      await redis.config('SET', 'replica-read-only', 'no');
+      await redis.set('list', 'text');
+      await redis.config('SET', 'replica-read-only', 'yes');
+    });
+    await atSource((redis) => redis.lpush('list', 1).then(() => redis.wait(3, 2000)));
+    expect(await run('take-over.sh')).toMatch(/nothing changed: redis-2 has skipped 1 /);
+    expect(await masters()).toEqual(servers.hosts);
+    await atSource((redis) => redis.del('list'));
+    await release.ask(2, (redis) => redis.config('RESETSTAT'));
+  }, 30_000);
+
   test('takes over, goes back, and takes over again, without losing a write', async () => {
     const load = await release.load({ connect });
     await run('take-over.sh');
@@ -197,6 +224,18 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
     await release.settled();
     await nothingLost('redis 7.0 to valkey 9.1', load, 6);
   }, 60_000);
+
+  test('does not go back to a server that has skipped a write', async () => {
+    await release.ask(0, async (redis) => {
+      await redis.config('SET', 'masteruser', '');
+      await redis.call('HSETEX', 'hash', 'FIELDS', 1, 'field', 1); // Redis 7.0 lacks this command
+      await redis.set('later', 1);
+    });
+    await until('the later write', 10, () => atSource((redis) => redis.get('later')));
+    const reply = await run('go-back.sh', servers.hosts[0], '6379');
+    expect(reply).toMatch(/nothing changed.* has skipped 1 /);
+    expect(await masters()).toEqual([0]);
+  }, 30_000);
 });
 
 describe('valkey 9.1 as a standby of another cluster', () => {
