@@ -8,6 +8,7 @@ import {
   differences,
   isOfRelease,
   type Manifest,
+  referenceOf,
   STEPS,
   type Step,
   stepsOf,
@@ -30,7 +31,7 @@ import { awaitRollout, isMember, rolloutOf } from './rollout';
 import { changesFromRunning } from './running';
 import { secretTasks } from './secrets';
 import type { Context, Task } from './task';
-import { claimsOf, reuseTasks, sizeOf, volumeTasks } from './volumes';
+import { claimsOf, foreignClaimTasks, reuseTasks, sizeOf, volumeTasks } from './volumes';
 
 export interface ApplyPlan {
   readonly changes: Changes;
@@ -91,7 +92,9 @@ export async function planOf(
   const isInstall = plan === undefined;
   if (plan?.verdict === 'impossible') return { changes, isInstall, tasks: [] };
 
-  const reuse = isInstall ? reuseTasks(context, objects) : [];
+  const reuse = isInstall
+    ? [...reuseTasks(context, objects), ...(await foreignClaimTasks(context))]
+    : [];
 
   const next: Json = after.find(({ kind }) => kind === 'StatefulSet');
   const replacesPods = set && differences(set.spec.template, next.spec.template).length > 0;
@@ -139,6 +142,7 @@ export async function planOf(
     (['pods', 'objects', 'added', 'taken'] as const).every((part) => !declaredChanges[part].length);
   const tasks = [
     ...reuse,
+    ...takeoverTasks(changes),
     ...namespace,
     ...secrets,
     ...references,
@@ -151,6 +155,13 @@ export async function planOf(
   const isKept = set?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete';
   const keptClaims = isKept ? removed.map(([, { metadata }]) => metadata.name) : [];
   return { changes, isInstall, tasks, keptClaims };
+}
+
+/** Only the end of a migration is meant to replace another owner's objects: it has their data. */
+function takeoverTasks({ taken, plans: [plan] }: Changes): Task[] {
+  if (taken.length === 0 || plan?.steps.some(({ id }) => id === 'take-over')) return [];
+  const text = `Check that nothing needs ${taken.map(referenceOf).join(', ')}, which this replaces. Clients of such a Service move to this release without their data, and pods lose the protection of such a policy. To keep the data, see docs/how-to/move-a-running-redis.md.`;
+  return [{ text, isPrerequisite: true }];
 }
 
 async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Task[]> {

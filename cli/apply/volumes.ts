@@ -1,5 +1,5 @@
 import { CommandError } from '../command';
-import { bytes, type Facts, podNames } from '../diff';
+import { bytes, type Facts, isOfRelease, podNames } from '../diff';
 import { type Json, KubectlError, unless } from '../kubectl';
 import { awaitWhole, makeMaster } from './members';
 import { watchRollout } from './rollout';
@@ -141,5 +141,16 @@ export function reuseTasks({ release }: Context, objects: readonly Json[]): Task
   const names = kept.sort().join(', ');
   if (danger) throw new CommandError(`an earlier install has left ${names}, and ${danger}`, 2);
   const text = `The release starts with the data on ${names}. Check that the engine and the persistence settings are those that wrote it.`;
+  return [{ text, isPrerequisite: true }];
+}
+
+/** A StatefulSet finds its PVCs by name, so it also adopts those that a chart has left behind. */
+export async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
+  const all = await kubectl.list('persistentvolumeclaims');
+  const names = [...claimsOf(release, all).values()]
+    .filter((claim) => !isOfRelease(claim))
+    .map(({ metadata }) => metadata.name);
+  if (names.length === 0) return [];
+  const text = `Check that you can do without the data on ${names.join(', ')}. The release did not create them, but it will use them and may overwrite them. To keep them, choose another name.`;
   return [{ text, isPrerequisite: true }];
 }

@@ -26,7 +26,8 @@ export const diff: Command = {
     const [before, after] = second ? [first, second] : await onCluster(kubectl, first);
     try {
       const changes = second ? changesOf(before, after) : await liveChanges(kubectl, before, after);
-      const rolls = changes.plans.every(({ verdict }) => verdict === 'rolls');
+      const rolls =
+        changes.taken.length === 0 && changes.plans.every(({ verdict }) => verdict === 'rolls');
       return { output: textOf(changes, files[files.length - 1]), code: rolls ? 0 : 2 };
     } catch (error) {
       // In a hand-edited file, any field can have the wrong type.

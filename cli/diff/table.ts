@@ -423,7 +423,9 @@ export const TABLE: readonly Row[] = [
       const { before, after } = change;
       const isLast = after.members === 1 && replacesPods(change);
       const stops = isLast || replicasOf(after.statefulSet) === 0 || restartsAll(change);
-      return stops && !after.isDurable && replicasOf(before.statefulSet) > 0;
+      // Pods that stop before they are replaced never get the new persistence settings.
+      const isDurable = after.isDurable && (before.isDurable || replicasOf(after.statefulSet) > 0);
+      return stops && !isDurable && replicasOf(before.statefulSet) > 0;
     },
   },
   {

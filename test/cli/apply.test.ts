@@ -161,6 +161,33 @@ test('--yes does not vouch for a step that is up to the user', async () => {
   await succeed(cache, ['--yes', '--checked']);
 });
 
+/** Adds an object of a Helm chart. */
+function addForeign(kind: string, name: string, spec = {}) {
+  cluster.add(kind, name, { spec }).metadata.labels = {};
+}
+
+test.each([
+  ['Service', 'redis'],
+  ['NetworkPolicy', 'redis'],
+  ['PersistentVolumeClaim', 'data-redis-1'],
+])("--yes does not take over a chart's %s", async (kind, name) => {
+  addForeign(kind, name, { resources: { requests: { storage: '1Gi' } } });
+  expect(await apply()).toMatchObject({ code: 2 });
+  expect(cluster.writes).toEqual([]);
+  await succeed({}, ['--yes', '--checked']);
+});
+
+test("a migration leaves the chart's objects alone until it ends, and then removes its own", async () => {
+  const kinds = ['NetworkPolicy', 'PodDisruptionBudget'];
+  for (const kind of [...kinds, 'Service']) addForeign(kind, 'redis');
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await succeed({ migration: { from: { server: { host: 'redis-master' } } } });
+  for (const kind of kinds) expect(cluster.find(kind, 'redis').spec).toEqual({});
+  await succeed();
+  for (const kind of kinds)
+    expect(cluster.all(kind).map(({ metadata }) => metadata.name)).toEqual(['redis']);
+});
+
 test('--dry-run, and a missing --yes, change nothing', async () => {
   await install();
   const { output = '' } = await succeed(DOUBLED, ['--dry-run', '-o', 'json']);

@@ -195,6 +195,14 @@ test.each([
   expect(changesOf(objects, stopped).plans[0].verdict).toBe(verdict);
 });
 
+test('volatile: persistence that is turned on while scaling to zero comes too late', () => {
+  const stopped = objectsOf({}).map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
+  );
+  const cache = objectsOf({ redisConfig: { appendonly: 'no' } });
+  expect(changesOf(cache, stopped).plans[0].verdict).toBe('impossible');
+});
+
 test('every row is played on servers, or checked here', () => {
   const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
   const own = [

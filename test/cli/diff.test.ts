@@ -172,9 +172,10 @@ describe('with the cluster', () => {
 
   test("a chart's object with the same name needs a server-side apply", async () => {
     cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
-    expect((await run(['diff', plain])).output).toMatch(
-      /another owner:\n {2}Service redis\n.*--server-side/,
-    );
+    expect(await run(['diff', plain])).toMatchObject({
+      output: expect.stringMatching(/another owner:\n {2}Service redis\n.*--server-side/),
+      code: 2,
+    });
   });
 
   test('fails with 2 and the reasons of the API server', async () => {

@@ -195,7 +195,11 @@ export class SimulatedCluster {
       return given.items.flatMap(
         ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
       );
-    if (verb === 'get') return words[1] ? named(words[0], words[1]) : ofKinds(words[0]);
+    if (verb === 'get' && words[1]) return named(words[0], words[1]);
+    if (verb === 'get')
+      return ofKinds(words[0]).filter(
+        ({ metadata }) => !flag('--selector=') || metadata.labels[RELEASE_LABEL],
+      );
     if (verb === 'logs' || line.endsWith('INFO')) return '';
     if (verb === 'patch' && !this.canExpand)
       return failed('Error from server (Forbidden): the storageclass must support resize');
