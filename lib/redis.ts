@@ -76,7 +76,10 @@ export class Redis extends Construct implements IRedis {
   public readonly dashboard?: ApiObject;
   /** The `<name>-tls` Certificate. Undefined without `Tls.certManager()`. */
   public readonly certificate?: ApiObject;
-  /** The `<name>` NetworkPolicy. Undefined if `networkPolicy` is disabled. */
+  /**
+   * The `<name>` NetworkPolicy, named `<name>-migration` with `migration`. Undefined if
+   * `networkPolicy` is disabled.
+   */
   public readonly networkPolicy?: ApiObject;
   /** The proxy's objects. Undefined without the `proxy` prop. */
   public readonly proxy?: RedisProxy;
@@ -90,7 +93,10 @@ export class Redis extends Construct implements IRedis {
   public readonly verification?: RedisJob;
   /** The `<name>` StatefulSet, which is the default child. */
   public readonly statefulSet: ApiObject;
-  /** The `<name>` PodDisruptionBudget. Undefined with a single member. */
+  /**
+   * The `<name>` PodDisruptionBudget, named `<name>-migration` with `migration`. Undefined with a
+   * single member.
+   */
   public readonly podDisruptionBudget?: ApiObject;
 
   private readonly access: Access;

@@ -73,7 +73,7 @@ function userEgress(rule: EgressRule, index: number): k8s.NetworkPolicyEgressRul
 }
 
 /**
- * Builds the `<name>` NetworkPolicy, unless it is disabled. It selects members by pod label,
+ * Builds the members' NetworkPolicy, unless it is disabled. It selects members by pod label,
  * because policies apply to pod IPs rather than Service IPs. It uses port numbers, because not
  * every CNI plugin supports named ports.
  *
@@ -87,7 +87,7 @@ export function networkPolicy(
 ): ApiObjectProps | undefined {
   const { selectorLabels, proxyLabels, ports, hasProxy } = release;
   const callers = [selectorLabels, ...(hasProxy ? [proxyLabels] : [])].flatMap(podsWith);
-  return policy(network, release.metadata(release.name), selectorLabels, {
+  return policy(network, release.metadata(release.policyName), selectorLabels, {
     ingress: () => [...ingressFrom(callers, ports), ...clientIngress(network, ports, metricsPorts)],
     egress: [...egressTo(selectorLabels, ports), ...egress],
   });

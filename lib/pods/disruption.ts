@@ -3,11 +3,11 @@ import { k8s, type StringMap } from '../kubernetes';
 import type { Release } from '../release';
 
 /**
- * Builds the `<name>` PodDisruptionBudget, so that node drains and upgrades evict one member at a
+ * Builds the members' PodDisruptionBudget, so that node drains and upgrades evict one member at a
  * time. A single-member release has none.
  */
 export function memberDisruptionBudget(release: Release): ApiObjectProps {
-  return disruptionBudget(release.metadata(release.name), release.selectorLabels);
+  return disruptionBudget(release.metadata(release.policyName), release.selectorLabels);
 }
 
 /** A PodDisruptionBudget that allows one unavailable pod. */

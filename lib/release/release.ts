@@ -135,6 +135,14 @@ export class Release {
     return `${this.name}-config`;
   }
 
+  /**
+   * The name of the members' NetworkPolicy and PodDisruptionBudget. The source of a migration may
+   * have its own under the release's name, and needs them for as long as it serves clients.
+   */
+  public get policyName(): string {
+    return this.follows === 'migration' ? `${this.name}-migration` : this.name;
+  }
+
   public get headlessServiceName(): string {
     return `${this.name}-headless`;
   }

@@ -44,10 +44,21 @@ it('has no Services for clients, whose names the old release may have, and no al
     'Service redis-metrics',
     'ServiceMonitor redis',
     'PrometheusRule redis',
+    'NetworkPolicy redis',
     'Service redis-master',
     'Service redis-replicas',
     'Service redis-proxy-metrics',
+    'PodDisruptionBudget redis',
   ]);
+});
+
+it("protects its members, and replaces none of the source's objects that have the release's name", () => {
+  const release = following();
+  const named = release.objects.filter(({ metadata }) => metadata.name === 'redis');
+  expect(named.map(({ kind }) => kind)).toEqual(['StatefulSet']);
+  const { selector } = named[0].spec;
+  expect(release.object('NetworkPolicy', 'redis-migration').spec.podSelector).toEqual(selector);
+  expect(release.object('PodDisruptionBudget', 'redis-migration').spec.selector).toEqual(selector);
 });
 
 it('has metrics and alerts as a standby of another cluster, but not those that need a master', () => {
@@ -68,7 +79,7 @@ it('has metrics and alerts as a standby of another cluster, but not those that n
 });
 
 it('lets the members connect to the ports of the source, anywhere', () => {
-  const { ports, to } = following().object('NetworkPolicy', 'redis').spec.egress.at(-1);
+  const { ports, to } = following().object('NetworkPolicy', 'redis-migration').spec.egress.at(-1);
   expect(to).toBeUndefined();
   expect(ports).toEqual(
     expect.arrayContaining([26379, 6379].map((port) => ({ port, protocol: 'TCP' }))),
