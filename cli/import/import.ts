@@ -131,6 +131,7 @@ export function importValues(
     ...failoverSteps(translation),
     ...translation.steps,
     ...secretSteps(translation, secret, password),
+    ...(keepNames ? [SAME_NAMES] : []),
     chart.family === 'redis' ? `${DATA} ${MODULES}` : DATA,
   ];
   removeDefaults(translation, manifests);
@@ -185,6 +186,11 @@ function assumptionStep({ name }: Chart, others: readonly Chart[]): string {
 }
 
 const MODULES = 'If it has JSON, search, Bloom or time series data, set `modules` first.';
+const SAME_NAMES =
+  "The release keeps the chart's names. Applied beside the running chart without `migration`, it " +
+  "overwrites the chart's Services, and clients move to an empty release. " +
+  'See docs/how-to/move-from-a-chart.md#4-move-the-data-and-apply.';
+
 const DATA =
   "The release starts empty. To migrate the running server's data, see " +
   'docs/how-to/move-a-running-redis.md.';

@@ -371,3 +371,8 @@ test('a dangerous key is accepted by its name', () => {
   expect(outcomesOf(imported(text, { accepted: [key] }), key)).toEqual(['accepted']);
   expect(reportOf(imported(text))).toContain('--accept KEY');
 });
+
+test.each([true, false])('keepNames %s decides about the warning of shared names', (keepNames) => {
+  const { steps } = imported(bitnami, { keepNames });
+  expect(steps.some((step) => step.includes("the chart's Services"))).toBe(keepNames);
+});
