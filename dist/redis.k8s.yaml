@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-45241cb7
+  name: redis-config-6b5a630b
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -26,16 +26,16 @@ data:
     master's node dies           ~6 s                                     those not on every replica
     master hangs or is cut off   ~6 s                                     unreplicated, plus up to 5 s
     all pods restart             until the last master and 1 more are up  none
-    power cut on all nodes       until the last master and 1 more are up  the last 2 s
+    power cut on all nodes       until the last master and 1 more are up  about the last 2 s
     This assumes healthy replicas. Writes need 1 of them. If no current one can be promoted, Sentinel
     may promote one that was unreachable or frozen, and all that it missed is lost.
-    After a full restart, the last master first waits up to 40 s for any pod that is missing.
+    After a full restart the master waits up to 40 s for missing pods; if a disk is new, forever.
     A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
     MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.
-    DISK LOST? Only while another pod is the master: kubectl delete pvc/data-redis-N pod/redis-N
+    DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-redis-N pod/redis-N
 
     PASSWORD: redis-password in the Secret "redis", which must exist. It grants all rights.
-    It is also on each volume, in Sentinel's file. To change redis-password:
+    It is also on each volume, in Sentinel's file. To change it, with all pods Ready:
     1. Add NEW as redis-password-other. 2. Swap the two values. 3. Move clients, remove -other.
     After EACH step: kubectl rollout restart sts/redis && kubectl rollout status sts/redis
     CLIENTS ask the Sentinels redis-N:26379 (list all) for "redis". redis:6379 is often a replica.
@@ -56,7 +56,8 @@ data:
       ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
     }
 
-    # Prints whether the disk has what Redis last had in memory: complete, incomplete or empty.
+    # Prints empty, incomplete (a full sync has not reached the disk, or there is only a dump.rdb), or
+    # complete. Complete does not mean current, or undamaged.
     disk_state() {
       if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
         echo incomplete
@@ -69,7 +70,7 @@ data:
       fi
     }
 
-    # Prints when the AOF was last written or rewritten, in seconds since 1970, or 0.
+    # Prints the mtime of LAST_WRITE, or else of the AOF, in seconds since 1970, or 0.
     last_write() {
       date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
     } 2> /dev/null
@@ -113,7 +114,7 @@ data:
     #!/bin/sh
     # Called by: operators, in the pod that status.sh names, when there is no master.
     # Changes:   lets Sentinel promote this pod's Redis. Its data then OVERWRITES all other copies.
-    #            If Sentinel does not promote it in time, it is held back again.
+    #            If Sentinel does not promote it in time, tries to hold it back again.
     . /etc/redis/library.sh
 
     is_promoted() {
@@ -129,7 +130,8 @@ data:
     # Sentinel skips a replica that lost its master long ago. The two REPLICAOFs reset that clock.
     send MULTI 'REPLICAOF NO ONE' "REPLICAOF $master 6379" 'CONFIG SET replica-priority 1' EXEC
     if ! retry "$PROMOTION_SECONDS" is_promoted; then
-      hold_back "$LOCALHOST" # or Sentinel could promote this copy after you have chosen another
+      # Otherwise Sentinel could still promote this copy, after you have chosen another.
+      retry "$IDLE_SECONDS" hold_back "$LOCALHOST"
       die "not promoted: see Sentinel's log"
     fi
     log "$POD_NAME is the master"
@@ -164,15 +166,18 @@ data:
       [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
     }
 
+    exec 8>> "$ORDER_LOCK"
     while true; do
       until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
         log 'SENTINEL DEBUG fails; safe failovers rely on it'
       done
       sleep "$WARM_UP_SECONDS"
+      flock 8                  # sentinel.sh does not exit before the failover is ordered
       flock "$REDIS_LOCK" true # blocks until Redis exits
       if hears_majority && was_master_until_now; then
         log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
       fi
+      flock -u 8
     done
   init.sh: |
     #!/bin/sh
@@ -193,9 +198,10 @@ data:
       has_priority_zero "$1" && ! is_loading "$1" && [ "$(key_count "$1")" = 0 ]
     }
 
-    # The Sentinel of a member that has never had data remembers no master, and may only guess.
-    has_blank_voter() {
-      in_parallel "$OTHERS" disk_report | grep -q ' 0$'
+    # The Sentinel of a member that has never had data may only have guessed the master. So this member
+    # and those that report data must be a majority.
+    has_witnesses() {
+      [ "$(in_parallel "$OTHERS" disk_report | grep -cv ' 0$')" -ge $((MEMBER_COUNT / 2)) ]
     }
 
     # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
@@ -209,8 +215,8 @@ data:
             all_others has_priority_zero && return
             if [ "$2" -le "$PROMOTION_SECONDS" ]; then
               echo 'Sentinel may still promote a member that kept running'
-            elif has_blank_voter; then
-              echo 'another disk is new: all members must be up'
+            elif ! has_witnesses; then
+              echo 'too few disks have data: all members must be up'
             fi
             ;;
           empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;
@@ -283,6 +289,7 @@ data:
     . /etc/redis/timing.sh
 
     REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
+    ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
     STOPPING=/run/redis/stopping     # stop-redis.sh has begun: do not release this member
     LAST_WRITE=/data/last-write      # see remember_last_write in startup.sh
@@ -551,7 +558,7 @@ data:
     reconcile() {
       ! is_loading "$1" || return 1
       reconcile_disk "$1"
-      if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; }; then
+      if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; } && ! is_rewriting "$1"; then
         rm "$LAST_WRITE"
       fi
       if is_master "$1" && ! is_master "$2"; then
@@ -587,8 +594,8 @@ data:
     maxmemory 535mb
     maxmemory-policy noeviction
 
-    # Limits for all client buffers together, for one reply, and for one value. A client that exceeds
-    # them is disconnected, so that the container is not OOM-killed.
+    # Limits for the buffers of all clients but replicas, for one reply, and for one value. A client
+    # that exceeds them is disconnected, before its buffers can get the container OOM-killed.
     maxmemory-clients 48mb
     client-output-buffer-limit normal 48mb 0 0
     proto-max-bulk-len 48mb
@@ -693,7 +700,7 @@ data:
       [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
     }
 
-    # The last resort is a guess, pod 0: see has_blank_voter in init.sh. INITIAL_MASTER is set
+    # The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
     # only in a release that has taken over from an outside master (a standby or a migration).
     initial_master() {
       local master
@@ -737,7 +744,7 @@ data:
     # If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
     exit_after_failover() {
       flock "$REDIS_LOCK" true
-      sleep "$FAILOVER_START_SECONDS"
+      flock "$ORDER_LOCK" true
       retry "$FAILOVER_END_SECONDS" no_failover_in_progress
       exit 0
     }
@@ -817,7 +824,7 @@ data:
     }
 
     # A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
-    # keeps the original mtime (0 on a new disk) until Redis is master or linked to one.
+    # keeps the original mtime (0 on a new disk) until the disk has current data again.
     remember_last_write() {
       touch -d "@$(last_write)" "$LAST_WRITE"
     }
@@ -1138,8 +1145,7 @@ data:
     REFRESH_SECONDS=0.15
     HEAD_START_SECONDS=0.4
 
-    # After Redis has exited, Sentinel stays up for the failover to begin, and then for it to end.
-    FAILOVER_START_SECONDS=0.5
+    # After Redis has exited, Sentinel stays up this long for an ordered failover to end.
     FAILOVER_END_SECONDS=3
   users.acl: |
     # Server, user, rights. Members and clients log in as default.
@@ -1644,7 +1650,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-45241cb7
+            name: redis-config-6b5a630b
           name: config
         - emptyDir:
             medium: Memory
@@ -1666,6 +1672,8 @@ spec:
                   name: redis
                   optional: true
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
     - apiVersion: v1

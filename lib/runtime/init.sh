@@ -25,7 +25,8 @@ has_witnesses() {
 # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
 # overwrites all other copies, so it needs the most care.
 reason_to_wait() {
-  if [ -z "$1" ]; then
+  # This pod's Sentinel must agree: it may be the only one that knows that we were the master.
+  if [ -z "$1" ] || [ "$1" != "$(master_named_by "$LOCALHOST")" ]; then
     echo 'too few Sentinels are up, or they disagree'
   elif [ "$1" = "$SELF" ]; then
     case $(disk_state) in

@@ -85,11 +85,11 @@ function chores({ name, failover }: Release, { durable }: ReadmeSettings): strin
     'may promote one that was unreachable or frozen, and all that it missed is lost.',
     ...(durable
       ? [
-          `After a full restart the master waits up to ${promotionSeconds} s for missing pods; if a disk is new, forever.`,
+          `After a full restart the master waits up to ${promotionSeconds} s for missing pods, or longer if its log says so.`,
         ]
       : []),
     "A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.",
-    `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.`,
+    `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.`,
     ...(durable
       ? [
           `DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-${name}-N pod/${name}-N`,

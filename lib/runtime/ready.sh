@@ -2,7 +2,7 @@
 # Called by: the kubelet, as the startup and readiness probe of the container "redis".
 # Changes:   nothing.
 # The startup probe allows a day, because a member may wait for a master or load a large file.
-# The liveness probes are a plain PING without a login: any reply, even NOAUTH, counts as alive.
+# Redis's and Sentinel's liveness probes are a PING without a login: even NOAUTH counts as alive.
 . /etc/redis/library.sh
 
 if ! info=$(local_info); then

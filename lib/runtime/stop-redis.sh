@@ -84,7 +84,7 @@ hand_over() {
   configure hz 100 # notice SIGTERM within 10 ms, not 100
   sleep "$HEAD_START_SECONDS"
 
-  # Safety: from here on no write is acknowledged. Paused clients are disconnected at the exit.
+  # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
   insist redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
   offset=$(field "$(insist local_info)" master_repl_offset)
   replicas=$(in_parallel "$OTHERS" classify "$offset")

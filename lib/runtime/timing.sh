@@ -40,7 +40,7 @@ WARM_UP_SECONDS=4
 # Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
 STOP_SECONDS=45
 
-# The write pause of a stopping master lasts until Redis exits.
+# The write pause of a stopping master must outlast it, unless catch_up rejects writes instead.
 # Requires: PAUSE_MS > (STOP_SECONDS + 10) * 1000
 PAUSE_MS=60000
 

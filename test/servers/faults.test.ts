@@ -1,8 +1,12 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Load, LoadReport } from '../load';
 import { describeReport } from '../load';
 import { installedEngine } from './engines';
 import { LocalRelease } from './release';
+import { withRelease } from './with-release';
 
 /** The promises of a release with the defaults, each under the load of four writers: nothing is lost, and there is one master. */
 describe.each(['redis-8.2', 'valkey-9.1'])('%s', (engineName) => {
@@ -103,3 +107,22 @@ describe.each(['redis-8.2', 'valkey-9.1'])('%s', (engineName) => {
     expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
   }, 120_000);
 });
+
+test('a planned stop needs no election, even if each command of the scripts is slow', async () => {
+  const programs = mkdtempSync(join(tmpdir(), 'slow-cli-'));
+  const cli = join(installedEngine('redis-8.2')?.programs ?? '', 'redis-cli');
+  const script = `#!/bin/sh\n[ ! -e ${programs}/slow ] || sleep 0.25\nexec ${cli} "$@"\n`;
+  writeFileSync(join(programs, 'redis-cli'), script, { mode: 0o755 });
+  const redis = { failover: { downAfter: '15s' } };
+  await withRelease('redis-8.2', { programs, redis }, async (release) => {
+    const master = await release.settled();
+    const load = await release.load();
+    await load.steady();
+    writeFileSync(join(programs, 'slow'), '');
+    await release.stop(master);
+    await load.steady({ deadlineMilliseconds: 30_000 });
+    const report = await load.finish({ replicas: 1 });
+    expect(report.lost).toBe(0);
+    expect(report.longestStallMs).toBeLessThan(12_000);
+  }).finally(() => rmSync(programs, { recursive: true }));
+}, 120_000);

@@ -124,16 +124,11 @@ test('a former master does not start on the vote of a Sentinel that lost its dis
     for (const ordinal of [0, other]) release.start(ordinal);
     await until('it waits', 60, () => release.logs(20).includes('too few disks have data'));
     expect(await release.masters()).toEqual([]);
-    // If its Redis starts before its Sentinel has corrected the others, it waits as a replica.
     release.start(master);
-    await until('the last master is promoted', 90, async () => {
-      await release.script(master, 'choose-copy.sh');
-      return (await release.masters()).includes(master);
-    });
     expect(await release.settled(60)).toBe(master);
     expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
   });
-}, 240_000);
+}, 180_000);
 
 test('a release that is deleted and applied again has its data, although its Services have new addresses', async () => {
   await withRelease('valkey-9.1', {}, async (old) => {
