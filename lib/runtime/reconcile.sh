@@ -24,7 +24,8 @@ release() {
 reconcile() {
   ! is_loading "$1" || return 1
   reconcile_disk "$1"
-  if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; } && ! is_rewriting "$1"; then
+  if [ -e "$LAST_WRITE" ]; then
+    is_master "$1" || { is_linked "$1" && ! is_rewriting "$1"; } || return
     rm "$LAST_WRITE"
   fi
   if is_master "$1" && ! is_master "$2"; then
