@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-6b5a630b
+  name: redis-config-79a97d9c
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -29,9 +29,9 @@ data:
     power cut on all nodes       until the last master and 1 more are up  about the last 2 s
     This assumes healthy replicas. Writes need 1 of them. If no current one can be promoted, Sentinel
     may promote one that was unreachable or frozen, and all that it missed is lost.
-    After a full restart the master waits up to 40 s for missing pods; if a disk is new, forever.
+    After a full restart the master waits up to 40 s for missing pods, or longer if its log says so.
     A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.
-    MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand loses writes.
+    MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.
     DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-redis-N pod/redis-N
 
     PASSWORD: redis-password in the Secret "redis", which must exist. It grants all rights.
@@ -207,7 +207,8 @@ data:
     # reason_to_wait MASTER SECONDS_SINCE_NAMED: prints nothing if Redis may start. A master's data
     # overwrites all other copies, so it needs the most care.
     reason_to_wait() {
-      if [ -z "$1" ]; then
+      # This pod's Sentinel must agree: it may be the only one that knows that we were the master.
+      if [ -z "$1" ] || [ "$1" != "$(master_named_by "$LOCALHOST")" ]; then
         echo 'too few Sentinels are up, or they disagree'
       elif [ "$1" = "$SELF" ]; then
         case $(disk_state) in
@@ -517,7 +518,7 @@ data:
     # Called by: the kubelet, as the startup and readiness probe of the container "redis".
     # Changes:   nothing.
     # The startup probe allows a day, because a member may wait for a master or load a large file.
-    # The liveness probes are a plain PING without a login: any reply, even NOAUTH, counts as alive.
+    # Redis's and Sentinel's liveness probes are a PING without a login: even NOAUTH counts as alive.
     . /etc/redis/library.sh
 
     if ! info=$(local_info); then
@@ -558,7 +559,8 @@ data:
     reconcile() {
       ! is_loading "$1" || return 1
       reconcile_disk "$1"
-      if [ -e "$LAST_WRITE" ] && { is_master "$1" || is_linked "$1"; } && ! is_rewriting "$1"; then
+      if [ -e "$LAST_WRITE" ]; then
+        is_master "$1" || { is_linked "$1" && ! is_rewriting "$1"; } || return
         rm "$LAST_WRITE"
       fi
       if is_master "$1" && ! is_master "$2"; then
@@ -1044,7 +1046,7 @@ data:
       configure hz 100 # notice SIGTERM within 10 ms, not 100
       sleep "$HEAD_START_SECONDS"
 
-      # Safety: from here on no write is acknowledged. Paused clients are disconnected at the exit.
+      # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
       insist redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
       offset=$(field "$(insist local_info)" master_repl_offset)
       replicas=$(in_parallel "$OTHERS" classify "$offset")
@@ -1112,7 +1114,7 @@ data:
     # Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
     STOP_SECONDS=45
 
-    # The write pause of a stopping master lasts until Redis exits.
+    # The write pause of a stopping master must outlast it, unless catch_up rejects writes instead.
     # Requires: PAUSE_MS > (STOP_SECONDS + 10) * 1000
     PAUSE_MS=60000
 
@@ -1650,7 +1652,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-6b5a630b
+            name: redis-config-79a97d9c
           name: config
         - emptyDir:
             medium: Memory
