@@ -137,10 +137,16 @@ function hasEngine(name) {
   return stdout?.toLowerCase().startsWith(family) && stdout.includes(` v=${version}.`);
 }
 
+function cluster() {
+  jest(['cluster'], '--maxWorkers=1');
+  if (process.env.CLUSTER_TESTS !== 'all')
+    console.log('\nCLUSTER_TESTS=all also runs test/cluster/slow: a node down, and a standby');
+}
+
 const TIERS = {
   quick,
   servers,
-  cluster: () => jest(['cluster'], '--maxWorkers=1'),
+  cluster,
   clients: () => jest(['clients']),
   languages: () => jest(['languages'], '--maxWorkers=4'),
 };

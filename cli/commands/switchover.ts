@@ -187,7 +187,7 @@ function nextMaster(
   if (master === undefined && hidden) throw new CommandError(`cannot ask ${hidden}`);
   if (follows)
     throw new CommandError(
-      `this release follows ${follows.source}: /etc/redis/README in its pods says how it becomes master`,
+      `this release follows ${follows.source} and has no master; to take over, promote a standby, or apply a migration without "migration"`,
     );
   if (master === undefined)
     throw new CommandError(

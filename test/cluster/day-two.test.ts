@@ -1,24 +1,33 @@
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { inTerminal } from '../cli/terminal';
+import { DOWN, ENTER, inTerminal } from '../cli/terminal';
 import { findMaster, readBack } from '../load';
-import { asking } from '../load/topology';
+import { asking, inSync } from '../load/topology';
 import { fill, picture } from '../servers/copied-data';
+import { until } from '../servers/poll';
 import { run } from './command';
 import { FAULTS } from './faults';
+import { MEMBERS } from './release';
+import { s3Store } from './s3';
 import { story } from './story';
+import { everyVerb, serviceAccount } from './verbs';
 
 // The life of one release, with one command for each task.
 
-const { release, folder, edit, command, step, attempt } = story();
+const life = story();
+const { release, folder, edit, command, step, attempt } = life;
 
 const sized = (memoryLimit: string, size: string) => ({
   resources: { redis: { memoryLimit } },
   storage: { persistentVolumeClaim: { size } },
 });
 
+step('every command says that there is no release', () => everyVerb(life, 'no release'));
+
 step('`apply` installs a release, with its Secret', async () => {
-  await command('apply', edit(sized('256Mi', '1Gi')), '--yes');
+  const backup = { schedule: '0 2 29 2 *', to: await s3Store(release) };
+  await command('apply', edit({ ...sized('256Mi', '1Gi'), backup }), '--yes');
   await release.locate();
   await release.settled();
 });
@@ -56,6 +65,22 @@ step('`cli` finds the master that has moved, and fails with an error reply', asy
     [/"private-value".*6379> /s, 'exit\r'],
   ] as const;
   expect((await inTerminal(['cli', '-n', release.namespace], { keys })).code).toBe(0);
+});
+
+step('every command names the permission that it lacks', async () => {
+  const [nobody, viewer] = await Promise.all([
+    serviceAccount(life, 'nobody'),
+    serviceAccount(life, 'viewer', 'view'),
+  ]);
+  const report = await release.underLoad(
+    'commands without permissions',
+    async () => {
+      await everyVerb(life, 'no permissions', nobody);
+      await everyVerb(life, 'read-only', viewer);
+    },
+    { writers: 2, pauseMilliseconds: 20 },
+  );
+  expect(report.lost).toBe(0);
 });
 
 // Changing the release.
@@ -97,12 +122,7 @@ const json = async (...words: string[]) => JSON.parse(await command(...words, '-
 
 let before: object;
 
-step('`backup create` makes a backup, and `backup list` finds it', async () => {
-  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } };
-  await release.kubectl('create -f -', { ...claim, spec });
-  const backup = { schedule: '0 2 29 2 *', to: { volume: 'backups' } };
-  await command('apply', edit({ backup }), '--yes');
+step('`backup create` stores a backup in S3, where `list` and `download` find it', async () => {
   await onMaster(async (redis) => {
     await redis.flushall();
     await fill(redis, true);
@@ -110,7 +130,17 @@ step('`backup create` makes a backup, and `backup list` finds it', async () => {
   });
   before = await onMaster(picture);
   const stored = await json('backup', 'create', '--yes');
-  expect(await json('backup', 'list')).toEqual([stored]);
+  const [listed, { file }] = await Promise.all([
+    json('backup', 'list'),
+    json('backup', 'download', 'latest'),
+  ]);
+  expect(listed).toEqual([stored]);
+  const inBucket = await release.kubectl(`exec s3 -- md5sum /data/backups/redis/${stored.file}`);
+  expect(inBucket).toContain(
+    createHash('md5')
+      .update(readFileSync(join(folder, file)))
+      .digest('hex'),
+  );
 });
 
 step('`restore` undoes a FLUSHALL, and saves every write that it replaces', async () => {
@@ -137,6 +167,46 @@ step('`backup download` takes the data home', async () => {
   expect(readFileSync(join(folder, file), 'latin1')).toContain('\x05taken\x04home');
 });
 
+step('`promote` keeps the copy that the user picks when the master is lost for good', async () => {
+  const lost = await release.settled();
+  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  await load.steady();
+  await load.stop();
+  await inSync(release.connection, 2);
+  const node = await release.field(`pod/${lost}`, '.spec.nodeName');
+  const claim = JSON.parse(await release.kubectl(`get pvc/data-${lost} -o json`));
+  await release.kubectl('scale statefulset/redis --replicas=0');
+  await release.kubectl(`delete pvc/data-${lost}`);
+  // An empty volume on the same node. On another, it would keep out the member whose data is there.
+  const { name, labels } = claim.metadata;
+  await release.kubectl('create -f -', {
+    ...claim,
+    metadata: { name, labels, annotations: { 'volume.kubernetes.io/selected-node': node } },
+    spec: { ...claim.spec, volumeName: undefined },
+  });
+  await release.kubectl('wait --for=delete pod -l app.kubernetes.io/component=database');
+  await release.kubectl('scale statefulset/redis --replicas=3');
+
+  // Without --to, it only compares the copies.
+  const [first, second] = MEMBERS.filter((member) => member !== lost);
+  let said = '';
+  const compares = async () => {
+    said = (await attempt('promote', '--yes')).stderr;
+    return said.includes(`choose ${first} or ${second} with --to`);
+  };
+  await until('two copies to choose from', 90, compares, () => said, 1000);
+  const keys = [
+    [/want to keep/, DOWN + ENTER],
+    [/Type redis/, `redis${ENTER}`],
+  ] as const;
+  const { screen, code } = await inTerminal(['promote', '-n', release.namespace], { keys });
+  expect({ screen, code }).toEqual({ screen: expect.not.stringContaining('kubectl'), code: 0 });
+  expect(screen).toMatch(new RegExp(`^${second} +replica +\\d+ .* complete$`, 'm'));
+  expect(await release.settled()).toBe(second);
+  for (const { host } of release.connection.sentinels)
+    expect((await readBack(load.ledger, { host, port: 6379 }, release.connection)).lost).toBe(0);
+});
+
 // Leaving.
 
 step('`report` has logs and objects, and neither a password nor data', async () => {
@@ -149,14 +219,14 @@ step('`report` has logs and objects, and neither a password nor data', async () 
     expect(text.includes(secret)).toBe(false);
 });
 
-step('`uninstall` leaves the data and the Secret, and with --delete-data nothing', async () => {
+step('`uninstall` leaves the data, and --delete-data only the Secret of the user', async () => {
   const left = async () =>
     (await release.kubectl('get all,configmaps,networkpolicies,pdb,pvc,secrets -o name'))
       .split('\n')
       .filter((name) => /\/(data-)?redis/.test(name));
   await command('uninstall', '--yes');
   const claims = [0, 1, 2].map((ordinal) => `persistentvolumeclaim/data-redis-${ordinal}`);
-  expect(await left()).toEqual([...claims, 'secret/redis']);
+  expect(await left()).toEqual([...claims, 'secret/redis', 'secret/redis-store']);
   await command('uninstall', '--yes', '--delete-data');
-  expect(await left()).toEqual([]);
+  expect(await left()).toEqual(['secret/redis-store']);
 });

@@ -81,7 +81,7 @@ export const FAULTS = {
 } satisfies Record<string, Fault>;
 
 /** Kubernetes can't unplug a node. These variables have the commands that do it on this cluster; the name of the node follows. */
-async function plug(variable: string, node: string): Promise<void> {
+export async function plug(variable: string, node: string): Promise<void> {
   const command = process.env[variable];
   if (command === undefined)
     throw new Error(`${variable} is not set: the command that cuts a node off, or joins it again`);

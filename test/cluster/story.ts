@@ -10,6 +10,8 @@ import { ClusterRelease } from './release';
 
 const PROGRAM = join(__dirname, '../../build/cli/main.js');
 
+export type Story = ReturnType<typeof story>;
+
 /** One release in an empty namespace, which the steps of a file operate by the command line. */
 export function story() {
   /** For checks and for load. After an install or new credentials, call `release.locate()`. */
@@ -19,11 +21,16 @@ export function story() {
   let settings: object = { name: 'redis', engine: { valkey: '9.1' } };
   let hasFailed = false;
 
+  /** Writes a variant of release.yaml with other top-level settings, and returns its path. */
+  function variant(file: string, changes: object): string {
+    writeFileSync(join(folder, file), stringify({ ...settings, ...changes }));
+    return join(folder, file);
+  }
+
   /** Replaces top-level settings of release.yaml, and returns its path. */
   function edit(changes: object): string {
     settings = { ...settings, ...changes };
-    writeFileSync(join(folder, 'release.yaml'), stringify(settings));
-    return join(folder, 'release.yaml');
+    return variant('release.yaml', {});
   }
 
   /** Runs the built command line in the namespace, whatever its exit code. */
@@ -65,5 +72,5 @@ export function story() {
     rmSync(folder, { recursive: true });
     await release.delete();
   }, 60_000);
-  return { release, folder, edit, attempt, command, step };
+  return { release, folder, edit, variant, attempt, command, step };
 }

@@ -1,0 +1,73 @@
+import { findMaster, type Load, readBack } from '../../load';
+import { notRun } from '../../not-run';
+import { until } from '../../servers/poll';
+import { kubectl } from '../command';
+import { plug } from '../faults';
+import { story } from '../story';
+import { everyVerb } from '../verbs';
+
+// Every command while the node of the former master is cut off.
+
+if (process.env.CLUSTER_CUT_NODE) withNodeDown();
+else notRun('a node down: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are not set');
+
+function withNodeDown(): void {
+  const life = story();
+  const { release, edit, command, attempt, step } = life;
+  let node: string | undefined;
+  let load: Load;
+  const join = async () => node && plug('CLUSTER_JOIN_NODE', node);
+  afterAll(join, 60_000);
+
+  step('`apply` installs a release with backups on a volume', async () => {
+    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'store' } };
+    await release.kubectl('create -f -', { ...claim, spec });
+    const backup = { schedule: '0 2 29 2 *', to: { volume: 'store' } };
+    await command('apply', edit({ backup }), '--yes');
+    await release.locate();
+    await command('cli', '--', 'SET', 'greeting', 'hello');
+    await command('backup', 'create', '--yes');
+    // The store must survive, and a local volume stays on its node.
+    const ofStore = await release.kubectl([
+      'get',
+      'pods',
+      '--selector=app.kubernetes.io/component=backup',
+      '--output=jsonpath={.items[0].spec.nodeName}',
+    ]);
+    const nodeOfMaster = async () =>
+      release.field(`pod/${await release.settled()}`, '.spec.nodeName');
+    if ((await nodeOfMaster()) === ofStore) await command('switchover', '--yes');
+    node = await nodeOfMaster();
+  });
+
+  step('every command ends and does no harm before Kubernetes notices the failure', async () => {
+    const old = await findMaster(release.connection);
+    await plug('CLUSTER_CUT_NODE', node as string);
+    await until(
+      'a failover',
+      30,
+      async () => (await findMaster(release.connection)).host !== old.host,
+    );
+    load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+    await everyVerb(life, 'node just failed');
+  });
+
+  step('every command ends and does no harm once the node is reported as down', async () => {
+    await kubectl(`wait --for=condition=Ready=Unknown node/${node} --timeout=90s`);
+    await everyVerb(life, 'node down');
+    await load.stop();
+    expect(load.ledger.longestStall().milliseconds).toBeLessThan(3000);
+    const master = await findMaster(release.connection);
+    expect((await readBack(load.ledger, master, release.connection)).lost).toBe(0);
+  });
+
+  step('`uninstall` names the node that it waits for, and finishes when that is back', async () => {
+    const { stderr, code } = await attempt('uninstall', '--yes', '--delete-data');
+    expect([code, stderr]).toEqual([1, expect.stringContaining(`when its node ${node} is back`)]);
+    await join();
+    await command('uninstall', '--yes', '--delete-data');
+    const left = await release.kubectl('get all,networkpolicies,pdb,pvc,secrets -o name');
+    expect(left).not.toMatch(/\/(data-)?redis/);
+  });
+}
