@@ -94,12 +94,17 @@ const RETURN = 30;
 export async function checkMembers({ kubectl, release }: Context, set: Json): Promise<void> {
   const { name } = release;
   const names = podNames(name, 0, set.spec.replicas);
+  const checkedState = async () => {
+    const state = await stateOf(kubectl, name);
+    const lost = lostMember(state);
+    if (lost) throw refusal(`${lost.name} is down (${lost.pod})`);
+    return state;
+  };
   const findDown = async () => {
     const pods = (await kubectl.list('pods', selectorOf(name))).filter(isMember(name));
     const ready = pods.filter(isReady);
     const down = names.filter((each) => !ready.some(({ metadata }) => metadata.name === each));
-    const lost = down.length > 0 && lostMember(await stateOf(kubectl, name));
-    if (lost) throw refusal(`${lost.name} is down (${lost.pod})`);
+    if (down.length > 0) await checkedState();
     // The apply may be the fix for a release that is down, or for a stuck rollout.
     if (ready.length <= names.length / 2) return undefined;
     const isStuck = (member: string) => {
@@ -119,7 +124,7 @@ export async function checkMembers({ kubectl, release }: Context, set: Json): Pr
   });
   if (down) throw refusal(`${down} is not ready`);
   // A pod stays ready for almost a minute after its node has failed.
-  const { members } = await stateOf(kubectl, name);
+  const { members } = await checkedState();
   const silent = members.find(({ ready, asked }) => ready && !asked);
   if (silent && members.some(({ asked }) => asked)) throw refusal(`${silent.name} does not answer`);
 }

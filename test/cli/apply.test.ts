@@ -357,6 +357,11 @@ describe('stops with one sentence, before it changes anything:', () => {
       USERS,
     ],
     [
+      /redis-2 is down \(its node/, // although its pod is still ready
+      () => install().then(() => Object.assign(cluster, { lostPod: 'redis-2' })),
+      USERS,
+    ],
+    [
       /redis-1 does not answer, and replacing/,
       spoiled(() => Object.assign(cluster, { silentPod: 'redis-1' })),
       USERS,
