@@ -27,10 +27,10 @@ export function checkOutput(file: string, { inputs = [], replaces }: WriteOption
   const isInput = inputs
     .map((input) => statSync(input, { throwIfNoEntry: false }))
     .some((input) => input?.ino === existing.ino && input.dev === existing.dev);
-  if (isInput) throw new CommandError(`${file} is an input of this command; name another file`);
+  if (isInput) throw new CommandError(`${file} is an input of this command; choose another file`);
   if (!replaces?.(readFileSync(file, 'utf8')))
     throw new CommandError(
-      `${file} already exists and was not changed; delete it or name another file`,
+      `${file} already exists and was not changed; delete it or choose another file`,
     );
 }
 

@@ -4,14 +4,14 @@ import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError } from './command';
 
-// biome-ignore lint/suspicious/noExplicitAny: objects of Kubernetes, as kubectl prints them
+// biome-ignore lint/suspicious/noExplicitAny: Kubernetes objects, as kubectl prints them
 export type Json = any;
 
 export interface RunOptions {
   readonly input?: string | Buffer | Readable;
-  /** Receives standard output instead of it being returned. Closed when the command ends. */
+  /** Receives standard output, which is then not returned. Closed when the command ends. */
   readonly output?: Writable;
-  /** Receives each line of standard output as it arrives, instead of it being returned. */
+  /** Receives each line of standard output as it arrives; nothing is returned. */
   readonly onLine?: (line: string) => void;
   /**
    * The timeout in seconds; `Infinity` for none.
@@ -30,7 +30,7 @@ export type Failure =
   | 'forbidden'
   | 'not found'
   | 'invalid'
-  /** The command of an `exec` ran, and failed. */
+  /** The `exec` command ran and failed. */
   | 'command'
   | 'other';
 
@@ -68,7 +68,7 @@ export class Kubectl {
     return new Kubectl({ ...this.flags, namespace });
   }
 
-  /** The context and the namespace that commands go to. */
+  /** The context and the namespace that commands target. */
   public async target(): Promise<{ readonly context: string; readonly namespace: string }> {
     // In a pod, kubectl uses the service account and has no context.
     const config = await this.json(['config', 'view', '--minify']).catch(unless('other'));
@@ -86,7 +86,7 @@ export class Kubectl {
     return this.json(['get', kind, name, '--ignore-not-found']);
   }
 
-  /** Applies objects, and returns them as the API server has them. */
+  /** Applies objects, and returns them as the API server stored them. */
   public async apply(items: readonly object[], ...flags: string[]): Promise<Json[]> {
     const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
     return itemsOf(await this.json(['apply', ...flags, '--filename=-'], { input }));
@@ -183,7 +183,7 @@ export class Kubectl {
   }
 }
 
-/** For `catch`: turns these failures of kubectl into undefined, or all of them if none is named. */
+/** For `catch`: turns these kubectl failures (by default, all) into undefined. */
 export const unless =
   (...failures: Failure[]) =>
   (error: unknown): undefined => {

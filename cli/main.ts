@@ -5,7 +5,7 @@ import { inYaml } from './release-file';
 
 const INTERRUPTED = 130;
 
-// A reader such as `head` may end before everything is written.
+// A reader such as `head` may exit before everything is written.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });

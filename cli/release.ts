@@ -65,7 +65,7 @@ export async function findRelease(kubectl: Kubectl, name?: string): Promise<Inst
   const where = `the namespace ${namespace} of ${context}`;
   const list = (all: Json[]) => all.map(({ metadata }) => metadata.name).join(', ');
   if (found.length > 1)
-    throw new CommandError(`${where} has several releases; name one of ${list(found)}`);
+    throw new CommandError(`${where} has several releases; specify one of ${list(found)}`);
   const others = sets.filter(
     (each) =>
       !isOurs(each) && /\b(redis|valkey)/.test(JSON.stringify(each.spec.template.spec.containers)),
@@ -74,7 +74,7 @@ export async function findRelease(kubectl: Kubectl, name?: string): Promise<Inst
     ours.length > 0
       ? `it has ${list(ours)}`
       : others.length > 0
-        ? `${list(others)} was made by something else, such as a chart, whose values import converts`
+        ? `${list(others)} was created by another tool; if it is a chart, import converts its values`
         : 'status --all-namespaces lists all releases';
   throw new CommandError(`no release${name === undefined ? '' : ` ${name}`} in ${where}; ${hint}`);
 }

@@ -3,10 +3,10 @@ import type { Json } from './kubectl';
 /** A Secret that a pod uses. */
 export interface SecretUse {
   readonly name: string;
-  /** The keys that it names. */
+  /** The referenced keys. */
   readonly keys: readonly string[];
   readonly optional: boolean;
-  /** The volume that has it; undefined for environment variables. */
+  /** The volume that mounts it; undefined for environment variables. */
   readonly volume?: string;
 }
 

@@ -15,7 +15,7 @@ export interface Streams {
 
 /** Prompts and progress, on standard error. Without a terminal: plain lines, and no prompts. */
 export class Terminal {
-  /** Whether there is a user to ask. */
+  /** Whether the user can be prompted. */
   public readonly isInteractive: boolean;
 
   public constructor(public readonly streams: Streams) {
@@ -70,6 +70,9 @@ export class Terminal {
     // A line that wraps is not erased cleanly.
     const room = (this.streams.stderr.columns || 80) - 16;
     const line = (text: string) => (text.length > room ? `${text.slice(0, room - 1)}…` : text);
+    // On Ctrl-C the spinner exits with 0, which its own exit listener would show as a success.
+    const cancel = () => spinner.cancel(interrupted);
+    process.once('exit', cancel);
     spinner.start(line(title));
     try {
       const result = await work((text) => spinner.message(line(`${title}: ${text}`)));
@@ -78,6 +81,8 @@ export class Terminal {
     } catch (error) {
       spinner.error(title);
       throw error;
+    } finally {
+      process.off('exit', cancel);
     }
   }
 
@@ -110,7 +115,7 @@ export class Terminal {
   }
 
   private async answer<T>(prompt: () => Promise<T | symbol>): Promise<T> {
-    if (!this.isInteractive) throw new CommandError('there is no terminal to ask on: add --yes');
+    if (!this.isInteractive) throw new CommandError('cannot prompt without a terminal: add --yes');
     const answer = await prompt();
     if (typeof answer === 'symbol') throw new CommandError('interrupted', 130);
     return answer;

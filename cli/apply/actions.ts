@@ -14,7 +14,7 @@ const TITLES: { readonly [id in Step['id']]?: string } = {
   switchover: 'Moving the master to the first member',
   'lower-min-replicas': 'Lowering min-replicas-to-write',
   'scale-down': 'Removing the surplus pods',
-  'orphan-pods': 'Deleting the StatefulSet, but not its pods',
+  'orphan-pods': 'Deleting the StatefulSet, keeping its pods',
   'delete-jobs': 'Deleting the Job',
   'delete-services': 'Deleting the Service',
   'restart-all': 'Stopping all pods',

@@ -126,7 +126,8 @@ export async function checkMembers({ kubectl, release }: Context, set: Json): Pr
   // A pod stays ready for almost a minute after its node has failed.
   const { members } = await checkedState();
   const silent = members.find(({ ready, asked }) => ready && !asked);
-  if (silent && members.some(({ asked }) => asked)) throw refusal(`${silent.name} does not answer`);
+  if (silent && members.some(({ asked }) => asked))
+    throw refusal(`${silent.name} is not responding`);
 }
 
 /** Checks permissions up front, so that a missing one doesn't surface halfway through. */
@@ -143,6 +144,6 @@ export async function checkPermissions({ kubectl }: Context, tasks: readonly Tas
   const denied = needs.filter((_, index) => answers[index] === 'no');
   if (denied.length > 0)
     throw new CommandError(
-      `this change needs permissions that you lack in the namespace ${kubectl.flags.namespace}: ${denied.join(', ').replace(' --subresource=', '/')}`,
+      `you lack permissions for this change in the namespace ${kubectl.flags.namespace}: ${denied.join(', ').replace(' --subresource=', '/')}`,
     );
 }

@@ -25,7 +25,7 @@ export function leftoverTasks(
   const objects = left
     .filter((each) => isOurs(each) && !isVersioned(each))
     .filter((each) => each.kind !== 'Job' || isFinished(each));
-  // PVCs are never among them: `retentionWhenScaled` decides about those of removed members.
+  // PVCs are never among them: `retentionWhenScaled` governs those of removed members.
   const references = objects.map(referenceOf);
   const configMaps: Manifest[] = installed
     .filter((each) => isVersioned(each) && isOurs(each))
@@ -34,7 +34,7 @@ export function leftoverTasks(
     );
 
   const deleteObjects: Task = {
-    text: `Delete what the release no longer has: ${references.join(', ')}.`,
+    text: `Delete the objects no longer in use: ${references.join(', ')}.`,
     needs: [...new Set(references.map((each) => `delete ${each.split('/')[0]}`))],
     run: () => terminal.step('Deleting unused objects', () => kubectl.delete(references)),
   };

@@ -77,7 +77,7 @@ export async function planOf(
   ]);
   if (set && !isOfRelease(set))
     throw new CommandError(
-      `something else has made the StatefulSet ${name}; choose another name, and see docs/how-to/move-a-running-redis.md`,
+      `another tool created the StatefulSet ${name}; choose another name, and see docs/how-to/move-a-running-redis.md`,
       2,
     );
   if (set) checkOwner(set);
@@ -110,7 +110,7 @@ export async function planOf(
   if (!force && set && (replacesPods || volumes.replace.length > 0))
     await checkMembers(context, set);
 
-  // Once the StatefulSet has the new template, the preparation steps are no longer due.
+  // Once the StatefulSet has the new template, the preparation steps no longer apply.
   const isDue = (step: Step) =>
     replacesPods || !isBeforeApply(step) || step.actions.every(({ kind }) => kind === 'delete');
   const steps = (plan?.steps ?? []).filter((step) => !OBSERVED.includes(step.id) && isDue(step));

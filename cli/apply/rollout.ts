@@ -130,7 +130,7 @@ export function rolloutOf(name: string, objects: readonly Json[]) {
   const done = names.map(podOf).filter((pod) => pod && isReady(pod) && isCurrent(pod));
   const unready = names.filter((member) => !(podOf(member) && isReady(podOf(member))));
   const activities = unready.map((member) => activityOf(podOf(member)));
-  // Pods that do the same are counted, so that the line fits the terminal.
+  // Pods in the same state are grouped, so that the line fits the terminal.
   const busy = [...new Set(activities)].map((activity) => {
     const alike = unready.filter((_, index) => activities[index] === activity);
     return `${alike.length === 1 ? alike[0] : alike.length} ${activity}`;
@@ -185,7 +185,7 @@ function symptomOf(pod: Json): keyof typeof GRACE | undefined {
 function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseState): StuckError {
   const { name } = pod.metadata;
   const { lastWords = [] } = members.find((each) => each.name === name) ?? {};
-  const state = podState(pod) === 'Running' ? 'it does not become ready' : podState(pod);
+  const state = podState(pod) === 'Running' ? 'it is not becoming ready' : podState(pod);
   const cause = missingSecrets.length > 0 ? problems[0].what : state;
   const lines = lastWords.map((line) => `  ${line}`);
   return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...lines].join('\n'));

@@ -139,8 +139,8 @@ export function reuseTasks({ release }: Context, objects: readonly Json[]): Task
     : unused.length > 0 &&
       `this file does not use all of them, so it could lose the newest data; install with the earlier settings, or, if ${unused.join(' and ')} held no master when the release stopped, delete only those`;
   const names = kept.sort().join(', ');
-  if (danger) throw new CommandError(`an earlier install has left ${names}, and ${danger}`, 2);
-  const text = `The release starts with the data on ${names}. Check that the engine and the persistence settings are those that wrote it.`;
+  if (danger) throw new CommandError(`an earlier install left ${names}, and ${danger}`, 2);
+  const text = `The release starts with the data on ${names}. Check that the engine and the persistence settings match those that wrote it.`;
   return [{ text, isPrerequisite: true }];
 }
 
@@ -151,6 +151,6 @@ export async function foreignClaimTasks({ kubectl, release }: Context): Promise<
     .filter((claim) => !isOfRelease(claim))
     .map(({ metadata }) => metadata.name);
   if (names.length === 0) return [];
-  const text = `Check that you can do without the data on ${names.join(', ')}. The release did not create them, but it will use them and may overwrite them. To keep them, choose another name.`;
+  const text = `Check that you do not need the data on ${names.join(', ')}. The release did not create them, but it will use them and may overwrite them. To keep them, choose another name.`;
   return [{ text, isPrerequisite: true }];
 }

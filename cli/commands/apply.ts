@@ -43,12 +43,12 @@ export const apply: Command = {
     const force = options.force === true;
     const manifests = await manifestsToApply(file, session);
     const sets = manifests.filter(({ kind }) => kind === 'StatefulSet');
-    if (sets.length === 0) throw new CommandError(`${file} has no StatefulSet of a release`);
+    if (sets.length === 0) throw new CommandError(`${file} contains no release StatefulSet`);
 
     const results: Awaited<ReturnType<typeof applyRelease>>[] = [];
     for (const set of sets) {
       const release = new Facts(set, manifests);
-      // Monitoring objects can be in another namespace than their release.
+      // Monitoring objects can be in a different namespace from their release.
       const isElsewhere = (each: Manifest) =>
         releaseOf(each) === release.name &&
         !sets.some((other) => new Facts(other, [each]).objects.length > 0);
@@ -84,7 +84,7 @@ async function manifestsToApply(file: string, { kubectl, terminal }: Session): P
   );
   if (misplaced)
     throw new CommandError(
-      `${file} names the namespace ${misplaced.metadata.namespace}, but --namespace is ${namespace}`,
+      `${file} sets the namespace ${misplaced.metadata.namespace}, but --namespace is ${namespace}`,
     );
   return manifests;
 }
@@ -99,7 +99,7 @@ async function applyRelease(
   const { name, namespace } = release;
   const say = (text: string) =>
     options.output ? terminal.info(text) : terminal.print(`${wrapped(text, terminal.columns)}\n`);
-  // A user who is asked sees the namespace in the plan, and so would notice a typo.
+  // A user who is prompted sees the namespace in the plan, and so would notice a typo.
   const mayCreate = options.createNamespace === true || (terminal.isInteractive && !session.yes);
   const plan = await terminal.step(`Comparing ${name} with the cluster`, () =>
     planOf(context, manifests, mayCreate),
@@ -126,10 +126,10 @@ async function applyRelease(
   if (steps.includes('restart-all') || replacesOnlyPod)
     terminal.warn(`this change causes downtime: all pods of ${name} restart at once.`);
   if (tasks.some((task) => task.isPrerequisite) && !options.checked && !session.dryRun) {
-    const question = 'Have you done the steps that are up to you and precede the apply?';
+    const question = 'Have you done the "Up to you" steps that must come first?';
     if (session.yes || !terminal.isInteractive || !(await terminal.agrees(question)))
       throw new CommandError(
-        'nothing was changed; do the steps that are up to you, then add --checked',
+        'nothing was changed; do the "Up to you" steps, then add --checked',
         2,
       );
   }
@@ -140,8 +140,8 @@ async function applyRelease(
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
     const wayBack = isInstall
-      ? 'To give up, run uninstall.'
-      : 'To go back, apply the previous file.';
+      ? 'To abort, run uninstall.'
+      : 'To roll back, apply the previous file.';
     const advice = `To continue, fix the cause and run this command again. ${wayBack}`;
     throw new CommandError(`${error.message}\n${advice}`);
   }

@@ -54,7 +54,7 @@ const create: Command = {
     const start = ['create', 'job', job, `--from=cronjob/${cronJob}`];
     if (!running) await kubectl.run([...start, '--dry-run=server']);
     const action = running
-      ? `Wait for the backup that began at ${running.metadata.creationTimestamp}`
+      ? `Wait for the backup started at ${running.metadata.creationTimestamp}`
       : `Back up ${release.name}`;
     if (!(await session.confirm(action, release))) return {};
     if (!running) await kubectl.run(start);
@@ -107,15 +107,15 @@ async function resultOf(
     const active = pod && containersOf(pod).find(({ state }) => state.running)?.name;
     const node = silentNodeOf(pod);
     const waiting =
-      whyWaiting(pod) ?? (node ? `its node ${node} does not answer` : 'waiting for its pod');
+      whyWaiting(pod) ?? (node ? `its node ${node} is not responding` : 'waiting for its pod');
     if (active) movedAt = Date.now();
     if (Date.now() - movedAt > STUCK_SECONDS * 1000)
       throw new CommandError(
-        `the Job ${name} has not started (${waiting}); it keeps trying, and this command waits for it again`,
+        `the Job ${name} has not started (${waiting}); it keeps retrying; rerun this command to wait for it`,
       );
     const doing = active === 'upload' ? 'uploading' : 'copying and test-restoring the data';
     if (active) progress(doing);
-    else if (failure) progress(`trying again after: ${failure}`);
+    else if (failure) progress(`retrying after: ${failure}`);
     else if (whyWaiting(pod)) progress(waiting);
     return undefined;
   });
@@ -127,7 +127,7 @@ function lastWordsOf(pod: Json): string | undefined {
   if (reason === 'OOMKilled' || !message) return reason;
   const [last, before = ''] = message.trim().split('\n').reverse();
   const words = withoutPrefix(last).replace(/^No backup: /, '');
-  // upload.sh says what has failed, after rclone has said why.
+  // rclone logs the cause, then upload.sh logs what failed.
   const cause = causeIn(before);
   return cause === before ? words : words.replace(/(?=\. |\.?$)/, () => ` (${cause})`);
 }
@@ -205,7 +205,7 @@ async function fromStore(
   to: string | undefined,
   terminal: Terminal,
 ) {
-  const cronJob = await backupCronJob(release, `leave out ${wanted} to save its current data`);
+  const cronJob = await backupCronJob(release, `omit ${wanted} to save its current data`);
   return Helpers.during(release, async (helpers) => {
     const store = await Store.open(release, cronJob, helpers, terminal);
     const backup = chooseBackup(store.backups, wanted);

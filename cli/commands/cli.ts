@@ -30,7 +30,7 @@ Without a command it is interactive, or reads commands from standard input and p
   },
   run: async ([name, ...others], options, { kubectl, terminal }) => {
     if (others.length > 0 || /^[A-Z]+$/.test(name ?? ''))
-      throw new CommandError('write -- before the command, as in: cli -- GET greeting');
+      throw new CommandError('put -- before the command, as in: cli -- GET greeting');
     const words = options.rest as string[];
     const release = await findRelease(kubectl, name);
     const pod = await podOf(release, options.replica === true);
@@ -63,7 +63,7 @@ Without a command it is interactive, or reads commands from standard input and p
 };
 
 /**
- * Picks a pod that answers for itself. Kubernetes reports a pod as ready for almost a minute after
+ * Picks a pod that actually responds. Kubernetes reports a pod as ready for almost a minute after
  * its node has failed, and a client attached to it would hang.
  */
 async function podOf(release: InstalledRelease, wantsReplica: boolean): Promise<string> {
@@ -85,11 +85,11 @@ async function podOf(release: InstalledRelease, wantsReplica: boolean): Promise<
     const [first] = errors;
     if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
     if (first && errors.every(Boolean))
-      throw new CommandError(`no member answers (${first.message}); status says why`);
+      throw new CommandError(`no member is responding (${first.message}); run status to see why`);
     throw new CommandError(
       wantsReplica
-        ? `no replica of ${release.name} is ready; status says why`
-        : `${release.name} has no master that is ready; status says why, and --replica connects to a replica`,
+        ? `no replica of ${release.name} is ready; run status to see why`
+        : `${release.name} has no ready master; run status to see why, or use --replica`,
     );
   } finally {
     abort.abort();

@@ -25,7 +25,7 @@ export async function onCluster(
   kubectl: Kubectl,
   next: readonly Manifest[],
 ): Promise<[before: Manifest[], after: Manifest[]]> {
-  // The manifests name their namespaces, which may differ.
+  // The manifests set their own namespaces, which may differ.
   const anywhere = kubectl.in(undefined);
   const before = await installed(anywhere, next);
   const pairs = pairsOf(before, next);
@@ -60,7 +60,7 @@ async function installed(kubectl: Kubectl, manifests: readonly Manifest[]): Prom
       kubectl.in(namespace).list(kinds, `--selector=${RELEASE_LABEL}=${name}`),
     );
   const ofReleases = (await Promise.all(lists)).flat();
-  // Objects in other namespaces, and those of other owners, which kubectl finds by their names.
+  // Objects in other namespaces, and those of other owners, which kubectl finds by name.
   const items = without(manifests, ofReleases);
   const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
   const others = await kubectl.json(['get', '--ignore-not-found', '--filename=-'], { input });

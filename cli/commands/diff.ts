@@ -20,7 +20,7 @@ export const diff: Command = {
   },
   run: async (files, options, { kubectl }) => {
     if (files.length < 1 || files.length > 2)
-      throw new CommandError('diff needs one or two files of manifests');
+      throw new CommandError('diff needs one or two manifest files');
     const namespace = options.namespace as string | undefined;
     const [first, second] = files.map((file) => manifestsIn(file, namespace));
     const [before, after] = second ? [first, second] : await onCluster(kubectl, first);
@@ -47,7 +47,7 @@ export function manifestsIn(
   const objects = objectsIn(file, text).filter(isOfRelease);
   if (objects.length === 0)
     throw new CommandError(
-      `${file} has no manifests of a release; for a release file, run synth first, or use apply --dry-run`,
+      `${file} has no release manifests; for a release file, run synth first, or use apply --dry-run`,
     );
   for (const { kind, metadata, spec } of objects) {
     if (typeof kind !== 'string' || typeof metadata.name !== 'string')
@@ -59,7 +59,7 @@ export function manifestsIn(
 }
 
 const MANIFESTS = {
-  kind: 'a file of manifests',
+  kind: 'a manifest file',
   empty: 'the file has no manifests',
   limit: 50_000_000,
 };

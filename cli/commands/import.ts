@@ -42,7 +42,7 @@ Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
   },
   run: async (files, options) => {
     if (files.length === 0)
-      throw new CommandError('import needs a file with values, as helm get values writes it');
+      throw new CommandError('import needs a values file, such as from helm get values');
     const accepted = (options.accept ?? []) as string[];
     const imported = attempt(() =>
       importValues(
@@ -76,7 +76,7 @@ Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
 function textOf(file: string): string {
   if (file !== '-' && statSync(file).isDirectory())
     throw new CommandError(
-      `${file} is a folder: name the files with values in it, in the order in which helm reads them`,
+      `${file} is a folder: list its values files in the order that helm reads them`,
     );
   const bytes = readFileSync(file === '-' ? 0 : file);
   // PowerShell writes `helm get values redis > values.yaml` in UTF-16.

@@ -72,7 +72,10 @@ It shows every member's copy, and you pick one. It proposes a pod only for a sta
         .exec(...copies.promotion(pod), { seconds: 300 })
         .catch(explain((reason) => reason));
       if (!(await waitFor(AGREE_SECONDS, async () => (await look(release)).master === pod)))
-        throw new CommandError(`${pod} is promoted, but too few Sentinels name it; see status`, 2);
+        throw new CommandError(
+          `${pod} is promoted, but too few Sentinels report it; see status`,
+          2,
+        );
     });
     const next = '\nRemove "standby" from the release file and apply it: that adds the Services.';
     return done(pod, ` now.${state.follows ? next : ''}`);
@@ -94,7 +97,7 @@ async function pick(
   terminal: Terminal,
   { yes, dryRun }: { readonly yes: boolean; readonly dryRun: boolean },
 ): Promise<string> {
-  if (pods.length === 0) throw new CommandError(`${choices(pods)}; status says why`);
+  if (pods.length === 0) throw new CommandError(`${choices(pods)}; run status to see why`);
   if (yes || dryRun || !terminal.isInteractive)
     throw new CommandError(`nothing was changed: ${choices(pods)} with --to`, 2);
   const labelled = pods.map((pod) => ({ label: pod, value: pod }));
@@ -110,7 +113,7 @@ async function standbyCopies(
 ): Promise<Copies> {
   const pod = reachable(state);
   const command = ['sh', '/etc/redis/promote.sh', ...(twoMasters ? ['--two-masters'] : [])];
-  // Without a certain choice, the script prints the table and then fails.
+  // Without a safe choice, the script prints the table and then fails.
   const text = await kubectl.exec(pod, [...command, '--dry-run']).catch((error) => {
     if (!(error instanceof KubectlError) || error.failure !== 'command') throw error;
     if (error.stdout !== '') return error.stdout;

@@ -96,7 +96,7 @@ async function storedFile(
 ): Promise<Origin> {
   const hint =
     wanted === 'latest'
-      ? 'name a local RDB file instead, such as one from backup download'
+      ? 'specify a local RDB file instead, such as one from backup download'
       : `there is no local file ${wanted} either`;
   const cronJob = await backupCronJob(release, hint);
   const store = await Store.open(release, cronJob, helpers, terminal);
@@ -136,11 +136,11 @@ async function whole(
     if (lacking === undefined) terminal.info('Waiting for all members to be in sync...');
     const silent = state.members.find(({ asked }) => !asked);
     lacking = master?.role === 'master' ? `${behind?.name} is not in sync` : 'there is no master';
-    if (silent) lacking = `${silent.name} does not answer`;
+    if (silent) lacking = `${silent.name} is not responding`;
     return undefined;
   });
   if (found === undefined)
-    throw new CommandError(`a restore needs every member, and ${lacking}; status says why`);
+    throw new CommandError(`a restore needs every member, and ${lacking}; run status to see why`);
   return found;
 }
 
@@ -173,7 +173,7 @@ async function load(
     });
 
   const [keys, memory] = answer.trim().split(' ').map(Number);
-  if (Number.isNaN(keys + memory)) throw new CommandError(refusal('the helper gave no answer'));
+  if (Number.isNaN(keys + memory)) throw new CommandError(refusal('the helper did not respond'));
   const limit = master.memory?.limit;
   if (limit && memory > limit)
     throw new CommandError(
@@ -221,7 +221,7 @@ async function replace(
     input.write('r');
     clearInterval(heartbeat);
     await terminal.step('Replacing the data', () => reached('replaced'));
-    await terminal.step('Waiting until every member has it', () => ended);
+    await terminal.step('Waiting for all members to sync', () => ended);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const reason = withoutPrefix(error.message);

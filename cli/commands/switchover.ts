@@ -19,7 +19,7 @@ clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 is_writable() { [ "$(redis "$1" PERSIST cdk8s-redis-ha:no-such-key)" = 0 ]; }
 in_time() { [ $(($(clock) - begin)) -lt 9000 ]; }
 old=$(agreed_master) begin=$(clock)
-is_writable "$old" || die 'the master takes no writes'
+is_writable "$old" || die 'the master rejects writes'
 last=$(clock)
 echo measuring
 while in_time; do
@@ -76,11 +76,11 @@ No write is lost, and writes pause for less than a second. It refuses whenever t
       // The user may have taken a while to answer.
       const latest = session.yes ? state : await current();
       if (latest.master !== old)
-        throw new CommandError('the master has changed meanwhile; nothing was changed');
+        throw new CommandError('the master has just changed; nothing was changed');
       plan(latest, next);
       pause = await terminal.step('Handing over', () => handOver(release, latest, next));
       if (pause === undefined)
-        throw new CommandError('no member takes writes after 90 seconds; status says why');
+        throw new CommandError('no member accepts writes after 90 seconds; see status');
     }
 
     let after = state;
@@ -98,7 +98,7 @@ No write is lost, and writes pause for less than a second. It refuses whenever t
     if (problem !== undefined) terminal.warn(`${problem}; see status.`);
     const text =
       pause === undefined
-        ? `${master} is the master already.\n`
+        ? `${master} is already the master.\n`
         : `${master ?? 'Another member'} is the master now. Writes stopped for ${pause} ms.\n`;
     return {
       output: output ? jsonOf({ master, pauseMilliseconds: pause, problem }) : text,
@@ -137,7 +137,7 @@ function riskOf(state: ReleaseState): string | undefined {
     missingSecrets.length > 0 && `the Secret ${missingSecrets[0].secret} is missing or incomplete`,
     members.some(({ hasOldPassword }) => hasOldPassword) &&
       'the password in the Secret was replaced',
-    members.some(({ moved }) => moved) && 'the Service of a member has another address',
+    members.some(({ moved }) => moved) && 'a member Service has changed its address',
   ];
   return reasons.find(Boolean) || undefined;
 }
@@ -155,7 +155,7 @@ async function handOver(
   const priority = String(Math.max(1, Math.min(10, ...priorities)));
   const prefer = ['sh', '/etc/redis/cli.sh', 'CONFIG', 'SET', 'replica-priority', priority];
   const answer = (await kubectl.exec(next, prefer)).trim();
-  if (answer !== 'OK') throw new CommandError(`${next} refuses to be preferred: ${answer}`);
+  if (answer !== 'OK') throw new CommandError(`${next} rejected the new priority: ${answer}`);
   const abort = new AbortController();
   let pause: number | undefined;
   await new Promise((resolve, reject) => {
@@ -181,7 +181,7 @@ function nextMaster(
   const able = members
     .filter(({ pod, connected, promotable }) => pod === 'Running' && connected && promotable)
     .map(({ name }) => name);
-  const candidates = able.length > 0 ? `it can be ${able.join(' or ')}` : 'no replica is in sync';
+  const candidates = able.length > 0 ? `choose ${able.join(' or ')}` : 'no replica is in sync';
   if (members.length === 1) throw new CommandError('a release with one member has no other master');
   const hidden = unseen.find((each) => members.some(({ name }) => each.startsWith(`${name}: `)));
   if (master === undefined && hidden) throw new CommandError(`cannot ask ${hidden}`);
@@ -190,11 +190,9 @@ function nextMaster(
       `this release follows ${follows.source} and has no master; to take over, promote a standby, or apply a migration without "migration"`,
     );
   if (master === undefined)
-    throw new CommandError(
-      'no master was seen that could hand over: cdk8s-redis-ha status says why',
-    );
+    throw new CommandError('found no master to hand over from; run status to see why');
   if (sentinels.canFailOver <= members.length / 2)
-    throw new CommandError('the sentinels could not elect another master now');
+    throw new CommandError('the Sentinels cannot elect a new master right now');
   const next = able.find((name) => wanted === undefined || name === wanted);
   if (next === undefined)
     throw new CommandError(`${wanted ?? 'no member'} can't be the next master; ${candidates}`);

@@ -16,9 +16,7 @@ export const synth: Command = {
   examples: { 'Render a release for Git': 'synth release.yaml --output redis.k8s.yaml' },
   run: async (files, { output }) => {
     if (files.length === 0)
-      throw new CommandError(
-        'synth needs a release file; npx cdk8s-redis-ha init writes a first one',
-      );
+      throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init creates one');
     const inputs = files.flatMap(releaseFiles);
     const manifests = manifestsOf(inputs, dirname(String(output ?? '.')));
     if (output === undefined) return { output: manifests };
@@ -37,9 +35,7 @@ export function releaseFiles(path: string): string[] {
     (name) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name),
   );
   if (files.length === 0)
-    throw new CommandError(
-      `${path} has no release file: no file that ends with .yaml and not with .k8s.yaml`,
-    );
+    throw new CommandError(`${path} has no release file (*.yaml, other than *.k8s.yaml)`);
   return files.sort().map((name) => join(path, name));
 }
 

@@ -103,7 +103,7 @@ async function remainsOf(kubectl: Kubectl, given: string | undefined) {
   const names = [...new Set(all.map(releaseOf))].filter((each) => each === (given ?? each));
   if (names.length > 1)
     throw new CommandError(
-      `the namespace has objects of several releases; name one of ${names.join(', ')}`,
+      `the namespace has objects of several releases; specify one of ${names.join(', ')}`,
     );
   const name = names[0] ?? (await findRelease(kubectl, given)).name;
   return { name, objects: all.filter((each) => releaseOf(each) === name) };
@@ -166,9 +166,9 @@ async function secretsFor(
     .flatMap((each) => secretsOf(podSpecOf(each)));
   const own = [...(labeled?.match(/(?<=^secret\/).+/gm) ?? []), ...issuedSecrets(objects)];
   const reasonFor = (secret: string) => {
-    if (labeled === undefined) return 'you may not list Secrets';
+    if (labeled === undefined) return 'you cannot list Secrets';
     if (!own.includes(secret)) return 'apply did not create it for this release';
-    if (workloads === undefined) return 'you may not list the workloads that could use it';
+    if (workloads === undefined) return 'you cannot list the workloads that could use it';
     const user = workloads.find(
       (each) =>
         each.metadata.labels?.[RELEASE_LABEL] !== name &&

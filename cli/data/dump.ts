@@ -25,7 +25,7 @@ export const timestamp = () => new Date().toISOString().replace(/\.\d+/, '').rep
 export function checkNew(file: string): void {
   statSync(dirname(file));
   if (existsSync(file))
-    throw new CommandError(`${file} already exists and was not changed; name another file`);
+    throw new CommandError(`${file} already exists and was not changed; choose another file`);
 }
 
 /** A pass-through stream that reports progress every two seconds. */
@@ -67,7 +67,7 @@ export async function saveDump(
     const { size: received } = await handle.stat();
     const bytes = total ?? (await lengthOf(handle, received));
     if (bytes === undefined || (total !== undefined && received !== total))
-      throw new CommandError('the transfer broke off, so no file was written; try again');
+      throw new CommandError('the transfer failed, so no file was written; try again');
     await handle.truncate(bytes);
     await handle.sync();
     checkNew(file);
@@ -113,7 +113,7 @@ export function sourceOf(state: ReleaseState): MemberState {
   const source = replicas[0] ?? running;
   if (source !== undefined) return source;
   checkAsked(state);
-  throw new CommandError('no member is the master or in sync with it; status says why');
+  throw new CommandError('no member is the master or in sync with it; run status to see why');
 }
 
 /** @throws CommandError if no member could be queried, for example without exec permission */
@@ -121,6 +121,6 @@ export function checkAsked({ name, members, unseen }: ReleaseState): void {
   if (members.some(({ asked }) => asked)) return;
   const reason = unseen.find((text) => members.some((each) => text.startsWith(`${each.name}: `)));
   throw new CommandError(
-    reason?.replace(/^\S+ /, '') ?? `no pod of ${name} is running; status says why`,
+    reason?.replace(/^\S+ /, '') ?? `no pod of ${name} is running; run status to see why`,
   );
 }

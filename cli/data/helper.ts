@@ -102,12 +102,12 @@ export class Helpers {
       if (pod?.status.containerStatuses?.some(isRunningHelper) && pod.status.podIP) return pod;
       const selector = `--field-selector=involvedObject.name=${job},reason=FailedCreate`;
       const events = pod ? [] : await kubectl.list('events', selector).catch(unless('forbidden'));
-      const failure = events?.[0]?.message ?? (pod?.status.phase === 'Failed' && 'it has failed');
+      const failure = events?.[0]?.message ?? (pod?.status.phase === 'Failed' && 'it failed');
       if (failure) throw new CommandError(`the helper pod did not start: ${failure}`);
       const node = silentNodeOf(pod);
       if (node) boundAt ??= Date.now();
       if (node && Date.now() - (boundAt as number) > KUBELET_SECONDS * 1000)
-        throw new CommandError(`the helper pod's node ${node} does not answer; try again`);
+        throw new CommandError(`the helper pod's node ${node} is not responding; try again`);
       reason = whyWaiting(pod) ?? reason;
       progress(reason);
       return undefined;
@@ -119,7 +119,7 @@ export class Helpers {
 
 const isRunningHelper = ({ name, state }: Json) => name === 'helper' && state.running;
 
-/** A pod's node, until its kubelet acknowledges the pod. The scheduler uses just-failed nodes too. */
+/** A pod's node, until its kubelet acknowledges the pod. The node may have just failed. */
 export const silentNodeOf = (pod: Json): string | undefined =>
   pod?.status.startTime ? undefined : pod?.spec?.nodeName;
 

@@ -109,13 +109,13 @@ export function chooseBackup(backups: readonly StoredBackup[], wanted: string): 
     throw new CommandError(
       wanted === 'latest'
         ? 'the store has no backup of this release from this cluster; backup list --all shows the others'
-        : `the store has no backup ${wanted}; backup list shows what it has`,
+        : `the store has no backup ${wanted}; see backup list`,
     );
   if (wanted === 'latest' && found.suspect) {
     const good = own.find(({ suspect }) => !suspect);
     const before = good ? `${good.id} (${good.keys} keys, before the loss) or ` : '';
     throw new CommandError(
-      `the latest backup has lost most keys; name ${before}${found.id} (${found.keys} keys)`,
+      `the latest backup has lost most keys; specify ${before}${found.id} (${found.keys} keys)`,
       2,
     );
   }

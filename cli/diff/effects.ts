@@ -1,4 +1,4 @@
-// What an apply does to each object, whatever the verdict.
+// What an apply does to each object, regardless of the verdict.
 
 import { changedFiles, describe, differences } from './differences';
 import { immutableChanges, withImmutableFields } from './immutable';
@@ -42,7 +42,7 @@ export function podEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
   ];
 }
 
-/** The changes to an object that replace no pod. */
+/** An object's changes that do not replace pods. */
 export function objectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
   const { before, after } = pair;
   const details = [

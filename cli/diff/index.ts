@@ -37,7 +37,7 @@ export interface Changes {
 /**
  * Compares the objects of releases before and after a change.
  *
- * @param installed the manifests that were applied last, or the objects on the cluster, including
+ * @param installed the last applied manifests, or the objects on the cluster, including
  * those of other owners that have the same names
  * @param after the manifests that will be applied
  */

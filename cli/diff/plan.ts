@@ -8,7 +8,7 @@ export interface Plan {
   readonly change: Change;
   /** The worst verdict of the rows. */
   readonly verdict: Row['verdict'];
-  /** The rows of the table that apply, the worst first. */
+  /** The matching table rows, worst first. */
   readonly rows: readonly { readonly row: Row; readonly detail?: string }[];
   /** Empty if the change is impossible. */
   readonly steps: readonly Step[];

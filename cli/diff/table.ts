@@ -22,7 +22,7 @@ import type { StepId } from './steps';
 export type Row = {
   readonly id: string;
   readonly title: string;
-  /** The props whose change can lead here, as paths in a release file. `a.{b,c}` names two. */
+  /** The props that can trigger this row, as paths in a release file. `a.{b,c}` is two paths. */
   readonly props: readonly string[];
   /** The reason for the verdict, or what to expect. */
   readonly why: string;
@@ -49,7 +49,7 @@ const PLACEMENT =
   '{antiAffinity,zoneSpread,topologySpreadConstraints,nodeSelector,tolerations,affinity,priorityClassName}';
 const MEMORY = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
-/** A server needs room above its data for client buffers and the replication backlog. */
+/** A server needs headroom for client buffers and the replication backlog. */
 const HEADROOM = 1.1;
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;

@@ -25,7 +25,7 @@ true`;
 export interface Answers {
   /** All members' addresses, in pod order. */
   readonly members: readonly string[];
-  /** The fields of INFO; empty if Redis does not answer. */
+  /** The fields of INFO; empty if Redis does not respond. */
   readonly info: ReadonlyMap<string, string>;
   /** The error that Redis returns instead. */
   readonly error?: string;

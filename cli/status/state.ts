@@ -62,7 +62,7 @@ export interface ReleaseState {
     readonly wanted: string;
   }[];
   readonly problems: readonly Problem[];
-  /** What deserves attention although the release works, such as a vulnerable version. */
+  /** Warnings about a working release, such as a vulnerable version. */
   readonly warnings: readonly string[];
   /** What kubectl could not read, each with the reason. */
   readonly unseen: readonly string[];
@@ -90,7 +90,7 @@ export interface MemberState {
   readonly node?: string;
   readonly zone?: string;
   readonly restarts: number;
-  /** `master`, `replica`, or undefined if Redis does not answer. */
+  /** `master`, `replica`, or undefined if Redis does not respond. */
   readonly role?: string;
   /** Whether a replica is connected to its master. */
   readonly connected?: boolean;

@@ -8,7 +8,7 @@ has_taken_over() {
   is_monitored || [ -n "$(agreed_master)" ]
 }
 
-# A standby must also run while the source is lost: that is when it is needed.
+# A standby must also run while the source is down: that is when it is needed.
 source_to_follow() {
   if [ "$STANDBY" = yes ]; then
     source_address
@@ -23,7 +23,7 @@ print_config() {
   print_users redis
   print_setting masterauth "$(source_password)"
   echo "replicaof $1"
-  # Held back: the Sentinels of the source neither promote this replica nor name it to clients.
+  # Held back: the source's Sentinels neither promote this replica nor report it to clients.
   echo 'replica-priority 0'
   echo 'replica-announced no'
   if [ "$STANDBY" = yes ]; then

@@ -52,7 +52,7 @@ stop_monitoring() {
   done
 }
 
-# Its container restarts, and follow-sentinel.sh looks again at who the master is.
+# Its container restarts, and follow-sentinel.sh looks up the master again.
 restart_sentinel() {
   ask 26379 "$1" SHUTDOWN > /dev/null
 }

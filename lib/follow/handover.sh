@@ -1,6 +1,6 @@
 # Sourced by: take-over.sh and go-back.sh.
-# Changes:    nothing by itself. These are the steps of moving the master role between the source
-#             and this release, and of taking the Sentinels of the source along.
+# Changes:    nothing by itself. These steps move the master role between the source
+#             and this release, and redirect the source's Sentinels.
 . /etc/redis/source.sh
 
 # Writes wait this long for the new master to catch up. Then the old master resumes by itself.
@@ -13,7 +13,7 @@ readonly POLL_SECONDS=0.05
 # More votes than there are Sentinels.
 readonly UNREACHABLE_QUORUM=1000
 
-# role_after_failover ADDRESS: waits until its FAILOVER is over. Fails if it is not after all polls.
+# role_after_failover ADDRESS: waits until its FAILOVER is over. Fails after the last poll.
 role_after_failover() {
   local info polls=0
   while true; do
@@ -26,7 +26,7 @@ role_after_failover() {
 }
 
 # hand_over FROM TO: the master at the ADDRESS FROM pauses writes until its replica TO has them
-# all, and they swap roles. On failure FROM takes writes again, and this prints why.
+# all, and they swap roles. On failure FROM accepts writes again, and this prints why.
 hand_over() {
   local reply role
   source_password | ask_source $1 -x CONFIG SET masterauth > /dev/null
@@ -53,7 +53,7 @@ ignore_interrupts() {
   trap '' HUP INT PIPE
 }
 
-# old_sentinels_of ADDRESS: the Sentinels that monitor it, found by the names of their connections.
+# old_sentinels_of ADDRESS: the Sentinels that monitor it, found by their connection names.
 old_sentinels_of() {
   ask_source $1 CLIENT LIST |
     sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | sort -u
@@ -72,8 +72,8 @@ set_quorum() {
     quorum $((quorum % UNREACHABLE_QUORUM + $2)) rename-command PUBLISH "$3")" = OK ]
 }
 
-# A suspended Sentinel still names the master to clients, but starts no failover. It publishes
-# nothing either, so the Sentinels of this release do not discover it.
+# A suspended Sentinel still reports the master to clients, but starts no failover. It publishes
+# nothing either, so this release's Sentinels do not discover it.
 suspend_sentinel() {
   set_quorum "$1" "$UNREACHABLE_QUORUM" NOTHING
 }
@@ -82,7 +82,7 @@ resume_sentinel() {
   set_quorum "$1" 0 PUBLISH
 }
 
-# redirect_sentinel SENTINEL ADDRESS: has it monitor another master with the same settings.
+# redirect_sentinel SENTINEL ADDRESS: points it at another master with the same settings.
 redirect_sentinel() {
   local settings
   settings=$(old_settings "$1" | grep -E '^(quorum|down-after|failover-timeout|parallel)' |

@@ -2,7 +2,7 @@
 # Called by: `cdk8s-redis-ha promote` or operators, in any pod of a standby whose primary is gone.
 # Usage:     promote.sh [--two-masters] [--dry-run] [POD]
 # Changes:   makes one member the master. Its data then OVERWRITES all other members.
-# Without POD it acts only if one copy provably contains all others: every member answers, and all
+# Without POD it acts only if one copy provably contains all others: every member responds, and all
 # have followed the same replication stream since they started. Otherwise it shows the copies.
 . /etc/redis/source.sh
 
@@ -69,7 +69,7 @@ objection() {
     }'
 }
 
-# attach HOST MASTER: until now the member had the password and the address of a standby.
+# attach HOST MASTER: until now the member had a standby's password and address.
 attach() {
   printf '%s' "${REDISCLI_AUTH:-}" | redis_ok "$1" -x CONFIG SET masterauth &&
     redis_ok "$1" CONFIG SET replica-announce-ip "$1" &&

@@ -11,7 +11,7 @@ source_password() {
   head -n 1 /run/secrets/source/password 2> /dev/null | tr -d '\n'
 }
 
-# ask_source ADDRESS COMMAND...: asks any server, logged in with the password of the source.
+# ask_source ADDRESS COMMAND...: queries any server, using the source's password.
 ask_source() (
   host=$1
   port=$2
@@ -35,7 +35,7 @@ source_named_by() {
   ask_old_sentinel "$1" GET-MASTER-ADDR-BY-NAME "$SOURCE_MASTER_NAME" | paste -s -d ' ' -
 }
 
-# Prints the ADDRESS of the source. Fails, and prints why, unless the Sentinels that answer agree.
+# Prints the ADDRESS of the source. Fails, and prints why, unless all responding Sentinels agree.
 source_address() {
   local replies
   if [ -z "$SOURCE_MASTER_NAME" ]; then
@@ -51,7 +51,7 @@ source_address() {
   echo "$replies" | grep -Ex '[^ ]+ [0-9]+'
 }
 
-# Prints the ADDRESS of the source if it gets writes. Otherwise fails, and prints why.
+# Prints the ADDRESS of the source if it receives writes. Otherwise fails, and prints why.
 live_source() {
   local address role
   if ! address=$(source_address); then

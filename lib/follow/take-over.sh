@@ -1,7 +1,7 @@
 #!/bin/sh
 # Called by: operators, in the pod that is to become the master.
 # Changes:   makes this pod's Redis the master, and the source and the other members its replicas.
-#            Suspends the Sentinels of the source, and has them name the new master to clients.
+#            Suspends the source's Sentinels, and has them report the new master to clients.
 . /etc/redis/handover.sh
 
 # require_all_in_sync SOURCE

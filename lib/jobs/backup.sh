@@ -66,7 +66,7 @@ sync_from() {
       fail "$1 did not send its data within $SYNC_TIMEOUT_SECONDS seconds. $(last_warnings)"
     sleep "$RETRY_SECONDS"
   done
-  # At once: a master counts this replica for min-replicas-to-write while it is in sync.
+  # Stop at once: a master counts this replica for min-replicas-to-write while it is in sync.
   stop_replicating || fail "$(last_warnings)"
 }
 

@@ -16,7 +16,7 @@ readonly COMMAND_SECONDS=300
 readonly MASTER_WAIT_SECONDS=120 # the release may have been applied together with this Job
 readonly LOG_INTERVAL_SECONDS=10
 
-# Set once by `connect`: "HOST PORT", the run id of that server, and the master of the release.
+# Set once by `connect`: "HOST PORT", the run id of that server, and the release's master.
 SOURCE=''
 RUN_ID=''
 MASTER=''
@@ -43,13 +43,13 @@ ask_release() {
   timeout "$COMMAND_SECONDS" "$CLI" $CLI_OPTIONS -h "$MASTER" -p 6379 "$@" 2>&1
 }
 
-# A Sentinel without a password complains about ours first, and then answers.
+# A Sentinel without a password rejects ours first, but still replies.
 source_named_by() {
   ask_external "$DISCOVERY_SECONDS" "$1" "$SOURCE_PORT" \
     SENTINEL GET-MASTER-ADDR-BY-NAME "$SOURCE_MASTER_NAME" | tail -n 2 | paste -s -d ' ' -
 }
 
-# Prints "HOST PORT". Fails, and prints their replies, unless the Sentinels that answer agree.
+# Prints "HOST PORT". Fails, and prints their replies, unless all responding Sentinels agree.
 find_source() {
   local replies
   if [ -z "$SOURCE_MASTER_NAME" ]; then
@@ -164,8 +164,8 @@ process_all() {
   return "$result"
 }
 
-# Reads INFO keyspace, and prints "DATABASE MIN MAX" for the number of keys that cannot vanish by
-# themselves. It is a range because a hash with expiring fields may have a TTL of its own too.
+# Reads INFO keyspace, and prints "DATABASE MIN MAX" for the number of keys that cannot
+# expire. It is a range because a hash with expiring fields may have a TTL of its own too.
 count_lasting_keys() {
   tr -d '\r' | awk -F '[:=,]' '/^db/ {
     hashes = 0
@@ -174,7 +174,7 @@ count_lasting_keys() {
   }'
 }
 
-# The comparison misses keys that only the release has, but their number gives them away.
+# The comparison misses keys that only the release has, but the key count reveals them.
 print_different_counts() {
   {
     ask_source INFO keyspace | count_lasting_keys | sed 's/^/source /'

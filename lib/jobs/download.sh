@@ -2,7 +2,7 @@
 # Called by: Kubernetes, as the first container of a restore. restore.sh follows.
 # Changes:   copies the file BACKUP from the store to DUMP. Never writes to the store.
 # "latest" is the newest backup of NAMESPACE and RELEASE from this cluster. Where that could be the
-# wrong data, the Job fails and an operator names the file.
+# wrong data, the Job fails and an operator picks the file.
 . /etc/redis/store.sh
 
 # The Job's podFailurePolicy does not retry after this exit code.

@@ -2,7 +2,7 @@
 # Changes:    nothing by itself.
 . /etc/redis/library.sh
 
-# The podFailurePolicy of a restore and of a copy does not retry after this exit code.
+# The podFailurePolicy of the restore and copy Jobs does not retry after this exit code.
 readonly DO_NOT_RETRY=3
 
 prepare_job() {
@@ -19,7 +19,7 @@ give_up() {
   exit "$DO_NOT_RETRY"
 }
 
-# Prints the member that the Sentinels agree on. Fails unless it answers as master.
+# Prints the member that the Sentinels agree on. Fails unless it responds as master.
 running_master() {
   local master
   master=$(agreed_master)

@@ -59,7 +59,7 @@ start_replica() {
   start_server "replicaof $1 6379" 'repl-diskless-load swapdb'
 }
 
-# By a signal, because SHUTDOWN may be disabled.
+# Uses a signal, because SHUTDOWN may be disabled.
 stop_server() {
   kill "$server_pid"
   wait "$server_pid"

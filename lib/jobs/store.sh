@@ -2,7 +2,7 @@
 # Sourced by: upload.sh and download.sh, which run in the rclone image, without the Redis password.
 # Changes:    nothing.
 #
-# The name of a backup says whose it is, so any number of releases can share a store:
+# A backup's name identifies its owner, so any number of releases can share a store:
 #
 #   shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.4001-keys.rdb
 #   shop.redis.3f9a1c2e.2026-12-25T02-00-09Z.1-keys.suspect.rdb

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "redis" in a release with a restore.
-# Changes:   if no member has data, and only then, the member that the Sentinels name copies the
+# Changes:   if no member has data, and only then, the member that the Sentinels report copies the
 #            backup from the restore Job (at RESTORE) to its volume. Then runs init.sh.
 . /etc/redis/startup.sh
 . /etc/redis/server.sh
 
-# A directory of its own, so that init.sh never finds half a backup.
+# A separate directory, so that init.sh never finds a partial backup.
 readonly STAGING=/data/restore
 readonly REMINDER_SECONDS=60
 
@@ -72,7 +72,7 @@ is_aof_finished() {
     { has "$info" aof_enabled:1 && ! is_rewriting "$info"; }
 }
 
-# Writes the data in the form that this member loads at its start.
+# Writes the data in the format that this member loads at startup.
 write_backup() {
   if [ "$PERSISTENCE" = aof ]; then
     [ "$(private_slow CONFIG SET appendonly yes)" = OK ] && wait_for is_aof_finished &&

@@ -4,7 +4,7 @@
 #            Writes RESULT, and sends metrics to the PUSHGATEWAY if there is one.
 . /etc/redis/store.sh
 
-# Kubernetes copies this file into the status of the pod, where `cdk8s-redis-ha status` reads it.
+# Kubernetes copies this file into the pod status, where `cdk8s-redis-ha status` reads it.
 readonly RESULT=/backup/result
 readonly PUSH_TIMEOUT_SECONDS=10
 
@@ -27,7 +27,7 @@ has_lost_most_keys() {
   [ -n "$2" ] && [ $(($1 * 2)) -lt "$(keys_in "$2")" ]
 }
 
-# expired_by_good BACKUPS: everything older than the last good backup that RETENTION has room for.
+# expired_by_good BACKUPS: everything older than the last good backup within RETENTION.
 expired_by_good() {
   echo "$1" | awk -v retention="$RETENTION" '
     BEGIN { kept = 1 }
@@ -36,7 +36,7 @@ expired_by_good() {
 }
 
 # expired_by_suspect BACKUPS KEYS: a suspect backup replaces only suspect ones of its own size.
-# That bounds the store for as long as nobody looks, and a second loss cannot erase the first.
+# That bounds the store's size while unattended, and a second loss cannot erase the first.
 expired_by_suspect() {
   for backup in $1; do
     if is_suspect "$backup" && ! has_lost_most_keys "$2" "$backup"; then

@@ -40,7 +40,7 @@ write_key() {
   redis "$1" SET "$KEY" "$VALUE" EX 900
 }
 
-# With PROXY_OPTIONS, the proxy takes other options than the members: it adds TLS itself.
+# With PROXY_OPTIONS, the proxy's options differ from the members': it adds TLS itself.
 via_proxy() (
   CLI_OPTIONS=${PROXY_OPTIONS-$CLI_OPTIONS}
   "$@"

@@ -13,7 +13,7 @@ stream() {
   local code
   "$CLI" $CLI_OPTIONS --rdb -
   code=$?
-  # Sentinel takes whoever syncs from its master for a replica, and never forgets one. In a larger
+  # Sentinel treats any client that syncs from its master as a replica, permanently. In a larger
   # release the snapshot comes from a replica.
   if [ "$MEMBER_COUNT" = 1 ]; then
     ask 26379 "$LOCALHOST" SENTINEL RESET "$MASTER_NAME" > /dev/null
@@ -40,7 +40,7 @@ save_and_print() {
 
 # Valkey streams an old format to its CLI, and fails if a hash field has an expiry.
 if [ "$SERVER" = valkey-server ] && ! grep -qiE '^rename-command "?bgsave' "$REDIS_CONF"; then
-  # In a process of its own, which cleans up even if the connection is lost.
+  # In a separate process, which cleans up even if the connection is lost.
   trap '' HUP INT
   save_and_print &
   wait $!

@@ -3,7 +3,7 @@
 # Usage:     replace.sh SOURCE, the address of the Redis that load.sh has started
 # Changes:   stops writes and prints "frozen", so that the caller can save the data. On "r" from
 #            standard input, the master replicates from SOURCE, which REPLACES the data of all
-#            members. However the caller ends, the master takes writes again.
+#            members. However the caller exits, the master resumes writes.
 # Nothing here outlives the master's process, and reconcile.sh releases the replicas as usual.
 . /etc/redis/library.sh
 
@@ -59,7 +59,7 @@ freeze() {
   insist replicas_have "$(field "$info" master_repl_offset)" || die 'a replica is not in sync'
 }
 
-# A master that is handing over must not take writes again.
+# A master that is handing over must not resume writes.
 thaw() {
   trap - EXIT
   until [ -e "$STOPPING" ] ||
@@ -77,7 +77,7 @@ wait_for_order() {
   [ "$order" = r ]
 }
 
-# Sentinel soon takes a master that replicates for failed, and must find nobody to promote.
+# Sentinel soon marks a replicating master as down, and must find no replica to promote.
 hold_back_replicas() {
   local member
   for member in $OTHERS; do
@@ -106,7 +106,7 @@ wait_for_sync() {
   done
 }
 
-# Safety: only the member that Sentinel names may be a master.
+# Safety: only the member that Sentinel reports may be a master.
 stop_replicating() {
   local named
   named=$(master_named_by "$LOCALHOST")
@@ -164,7 +164,7 @@ main() {
   retry "$CATCH_UP_SECONDS" is_whole || die 'a member has not caught up'
 }
 
-# In a process of its own, which finishes even if the runtime kills this one with the connection.
+# In a separate process, which finishes even if the runtime kills this one with the connection.
 trap '' HUP INT PIPE
 exec 7<&0
 main <&7 &

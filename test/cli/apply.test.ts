@@ -338,7 +338,7 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/Secret s3 does not exist/, () => {}, { backup: { ...BACKUPS.backup, to: S3 } }],
     [/Argo CD manages redis/, mark(tracked), DOUBLED],
     [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
-    [/something else has made/, mark({ labels: {} }), {}],
+    [/another tool created/, mark({ labels: {} }), {}],
     [/Service redis-1 belongs to the release redis,/, install, { name: 'redis-1' }],
     [/add --checked/, uninstalled, {}],
     [/does not use all of them/, uninstalled, { members: 1 }],
@@ -362,7 +362,7 @@ describe('stops with one sentence, before it changes anything:', () => {
       USERS,
     ],
     [
-      /redis-1 does not answer, and replacing/,
+      /redis-1 is not responding, and replacing/,
       spoiled(() => Object.assign(cluster, { silentPod: 'redis-1' })),
       USERS,
     ],

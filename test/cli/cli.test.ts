@@ -28,8 +28,8 @@ test.each([
 });
 
 test.each<[string[], Cluster, string]>([
-  [['GET', 'a'], {}, 'write -- before the command'],
-  [[], { first: { has_master: '' } }, 'redis has no master'],
+  [['GET', 'a'], {}, 'put -- before the command'],
+  [[], { first: { has_master: '' } }, 'redis has no ready master'],
   [
     [],
     { first: { '^exec': forbidden('create', 'pods/exec') } },

@@ -146,7 +146,7 @@ describe('restore', () => {
     ['it exceeds the limit', { instead: when('load.sh', exited(137)) }, /memory limit/],
     ['it exceeds maxmemory', { instead: when('load.sh', '5 1001') }, /maxmemory is 1000 B/],
     ['the save fails', { instead: when('dump.sh', exited(1, 'I/O error')) }, /I\/O error/],
-    ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /broke off/],
+    ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /transfer failed/],
     ['a node is down', { isNodeDown: true }, /redis-2 is unavailable \(its node n2/],
     ['Jobs are forbidden', { instead: when('create', forbidden('create', 'jobs')) }, /create jobs/],
   ])('changes nothing if %s', async (_, state, reason) => {
@@ -243,7 +243,7 @@ describe('backup', () => {
     };
     const calls = fakeKubectl(cluster({ instead }));
     const { stderr } = await run(['backup', 'list']).finally(() => clock.mockRestore());
-    expect(stderr).toMatch(/node n2 does not answer; try again\n$/);
+    expect(stderr).toMatch(/node n2 is not responding; try again\n$/);
     expectNoHelpers(calls);
   });
 

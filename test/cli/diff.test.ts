@@ -199,8 +199,8 @@ describe('with the cluster', () => {
 const BOMB = Array.from({ length: 9 }, (_, n) => `k${n + 1}: &k${n + 1} [${`*k${n},`.repeat(9)}]`);
 
 test.each<[string, () => string[], RegExp]>([
-  ['no file', () => [], /diff needs one or two files of manifests/],
-  ['three files', () => [plain, plain, plain], /diff needs one or two files of manifests/],
+  ['no file', () => [], /diff needs one or two manifest files/],
+  ['three files', () => [plain, plain, plain], /diff needs one or two manifest files/],
   ['a release file', () => [plain, written('members: 3')], /run synth first/],
   ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml:\d+:\d+: .*\n$/],
   ['an unknown alias', () => [plain, written('name: *nope')], /\d\.yaml:\d+:\d+: .*\n$/],

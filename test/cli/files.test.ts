@@ -27,7 +27,7 @@ test.each([
   'init edited.yaml',
 ])('%s overwrites nothing', async (line) => {
   expect(await inFolder(line)).toEqual({
-    stderr: expect.stringMatching(/name another file\n$/),
+    stderr: expect.stringMatching(/choose another file\n$/),
     code: 1,
   });
   for (const [name, text] of Object.entries(FILES))

@@ -45,8 +45,8 @@ test('a file of PowerShell is in UTF-16', async () => {
 });
 
 test.each<[string, string[], RegExp]>([
-  ['no file', [], /import needs a file with values/],
-  ['a folder', [folder], /is a folder: name the files with values in it/],
+  ['no file', [], /import needs a values file/],
+  ['a folder', [folder], /is a folder: list its values files/],
   ['a file that is not there', [join(folder, 'none.yaml')], /no such file or directory/],
   ['another form', [values, '--as', 'json'], /Allowed choices are file, typescript/],
   ['values that are no YAML', [file('broken.yaml', 'a: b: c')], /^broken.yaml:1:4: /],

@@ -289,7 +289,7 @@ test('fails for a release of a chart, and says where it can go', async () => {
   const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
   kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
   expect(await run(['status'])).toEqual({
-    stderr: expect.stringMatching(/cache-node was made by something else.*import/),
+    stderr: expect.stringMatching(/cache-node was created by another tool.*import/),
     code: 1,
   });
 });

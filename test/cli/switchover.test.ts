@@ -67,16 +67,16 @@ test.each<[string[], Cluster, string, number]>([
     'not allowed to create pods/exec',
     1,
   ],
-  [['--to', 'redis-7'], {}, "redis-7 can't be the next master; it can be redis-1 or redis-2", 1],
+  [['--to', 'redis-7'], {}, "redis-7 can't be the next master; choose redis-1 or redis-2", 1],
   [
     ['--to', 'redis-1'],
     { answers: { 1: answer(1).replace('# Server', 'slave_priority:0') } },
-    'it can be redis-2',
+    'choose redis-2',
     1,
   ],
-  [[], {}, 'there is no terminal to ask on', 1],
+  [[], {}, 'cannot prompt without a terminal', 1],
   [['--dry-run', '-y'], {}, 'dry run', 0],
-  [['--to', 'redis-0'], {}, 'redis-0 is the master already', 0],
+  [['--to', 'redis-0'], {}, 'redis-0 is already the master', 0],
 ])('changes nothing for %j, case %#', async (words, broken, message, expected) => {
   const calls = fakeKubectl(cluster(broken));
   const { output = '', stderr = '', code = 0 } = await run(['switchover', ...words]);
@@ -112,4 +112,5 @@ test('Ctrl-C during a spinner is no success', async () => {
     keys: [[/Handing over/, CTRL_C]],
   });
   expect([screen, code]).toEqual([expect.stringContaining('Run the same command again'), 130]);
+  expect(screen).toMatch(/[■x] {2}Interrupted/);
 }, 60_000);

@@ -69,7 +69,7 @@ test.each<[string, string[], RegExp]>([
   [
     'a folder without a release file',
     [join(__dirname, '..', '..', 'dist')],
-    /dist has no release file: no file that ends with .yaml/,
+    /dist has no release file \(\*\.yaml/,
   ],
   [
     'an output that is a folder',

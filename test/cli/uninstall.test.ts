@@ -134,9 +134,9 @@ test.each<[string[], RedisProps, Json[], string]>([
   [['-y'], { storage: deleting }, [], 'would be lost'],
   [['-y'], { redisConfig: { appendonly: 'no' } }, [], 'would be lost'],
   [['-y'], { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }, [], 'Flux manages redis'],
-  [['-y'], {}, [ofCache], 'name one of redis, cache'],
+  [['-y'], {}, [ofCache], 'specify one of redis, cache'],
   [['-y', '--delete-data', '--dry-run'], {}, [], 'dry run'],
-  [[], {}, [], 'no terminal'],
+  [[], {}, [], 'without a terminal'],
 ])('deletes nothing for %j, case %#', async (words, props, others, message) => {
   const { script, left } = namespace(props, others);
   const before = left();

@@ -36,9 +36,9 @@ interface Row {
 /** changed.yaml needs a rolling update. */
 const VERBS: Record<string, Row> = {
   'apply changed.yaml --yes': {
-    noRelease: [1, /no terminal/],
+    noRelease: [1, /without a terminal/],
     readOnly: denied('(create|patch)'),
-    nodeDown: [1, /redis-\d (is down|does not answer).* would stop writes/],
+    nodeDown: [1, /redis-\d (is down|is not responding).* would stop writes/],
   },
   'diff changed.k8s.yaml': {
     noRelease: [0, /^New:/],
