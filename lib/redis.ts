@@ -192,6 +192,7 @@ export class Redis extends Construct implements IRedis {
    * release's namespace. Workloads passed to `connect()` are always allowed.
    *
    * A workload that is not made with cdk8s-plus gets a pod label, which restarts its pods once.
+   * This allows ingress only. If the workload's own egress is restricted, use `connect()`.
    *
    * @param peers any mix of `Peer` values, workloads as for `connect()`, other releases, and
    * cdk8s-plus peers such as `Pods`, `Namespace` or `NetworkPolicyIpBlock`

@@ -16,7 +16,7 @@ export interface INamedClaim {
   readonly name: string;
 }
 
-/** A bucket in Amazon S3 or an S3-compatible store. */
+/** A bucket in Amazon S3 or an S3-compatible store. Jobs that use it are allowed all egress. */
 export interface S3Props {
   /** The bucket name. */
   readonly bucket: string;
