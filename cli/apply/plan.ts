@@ -8,6 +8,7 @@ import {
   differences,
   isOfRelease,
   type Manifest,
+  podNames,
   referenceOf,
   STEPS,
   type Step,
@@ -151,7 +152,9 @@ export async function planOf(
     ...leftoverTasks(context, without(declared(own), after), own),
   ];
   if (namespace.length === 0) await checkPermissions(context, tasks);
-  const removed = plan ? [...claimsOf(plan.change.before, objects)].slice(release.members) : [];
+  const staying = podNames(release.name, 0, release.members);
+  const former = plan ? [...claimsOf(plan.change.before, objects)] : [];
+  const removed = former.filter(([pod]) => !staying.includes(pod));
   const isKept = set?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete';
   const keptClaims = isKept ? removed.map(([, { metadata }]) => metadata.name) : [];
   return { changes, isInstall, tasks, keptClaims };

@@ -49,7 +49,10 @@ It shows every member's copy, and you pick one. It proposes a pod only for a sta
       output: output ? jsonOf({ master }) : `${master} is the master${text}\n`,
     });
 
-    const current = state.members.find(({ role }) => role === 'master')?.name;
+    // After an aborted failover, a member can call itself master although no Sentinel names it.
+    const current = state.members.find(
+      ({ name: pod, role }) => role === 'master' && (state.follows || pod === state.master),
+    )?.name;
     if (current !== undefined && (wanted ?? current) === current)
       return done(current, ' already; nothing was changed.');
     if (current !== undefined)
@@ -84,7 +87,7 @@ It shows every member's copy, and you pick one. It proposes a pod only for a sta
 
 /** The running members that have keys. Only a completely empty standby may promote an empty one. */
 function candidatesOf({ members, follows }: ReleaseState): string[] {
-  const running = members.filter(({ role }) => role === 'replica');
+  const running = members.filter(({ role }) => role === 'replica' || role === 'master');
   const filled = running.filter(({ keys }) => keys);
   return (follows && filled.length === 0 ? running : filled).map(({ name }) => name);
 }
@@ -134,22 +137,19 @@ async function survivingCopies(
   if (state.members.length === 1)
     throw new CommandError(`${name} has one member, so there is no other copy; see status`);
   const text = await kubectl.exec(reachable(state), ['sh', '/etc/redis/status.sh']);
-  // Only the table decides anything: the advice below it is worded for kubectl users.
+  const objection = /^(.*): choose nothing now/m.exec(text)?.[1];
+  if (objection) throw new CommandError(`${objection}: nothing was changed; wait, then see status`);
+  // The script's commands are meant for kubectl users.
   const [header, ...lines] = text.split('\n');
   const rows = lines.filter((line) =>
     state.members.some((each) => new RegExp(`^${each.name} +\\w+ +[-?\\d]`).test(line)),
   );
-  const podsThatAre = (role: string) =>
-    rows.map((row) => row.split(/ +/)).flatMap(([pod, is]) => (is === role ? [pod] : []));
-  for (const role of ['master', 'loading'])
-    for (const pod of podsThatAre(role))
-      throw new CommandError(`nothing was changed: ${pod} is ${role}; wait, then see status`);
   const notes = lines
-    .filter((line) => /^(WARNING|TIE):/.test(line))
+    .filter((line) => /^(The last master|WARNING:|TIE:)/.test(line))
     .map((line) => line.replace(/, run ONE of:$/, '.'));
   return {
     report: [header, ...rows, ...notes].join('\n'),
-    stale: podsThatAre('stale'),
+    stale: rows.flatMap((row) => /^(\S+) +stale /.exec(row)?.[1] ?? []),
     promotion: (chosen) => [chosen, ['sh', '/etc/redis/choose-copy.sh']],
   };
 }

@@ -4,14 +4,17 @@
 #            Until then this release has no Sentinels, and no failover of its own.
 . /etc/redis/source.sh
 
-# Prints this member if it is the master, or the member that it replicates from. Fails otherwise.
+# Prints this member if it is the master, or the member that it replicates from. In a member that
+# missed the takeover, Redis waits for this Sentinel, so ask the others. Fails if none is master.
 member_master() {
   local info
   info=$(redis_info "$LOCALHOST")
   if is_master "$info"; then
     echo "$SELF"
+  elif follows_member "$info"; then
+    field "$info" master_host
   else
-    follows_member "$info" && field "$info" master_host
+    agreed_master | grep .
   fi
 }
 

@@ -285,11 +285,11 @@ describe('promote', () => {
   });
 
   it.each([
-    ['loading', /redis-1 is loading/],
-    ['master ', /redis-1 is master/],
-    ['stale  ', /choose redis-2 with --to/],
-  ])('does not offer a copy that the table shows as %s', async (role, message) => {
-    const table = COPIES.replace('replica', role);
+    ['loading', 'redis-1 is loading: choose nothing now.', /redis-1 is loading/],
+    ['replica', 'Too few Sentinels agree: choose nothing now.', /Too few Sentinels agree/],
+    ['stale  ', '', /choose redis-2 with --to/],
+  ])('does not offer a copy that is %s, with the advice "%s"', async (role, advice, message) => {
+    const table = `${COPIES.replace('replica', role)}\n${advice}\n`;
     const instead = ({ line }: Call) => (line.endsWith('/status.sh') ? table : undefined);
     fakeKubectl(cluster({ isMasterLost: true, instead }));
     expect((await run(['promote', '--yes'])).stderr).toMatch(message);

@@ -336,6 +336,12 @@ describe('a standby whose pods restart after the source is lost', () => {
     expect(await release.settled()).toBe(2);
     expect(await sizes()).toEqual([3, 3, 3]);
 
+    // A member without any record of the promotion joins while `standby` is still set.
+    await release.crash(1);
+    await release.loseVolume(1);
+    release.start(1);
+    expect(await release.settled()).toBe(2);
+
     // A Sentinel that starts alone and without a file assumes pod 0. The others must correct it.
     release.apply({});
     await release.crash(0);
