@@ -33,6 +33,9 @@ export function haproxyCfg(
   const ask = `${login(proxy)}  tcp-check send "INFO replication\\r\\nQUIT\\r\\n"`;
   // INFO reports the number of good replicas only if min-replicas-to-write is set.
   const followed = minReplicasToWrite > 0 ? `min_slaves_good_slaves:[${minReplicasToWrite}-9]` : '';
+  // A standby syncs through the replicas port. On an isolated master it would count toward
+  // min-replicas-to-write, and that master would accept writes again.
+  const loneMaster = minReplicasToWrite > 0 ? '' : '|role:master\\r\\nconnected_slaves:0';
   return `# Clients of port ${proxy.masterPort} reach the master, those of port ${proxy.replicasPort} a replica.
 # HAProxy asks each member what it is, by INFO replication.
 global
@@ -60,11 +63,11 @@ listen master
 ${ask}
   tcp-check expect rstring "role:master\\r\\nconnected_slaves:[0-9]+\\r\\n${followed}"
 ${proxy.encryption.enabled ? '' : '  default-server downinter 50ms\n'}${servers}
-# Replicas that are in sync, or that lost their master less than ten seconds ago, as in a failover; and a master without replicas.
+# Replicas that are in sync, or that lost their master less than ten seconds ago, as in a failover${loneMaster && '; and a master without replicas'}.
 listen replicas
   ${bind(proxy.replicasPort)}
 ${ask}
-  tcp-check expect rstring "master_link_status:up|master_link_down_since_seconds:[0-9]\\r|role:master\\r\\nconnected_slaves:0"
+  tcp-check expect rstring "master_link_status:up|master_link_down_since_seconds:[0-9]\\r${loneMaster}"
   default-server inter 1s fastinter 200ms
 ${servers}
 frontend http

@@ -41,6 +41,16 @@ describe('haproxy.cfg', () => {
     ).not.toContain('min_slaves');
   });
 
+  it.each<[object, boolean]>([
+    [{}, false],
+    [{ members: 5 }, false],
+    [{ failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } }, true],
+  ])('sends a standby to a master only if that cannot unblock writes: %j', (props, expected) => {
+    const [, check] = /listen replicas.*?rstring "(.*?)"/s.exec(conf(rendered({}, props))) ?? [];
+    expect(new RegExp(check).test('role:master\r\nconnected_slaves:0\r\n')).toBe(expected);
+    expect('role:slave\r\nmaster_link_status:up\r\n').toMatch(new RegExp(check));
+  });
+
   it('logs in as the user proxy, or with the one password, or not at all', () => {
     const withUsers = rendered({}, { auth: Auth.acl({ users: [{ name: 'shop' }] }) });
     expect(conf(withUsers)).toContain('AUTH\\r\\n\\$5\\r\\nproxy\\r\\n');
