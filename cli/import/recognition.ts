@@ -1,5 +1,6 @@
 import { refuse } from '../../lib/internal';
 import { CHARTS, type Chart, type Keys, type VersionRange } from './charts';
+import { withoutDisabledSections } from './sections';
 import { allMerged, isEmpty, isTree, leavesOf, type Path, type Tree, valueAt } from './tree';
 import { versionOf } from './version';
 
@@ -108,12 +109,16 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
   };
   const recognized = { ...first, values, range, alternatives };
   const variant = range.variant?.(range, values);
-  if (variant === undefined) return recognized;
+  if (variant === undefined)
+    return { ...recognized, range: withoutDisabledSections(range, values) };
   const { renamed, ...changes } = variant;
   return {
     ...recognized,
     chart: { ...first.chart, renamed },
-    range: { ...range, ...changes, name: `${range.name}, ${variant.name}` },
+    range: withoutDisabledSections(
+      { ...range, ...changes, name: `${range.name}, ${variant.name}` },
+      values,
+    ),
   };
 }
 

@@ -1,5 +1,5 @@
 import { isOff, isOn } from '../switch';
-import { isTree, type Tree, valueAt } from '../tree';
+import { isEmpty, isTree, type Tree, valueAt } from '../tree';
 import { POD } from './bitnami-pod';
 import { PROXY, RETENTION, roleService } from './bitnami-sentinel';
 import type { Variant, VersionRange } from './chart';
@@ -14,6 +14,20 @@ import {
   underKey,
   unneeded,
 } from './rule';
+
+/** The keys of a role that decide whether its data survives. The master's values apply. */
+const DURABILITY =
+  /^(persistence\.(enabled|size|storageClass|accessModes|medium|sizeLimit)|persistentVolumeClaimRetentionPolicy\..+|configuration|configmap|extraFlags)$/;
+
+const PERSISTENCE = 'persistence.enabled';
+
+const MASTER_DEFAULTS: Tree = {
+  [PERSISTENCE]: true,
+  'persistence.size': '8Gi',
+  'persistentVolumeClaimRetentionPolicy.enabled': false,
+  'persistentVolumeClaimRetentionPolicy.whenDeleted': 'Retain',
+  'persistentVolumeClaimRetentionPolicy.whenScaled': 'Retain',
+};
 
 /**
  * Adds the keys and defaults for running without Sentinel, where master and replicas are configured
@@ -38,13 +52,28 @@ export function addKeysWithoutSentinel(
     const isStandalone = isSingle || String(at(count)) === '0';
     const isOther = (key: string) => ![master, replica, 'sentinel'].includes(key.split('.')[0]);
     // The defaults are written for replicas. The master shares them, but its own disabled commands
-    // apply.
+    // and volume size apply.
     const keyOf = (key: string) =>
-      isStandalone || key.endsWith('.disableCommands')
+      isStandalone || /\.(disableCommands|persistence\.size)$/.test(key)
         ? key.replace(`${replica}.`, `${master}.`)
         : key;
     const isRead = (key: string) =>
       !key.startsWith('sentinel.') && !(isStandalone && key.endsWith('.podAntiAffinityPreset'));
+    const masterValue = (key: string) => at(`${master}.${key}`) ?? MASTER_DEFAULTS[key];
+    const conflicts = Object.keys(role('replicas', pod)).filter(
+      (key) =>
+        DURABILITY.test(key) &&
+        !isEmpty(at(`${replica}.${key}`)) &&
+        JSON.stringify(at(`${replica}.${key}`)) !== JSON.stringify(masterValue(key)),
+    );
+    const fromMaster = Object.fromEntries(
+      conflicts
+        .filter((key) => key !== PERSISTENCE)
+        .map((key) => [
+          key,
+          impossible(`every member can become master, so all of them use ${master}.${key}`),
+        ]),
+    );
     return {
       name: isStandalone ? 'standalone' : 'without Sentinel',
       isStandalone,
@@ -58,7 +87,7 @@ export function addKeysWithoutSentinel(
         }),
         ...(isStandalone
           ? { [replica]: ineffective('the chart runs no replicas') }
-          : underKey(replica, role('replicas', pod))),
+          : underKey(replica, { ...role('replicas', pod), ...fromMaster })),
         ...Object.fromEntries(Object.entries(keys).filter(([key]) => isOther(key))),
         [count]: isSingle ? ineffective('the chart runs no replicas') : 'replicas',
         'sentinel.enabled': 'sentinel',
@@ -71,6 +100,10 @@ export function addKeysWithoutSentinel(
           ),
         ),
         [`${master}.service.enabled`]: true,
+        // The master's value comes first, and the report then names the conflict.
+        ...(!isStandalone && conflicts.includes(PERSISTENCE)
+          ? { [`${master}.${PERSISTENCE}`]: true }
+          : {}),
       },
       renamed: [
         [`-${master}-N`, '-N'],

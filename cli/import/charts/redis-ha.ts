@@ -233,6 +233,7 @@ const DEFAULTS = {
   'sentinel.config': { 'down-after-milliseconds': 10000 },
   'persistentVolume.size': '10Gi',
   'networkPolicy.enabled': false,
+  'haproxy.networkPolicy.enabled': false,
   'redis.tlsPort': 0,
   'redis.authClients': 'yes',
   'tls.certFile': 'redis.crt',

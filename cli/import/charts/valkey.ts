@@ -305,7 +305,13 @@ function variantOf(range: VersionRange, values: Tree): Variant {
   if (isOn(at(`${sentinel}.enabled`)))
     return {
       name: 'with Sentinel',
-      keys: replicated,
+      keys: isOld
+        ? without(
+            replicated,
+            sentinel === 'sentinel' ? 'replica.sentinel' : 'sentinel',
+            `the chart reads ${sentinel}`,
+          )
+        : replicated,
       defaults: {
         ...shared,
         'persistence.enabled': false,
