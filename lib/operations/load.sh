@@ -13,7 +13,10 @@ main() {
   start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"
   wait_for has_loaded || die "it is damaged, or this release can't read it: $(last_warnings)"
 
-  echo "$(private_key_count) $(field "$(private INFO memory)" used_memory_dataset)"
+  # This is what the server compares with maxmemory. It includes the overhead of each key.
+  info=$(private INFO memory)
+  used=$(($(field "$info" used_memory) - $(field "$info" mem_not_counted_for_evict)))
+  echo "$(private_key_count) $used"
 }
 
 main "$@"

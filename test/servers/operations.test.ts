@@ -113,9 +113,15 @@ it('a single member keeps its data until a whole, valid file is served', () => {
     truncateSync(helper.file, Math.floor(size / 2));
     expect(await helper.load()).toMatchObject({ code: 1 });
     await helper.container.exec([copy[0], copy[2], copy[1]]);
-    expect(await helper.load()).toMatchObject({ code: 0 });
+    const loaded = await helper.load();
+    expect(loaded).toMatchObject({ code: 0 });
 
     expect(await replace(release, 0, 'printf r')).toMatchObject({ code: 0 });
+    // The helper reports about as much memory as the member then counts toward maxmemory.
+    const info = await release.ask(0, (client) => client.info('memory'));
+    const bytes = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1]);
+    const counted = bytes('used_memory') - bytes('mem_not_counted_for_evict');
+    expect(Number(/(\d+)\s*$/.exec(loaded.output)?.[1]) / counted).toBeGreaterThan(0.8);
     expect(await release.ask(0, picture)).toEqual(before);
     release.pod(0).container('redis').signal('KILL');
     await until('the restart', 30, async () => release.pod(0).container('redis').restarts > 0);
