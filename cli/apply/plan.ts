@@ -119,17 +119,20 @@ export async function planOf(
   const serverSide =
     changes.taken.length > 0 ||
     plan?.steps.some(({ actions }) => actions.some((a) => a.kind === 'apply' && a.serverSide));
-  const flags = serverSide ? ['--server-side', '--force-conflicts'] : [];
+  const apply = async () => {
+    if (serverSide)
+      await kubectl.in(undefined).apply(manifests, '--server-side', '--force-conflicts');
+    // Only a client-side apply records the last-applied configuration, without which the next
+    // apply would not remove any field.
+    await kubectl.in(undefined).apply(manifests);
+  };
   const rollout: Task[] = [
     ...tasksOf(steps.filter(isBeforeApply)),
     ...volumes.expand,
     ...(recreates ? tasksOf(stepsOf(['orphan-pods'], plan.change)) : []),
     {
       text: STEPS.apply.text,
-      run: () =>
-        terminal.step('Applying the manifests', () =>
-          kubectl.in(undefined).apply(manifests, ...flags),
-        ),
+      run: () => terminal.step('Applying the manifests', apply),
     },
     ...tasksOf(steps.filter((step) => !isBeforeApply(step))),
     { text: STEPS.wait.text, run: () => awaitRollout(terminal, kubectl, name, { seconds }) },

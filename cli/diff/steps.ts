@@ -156,9 +156,11 @@ export const STEPS = {
   apply: {
     text: 'Apply the manifests.',
     // A client-side apply would merge the selectors of the Services that a migration takes over.
-    actions: ({ before, after }) => [
-      { kind: 'apply', serverSide: before.follows === 'migration' && !after.follows },
-    ],
+    // It must still follow, to record the last-applied configuration for later removals.
+    actions: ({ before, after }) =>
+      before.follows === 'migration' && !after.follows
+        ? [{ kind: 'apply', serverSide: true }, { kind: 'apply' }]
+        : [{ kind: 'apply' }],
   },
   'restart-all': {
     text: 'Delete all pods at once. The release is down until they have loaded their data.',

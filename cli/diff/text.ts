@@ -57,7 +57,7 @@ function effectLines({ what, details = [] }: Effect): string[] {
 function takenLines(taken: readonly Manifest[]): string[] {
   if (taken.length === 0) return [];
   const advice =
-    "Apply with --server-side --force-conflicts. A client-side apply would keep the old owner's selector labels.";
+    "Apply with --server-side --force-conflicts, then again without these flags. A client-side apply alone would keep the old owner's selector labels; a server-side apply alone would keep later applies from removing fields.";
   return [...wrapped(taken.map(titleOf).join(', '), 2), ...wrapped(advice, 2)];
 }
 

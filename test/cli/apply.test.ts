@@ -184,6 +184,9 @@ test("a migration leaves the chart's objects alone until it ends, and then remov
   await succeed({ migration: { from: { server: { host: 'redis-master' } } } });
   for (const kind of kinds) expect(cluster.find(kind, 'redis').spec).toEqual({});
   await succeed();
+  // Only the client-side apply lets the next one remove fields.
+  const applies = cluster.writes.filter((line) => /\bapply\b/.test(line));
+  expect(applies.slice(-2).map((line) => line.includes('--server-side'))).toEqual([true, false]);
   for (const kind of kinds)
     expect(cluster.all(kind).map(({ metadata }) => metadata.name)).toEqual(['redis']);
 });
