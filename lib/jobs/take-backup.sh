@@ -65,6 +65,28 @@ fetch_backup() {
   stop_replicating
 }
 
+# member_setting DIRECTIVE
+member_setting() {
+  sed -n "s/^$1 //p" /etc/redis/redis.conf
+}
+
+# As master, this member would evict the keys that do not fit. The Job can't check this: while a
+# rollout is stuck, this pod may still have an earlier maxmemory.
+require_room() {
+  local info used limit
+  [ "$(member_setting maxmemory-policy)" != noeviction ] || return 0
+  limit=$(member_setting maxmemory)
+  case $limit in
+    *mb) limit=$((${limit%mb} << 20)) ;;
+  esac
+  info=$(private_slow INFO memory | tr -d '\r')
+  used=$(($(field "$info" used_memory) - $(field "$info" mem_not_counted_for_evict)))
+  [ "$used" -gt "$limit" ] || return 0
+  stop_server
+  die "the backup needs $((used >> 20)) MiB, and maxmemory is $((limit >> 20)) MiB, so keys would" \
+    'be evicted. Raise the memory limit.'
+}
+
 is_aof_finished() {
   local info
   info=$(private INFO persistence)
@@ -93,6 +115,7 @@ main() {
   rm -rf "$STAGING"
   mkdir "$STAGING" && cd "$STAGING" || exit 1
   fetch_backup || die "could not fetch the backup: $(last_warnings)"
+  require_room
   write_backup || die "could not write the backup: $(last_warnings)"
   log 'the backup is on the volume'
   run_init

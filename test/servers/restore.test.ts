@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis as Client } from 'ioredis';
-import { Auth, BackupStore, Tls } from '../../lib';
+import { Auth, BackupStore, MaxmemoryPolicy, Tls } from '../../lib';
 import { Authority } from './certificates';
 import { fill, picture } from './copied-data';
 import { installedEngine } from './engines';
-import { runJob } from './job';
+import { runJob, startJob } from './job';
 import { until } from './poll';
 import { type LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
 import { withStartingRelease } from './with-release';
@@ -195,5 +195,27 @@ test('a release that loses its volumes one after the other starts with the backu
     }
     expect(await restore(release, files)).toContain('ended with 0');
     expect(await release.ask(await release.settled(), picture)).toEqual(keys);
+  });
+});
+
+test('a release that would evict part of the backup starts only when it has room', async () => {
+  const { files } = await backupOf('redis-8.2', async (client) => {
+    for (let key = 0; key < 20; key++) await client.set(`large:${key}`, 'x'.repeat(1_000_000));
+  });
+  const redis = { members: 1, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU };
+  await withNewRelease('redis-8.2', { redis: { ...redis, maxmemory: '16Mi' } }, async (release) => {
+    const job = startJob(release, 'restore', { volumes: { backup: files }, only: ['restore'] });
+    const member = release.pod(0).container('redis');
+    await until('the member exits', 30, () => member.restarts > 0);
+    expect(member.log).toContain('maxmemory is 16 MiB');
+    expect(await release.masters()).toEqual([]);
+    await job.crash();
+    await job.ended;
+
+    await release.crash(0);
+    release.apply({ ...redis, maxmemory: '64Mi' });
+    release.start(0);
+    expect(await restore(release, files)).toContain('ended with 0');
+    expect(await release.ask(await release.settled(), (client) => client.dbsize())).toBe(20);
   });
 });
