@@ -7,7 +7,9 @@ import {
   declared,
   differences,
   isOfRelease,
+  lastApplied,
   type Manifest,
+  pairsOf,
   podNames,
   referenceOf,
   STEPS,
@@ -140,8 +142,11 @@ export async function planOf(
 
   const own = before.filter(isOfRelease);
   const declaredChanges = changesOf(before, after);
+  // A run may have been interrupted between its server-side and its client-side apply.
+  const isRecorded = pairsOf(declared(own), after).every((pair) => lastApplied(pair.before));
   const isCurrent =
     set !== undefined &&
+    isRecorded &&
     rolloutOf(name, [set, ...objects]).text === undefined &&
     (['pods', 'objects', 'added', 'taken'] as const).every((part) => !declaredChanges[part].length);
   const tasks = [

@@ -1,5 +1,5 @@
 import { type Difference, differences } from './differences';
-import type { Manifest, Pair, Spec } from './manifest';
+import { lastApplied, type Manifest, type Pair, type Spec } from './manifest';
 
 /** The fields that Kubernetes updates in place, for kinds whose other fields are immutable. */
 const MUTABLE_FIELDS = new Map([
@@ -49,9 +49,9 @@ export function immutableChanges({ before, after }: Pair): Difference[] {
   });
 }
 
-/** An object as kubectl last applied it. Server-side apply leaves no such record. */
+/** An object as kubectl last applied it, if there is a record of that. */
 function asApplied(object: Manifest): Manifest {
-  const json = object.metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'];
+  const json = lastApplied(object);
   return json === undefined ? object : JSON.parse(json);
 }
 

@@ -10,6 +10,7 @@ export {
   declared,
   isOfRelease,
   isVersioned,
+  lastApplied,
   type Manifest,
   pairsOf,
   podNames,

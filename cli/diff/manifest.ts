@@ -32,6 +32,10 @@ export const isOfRelease = (object: Manifest | null) => releaseOf(object) !== un
 export const componentOf = ({ metadata }: Manifest) =>
   metadata.labels?.['app.kubernetes.io/component'];
 
+/** The JSON that a client-side apply has recorded. A server-side apply adds no such record. */
+export const lastApplied = ({ metadata }: Manifest) =>
+  metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'];
+
 /** `StatefulSet redis` */
 export const titleOf = ({ kind, metadata }: Manifest) => `${kind} ${metadata.name}`;
 

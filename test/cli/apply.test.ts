@@ -191,6 +191,21 @@ test("a migration leaves the chart's objects alone until it ends, and then remov
     expect(cluster.all(kind).map(({ metadata }) => metadata.name)).toEqual(['redis']);
 });
 
+test('the end of a migration continues after an interruption between its two applies', async () => {
+  addForeign('Service', 'redis');
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ migration: { from: { server: { host: 'redis-master' } } } });
+  override = () => cluster.writes.join().includes('--server-side') && failed('killed');
+  expect((await apply()).code).toBe(1);
+  override = undefined;
+  for (let tick = 0; tick < 30; tick++) cluster.tick();
+  cluster.writes.length = 0;
+  await succeed();
+  const applies = cluster.writes.filter((line) => /\bapply\b/.test(line));
+  expect(applies.map((line) => line.includes('--server-side'))).toEqual([false]);
+  expect((await succeed()).output).toContain('up to date');
+});
+
 test('--dry-run, and a missing --yes, change nothing', async () => {
   await install();
   const { output = '' } = await succeed(DOUBLED, ['--dry-run', '-o', 'json']);

@@ -206,7 +206,10 @@ export class SimulatedCluster {
     if (isDry) return given?.items ?? '';
 
     this.writes.push(line);
-    if (verb === 'apply') return given.items.map((item: Json) => this.apply(item));
+    if (verb === 'apply') {
+      const items = args.includes('--server-side') ? given.items : given.items.map(recorded);
+      return items.map((item: Json) => this.apply(item));
+    }
     if (verb === 'exec') return 'OK';
     if (verb === 'scale') this.set.spec.replicas = Number(flag('--replicas='));
     else if (verb === 'patch') {
@@ -226,3 +229,12 @@ export class SimulatedCluster {
 
 /** `kubectl auth can-i` answers on standard output, and fails. */
 const NO = { stdout: 'no\n' };
+
+/** An object as a client-side apply stores it. */
+function recorded(item: Json): Json {
+  const annotations = {
+    ...item.metadata.annotations,
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(item),
+  };
+  return { ...item, metadata: { ...item.metadata, annotations } };
+}
