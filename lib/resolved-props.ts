@@ -1,7 +1,7 @@
 import { checkNamespaces, checkType, ifEnabled } from './checks';
 import { checkPolicy, resolveSettings } from './configuration';
 import { moduleFiles } from './engine';
-import { checkNotItself, resolveFollow } from './follow';
+import { checkCanEnd, checkNotItself, resolveFollow } from './follow';
 import {
   JOB_COMPONENTS,
   type JobManifests,
@@ -140,6 +140,7 @@ export function resolveProps(
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
   const allServices = resolveServices(release, props.services);
   const following = resolveFollow(release, encryption, allServices, props);
+  checkCanEnd(release, persistent && (settings.appendOnly || settings.snapshots));
   const services = following?.services ?? allServices;
   for (const prop of ['migration', 'standby', 'copy'] as const) {
     const source = props[prop]?.from._settings;

@@ -158,3 +158,20 @@ SOURCE_OPTIONS='${cliOptions(encryption).join(' ')}'
 STANDBY=${standby ? 'yes' : ''}
 `;
 }
+
+/**
+ * Removing `migration` or `standby` replaces the pods, so the data must survive that.
+ *
+ * @param isDurable whether a member's data survives the replacement of its pod
+ * @throws if the only member would lose its data
+ */
+export function checkCanEnd({ follows, members }: Release, isDurable: boolean): void {
+  if (follows === undefined || members > 1 || isDurable) return;
+  refuse({
+    prop: follows,
+    reason: `removing ${follows} replaces the only pod, which would lose all data`,
+    got: 'one member, with an emptyDir or without persistence',
+    allowed: 'three or more members, or a PVC with an append-only file or snapshots',
+    fix: 'set members: 3, use a PVC with persistence, or copy the data: docs/how-to/copy-data.md',
+  });
+}

@@ -1,4 +1,4 @@
-export { type FollowSettings, resolveFollow } from './follow';
+export { checkCanEnd, type FollowSettings, resolveFollow } from './follow';
 export type { MigrationProps, StandbyProps } from './follow-props';
 export {
   checkNotItself,

@@ -1,4 +1,4 @@
-import { ExternalRedis, type RedisProps, Tls } from '../../lib';
+import { ExternalRedis, type RedisProps, RedisStorage, Tls } from '../../lib';
 import { type Json, refusal, render } from '../support';
 
 const passwordSecret = { secret: 'old', key: 'redis-password' };
@@ -160,4 +160,18 @@ describe.each<[string, RedisProps]>([
     readsFrom('redis-0.staging.svc');
     warn.mockRestore();
   });
+});
+
+it.each(['migration', 'standby'])('a %s needs data that outlives a pod', (prop) => {
+  const follows = (props: RedisProps) =>
+    render({ ...props, [prop]: { from: ExternalRedis.server({ host: 'old' }) } });
+  const volatile: RedisProps[] = [
+    { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
+    { redisConfig: { appendonly: false } },
+  ];
+  for (const props of volatile) {
+    expect(refusal(() => follows({ ...props, members: 1 }))).toMatch(`${prop}: removing`);
+    follows(props);
+  }
+  follows({ members: 1, redisConfig: { appendonly: false, save: '300 1' } });
 });

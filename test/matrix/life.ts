@@ -257,10 +257,8 @@ class Life {
     this.props = { ...this.props, standby: undefined };
     release.apply(this.props);
     for (const ordinal of this.ordinals.reverse()) {
-      const { members, storage, persistence } = this.choices;
       await release.stop(ordinal);
-      const survives = members !== '1' || (storage === 'pvc' && persistence !== 'none');
-      await this.comeBack(survives, storage === 'emptyDir' ? [ordinal] : []);
+      await this.comeBack(true, this.choices.storage === 'emptyDir' ? [ordinal] : []);
       await release.settled();
     }
   }
