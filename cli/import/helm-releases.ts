@@ -107,7 +107,10 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
     return [
       {
         sections: sections.map(({ values, path }) => ({ values, path: [...at, key, ...path] })),
-        references: referencesIn(helm, [...at, key, 'helm'].join('.')),
+        references: [
+          ...referencesIn(helm, [...at, key, 'helm'].join('.')),
+          ...unreadParameters(helm.parameters, [...at, key, 'helm', 'parameters'].join('.')),
+        ],
         words: [source.repoURL, source.chart, source.path].map(text).join(' '),
         chart: text(source.chart),
         version: text(source.targetRevision),
@@ -125,15 +128,13 @@ function valuesIn({ name, value }: Tree): unknown {
 
 function ofK3s(document: Tree, parse: Parse): HelmRelease {
   const spec = tree(document.spec);
+  const set = Object.entries(tree(spec.set)).map(([name, value]) => ({ name, value }));
   return {
     sections: [
       sectionOf(parsed(spec.valuesContent, parse), 'spec.valuesContent'),
-      sectionOf(
-        parameters(Object.entries(tree(spec.set)).map(([name, value]) => ({ name, value }))),
-        'spec.set',
-      ),
+      sectionOf(parameters(set), 'spec.set'),
     ],
-    references: referencesIn(spec, 'spec'),
+    references: [...referencesIn(spec, 'spec'), ...unreadParameters(set, 'spec.set')],
     words: `${text(spec.repo)} ${text(spec.chart)}`,
     chart: text(spec.chart),
     version: text(spec.version),
@@ -163,6 +164,7 @@ function ofHelmfile(release: Tree, index: number): HelmRelease {
     ],
     references: [
       ...referencesIn(release, `releases[${index}]`),
+      ...unreadParameters(release.set, `releases[${index}].set`),
       ...([release.values].flat().some(text) ? [`releases[${index}].values`] : []),
     ],
     words: `${text(release.chart)}`,
@@ -174,12 +176,18 @@ function ofHelmfile(release: Tree, index: number): HelmRelease {
 }
 
 const REFERENCE =
-  /^(values?Files?|additionalValuesFiles|valuesFrom|valuesSecrets|fileParameters|secrets)$/;
+  /^(values?Files?|additionalValuesFiles|valuesFrom|valuesSecrets|fileParameters|secrets|setString|setTemplate|valuesTemplate|inherit)$/;
 
 function referencesIn(map: unknown, path: string): string[] {
   return Object.entries(tree(map))
     .filter(([key, value]) => REFERENCE.test(key) && !isEmpty(value))
     .map(([key]) => `${path}.${key}`);
+}
+
+/** The key of `--set` parameters, if one has a list index, or a list or file as its value. */
+function unreadParameters(given: unknown, key: string): string[] {
+  const isUnread = ({ name, value }: Tree) => /\[\d+\]/.test(String(name)) || value === undefined;
+  return Array.isArray(given) && given.filter(isTree).some(isUnread) ? [key] : [];
 }
 
 function sectionOf(values: unknown, path: string): ValuesSection {
@@ -189,12 +197,13 @@ function sectionOf(values: unknown, path: string): ValuesSection {
 /** Parses `--set` parameters. Dots separate path segments unless escaped with a backslash. */
 function parameters(given: unknown): Tree {
   return allMerged(
-    (Array.isArray(given) ? given : []).filter(isTree).map(({ name, value }) => {
+    (Array.isArray(given) ? given : []).filter(isTree).map(({ name, value, forceString }) => {
       const steps = String(name)
         .split(/(?<!\\)\./)
         .map((step) => step.replaceAll('\\.', '.'));
       // As in --set, these two words are booleans.
-      const typed = value === 'true' || value === 'false' ? value === 'true' : value;
+      const isBoolean = forceString !== true && (value === 'true' || value === 'false');
+      const typed = isBoolean ? value === 'true' : value;
       return steps
         .filter((step) => !(step in {}))
         .reduceRight<unknown>((below, step) => ({ [step]: below }), typed);

@@ -150,6 +150,30 @@ test.each([
   expect(dangers(imported(text.replace('$', JSON.stringify(sentinel))))).toEqual([key]);
 });
 
+const argo = (fields: Tree) => ({
+  kind: 'Application',
+  spec: { source: { helm: { valuesObject: sentinel, parameters: [fields] } } },
+});
+const helmfile = (fields: Tree) => ({
+  releases: [{ chart: 'bitnami/redis', values: [sentinel], ...fields }],
+});
+const RANGES = 'sentinel.service.loadBalancerSourceRanges';
+const k3s = { valuesContent: JSON.stringify(sentinel), set: { [`${RANGES}[0]`]: '10.0.0.0/8' } };
+
+test.each<[string, Tree]>([
+  ['spec.source.helm.parameters', argo({ name: `${RANGES}[0]`, value: '10.0.0.0/8' })],
+  ['spec.set', { kind: 'HelmChart', spec: k3s }],
+  ['releases[0].set', helmfile({ set: [{ name: RANGES, values: ['10.0.0.0/8'] }] })],
+  ['releases[0].setString', helmfile({ setString: [{ name: 'auth.enabled', value: 'true' }] })],
+])('parameters that import cannot read are dangerous: %s', (key, document) => {
+  expect(dangers(of('bitnami/redis', document))).toContain(key);
+});
+
+test('forceString makes false a string, which Helm treats as true', () => {
+  const document = argo({ name: 'auth.enabled', value: 'false', forceString: true });
+  expect(dangers(of('bitnami/redis', document)).join()).toContain('auth.enabled');
+});
+
 test('broken values in a string are refused, not skipped', () => {
   const helm = { values: 'auth: a: b', valuesObject: sentinel };
   const text = JSON.stringify({ kind: 'Application', spec: { source: { helm } } });
