@@ -1,7 +1,7 @@
 import { START } from './charts/reasons';
 import { isOff } from './switch';
-import type { Translation } from './translation';
-import { isEmpty, leavesOf, type Path } from './tree';
+import type { ChartValue, Translation } from './translation';
+import { isEmpty, isTree, type Path, valueAt } from './tree';
 
 /** Whether removing the prop at this path would widen access. */
 export function restrictsAccess({ release }: Translation, path: Path): boolean {
@@ -41,6 +41,8 @@ export function reportLostRestrictions(translation: Translation): void {
       !/^(true|yes|no|on|off|optional|\d+)$/i.test(String(value))
     )
       warn('not a boolean, and Helm treats any string as true: write true or false');
+    if (isExposed && hasComputedAnnotations(chartValue))
+      warn("import can't render annotations that may make the load balancer internal: write a map");
     if (typeof rule !== 'object' || !('omitted' in rule) || rule.omitted === 'without effect')
       continue;
     const text = JSON.stringify(value);
@@ -52,8 +54,10 @@ export function reportLostRestrictions(translation: Translation): void {
       warn("the release has no password, and import can't tell whether this sets one");
     else if (key.endsWith('networkPolicy.enabled') && !isOff(value) && isPolicyOpen(translation))
       warn('members and proxies share one NetworkPolicy, which is disabled: set networkPolicy');
-    else if (isExposed && hasSourceRanges(key, value))
+    else if (isExposed && hasSetting(chartValue, /loadBalancerSourceRanges$/))
       warn('the load balancer accepts any address: set loadBalancerSourceRanges in services');
+    else if (isExposed && hasSetting(chartValue, /loadBalancer(IP|Class)$/))
+      warn('without this, the load balancer may get a public address: check services');
   }
   // The values may be for a different chart, or a version newer than its table.
   const missing = [
@@ -69,10 +73,18 @@ export function reportLostRestrictions(translation: Translation): void {
       });
 }
 
-function hasSourceRanges(key: string, value: unknown): boolean {
-  return leavesOf(value, [key]).some(
-    (leaf) => /loadBalancerSourceRanges$/.test(leaf.path.join()) && !isEmpty(leaf.value),
+/** Whether one of the keys that a rule covers has this name, and is set. */
+function hasSetting({ key, value, leaves }: ChartValue, name: RegExp): boolean {
+  return leaves.some(
+    ({ below }) => name.test([key, ...below].join()) && !isEmpty(valueAt(value, below)),
   );
+}
+
+/** Whether annotations for a Service are a template, or contain a template or a variable. */
+function hasComputedAnnotations({ rule, value }: ChartValue): boolean {
+  const prop = typeof rule === 'object' && 'prop' in rule ? rule.prop : '';
+  if (!/^(services\.\w+\.)?annotations$/.test(prop)) return false;
+  return !isTree(value) || /[{$]\{/.test(JSON.stringify(value));
 }
 
 function isPolicyOpen(translation: Translation): boolean {

@@ -150,6 +150,16 @@ test.each([
   expect(dangers(imported(text.replace('$', JSON.stringify(sentinel))))).toEqual([key]);
 });
 
+test.each<[string, unknown]>([
+  ['master.service.annotations', 'example.com/internal: "true"'],
+  ['commonAnnotations', 'example.com/internal: "true"'],
+  ['master.service.annotations.internal', '{{ .Values.internal }}'],
+  ['master.service.loadBalancerIP', '10.0.0.7'],
+])('a load balancer that may have been internal is dangerous: %s', (key, value) => {
+  expect(dangers(of('bitnami/redis', balancer, at(key, value)))).toContain(key);
+  expect(dangers(of('bitnami/redis', at(key, value)))).toEqual([]);
+});
+
 const argo = (fields: Tree) => ({
   kind: 'Application',
   spec: { source: { helm: { valuesObject: sentinel, parameters: [fields] } } },
