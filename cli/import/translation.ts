@@ -69,8 +69,8 @@ export class Translation {
     }
     this.chartValues = Object.entries(range.keys).flatMap(([key, rule]) => {
       const { path, leaves } = found.get(key) ?? {};
-      const inValues = path &&
-        leaves && { key, rule, value: valueAt(values, path), leaves, isChartDefault: false };
+      const value = path && effective(rule, valueAt(values, path));
+      const inValues = leaves && { key, rule, value, leaves, isChartDefault: false };
       const missing = missingDefaults(range.defaults[key], inValues?.value);
       return [
         ...(inValues ? [inValues] : []),
@@ -240,6 +240,11 @@ export class Translation {
       isBelow(entry, prop) ? { ...entry, ...details } : entry,
     );
   }
+}
+
+/** In Helm, a blank value removes the default, so a blank `allowExternal` closes the policy. */
+function effective(rule: Rule, value: unknown): unknown {
+  return (rule === 'openPolicy' || rule === 'openMetrics') && isEmpty(value) ? false : value;
 }
 
 /** The fields that tell entries apart, in a fixed order. */

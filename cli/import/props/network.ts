@@ -1,3 +1,4 @@
+import type { InputName } from '../charts';
 import { isNotOff, isOn } from '../switch';
 import type { ChartValue, Translation } from '../translation';
 import { isEmpty, isTree, type Tree } from '../tree';
@@ -9,10 +10,13 @@ const USUAL_PORTS = [6379, 26379];
 export function network(translation: Translation, name: string): void {
   const enabled = translation.one('policy');
   const open = translation.one('openPolicy');
-  const clients = [translation.one('clientNamespaces'), translation.one('clientPods')];
+  const clients = [selector(translation, 'clientNamespaces'), selector(translation, 'clientPods')];
   const ingress = translation.all('ingress');
   const openMetrics = translation.one('openMetrics');
-  const scrapers = [translation.one('metricsNamespaces'), translation.one('metricsPods')];
+  const scrapers = [
+    selector(translation, 'metricsNamespaces'),
+    selector(translation, 'metricsPods'),
+  ];
   if (enabled && !isNotOff(enabled.value)) {
     translation.set('networkPolicy.enabled', false, enabled);
     for (const each of [open, ...clients, ...ingress, openMetrics, ...scrapers])
@@ -57,6 +61,14 @@ export function network(translation: Translation, name: string): void {
   } else
     for (const each of [openMetrics, ...scrapers])
       translation.addEntries(each, { outcome: 'default' });
+}
+
+/** An input's labels. A label with an empty value is valid, and omitting it would select more. */
+function selector(translation: Translation, input: InputName): ChartValue | undefined {
+  const withEmptyValue = translation.chartValues.find(
+    ({ rule, value }) => rule === input && isTree(value) && Object.values(value).includes(''),
+  );
+  return withEmptyValue ?? translation.one(input);
 }
 
 /** Builds a peer from namespace and pod labels. */

@@ -236,6 +236,23 @@ test('a NetworkPolicy admits a peer to the server or the metrics only if the rul
   );
 });
 
+test.each([null, ''])('allowExternal: %j closes the NetworkPolicy, as in Helm', (allowExternal) => {
+  const { release } = of('bitnami/redis', { networkPolicy: { allowExternal } });
+  expect(release).toHaveProperty('networkPolicy.allowFrom', [{ pods: { 'redis-client': 'true' } }]);
+});
+
+test('a label with an empty value still restricts a peer', () => {
+  const networkPolicy = {
+    allowExternal: false,
+    ingressNSMatchLabels: { team: 'shop' },
+    ingressNSPodMatchLabels: { client: '' },
+  };
+  const { release } = of('bitnami/redis', { networkPolicy });
+  expect(valueAt(release, ['networkPolicy', 'allowFrom'])).toContainEqual({
+    podsInNamespaces: { namespaceLabels: { team: 'shop' }, labels: { client: '' } },
+  });
+});
+
 test('the report names each user that is left out or loses permissions', () => {
   const users = [
     { username: 'writer', password: 'a', keys: '%W~log:*' },
