@@ -18,8 +18,8 @@ export function restrictsAccess({ release }: Translation, path: Path): boolean {
 const RESTRICTION =
   /aclfile|rename-command|\bacl\s+setuser|--user\b|--tls-|NetworkPolicy|AuthorizationPolicy|PeerAuthentication|tcp-request\s+\w+\s+reject/i;
 
-/** The inputs that toggle a security feature. */
-const SWITCHES = /^(auth|sentinelAuth|sentinelPasswordEnabled|acl|policy|tlsClients)$/;
+/** The inputs that toggle a security feature, or persistence. */
+const SWITCHES = /^(auth|sentinelAuth|sentinelPasswordEnabled|acl|policy|tlsClients|persistence)$/;
 
 /**
  * Marks as dangerous every dropped value that may have restricted access. This is a safety net

@@ -125,6 +125,7 @@ test.each<[string, string, unknown, Tree?]>([
   ['bitnami/redis', 'sentinel.configuration', 'requirepass a', sentinel],
   ['redis-ha', 'password', 'a', { replicas: 3 }],
   ['redis-ha', 'sentinel.tlsPort', 26379],
+  ['redis-ha', 'persistentVolume.enabled', 'false'],
   ['redis-ha', 'haproxy.tls.enabled', true, at('haproxy.enabled', true)],
   ['redis-ha', 'haproxy.networkPolicy.enabled', true, at('haproxy.enabled', true)],
   ['valkey-io/valkey', 'tls.volume.projected', 'a', at('tls.enabled', true)],
