@@ -1,7 +1,7 @@
 import type { VersionRange } from '../charts';
 import { isOn } from '../switch';
 import type { Translation } from '../translation';
-import { valueAt } from '../tree';
+import { isEmpty, valueAt } from '../tree';
 
 /** The memory limits of Bitnami's presets: common, templates/_resources.tpl. */
 const PRESETS: { readonly [preset: string]: string } = {
@@ -44,6 +44,13 @@ export function members(translation: Translation, { isStandalone }: VersionRange
       translation.addEntry('members', { outcome: 'taken over', prop: 'members' }, true);
     return;
   }
+  if (!sentinel && !translation.hasInput('replicas') && dependsOnSentinel(translation))
+    translation.addEntry('sentinel.enabled', {
+      outcome: 'dangerous',
+      why:
+        "import assumed true, but the chart's default is false, and then the master's storage " +
+        'and configuration apply: set it, and import again',
+    });
   for (const each of [architecture, sentinel]) {
     if (each?.value === 'cluster')
       translation.addEntries(each, {
@@ -58,6 +65,14 @@ export function members(translation: Translation, { isStandalone }: VersionRange
         why: 'every release has Sentinel and automatic failover',
       });
   }
+}
+
+/** Bitnami's keys that decide what the master keeps in only one mode: with or without Sentinel. */
+const OF_ONE_MODE =
+  /^(master|primary|(replica|slave)\.(persistence\.enabled|configuration|configmap|extraFlags)|sentinel\.persistentVolumeClaimRetentionPolicy\.whenDeleted)$/;
+
+function dependsOnSentinel({ chartValues }: Translation): boolean {
+  return chartValues.some(({ key, value }) => OF_ONE_MODE.test(key) && !isEmpty(value));
 }
 
 /** The advice for adding failover to a single-member release. */

@@ -376,3 +376,14 @@ test.each([true, false])('keepNames %s decides about the warning of shared names
   const { steps } = imported(bitnami, { keepNames });
   expect(steps.some((step) => step.includes("the chart's Services"))).toBe(keepNames);
 });
+
+test.each([
+  'replica: { persistence: { enabled: false } }',
+  'master: { persistence: { existingClaim: shop } }',
+])('assuming Sentinel is dangerous with %s', (text) => {
+  const outcomes = (sentinel: string) =>
+    outcomesOf(imported(sentinel + text, { chart: 'bitnami/redis' }), 'sentinel.enabled');
+  expect(outcomes('sentinel: { quorum: 2 }\n')).toEqual(['dangerous']);
+  expect(outcomes(bitnami)).toEqual(['default']);
+  expect(outcomes('')).toEqual([]);
+});
