@@ -73,7 +73,7 @@ const REDIS: Keys = {
   tlsReplication: unneeded('with TLS, all connections are encrypted'),
   masterGroupName: text('masterName'),
   config: 'redisConf',
-  customConfig: 'memberConf',
+  customConfig: 'redisConf',
   disableCommands: 'disabledCommands',
   ...underKey('resources', resources('resources.redis')),
   podAnnotations: stringMap('pod.annotations'),

@@ -12,7 +12,7 @@ export interface Configuration {
 export function configurationOf(translation: Translation): Configuration {
   const lines = (value: ChartValue) => linesOf(value);
   // Chart defaults come first.
-  const common = translation.all('redisConf').reverse().flatMap(lines);
+  const common = commonValues(translation).reverse().flatMap(lines);
   const variables = (input: 'env' | 'sentinelEnv') =>
     translation.chartValues.filter(({ rule }) => rule === input).flatMap(ofVariables);
   return {
@@ -29,6 +29,18 @@ export function configurationOf(translation: Translation): Configuration {
     ]),
     sentinel: [...translation.all('sentinelConf').flatMap(lines), ...variables('sentinelEnv')],
   };
+}
+
+/** The values with redis.conf. In redis-ha, `redis.customConfig` replaces `redis.config`. */
+function commonValues(translation: Translation): ChartValue[] {
+  const all = translation.all('redisConf');
+  const custom = all.find(({ key }) => key === 'redis.customConfig');
+  if (custom === undefined) return all;
+  const why = `${custom.key} replaces it`;
+  for (const each of all)
+    if (each !== custom && !each.isChartDefault)
+      translation.addEntries(each, { outcome: 'without effect', why });
+  return [custom];
 }
 
 /** The directives that decide which data a server keeps. */

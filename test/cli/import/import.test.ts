@@ -387,3 +387,11 @@ test.each([
   expect(outcomes(bitnami)).toEqual(['default']);
   expect(outcomes('')).toEqual([]);
 });
+
+test("redis-ha's customConfig replaces config, and with it the eviction policy", () => {
+  const text = 'redis: { customConfig: maxmemory 100mb, config: { hz: 20 } }';
+  const found = imported(text, { chart: 'redis-ha' });
+  expect(found.release).toHaveProperty('maxmemory', '100Mi');
+  expect(found.release).not.toHaveProperty('maxmemoryPolicy');
+  expect(outcomesOf(found, 'redis.config.hz')).toEqual(['without effect']);
+});
