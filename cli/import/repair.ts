@@ -34,7 +34,7 @@ export function repair(translation: Translation): string {
     const changes = times === 0 ? changesFor(refusal, translation) : {};
     if (path.length === 0) refuse(refusal);
     if (restrictsAccess(translation, path) || path[0] === 'engine')
-      keepClosed(translation, times > 1 ? path.slice(0, 1) : path, why);
+      keepClosed(translation, times > 1 && !isElement(path) ? path.slice(0, 1) : path, why);
     else if (times > 1) translation.drop(path.slice(0, 1), { outcome, why });
     else if (refusal.reserved) translation.drop(path, { outcome, why });
     else if (Object.keys(changes).length === 0) remove(translation, path, why);
@@ -76,6 +76,11 @@ function keepClosed(translation: Translation, path: readonly string[], problem: 
       if (key !== 'name') translation.drop([...list, key], danger('the Service is not exposed'));
     translation.set(list, translation.get(list) ?? {});
   } else translation.drop(path, danger('it is omitted'));
+}
+
+/** Whether a path is in a peer or user. The next one takes its index, and may fail the same way. */
+function isElement(path: readonly string[]): boolean {
+  return /^\d+$/.test(path[path[0] === 'auth' ? 3 : 2] ?? '');
 }
 
 /** Whether the release would work in a known namespace. */

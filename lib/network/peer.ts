@@ -103,8 +103,10 @@ export class Peer {
       const terms = Object.values(peer[field] ?? {});
       if (terms.length > 0 && terms.every((term) => Object.keys(term ?? {}).length === 0))
         refuseEmpty(`peer.${field}`, `write ${field}: {}`);
+      checkSelector(`peer.${field}`, peer[field]);
     }
     if (peer.ipBlock) checkCidr('peer.ipBlock.cidr', peer.ipBlock.cidr);
+    for (const cidr of peer.ipBlock?.except ?? []) checkCidr('peer.ipBlock.except', cidr);
     if (kinds === 1) return new Peer(JSON.parse(JSON.stringify(peer)));
     return refuse({
       prop: 'peer',
@@ -145,6 +147,13 @@ function selector(prop: string, labels?: StringMap): k8s.LabelSelector {
   if (Object.keys(labels).length === 0)
     refuseEmpty(prop, 'use pods, podsIn or podsAnywhere without labels');
   return { matchLabels: { ...userLabels(prop, labels, {}) } };
+}
+
+/** If Kubernetes rejects a policy, `kubectl apply` still creates the pods, without that policy. */
+function checkSelector(prop: string, given?: k8s.LabelSelector): void {
+  userLabels(`${prop}.matchLabels`, given?.matchLabels ?? {}, {});
+  for (const { key, values } of given?.matchExpressions ?? [])
+    for (const value of values ?? []) userLabels(`${prop}.matchExpressions`, { [key]: value }, {});
 }
 
 /** An empty map is usually computed, such as the `matchLabels` of a cdk8s-plus Job. */

@@ -254,6 +254,14 @@ test('a label with an empty value still restricts a peer', () => {
   });
 });
 
+test('peers with templates are omitted, and the others stay', () => {
+  const peer = (app: string) => ({ podSelector: { matchLabels: { app } } });
+  const from = ['{{ .a }}', '{{ .b }}', '{{ .c }}', 'shop'].map(peer);
+  const found = of('valkey-io/valkey@0.9.0', { networkPolicy: { ingress: [{ from }] } });
+  expect(found.release).toHaveProperty('networkPolicy.allowFrom', [{ of: peer('shop') }]);
+  expect(dangers(found)).toContain('networkPolicy.ingress');
+});
+
 test('the report names each user that is left out or loses permissions', () => {
   const users = [
     { username: 'writer', password: 'a', keys: '%W~log:*' },
