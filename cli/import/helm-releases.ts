@@ -95,11 +95,13 @@ function ofArgo(document: Tree, at: Path, parse: Parse): HelmRelease[] {
   return all.flatMap(([key, source]): HelmRelease[] => {
     const helm = tree(source.helm);
     const variables = valueAt(source, ['plugin', 'env']);
+    const embedded = parsed(helm.values, parse);
     const sections = [
       ...(Array.isArray(variables)
         ? variables.map((each) => sectionOf(parsed(valuesIn(tree(each)), parse), 'plugin.env'))
         : []),
-      sectionOf(parsed(helm.values, parse), 'helm.values'),
+      // Argo CD ignores `values` if `valuesObject` is set.
+      sectionOf(helm.valuesObject ? undefined : embedded, 'helm.values'),
       sectionOf(helm.valuesObject, 'helm.valuesObject'),
       sectionOf(parameters(helm.parameters), 'helm.parameters'),
     ].filter(({ values }) => Object.keys(values).length > 0);

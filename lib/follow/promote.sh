@@ -84,6 +84,12 @@ promote() {
   in_parallel "$MEMBERS" attach "$1"
 }
 
+# A primary that rejects our password, after a rotation for example, is not gone.
+is_primary_running() {
+  local reason
+  reason=$(live_source) || echo "$reason" | grep -qE 'WRONGPASS|NOAUTH'
+}
+
 main() {
   local argument pod='' allows_two_masters=no is_dry_run=no copies reason
   for argument in "$@"; do
@@ -94,8 +100,8 @@ main() {
     esac
   done
   ! is_monitored || refuse 'this release already has a master'
-  if [ "$allows_two_masters" = no ] && live_source > /dev/null; then
-    refuse 'the primary site has a master, and its clients would keep writing. Stop it first,' \
+  if [ "$allows_two_masters" = no ] && is_primary_running; then
+    refuse 'the primary site is running, and its clients would keep writing. Stop it first,' \
       'or add --two-masters: each site then has its own data.'
   fi
 

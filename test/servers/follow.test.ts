@@ -318,6 +318,9 @@ describe('a standby whose pods restart after the source is lost', () => {
       10,
       async () => (await release.ask(2, (redis) => redis.dbsize())) === 3,
     );
+    for (const host of servers.hosts)
+      await release.askAt(host, 6379, (redis) => redis.config('SET', 'requirepass', 'rotated'));
+    expect(await run('promote.sh', 'redis-2')).toContain('--two-masters');
     await servers.close();
     await Promise.all([release.stop(0), release.stop(2)]);
     await release.loseVolume(0);

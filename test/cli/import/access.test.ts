@@ -191,6 +191,15 @@ test('broken values in a string are refused, not skipped', () => {
   expect(refusal(() => imported(text))).toMatch(/^the embedded values:1:/);
 });
 
+test('values that Argo CD ignores do not remove the password', () => {
+  const helm = {
+    values: 'auth: { enabled: false }',
+    valuesObject: { sentinel: { enabled: true } },
+  };
+  const { release } = of('bitnami/redis', { kind: 'Application', spec: { source: { helm } } });
+  expect(release).not.toHaveProperty('auth.none');
+});
+
 test('a chart without Sentinel gets no Sentinel without a password', () => {
   const { release } = of('bitnami/redis', { auth: { sentinel: false } });
   expect(release).not.toHaveProperty('auth');
