@@ -75,7 +75,7 @@ export const RELEASE_ARGUMENT = { '[name]': 'the release; optional if the namesp
 
 /** The `--output` option, for commands with machine-readable results. */
 export const JSON_OPTION = {
-  '-o, --output <format>': { description: 'print for scripts', choices: ['json'] },
+  '-o, --output <format>': { description: 'output format', choices: ['json'] },
 };
 
 export const jsonOf = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;

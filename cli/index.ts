@@ -93,7 +93,7 @@ function programOf(terminal: Terminal, action: Action): Commander {
     .version(PACKAGE.version, '--version', 'print the version')
     .helpOption('-h, --help', 'show help; each command has its own')
     .commandsGroup('Help:')
-    .helpCommand('help [command]', 'Show the help of a command')
+    .helpCommand('help [command]', 'Show help for a command')
     .addHelpText('after', EXIT_CODES)
     .configureHelp({
       helpWidth: HELP_WIDTH,

@@ -194,7 +194,7 @@ export interface RedisProps extends ReleaseProps {
    * Services. Run `take-over.sh` to promote a member.
    *
    * @default - the release has its own master
-   * @constraint the release's engine must be able to read the source's data format; not together
+   * @constraint the release's engine must be able to read the source's data format; incompatible
    * with `backup`, `restore`, `copy` or `verification`
    */
   readonly migration?: MigrationProps;
@@ -205,7 +205,7 @@ export interface RedisProps extends ReleaseProps {
    * the CLI's `promote` command to promote it.
    *
    * @default - the release has its own master
-   * @constraint not together with `migration`, `restore`, `copy` or `verification`; `backup` works
+   * @constraint incompatible with `migration`, `restore`, `copy` or `verification`; `backup` works
    */
   readonly standby?: StandbyProps;
 }

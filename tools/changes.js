@@ -8,9 +8,9 @@ const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md
 
 const INTRODUCTION = `# Changes to an installed release
 
-Every change to a prop either **rolls**, **needs steps**, or **can't be done**. \`apply\` finds
-the rows that match your change, and performs their steps. Before it asks for confirmation, it lists
-the steps that only you can do, such as updating clients.
+A prop change either **rolls** (a rolling update is enough), **needs steps**, or
+**can't be done**. \`apply\` performs the steps for your change. Before asking for confirmation, it
+lists those that only you can do, such as updating clients.
 
 With Argo CD or Flux, follow the steps manually. \`diff\` prints them with the commands for your
 release, and exits with code 2 unless the change rolls. See

@@ -14,7 +14,7 @@ Run it as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global inst
 to a cluster use your \`kubectl\` and your permissions. \`-n\`, \`--context\` and \`--kubeconfig\` work
 with every command, anywhere on the line.
 
-A command that changes a release names the cluster and the namespace, and asks first. Without a
+Before changing a release, a command shows the cluster and namespace, and asks first. Without a
 terminal it needs \`--yes\`. Results go to standard output, and progress to standard error.`;
 
 /**

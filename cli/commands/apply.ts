@@ -20,7 +20,7 @@ export const apply: Command = {
   name: 'apply',
   summary: 'Install or change a release',
   description:
-    'Install or change a release: show what changes, ask, apply, and wait for the pods. It performs the steps that a change needs, such as enlarging volumes, removing members, or restarting all pods for users or TLS. It creates missing passwords and a missing backup PVC, and deletes objects that the release no longer has.\n\nIf it is interrupted, run it again to continue. It does not change a release that Argo CD, Flux or Helm manages.',
+    'Install or change a release: preview, confirm, apply, and wait for the pods. It performs any extra steps, such as expanding volumes, removing members, or restarting all pods for an auth or TLS change. It creates missing passwords and a missing backup PVC, and deletes objects that the release no longer has.\n\nIf it is interrupted, run it again to continue. It does not change a release that Argo CD, Flux or Helm manages.',
   arguments: { '<file>': 'a release file, or manifests from synth or cdk8s' },
   options: {
     '--create-namespace': 'with --yes, create the namespace if it does not exist',

@@ -32,9 +32,9 @@ const STUCK_SECONDS = 120;
 
 const create: Command = {
   name: 'create',
-  summary: 'Make a backup now',
+  summary: 'Take a backup now',
   description:
-    'Make a backup now, as the schedule would: test-restore it, put it in the store, and delete backups beyond the retention. If one is running already, wait for that one.',
+    'Run the scheduled backup now: create it, test-restore it, upload it, and prune old backups. If a backup is already running, wait for it instead.',
   arguments: RELEASE_ARGUMENT,
   options: {
     '--accept-fewer-keys': 'keys were deleted on purpose: make this backup the new baseline',
@@ -136,7 +136,7 @@ const list: Command = {
   name: 'list',
   summary: 'List the backups in the store',
   description:
-    'List the backups of a release, newest first, each named by its time in UTC. A temporary pod reads them from the store itself, so you need no access to the store.',
+    'List the backups of a release, newest first, named by UTC timestamp. A temporary pod reads the store, so you do not need access to it.',
   arguments: RELEASE_ARGUMENT,
   options: { '--all': 'include the files of other releases and clusters', ...JSON_OPTION },
   examples: { 'Find the backup to restore': 'backup list -n shop' },
@@ -222,6 +222,6 @@ async function fromStore(
 export const backup: CommandGroup = {
   name: 'backup',
   summary: 'Create, list and download backups',
-  description: 'Create, list and download backups. The command restore brings one back.',
+  description: 'Create, list and download backups. To load one, use restore.',
   commands: [create, list, download],
 };

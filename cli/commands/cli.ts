@@ -15,12 +15,12 @@ const CLIENT = ['sh', '/etc/redis/cli.sh'];
 export const cli: Command = {
   name: 'cli',
   summary: 'Run redis-cli on the current master',
-  description: `Run redis-cli or valkey-cli in the pod of the current master, with the TLS settings of the release, authenticated as the internal user, which can run every command. Everything after -- goes to redis-cli.
+  description: `Run redis-cli or valkey-cli in the current master's pod. It uses the release's TLS settings and logs in as the internal user, which can run any command. Everything after -- goes to redis-cli.
 
-Without a command it is interactive, or reads commands from standard input and prints the replies as a terminal would. Unless it is interactive, an error reply gives exit code 1.`,
+Without a command, it opens a prompt, or reads commands from standard input and prints replies as a terminal would. In non-interactive use, it exits with code 1 on an error reply.`,
   usage: '[options] [name] [-- command...]',
   arguments: RELEASE_ARGUMENT,
-  options: { '--replica': 'connect to a replica that is ready, not to the master' },
+  options: { '--replica': 'connect to a ready replica instead of the master' },
   passesOn: true,
   examples: {
     'Open a prompt': 'cli -n shop',

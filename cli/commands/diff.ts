@@ -9,10 +9,10 @@ export const diff: Command = {
   name: 'diff',
   summary: 'Show what applying manifests would change',
   description:
-    'Show what applying manifests would change, and whether the change rolls, needs steps, or cannot be done. The exit code is 2 unless it rolls.',
+    'Show what applying manifests would change. Exits with code 0 if a rolling update is enough, or 2 if the change needs steps or is impossible.',
   usage: '[options] [old] <new>',
   arguments: {
-    '[manifests...]': 'files that synth has written; a single file is compared with the cluster',
+    '[manifests...]': 'output files from synth; a single file is compared with the cluster',
   },
   examples: {
     'Compare with the cluster': 'diff redis.k8s.yaml -n shop',

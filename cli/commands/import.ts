@@ -13,31 +13,30 @@ const FORMS: { readonly [form: string]: typeof releaseFile } = {
 /** Converts a chart's values into a release. */
 export const importCommand: Command = {
   name: 'import',
-  summary: 'Convert the values of a Helm chart to a release file',
-  description: `Convert the values of a Helm chart to a release file, and report on standard error what becomes of each key. The exit code is 2 until every dangerous key is accepted.
+  summary: 'Convert Helm chart values to a release file',
+  description: `Convert Helm chart values to a release file, and report on standard error how each key was handled. The exit code is 2 until you accept every dangerous key.
 
 Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
   usage: '[options] <values...>',
   arguments: {
     '[values...]':
-      'values files, of which later ones override earlier ones; a HelmRelease; an Application; or - for standard input',
+      'values files (later files take precedence), a HelmRelease, an Application, or - for standard input',
   },
   options: {
     '--chart <name>':
-      'the chart, optionally with its version, as in bitnami/redis@18.4.0 (default: recognized by its keys)',
+      'the chart, optionally with its version, as in bitnami/redis@18.4.0 (default: detected from the keys)',
     '--names <which>': {
       description:
-        'by default, keep the names of the Services, the master and the Secret, so that applications change nothing',
+        'by default, keep the Service, master and Secret names, so applications need no changes',
       choices: ['keep', 'new'],
     },
-    '--as <form>': { description: 'what to write', choices: Object.keys(FORMS) },
+    '--as <form>': { description: 'output format', choices: Object.keys(FORMS) },
     '--accept <key>': { description: 'accept a dangerous key; repeatable', repeatable: true },
     '-o, --output <file>': 'write the release to this new file',
     '--report <file>': 'write the report to this file',
   },
   examples: {
-    'Convert the values that helm get values has written':
-      'import values.yaml --output release.yaml',
+    'Convert the output of helm get values': 'import values.yaml --output release.yaml',
     'Write a cdk8s app instead': 'import values.yaml --as typescript --output main.ts',
   },
   run: async (files, options) => {

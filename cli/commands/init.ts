@@ -11,7 +11,7 @@ export const init: Command = {
   summary: 'Write a starter release file',
   description: 'Write a release file with the most common settings and their defaults.',
   arguments: { '[file]': 'the file to write (default: release.yaml)' },
-  examples: { 'Write release.yaml for the namespace shop': 'init -n shop' },
+  examples: { 'Write release.yaml for the shop namespace': 'init -n shop' },
   run: async ([file = 'release.yaml'], { namespace }) => {
     const text = namespace
       ? RELEASE.replace('# namespace: shop', () => `namespace: ${JSON.stringify(namespace)}`)

@@ -25,19 +25,19 @@ const AGREE_SECONDS = 120;
 export const promote: Command = {
   name: 'promote',
   summary: 'Promote a standby, or a copy when the master is lost',
-  description: `Give a master to a release that has none: a standby whose primary is gone, or a release whose last master is lost for good. The new master's data overwrites all other members.
+  description: `Promote a member when there is no master: in a standby whose primary is gone, or after the last master is lost for good. The new master's data overwrites all other members.
 
-It shows every member's copy, and you pick one. It proposes a pod only for a standby in which one copy is known to contain all the others. To move a healthy master, use switchover.`,
+It shows each member's copy of the data, and you pick one. It suggests one only for a standby, if that copy is known to have all the data. To move a healthy master, use switchover.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '--to <pod>': 'the member whose copy is kept',
-    '--two-masters': 'promote a standby although its primary still has a master',
+    '--two-masters': 'promote a standby even if its primary still has a master',
     ...JSON_OPTION,
   },
   changes: true,
   examples: {
     'Compare the copies, and pick one': 'promote -n shop',
-    'Keep the copy of redis-2': 'promote -n shop --to redis-2',
+    'Keep the copy on redis-2': 'promote -n shop --to redis-2',
   },
   run: async ([name], { to, twoMasters, output }, session) => {
     const { terminal } = session;

@@ -14,13 +14,13 @@ const LOG_LINES = 5000;
 /** Collects diagnostics for a bug report. */
 export const report: Command = {
   name: 'report',
-  summary: 'Write one archive for a bug report',
-  description: `Write an archive with the versions, the status, the objects, the events, INFO and the logs of a release. It changes nothing on the cluster.
+  summary: 'Write an archive for a bug report',
+  description: `Write an archive of a release's versions, status, objects, events, INFO output and logs. It changes nothing on the cluster.
 
-The archive has no Secrets, no keys or values, and no logs of your own sidecars. The Secrets of the release are read only to mask their values wherever they appear. It does have names and addresses: look through it before you publish it.`,
+The archive has no Secrets, no keys or values, and no logs from your own sidecars. Secrets are read solely to redact their values. The archive does contain names and addresses, so review it before you share it.`,
   arguments: RELEASE_ARGUMENT,
   options: { '-o, --output <file>': 'the archive (default: NAME-report-TIME.tar.gz)' },
-  examples: { 'Write the archive into the current folder': 'report -n shop' },
+  examples: { 'Write the archive to the current folder': 'report -n shop' },
   run: async ([name], { output }, { kubectl, terminal }) => {
     const release = await findRelease(kubectl, name);
     const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '');

@@ -31,15 +31,15 @@ interface Origin {
 export const restore: Command = {
   name: 'restore',
   summary: 'Replace the data with a backup or a dump.rdb',
-  description: `Replace all data of a running release with a backup from its store, or with a local RDB file. The release keeps its name, addresses and passwords, so applications need no change.
+  description: `Replace all data in a running release with a backup from its store, or with a local RDB file. The release keeps its name, addresses and passwords, so applications need no changes.
 
-Before anything is deleted, a temporary pod as large as a member proves that the file loads, and the current data is saved as a file on this machine. Writes fail from the start of that download until the new data is in place.`,
+Before anything is deleted, a temporary pod the size of a member checks that the file loads, and the current data is saved as a file on this machine. Writes fail from the start of that download until the new data is in place.`,
   arguments: {
     '<backup>': 'a name from backup list, "latest", or a local file',
     ...RELEASE_ARGUMENT,
   },
   options: {
-    '--save-to <file>': 'for the current data (default: NAME-before-restore-TIME.rdb)',
+    '--save-to <file>': 'save the old data here (default: NAME-before-restore-TIME.rdb)',
     ...JSON_OPTION,
   },
   changes: true,

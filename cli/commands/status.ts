@@ -15,7 +15,7 @@ export const status: Command = {
   name: 'status',
   summary: 'Show the master, each member, and what is wrong',
   description:
-    'Show a release on one screen: the master, each member, and the causes of any problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update; a warning about the version does not count.',
+    'Show a release on one screen: the master, each member, and the causes of any problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update; version warnings do not count.',
   arguments: RELEASE_ARGUMENT,
   options: {
     '-A, --all-namespaces': 'show one line for each release on the cluster',
@@ -23,7 +23,7 @@ export const status: Command = {
     ...JSON_OPTION,
   },
   examples: {
-    'Show the release in the namespace shop': 'status -n shop',
+    'Show the release in the shop namespace': 'status -n shop',
     'List the releases on another cluster': 'status -A --context production',
   },
   run: async ([name], { output, watch, allNamespaces }, { kubectl, terminal }) => {

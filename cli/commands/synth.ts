@@ -12,7 +12,7 @@ export const synth: Command = {
   description: 'Render release files to plain manifests, for kubectl apply or GitOps.',
   usage: '[options] <file...>',
   arguments: { '[file...]': 'a release file, a folder of them, or - for standard input' },
-  options: { '-o, --output <file>': 'write to this file, not to standard output' },
+  options: { '-o, --output <file>': 'write to this file instead of stdout' },
   examples: { 'Render a release for Git': 'synth release.yaml --output redis.k8s.yaml' },
   run: async (files, { output }) => {
     if (files.length === 0)

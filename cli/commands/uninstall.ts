@@ -23,9 +23,9 @@ interface Kept {
 export const uninstall: Command = {
   name: 'uninstall',
   summary: 'Remove a release, keeping its data by default',
-  description: `Delete every object of a release, including the ConfigMaps of earlier revisions and its Jobs. The PVCs with the data and the Secrets stay and are listed, so that applying the release again brings the data back.
+  description: `Delete all of a release's objects, including its Jobs and old ConfigMaps. The data PVCs and the Secrets are kept and listed, so applying the release again brings the data back.
 
---delete-data also deletes the members' PVCs, the Secrets that apply created, and a certificate that the release requested. Backups always stay. So does a Secret that you created, or that another workload in the namespace uses.`,
+--delete-data also deletes the members' PVCs, the Secrets that apply created, and a certificate that the release requested. It never deletes backups, or Secrets that you created or that another workload in the namespace uses.`,
   arguments: RELEASE_ARGUMENT,
   options: { '--delete-data': 'also delete the data and generated Secrets', ...JSON_OPTION },
   changes: true,

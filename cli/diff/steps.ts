@@ -62,10 +62,10 @@ export const STEPS = {
     text: 'Stop using the commands, options and data types that the new engine lacks. From Redis 8 to Redis 7, also stop sending HINCRBYFLOAT until the rollout has finished: it is replicated as HSETEX.',
   },
   'check-source': {
-    text: 'Check that the new source has the data that you want. It overwrites the data of this release.',
+    text: 'Check that the new source has the data that you want. It overwrites all data in this release.',
   },
   'check-ca': {
-    text: 'Check that the old and the new certificate have the same CA. To change the CA, see docs/how-to/bring-your-own-certificates.md.',
+    text: 'Check that the old and new certificates have the same CA. To change the CA, see docs/how-to/bring-your-own-certificates.md.',
   },
   'client-certificates': { text: "Give every client a certificate from the release's CA." },
   'create-secrets': {
@@ -125,7 +125,7 @@ export const STEPS = {
       ),
   },
   'scale-down': {
-    text: 'Remove the extra pods before the apply, so that no new Sentinel learns of them.',
+    text: 'Remove the extra pods before applying, so that no new Sentinel discovers them.',
     actions: (change) => [
       { kind: 'scale', replicas: change.after.members, removes: removedOf(change) },
     ],
@@ -140,17 +140,17 @@ export const STEPS = {
       })),
   },
   'orphan-pods': {
-    text: 'Delete the StatefulSet, but not its pods. The apply recreates it.',
+    text: 'Delete the StatefulSet, but not its pods. Applying recreates it.',
     actions: () => [{ kind: 'orphan-pods' }],
   },
   'delete-jobs': {
     text:
-      'Delete the Job. The apply recreates it, and it runs again. If a restore or a copy has ' +
+      'Delete the Job. Applying recreates it, and it runs again. If a restore or a copy has ' +
       'completed, remove its prop instead.',
     actions: (change) => [{ kind: 'delete', objects: changedJobs(change).map(referenceOf) }],
   },
   'delete-services': {
-    text: 'Delete the Service. The apply recreates it, with a new address.',
+    text: 'Delete the Service. Applying recreates it, with a new address.',
     actions: (change) => [{ kind: 'delete', objects: reclassedServices(change).map(referenceOf) }],
   },
   apply: {

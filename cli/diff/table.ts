@@ -128,7 +128,7 @@ export const TABLE: readonly Row[] = [
       '{copy,verification}',
     ],
     verdict: 'rolls',
-    why: 'Clients of a proxy reconnect when its pods are replaced. `kubectl apply` deletes nothing: `diff` lists the objects that you have to delete.',
+    why: 'Clients reconnect when proxy pods are replaced. `kubectl apply` deletes nothing: `diff` lists the objects that you have to delete.',
   },
   {
     id: 'failover',
@@ -137,7 +137,7 @@ export const TABLE: readonly Row[] = [
       'failover.{quorum,downAfter,timeout,minReplicasToWrite,minReplicasMaxLag,allowMinorityWrites}',
     ],
     verdict: 'rolls',
-    why: 'Members with the old and the new settings work together.',
+    why: 'The old and new settings can coexist during the rollout.',
   },
   {
     id: 'all-replicas-required',
@@ -198,7 +198,7 @@ export const TABLE: readonly Row[] = [
     ],
     verdict: 'steps',
     steps: ['copy-passwords', 'apply', 'wait'],
-    why: 'If the value differs, old and new members reject each other, or their clients.',
+    why: 'If the passwords differ, old and new members reject each other or clients.',
     when: (change) => movedPasswords(change).length > 0,
   },
   {
@@ -218,7 +218,7 @@ export const TABLE: readonly Row[] = [
     verdict: 'steps',
     steps: ['create-secrets', 'apply', 'wait'],
     why:
-      'A pod does not start until all its keys exist. If they are already on the cluster, a ' +
+      'A pod does not start until all its Secret keys exist. If they already do, a ' +
       'rolling update is enough.',
     when: (change) => missingSecrets(change).length > 0,
   },
@@ -305,7 +305,7 @@ export const TABLE: readonly Row[] = [
     title: 'Rename a release, or move it to another namespace',
     props: ['name'],
     verdict: 'impossible',
-    why: 'The apply creates a second, empty release. The old one keeps running, with the data.',
+    why: 'Applying creates a second, empty release. The old one keeps running, with the data.',
     instead: 'Keep both, and move the data: docs/how-to/move-a-running-redis.md.',
     when: (change) => !change.pairs.some(({ after }) => after.kind === 'StatefulSet'),
   },
@@ -316,7 +316,7 @@ export const TABLE: readonly Row[] = [
     title: 'Lower the memory limit, with room for the data',
     props: MEMORY,
     verdict: 'rolls',
-    why: 'The memory in use is at least 10% below the new `maxmemory`.',
+    why: 'Memory usage is at least 10% below the new `maxmemory`.',
     when: (change) => {
       const used = lowersMemory(change) ? change.cluster?.usedMemory(change.before) : undefined;
       if (used === undefined || used * HEADROOM > change.after.maxmemory) return false;
@@ -361,7 +361,7 @@ export const TABLE: readonly Row[] = [
     title: 'Remove a module',
     props: ['modules', 'redisConfig'],
     verdict: 'impossible',
-    why: 'A server without the module cannot load any data that the module has written, and manifests do not show whether there is any.',
+    why: "A server without the module cannot load the module's data, and the manifests do not show whether such data exists.",
     instead: `Keep the module. Or delete its keys first, then ${COPY}`,
     when: ({ before, after }) => modulesOnlyIn(before, after),
   },
@@ -371,7 +371,7 @@ export const TABLE: readonly Row[] = [
     props: ['redisConfig'],
     verdict: 'steps',
     steps: ['empty-databases', 'rewrite-aof', 'apply', 'wait'],
-    why: 'A server cannot load data that refers to a database that it does not have.',
+    why: 'A server cannot load data for a database that no longer exists.',
     when: ({ before, after }) =>
       after.databases < before.databases && `${before.databases} -> ${after.databases}`,
   },
@@ -381,7 +381,7 @@ export const TABLE: readonly Row[] = [
     props: ['redisConfig'],
     verdict: 'steps',
     steps: ['stop-commands', 'rewrite-aof', 'apply', 'wait'],
-    why: 'A server cannot replay or replicate a command under a name that it does not know.',
+    why: 'A server cannot replay or replicate a command whose name it does not recognize.',
     when: (change) => renamedCommands(change).join(', ').toUpperCase(),
   },
   {
@@ -389,7 +389,7 @@ export const TABLE: readonly Row[] = [
     title: 'Turn persistence on, or switch between append-only file and snapshots',
     props: ['redisConfig'],
     verdict: 'rolls',
-    why: 'Each new pod copies the data from the master. Do not delete all pods during this rollout. Snapshots alone lose the latest writes when all pods crash.',
+    why: 'Each new pod copies the data from the master. Do not delete all pods during this rollout. With only snapshots, recent writes are lost if all pods crash.',
     when: (change) =>
       changesPersistence(change) && change.after.persistence !== 'none' && change.after.members > 1,
   },
@@ -447,7 +447,7 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine with the same data format',
     props: ['engine'],
     verdict: 'rolls',
-    why: 'This covers patch releases, other images of one version, and upgrades within one format: docs/reference/engines.md.',
+    why: 'This covers patch releases, other images of the same version, and same-format upgrades: docs/reference/engines.md.',
   },
   {
     id: 'engine-downgrade',
@@ -455,7 +455,7 @@ export const TABLE: readonly Row[] = [
     props: ['engine'],
     verdict: 'steps',
     steps: ['stop-newer-commands', 'rewrite-aof', 'apply', 'wait'],
-    why: 'A replica skips a write whose command or option it does not know, and the write is lost when that replica becomes the master. This applies to an older minor version, and from Valkey to Redis.',
+    why: 'A replica skips writes that use an unknown command or option, and they are lost when it becomes the master. This affects minor version downgrades and moves from Valkey to Redis.',
     when: (change) =>
       canRead(change.after, change.before) && losesCommands(change) && engines(change),
   },
@@ -475,7 +475,7 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine that cannot read the data',
     props: ['engine'],
     verdict: 'impossible',
-    why: 'The rollout stops at the first pod. This applies to most downgrades, and from Redis 7.4 or newer to Valkey.',
+    why: 'The rollout stops at the first pod. This affects most downgrades, and moves from Redis 7.4 or newer to Valkey.',
     instead: `To change the engine, ${COPY} To undo an upgrade, see docs/how-to/operate.md#roll-back.`,
     when: (change) => !canRead(change.after, change.before) && engines(change),
   },
@@ -517,7 +517,7 @@ export const TABLE: readonly Row[] = [
     title: 'Combine changes that each need their own rollout',
     props: ['members', 'placement.antiAffinity', 'redisConfig'],
     verdict: 'impossible',
-    why: 'Changing `members`, changing persistence, ending a migration or standby, and restarting all pods each rely on the others staying as they are. New members also cannot be scheduled against the anti-affinity of the old pods.',
+    why: "Changing `members`, changing persistence, ending a migration or standby, and restarting all pods cannot share a rollout. The old pods' anti-affinity rules also still restrict where new members can run.",
     instead: 'Make one change at a time, and wait for each rollout.',
     when: (change) => {
       const parts = Object.entries({
@@ -580,7 +580,7 @@ export const TABLE: readonly Row[] = [
     title: 'Add `restore` to an installed release',
     props: ['restore'],
     verdict: 'impossible',
-    why: 'A restore only fills a new release. Here it would replace all pods and restore nothing.',
+    why: 'A restore works only on a new release. Here it would replace all pods and restore nothing.',
     instead:
       'Restore into a second release, or delete the StatefulSet and its PVCs first: docs/how-to/back-up.md#restore-into-a-new-release.',
     when: ({ before, after }) => after.restores && !before.restores,
@@ -598,7 +598,7 @@ export const TABLE: readonly Row[] = [
     title: 'Add `migration` or `standby` to an installed release',
     props: ['{migration,standby}'],
     verdict: 'impossible',
-    why: 'Only a new release can follow another server. This one has a master and data of its own.',
+    why: 'Only a new release can follow another server. This one has its own master and data.',
     instead:
       'Create a second release, or delete the StatefulSet and its PVCs first: docs/how-to/keep-a-standby.md#go-back.',
     when: ({ before, after }) => !before.follows && after.follows !== undefined,
@@ -649,7 +649,7 @@ export const TABLE: readonly Row[] = [
     ],
     verdict: 'steps',
     steps: ['delete-jobs', 'apply', 'wait'],
-    why: 'The pod template of a Job is immutable. It also depends on the engine, authentication and TLS of the release.',
+    why: 'The pod template of a Job is immutable. It also depends on the engine, authentication and TLS settings.',
     when: (change) =>
       changedJobs(change)
         .map(({ metadata }) => metadata.name)

@@ -76,7 +76,7 @@ export interface StoreClientProps extends RedisJobProps {
   /**
    * Resource requests and limits for the rclone container.
    *
-   * @default - 50m and 64Mi to 256Mi
+   * @default - 50m CPU, 64Mi to 256Mi memory
    */
   readonly rcloneResources?: RedisContainerResources;
 

@@ -55,7 +55,7 @@ export interface S3Props {
    * webhook injects credentials: on GKE, AKS or any cluster whose OIDC issuer the role trusts.
    *
    * @default - none
-   * @constraint not together with `secret`
+   * @constraint only without `secret`
    */
   readonly roleArn?: string;
 

@@ -62,7 +62,7 @@ export interface MetricsProps {
    * Additional environment variables for the Redis exporter, such as `REDIS_EXPORTER_CHECK_KEYS`.
    *
    * @default - none
-   * @constraint unique names, none that the release sets
+   * @constraint unique names not set by the release
    */
   readonly env?: k8s.EnvVar[];
 
@@ -70,7 +70,7 @@ export interface MetricsProps {
    * Additional command-line flags for the Redis exporter, such as `--include-system-metrics`.
    *
    * @default - none
-   * @constraint none that the release sets
+   * @constraint flags the release does not set
    * @see https://github.com/oliver006/redis_exporter#command-line-flags
    */
   readonly args?: string[];
@@ -79,7 +79,7 @@ export interface MetricsProps {
    * Additional volume mounts for the Redis exporter, for example for a Lua script.
    *
    * @default - none
-   * @constraint volumes of `pod.volumes`, unique paths, none of the release's mount paths
+   * @constraint volumes from `pod.volumes`; unique paths not used by the release
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumeMounts?: k8s.VolumeMount[];
@@ -89,8 +89,8 @@ export interface MetricsProps {
    * `REDIS_EXPORTER_CHECK_KEYS` and similar settings.
    *
    * @default - none: the exporter reads no keys
-   * @constraint no whitespace or quotes, no prefix like `%R~`; only with Auth.acl(): without users,
-   * the exporter may read all keys
+   * @constraint no whitespace or quotes, no prefix like `%R~`; only with Auth.acl() (otherwise the
+   * exporter may read all keys)
    */
   readonly readableKeys?: string[];
 

@@ -24,10 +24,10 @@ export interface MonitoringObjectProps {
   readonly namespace?: string;
 
   /**
-   * Labels that Prometheus or Grafana selects the object by, often `release: prometheus`.
+   * Labels for Prometheus or Grafana to select the object, often `release: prometheus`.
    *
    * @default - only the release's labels
-   * @constraint none of the labels `app.kubernetes.io/...` that the release sets
+   * @constraint not the `app.kubernetes.io/...` labels that the release sets
    */
   readonly labels?: { [key: string]: string };
 }

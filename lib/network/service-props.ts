@@ -40,7 +40,7 @@ export interface RedisServiceProps {
    * Labels for this Service only.
    *
    * @default - only the release's labels
-   * @constraint none of the labels `app.kubernetes.io/...` that the release sets
+   * @constraint not the `app.kubernetes.io/...` labels that the release sets
    */
   readonly labels?: { [key: string]: string };
 

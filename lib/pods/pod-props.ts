@@ -8,7 +8,7 @@ export interface RedisPodProps {
    * Labels for the pods only.
    *
    * @default - none
-   * @constraint none of the labels `app.kubernetes.io/...` that the release sets
+   * @constraint not the `app.kubernetes.io/...` labels that the release sets
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
    */
   readonly labels?: { [key: string]: string };
@@ -68,8 +68,7 @@ export interface RedisPodProps {
    * Additional environment variables for the `redis` container.
    *
    * @default - none
-   * @constraint unique names, none that the scripts read, none that begins with `REDISCLI_` or
-   * `VALKEYCLI_`
+   * @constraint unique names not used by the scripts; no `REDISCLI_` or `VALKEYCLI_` prefix
    * @see https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
    */
   readonly env?: k8s.EnvVar[];
@@ -78,7 +77,7 @@ export interface RedisPodProps {
    * Additional pod volumes.
    *
    * @default - none
-   * @constraint unique names, none of the release's volumes
+   * @constraint unique names not used by the release
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumes?: k8s.Volume[];
@@ -87,7 +86,7 @@ export interface RedisPodProps {
    * Additional volume mounts for the `redis` container.
    *
    * @default - none
-   * @constraint existing pod volumes, unique paths, none of the release's mount paths
+   * @constraint existing pod volumes; unique paths not used by the release
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumeMounts?: k8s.VolumeMount[];
@@ -97,7 +96,7 @@ export interface RedisPodProps {
    * the `restricted` Pod Security Standard.
    *
    * @default - none
-   * @constraint unique names, none of the release's containers
+   * @constraint unique names not used by the release
    * @see https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
    */
   readonly initContainers?: k8s.Container[];
@@ -107,7 +106,7 @@ export interface RedisPodProps {
    * meets the `restricted` Pod Security Standard.
    *
    * @default - none
-   * @constraint unique names, none of the release's containers
+   * @constraint unique names not used by the release
    * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
    */
   readonly sidecars?: k8s.Container[];

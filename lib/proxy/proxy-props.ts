@@ -39,7 +39,7 @@ export interface ProxyProps {
    * The HAProxy image, version 3.2 or newer.
    *
    * @default 'docker.io/library/haproxy:3.2.27'
-   * @constraint with a tag or a digest, or both: `...:3.2@sha256:...`
+   * @constraint a tag, a digest, or both: `...:3.2@sha256:...`
    */
   readonly image?: string;
 

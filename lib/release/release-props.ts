@@ -65,7 +65,7 @@ export interface ReleaseProps {
    * Labels for all of the release's objects, including pods.
    *
    * @default - only the labels that the release sets
-   * @constraint none of the labels `app.kubernetes.io/...` that the release sets
+   * @constraint not the `app.kubernetes.io/...` labels that the release sets
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
    */
   readonly labels?: { [key: string]: string };

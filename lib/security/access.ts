@@ -47,8 +47,8 @@ export class AclAccess {
   /**
    * Allows all data, pub/sub, transaction and scripting commands. Admin and dangerous commands such
    * as FLUSHALL, KEYS, CONFIG and SHUTDOWN are denied. A user with write access to all keys may
-   * also run FLUSHDB, which caches rely on. Other users may not, and cannot modify functions or
-   * flush scripts either, because those are shared by all users.
+   * also run FLUSHDB, which caches rely on. Other users cannot run it, modify functions or flush
+   * scripts, because all users share those.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], access: AclAccess.readWrite() }] }) });
