@@ -59,6 +59,8 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     rewrites: appendOnly ? givenRewrites(redis) : {},
   });
   checkHeartbeat(redis);
+  const modules = [...inputs.modules, ...loadedModules(redis)];
+  if (appendOnly && modules.length > 0) checkPreamble(redis);
   return {
     ...sizes,
     rewrites: defaultRewrites(sizes.memory.maxmemory),
@@ -66,7 +68,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     appendOnly,
     snapshots,
     redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...redis],
-    modules: [...inputs.modules, ...loadedModules(redis)],
+    modules,
     sentinel: userSentinelDirectives(inputs.sentinelConfig ?? {}, inputs, inputs.masterName),
   };
 }
@@ -124,5 +126,18 @@ function checkHeartbeat(directives: Directive[]): void {
     got: given,
     allowed: `a repl-timeout (${timeout.seconds}) above repl-ping-replica-period (${period.seconds})`,
     fix: 'raise repl-timeout, or lower repl-ping-replica-period',
+  });
+}
+
+/** Modules write data outside of keys, such as index definitions, only in the RDB format. */
+function checkPreamble(directives: Directive[]): void {
+  const given = argumentsOf(directives, 'aof-use-rdb-preamble')[0]?.[0];
+  if (given?.toLowerCase() !== 'no') return;
+  refuse({
+    prop: "redisConfig['aof-use-rdb-preamble']",
+    reason: 'with modules, a rewrite of the append-only file could fail, or lose search indexes',
+    got: given,
+    allowed: 'yes, if the release loads a module',
+    fix: 'leave it out',
   });
 }
