@@ -104,9 +104,10 @@ export const STEPS = {
             exec(`${name}-0`, 'rm', '-rf', '/data/aof-stalled', '/data/appendonlydir.old'),
           ]
         : [
+            // First, so that the AOF stays on if SAVE is disabled or fails.
+            redis(`${name}-0`, 'SAVE'),
             redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'no'),
             redis(`${name}-0`, 'CONFIG', 'SET', 'shutdown-on-sigterm', 'save'),
-            redis(`${name}-0`, 'SAVE'),
             // A member does not start from a snapshot while an append-only file may be newer.
             ...(before.persistence === 'aof'
               ? [exec(`${name}-0`, 'mv', '/data/appendonlydir', '/data/appendonlydir.old')]

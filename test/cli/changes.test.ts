@@ -203,6 +203,11 @@ test('volatile: persistence that is turned on while scaling to zero comes too la
   expect(changesOf(cache, stopped).plans[0].verdict).toBe('impossible');
 });
 
+test('persistence-single: the append-only file stays on until a snapshot has been saved', () => {
+  const [{ actions }] = planOf({ members: 1 }, { members: 1, ...snapshots }).steps;
+  expect(actions[0]).toEqual({ kind: 'redis', pod: 'redis-0', command: ['SAVE'] });
+});
+
 test('every row is played on servers, or checked here', () => {
   const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
   const own = [
