@@ -114,12 +114,22 @@ export class Facts {
     return Number(this.directive('min-replicas-to-write') ?? 0);
   }
 
+  /** A directive's size in bytes; NaN if it is not set. */
+  private size(name: string): number {
+    const text = this.directive(name) ?? '';
+    const [, digits, prefix, binary] = /^(\d+)([kmg]?)(b?)$/i.exec(text) ?? [];
+    const power = prefix ? 'kmg'.indexOf(prefix.toLowerCase()) + 1 : 0;
+    return Number(digits) * (binary ? 1024 : 1000) ** power;
+  }
+
   /** In bytes. */
   get maxmemory(): number {
-    const [, digits, prefix, binary] =
-      /^(\d+)([kmg]?)(b?)$/i.exec(this.directive('maxmemory') ?? '') ?? [];
-    const power = prefix ? 'kmg'.indexOf(prefix.toLowerCase()) + 1 : 0;
-    return Number(digits) * (binary ? 1024 : 1000) ** power || Number.POSITIVE_INFINITY;
+    return this.size('maxmemory') || Number.POSITIVE_INFINITY;
+  }
+
+  /** In bytes; NaN for a single member that does not set it. */
+  get backlog(): number {
+    return this.size('repl-backlog-size');
   }
 
   get databases(): number {

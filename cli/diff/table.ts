@@ -53,7 +53,17 @@ const MEMORY = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memory
 const HEADROOM = 1.1;
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
-const lowersMemory = ({ before, after }: Change) => after.maxmemory < before.maxmemory;
+const moreBacklog = ({ before, after }: Change) => Math.max(after.backlog - before.backlog || 0, 0);
+/** The backlog counts toward `maxmemory`, so a larger one displaces data as it fills. */
+const roomOf = (change: Change) => change.after.maxmemory - moreBacklog(change);
+const lowersMemory = (change: Change) => roomOf(change) < change.before.maxmemory;
+
+function roomText(change: Change): string {
+  const more = moreBacklog(change);
+  const maxmemory = mebibytes(change.after.maxmemory);
+  return more > 0 ? `${maxmemory}, with ${mebibytes(more)} more backlog` : maxmemory;
+}
+
 const sizeOf = ({ claimTemplate }: Facts) => bytes(claimTemplate?.spec.resources.requests.storage);
 const isExpansion = ({ before, after }: Change) => sizeOf(after) > sizeOf(before);
 const keepsTls = ({ before, after }: Change) => Boolean(before.certificate && after.certificate);
@@ -319,8 +329,8 @@ export const TABLE: readonly Row[] = [
     why: 'Memory usage is at least 10% below the new `maxmemory`.',
     when: (change) => {
       const used = lowersMemory(change) ? change.cluster?.usedMemory(change.before) : undefined;
-      if (used === undefined || used * HEADROOM > change.after.maxmemory) return false;
-      return `${mebibytes(used)} in use, maxmemory ${mebibytes(change.after.maxmemory)}`;
+      if (used === undefined || used * HEADROOM > roomOf(change)) return false;
+      return `${mebibytes(used)} in use, maxmemory ${roomText(change)}`;
     },
   },
   {
@@ -333,7 +343,7 @@ export const TABLE: readonly Row[] = [
     when: (change) =>
       lowersMemory(change) &&
       change.cluster?.usedMemory(change.before) === undefined &&
-      `maxmemory ${mebibytes(change.before.maxmemory)} -> ${mebibytes(change.after.maxmemory)}`,
+      `maxmemory ${mebibytes(change.before.maxmemory)} -> ${roomText(change)}`,
   },
   {
     id: 'memory-below-data',
@@ -344,8 +354,8 @@ export const TABLE: readonly Row[] = [
     instead: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
     when: (change) => {
       const used = lowersMemory(change) ? change.cluster?.usedMemory(change.before) : undefined;
-      if (used === undefined || used * HEADROOM <= change.after.maxmemory) return false;
-      return `${mebibytes(used)} in use, maxmemory ${mebibytes(change.after.maxmemory)}`;
+      if (used === undefined || used * HEADROOM <= roomOf(change)) return false;
+      return `${mebibytes(used)} in use, maxmemory ${roomText(change)}`;
     },
   },
   {

@@ -208,6 +208,19 @@ test('persistence-single: the append-only file stays on until a snapshot has bee
   expect(actions[0]).toEqual({ kind: 'redis', pod: 'redis-0', command: ['SAVE'] });
 });
 
+test.each<[number | undefined, string]>([
+  [undefined, 'memory-unknown'],
+  [100, 'memory-fits'],
+  [400, 'memory-below-data'],
+])('a larger backlog takes its room from the data (%s MiB in use)', (used, id) => {
+  const before = { maxmemory: '500Mi' };
+  const after = { ...before, redisConfig: { 'repl-backlog-size': '256mb' } };
+  const usedMemory = () => (used === undefined ? undefined : used * 2 ** 20);
+  const cluster = { usedMemory, hasSecret: () => undefined };
+  const [{ rows }] = changesOf(objectsOf(before), objectsOf(after), cluster).plans;
+  expect(rows.map(({ row }) => row.id)).toEqual([id]);
+});
+
 test('every row is played on servers, or checked here', () => {
   const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
   const own = [
