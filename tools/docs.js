@@ -31,7 +31,10 @@ const sections = new Set([`${library}.RedisProps`]);
 function typeText({ primitive, union, collection, fqn = '' }) {
   if (primitive) return primitive;
   if (union) return union.types.map(typeText).join(' | ');
-  if (collection?.kind === 'array') return `${typeText(collection.elementtype)}[]`;
+  if (collection?.kind === 'array') {
+    const element = typeText(collection.elementtype);
+    return collection.elementtype.union ? `(${element})[]` : `${element}[]`;
+  }
   if (collection) return `{ [key: string]: ${typeText(collection.elementtype)} }`;
   // The structs of Kubernetes are in a submodule.
   const name = fqn.slice(fqn.indexOf('.') + 1);
