@@ -315,7 +315,7 @@ export const TABLE: readonly Row[] = [
     title: 'Rename a release, or move it to another namespace',
     props: ['name'],
     verdict: 'impossible',
-    why: 'Applying creates a second, empty release. The old one keeps running, with the data.',
+    why: 'Applying creates a second, empty release. The data stays in the old one, which GitOps tools prune.',
     instead: 'Keep both, and move the data: docs/how-to/move-a-running-redis.md.',
     when: (change) => !change.pairs.some(({ after }) => after.kind === 'StatefulSet'),
   },
