@@ -35,8 +35,8 @@ const ROOT = join(__dirname, '..', '..');
 const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
 const KEYS = 100_000;
 /**
- * In these, timeouts and Kubernetes decide how long writes stop, not the CPU. All engines are
- * measured at once, which halves the time, and the page says so.
+ * These take longest, so all engines are measured at once, which keeps the whole call within an
+ * hour. That can only make the figures worse, and the page says so.
  */
 const AT_ONCE = ['rest', 'rollout', 'hangs', 'all', 'all-forced'];
 

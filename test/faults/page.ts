@@ -114,7 +114,7 @@ function notes(runs: readonly Run[]): string[] {
     const affected = Object.entries(events)
       .filter(([fault]) => runs.some((run) => run.fault === fault && run.note === note))
       .map(([, { event }]) => `\n  - ${capitalized(event)}`);
-    return `- ${capitalized(note)} in these measurements:${affected.join('')}`;
+    return `- ${capitalized(note)} in these measurements, competing for the CPU:${affected.join('')}`;
   });
 }
 
