@@ -78,7 +78,7 @@ export function plotRuns(runs) {
 <text x="20" y="28" font-size="17" font-weight="bold">A failover as clients see it</text>
 <text x="20" y="48" font-size="13">Acknowledged writes per second on ${engine}, in the median run of each event. In red: the longest time without a write.</text>
 ${shown.map((run, index) => panel(run, index, domains)).join('\n')}
-<text x="${WIDTH}" y="${height - 12}" font-size="13" text-anchor="middle">Seconds since writes stopped</text>
+<text x="${WIDTH}" y="${height - 12}" font-size="13" text-anchor="middle">Seconds since writes stopped. Each curve ends with its run.</text>
 </g></svg>`);
 }
 

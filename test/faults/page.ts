@@ -72,7 +72,7 @@ generates this page. It measured \`lib/runtime\` at commit ${runs[0]?.version}.
 
 ## Failover
 
-![Writes per second around four kinds of failover](../pictures/failover.svg)
+![Writes per second around each event](../pictures/failover-all.svg)
 
 *Downtime* is the longest time without an acknowledged write, in ms: min / median / max. *Lost* is
 the total of all runs; the number in parentheses is the most that one connection lost in one run.
