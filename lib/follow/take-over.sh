@@ -25,8 +25,8 @@ require_no_skipped_writes() {
   for member in $MEMBERS; do
     count=$(skipped_writes "$member 6379")
     [ "$count" = 0 ] ||
-      refuse "$(pod_at "$member") has skipped ${count:-an unknown number of} writes of the source;" \
-        'see its log. Match the engine, modules and databases of the source.'
+      refuse "$(pod_at "$member") has skipped ${count:-an unknown number of} writes of the" \
+        'source; see its log. Match the engine, modules and databases of the source.'
   done
 }
 
