@@ -205,7 +205,8 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
         keys: ['*'],
         access: AclAccess.commands(['+@all', '-@dangerous', '-select']),
       },
-    ].map((user) => ({ ...user, key: 'redis-password' }));
+    ].map((user) => ({ ...user, key: user.name }));
+    const passwords = Object.fromEntries(users.map((user) => [user.name, PASSWORD]));
     const props = {
       redis: {
         members: 1,
@@ -214,7 +215,7 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
         redisConfig: { 'rename-command FLUSHDB': '', 'rename-command SORT': 'arrange' },
       },
       secrets: {
-        redis: { 'internal-password': 'own', 'exporter-password': 'e', 'redis-password': PASSWORD },
+        redis: { 'internal-password': 'own', 'exporter-password': 'e', ...passwords },
       },
       client: { username: 'default', password: 'own' },
     };

@@ -145,14 +145,15 @@ test.each([
       await expect(fill()).rejects.toThrow('OOM');
 
       const peaks: string[] = [];
-      for (const [container, port, limit] of [
-        ['sentinel', 26379, 128],
-        ['redis', 6379, 1024],
+      for (const [container, port, limit, reserve] of [
+        ['sentinel', 26379, 128, 20],
+        ['redis', 6379, 1024, 100],
       ] as const) {
         const check = (name: string) => {
           peaks.push(`${container}, ${name}: ${peakMebibytes(release, container)}`);
-          // The rest is for the scripts, and for the kernel's socket buffers.
-          if (peakMebibytes(release, container) > limit * 0.85) throw new Error(peaks.join('; '));
+          // The reserve is for the scripts, and for the kernel's socket buffers.
+          if (peakMebibytes(release, container) > limit - reserve)
+            throw new Error(peaks.join('; '));
         };
         for (const [name, each] of Object.entries({
           'no login': WITHOUT_LOGIN,

@@ -94,8 +94,13 @@ else {
         for (const load of loads) await load.steady();
         await release.restart(master);
         for (const load of loads) await load.steady();
-        const [role] = await release.askAt(host, 6380, (redis) => redis.role(), { tls: clientTls });
-        expect(role).toBe('slave');
+        // The promoted replica leaves this port after two health checks.
+        await until('the replicas port leads to a replica', 5, async () => {
+          const [role] = await release.askAt(host, 6380, (redis) => redis.role(), {
+            tls: clientTls,
+          });
+          return role === 'slave';
+        });
         const [plain, sentinel] = [await loads[0].finish(), await loads[1].finish()];
         process.stderr.write(
           `figure: ${engine}: ${describeReport(`the master stops, clients of the proxy ${name}`, plain)}\n`,
