@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-79a97d9c
+  name: redis-config-b22d12f5
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -75,7 +75,7 @@ data:
       date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
     } 2> /dev/null
 
-    # Runs just before Redis starts. From then on its memory has no more than the disk has.
+    # Runs just before Redis starts. Redis will load what the disk has, so the markers are obsolete.
     prepare_disk() {
       rm -f "$AOF_REWRITING" "$AOF_STALLED"
       trim_zeros "$(data_file)"
@@ -272,7 +272,8 @@ data:
     #   released    replica-priority 100, replica-announced yes
     #
     # Every Redis starts held back. An operator's priority 0 on a released replica looks different (it
-    # is still announced), and lasts until that Redis restarts or becomes master.
+    # is still announced), and lasts until that Redis restarts, becomes master, or fails to answer a
+    # stopping master.
     #
     #   CONTAINER  SCRIPT          WHEN             WHAT
     #   redis      init.sh         start            waits until it is safe to start, runs Redis
@@ -597,7 +598,7 @@ data:
     maxmemory-policy noeviction
 
     # Limits for the buffers of all clients but replicas, for one reply, and for one value. A client
-    # that exceeds them is disconnected, before its buffers can get the container OOM-killed.
+    # that exceeds them gets an error or is disconnected, before it can get the container OOM-killed.
     maxmemory-clients 48mb
     client-output-buffer-limit normal 48mb 0 0
     proto-max-bulk-len 48mb
@@ -789,7 +790,7 @@ data:
       lock_directory "$1"
     }
 
-    # A mounted Secret changes under a running pod. The pod keeps the passwords that it started with.
+    # A mounted Secret changes under a running pod. Redis and Sentinel keep the pod's first passwords.
     copy_passwords() {
       if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
         is_password "$SECRET/default" || die 'the password in the Secret is empty'
@@ -1652,7 +1653,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-79a97d9c
+            name: redis-config-b22d12f5
           name: config
         - emptyDir:
             medium: Memory

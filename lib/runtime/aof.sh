@@ -32,7 +32,7 @@ last_write() {
   date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
 } 2> /dev/null
 
-# Runs just before Redis starts. From then on its memory has no more than the disk has.
+# Runs just before Redis starts. Redis will load what the disk has, so the markers are obsolete.
 prepare_disk() {
   rm -f "$AOF_REWRITING" "$AOF_STALLED"
   trim_zeros "$(data_file)"

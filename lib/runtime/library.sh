@@ -10,7 +10,8 @@
 #   released    replica-priority 100, replica-announced yes
 #
 # Every Redis starts held back. An operator's priority 0 on a released replica looks different (it
-# is still announced), and lasts until that Redis restarts or becomes master.
+# is still announced), and lasts until that Redis restarts, becomes master, or fails to answer a
+# stopping master.
 #
 #   CONTAINER  SCRIPT          WHEN             WHAT
 #   redis      init.sh         start            waits until it is safe to start, runs Redis

@@ -15,7 +15,7 @@ prepare_container() {
   lock_directory "$1"
 }
 
-# A mounted Secret changes under a running pod. The pod keeps the passwords that it started with.
+# A mounted Secret changes under a running pod. Redis and Sentinel keep the pod's first passwords.
 copy_passwords() {
   if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
     is_password "$SECRET/default" || die 'the password in the Secret is empty'
