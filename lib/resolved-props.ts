@@ -38,7 +38,7 @@ import {
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { Release } from './release';
-import { memberFiles } from './runtime';
+import { isDurable, memberFiles } from './runtime';
 import {
   checkCommands,
   checkKnownVulnerability,
@@ -140,7 +140,7 @@ export function resolveProps(
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
   const allServices = resolveServices(release, props.services);
   const following = resolveFollow(release, encryption, allServices, props);
-  checkCanEnd(release, persistent && (settings.appendOnly || settings.snapshots));
+  checkCanEnd(release, isDurable({ persistent, settings }));
   const services = following?.services ?? allServices;
   for (const prop of ['migration', 'standby', 'copy'] as const) {
     const source = props[prop]?.from._settings;

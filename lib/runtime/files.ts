@@ -64,7 +64,10 @@ export function memberFiles(release: Release, runtime: RuntimeSettings): StringM
 const persistence = ({ appendOnly }: ServerSettings) => (appendOnly ? 'aof' : 'snapshots');
 
 /** Whether a member's data survives a restart. */
-function isDurable({ persistent, settings }: RuntimeSettings): boolean {
+export function isDurable({
+  persistent,
+  settings,
+}: Pick<RuntimeSettings, 'persistent' | 'settings'>): boolean {
   return persistent && (settings.appendOnly || settings.snapshots);
 }
 

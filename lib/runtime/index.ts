@@ -1,1 +1,1 @@
-export { LIBRARY_FILES, memberFiles, type RuntimeSettings } from './files';
+export { isDurable, LIBRARY_FILES, memberFiles, type RuntimeSettings } from './files';
