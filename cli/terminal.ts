@@ -52,7 +52,8 @@ export class Terminal {
     title: string,
     work: (progress: (text: string) => void) => Promise<T>,
   ): Promise<T> {
-    if (!this.isInteractive) {
+    // A terminal without a size, as some CI systems have, would wrap the spinner at every character.
+    if (!this.isInteractive || this.streams.stderr.columns === 0) {
       let last: string | undefined;
       this.info(`${title}...`);
       return work((text) => {

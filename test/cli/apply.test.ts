@@ -599,6 +599,19 @@ test.each([
   expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
 });
 
+test('shows readable progress in a terminal that reports no width', async () => {
+  writeFileSync(file, stringify(BASE));
+  jest.restoreAllMocks();
+  cluster.denied = /exec/;
+  const kubectl = (call: Call) => {
+    for (let tick = 0; tick < 3; tick++) cluster.tick();
+    return cluster.kubectl(call);
+  };
+  const { code, screen } = await inTerminal(['apply', file, '--yes'], { kubectl, columns: 0 });
+  expect(code).toBe(0);
+  expect(screen.split('\n').filter((line) => line.trim().length === 1)).toEqual([]);
+});
+
 test.each([
   ['y', /Install redis\?/, 1],
   [ENTER, /add\s+--checked/, 2],
