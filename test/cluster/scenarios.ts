@@ -100,6 +100,14 @@ export function backups({ release, scenario }: ReturnType<typeof stage>): void {
     const { restore } = JSON.parse(await command(release, 'status', '--output', 'json'));
     expect(restore.result).toBe(`${result.keys} keys from ${result.file}`);
     expect(await onMaster((redis) => gigabyte.missing(redis))).toBe(0);
+
+    // Deleting gigabytes keeps the disk busy, and Sentinel syncs its file twice during a failover.
+    // So finish that before another test times a failover.
+    const volumes = await release.kubectl(['get', 'pvc', '-o', 'jsonpath={..spec.volumeName}']);
+    await release.remove();
+    await release.kubectl('delete jobs,pvc --all');
+    const names = volumes.split(' ').map((name) => `pv/${name}`);
+    await release.kubectl(['wait', '--for=delete', ...names, '--timeout=120s']);
   });
 }
 
