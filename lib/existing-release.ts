@@ -92,7 +92,7 @@ export interface RedisAttributes {
   /**
    * The Docker Hub mirror to pull the image from.
    *
-   * @default - none: docker.io
+   * @default - docker.io
    */
   readonly imageRegistry?: string;
 

@@ -180,9 +180,8 @@ export interface RedisProps extends ReleaseProps {
   readonly copy?: CopyProps;
 
   /**
-   * A smoke test, run by the `<name>-verification` Job. It writes a key, reads it back from every
-   * member and through every Service, asks each Sentinel for the master, and fetches the metrics.
-   * To rerun it, delete the Job and reapply the manifests.
+   * A smoke test, run by the `<name>-verification` Job. The test checks every member, Sentinel and
+   * Service. To rerun it, delete the Job and reapply the manifests.
    *
    * @default - no verification
    */

@@ -1,8 +1,8 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
-const fs = require('node:fs');
 const path = require('node:path');
 const { STEPS, TABLE } = require('../build/cli/diff');
+const { anchor, linked } = require('./links');
 
 const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md');
 
@@ -23,8 +23,7 @@ The CLI's [\`apply\` command](../how-to/operate.md#change-the-configuration) per
 tells you about any that you must do yourself, such as updating clients. With Argo CD or Flux, run
 \`diff\` to get the steps as commands, and follow them manually.
 
-If settings can cause a change, its section ends with them, where \`a.{b,c}\` means \`a.b\` and
-\`a.c\`.
+In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
 <!-- Generated from cli/diff/table.ts by \`npm run generate\`. -->`;
 
@@ -32,16 +31,10 @@ const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
 const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be done" };
 
-/** The heading of a page, by its path in docs/. @param {string} page */
-const titleOf = (page) =>
-  /^# (.*)/.exec(fs.readFileSync(path.join(file, '..', '..', page), 'utf8'))?.[1];
+const RESTART = 'Steps for a full restart';
 
 /** @param {string} text */
-const linked = (text) =>
-  text.replaceAll(
-    /docs\/(([\w/-]+\.md)(#[\w-]+)?)/g,
-    (_, target, page) => `[${titleOf(page)}](../${target})`,
-  );
+const withLinks = (text) => linked(text.replace(/(copy the data): docs\/(\S+\.md)/, '[$1](../$2)'));
 
 /** Breaks lines at 100 columns, but not inside code or a link. @param {string} text */
 function wrapped(text) {
@@ -58,24 +51,33 @@ function wrapped(text) {
   });
 }
 
-/** @param {string} title */
-const anchor = (title) =>
-  title
-    .toLowerCase()
-    .replaceAll(/[^\w -]/g, '')
-    .replaceAll(' ', '-');
+/** @typedef {import('../build/cli/diff').Row} Row */
 
-/** @param {import('../build/cli/diff').Row} row */
+/** @param {Row} row */
+const stepList = (row) =>
+  Object.entries(STEPS)
+    .filter(([id]) => row.verdict === 'steps' && row.steps.some((each) => each === id))
+    .map(([, { text }], index) => `${index + 1}. ${text}`)
+    .join('\n');
+
+/** Several changes have these steps, so the page lists them once. */
+const [restartSteps] = TABLE.map(stepList).filter((list) =>
+  list.includes(STEPS['restart-all'].text),
+);
+
+/** @param {Row} row */
 function section(row) {
   const verdict = VERDICTS[row.verdict];
-  const steps = Object.entries(STEPS)
-    .filter(([id]) => row.verdict === 'steps' && row.steps.some((each) => each === id))
-    .map(([, { text }], index) => `${index + 1}. ${text}`);
+  const list = stepList(row);
+  const steps =
+    list === restartSteps
+      ? `Follow [the steps for a full restart](#${anchor(RESTART)}), which causes downtime.`
+      : list;
   const props = row.props.map((each) => `\`${each.replace(ALL_RESOURCES, '*')}\``);
   return [
     `## ${row.title}`,
     `**${verdict[0].toUpperCase()}${verdict.slice(1)}.** ${row.why}`,
-    row.verdict === 'impossible' ? row.instead : steps.join('\n'),
+    row.verdict === 'impossible' ? row.instead : steps,
     props.length > 0 ? `Settings: ${props.join(', ')}` : '',
   ].filter((paragraph) => paragraph !== '');
 }
@@ -85,7 +87,8 @@ function page() {
     ({ title, verdict }) => `| [${title}](#${anchor(title)}) | ${VERDICTS[verdict]} |`,
   );
   const table = ['| Change | Verdict |', '|---|---|', ...overview].join('\n');
-  return `${[wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')), table, ...TABLE.flatMap(section).map(linked).map(wrapped)].join('\n\n')}\n`;
+  const sections = [...TABLE.flatMap(section), `## ${RESTART}`, restartSteps];
+  return `${[wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')), table, ...sections.map(withLinks).map(wrapped)].join('\n\n')}\n`;
 }
 
 module.exports = { file, page };

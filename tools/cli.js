@@ -1,4 +1,5 @@
-// docs/reference/cli.md: the help of every command, as the built command line prints it.
+// docs/reference/cli.md: the help of every command, as the built command line prints it. Options that
+// several commands share are listed once.
 
 const { execFileSync } = require('node:child_process');
 const path = require('node:path');
@@ -14,31 +15,70 @@ Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global
 is one Redis installation, and a *member* is one of its pods. A *release file* holds a release's
 [settings](props.md) as YAML.
 
-Commands that talk to a cluster use your \`kubectl\` and your permissions. \`-n\`, \`--context\` and
-\`--kubeconfig\` work with every command, and can come before or after its name.
+Commands that talk to a cluster use your \`kubectl\` and your permissions. Before changing a release,
+a command asks for confirmation.`;
 
-Before changing a release, a command shows the cluster and namespace, and asks for confirmation.
-In a script, pass \`--yes\` instead. Results go to standard output, and progress to standard error.`;
+/** Arguments and options that several commands have, by their line in the help. */
+const SHARED = [
+  {
+    line: /^ {2}name +the release; optional.*\n/m,
+    row: '`[name]` | The release name. Optional if the namespace has only one release.',
+  },
+  { line: /^ {2}-y, --yes .*\n/m, row: '`-y`, `--yes` | Do not ask for confirmation.' },
+  {
+    line: /^ {2}--dry-run .*\n/m,
+    row: '`--dry-run` | Show what would be done, and change nothing.',
+  },
+  {
+    line: /^ {2}-o, --output <format> .*"json"\)\n/m,
+    row: '`-o json`, `--output json` | Print the result as JSON.',
+  },
+];
 
 /**
- * The sections of a command and of its subcommands.
+ * The help of a command and of its subcommands.
  *
  * @param {string[]} words
- * @returns {string[]}
+ * @returns {{ words: string[], help: string, isGroup: boolean }[]}
  */
-function sections(words) {
+function commands(words) {
   const help = execFileSync(process.execPath, [program, ...words, '--help'], { encoding: 'utf8' });
   const names = [...help.matchAll(/^ {2}(?!help )([a-z]+) {2,}[A-Z]/gm)].map(([, name]) => name);
-  const heading = words.length === 0 ? [] : [`${'#'.repeat(words.length + 1)} ${words.join(' ')}`];
-  const text = help.replace(/\nGlobal Options:\n( .*\n)*/, '');
   return [
-    ...heading,
-    `\`\`\`text\n${text}\`\`\``,
-    ...names.flatMap((name) => sections([...words, name])),
+    { words, help, isGroup: names.length > 0 },
+    ...names.flatMap((name) => commands([...words, name])),
   ];
+}
+
+/** @param {string} text */
+const block = (text) => `\`\`\`text\n${text}\`\`\``;
+
+/** @param {string} help */
+const withoutShared = (help) =>
+  SHARED.reduce((text, { line }) => text.replace(line, ''), help)
+    .replace(/\nGlobal Options:\n( .*\n)*/, '')
+    .replace(/^ {2}-h, --help .*\n/m, '')
+    .replaceAll(/^(Arguments|Options):\n\n/gm, '');
+
+function page() {
+  const [main, ...rest] = commands([]);
+  const leaves = rest.filter(({ isGroup }) => !isGroup);
+  const rows = SHARED.map(({ line, row }) => {
+    const having = leaves.filter(({ help }) => line.test(help));
+    return `| ${row} | ${having.map(({ words }) => `\`${words.join(' ')}\``).join(', ')} |`;
+  });
+  const parts = [
+    INTRODUCTION,
+    block(main.help),
+    '## Common options',
+    '`-n`, `--context`, `--kubeconfig` and `--help` work with every command. Several commands also take\nthe following options, which their sections do not repeat:',
+    ['| Option | Meaning | Commands |', '|---|---|---|', ...rows].join('\n'),
+    ...leaves.flatMap(({ words, help }) => [`## ${words.join(' ')}`, block(withoutShared(help))]),
+  ];
+  return `${parts.join('\n\n')}\n`;
 }
 
 module.exports = {
   file: path.join(root, 'docs', 'reference', 'cli.md'),
-  page: () => `${[INTRODUCTION, ...sections([])].join('\n\n')}\n`,
+  page,
 };

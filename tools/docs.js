@@ -3,7 +3,8 @@
 //
 // The assembly contains the types and the docstrings of the library. Each prop of RedisProps is one row of a table. A
 // struct that a prop or a factory takes gets a separate table, a class with factories (RedisStorage, Engine) a list of its
-// factories, and an enum a list of its members. Tags: @default, @constraint, @see.
+// factories, and an enum a list of its members. Inherited props are listed once, in the section of the base struct.
+// Tags: @default, @constraint, @see.
 
 const fs = require('node:fs');
 const path = require('node:path');
@@ -12,6 +13,7 @@ const cli = require('./cli');
 const dashboard = require('./dashboard');
 const { inSourceOrder, library, propsOf, types } = require('./assembly');
 const engines = require('./engines');
+const { linked } = require('./links');
 const propsTypes = require('./props-types');
 const releaseSchema = require('./release-schema');
 
@@ -19,8 +21,27 @@ const root = path.dirname(__dirname);
 
 /** @typedef {import('./assembly').Item} Item */
 
+const MAIN = `${library}.RedisProps`;
+
 /** The types that get a section, in the order of their first use. */
-const sections = new Set([`${library}.RedisProps`]);
+const sections = new Set([MAIN]);
+
+/** Enums that need no explanation, mostly those of Kubernetes. The row of the prop lists their members. */
+const SELF_EXPLANATORY = new Set(
+  [
+    'AccessMode',
+    'EngineFamily',
+    'IpFamily',
+    'IpFamilyPolicy',
+    'PullPolicy',
+    'RedisServiceType',
+    'RelabelAction',
+    'TrafficPolicy',
+  ].map((name) => `${library}.${name}`),
+);
+
+/** A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of props. */
+const TABLE = /^\|.*/ms;
 
 /**
  * A type as in TypeScript. A type of this library gets a section.
@@ -35,10 +56,11 @@ function typeText({ primitive, union, collection, fqn = '' }) {
     const element = typeText(collection.elementtype);
     return collection.elementtype.union ? `(${element})[]` : `${element}[]`;
   }
-  if (collection) return `{ [key: string]: ${typeText(collection.elementtype)} }`;
+  if (collection) return `Record<string, ${typeText(collection.elementtype)}>`;
   // The structs of Kubernetes are in a submodule.
   const name = fqn.slice(fqn.indexOf('.') + 1);
-  if (fqn in types && !name.includes('.') && !/^I[A-Z]/.test(name)) sections.add(fqn);
+  const isOwn = fqn in types && !name.includes('.') && !/^I[A-Z]/.test(name);
+  if (isOwn && !SELF_EXPLANATORY.has(fqn)) sections.add(fqn);
   return name;
 }
 
@@ -50,7 +72,14 @@ const cell = (text) =>
     .trim();
 
 /** @param {Item} item */
-const description = ({ docs: { summary = '', remarks = '' } }) => cell(`${summary} ${remarks}`);
+const description = ({ docs: { summary = '', remarks = '' } }) =>
+  linked(cell(`${summary} ${remarks.replace(TABLE, '')}`));
+
+/** @param {Item[]} items */
+const names = (items) => items.map(({ name }) => `\`${name}\``).join(', ');
+
+/** @param {string} text @param {string} fqn */
+const linkTo = (text, fqn) => `[\`${text}\`](#${types[fqn].name.toLowerCase()})`;
 
 /** The default of a prop: a value, or a dash and a sentence. @param {Item} prop */
 function defaultOf({ optional, docs }) {
@@ -58,13 +87,17 @@ function defaultOf({ optional, docs }) {
   return docs.default.startsWith('- ') ? cell(docs.default.slice(2)) : `\`${cell(docs.default)}\``;
 }
 
-/** @param {Item} prop */
-function propRow(prop) {
+/** @param {Item} prop @param {number} index @param {Item[]} props */
+function propRow(prop, index, props) {
   const { see, custom } = prop.docs;
-  // A link to the page about the same setting of the server or of Kubernetes.
-  const link = see ? ` See [${new URL(see).host}](${see}).` : '';
-  const type = cell(typeText(prop.type));
-  return `| \`${prop.name}\` | \`${type}\` | ${defaultOf(prop)} | ${cell(custom?.constraint ?? '')} | ${description(prop)}${link} |`;
+  // A link to the page about the same setting of the server or of Kubernetes, once in each table.
+  const isFirst = props.findIndex(({ docs }) => docs.see === see) === index;
+  const link = see && isFirst ? ` See [${new URL(see).host}](${see}).` : '';
+  const text = cell(typeText(prop.type));
+  const { fqn } = prop.type.collection?.elementtype ?? prop.type;
+  const type = sections.has(fqn) ? linkTo(text, fqn) : `\`${text}\``;
+  const values = SELF_EXPLANATORY.has(fqn) ? ` Values: ${names(types[fqn].members)}.` : '';
+  return `| \`${prop.name}\` | ${type} | ${defaultOf(prop)} | ${cell(custom?.constraint ?? '')} | ${description(prop)}${values}${link} |`;
 }
 
 /** @param {Item} method */
@@ -76,28 +109,52 @@ function signature({ name, parameters = [] }) {
   return `${name}(${list.join(', ')})`;
 }
 
+/** The props from each struct that this one extends. @param {Item} struct @returns {string[]} */
+function inherited({ interfaces = [] }) {
+  return interfaces.flatMap((/** @type {string} */ fqn) => {
+    sections.add(fqn);
+    const base = types[fqn];
+    return [
+      `${names(inSourceOrder(base.properties))} (see ${linkTo(base.name, fqn)})`,
+      ...inherited(base),
+    ];
+  });
+}
+
+/** @param {Item} struct */
+function structParts(struct) {
+  const isMain = struct.fqn === MAIN;
+  const props = isMain ? propsOf(struct) : inSourceOrder(struct.properties);
+  const rows = [
+    '| Prop | Type | Default | Constraint | Description |',
+    '|---|---|---|---|---|',
+    ...props.map(propRow),
+  ];
+  return [
+    isMain || !struct.interfaces ? '' : `Inherited props: ${inherited(struct).join('; ')}.`,
+    rows.join('\n'),
+    ...props.map(({ docs }) => TABLE.exec(docs.remarks ?? '')?.[0] ?? ''),
+  ];
+}
+
+/** @param {Item} type */
+function choiceTable({ name, members, methods = [], properties = [] }) {
+  const factories = [...methods, ...properties].filter((member) => member.static);
+  const rows = (members ?? inSourceOrder(factories)).map((/** @type {Item} */ each) => {
+    const choice = `${name}.${each.returns ? signature(each) : each.name}`;
+    const links = (each.parameters ?? [])
+      .filter((/** @type {Item} */ { type }) => sections.has(type.fqn))
+      .map((/** @type {Item} */ { type }) => ` See ${linkTo(typeText(type), type.fqn)}.`);
+    return `| \`${choice}\` | ${description(each)}${links.join('')} |`;
+  });
+  return ['| Choice | Description |', '|---|---|', ...rows].join('\n');
+}
+
 /** @param {string} fqn */
 function section(fqn) {
   const type = types[fqn];
-  const choices = [...(type.methods ?? []), ...(type.properties ?? [])].filter(
-    (member) => member.static,
-  );
-  const rows =
-    type.kind === 'interface'
-      ? [
-          '| Prop | Type | Default | Constraint | Description |',
-          '|---|---|---|---|---|',
-          ...propsOf(type).map(propRow),
-        ]
-      : [
-          '| Choice | Description |',
-          '|---|---|',
-          ...(type.members ?? inSourceOrder(choices)).map(
-            (/** @type {Item} */ each) =>
-              `| \`${type.name}.${each.returns ? signature(each) : each.name}\` | ${description(each)} |`,
-          ),
-        ];
-  return [`## ${type.name}`, description(type), rows.join('\n')]
+  const parts = type.kind === 'interface' ? structParts(type) : [choiceTable(type)];
+  return [`## ${type.name}`, description(type), ...parts]
     .filter((part) => part !== '')
     .join('\n\n');
 }
@@ -105,7 +162,9 @@ function section(fqn) {
 function reference() {
   const parts = [
     '# Settings',
-    'These are the props of the `Redis` construct, and the keys of a [release file](../how-to/write-a-release-file.md). A *release* is one Redis installation, and a *member* is one of its pods. An invalid value is rejected when you generate (*synth*) the manifests, with the reason and a fix. `npm run generate` generates this page from the source code.',
+    '<!-- Generated from the docstrings in lib/ by `npm run generate`. -->',
+    'These are the props of the `Redis` construct, and the keys of a release file. The tables use TypeScript notation. For YAML, see [Release files](../how-to/write-a-release-file.md).',
+    'A *release* is one Redis installation, and a *member* is one of its pods. `<name>` stands for the release name.',
   ];
   // A section may add more types to the set during the iteration.
   for (const fqn of sections) parts.push(section(fqn));

@@ -12,9 +12,10 @@ const titleOf = (family) => (family === 'redis' ? 'Redis' : 'Valkey');
 
 const INTRODUCTION = `# Engine versions
 
+<!-- Generated from lib/engine/facts.ts by \`npm run generate\`. -->
+
 Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
-\`npm run generate\` generates this page from [\`lib/engine/facts.ts\`](../../lib/engine/facts.ts),
-which lists the sources.`;
+[\`lib/engine/facts.ts\`](../../lib/engine/facts.ts) lists the sources.`;
 
 const NOTES = `## Data compatibility
 

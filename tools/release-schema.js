@@ -172,7 +172,9 @@ function aboutProp(prop) {
   ];
   const description = paragraphs
     .flatMap((text) => (text ? [inYaml(text.replace(/\s+/g, ' '))] : []))
-    .join('\n\n');
+    .join('\n\n')
+    // Each row of a table starts a line.
+    .replace(/(?<=[.|]) \|(?=[ -])/g, '\n|');
   return { description, ...(isValue ? { default: parse(inYaml(otherwise)) } : {}) };
 }
 

@@ -313,7 +313,7 @@ export const TABLE: readonly Row[] = [
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
     verdict: 'steps',
     steps: RESTART,
-    why: 'Members that require a client certificate reject members that do not present one, so a rolling update cannot finish. The steps below cause downtime. To avoid it, change to `optional` first, and to the final value in a second rollout.',
+    why: 'Members that require a client certificate reject members that do not present one, so a rolling update cannot finish. To avoid downtime, change to `optional` first, and to the final value in a second rollout.',
     when: (change) => ['no yes', 'yes no'].includes(clientAuthentication(change)),
   },
   {

@@ -4,14 +4,20 @@ import type { SecretKeyReference } from '../kubernetes';
 import type { RedisContainerResources } from '../pods';
 import type { BackupStore } from './store';
 
-/** Settings common to all of a release's Jobs. */
+/** Settings that the `backup`, `restore`, `copy` and `verification` Jobs have in common. */
 export interface RedisJobProps {
   /**
    * Resource requests and limits for the Job's main container.
    *
-   * @default - Backup and restore Jobs get the same memory limit as the `redis` container. A copy
-   * Job gets 512Mi, and a verification Job gets 128Mi.
-   * @constraint backup and restore Jobs need at least as much memory as Redis
+   * | Job | Default CPU request | Default memory request | Default memory limit |
+   * |---|---|---|---|
+   * | `backup`, `restore` | 100m | same as the default limit | same as the `redis` container's limit |
+   * | `copy` | 100m | 64Mi | 512Mi |
+   * | `verification` | 50m | 32Mi | 128Mi |
+   *
+   * @default - depends on the Job, as the table of Jobs shows
+   * @constraint for `backup` and `restore`, a memory limit of at least the `redis` container's
+   * memory limit
    */
   readonly resources?: RedisContainerResources;
 
@@ -64,10 +70,10 @@ export interface CopyProps extends RedisJobProps {
   readonly caSecret?: SecretKeyReference;
 }
 
-/** Settings for a Job that reads from or writes to a backup store. */
+/** Settings that the `backup` and `restore` Jobs have in common. */
 export interface StoreClientProps extends RedisJobProps {
   /**
-   * The rclone image.
+   * The image of rclone, the tool that uploads and downloads backups.
    *
    * @default 'docker.io/rclone/rclone:1.75.2'
    */
@@ -98,14 +104,12 @@ export interface BackupProps extends StoreClientProps {
    */
   readonly schedule: Cron | string;
 
-  /** The store to upload backups to. */
+  /** The bucket or PVC to upload backups to. */
   readonly to: BackupStore;
 
   /**
-   * The number of this release's backups to keep. Other releases' backups in the same store are not
-   * counted. Old backups are deleted only after a new one has been test-restored and uploaded.
-   * While new backups have fewer than half the keys of the last good backup, the earlier good
-   * backups are kept.
+   * The number of this release's backups to keep. If the number of keys drops by more than half,
+   * the backups from before the drop are also kept.
    *
    * @default 14
    * @constraint at least 1
@@ -123,13 +127,12 @@ export interface BackupProps extends StoreClientProps {
 
 /** Settings for restoring a backup into a new release. */
 export interface RestoreProps extends StoreClientProps {
-  /** The store to download the backup from. */
+  /** The bucket or PVC to download the backup from. */
   readonly from: BackupStore;
 
   /**
    * The backup's filename, or `latest` for the newest backup made in this cluster. To restore a
-   * backup from another Kubernetes cluster, give its filename. If `latest` finds no backup, or a
-   * backup with far fewer keys than earlier backups, the Job fails and lists the available backups.
+   * backup from another Kubernetes cluster, give its filename.
    *
    * @default 'latest'
    */

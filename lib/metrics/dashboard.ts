@@ -7,7 +7,7 @@ import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-obj
 
 /**
  * A Grafana dashboard that shows the master over time, failovers, write stalls, Sentinel agreement
- * and replication lag. It defaults to this release but can show any other.
+ * and replication lag.
  */
 export interface DashboardProps extends MonitoringObjectProps {
   /**

@@ -54,8 +54,7 @@ export interface MetricsProps {
    * Whether the exporters and the proxy serve metrics over HTTPS, using the release's certificate.
    *
    * @default - true if the release uses TLS, otherwise false
-   * @constraint requires TLS; cannot be false if the release uses a proxy together with client
-   * certificates
+   * @constraint requires TLS; must be true if the release uses both a proxy and client certificates
    */
   readonly tls?: boolean;
 

@@ -112,8 +112,7 @@ export interface MasterServiceProps extends RedisServiceProps {
 /** Settings for the release's Services. For other fields and Services, use a JSON patch. */
 export interface ServicesProps {
   /**
-   * The Services' IP families. Members use only the first, because each member is identified by a
-   * single address.
+   * The Services' IP families. Members connect to each other over the first family.
    *
    * @default - the cluster's default
    * @constraint no duplicates; the first family is immutable after installation

@@ -27,8 +27,7 @@ export interface VolumeClaimProps {
    * The size of each member's volume: `8Gi`.
    *
    * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
-   * snapshots only, or 1 x without persistence. With the append-only file and `maxmemory` below
-   * 64Mi, the minimum is instead 3.5 x `maxmemory` plus 160Mi.
+   * snapshots only, or 1 x without persistence. A `maxmemory` below 64Mi can need more.
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example '8Gi'
    */
@@ -85,8 +84,7 @@ export interface EmptyDirProps {
    *
    * @default - no limit
    * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
-   * snapshots only, or 1 x without persistence. With the append-only file and `maxmemory` below
-   * 64Mi, the minimum is instead 3.5 x `maxmemory` plus 160Mi.
+   * snapshots only, or 1 x without persistence. A `maxmemory` below 64Mi can need more.
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
   readonly sizeLimit?: Size | string;

@@ -16,8 +16,8 @@ export enum ProxyTls {
 
 /**
  * An HAProxy Deployment for clients without Sentinel support. It provides the `<name>-master`
- * Service for writes and the `<name>-replicas` Service for reads. The proxy routes writes only to a
- * master with enough healthy replicas, and closes connections to the old master after a failover.
+ * Service for writes and the `<name>-replicas` Service for reads. After a failover, the proxy
+ * closes connections to the old master.
  */
 export interface ProxyProps {
   /**

@@ -13,8 +13,7 @@ export interface FailoverProps {
 
   /**
    * How long the master may be unresponsive before a Sentinel considers it down. Sets
-   * `down-after-milliseconds`. Each Sentinel waits 200 ms longer than the previous one, to avoid
-   * simultaneous elections.
+   * `down-after-milliseconds`.
    *
    * @default - 4s. If you set `minReplicasMaxLag` above 3s, that value plus 1s.
    * @constraint at least 4s, above `minReplicasMaxLag`
@@ -26,7 +25,7 @@ export interface FailoverProps {
    * Sentinel's `failover-timeout`. An election without a winner is retried after twice this time.
    *
    * @default - 5s, or `downAfter` if it is longer
-   * @constraint between `downAfter` and 10s; equal to `downAfter` if that exceeds 10s
+   * @constraint at least `downAfter`; at most 10s or `downAfter`, whichever is longer
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly timeout?: Duration | string;

@@ -4,8 +4,7 @@ import type { FailoverProps } from './failover-props';
 /** A release's core settings: name, member count, engine and failover behavior. */
 export interface ReleaseProps {
   /**
-   * The release name. Object names are this name plus a fixed suffix, and are stable across library
-   * versions.
+   * The release name. The names of the release's objects begin with it.
    *
    * @default - the construct ID (`SessionCache` becomes `session-cache`), or `redis` in a release
    * file
@@ -22,8 +21,8 @@ export interface ReleaseProps {
   readonly members?: number;
 
   /**
-   * The Redis or Valkey version and image. Read docs/how-to/operate.md before you change it. For
-   * example, Valkey cannot read data from Redis 7.4 or newer.
+   * The Redis or Valkey version and image. Before you change it, see
+   * docs/how-to/operate.md#change-the-engine. Valkey cannot read data from Redis 7.4 or newer.
    *
    * @constraint when you change the engine, the new one must be able to read the existing data
    * @default Engine.redis('8.2.11')
@@ -33,10 +32,10 @@ export interface ReleaseProps {
   /**
    * A Docker Hub mirror for the release's images, including HAProxy and rclone. For example,
    * `registry.example.com/mirror` turns `docker.io/library/redis:8.2.11` into
-   * `registry.example.com/mirror/library/redis:8.2.11`. Images from other registries and those of
-   * your own containers are not affected.
+   * `registry.example.com/mirror/library/redis:8.2.11`. Images from other registries, and the
+   * images of your own containers, are not affected.
    *
-   * @default - none: docker.io
+   * @default - docker.io
    * @constraint a host with an optional path; no scheme or trailing slash
    * @see https://kubernetes.io/docs/concepts/containers/images/
    */

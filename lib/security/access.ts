@@ -63,7 +63,7 @@ export class AclAccess {
    * as FLUSHALL, KEYS, CONFIG and SHUTDOWN are denied. A user with write access to all keys may
    * also run FLUSHDB, which caches rely on. A user who is limited to some keys cannot run FLUSHDB,
    * modify functions or flush scripts, because that would affect other users. Such a user must also
-   * use GEOSEARCH instead of GEORADIUS and GEORADIUSBYMEMBER, which can bypass key patterns.
+   * use GEOSEARCH instead of GEORADIUS and GEORADIUSBYMEMBER.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], access: AclAccess.readWrite() }] }) });
@@ -100,7 +100,7 @@ export class AclAccess {
    * Allows only the listed commands, plus connection commands such as PING, SELECT, INFO and ROLE.
    * To deny a connection command, list it with a minus sign. A rule can allow a whole command
    * category, such as `+@write`. Some categories contain commands that ignore key patterns, such as
-   * FLUSHALL. You get a warning about such commands; add `-@dangerous` to exclude them.
+   * FLUSHALL. Add `-@dangerous` to exclude those commands.
    *
    * @param rules command rules in ACL syntax, applied in order: `+get`, `+@hash`, `-hgetall`,
    * `+script|load`

@@ -30,9 +30,9 @@ export interface AclProps {
   readonly users?: AclUserProps[];
 
   /**
-   * Whether clients may discover the master through Sentinel without a password. They can only look
-   * up master, replica and Sentinel addresses and subscribe to events. Use it for clients that
-   * cannot authenticate to Sentinel.
+   * Whether clients may discover the master through Sentinel without a password. Use this mode for
+   * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
+   * events.
    *
    * @default false
    */

@@ -25,11 +25,10 @@ export interface AuthProps {
   readonly key?: string;
 
   /**
-   * Whether clients may discover the master through Sentinel without a password. They can only look
-   * up master, replica and Sentinel addresses and subscribe to events; Redis still requires the
-   * password. Use this mode for clients that cannot authenticate to Sentinel. In this mode,
-   * Sentinel rejects clients that send a password, so `redis.connect()` does not give them a
-   * Sentinel password.
+   * Whether clients may discover the master through Sentinel without a password. Use this mode for
+   * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
+   * events, and Redis still requires the password. In this mode, Sentinel rejects clients that send
+   * a password.
    *
    * @default false
    */
@@ -46,9 +45,8 @@ export class Auth {
    * password grants access to all commands.
    *
    * The manifests do not include the Secret, and pods wait until it exists. The CLI's `apply`
-   * command creates it. With kubectl or GitOps, create it yourself. If the stored password ends in
-   * newlines, Redis accepts it with or without them. An optional `<key>-other` key holds a second
-   * valid password, for rotation.
+   * command creates the Secret. With kubectl or GitOps, create the Secret yourself. An optional
+   * `<key>-other` key holds a second valid password, for rotation.
    *
    * @param secret the Secret or its name; defaults to the release name
    * @throws if the name or the key is invalid

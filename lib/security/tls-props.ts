@@ -24,7 +24,7 @@ export interface TlsProps {
 
   /**
    * Whether to allow an engine version with a known remote code execution vulnerability in TLS. By
-   * default, such a version fails at synth time when TLS is enabled. See docs/how-to/operate.md.
+   * default, such a version is rejected. See docs/how-to/operate.md#security-patches.
    *
    * @default false
    */

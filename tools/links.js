@@ -1,0 +1,27 @@
+// Turns the paths of pages in docstrings and messages into links, for a page in docs/reference/.
+
+const fs = require('node:fs');
+const path = require('node:path');
+
+/** @param {string} title */
+const anchor = (title) =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\w -]/g, '')
+    .replaceAll(' ', '-');
+
+/** The heading that has this anchor, or the title of the page. @param {string} page @param {string} [id] */
+function headingOf(page, id) {
+  const text = fs.readFileSync(path.join(__dirname, '..', 'docs', page), 'utf8');
+  const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading]) => heading);
+  return headings.find((heading) => anchor(heading) === id) ?? headings[0];
+}
+
+/** @param {string} text */
+const linked = (text) =>
+  text.replaceAll(
+    /docs\/(([\w/-]+\.md)(?:#([\w-]+))?)/g,
+    (_, target, page, id) => `[${headingOf(page, id)}](../${target})`,
+  );
+
+module.exports = { anchor, linked };
