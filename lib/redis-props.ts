@@ -172,8 +172,8 @@ export interface RedisProps extends ReleaseProps {
   readonly restore?: RestoreProps;
 
   /**
-   * Copies all keys from a server of any version into the empty release, then compares the two.
-   * Runs as the `<name>-copy` Job. Stop all writes to the source first.
+   * Copies all keys from a server of any version into this release, which must be empty, then
+   * compares the two. Runs as the `<name>-copy` Job. Stop all writes to the source first.
    *
    * @default - no copy
    */
@@ -199,9 +199,9 @@ export interface RedisProps extends ReleaseProps {
   readonly migration?: MigrationProps;
 
   /**
-   * Makes this release a disaster recovery standby for a release in another cluster. While this
-   * prop is set, the members replicate from the primary and the release has no client Services. Use
-   * the CLI's `promote` command to promote it.
+   * Makes this release a disaster recovery standby for a primary release in another cluster. While
+   * this prop is set, the standby replicates from the primary and has no client Services. Promote
+   * it with the CLI's `promote` command.
    *
    * @default - the release has its own master
    * @constraint incompatible with `migration`, `restore`, `copy` and `verification`

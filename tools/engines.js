@@ -20,8 +20,7 @@ Data compatibility, security fixes and support dates for each minor version of R
 const NOTES = `## Data compatibility
 
 You can [change a running release](../how-to/operate.md#change-the-engine) only to a version that
-can read its data. As a precaution, the table assumes that only Redis 8.12 and later can read data
-from Redis 8.12.
+can read its data.
 
 If you use a version that is newer than those listed, the library assumes that your version can read
 data from all older versions of the same engine, and has no known vulnerabilities.

@@ -24,12 +24,12 @@ export const apply: Command = {
     'Install or change a release: preview, confirm, apply, and wait for the pods. It performs any extra steps, such as expanding volumes, removing members, or restarting all pods for an auth or TLS change. It creates missing passwords and a missing backup PVC, and deletes objects that the release no longer has.\n\nIf it is interrupted, run it again to continue. It does not change a release that Argo CD, Flux or Helm manages.',
   arguments: { '<file>': 'a release file, or manifests from synth or cdk8s' },
   options: {
-    '--create-namespace': 'create the namespace if it is missing; --yes alone does not',
+    '--create-namespace': 'create a missing namespace (not implied by --yes)',
     '--checked':
       'confirm that you have done the manual steps that must come first, marked "Up to you" in the preview',
     '--timeout <seconds>': `give up after this long without progress (default: ${PATIENCE})`,
     '--force':
-      'apply even if a member is down or has a failing disk, users share a password, there are too few nodes, or a StorageClass, Secret or PVC is missing',
+      'apply even if a member is down or has a failing disk, users share a password, there are too few nodes, or a StorageClass, Secret or PVC that you must create is missing',
     ...JSON_OPTION,
   },
   changes: true,

@@ -124,7 +124,7 @@ export const STEPS = {
     },
   },
   switchover: {
-    text: 'Make the first member the master, unless it already is.',
+    text: 'Make member 0 the master, unless it already is.',
     actions: ({ before }) => [{ kind: 'switchover', to: `${before.name}-0` }],
   },
   'lower-min-replicas': {

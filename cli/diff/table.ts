@@ -234,9 +234,9 @@ export const TABLE: readonly Row[] = [
     title: "Reuse one user's Secret key for another user",
     props: ['auth.acl.{secret,internalKey}', 'auth.acl.users.{secret,key}'],
     verdict: 'impossible',
-    why: "The key still holds the first user's password. Both users would have the same password, and each could log in as the other.",
+    why: "The key still holds the previous user's password. Both users would have the same password, and each could log in as the other.",
     instead:
-      "Move the first user's password to a new key, and change that password: docs/how-to/rotate-passwords.md. Then give the old key to the other user.",
+      "Move the previous user's password to a new key, and rotate it: docs/how-to/rotate-passwords.md. Then give the old key to the other user.",
     when: (change) => reusedPasswords(change).join(', '),
   },
   {
@@ -313,7 +313,7 @@ export const TABLE: readonly Row[] = [
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
     verdict: 'steps',
     steps: RESTART,
-    why: 'Members that require a client certificate reject members that do not present one, so a rolling update cannot finish. To avoid downtime, change to `optional` first, and to the final value in a second rollout.',
+    why: 'Members that require a client certificate reject members that do not present one, so a rolling update cannot finish. To avoid a full restart, roll out `optional` first, then the final value.',
     when: (change) => ['no yes', 'yes no'].includes(clientAuthentication(change)),
   },
   {
@@ -499,7 +499,7 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine with the same data format',
     props: ['engine'],
     verdict: 'rolls',
-    why: 'This covers patch releases, other images of the same version, and upgrades that keep the data format. See docs/reference/engines.md.',
+    why: 'This covers patch versions, other images of the same version, and upgrades that keep the data format. See docs/reference/engines.md.',
   },
   {
     id: 'engine-downgrade',
@@ -517,7 +517,7 @@ export const TABLE: readonly Row[] = [
     props: ['engine'],
     verdict: 'steps',
     steps: ['stop-hincrbyfloat', 'apply', 'wait'],
-    why: 'Redis 8 replicates HINCRBYFLOAT as HSETEX, which a replica on Redis 7 or on Valkey up to 8.1 skips. A move away from Redis 8 is always affected. A move to Redis 8 is affected if the release saves only snapshots.',
+    why: 'Redis 8 replicates HINCRBYFLOAT as HSETEX, which a replica on Redis 7 or on Valkey up to 8.1 skips. Leaving Redis 8 always needs these steps. Moving to it needs them if the release saves only snapshots.',
     when: (change) => {
       const { before, after } = change;
       return (
@@ -555,7 +555,7 @@ export const TABLE: readonly Row[] = [
     title: 'Add members',
     props: ['members'],
     verdict: 'rolls',
-    why: 'The new members start first, then the old pods are replaced. Writes can pause for several seconds. When you scale up from one member, replication takes some of `maxmemory`, so the data must fit in the rest.',
+    why: 'The new members start first, then the old pods are replaced. Writes can pause for several seconds. When you scale up from one member, leave room in `maxmemory` for the replication backlog.',
     when: ({ before, after }) =>
       after.members > before.members && `${before.members} -> ${after.members}`,
   },

@@ -106,7 +106,7 @@ export interface MetricsProps {
    * Creates alerting rules, as the `<name>` PrometheusRule or as a rule file in a ConfigMap.
    *
    * @default - none
-   * @constraint only with metrics enabled, and in a chart with a namespace
+   * @constraint only with metrics enabled, and an explicit release namespace
    */
   readonly alerts?: AlertsProps;
 

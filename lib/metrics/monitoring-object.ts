@@ -19,7 +19,7 @@ export interface MonitoringObjectProps {
    * `<release namespace>-<name>`, as in `shop-redis`.
    *
    * @default - the release's namespace
-   * @constraint only in a chart with a namespace
+   * @constraint only with an explicit release namespace
    */
   readonly namespace?: string;
 

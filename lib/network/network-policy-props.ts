@@ -15,9 +15,9 @@ export interface RedisNetworkPolicyProps {
   readonly enabled?: boolean;
 
   /**
-   * The clients that may connect to Redis and Sentinel. The `redis.allowFrom()` method adds more
-   * clients. Once you set this prop or call that method, the default no longer applies. Workloads
-   * passed to `redis.connect` are always allowed.
+   * The clients that may connect to Redis and Sentinel. The construct's `allowFrom()` method adds
+   * more. Once you set this prop or call that method, the default no longer applies. Workloads
+   * passed to `connect()` are always allowed.
    *
    * @default - every pod in the release's namespace
    * @constraint only with the policy enabled

@@ -140,7 +140,7 @@ export interface ServicesProps {
    * With `members: 1`, no proxy is needed, and setting this prop creates a Service that selects the
    * member directly.
    *
-   * @default - a ClusterIP Service with a proxy, otherwise no Service
+   * @default - with a proxy, a ClusterIP Service; otherwise none
    */
   readonly master?: MasterServiceProps;
   /**

@@ -28,7 +28,8 @@ export enum ZoneSpread {
 /** Pod scheduling settings. */
 export interface PlacementProps {
   /**
-   * Whether members may share a node.
+   * Whether members may share a node. For the proxy, the default is PREFERRED, and REQUIRED is not
+   * allowed.
    *
    * @default AntiAffinity.REQUIRED
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/

@@ -42,8 +42,8 @@ export interface TlsFromSecretProps extends TlsProps {
 export class Tls {
   /**
    * Uses the certificate, private key and CA certificate from a Secret in the release's namespace.
-   * Pods wait until the Secret exists. Redis loads a renewed certificate without a restart. The
-   * Sentinel containers restart automatically.
+   * Pods wait until the Secret exists. Redis loads a renewed certificate without a restart;
+   * Sentinel restarts automatically to load it.
    *
    * @param secret the Secret or its name
    * @throws if the name or a key is invalid, or applications would receive the private key
