@@ -24,7 +24,8 @@ export const diff: Command = {
     'Show what applying manifests would change. Exits with code 0 if a rolling update is enough, or 2 if the change needs steps, is impossible, or may remove a release.',
   usage: '[options] [old] <new>',
   arguments: {
-    '[manifests...]': 'old and new output of synth; without old, new is compared with the cluster',
+    '[manifests...]':
+      'two manifest files to compare (old, then new), or one file to compare with the cluster',
   },
   options: {
     '--allow-new': 'confirm that a release that is not installed yet is new, not renamed',

@@ -50,7 +50,7 @@ const rewrite = ({ before }: Change, pod: string): Action[] =>
 export const STEPS = {
   backup: { text: 'Take a backup, unless the data is disposable.' },
   'check-memory': {
-    text: 'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If you scale up from one member, also leave room for the replication backlog. `diff` does this check when it compares with the cluster.',
+    text: 'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If you scale up from one member, also leave room for the replication backlog (`repl-backlog-size` in the new manifests). `diff` does this check when it compares with the cluster.',
   },
   'check-growth': {
     text: 'Load a backup into a test server that has the new settings. Check that its `used_memory` is at least 10% below the `maxmemory` of the release.',

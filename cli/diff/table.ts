@@ -555,7 +555,7 @@ export const TABLE: readonly Row[] = [
     title: 'Add members',
     props: ['members'],
     verdict: 'rolls',
-    why: 'The new members start first, then the old pods are replaced. Writes can pause for several seconds. When you scale up from one member, leave room in `maxmemory` for the replication backlog.',
+    why: 'The new members start first, then the old pods are replaced. Writes can pause for several seconds. When you scale up from one member, leave room in `maxmemory` for the replication backlog (`repl-backlog-size` in the new manifests).',
     when: ({ before, after }) =>
       after.members > before.members && `${before.members} -> ${after.members}`,
   },
@@ -691,7 +691,7 @@ export const TABLE: readonly Row[] = [
     props: ['migration'],
     verdict: 'steps',
     steps: ['take-over', 'apply', 'wait'],
-    why: 'The release has no master until it takes over from the source. If you removed `migration` before the takeover, add it back and replace the volume of the pod that the rollout restarted.',
+    why: 'The release has no master until it takes over from the source. If you removed `migration` before the takeover, add it back. Then delete the PVC of the pod that the rollout restarted, and delete that pod.',
     when: ({ before, after }) => before.follows === 'migration' && !after.follows,
   },
   {
@@ -700,7 +700,7 @@ export const TABLE: readonly Row[] = [
     props: ['standby'],
     verdict: 'steps',
     steps: ['promote', 'apply', 'wait'],
-    why: 'A standby has no master until you promote it. If you removed `standby` before the promotion, add it back and replace the volume of the pod that the rollout restarted.',
+    why: 'A standby has no master until you promote it. If you removed `standby` before the promotion, add it back. Then delete the PVC of the pod that the rollout restarted, and delete that pod.',
     when: ({ before, after }) => before.follows === 'standby' && !after.follows,
   },
 

@@ -106,7 +106,7 @@ export interface MetricsProps {
    * Creates alerting rules, as the `<name>` PrometheusRule or as a rule file in a ConfigMap.
    *
    * @default - none
-   * @constraint only with metrics enabled, and an explicit release namespace
+   * @constraint only with metrics enabled, and `namespace` set in the cdk8s chart or release file
    */
   readonly alerts?: AlertsProps;
 

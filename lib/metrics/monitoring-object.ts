@@ -19,7 +19,7 @@ export interface MonitoringObjectProps {
    * `<release namespace>-<name>`, as in `shop-redis`.
    *
    * @default - the release's namespace
-   * @constraint only with an explicit release namespace
+   * @constraint only if the cdk8s chart or release file also sets its own `namespace`
    */
   readonly namespace?: string;
 

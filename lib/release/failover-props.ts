@@ -25,7 +25,7 @@ export interface FailoverProps {
    * Sentinel's `failover-timeout`. An election without a winner is retried after twice this time.
    *
    * @default - 5s, or `downAfter` if it is longer
-   * @constraint at least `downAfter`; at most 10s or `downAfter`, whichever is longer
+   * @constraint from `downAfter` to 10s; equal to `downAfter` if that is above 10s
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly timeout?: Duration | string;
