@@ -31,6 +31,9 @@ const OF_COPY = {
     scan scard sscan time type xinfo xlen xpending xrange xread zcard zscan`,
 };
 
+/** The servers tell these commands apart by the length of the name that the client has sent. */
+const NAME_DEPENDENT = ['xread', 'xreadgroup'];
+
 /** The component that needs a command under its original name, if any. */
 function senderOf(command: string, { exporter, copy, standby }: Senders): string | undefined {
   const needed = Object.entries({
@@ -73,6 +76,15 @@ export function checkRename(
       reason: `the release needs this command under its original name: ${sender} sends it`,
       got: args[0],
       allowed: 'commands that only applications send, like FLUSHALL, FLUSHDB, KEYS and DEBUG',
+      fix: 'leave it out, and deny the command to applications with Auth.acl()',
+    });
+  }
+  if (target !== '' && NAME_DEPENDENT.includes(command)) {
+    refuse({
+      prop,
+      reason: 'under another name, the server can mistake XREAD and XREADGROUP for each other',
+      got: args[0],
+      allowed: 'the original name, or the empty string to disable the command',
       fix: 'leave it out, and deny the command to applications with Auth.acl()',
     });
   }
