@@ -1,7 +1,7 @@
 import type { SourceSettings } from '../follow';
 import { isIP } from '../ip';
 import { type k8s, resolveSecretKey } from '../kubernetes';
-import { refuse } from '../refusal';
+import { refuse, warn } from '../refusal';
 import type { Release } from '../release';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { CopyProps } from './job-props';
@@ -25,6 +25,13 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
       allowed: 'a certificate only if the source uses TLS',
       fix: 'set tls: true on the source, or leave caSecret out',
     });
+  if (caSecret === undefined && source.tls)
+    warn(
+      release.name,
+      "copy: the Job cannot verify the source's hostname, so any server with a publicly trusted " +
+        'certificate can impersonate the source and collect its password; set copy.caSecret to ' +
+        'a private CA, or copy over a trusted network with a temporary password',
+    );
   const secrets = [
     ...(source.passwordSecret ? [{ ...source.passwordSecret, path: 'password' }] : []),
     ...(caSecret ? [{ ...caSecret, path: 'ca.crt' }] : []),

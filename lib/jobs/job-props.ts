@@ -63,7 +63,8 @@ export interface CopyProps extends RedisJobProps {
   readonly from: ExternalRedis;
 
   /**
-   * The CA certificate for verifying a source that uses TLS.
+   * The CA certificate for verifying a source that uses TLS. The Job accepts every certificate from
+   * this CA, whatever its hostnames, because redis-cli and valkey-cli cannot verify hostnames.
    *
    * @default - the CAs that the engine image trusts
    */

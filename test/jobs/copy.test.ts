@@ -68,6 +68,16 @@ test('a source with TLS is found by its name, and checked by its own authority',
   ).toHaveProperty(...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt']);
 });
 
+test.each<[boolean, CopyProps['caSecret'], number]>([
+  [true, undefined, 1],
+  [true, { secret: 'old-ca', key: 'ca.pem' }, 0],
+  [false, undefined, 0],
+])('warns if any public certificate would pass (TLS: %p, CA: %j)', (tls, caSecret, count) => {
+  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
+  copied({ from: ExternalRedis.server({ host: 'old', tls }), caSecret });
+  expect(warn.mock.calls.filter(([text]) => /hostname/.test(text))).toHaveLength(count);
+});
+
 test('a release file has the same Job', () => {
   const [{ redis }] = readReleases(
     'namespace: shop\ncopy: { from: { server: { host: redis-old } } }',
