@@ -1,4 +1,4 @@
-import { checkKnown, closestLines, type Server } from '../engine';
+import { checkKnown, closestLines, RedisModule, type Server } from '../engine';
 import { warn } from '../refusal';
 import { decidingRule, OF_FRAMEWORKS, UNCONFINED, XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
@@ -24,7 +24,7 @@ export function checkCommands(server: Server, users: readonly ApplicationUser[])
           isCategory ? ['all', ...categories] : [...commands, ...moduleCommands],
       });
     });
-    warnOfUnconfined(server.release, users[index]);
+    warnOfUnconfined(server, users[index]);
     const granted = grantedDangerous(server, listed);
     const takeover = granted
       .filter(({ command, isImplied }) => !isImplied && TAKEOVER.includes(command))
@@ -64,6 +64,19 @@ const MISPARSED = {
 };
 const OPTIONS = ['by', 'get', 'limit', 'group', 'count', 'block', 'claim', 'noack', 'streams'];
 
+/**
+ * The search module declares no keys for these commands. FT.ADD and FT.DEL take any key as a
+ * document. An index may have any prefix, and dropping it, or the expiry of a temporary one,
+ * deletes its documents.
+ */
+const OF_SEARCH = {
+  'ft.add': '@write @search',
+  'ft.del': '@write @search',
+  'ft._dropifx': '@write @search',
+  'ft.create': '@search',
+  'ft._createifnx': '@search',
+};
+
 /** Whether a key rule can match a key that begins like one of the options. */
 function matchesOption(rule: string): boolean {
   const [, prefix, rest] = /^(?:%R)?~([^*?[]*)(.*)$/.exec(rule) ?? [];
@@ -73,7 +86,8 @@ function matchesOption(rule: string): boolean {
 }
 
 /** Warns about commands that get around a user's key patterns, unless its rules name them. */
-function warnOfUnconfined(release: string, { name, reach, commands, listed }: ApplicationUser) {
+function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
+  const { name, reach, commands, listed } = user;
   if (reach.some((rule) => /^~\*+$/.test(rule))) return;
   const implied = (table: { readonly [command: string]: string }) =>
     Object.keys(table).filter((command) => {
@@ -87,6 +101,14 @@ function warnOfUnconfined(release: string, { name, reach, commands, listed }: Ap
       `categories let the user ${name} change other users' keys, functions or scripts; add ` +
         `${unconfined.map((command) => `'-${command}'`).join(', ')} after the categories, or ` +
         'allow these commands by name',
+    );
+  const hasSearch = modules.some((file) => file.endsWith(`/${RedisModule.SEARCH}.so`));
+  if (hasSearch && implied(OF_SEARCH).length > 0)
+    warn(
+      release,
+      `the user ${name} can change or delete other users' keys with search commands such as ` +
+        "FT.DEL, which ignore key patterns; use AclAccess.commands() with '-@search' after the " +
+        "categories, then list the search commands it needs, like '+ft.search'",
     );
   const [misparsed, pattern] = [implied(MISPARSED), reach.find(matchesOption)];
   if (misparsed.length > 0 && pattern !== undefined)

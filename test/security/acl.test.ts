@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { AclAccess, type AclProps, type AclUserProps, Auth, Engine } from '../../lib';
+import { AclAccess, type AclProps, type AclUserProps, Auth, Engine, RedisModule } from '../../lib';
 import { refusal, render } from '../support';
 
 /** The rights of a user in `users.acl`. */
@@ -167,6 +167,20 @@ test.each<[Omit<AclUserProps, 'name' | 'access'>, string[] | undefined, RegExp |
     .mockImplementation(() => undefined);
   shop({ ...user, access: rules && AclAccess.commands(rules) });
   expect(warn.mock.calls).toEqual(expected ? [[expect.stringMatching(expected)]] : []);
+});
+
+test.each<[RedisModule, string, AclAccess, boolean]>([
+  [RedisModule.SEARCH, 'shop:*', AclAccess.readWrite(), true],
+  [RedisModule.SEARCH, 'shop:*', AclAccess.commands(['+@search', '-@write']), true],
+  [RedisModule.SEARCH, 'shop:*', AclAccess.commands(['+@write', '-@search', '+ft.search']), false],
+  [RedisModule.SEARCH, 'shop:*', AclAccess.readOnly(), false],
+  [RedisModule.SEARCH, '*', AclAccess.readWrite(), false],
+  [RedisModule.JSON, 'shop:*', AclAccess.readWrite(), false],
+])('warns of search commands that ignore key patterns (%#)', (module, keys, access, expected) => {
+  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
+  const users = [{ name: 'shop', keys: [keys], access }];
+  render({ modules: [module], auth: Auth.acl({ users }) });
+  expect(warn.mock.calls.some(([text]) => text.includes('FT.DEL'))).toBe(expected);
 });
 
 describe('the channel that sentinels trust', () => {
