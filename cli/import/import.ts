@@ -141,7 +141,7 @@ export function importValues(
     ...failoverSteps(translation),
     ...translation.steps,
     ...secretSteps(translation, secret, password),
-    ...(keepNames ? [SAME_NAMES] : []),
+    ...(keepNames ? [hasSameStatefulSet(chart, range) ? SAME_STATEFUL_SET : SAME_NAMES] : []),
     chart.family === 'redis' ? `${DATA} ${MODULES}` : DATA,
   ];
   removeDefaults(translation, manifests);
@@ -209,6 +209,15 @@ const SAME_NAMES =
   "The release keeps the chart's names. If you apply it without `migration` while the chart is " +
   "running, it overwrites the chart's Services, and clients connect to an empty release. " +
   'See docs/how-to/move-from-a-chart.md#4-move-the-data-and-apply.';
+
+const SAME_STATEFUL_SET =
+  "The release has the same name as the chart's StatefulSet, so they cannot run side by side. For " +
+  'a live migration or a copy, import again with --names new. Otherwise, uninstall the chart ' +
+  'before you apply. See docs/how-to/move-from-a-chart.md#4-move-the-data-and-apply.';
+
+function hasSameStatefulSet({ plainStatefulSet }: Chart, { isStandalone }: VersionRange): boolean {
+  return plainStatefulSet === 'always' || (plainStatefulSet === 'replicated' && !isStandalone);
+}
 
 const DATA =
   "The release starts empty. To migrate the running server's data, see " +

@@ -25,6 +25,13 @@ export interface Chart {
    * @default - unknown
    */
   readonly olderServerBefore?: number;
+  /**
+   * Whether the chart's StatefulSet has no name suffix, like a release's: always, or only if it has
+   * replicas.
+   *
+   * @default - never
+   */
+  readonly plainStatefulSet?: 'always' | 'replicated';
   /** Whether the images depend on the chart's scripts. */
   readonly hasCustomImages: boolean;
   /** Keys that distinguish the chart from others. */

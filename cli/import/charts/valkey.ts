@@ -358,6 +358,7 @@ export const VALKEY: Chart = {
   chart: 'valkey',
   secretSuffix: '-auth',
   secretKey: 'default-password',
+  plainStatefulSet: 'replicated',
   hasCustomImages: false,
   policy: { needsNamespaceLabels: true },
   distinctiveKeys: ['sentinel.masterSet', 'replica', 'haproxy'],

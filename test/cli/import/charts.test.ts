@@ -145,3 +145,15 @@ describe("the engine reads the chart's data", () => {
     });
   });
 });
+
+test.each([
+  ['cloudpirates/redis', 'architecture: standalone', true],
+  ['cloudpirates/valkey', 'architecture: replication', true],
+  ['valkey-io/valkey', 'replica: { enabled: true }', true],
+  ['valkey-io/valkey', 'replica: { enabled: false }', false],
+  ['bitnami/redis', 'architecture: replication', false],
+])("the report says if the StatefulSet of %s has the release's name (%s)", (chart, values, is) => {
+  const collides = (keepNames: boolean) =>
+    imported(values, { chart, keepNames }).steps.some((step) => step.includes('--names new'));
+  expect([collides(true), collides(false)]).toEqual([is, false]);
+});
