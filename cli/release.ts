@@ -95,6 +95,27 @@ export function ownerOf({ metadata }: Json): string | undefined {
   return owner;
 }
 
+/** The unit that an object is synced and pruned with, such as an Argo CD Application. */
+export function syncOf({ metadata }: Json): string | undefined {
+  const marks = { ...metadata.labels, ...metadata.annotations };
+  const named = (namespace: string, name: string) =>
+    marks[name] && `${marks[namespace]}/${marks[name]}`;
+  const units = {
+    'the Argo CD Application':
+      marks['argocd.argoproj.io/tracking-id']?.split(':')[0] ??
+      marks['argocd.argoproj.io/instance'],
+    'the Helm release': named('meta.helm.sh/release-namespace', 'meta.helm.sh/release-name'),
+    'the Flux Kustomization': named(
+      'kustomize.toolkit.fluxcd.io/namespace',
+      'kustomize.toolkit.fluxcd.io/name',
+    ),
+    'the ApplySet': marks['applyset.kubernetes.io/part-of'],
+  };
+  return Object.entries(units)
+    .find(([, name]) => name)
+    ?.join(' ');
+}
+
 const isOurs = ({ metadata }: Json) => metadata.labels?.[RELEASE_LABEL] !== undefined;
 
 function releaseOf(kubectl: Kubectl, statefulSet: Json): InstalledRelease {

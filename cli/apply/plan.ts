@@ -1,5 +1,5 @@
 import { CommandError } from '../command';
-import { installed, onCluster } from '../commands/cluster';
+import { checkCreator, installed, onCluster } from '../commands/cluster';
 import { write } from '../commands/write';
 import {
   bytes,
@@ -8,6 +8,7 @@ import {
   declared,
   differences,
   isOfRelease,
+  keptServiceFields,
   lastApplied,
   type Manifest,
   pairsOf,
@@ -85,11 +86,7 @@ export async function planOf(
     kubectl.list('deployments.apps,pods,persistentvolumeclaims', selectorOf(name)),
     checkKinds(kubectl, manifests),
   ]);
-  if (set && !isOfRelease(set))
-    throw new CommandError(
-      `another tool created the StatefulSet ${name}; choose another name, and see docs/how-to/move-a-running-redis.md`,
-      2,
-    );
+  if (set) checkCreator(set);
   if (set) checkOwner(set);
 
   const pods = objects.filter(isMember(name));
@@ -124,13 +121,14 @@ export async function planOf(
   if (plan && !force) await checkCopies(context, plan, pods, claims);
 
   const own = before.filter(isOfRelease);
+  // Without a StatefulSet, checkOrphans has found the scaling done. `kubectl rollout undo` restores
+  // the template, but keeps the members that were added.
+  const mustScale = set && (replacesPods || set.spec.replicas > release.members);
   const isDue = (step: Step) => {
     if (OBSERVED.includes(step.id)) return false;
-    if (!set && SCALING.includes(step.id)) return false; // checkOrphans has found them done
+    if (SCALING.includes(step.id)) return mustScale;
     // Once the StatefulSet has the new template, it is too late to prepare for that.
     if (replacesPods || !isBeforeApply(step)) return true;
-    // `kubectl rollout undo` restores the template, but keeps the members that were added.
-    if (SCALING.includes(step.id)) return set.spec.replicas > release.members;
     if (step.id === 'switch-persistence') return changes.pods.length === 0;
     return step.actions.every(({ kind }) => kind === 'delete');
   };
@@ -178,6 +176,7 @@ export async function planOf(
   const tasks = [
     ...reuse,
     ...takeoverTasks(changes),
+    ...keptServiceFields(before, manifests).map((text) => ({ text, isPrerequisite: true })),
     ...namespace,
     ...secrets,
     ...references,

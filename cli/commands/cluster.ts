@@ -5,6 +5,7 @@ import {
   type Cluster,
   changesOf,
   type Facts,
+  isOfRelease,
   type Manifest,
   pairsOf,
   podNames,
@@ -32,6 +33,7 @@ export async function onCluster(
   const pairs = pairsOf(before, next);
   // Synth finds such a conflict only among the releases that it renders together.
   for (const { before: old, after } of pairs) {
+    if (old.kind === 'StatefulSet') checkCreator(old);
     const owner = releaseOf(old);
     if (owner !== undefined && owner !== releaseOf(after))
       throw new CommandError(
@@ -49,6 +51,15 @@ export async function onCluster(
     before,
     pairsOf(next, applied).map((pair) => withImmutableFields(pair.after, pair.before)),
   ];
+}
+
+/** A release cannot take over a chart's StatefulSet, not even in a migration. */
+export function checkCreator(set: Manifest): void {
+  if (!isOfRelease(set))
+    throw new CommandError(
+      `another tool created the StatefulSet ${set.metadata.name}; choose another name (import does so with --names new), and see docs/how-to/move-a-running-redis.md`,
+      2,
+    );
 }
 
 const MANAGERS = '--show-managed-fields';

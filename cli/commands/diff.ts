@@ -6,13 +6,14 @@ import {
   changesOf,
   Facts,
   isOfRelease,
+  keptServiceFields,
   type Manifest,
   pairsOf,
   textOf,
   without,
 } from '../diff';
 import { type Kubectl, KubectlError, unless } from '../kubectl';
-import { findReleases, selectorOf } from '../release';
+import { findReleases, selectorOf, syncOf } from '../release';
 import { documentsOf, YamlFileError } from '../release-file';
 import { onCluster } from './cluster';
 
@@ -48,6 +49,8 @@ export const diff: Command = {
       const fresh = installed.filter(({ release }) => changes.added.includes(release.statefulSet));
       const risks = [
         ...removals(changes),
+        ...(second ? [] : await dropped(kubectl, before, after)),
+        ...(second ? [] : keptServiceFields(before, first)),
         ...fresh.flatMap(reuse),
         ...(options.allowNew ? [] : await renames(kubectl, fresh, after)),
       ];
@@ -90,6 +93,25 @@ const removals = ({ left, plans }: Changes) =>
     .map(
       ({ metadata }) => `The release ${metadata.name} is removed. A sync with pruning deletes it.`,
     );
+
+/** The releases that are not in the file, but that a tool syncs together with one that is. */
+async function dropped(kubectl: Kubectl, before: Manifest[], after: Manifest[]) {
+  const synced = setsIn(before).filter(syncOf);
+  if (synced.length === 0) return [];
+  const namespaces = [...new Set(synced.map(({ metadata }) => metadata.namespace))];
+  const all =
+    (await findReleases(kubectl.in(undefined), '--all-namespaces').catch(unless('forbidden'))) ??
+    (await Promise.all(namespaces.map((each) => findReleases(kubectl.in(each))))).flat();
+  return without(
+    all.map(({ statefulSet }) => statefulSet),
+    after,
+  )
+    .filter((set) => synced.some((each) => syncOf(each) === syncOf(set)))
+    .map(
+      (set) =>
+        `The release ${set.metadata.name} in ${set.metadata.namespace} belongs to ${syncOf(set)}, but is not in this file. A sync with pruning deletes it. If it is in another file, compare all files at once: pipe them to \`diff -\`, separated by \`---\`.`,
+    );
+}
 
 function reuse({ release, objects }: Installed): string[] {
   const names = keptClaimsOf(release, objects).map(({ metadata }) => metadata.name);

@@ -22,6 +22,7 @@ export {
 export { mergedPlan, type Plan } from './plan';
 export { type Action, STEPS, type Step, stepsOf } from './steps';
 export { propsOf, type Row, stopsAll, TABLE } from './table';
+export { keptServiceFields } from './takeover';
 export { summaryOf, textOf } from './text';
 
 /** The effects of applying changed manifests to installed releases. */

@@ -209,6 +209,24 @@ test("the end of a migration keeps the chart's NetworkPolicy for the old pods on
   expect(cluster.find('NetworkPolicy', 'redis-source').spec).toEqual(expected);
 });
 
+test.each<[object, string | undefined]>([
+  [{ type: 'LoadBalancer' }, 'type: LoadBalancer'],
+  [{ externalIPs: ['192.0.2.1'] }, 'externalIPs: 192.0.2.1'],
+  [{ publishNotReadyAddresses: true }, 'publishNotReadyAddresses: true'],
+  [{ ports: [{ port: 6379 }, { port: 9121 }] }, '(port: 9121/TCP)'],
+  [{ type: 'ClusterIP', selector: { app: 'old' }, ports: [{ port: 6379 }] }, undefined],
+])("the end of a migration asks before it keeps a Service's %j", async (spec, kept) => {
+  addForeign('Service', 'redis', spec);
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ migration: { from: { server: { host: 'redis-master' } } } });
+  if (kept) {
+    const { code, output, stderr } = await apply();
+    expect([code, cluster.writes]).toEqual([2, []]);
+    expect(`${output}${stderr}`.replace(/\s+/g, ' ')).toContain(kept);
+  }
+  await succeed({}, kept ? ['--yes', '--checked'] : ['--yes']);
+});
+
 test('the end of a migration continues after an interruption between its two applies', async () => {
   addForeign('Service', 'redis');
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });

@@ -6,7 +6,7 @@ import { parseAllDocuments } from 'yaml';
 import { run } from '../../cli';
 import { manifestsOf } from '../../cli/commands/synth';
 import type { Json } from '../support';
-import { failed, fakeKubectl } from './kubectl';
+import { failed, fakeKubectl, forbidden } from './kubectl';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -184,6 +184,53 @@ describe('with the cluster', () => {
       code: 2,
     });
     expect((await run(['diff', renamed, '--allow-new'])).code).toBe(0);
+  });
+
+  test.each([
+    [
+      'argocd.argoproj.io/tracking-id',
+      'a:apps/StatefulSet:shop/redis',
+      'a:apps/StatefulSet:x/y',
+      2,
+    ],
+    [
+      'argocd.argoproj.io/tracking-id',
+      'a:apps/StatefulSet:shop/redis',
+      'b:apps/StatefulSet:x/y',
+      0,
+    ],
+    ['kustomize.toolkit.fluxcd.io/name', 'a', 'a', 2],
+    ['meta.helm.sh/release-name', 'a', 'a', 2],
+    ['meta.helm.sh/release-name', 'a', 'b', 0],
+    ['team', 'a', 'a', 0],
+  ])('finds a release that the file has dropped (%s: %s, %s)', async (key, own, other, code) => {
+    const marked = (file: string, value: string) =>
+      objectsIn(file).map((each) => ({
+        ...each,
+        metadata: { ...each.metadata, annotations: { ...each.metadata.annotations, [key]: value } },
+      }));
+    const kept = marked(plain, own);
+    const second = marked(manifests('second', 'name: cache\nnamespace: shop'), other);
+    const sets = JSON.stringify({ items: [...kept, ...second].filter(isSet) });
+    for (const everywhere of [sets, forbidden('list', 'statefulsets')]) {
+      cluster(kept, { 'all-namespaces': everywhere, '^get statefulsets(?!.*--selector)': sets });
+      const result = await run(['diff', plain]);
+      expect([result.code, result.output?.includes('release cache')]).toEqual([code, code === 2]);
+    }
+  });
+
+  test("a chart's StatefulSet can't be taken over", async () => {
+    cluster([{ kind: 'StatefulSet', metadata: { name: 'redis', namespace: 'shop' } }]);
+    expect(await run(['diff', plain])).toEqual({
+      stderr: expect.stringContaining('--names new'),
+      code: 2,
+    });
+  });
+
+  test("names what a chart's Service would keep", async () => {
+    const metadata = { name: 'redis', namespace: 'shop' };
+    cluster([{ kind: 'Service', metadata, spec: { type: 'NodePort' } }]);
+    expect((await run(['diff', plain])).output).toContain('type: NodePort');
   });
 
   test("a cluster's first release is new, unless it finds PVCs", async () => {
