@@ -128,6 +128,8 @@ export function importValues(
   reportRemovedSafeguards(translation, before);
   reportLostRestrictions(translation);
   if (!hasVersion) reportOutdatedKeys(translation);
+  if (path.length > 0 && releases.some((release) => installs(release, chart)))
+    translation.addEntry(inFile([]), { outcome: 'dangerous', why: NESTED });
   for (const key of releases.flatMap(({ references }) => references))
     translation.addEntry(key, { outcome: 'dangerous', why: UNREAD });
   for (const key of releases.flatMap(({ patches }) => patches))
@@ -158,6 +160,12 @@ export function importValues(
     steps,
     oldName,
   };
+}
+
+/** Whether a Helm release is of this chart itself, and not of an umbrella chart. */
+function installs({ chart: name = '', words }: HelmRelease, chart: Chart): boolean {
+  const given = name.replace(/^oci:.*\//, '');
+  return [chart.chart, chart.name].includes(given) && chart.origin.test(words);
 }
 
 /** The outcome for every key in file order, including keys outside the values. */
@@ -195,6 +203,9 @@ function assumptionStep({ name }: Chart, others: readonly Chart[]): string {
   );
 }
 
+const NESTED =
+  'import used the values under this key, but the chart ignores them unless it is a subchart: ' +
+  'remove the key, or move the values that you want to the top level, and import again';
 const UNREAD =
   "import can't read these values, which may restrict access: pass them as additional files";
 const PATCHED =

@@ -54,7 +54,9 @@ export class Translation {
       const ruled = path
         .map((_, index) => path.slice(0, path.length - index))
         .find((each) => Object.hasOwn(range.keys, each.join('.')));
-      if (ruled) {
+      if (ruled?.some((step) => step.includes('.'))) {
+        this.addEntry(inFile(path), { outcome: 'dangerous', why: DOTTED });
+      } else if (ruled) {
         const key = ruled.join('.');
         const leaf = { key: inFile(path), below: path.slice(ruled.length) };
         found.set(key, { path: ruled, leaves: [...(found.get(key)?.leaves ?? []), leaf] });
@@ -244,6 +246,11 @@ export class Translation {
     );
   }
 }
+
+/** Such a key may also have been copied from `--set`, where it does have an effect. */
+const DOTTED =
+  'Helm ignores a key with dots in a values file, and so does import: if the setting should ' +
+  'apply, write it as nested keys, and import again';
 
 /** In Helm, a blank value removes the default, so a blank `allowExternal` closes the policy. */
 function effective(rule: Rule, value: unknown): unknown {

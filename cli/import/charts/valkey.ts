@@ -1,5 +1,5 @@
 import { isOn } from '../switch';
-import { isEmpty, type Tree, valueAt } from '../tree';
+import { isEmpty, isTree, type Tree, valueAt } from '../tree';
 import { METRICS } from './bitnami-metrics';
 import { PROBES } from './bitnami-pod';
 import { ONLY_SERVICE, PROXY, roleService } from './bitnami-sentinel';
@@ -276,6 +276,12 @@ function without(keys: Keys, sections: string, why: string): Keys {
   };
 }
 
+/** Before 1.0, any key creates a NetworkPolicy. One without rules rejects every client. */
+function restrictsIngress(policy: unknown): boolean {
+  if (!isTree(policy) || Object.keys(policy).length === 0) return false;
+  return !isEmpty(policy.ingress) || isEmpty(policy.egress);
+}
+
 /** What the chart reads depends on its mode: standalone, replication, or Sentinel. */
 function variantOf(range: VersionRange, values: Tree): Variant {
   const at = (key: string) => valueAt(values, key.split('.'));
@@ -288,8 +294,7 @@ function variantOf(range: VersionRange, values: Tree): Variant {
   };
   const defaults = {
     ...range.defaults,
-    // Before 1.0, only ingress rules restrict who connects.
-    ...(isOld ? { 'implied.policy': !isEmpty(at('networkPolicy.ingress')) } : {}),
+    ...(isOld ? { 'implied.policy': restrictsIngress(at('networkPolicy')) } : {}),
   };
   if (!isOn(at('replica.enabled')))
     return {

@@ -488,3 +488,37 @@ test.each([
   expect(stepsOf(risky)).toMatch(step);
   expect(stepsOf(safe)).not.toMatch(step);
 });
+
+test.each([
+  ['auth.enabled', 'auth.enabled: false'],
+  ['master.persistence.enabled', 'master: { persistence.enabled: false }'],
+  ['master.service.type', 'master.service: { type: LoadBalancer }'],
+])('%s has no effect if it is written with dots, as in Helm', (key, line) => {
+  const [plain, dotted] = ['', line].map((text) =>
+    imported(`architecture: standalone\n${text}`, { chart: 'bitnami/redis' }),
+  );
+  expect(dotted.release).toEqual(plain.release);
+  expect(outcomesOf(dotted, key)).toEqual(['dangerous']);
+});
+
+test.each([
+  ['redis', true],
+  ['oci://registry-1.docker.io/bitnamicharts/redis', true],
+  ['./charts/redis', false],
+  ['shop', false],
+])('values under a redis key, which the chart %s ignores, are dangerous: %s', (chart, is) => {
+  const values = { redis: { architecture: 'standalone', auth: { enabled: false } } };
+  const spec = { chart: { spec: { chart, sourceRef: { name: 'bitnami' } } }, values };
+  const found = imported(JSON.stringify({ kind: 'HelmRelease', spec }));
+  expect(outcomesOf(found, 'spec.values.redis').includes('dangerous')).toBe(is);
+});
+
+test.each([
+  ['{ ingress: [] }', { allowFrom: [] }],
+  ['{ labels: { team: shop } }', { allowFrom: [] }],
+  ['{ ingress: [], egress: [{ ports: [{ port: 53 }] }] }', { enabled: false }],
+  ['{}', { enabled: false }],
+])('the Valkey chart before 1.0 with networkPolicy: %s becomes %j', (policy, expected) => {
+  const found = imported(`networkPolicy: ${policy}`, { chart: 'valkey-io/valkey@0.9.0' });
+  expect(found.release.networkPolicy).toEqual(expected);
+});
