@@ -1,5 +1,5 @@
 import { checkType } from '../checks';
-import { isIP } from '../ip';
+import { isIP, prefixOf } from '../ip';
 import { type k8s, namespaceName, type StringMap, userLabels } from '../kubernetes';
 import { hasToken, refuse } from '../refusal';
 
@@ -105,8 +105,7 @@ export class Peer {
         refuseEmpty(`peer.${field}`, `write ${field}: {}`);
       checkSelector(`peer.${field}`, peer[field]);
     }
-    if (peer.ipBlock) checkCidr('peer.ipBlock.cidr', peer.ipBlock.cidr);
-    for (const cidr of peer.ipBlock?.except ?? []) checkCidr('peer.ipBlock.except', cidr);
+    if (peer.ipBlock) checkIpBlock(peer.ipBlock);
     if (kinds === 1) return new Peer(JSON.parse(JSON.stringify(peer)));
     return refuse({
       prop: 'peer',
@@ -152,8 +151,36 @@ function selector(prop: string, labels?: StringMap): k8s.LabelSelector {
 /** If Kubernetes rejects a policy, `kubectl apply` still creates the pods, without that policy. */
 function checkSelector(prop: string, given?: k8s.LabelSelector): void {
   userLabels(`${prop}.matchLabels`, given?.matchLabels ?? {}, {});
-  for (const { key, values } of given?.matchExpressions ?? [])
-    for (const value of values ?? []) userLabels(`${prop}.matchExpressions`, { [key]: value }, {});
+  for (const { key, operator, values = [] } of given?.matchExpressions ?? []) {
+    for (const value of ['', ...values])
+      userLabels(`${prop}.matchExpressions`, { [key]: value }, {});
+    const operators = values.length > 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'];
+    if (operators.includes(operator)) continue;
+    refuse({
+      prop: `${prop}.matchExpressions`,
+      reason: 'the operator does not fit the values, so Kubernetes would reject the NetworkPolicy',
+      got: { key, operator, values },
+      allowed: 'In or NotIn with at least one value, and Exists or DoesNotExist without values',
+      fix: 'correct the operator or the values',
+    });
+  }
+}
+
+function checkIpBlock({ cidr, except = [] }: k8s.IpBlock): void {
+  checkCidr('peer.ipBlock.cidr', cidr);
+  for (const excluded of except) {
+    checkCidr('peer.ipBlock.except', excluded);
+    if (hasToken(cidr) || hasToken(excluded)) continue;
+    const [outer, inner] = [cidr, excluded].map(prefixOf);
+    if (inner !== outer && inner.startsWith(outer)) continue;
+    refuse({
+      prop: 'peer.ipBlock.except',
+      reason: 'the range is not inside cidr, so Kubernetes would reject the NetworkPolicy',
+      got: excluded,
+      allowed: `smaller ranges within ${cidr}`,
+      fix: 'correct the range, or remove it',
+    });
+  }
 }
 
 /** An empty map is usually computed, such as the `matchLabels` of a cdk8s-plus Job. */

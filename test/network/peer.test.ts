@@ -41,6 +41,9 @@ describe('Peer', () => {
   it('is a peer as Kubernetes defines it', () => {
     for (const rule of [
       { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } },
+      { ipBlock: { cidr: '0.0.0.0/0', except: ['169.254.169.254/32'] } },
+      { ipBlock: { cidr: 'fd00::1:0/112', except: ['FD00:0:0:0:0:0:1:ff00/120'] } },
+      { podSelector: { matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] } },
       {
         podSelector: {
           matchExpressions: [{ key: 'app', operator: 'In', values: ['shop', 'cart'] }],
