@@ -111,7 +111,8 @@ export interface ConnectProps extends EnvProps {
  * can supply their own implementation.
  *
  * If the chart has a namespace, the addresses include it and resolve from any namespace. An
- * application in another namespace needs its own copies of the password and TLS Secrets.
+ * application in another namespace needs Secrets of the same names there. Copy only its own
+ * password and the CA certificate, because the other keys can grant full access.
  */
 export interface IConnection {
   /** The client Service's name, for example `redis`. */
