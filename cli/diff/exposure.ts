@@ -22,6 +22,13 @@ function isLaxer(one: Facts, other: Facts): boolean {
   );
 }
 
+/** Whether the first release's proxy presents a certificate that is all the second one asks for. */
+const unlocks = (one: Facts, other: Facts) =>
+  one.proxyOriginatesTls &&
+  one.auth !== 'none' &&
+  other.auth === 'none' &&
+  other.clientAuthentication === 'yes';
+
 /** The objects that would expose pods with weaker authentication than their own file has. */
 export function exposures({ before, after, pairs }: Change): string[] {
   const [left, added] = [
@@ -33,10 +40,18 @@ export function exposures({ before, after, pairs }: Change): string[] {
     ...left.filter(({ kind }) => kind === 'NetworkPolicy' && !after.object(kind)),
     ...pairs.filter((pair) => widens(pair.before, pair.after)).map((pair) => pair.after),
   ];
+  const policies = after.objects.filter(({ kind }) => kind === 'NetworkPolicy');
+  const isWider = (each: Manifest) =>
+    each.kind === 'NetworkPolicy' &&
+    policies.length > 0 &&
+    policies.every((policy) => widens(policy, each));
+  const proxied = unlocks(after, before) ? after : unlocks(before, after) ? before : undefined;
   return [
     ...(isLaxer(before, after) ? opened : []),
-    // A Service that the file no longer has stays until after the rollout.
-    ...(isLaxer(after, before) ? left.filter(isExternal) : []),
+    // A Service or a proxy that the file no longer has stays until after the rollout.
+    ...(isLaxer(after, before) ? left.filter((each) => isExternal(each) || isWider(each)) : []),
+    // Proxies and members are replaced independently, so each can meet those of the other file.
+    ...(proxied?.objects.filter(({ kind }) => kind === 'Deployment') ?? []),
   ].map(titleOf);
 }
 

@@ -261,7 +261,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'exposure',
     title: 'Change authentication or TLS together with network access',
-    props: ['{auth,tls,networkPolicy,services}'],
+    props: ['{auth,tls,networkPolicy,services,proxy}'],
     verdict: 'impossible',
     why: 'Network changes and pod changes do not take effect at the same time. In between, newly allowed clients could reach pods that require no password or TLS.',
     instead:

@@ -7,6 +7,7 @@ import {
   Auth,
   BackupStore,
   ClaimRetention,
+  ClientAuthentication,
   Engine,
   ExternalRedis,
   IpFamily,
@@ -94,6 +95,11 @@ beforeEach(() => {
 });
 const exposedProxy = { proxy: {}, services: { master: { type: RedisServiceType.NODE_PORT } } };
 const clients = (peer: Peer) => ({ networkPolicy: { allowFrom: [peer] } });
+const mutual = {
+  tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
+};
+const originating = { ...mutual, proxy: { tls: ProxyTls.ORIGINATE } };
+const anywhere = clients(Peer.podsAnywhere({ app: 'shop' }));
 const redis7 = { engine: Engine.redis('7.2') };
 
 /** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
@@ -131,6 +137,12 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['exposure password new-secret', { ...open, ...clients(Peer.pods({ app: 'shop' })) }, {}],
   ['exposure tls', {}, { ...issued('one'), ...exposedProxy }],
   ['exposure password', exposedProxy, open],
+  ['exposure password new-secret', { ...mutual, ...open }, originating],
+  ['exposure password', originating, { ...mutual, ...open }],
+  ['exposure password proxy-tls', originating, { ...mutual, ...open, proxy: {} }],
+  ['password new-secret', { ...mutual, ...open }, { ...mutual, proxy: {} }],
+  ['exposure password', { ...anywhere, proxy: {} }, open],
+  ['password', { proxy: {} }, open],
   [
     'exposure proxy-tls',
     proxied(ProxyTls.ORIGINATE),
