@@ -156,6 +156,18 @@ async function applyRelease(
   }
   if (!(await session.confirm(`${isInstall ? 'Install' : 'Change'} ${name}`, { namespace })))
     return ended('dry run');
+  // The user may have taken a while to answer, and an earlier rollout may have moved on meanwhile.
+  if (!session.yes && !isInstall) {
+    const latest = await terminal.step(`Checking ${name} again`, () =>
+      planOf(context, manifests, mayCreate),
+    );
+    const [shown, due] = [plan, latest].map((each) => each.tasks.map(({ text }) => text).join());
+    if (shown !== due)
+      throw new CommandError(
+        `${name} now needs different steps, so nothing was changed; run this command again`,
+        2,
+      );
+  }
   try {
     for (const { text, run } of tasks) await (run ? run() : terminal.info(`Up to you: ${text}`));
   } catch (error) {

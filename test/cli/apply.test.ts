@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../cli';
 import type { Json } from '../../cli/kubectl';
+import { Session } from '../../cli/session';
 import { type Call, failed, fakeKubectl, forbidden } from './kubectl';
 import { managed, SimulatedCluster } from './simulated-cluster';
 import { CTRL_C, ENTER, inTerminal } from './terminal';
@@ -417,6 +418,30 @@ describe('an interruption, and then another file:', () => {
     expect((await succeed({ members: 1 }, ['--dry-run'])).output).toContain(
       'first member the master',
     );
+  });
+
+  test.each([{}, CACHE])(
+    'a rollback is not applied if the rollout went on during the question: %j',
+    async (settings) => {
+      await install({ ...settings, members: 1 });
+      await interrupt(settings, /^apply/);
+      cluster.tick();
+      const confirm = jest.spyOn(Session.prototype, 'confirm').mockImplementation(async () => {
+        while (cluster.master === 'redis-0') cluster.tick();
+        return true;
+      });
+      const { code } = await apply({ ...settings, members: 1 }, []);
+      expect(confirm).toHaveBeenCalled();
+      confirm.mockRestore();
+      expect([code, cluster.writes, cluster.harm]).toEqual([2, [], []]);
+    },
+  );
+
+  test('a confirmed change is applied if its steps are still the same', async () => {
+    await install();
+    const confirm = jest.spyOn(Session.prototype, 'confirm').mockResolvedValue(true);
+    await succeed({ ...USERS, ...DOUBLED }, []).finally(() => confirm.mockRestore());
+    expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
   });
 
   test('an abandoned switch to snapshots gets its append-only file back', async () => {
