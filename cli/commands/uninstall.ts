@@ -1,7 +1,7 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import { isMember } from '../apply';
 import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { Facts } from '../diff';
+import { Facts, podNames } from '../diff';
 import { type Json, type Kubectl, unless } from '../kubectl';
 import { findRelease, kindsOn, ownerOf, selectorOf } from '../release';
 import { podSpecOf, secretsOf } from '../secrets';
@@ -129,12 +129,22 @@ function checkKeepsData(name: string, set: Json, objects: readonly Json[]): void
   const doomed = objects.find(
     ({ kind, metadata }) => kind === 'PersistentVolumeClaim' && metadata.deletionTimestamp,
   );
+  // Kubernetes applies a new retention policy only to the PVCs of existing pods.
+  const members = set ? podNames(name, 0, new Facts(set, objects).members) : [];
+  const owned = objects.find(
+    ({ kind, metadata }) =>
+      kind === 'PersistentVolumeClaim' &&
+      members.some((pod) => metadata.name === `data-${pod}`) &&
+      metadata.ownerReferences?.some((owner: Json) => owner.kind === 'StatefulSet'),
+  );
   const lost = [
     specs.some(hasEmptyDir) && 'it has no PVCs',
     specs.some(isCache) && 'persistence is off',
     set?.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete' &&
       'its retentionWhenDeleted is Delete',
     doomed && `the PVC ${doomed.metadata.name} is being deleted`,
+    owned &&
+      `the PVC ${owned.metadata.name} keeps its old retentionWhenDeleted until you start its pod`,
   ].find(Boolean);
   if (lost)
     throw new CommandError(

@@ -59,6 +59,19 @@ test('leaves only the data and the Secrets, lists them, and can delete the data 
   expect(left()).toEqual(['secret/tls']);
 });
 
+test('a PVC that Kubernetes would delete with its owner does not count as kept', async () => {
+  const metadata = { ownerReferences: [{ kind: 'StatefulSet', name: 'redis' }] };
+  const owned = (name: string) =>
+    namespace({}, [object('PersistentVolumeClaim', name, { metadata })]);
+  const { script, left } = owned('data-redis-1');
+  fakeKubectl(script);
+  expect((await run(['uninstall', '--yes'])).code).toBe(1);
+  expect(left()).toContain('statefulset/redis');
+  // A removed member has only an outdated copy, and no pod that could release it.
+  fakeKubectl(owned('data-redis-3').script);
+  expect(await run(['uninstall', '--yes'])).not.toHaveProperty('code');
+});
+
 const env = [{ valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } } }];
 const app = object('Deployment', 'app', {
   metadata: { labels: {} },
