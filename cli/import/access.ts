@@ -50,7 +50,18 @@ const RESTRICTION =
   /aclfile|rename-command|\bacl\s+setuser|--user\b|--tls-|NetworkPolicy|AuthorizationPolicy|PeerAuthentication|tcp-request\s+\w+\s+reject|\\n\s*(requirepass|user|include|tls-port)\s|\bbind\s.*\b(ssl|127\.0\.0\.1|localhost)\b|basic-auth|web\.config/i;
 
 /** Signs that a dropped script or command protects data. */
-const DURABILITY = /--(appendonly|appendfsync|save|min-(replicas|slaves)-|maxmemory-policy)/;
+const DURABILITY =
+  /(--|\bconfig\s+set\s+)(appendonly|appendfsync|save|min-(replicas|slaves)-|maxmemory-policy)/i;
+
+/** A server that is started with a configuration file of the user's. */
+const OWN_FILE = /\.conf\b/;
+
+/** The volumes that hold no data that outlives the pod. */
+const WITHOUT_DATA =
+  /"(emptyDir|ephemeral|configMap|secret|projected|downwardAPI|image)":|secrets-store|"path":"\/(sys|proc|dev|etc)\b/;
+
+/** An annotation that selects volumes to back up, by names that the release may not have. */
+const BACKED_UP = 'backup.velero.io/backup-volumes';
 
 /** A mount that replaces a chart's configuration or users. The release reads neither path. */
 const CONFIG_MOUNT =
@@ -101,14 +112,15 @@ export function reportLostRestrictions(translation: Translation): void {
     const { prop } = Object(rule);
     if (prop === 'pod.volumeMounts' && CONFIG_MOUNT.test(textOf(value))) warn(UNSEEN);
     if (
-      prop === 'pod.volumes' &&
+      (prop === 'pod.volumes' || key === 'extraStorage') &&
       isEphemeral &&
-      /"(persistentVolumeClaim|nfs)":/.test(textOf(value))
+      [value].flat().some((volume) => !WITHOUT_DATA.test(textOf(volume)))
     )
       warn(
         'the server may keep its data on this volume, but the release keeps its data in an ' +
           'emptyDir: set storage',
       );
+    if (/^(pod\.)?annotations$/.test(prop)) reportLostBackup(translation, chartValue);
     if (typeof rule !== 'object' || !('omitted' in rule) || rule.omitted === 'without effect')
       continue;
     const text = textOf(value);
@@ -119,6 +131,8 @@ export function reportLostRestrictions(translation: Translation): void {
       );
     else if (DURABILITY.test(text) && !/^(replica|slave)\.extraFlags$/.test(key))
       warn('this setting decides which data is kept, and is not imported: set redisConfig');
+    else if (/(command|args)$/i.test(key) && rule.why === START && OWN_FILE.test(text))
+      warn(UNSEEN);
     else if (key === 'networkPolicy.egress' && translation.get('networkPolicy.enabled') === false)
       warn('the release has no NetworkPolicy, so its pods can connect anywhere: set networkPolicy');
     else if (isOpen && rule.why === START)
@@ -155,9 +169,23 @@ export function reportLostRestrictions(translation: Translation): void {
       });
 }
 
-/** A value as JSON, in which the first line of a text also follows a line break. */
+function reportLostBackup(translation: Translation, { value, leaves }: ChartValue): void {
+  const leaf = leaves.find(({ below }) => below[0] === BACKED_UP);
+  if (leaf && !/(^|,)data(,|$)/.test(String(valueAt(value, leaf.below))))
+    translation.addEntry(leaf.key, {
+      outcome: 'dangerous',
+      why: "Velero would not back up the release's volume, which is named data: add that name",
+    });
+}
+
+/**
+ * A value as JSON, in which the first line of a text also follows a line break, and the words of a
+ * command are joined.
+ */
 function textOf(value: unknown): string {
-  return JSON.stringify(typeof value === 'string' ? `\n${value}` : value);
+  return JSON.stringify(typeof value === 'string' ? `\n${value}` : value, (_, each) =>
+    Array.isArray(each) && each.every((word) => typeof word === 'string') ? each.join(' ') : each,
+  );
 }
 
 /** The client Service has Sentinel's port too. Of the charts' Services, only Bitnami's has both. */

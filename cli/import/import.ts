@@ -13,6 +13,7 @@ import {
 } from './helm-releases';
 import { props } from './props';
 import { failoverSteps } from './props/members';
+import { assumedPolicySteps } from './props/network';
 import { passwordsIn, removeCredentials, secretSteps } from './props/secrets';
 import { recognize } from './recognition';
 import { repair } from './repair';
@@ -141,6 +142,7 @@ export function importValues(
     ...(alternatives.length > 0 ? [assumptionStep(chart, alternatives)] : []),
     memoryStep(manifests),
     ...failoverSteps(translation),
+    ...(hasVersion ? [] : assumedPolicySteps(translation, chart.policy)),
     ...translation.steps,
     ...secretSteps(translation, secret, password),
     ...(keepNames ? [hasSameStatefulSet(chart, range) ? SAME_STATEFUL_SET : SAME_NAMES] : []),
@@ -294,5 +296,15 @@ function helmReleaseOf(contents: readonly Tree[]): HelmRelease {
 /** Parses embedded values. Ignoring invalid ones could drop a password. */
 function embedded(text: string): unknown {
   const isBlank = text.split('\n').every((line) => /^\s*(#|$)/.test(line));
-  return isBlank ? {} : contentsOf({ name: 'the embedded values', text })[0];
+  if (isBlank) return {};
+  const documents = contentsOf({ name: 'the embedded values', text });
+  if (documents.length === 1) return documents[0];
+  return refuse({
+    prop: 'values',
+    reason:
+      'the embedded values have several YAML documents, and only newer Helm versions read all of them',
+    got: documents.length,
+    allowed: 'one document',
+    fix: 'pass the output of `helm get values`',
+  });
 }

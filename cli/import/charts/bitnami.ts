@@ -124,6 +124,8 @@ export const BITNAMI_REDIS: Chart = {
   secretKey: 'redis-password',
   // Version 23 has Redis 8.2, and later the tag `latest`.
   olderServerBefore: 23,
+  // The default changed during version 18.
+  policy: { optionalBefore: 19 },
   hasCustomImages: true,
   distinctiveKeys: [
     ...DISTINCTIVE_KEYS,
@@ -159,6 +161,8 @@ export const BITNAMI_REDIS: Chart = {
         keys: { ...BEFORE_14, 'sentinel.masterSet': text('masterName') },
         defaults: {
           ...DEFAULTS,
+          // The chart's values have this key only in a comment.
+          'networkPolicy.allowExternal': false,
           'sentinel.masterSet': 'mymaster',
           'slave.disableCommands': NO_FLUSH,
           'slave.persistence.size': '8Gi',

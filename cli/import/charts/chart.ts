@@ -55,6 +55,8 @@ export interface Chart {
 }
 
 export interface PolicyTraits {
+  /** Before this major version, the chart may create no policy unless the values enable it. */
+  readonly optionalBefore?: number;
   /** Whether a rule without ports opens only the server and Sentinel, rather than every port. */
   readonly hasDefaultPorts?: boolean;
   /** Whether a closed policy admits the whole namespace, rather than pods with the client label. */

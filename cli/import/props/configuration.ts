@@ -131,9 +131,19 @@ function serverDefaults(
 }
 
 function argumentsOf(translation: Translation): Line[] {
+  const hasLimit = translation.chartValues.some(
+    ({ key, value }) => key === 'config.maxMemory' && Boolean(value),
+  );
   return translation.chartValues.flatMap((chartValue) => {
     const { directive } = chartValue.rule as Partial<Directive>;
     const args = String(chartValue.value ?? '');
+    // A maxmemory from config.extraConfig leaves the server at noeviction.
+    if (chartValue.key === 'config.maxMemoryPolicy' && !hasLimit) {
+      const why = 'the chart reads this key only together with config.maxMemory';
+      if (!chartValue.isChartDefault)
+        translation.addEntries(chartValue, { outcome: 'without effect', why });
+      return [];
+    }
     return directive === undefined || args === '' ? [] : [{ chartValue, name: directive, args }];
   });
 }

@@ -46,7 +46,7 @@ export function props(
   storage(translation);
   directives(translation, configuration);
   placement(translation);
-  network(translation, old, chart.policy);
+  network(translation, old, range.since, chart.policy);
   ports(translation);
   return { oldName: old, password };
 }

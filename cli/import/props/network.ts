@@ -10,7 +10,12 @@ import { text } from './copied';
 const USUAL_PORTS = [6379, 26379];
 
 /** Converts network access. If the chart has a NetworkPolicy, the release admits no other peers. */
-export function network(translation: Translation, name: string, traits: PolicyTraits = {}): void {
+export function network(
+  translation: Translation,
+  name: string,
+  version: number,
+  traits: PolicyTraits = {},
+): void {
   const enabled = translation.one('policy');
   const open = translation.one('openPolicy');
   const namespaces = selector(translation, 'clientNamespaces');
@@ -28,8 +33,9 @@ export function network(translation: Translation, name: string, traits: PolicyTr
     selector(translation, 'metricsNamespaces'),
     selector(translation, 'metricsPods'),
   ];
-  if (enabled && !isNotOff(enabled.value)) {
+  if (enabled ? !isNotOff(enabled.value) : hasNoPolicy(translation, version, traits)) {
     translation.set('networkPolicy.enabled', false, enabled);
+    if (!enabled) translation.addEntry(ENABLED, { outcome: 'taken over', prop: ENABLED }, true);
     translation.addStep(
       "The release has no NetworkPolicy. If your own policies select the chart's pods, make " +
         `them also select the new pods, which have the label ${RELEASE_LABEL}.`,
@@ -99,6 +105,37 @@ export function network(translation: Translation, name: string, traits: PolicyTr
   } else
     for (const each of [openMetrics, ...scrapers])
       translation.addEntries(each, { outcome: 'default' });
+}
+
+const ENABLED = 'networkPolicy.enabled';
+
+/**
+ * Whether the chart has no policy although the values don't disable it. Policies add up, so one
+ * that admits every pod would override the namespace's own restrictions.
+ */
+function hasNoPolicy(
+  { chartValues }: Translation,
+  version: number,
+  { optionalBefore = 0 }: PolicyTraits,
+): boolean {
+  const given = chartValues.filter(({ isChartDefault }) => !isChartDefault);
+  if (given.some(({ key, value }) => key.includes('.allowExternal') && !isOn(value))) return false;
+  // In Helm, a blank value removes the default.
+  return version < optionalBefore || given.some(({ rule }) => rule === 'policy');
+}
+
+/** The warning for an open policy that comes from a guess at the chart's version. */
+export function assumedPolicySteps(translation: Translation, traits: PolicyTraits = {}): string[] {
+  const isAssumed =
+    traits.optionalBefore !== undefined &&
+    !translation.chartValues.some(({ rule }) => rule === 'policy') &&
+    JSON.stringify(translation.get('networkPolicy.allowFrom') ?? []).includes('podsAnywhere');
+  if (!isAssumed) return [];
+  return [
+    "The release's NetworkPolicy allows every pod in the cluster, even if your own policies deny " +
+      'them. Older charts create no such policy. If `kubectl get networkpolicy` shows none from ' +
+      'the chart, set networkPolicy.enabled to false in the values, and import again.',
+  ];
 }
 
 const WITH_SENTINEL =

@@ -522,3 +522,66 @@ test.each([
   const found = imported(`networkPolicy: ${policy}`, { chart: 'valkey-io/valkey@0.9.0' });
   expect(found.release.networkPolicy).toEqual(expected);
 });
+
+const ANY_POD = { allowFrom: [{ podsAnywhere: {} }] };
+const CLIENTS = { allowFrom: [{ pods: { 'redis-client': 'true' } }] };
+
+test.each([
+  ['12.0.0', {}, { enabled: false }],
+  ['12.0.0', { enabled: true }, CLIENTS],
+  ['12.0.0', { enabled: true, allowExternal: true }, ANY_POD],
+  ['17.0.0', {}, { enabled: false }],
+  ['17.0.0', { enabled: true }, ANY_POD],
+  ['18.19.0', { allowExternal: false }, CLIENTS],
+  ['19.0.0', {}, ANY_POD],
+  ['19.0.0', { enabled: null }, { enabled: false }],
+])('bitnami/redis@%s with networkPolicy: %j becomes %j', (version, networkPolicy, expected) => {
+  const values = JSON.stringify({ sentinel: { enabled: true }, networkPolicy });
+  const found = imported(values, { chart: `bitnami/redis@${version}` });
+  expect(found.release.networkPolicy).toMatchObject(expected);
+});
+
+test.each([
+  ['bitnami/redis', {}, true],
+  ['bitnami/redis', { enabled: true }, false],
+  ['bitnami/redis', { allowExternal: false }, false],
+  ['bitnami/redis@19.0.0', {}, false],
+])('%s with networkPolicy: %j warns of an assumed policy: %s', (chart, networkPolicy, does) => {
+  const { steps } = imported(JSON.stringify({ architecture: 'standalone', networkPolicy }), {
+    chart,
+  });
+  expect(steps.join().includes('kubectl get networkpolicy')).toBe(does);
+});
+
+test.each([
+  [{ maxMemory: '100mb' }, 'allkeys-lru'],
+  [{ extraConfig: ['maxmemory 100mb'] }, undefined],
+  [{ extraConfig: ['maxmemory 100mb'], maxMemoryPolicy: 'allkeys-lfu' }, undefined],
+])("CloudPirates' Valkey with %j evicts by %s", (config, policy) => {
+  const found = imported(JSON.stringify({ config }), { chart: 'cloudpirates/valkey' });
+  expect(found.release.maxmemoryPolicy).toBe(policy);
+});
+
+const hook = (command: string) => ({ postStart: { exec: { command: command.split(' ') } } });
+
+test.each([
+  [{ podAnnotations: { 'backup.velero.io/backup-volumes': 'redis-data' } }, true],
+  [{ podAnnotations: { 'backup.velero.io/backup-volumes': 'logs,data' } }, false],
+  [{ lifecycleHooks: hook('redis-cli ACL SETUSER default -keys') }, true],
+  [{ lifecycleHooks: hook('redis-cli CONFIG SET appendfsync always') }, true],
+  [{ lifecycleHooks: hook('sleep 1') }, false],
+  [{ command: ['redis-server', '/custom/my.conf'] }, true],
+  [{ extraVolumes: [{ name: 'mine', hostPath: { path: '/mnt/redis' } }] }, true],
+  [{ extraVolumes: [{ name: 'mine', hostPath: { path: '/sys' } }] }, false],
+])('a master with %j is dangerous: %s', (settings, is) => {
+  const master = { persistence: { enabled: false }, ...settings };
+  const values = JSON.stringify({ architecture: 'standalone', master });
+  const { entries } = imported(values, { chart: 'bitnami/redis' });
+  expect(entries.some(({ outcome }) => outcome === 'dangerous')).toBe(is);
+});
+
+test('embedded values with a second document are refused', () => {
+  const helm = { values: 'architecture: standalone\n---\ntls: { enabled: true }' };
+  const application = { kind: 'Application', spec: { source: { chart: 'redis', helm } } };
+  expect(() => imported(JSON.stringify(application))).toThrow(/several YAML documents/);
+});
