@@ -301,8 +301,7 @@ function embedded(text: string): unknown {
   if (documents.length === 1) return documents[0];
   return refuse({
     prop: 'values',
-    reason:
-      'the embedded values have several YAML documents, and only newer Helm versions read all of them',
+    reason: 'the embedded values have several YAML documents',
     got: documents.length,
     allowed: 'one document',
     fix: 'pass the output of `helm get values`',

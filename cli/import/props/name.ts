@@ -43,7 +43,7 @@ export function name(
       `The values do not include the object names. Check \`kubectl get services\`, and ${advice}`,
     );
   }
-  if (isSubchart) translation.steps.push(SUBCHART);
+  if (isSubchart) translation.steps.push(PARENT_VALUES, SUBCHART);
   if (keep) return old;
   // Use the library's default names. A user-provided Secret keeps its name and key.
   const why = 'with --names new, the master name is the release name';
@@ -55,6 +55,10 @@ export function name(
     });
   return old;
 }
+
+const PARENT_VALUES =
+  "The parent chart's own values may enable a password, TLS or persistence, and import can't see " +
+  'them. Unless this file includes them, import the output of `helm get values --all` instead.';
 
 const SUBCHART =
   'The values are for a subchart. Do not uninstall the parent chart, or delete its Helm records ' +

@@ -480,6 +480,7 @@ test.each(['sidecars', 'initContainers'])(
 
 test.each([
   [/own policies/, 'networkPolicy: { enabled: false }', 'networkPolicy: { enabled: true }'],
+  [/get values --all/, 'redis: { architecture: standalone }', 'architecture: standalone'],
   [/parent chart/, 'redis: { architecture: standalone }', 'architecture: standalone'],
   [/replace the chart's objects/, 'architecture: standalone', 'fullnameOverride: redis-ha'],
 ])('with new names, a step mentions %s for %s, but not for %s', (step, risky, safe) => {
