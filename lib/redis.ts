@@ -135,6 +135,7 @@ export class Redis extends Construct implements IRedis {
     const clients = network.enabled ? network.clients : undefined;
     this.access = new Access(release, this.connection, clients);
     this.access.exposePorts(this);
+    this.access.claimOwnSecrets(this, security);
 
     const metadata = release.metadata(release.configMapName);
     const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
@@ -213,8 +214,8 @@ export class Redis extends Construct implements IRedis {
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
    * the user does not exist, a required client certificate is missing, or the release has
-   * `migration` or `standby`; if the workload is part of a release, or already reads a Secret of
-   * the same name for a release in another namespace
+   * `migration` or `standby`; if the workload is part of a release; at synth, if the workload's
+   * namespace needs a Secret of the same name for a release in another namespace
    * @example
    * redis.connect(deployment);
    */

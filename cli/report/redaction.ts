@@ -25,6 +25,9 @@ const CRASH_DATA =
 const QUOTED_DATA =
   /(argv\[\d+\]:|Query buffer during protocol error:|qbuf initial bytes:|Latest backlog is:|unknown command|after processing the command|\b(?:key|stream)(?= ['"])).*/gi;
 
+/** The exporter's debug lines, as text or JSON. They show its options, commands and replies. */
+const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
+
 /** The copy Job's list of keys that differ. A termination message may lack the line's beginning. */
 const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
 
@@ -60,6 +63,7 @@ export class Redaction {
       text
         .replaceAll(CRASH_DATA, `${MASK}\n`)
         .replaceAll(DIFFERENT_KEYS, `DIFFERENT keys: ${MASK}`)
+        .replaceAll(EXPORTER_DEBUG, `$1 ${MASK}`)
         .replaceAll(QUOTED_DATA, `$1 ${MASK}`),
     );
   }

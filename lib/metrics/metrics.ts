@@ -57,6 +57,9 @@ const RESERVED_OPTIONS = [
   'web.listen-address',
 ];
 
+/** Exporter flags that require a login or a client certificate on every path, even `/health`. */
+const LOGIN_OPTION = /^(--?|REDIS_EXPORTER_)(basic.auth.|tls.server.ca.cert.file)/i;
+
 /** `redis.addr` maps to REDIS_ADDR, and `config-command` to REDIS_EXPORTER_CONFIG_COMMAND. */
 const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
   `${option.startsWith('redis.') ? '' : 'REDIS_EXPORTER_'}${option}`
@@ -125,6 +128,11 @@ export function resolveMetrics(
   const env = props.env ?? [];
   const volumeMounts = props.volumeMounts ?? [];
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
+  checkNoLogin(
+    'metrics.env',
+    env.map(({ name }) => name),
+  );
+  checkNoLogin('metrics.args', props.args ?? []);
   return {
     enabled,
     port,
@@ -176,6 +184,18 @@ function exporterPort(release: Release, prop: string, given: number, others: num
     got: port,
     allowed: `any port except ${taken.join(', ')}`,
     fix: 'leave it out, or use another port',
+  });
+}
+
+function checkNoLogin(prop: string, options: string[]): void {
+  const wrong = options.findIndex((option) => LOGIN_OPTION.test(option));
+  if (wrong < 0) return;
+  refuse({
+    prop: `${prop}[${wrong}]`,
+    reason: 'the exporter would also reject its liveness probe, so the pods would not stay ready',
+    got: options[wrong].replace(/=.*/s, ''),
+    allowed: 'options that require no password or certificate from a scraper',
+    fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
   });
 }
 

@@ -1,8 +1,10 @@
+import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { checkType } from '../checks';
 import type { k8s } from '../kubernetes';
-import { refuse } from '../refusal';
+import { refusalText, refuse } from '../refusal';
 import type { Release } from '../release';
+import type { SecuritySettings } from '../security';
 import { type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
 import { type Clients, checkHasNamespace } from './clients';
 import { allowEgress } from './egress';
@@ -12,8 +14,23 @@ import { notAWorkload, objectOf, Workload } from './workload';
 
 const COMPONENT = 'app.kubernetes.io/component';
 
-/** For each workload, the Secrets that `connect()` made it read, and the release of each. */
-const secretsRead = new WeakMap<IConstruct, Map<string, Release>>();
+/** A Secret key that holds a password or the CA of a release, for the members or a workload. */
+interface SecretUse {
+  readonly namespace?: string;
+  readonly name: string;
+  readonly key: string;
+  readonly release: Release;
+  readonly reader: IConstruct;
+}
+
+/** The uses in each app. */
+const secretUses = new WeakMap<IConstruct, SecretUse[]>();
+
+const usesIn = ({ node }: IConstruct) => secretUses.get(node.root) ?? [];
+
+function addUses(uses: SecretUse[]): void {
+  for (const use of uses) secretUses.set(use.reader.node.root, [...usesIn(use.reader), use]);
+}
 
 /** Gives applications access to a release, whether it is defined in this app or another. */
 export class Access {
@@ -90,23 +107,50 @@ export class Access {
     });
   }
 
-  /** A pod reads Secrets in its own namespace, where one name cannot stand for two of them. */
-  private claimSecrets(workload: IConstruct, env: k8s.EnvVar[]): void {
+  /** Keeps the clients of other releases from reading the members' Secrets in place of a copy. */
+  public claimOwnSecrets(reader: IConstruct, { credentials, encryption }: SecuritySettings): void {
     const { release } = this;
-    const read = new Map(secretsRead.get(workload));
-    for (const name of env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? [])) {
-      const other = read.get(name) ?? release;
-      if (other.namespace !== release.namespace)
-        refuse({
+    if (release.follows !== undefined) return; // it may share its source's Secrets
+    const secrets = [...credentials.passwords.map(({ secret }) => secret), encryption.authority];
+    const { namespace } = release;
+    addUses(secrets.flatMap((each) => (each ? { ...each, namespace, release, reader } : [])));
+  }
+
+  /** A pod reads Secrets in its own namespace, where one name cannot stand for two of them. */
+  private claimSecrets(reader: ApiObject, env: k8s.EnvVar[]): void {
+    const { release } = this;
+    const { namespace } = reader.metadata;
+    const uses = env.flatMap(({ valueFrom }) => {
+      const { name, key } = valueFrom?.secretKeyRef ?? {};
+      return name && key ? { namespace, name, key, release, reader } : [];
+    });
+    addUses(uses);
+    // The app may define the other release later. A workload next to its release reads no copy.
+    if (namespace === release.namespace) return;
+    const validate = () => {
+      const other = usesIn(reader).find(
+        (each) =>
+          each.namespace === namespace &&
+          each.release.namespace !== release.namespace &&
+          uses.some(
+            ({ name, key }) => each.name === name && (each.key === key || each.reader === reader),
+          ),
+      );
+      if (other === undefined) return [];
+      const [first, second] = [other.release, release].map((each) =>
+        [each.namespace, each.name].filter(Boolean).join('/'),
+      );
+      return [
+        refusalText({
           prop: 'connect',
-          reason: `the releases ${other.namespace}/${other.name} and ${release.namespace}/${release.name} each have a Secret ${name}, and the workload would read the same one for both`,
-          got: workload.node.path,
+          reason: `the releases ${first} and ${second} each have a Secret ${other.name}, and the workload's namespace can hold only one of them`,
+          got: reader.node.path,
           allowed: 'different Secret names for releases in different namespaces',
-          fix: `give each copy its own name with auth or tls: auth: Auth.fromSecret('${release.namespace}-${name}')`,
-        });
-      read.set(name, release);
-    }
-    secretsRead.set(workload, read);
+          fix: `give each copy its own name with auth or tls: auth: Auth.fromSecret('${release.namespace}-${other.name}')`,
+        }),
+      ];
+    };
+    reader.node.addValidation({ validate });
   }
 
   private checkClient(construct: IConstruct): void {

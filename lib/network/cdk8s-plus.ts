@@ -25,8 +25,12 @@ export interface PlusPeer {
 
 interface PlusConstruct {
   readonly isolate?: unknown;
-  /** Of `Pods`: undefined after `Pods.all()`. */
+  /** Of `Pods` and `Namespaces`: undefined after `Pods.all()`, empty after `Namespaces.all()`. */
   readonly labels?: object;
+  readonly expressions?: object[];
+  /** Of `Pods`. */
+  readonly namespaces?: PlusConstruct;
+  toNamespaceSelectorConfig?(): unknown;
   toPodSelectorConfig?(): PlusPods;
   toNetworkPolicyPeerConfig?(): PlusPeer;
 }
@@ -41,10 +45,17 @@ export function plusPeer(construct: IConstruct): PlusPeer | undefined {
   return (construct as PlusConstruct).toNetworkPolicyPeerConfig?.();
 }
 
-/** Whether `Pods.select()` got an empty map of labels, which it treats like `Pods.all()`. */
-export function hasEmptyPlusLabels(construct: IConstruct): boolean {
-  const { labels } = construct as PlusConstruct;
-  return labels !== undefined && Object.keys(labels).length === 0;
+/** Whether `Pods.select()` got labels or expressions. If they are empty, it selects all pods. */
+export function hasPodCriteria(construct: IConstruct): boolean {
+  const { labels, expressions, toNamespaceSelectorConfig } = construct as PlusConstruct;
+  return toNamespaceSelectorConfig === undefined && (labels ?? expressions) !== undefined;
+}
+
+/** Whether this is `Namespaces.all()` or pods in it, the only call that sets both fields. */
+export function isInAllNamespaces(construct: IConstruct): boolean {
+  const { labels, expressions } =
+    (construct as PlusConstruct).namespaces ?? (construct as PlusConstruct);
+  return labels !== undefined && expressions !== undefined;
 }
 
 /** Whether this is a cdk8s-plus workload with `isolate: true`. */

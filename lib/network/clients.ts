@@ -4,7 +4,7 @@ import { checkType } from '../checks';
 import type { k8s } from '../kubernetes';
 import { refuse } from '../refusal';
 import type { Release } from '../release';
-import { hasEmptyPlusLabels, type PlusPeer, plusPeer } from './cdk8s-plus';
+import { hasPodCriteria, isInAllNamespaces, type PlusPeer, plusPeer } from './cdk8s-plus';
 import { inNamespace, Peer, refuseEmpty } from './peer';
 import { objectOf, Workload } from './workload';
 
@@ -59,12 +59,15 @@ function peerOf(release: Release, { object, selector }: Workload): Peer {
 function fromPlus(release: Release, construct: IConstruct, config: PlusPeer): Peer[] {
   if (config.podSelector === undefined) return [Peer.of({ ipBlock: config.ipBlock?._toKube() })];
   const podSelector = config.podSelector.labelSelector._toKube();
-  if (Object.keys(podSelector).length === 0 && hasEmptyPlusLabels(construct))
+  if (Object.keys(podSelector).length === 0 && hasPodCriteria(construct))
     refuseEmpty('allowFrom', 'use Pods.all()');
   const { names, labelSelector } = config.podSelector.namespaces ?? {};
   const labeled: k8s.LabelSelector | undefined = labelSelector?._toKube();
-  if (names === undefined && labeled !== undefined)
+  if (names === undefined && labeled !== undefined) {
+    if (Object.keys(labeled).length === 0 && !isInAllNamespaces(construct))
+      refuseEmpty('allowFrom', 'use Namespaces.all()');
     return [Peer.of({ namespaceSelector: labeled, podSelector })];
+  }
   // Without a namespace, cdk8s-plus means the namespace of the chart that the construct is in.
   if (names === undefined) checkHasNamespace('allowFrom', release, construct, Chart.of(construct));
   return (names ?? [Chart.of(construct).namespace]).map((name) => {

@@ -23,6 +23,8 @@ argv[1]: '"LEAK"'
 # == CRITICAL == This replica is sending an error to its master: 'unknown command 'hset', with args beginning with: 'LEAK' ' after processing the command '<unknown>'
 * Latest backlog is: '"*3 set LEAK"'
 level=error msg="couldn't get info for stream 'LEAK', err: WRONGTYPE"
+time="2026-01-01T00:00:00Z" level=debug msg="c.Send() GET  args: [LEAK]"
+{"level":"debug","msg":"c.Send() TYPE [LEAK]","time":"2026-01-01T00:00:00Z"}
 DIFFERENT in database 0: string "LEAK" (value), hash "LEAK" (type here: none)
 the cut-off start of a termination message LEAK" (expiry time)
 ------ CURRENT CLIENT INFO ------
@@ -37,7 +39,7 @@ test('has status, objects, events and logs, no password and no data, and says wh
   const env = [{ name: 'TOKEN', value: 'LEAK' }];
   // The library's backup Job has a container of this name too.
   const sidecars = [{ name: 'backup', image: 'mine:1', args: ['LEAK'], env }];
-  const metrics = { args: ['--basic-auth-password=LEAK', '--check-keys', 'LEAK'] };
+  const metrics = { args: ['--check-streams=LEAK', '--check-keys', 'LEAK'] };
   const props = { pod: { sidecars }, metrics, annotations: { note: 'LEAK' } };
   const set = render(props, 'redis', 'shop').object('StatefulSet');
   const containerStatuses = ['redis', 'backup'].map((name) => ({
@@ -80,7 +82,7 @@ test('has status, objects, events and logs, no password and no data, and says wh
     'probe failed',
     'Ready to accept',
     'the stack',
-    '--basic-auth-password=',
+    '--check-streams=',
     'MEMBER ',
     'to list configmaps',
   ])

@@ -269,6 +269,19 @@ test('a referenced release does not warn about users without keys', () => {
   expect(warn).not.toHaveBeenCalled();
 });
 
+test.each([kplus, newest as unknown as typeof kplus])(
+  'allowFrom takes Namespaces.all() %#',
+  ({ Namespaces, Pods }) => {
+    const { app, redis, chart } = setUp();
+    const namespaces = Namespaces.all(chart, 'all');
+    redis.allowFrom(namespaces, Pods.all(chart, 'pods', { namespaces }));
+    const network = new Network(app);
+    expect(network.ports({ name: 'client', namespace: 'any' }, network.pod('redis'))).not.toEqual(
+      [],
+    );
+  },
+);
+
 describe('refuses', () => {
   const job = plain('Job', { template });
   const tls = Tls.fromSecret('tls');
@@ -319,6 +332,22 @@ describe('refuses', () => {
       (redis, chart) => connectBoth(redis, chart, { auth: Auth.fromSecret('cache'), tls }),
       /each have a Secret tls,/,
       [{ tls }],
+    ],
+    [
+      "the password of a release in the workload's namespace",
+      (redis, chart) => [redis.connect(job(chart, 'web')), new Redis(chart, 'redis')],
+      /billing\/redis and shop\/redis each have a Secret redis,/,
+      [{}, ['shop', 'billing']],
+    ],
+    [
+      'one password for the clients of two releases',
+      (redis, chart) => {
+        const attributes = { name: 'redis', namespace: 'cache' };
+        redis.connect(job(chart, 'web'));
+        Redis.fromReleaseAttributes(chart, 'cache', attributes).connect(job(chart, 'worker'));
+      },
+      /cache\/redis and shop\/redis each have a Secret redis,/,
+      [{}, ['shop', 'billing']],
     ],
     [
       'a password Secret in another namespace',
@@ -388,6 +417,24 @@ describe('refuses', () => {
         redis.allowFrom(kplus.Pods.select(chart, 'p', { labels }));
       },
       /an empty selector matches everything/,
+    ],
+    [
+      'empty cdk8s-plus expressions',
+      (redis, chart) => redis.allowFrom(kplus.Pods.select(chart, 'p', { expressions: [] })),
+      /matches everything.*Pods.all/,
+    ],
+    [
+      'cdk8s-plus namespaces without names',
+      (redis, chart) => redis.allowFrom(kplus.Namespaces.select(chart, 'n', { names: undefined })),
+      /matches everything.*Namespaces.all/,
+    ],
+    [
+      'pods in cdk8s-plus namespaces with empty labels',
+      (redis, chart) => {
+        const namespaces = kplus.Namespaces.select(chart, 'n', { labels: {} });
+        redis.allowFrom(kplus.Pods.all(chart, 'p', { namespaces }));
+      },
+      /matches everything.*Namespaces.all/,
     ],
     [
       'labels that cdk8s-plus would drop',

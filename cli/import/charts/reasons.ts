@@ -49,8 +49,8 @@ export const EXPORTER =
   'the release has its own exporter image; for another registry, set metrics.image';
 export const METRICS_TLS = 'the release controls how metrics are served: check metrics.tls';
 export const OPEN_METRICS =
-  'passwords are not copied, so the metrics are unauthenticated: set the basic auth variables ' +
-  'in metrics.env, from a Secret';
+  'the release serves metrics without a login: restrict the scrapers with ' +
+  'networkPolicy.allowMetricsFrom';
 export const LOCAL_METRICS =
   "the exporter listened only on localhost, but the release's exporter listens on the pod's " +
   'address: restrict access with networkPolicy.allowMetricsFrom';

@@ -46,7 +46,8 @@ function options(translation: Translation): void {
       /^(basic-auth|web\.config|tls-server)/.test(name) &&
       (isSecret(name) || typeof refusal !== 'string')
     ) {
-      const why = isSecret(name) ? OPEN_METRICS : METRICS_TLS;
+      const why =
+        isSecret(name) || /^(basic-auth|tls-server-ca)/.test(name) ? OPEN_METRICS : METRICS_TLS;
       translation.addEntries(chartValue, { part, outcome: 'dangerous', why });
     } else if (typeof refusal !== 'string') {
       translation.addEntries(chartValue, {

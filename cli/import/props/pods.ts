@@ -115,7 +115,7 @@ function env(translation: Translation, all: readonly ChartValue[], prop?: string
           outcome: 'not needed',
           why: "only the chart's images read this variable",
         });
-      } else if (/BASIC_AUTH/.test(name) && each.value !== undefined) {
+      } else if (/BASIC_AUTH|^REDIS_EXPORTER_TLS_SERVER_CA_/.test(name)) {
         translation.addEntries(chartValue, { part: name, outcome: 'dangerous', why: OPEN_METRICS });
       } else if (/^REDIS_EXPORTER_TLS_SERVER_(CERT|KEY)_FILE$/.test(name)) {
         translation.addEntries(chartValue, { part: name, outcome: 'dangerous', why: METRICS_TLS });

@@ -121,6 +121,7 @@ test.each<[string, string, unknown, Tree?]>([
   ['bitnami/redis', 'extraDeploy', [{ kind: 'NetworkPolicy' }]],
   ['bitnami/redis', 'master.service.loadBalancerSourceRanges', ['$OFFICE'], balancer],
   ['bitnami/redis', 'tls.existingSecret', '{{ .Release.Name }}', at('tls.enabled', true)],
+  ['bitnami/redis', 'metrics.extraArgs.tls-server-ca-cert-file', 'a', at('metrics.enabled', true)],
   ['bitnami/redis', 'metrics.extraArgs.basic-auth-password', 'a', at('metrics.enabled', true)],
   ['bitnami/redis', 'sentinel.configuration', 'requirepass a', sentinel],
   ['redis-ha', 'password', 'a', { replicas: 3 }],
