@@ -154,18 +154,19 @@ export async function checkCopies(
   const { before, after } = change;
   const refusal = (what: string) =>
     new CommandError(`${what}, so this change could lose data; repair it first, or use --force`, 2);
-  if (!stopsAll(change)) {
+  if (stopsAll(change)) {
+    const doomed = [...claims.values()].find(({ metadata }) => metadata.deletionTimestamp);
+    if (doomed) throw refusal(`the PVC ${doomed.metadata.name} is being deleted`);
+  } else {
     // A replica that has lost its master is not ready, but still has the data.
     const up = pods
       .filter((pod) => isReady(pod) || hasStarted(pod))
       .map(({ metadata }) => metadata.name);
     const last = `${release.name}-${after.members - 1}`;
-    if (!before.isDurable && before.members > 1 && replacesPods(change) && up.join() === last)
+    if (before.members === 1 || !replacesPods(change) || up.join() !== last) return;
+    if (!before.isDurable)
       throw refusal(`only ${last} is up, and its data does not outlive its pod`);
-    return;
   }
-  const doomed = [...claims.values()].find(({ metadata }) => metadata.deletionTimestamp);
-  if (doomed) throw refusal(`the PVC ${doomed.metadata.name} is being deleted`);
   // With an append-only file, a master that cannot write it acknowledges nothing.
   if (before.persistence !== 'rdb') return;
   const state = await stateOf(kubectl, release.name).catch(() => undefined);

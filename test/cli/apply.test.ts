@@ -604,6 +604,15 @@ describe('stops with one sentence, before it changes anything:', () => {
       { ...SNAPSHOTS, ...USERS },
     ],
     [
+      /redis-2 cannot save/,
+      async () => {
+        await install(SNAPSHOTS);
+        cluster.remove(...cluster.all('Pod').slice(0, 2));
+        Object.assign(cluster, { master: 'redis-2', fullPod: 'redis-2' });
+      },
+      { redisConfig: { ...SNAPSHOTS.redisConfig, hz: 20 } },
+    ],
+    [
       /lack.*: delete pods$/,
       spoiled(() => Object.assign(cluster, { denied: /delete pods/ })),
       DOUBLED,
