@@ -415,9 +415,7 @@ describe('an interruption, and then another file:', () => {
     spec.template = template; // the number of replicas stays
     Object.assign(status, { updateRevision: status.currentRevision, replicas: 3 });
     expect((await run(['diff', manifests])).code).toBe(2);
-    expect((await succeed({ members: 1 }, ['--dry-run'])).output).toContain(
-      'first member the master',
-    );
+    expect((await succeed({ members: 1 }, ['--dry-run'])).output).toContain('member 0 the master');
   });
 
   test.each([{}, CACHE])(
