@@ -127,7 +127,7 @@ main() {
   require_room
   write_backup || die "could not write the backup: $(last_warnings)"
   log 'the backup is on the volume'
-  if [ "$PERSISTENCE" != aof ] && [ "$(member_setting save)" = '""' ]; then
+  if [ "$PERSISTENCE" != aof ] && ! member_setting save | grep -q '[0-9]'; then
     delete_once_loaded &
   fi
   run_init

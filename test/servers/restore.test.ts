@@ -249,7 +249,7 @@ test('the Job serves the backup with the protections of a member, or not at all'
 
 test('without persistence, no file stays that a restart would load', async () => {
   const { files } = await backupOf('redis-8.2', (client) => client.set('session', 1));
-  const redis = { members: 1, redisConfig: { appendonly: false } };
+  const redis = { members: 1, redisConfig: { appendonly: false, save: "''" } };
   await withNewRelease('redis-8.2', { redis }, async (release) => {
     expect(await restore(release, files)).toContain('ended with 0');
     await release.settled();
