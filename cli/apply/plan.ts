@@ -113,8 +113,9 @@ export async function planOf(
     volumeTasks(context, claims),
     replacesPods ? [] : minReplicasTasks(context, pods, set),
     !force && pods.length < release.members && replacesPods && checkNodes(context),
-    !force && claims.size < release.members && checkStorageClass(context),
   ]);
+  if (!force && (claims.size < release.members || volumes.replace.length > 0))
+    await checkStorageClass(context);
   if (!force && set && (replacesPods || volumes.replace.length > 0))
     await checkMembers(context, set);
   if (plan && !set) await checkOrphans(context, plan, pods);

@@ -1,6 +1,7 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../command';
 import {
+  bytes,
   type Changes,
   type Cluster,
   changesOf,
@@ -46,12 +47,20 @@ export async function onCluster(
     const pair = pairs.find(({ after }) => after === each);
     return pair === undefined ? each : withImmutableFields(each, pair.before);
   });
-  const applied = await write(anywhere, before, accepted, { isDryRun: true });
+  // Another volume size needs a new StatefulSet. If that lacks a field that an apply would keep,
+  // such as the annotation from `kubectl rollout restart`, it replaces the pods.
+  const replaced = pairs
+    .filter((pair) => Math.abs(claimSizeOf(pair.after) - claimSizeOf(pair.before)) > 0)
+    .map((pair) => pair.before);
+  const applied = await write(anywhere, before, accepted, { isDryRun: true, replaced });
   return [
     before,
     pairsOf(next, applied).map((pair) => withImmutableFields(pair.after, pair.before)),
   ];
 }
+
+const claimSizeOf = ({ spec }: Manifest) =>
+  bytes(spec?.volumeClaimTemplates?.[0]?.spec?.resources?.requests?.storage);
 
 /** A release cannot take over a chart's StatefulSet, not even in a migration. */
 export function checkCreator(set: Manifest): void {

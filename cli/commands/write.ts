@@ -26,12 +26,13 @@ function commandFor(live: Json): string[] {
  * the API server stored them.
  *
  * @param live the objects on the cluster, with their managed fields
+ * @param replaced the live objects that keep none of their fields
  */
 export async function write(
   kubectl: Kubectl,
   live: readonly Json[],
   manifests: readonly Manifest[],
-  { isDryRun = false } = {},
+  { isDryRun = false, replaced = [] as readonly Manifest[] } = {},
 ): Promise<Manifest[]> {
   // New objects go first, because a changed pod template may need them.
   const groups = new Map<string, { command: string[]; items: Json[] }>([
@@ -41,7 +42,7 @@ export async function write(
     // `pairsOf` alone would also match the ConfigMap of an earlier revision.
     const namesakes = live.filter(({ metadata }) => metadata.name === each.metadata.name);
     const old: Json = pairsOf(namesakes, [each])[0]?.before;
-    const command = commandFor(old);
+    const command = replaced.includes(old) ? ['replace'] : commandFor(old);
     const { items } = groups.get(command.join()) ?? { items: [] };
     // A load balancer's controller relies on its finalizer.
     const finalizers = command[0] === 'replace' && old.metadata.finalizers;

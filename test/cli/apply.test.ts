@@ -493,6 +493,40 @@ test.each<[string | undefined, RegExp]>([
   expect((await succeed()).output).toContain('up to date');
 });
 
+describe('larger volumes after kubectl rollout restart', () => {
+  const LARGER = sized('256Mi', '2Gi');
+  const pods = () => cluster.all('Pod').map(({ metadata }) => metadata.uid);
+  beforeEach(() => {
+    cluster.canExpand = true;
+  });
+
+  test.each([
+    ['a cache', CACHE, () => {}],
+    ['a member that cannot save', SNAPSHOTS, () => Object.assign(cluster, { fullPod: 'redis-0' })],
+  ])('do not replace the only pod of %s', async (_, persistence, spoil) => {
+    const settings = { members: 1, ...persistence };
+    await install(settings);
+    spoil();
+    const first = pods();
+    await succeed({ ...settings, ...sized('256Mi', '1536Mi') });
+    expect(pods()).toEqual(first);
+
+    cluster.restart();
+    const restarted = pods();
+    const { code } = await apply({ ...settings, ...LARGER });
+    expect([code, pods()]).toEqual([2, restarted]);
+  });
+
+  test('are announced as a restart, by apply and by diff', async () => {
+    await install({ members: 1 });
+    cluster.restart();
+    expect((await succeed({ members: 1 })).output).toContain('up to date');
+    const { stderr } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
+    expect(stderr).toContain('downtime');
+    expect((await run(['diff', await rendered()])).output).toContain('replaced: redis-0');
+  });
+});
+
 test('deletes no further PVC once another member is down', async () => {
   await install();
   override = () => {
@@ -567,6 +601,7 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/standby would overwrite/, uninstalled, standby],
     [/can't be done/, () => install({ ...standby, members: 5 }), standby],
     [/can't be done/, install, { engine: { valkey: '9.1' } }],
+    [/no default StorageClass;/, spoiled(() => without('StorageClass')), DOUBLED],
     [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [
       /differs/,

@@ -5,6 +5,7 @@ import { type Call, failed } from './kubectl';
 
 const KINDS = ['configmaps', 'services', 'statefulsets.apps', 'deployments.apps', 'jobs.batch'];
 const KNOWN = [...KINDS, 'networkpolicies.networking.k8s.io', 'poddisruptionbudgets.policy'];
+const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
 
 const isKind = (word: string, { kind }: Json) => {
   const singular = kind.toLowerCase();
@@ -195,11 +196,25 @@ export class SimulatedCluster {
     return added;
   }
 
+  /** As `kubectl rollout restart` does. */
+  restart(): void {
+    this.set.spec.template = JSON.parse(JSON.stringify(this.set.spec.template));
+    this.set.spec.template.metadata.annotations[RESTARTED] = 'now';
+    for (let tick = 0; tick < 30; tick++) this.tick();
+  }
+
+  /** An apply keeps the fields that no manifest has set. */
+  private keepRestart({ kind, spec }: Json): void {
+    const time = kind === 'StatefulSet' && this.set?.spec.template.metadata.annotations[RESTARTED];
+    if (time) spec.template.metadata.annotations[RESTARTED] = time;
+  }
+
   /** Answers a call of kubectl. */
   readonly kubectl = ({ args, line, input }: Call) => {
     const [verb, ...words] = args.filter((each) => !each.startsWith('--'));
     const isDry = args.includes('--dry-run=server');
     const given = input === '' ? undefined : JSON.parse(input);
+    if (verb === 'apply') for (const item of given.items) this.keepRestart(item);
     const flag = (name: string) => args.find((each) => each.startsWith(name))?.slice(name.length);
     const ofKinds = (kinds: string) =>
       this.objects.filter((each) => kinds.split(',').some((kind) => isKind(kind, each)));
