@@ -102,8 +102,11 @@ export class Pod {
   async crash(): Promise<void> {
     this.stopping = true;
     for (const container of this.containers) container.shouldRestart = false;
-    for (const container of this.containers) container.signal('KILL');
-    while (this.containers.some(({ isUp }) => isUp)) await sleep(10);
+    // A container that is just starting has no process to signal yet.
+    while (this.containers.some(({ isUp }) => isUp)) {
+      for (const container of this.containers) container.signal('KILL');
+      await sleep(10);
+    }
     this.context.network.end();
   }
 
