@@ -8,7 +8,7 @@ ask() { timeout 2 sh /etc/redis/cli.sh "$@" 2>&1; }
 echo '=== members'; echo "$MEMBERS"
 echo '=== source'; if [ -e /etc/redis/source.sh ]; then (. /etc/redis/source.sh; address=$(live_source) && ask_source $address INFO); fi
 echo '=== copy'; grep -sx keep /data/source-stream
-echo '=== info'; ask INFO
+echo '=== info'; ask INFO; if [ -e /etc/redis/guard.sh ]; then grep -s . /data/skipped-writes; fi
 echo '=== replicas'; ask CONFIG GET min-replicas-to-write | tail -n 1
 echo '=== password'
 accepts() { [ "$(head -n 1 "$2/default")" = "$(head -n 1 "$1/default")" ] || [ "$(head -n 1 "$2/default")" = "$(head -n 1 "$1/default.other")" ]; }

@@ -17,6 +17,10 @@ source_to_follow() {
   fi
 }
 
+describe_disk() {
+  echo "disk $(disk_state) $(last_write) $(grep -s . "$SKIPPED_WRITES")"
+}
+
 # print_config SOURCE
 print_config() {
   print_template '' /etc/redis/redis.conf
@@ -30,8 +34,13 @@ print_config() {
     # They see a standby when the replica that it follows is promoted, but ignore this address.
     echo "replica-announce-ip $POD_NAME.standby.invalid"
     # A harmless setting that promote.sh can read from any pod.
-    echo "proc-title-template \"{title} {listen-addr} disk $(disk_state) $(last_write)\""
+    echo "proc-title-template \"{title} {listen-addr} $(describe_disk)\""
     invalid_login paused # until guard.sh has checked the primary
+  else
+    # Exit rather than skip a write that fails here. The source still has the data, unlike a
+    # standby's primary when it matters. A crash report would contain some of that data.
+    echo 'propagation-error-behavior panic-on-replicas'
+    echo 'crash-log-enabled no'
   fi
 }
 

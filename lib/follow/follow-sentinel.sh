@@ -18,11 +18,18 @@ member_master() {
   fi
 }
 
-# The takeover counts as the first election. A Sentinel that starts without a file assumes that
-# pod 0 is the master, in epoch 0, and only a later epoch corrects it.
+epoch_at() {
+  redis "$1" CONFIG GET "$EPOCH_SETTING" | grep -x '[1-9][0-9]*'
+}
+
+# Restarted members have forgotten the epoch. It must still correct a Sentinel that starts without
+# a file, which assumes that pod 0 is the master, in epoch 0.
 record_takeover() {
+  local epoch
+  epoch=$(in_parallel "$MEMBERS" epoch_at | sort -n | tail -n 1)
   mkdir -p "${SENTINEL_FILE%/*}"
-  printf '%s\n' 'sentinel current-epoch 1' "sentinel config-epoch $MASTER_NAME 1" > "$SENTINEL_FILE"
+  printf 'sentinel %s %s\n' current-epoch "${epoch:-1}" "config-epoch $MASTER_NAME" "${epoch:-1}" \
+    > "$SENTINEL_FILE"
 }
 
 main() {

@@ -36,6 +36,10 @@ old_master() {
 require_all_data() {
   local info count reason
   info=$(source_info "$1")
+  # A restart resets the count of skipped writes, and the priority that take-over.sh has set.
+  has_priority_zero "$info" ||
+    refuse "$1 does not answer, or has restarted and may lack writes. To go back anyway, run" \
+      'CONFIG SET replica-priority 0 there first.'
   count=$(skipped_writes "$info")
   [ "$count" = 0 ] ||
     refuse "$1 has skipped ${count:-an unknown number of} writes of this release; see its log." \
@@ -51,6 +55,24 @@ stop_monitoring() {
     reply=$(ask 26379 "$member" SENTINEL REMOVE "$MASTER_NAME")
     if [ "$reply" != OK ]; then
       echo "the Sentinel in $(pod_at "$member"): ${reply:-no answer}"
+      return 1
+    fi
+  done
+}
+
+# has_caught_up HOST OFFSET
+has_caught_up() {
+  has_offset "$(redis_info "$1")" "$2"
+}
+
+# A member that lags would replay the last announcements of our Sentinels to the old Sentinels,
+# which would then replace the old master. Prints what went wrong.
+await_members() {
+  local offset member
+  offset=$(field "$(local_info)" master_repl_offset)
+  for member in $OTHERS; do
+    if ! retry 2 has_caught_up "$member" "$offset"; then
+      echo "$(pod_at "$member") is down or lagging. Try again later."
       return 1
     fi
   done
@@ -79,7 +101,7 @@ main() {
   require_all_data "$source"
 
   ignore_interrupts
-  if ! reason=$(stop_monitoring); then
+  if ! reason=$(stop_monitoring && await_members); then
     in_parallel "$MEMBERS" restart_sentinel
     refuse "$reason"
   fi

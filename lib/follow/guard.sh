@@ -1,7 +1,7 @@
 #!/bin/sh
 # Called by: follow-redis.sh, in a standby. Runs beside Redis until the promotion.
 # Changes:   the login that this pod's Redis uses at the primary, the channels of its default user,
-#            and SOURCE_STREAM.
+#            SOURCE_STREAM and SKIPPED_WRITES.
 # Redis reconnects by itself and copies whatever it finds, even a primary that was recreated empty.
 # So it has an invalid login, except between a check of the primary and the next connection.
 . /etc/redis/source.sh
@@ -45,8 +45,8 @@ reason_to_pause() {
   fi
 }
 
-# set_channels RULE: replication relays the announcements of the primary's Sentinels. If this member
-# misses the promotion, our Sentinels must not hear them, or they would adopt the primary's master.
+# set_channels RULE: replication relays the announcements of the primary's Sentinels, until this
+# member has caught up with the promoted one. Our Sentinels would count those Sentinels as voters.
 set_channels() {
   redis_ok "$LOCALHOST" ACL SETUSER default "$1"
 }
@@ -61,6 +61,20 @@ prevent_login() {
   local user=paused
   ! is_keeping_copy || user='keeping-copy'
   configure $(invalid_login "$user")
+}
+
+# remember_skipped_writes INFO: a restart resets the counter, but only a full sync closes the gap.
+# A restarted Redis needs a full sync to connect, unless it has loaded a snapshot.
+remember_skipped_writes() {
+  local count
+  count=$(skipped_writes "$(redis "$LOCALHOST" INFO stats | tr -d '\r')")
+  if [ "${count:-0}" != 0 ]; then
+    grep -qs ":$count$" "$SKIPPED_WRITES" ||
+      echo "unexpected_error_replies:$count" > "$SKIPPED_WRITES"
+  elif [ "$count" = 0 ] && [ -e "$SKIPPED_WRITES" ] && is_linked "$1"; then
+    [ "$PERSISTENCE" = aof ] || [ ! -e /data/dump.rdb ] || return 0
+    configure proc-title-template '{title} {listen-addr}' && rm "$SKIPPED_WRITES"
+  fi
 }
 
 # guard INFO
@@ -90,15 +104,16 @@ main() {
       true # Redis does not connect meanwhile, and its keys can't be counted
     elif is_master "$info" || follows_member "$info"; then
       # promote.sh may have been interrupted, or missed this pod.
-      if leave_standby "$SELF" && { is_master "$info" || is_linked "$info"; }; then
+      if leave_standby "$SELF" && { is_master "$info" || ! is_held_back "$info"; }; then
         set_channels allchannels && break
       fi
     else
+      remember_skipped_writes "$info"
       guard "$info"
     fi
     sleep "$CHECK_SECONDS"
   done
-  rm -f "$SOURCE_STREAM"
+  rm -f "$SOURCE_STREAM" "$SKIPPED_WRITES"
 }
 
 main

@@ -52,6 +52,8 @@ print_warnings() {
   local info count reason
   info=$(redis "$1" INFO | tr -d '\r')
   count=$(skipped_writes "$info")
+  [ "$count" != 0 ] || # it may have restarted since
+    count=$(skipped_writes "$(redis "$1" CONFIG GET proc-title-template | tr ' ' '\n')")
   [ "${count:-0}" = 0 ] ||
     echo "WARNING: $(pod_at "$1") has skipped $count writes of the primary; see its log."
   reason=$(lack_of_room "$info")
@@ -100,7 +102,9 @@ attach() {
 # promote HOST: follow-sentinel.sh then starts Sentinel, and reconcile.sh releases the replicas.
 promote() {
   trap '' HUP INT PIPE # finish even if kubectl is interrupted
+  in_parallel "$MEMBERS" set_epoch "$(now)" &
   in_parallel "$MEMBERS" keep_all_keys
+  wait
   redis_ok "$1" REPLICAOF NO ONE || die "$(pod_at "$1") did not answer. Run this again."
   in_parallel "$MEMBERS" attach "$1"
 }

@@ -10,6 +10,9 @@ readonly SENTINEL_FILE=/data/sentinel/sentinel.conf
 # The replication ID of a standby's data. See guard.sh.
 readonly SOURCE_STREAM=/data/source-stream
 
+# The counter of skipped_writes as a line of INFO, if a standby's data has a gap. See guard.sh.
+readonly SKIPPED_WRITES=/data/skipped-writes
+
 # A standby's primary is far away. If it were taken for lost, promote.sh would make a second master.
 readonly PRIMARY_REPLY_SECONDS=5
 
@@ -64,24 +67,38 @@ source_address() {
 
 # Prints the ADDRESS of the source if it receives writes. Otherwise fails, and prints why.
 live_source() {
-  local address role
+  local address info role
   if ! address=$(source_address); then
     echo "$address"
     return 1
   fi
-  role=$(ask_source $address ROLE | head -n 4 | paste -s -d ' ' -)
-  case "$STANDBY:$role" in
-    :master* | yes:master* | 'yes:slave '*' connected') echo "$address" ;;
-    *)
-      echo "no master at $address: ${role:-no answer}"
-      return 1
-      ;;
-  esac
+  info=$(source_info "$address")
+  role=$(field "$info" role)
+  if [ "$STANDBY" != yes ] && has "$info" "config_file:$REDIS_CONF"; then
+    # If its pods restarted after the takeover, they would choose a master among themselves.
+    echo "$address belongs to a cdk8s-redis-ha release. Use the copy setting instead."
+  elif is_master "$info" || { [ "$STANDBY" = yes ] && is_linked "$info"; }; then
+    echo "$address"
+    return
+  else
+    echo "no master at $address: ${role:-${info:-no answer}}" | paste -s -d ' ' -
+  fi
+  return 1
 }
 
 # This pod's Sentinel monitors a master, so the release has taken over.
 is_monitored() {
   grep -qs '^sentinel monitor' "$SENTINEL_FILE"
+}
+
+# The takeover counts as an election, whose epoch is the current time. That outranks the elections
+# at the source, whose announcements a lagging member replays to our Sentinels. All of them must
+# start with the same epoch, so each Redis keeps it in a setting that only Redis Cluster uses.
+readonly EPOCH_SETTING=cluster-link-sendbuf-limit
+
+# set_epoch HOST EPOCH
+set_epoch() {
+  redis_ok "$1" CONFIG SET "$EPOCH_SETTING" "$2"
 }
 
 # invalid_login USER: prints directives with which Redis can't connect. The primary rejects such a

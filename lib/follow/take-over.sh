@@ -14,27 +14,10 @@ require_all_in_sync() {
   done
 }
 
-# require_foreign SOURCE: if the pods of another release restart after the takeover, they choose a
-# master among themselves. Our Sentinels would learn of its failovers, and follow it.
-require_foreign() {
-  ! has "$(source_info "$1")" "config_file:$REDIS_CONF" ||
-    refuse 'the source is another cdk8s-redis-ha release. Use the copy setting instead.'
-}
-
 require_same_password() {
   local reply
   reply=$(ask_source "$SELF" 6379 PING)
   [ "$reply" = PONG ] || refuse "this release does not accept the source's password: $reply"
-}
-
-require_no_skipped_writes() {
-  local member count
-  for member in $MEMBERS; do
-    count=$(skipped_writes "$(source_info "$member 6379")")
-    [ "$count" = 0 ] ||
-      refuse "$(pod_at "$member") has skipped ${count:-an unknown number of} writes of the" \
-        'source; see its log. Match the engine, modules and databases of the source.'
-  done
 }
 
 # Keys that this pod evicted as master would be deleted from the source too.
@@ -74,14 +57,14 @@ attach_member() {
 
 main() {
   local source sentinels reason
+  ! is_monitored || refuse 'this release has already taken over'
   source=$(live_source) || refuse "$source"
-  require_foreign "$source"
   require_all_in_sync "$source"
   require_same_password
-  require_no_skipped_writes
   require_room
   retry 2 is_on_disk || refuse "$POD_NAME is still writing its copy to disk. Try again later."
   sentinels=$(old_sentinels_of "$source")
+  in_parallel "$MEMBERS" set_epoch "$(now)"
 
   ignore_interrupts
   suspend_all "$sentinels"

@@ -1,8 +1,9 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
 import { answersIn, QUESTIONS } from '../../cli/status/answers';
-import { BackupStore, ExternalRedis } from '../../lib';
+import { BackupStore, ExternalRedis, type RedisProps } from '../../lib';
 import { describeReport, type Load, type LoadOptions, openPlainWriter, type Writer } from '../load';
 import { installedEngine } from './engines';
 import { SourceServers } from './follow-source';
@@ -21,7 +22,7 @@ async function start(
   engineOfSource: string,
   withSentinels: boolean,
   standby = false,
-  members = 3,
+  props: RedisProps = {},
 ): Promise<void> {
   const [engine, other] = [engineOfRelease, engineOfSource].map((name) => {
     const found = installedEngine(name);
@@ -32,7 +33,7 @@ async function start(
   release = new LocalRelease({ engine });
   servers = new SourceServers(release, other, withSentinels);
   release.apply({
-    members,
+    ...props,
     ...(standby
       ? { standby: { from: servers.replicas } }
       : { migration: { from: servers.source } }),
@@ -76,6 +77,22 @@ async function nothingLost(name: string, load: Load, seconds = 2): Promise<void>
   for (const copy of [report, ...report.replicas]) expect(copy.lost).toBe(0);
   // Starting a pod stops this process for a moment, and with it the clients.
   expect(report.longestStallMs - report.longestClientPauseMs).toBeLessThan(seconds * 1000);
+}
+
+/** Gives a member a key of another type than the source has, so a write to that list fails there. */
+function makeWriteFail(ordinal: number, list: string): Promise<unknown> {
+  return release.ask(ordinal, async (redis) => {
+    await redis.config('SET', 'replica-read-only', 'no');
+    await redis.set(list, 'text');
+    await redis.config('SET', 'replica-read-only', 'yes');
+  });
+}
+
+/** Publishes what a Sentinel of the source announces, here after nine failovers. */
+function announce(): Promise<unknown> {
+  const [host] = servers.hosts;
+  const hello = `${host},26379,${'a'.repeat(40)},9,redis,${host},6379,9`;
+  return release.askAt(host, 6379, (redis) => redis.publish('__sentinel__:hello', hello));
 }
 
 describe('redis 8.2 follows a master with three sentinels', () => {
@@ -196,18 +213,10 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
     await configure('SET', 'maxmemory', limit);
   }, 30_000);
 
-  test('does not take over if a member has skipped a write', async () => {
-    // This member has a key of another type, so the write fails there.
-    await release.ask(2, async (redis) => {
-      await redis.config('SET', 'replica-read-only', 'no');
-      await redis.set('list', 'text');
-      await redis.config('SET', 'replica-read-only', 'yes');
-    });
-    await atSource((redis) => redis.lpush('list', 1).then(() => redis.wait(3, 2000)));
-    expect(await run('take-over.sh')).toMatch(/nothing changed: redis-2 has skipped 1 /);
-    expect(await masters()).toEqual(servers.hosts);
-    await atSource((redis) => redis.del('list'));
-    await release.ask(2, (redis) => redis.config('RESETSTAT'));
+  test('a member that cannot run a write starts over instead of skipping it', async () => {
+    await makeWriteFail(2, 'list');
+    await atSource((redis) => redis.lpush('list', 'item'));
+    await until('the write', 20, () => release.ask(2, (redis) => redis.lindex('list', 0)));
   }, 30_000);
 
   test('does not take over before a full sync has reached the disk', async () => {
@@ -250,8 +259,11 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
     await nothingLost('redis 7.0 to valkey 9.1', load, 6);
   }, 60_000);
 
-  test('does not go back to a server that is too small, or has skipped a write', async () => {
-    await atSource((redis) => redis.config('SET', 'maxmemory', '100kb'));
+  test('does not go back to a server that has restarted, is too small, or has skipped a write', async () => {
+    // As after a restart, which also resets the count of skipped writes.
+    await atSource((redis) => redis.config('SET', 'replica-priority', '100'));
+    expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*restarted/);
+    await atSource((redis) => redis.config('SET', 'replica-priority', '0', 'maxmemory', '100kb'));
     expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*maxmemory/);
     await atSource((redis) => redis.config('SET', 'maxmemory', '0'));
 
@@ -267,25 +279,51 @@ describe('valkey 9.1 follows redis 7.0 without sentinels', () => {
   }, 30_000);
 });
 
-test('does not take over from another release, whose pods could later win with old data', async () => {
+test('does not replicate from another release, whose pods could later win with old data', async () => {
   await withRelease('redis-8.2', { redis: { members: 1 } }, async (source) => {
     const passwordSecret = { secret: 'redis', key: 'redis-password' };
     const from = ExternalRedis.server({ host: source.network.address(0), passwordSecret });
     // Replaces only the manifests: the new pod runs beside the source's, at another address.
     source.apply({ members: 1, migration: { from } });
     const { spec } = source.manifest('StatefulSet', 'redis').spec.template;
+    for (const { env } of spec.containers)
+      env?.push({ name: 'MEMBERS', value: source.network.address(1) });
     const pod = source.run('redis-0', 1, spec, { data: join(source.folder, 'data-target') });
     try {
       const target = pod.container('redis');
-      await until('the pod runs', 20, () => target.started);
+      await until('the refusal', 20, () => target.log.includes('cdk8s-redis-ha release'));
+      expect(await source.ask(0, (redis) => redis.info('stats'))).toContain('sync_full:0');
       const { code, output } = await target.exec(['sh', '/etc/redis/take-over.sh']);
-      expect(output).toContain('another cdk8s-redis-ha release');
+      expect(output).toContain('cdk8s-redis-ha release');
       expect(code).not.toBe(0);
     } finally {
       await pod.crash();
     }
   });
 }, 120_000);
+
+describe('a member that lags', () => {
+  beforeAll(() => start('redis-8.2', 'redis-8.2', false), 60_000);
+  afterAll(end);
+
+  test("does not lead the Sentinels to the source's master", async () => {
+    release.network.throttle(2, 2);
+    await release.askAt(servers.hosts[0], 6379, (redis) => redis.set('large', 'x'.repeat(700_000)));
+    await announce();
+    await run('take-over.sh');
+    await until('the replay of the announcement', 20, async () =>
+      String(await release.askSentinel(0, 'SENTINELS', 'redis')).includes(servers.hosts[0]),
+    );
+    expect(await release.named(0)).toBe(0);
+  }, 30_000);
+
+  test("prevents going back, because it would replay our Sentinels' announcements", async () => {
+    await release.ask(2, (redis) => redis.call('CLIENT', 'PAUSE', 20_000, 'WRITE'));
+    await release.ask(0, (redis) => redis.set('later', 1));
+    expect(await run('go-back.sh')).toMatch(/nothing changed: redis-2 .*lagging/);
+    expect(await masters()).toEqual([0]);
+  }, 30_000);
+});
 
 describe('valkey 9.1 as a standby of another cluster', () => {
   beforeAll(() => start('valkey-9.1', 'valkey-9.1', true, true), 60_000);
@@ -297,8 +335,9 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     await load.steady();
     expect(await run('promote.sh')).toContain('nothing changed');
 
-    // The sentinels there don't see the standby. Each looks for replicas every ten seconds, and can promote only those that it knows.
+    // The Sentinels there don't see the standby. Each can promote only the replicas that it knows.
     for (const host of servers.hosts) {
+      await release.askAt(host, 26379, (it) => it.call('SENTINEL', 'DEBUG', 'info-period', 500));
       const known = () =>
         release.askAt(host, 26379, (redis) => redis.call('SENTINEL', 'MASTER', 'redis'));
       await until(`two replicas at ${host}`, 15, async () =>
@@ -495,10 +534,7 @@ describe('a standby whose primary is recreated', () => {
   }, 60_000);
 
   test('warns of skipped writes and of too little memory', async () => {
-    await release.ask(1, async (redis) => {
-      await redis.config('SET', 'replica-read-only', 'no');
-      await redis.set('list', 'text');
-    });
+    await makeWriteFail(1, 'list');
     await atSource((redis) => redis.lpush('list', 1).then(() => redis.wait(1, 2000)));
     expect((await look(1)).info.get('unexpected_error_replies')).toBe('1');
     await release.ask(0, (redis) =>
@@ -513,11 +549,10 @@ describe('a standby whose primary is recreated', () => {
     release.network.cut(1, [0, 2]);
     await run('promote.sh', '--two-masters', 'redis-0');
     release.network.heal();
-    // That member still relays what a Sentinel of the primary announces, here after nine failovers.
-    const hello = `${servers.hosts[0]},26379,${'a'.repeat(40)},9,redis,${servers.hosts[0]},6379,9`;
-    const announce = () => atSource((redis) => redis.publish('__sentinel__:hello', hello));
+    // That member still relays the announcements of the primary's Sentinels.
     const timer = setInterval(() => announce().catch(() => undefined), 200);
     expect(await release.settled().finally(() => clearInterval(timer))).toBe(0);
+    expect(await release.askSentinel(0, 'SENTINELS', 'redis')).toHaveLength(2);
     expect(await sizes()).toEqual([100, 100, 100]);
     for (const ordinal of all)
       await until('channels', 10, () => release.ask(ordinal, (redis) => redis.subscribe('news')));
@@ -525,7 +560,7 @@ describe('a standby whose primary is recreated', () => {
 });
 
 describe('a standby with one member', () => {
-  beforeAll(() => start('redis-8.2', 'redis-8.2', false, true, 1), 60_000);
+  beforeAll(() => start('redis-8.2', 'redis-8.2', false, true, { members: 1 }), 60_000);
   afterAll(end);
 
   const atSource = (...words: (string | number)[]) =>
@@ -557,3 +592,31 @@ describe('a standby with one member', () => {
     expect(await release.masters()).toEqual([]);
   }, 40_000);
 });
+
+describe.each([
+  ['snapshots keep', 'redis-8.2', { appendonly: false, save: '3600 1' }, true],
+  ['an append-only file closes', 'valkey-9.1', {}, false],
+])(
+  'a standby that restarts after a skipped write: %s the gap',
+  (_, engine, redisConfig, hasGap) => {
+    beforeAll(() => start(engine, engine, false, true, { members: 1, redisConfig }), 60_000);
+    afterAll(end);
+
+    test(`promote.sh and status ${hasGap ? 'warn' : 'do not warn'}`, async () => {
+      const isRecorded = () => existsSync(join(release.pod(0).volume('data'), 'skipped-writes'));
+      await makeWriteFail(0, 'list');
+      await release.askAt(servers.hosts[0], 6379, (redis) => redis.lpush('list', 1));
+      await until('the record', 10, isRecorded);
+      await release.restart(0);
+      const container = release.pod(0).container('redis');
+      const isSettled = async () => (await release.probe(0)) && isRecorded() === hasGap;
+      await until('replication', 10, isSettled, () => release.logs());
+      expect(await release.ask(0, (redis) => redis.type('list'))).toBe(hasGap ? 'string' : 'list');
+      expect((await run('promote.sh', '--two-masters', '--dry-run')).includes('skipped')).toBe(
+        hasGap,
+      );
+      const { info } = answersIn((await container.exec(['sh', '-c', QUESTIONS])).output);
+      expect(info.get('unexpected_error_replies')).toBe(hasGap ? '1' : '0');
+    }, 40_000);
+  },
+);
