@@ -231,7 +231,7 @@ function build() {
         'The epoch of the last failover, per Sentinel. Each step is a switchover or a failover.',
         'none',
         [[`max by (pod) (redis_sentinel_master_config_epoch{${SENTINEL}})`, '{{pod}}']],
-      ),
+      ).min(undefined), // after a migration or promotion, the epoch is a Unix time
     )
     .withPanel(
       steps(
