@@ -90,7 +90,8 @@ export enum RelabelAction {
 /**
  * A ServiceMonitor that lets the Prometheus Operator scrape the exporters. Requires the
  * ServiceMonitor CRD. If the release uses TLS and the ServiceMonitor is in another namespace, copy
- * the CA certificate there, in a Secret named like the TLS Secret, or set `metrics.tls` to false.
+ * the CA certificate to a Secret in that namespace. Use the same Secret name and key as in the
+ * release's TLS Secret. Alternatively, set `metrics.tls` to false.
  */
 export interface ServiceMonitorProps extends MonitoringObjectProps {
   /**

@@ -98,13 +98,13 @@ export interface AclUserProps {
   readonly readableKeys?: string[];
 
   /**
-   * Glob patterns for the channels that the user may publish and subscribe to. `*` allows every
-   * channel except names with the prefix `__s`, which protects Sentinel's `__sentinel__:hello`. If
-   * the application uses PSUBSCRIBE, also list each of its patterns exactly. For example,
-   * `PSUBSCRIBE orders.*` needs the entry `orders.*`.
+   * Glob patterns for the channels that the user may publish and subscribe to. To protect Sentinel's
+   * channel, `*` excludes channels that start with `__s`. If the application uses PSUBSCRIBE, also
+   * list each of its patterns exactly. For example, `PSUBSCRIBE orders.*` needs the entry
+   * `orders.*`.
    *
    * @default - none
-   * @constraint no whitespace or quotes, no prefix like `&`, no pattern that matches
+   * @constraint no whitespace or quotes, no prefix like `&`; no pattern other than `*` that matches
    * `__sentinel__:hello`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
