@@ -517,7 +517,7 @@ export const TABLE: readonly Row[] = [
     props: ['engine'],
     verdict: 'steps',
     steps: ['stop-hincrbyfloat', 'apply', 'wait'],
-    why: 'Redis 8 replicates HINCRBYFLOAT as HSETEX, which a replica on Redis 7 or on Valkey up to 8.1 skips. Leaving Redis 8 always needs these steps. Moving to it needs them if the release saves only snapshots.',
+    why: 'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip HINCRBYFLOAT writes. Follow these steps whenever you move from Redis 8 to another engine. When you move to Redis 8, follow them only if the release uses snapshots without an append-only file.',
     when: (change) => {
       const { before, after } = change;
       return (
