@@ -8,3 +8,4 @@ export { selects } from './network';
 export { RESERVED_VOLUMES } from './pods';
 export { type Refusal, refusalOf, refusalParts, refuse } from './refusal';
 export { RELEASE_LABEL } from './release';
+export { globCovers } from './security';

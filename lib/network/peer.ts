@@ -210,12 +210,27 @@ export function checkCidr(prop: string, cidr: string): string {
     /^(0|[1-9]\d{0,2})$/.test(prefix ?? '') &&
     Number(prefix) <= maximumPrefix
   )
-    return cidr;
+    return checkUnambiguous(prop, cidr);
   return refuse({
     prop,
     reason: 'not a valid CIDR range',
     got: cidr,
     allowed: 'an IPv4 or IPv6 address, a slash, and the prefix length',
+    fix: "write it like '192.0.2.0/24', or '192.0.2.7/32' for one address",
+  });
+}
+
+/** Kubernetes 1.36 rejects these ranges. Before that, their meaning depends on the CNI plugin. */
+function checkUnambiguous(prop: string, cidr: string): string {
+  const [address] = cidr.split('/');
+  const bits = prefixOf(`${address}/128`);
+  const isMapped = bits.startsWith(prefixOf('::ffff:0:0/96'));
+  if (!isMapped && !bits.includes('1', prefixOf(cidr).length)) return cidr;
+  return refuse({
+    prop,
+    reason: `${isMapped ? 'the address is IPv4-mapped' : 'the address has bits set beyond the prefix length'}, which Kubernetes 1.36 and later reject`,
+    got: cidr,
+    allowed: 'the first IPv4 or IPv6 address of a range, a slash, and the prefix length',
     fix: "write it like '192.0.2.0/24', or '192.0.2.7/32' for one address",
   });
 }

@@ -88,7 +88,8 @@ export interface AclUserProps {
   readonly keys?: string[];
 
   /**
-   * Glob patterns for the keys that the user may only read.
+   * Glob patterns for additional keys that the user may read. A key that also matches `keys`
+   * remains writable.
    *
    * @default - none
    * @constraint no whitespace or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or

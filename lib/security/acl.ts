@@ -2,7 +2,7 @@ import { secretKey, secretName } from '../kubernetes';
 import { firstRepeated, refuse, warn } from '../refusal';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
-import { globMatches } from './glob';
+import { globCovers, globMatches } from './glob';
 import type { SecretReference } from './secret-reference';
 
 /** A validated application user. */
@@ -188,6 +188,7 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
   }
   const keys = checkPatterns(`${path}.keys`, user.keys ?? []);
   const readable = checkPatterns(`${path}.readableKeys`, user.readableKeys ?? []);
+  if (!rights.readsOnly) checkNotWritable(`${path}.readableKeys`, readable, keys);
   const given = checkPatterns(`${path}.channels`, user.channels ?? []);
   given.forEach((channel, index) => void checkChannel(`${path}.channels[${index}]`, channel));
   const channels = given.flatMap((channel) => (channel === '*' ? CHANNELS : [channel]));
@@ -197,6 +198,21 @@ function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
   ];
   // `~*` covers every pattern, and the server fails to start if another follows it.
   return [...(ofKeys.includes('~*') ? ['~*'] : ofKeys), ...channels.map((each) => `&${each}`)];
+}
+
+/** ACL patterns only add permissions, so a read-only pattern is no exception to a writable one. */
+function checkNotWritable(prop: string, readable: string[], keys: string[]): void {
+  readable.forEach((pattern, index) => {
+    const writable = keys.find((each) => globCovers(each, pattern));
+    if (writable === undefined) return;
+    refuse({
+      prop: `${prop}[${index}]`,
+      reason: `the user could still change and delete these keys, because keys includes ${writable}`,
+      got: pattern,
+      allowed: 'patterns that keys does not cover',
+      fix: 'list in keys only what the user may write, or remove this pattern',
+    });
+  });
 }
 
 /**

@@ -19,6 +19,15 @@ export function globMatches(pattern: string, text: string): boolean {
   return lengths.includes(text.length);
 }
 
+/**
+ * Whether a pattern matches everything that another one matches. Recognizes only equal patterns,
+ * and a literal prefix followed by `*`.
+ */
+export function globCovers(pattern: string, other: string): boolean {
+  const [, prefix] = /^([^*?[\\]*)\*+$/.exec(pattern) ?? [];
+  return pattern === other || (prefix !== undefined && other.startsWith(prefix));
+}
+
 /** A part of a pattern that matches one character, and the index after it. */
 interface Element {
   readonly matches: (character: string) => boolean;

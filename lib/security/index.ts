@@ -4,7 +4,7 @@ export type { AclProps, AclUserProps } from './acl-props';
 export * from './auth';
 export type { CertManagerProps, IssuerReference } from './certificate';
 export { checkCommands } from './commands';
-export { globMatches } from './glob';
+export { globCovers, globMatches } from './glob';
 export { checkKnownVulnerability } from './known-vulnerability';
 export type { SecretReference } from './secret-reference';
 export * from './tls';

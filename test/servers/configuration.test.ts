@@ -237,7 +237,7 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
   'on %s, users have the rights that their props say and no others',
   async (name) => {
     const users: AclUserProps[] = [
-      { name: 'all', keys: ['a:*', '*', 'b:*'], readableKeys: ['c:*'], channels: ['*', 'a'] },
+      { name: 'all', keys: ['a:*', '*', 'b:*'], channels: ['*', 'a'] },
       {
         name: 'odd',
         keys: ['App\\\\notes:*', '$(id)`id`;#', '(a', 'b)', '@SELF@', '/*', '\\*'],

@@ -1,3 +1,4 @@
+import { globCovers } from '../../../lib/internal';
 import type { Tree } from '../tree';
 
 /**
@@ -54,9 +55,9 @@ export function permissionsOf(rules: string): Permissions {
   // A command that reads and writes a key needs both permissions from the same pattern.
   const isReadable = (pattern: string) => read.has(pattern);
   const keys = widest([...write].filter(isReadable));
-  const readableKeys = keys.includes('*')
-    ? []
-    : widest([...read].filter((pattern) => !keys.includes(pattern)));
+  const readableKeys = widest(
+    [...read].filter((pattern) => !keys.some((each) => globCovers(each, pattern))),
+  );
   const isUnrestricted =
     commands[0] === '+@all' &&
     commands.every((rule) => rule.startsWith('+')) &&
