@@ -2,7 +2,7 @@ import { refuse } from '../../lib/internal';
 import { CHARTS, type Chart, type Keys, type VersionRange } from './charts';
 import { withoutDisabledSections } from './sections';
 import { allMerged, isEmpty, isTree, leavesOf, type Path, type Tree, valueAt } from './tree';
-import { versionOf } from './version';
+import { type ChartVersion, chartVersionOf, versionOf } from './version';
 
 /** What a file says about the chart besides the values. */
 export interface Hints {
@@ -41,7 +41,7 @@ const DEEPEST = 2;
  * @throws if no chart fits, or several do
  */
 export function recognize(content: Tree, hints: Hints, named?: string): Recognized {
-  const [name, version] = named?.split('@') ?? [];
+  const [name, namedVersion] = named?.split('@') ?? [];
   const charts = CHARTS.filter((chart) => name === undefined || chart.name === name);
   if (charts.length === 0) refuseChart('this chart is not supported', name);
   const words = `${hints.words} ${name ?? ''}`;
@@ -104,9 +104,14 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
       ? first.values
       : allMerged([first.values, { global: content.global }]);
   refuseUnknownKeys(first.chart, first.values);
-  const major = versionOf(version ?? (isWhole ? hints.version : undefined) ?? '')?.major;
+  const version =
+    namedVersion === undefined
+      ? chartVersionOf(isWhole ? String(hints.version) : '')
+      : exactVersion(first.chart, namedVersion);
+  const major = version?.major;
   const range = {
     ...rangeOf(first.chart, values, major),
+    version,
     hasOlderServer: major !== undefined && major < (first.chart.olderServerBefore ?? 0),
   };
   const recognized = { ...first, values, range, alternatives, hasVersion: major !== undefined };
@@ -122,6 +127,24 @@ export function recognize(content: Tree, hints: Hints, named?: string): Recogniz
       values,
     ),
   };
+}
+
+/**
+ * The version in `--chart`. `helm list` shows it after the chart's name: `redis-18.4.0`.
+ *
+ * @throws if the version is not exact: another version's defaults could widen access
+ */
+function exactVersion({ name, chart }: Chart, text: string): ChartVersion {
+  return (
+    versionOf(text.replace(`${chart}-`, '')) ??
+    refuse({
+      prop: 'chart',
+      reason: 'the chart version is incomplete or invalid',
+      got: text,
+      allowed: 'a full version, such as 18.4.0',
+      fix: `use the version that \`helm list\` shows: --chart ${name}@VERSION`,
+    })
+  );
 }
 
 /** Whether a chart key is nested under `redis` or `valkey`, as for an umbrella chart. */

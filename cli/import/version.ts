@@ -18,3 +18,17 @@ export function versionOf(tag: string): Version | undefined {
     patch: patch === undefined ? undefined : Number(patch),
   };
 }
+
+export type ChartVersion = Pick<Version, 'major' | 'minor'>;
+
+/**
+ * The chart version that Helm installs for `17.3.0`, `~17.3.0`, `^17.3.0` or `17.x`; undefined for
+ * a constraint that may span major versions.
+ */
+export function chartVersionOf(constraint: string): ChartVersion | undefined {
+  const [, operator, major, minor] =
+    /^([=~^]?)v?(\d+)(?:\.(\d+|[x*])(?:\.\S+)?)?$/i.exec(constraint.trim()) ?? [];
+  if (major === undefined) return undefined;
+  const isNewest = operator === '^' || !/^\d/.test(minor ?? '');
+  return { major: Number(major), minor: isNewest ? Number.POSITIVE_INFINITY : Number(minor) };
+}

@@ -124,8 +124,7 @@ export const BITNAMI_REDIS: Chart = {
   secretKey: 'redis-password',
   // Version 23 has Redis 8.2, and later the tag `latest`.
   olderServerBefore: 23,
-  // The default changed during version 18.
-  policy: { optionalBefore: 19 },
+  policy: { optionalBefore: { major: 18, minor: 11 } },
   hasCustomImages: true,
   distinctiveKeys: [
     ...DISTINCTIVE_KEYS,

@@ -1,4 +1,5 @@
 import type { Tree } from '../tree';
+import type { ChartVersion } from '../version';
 import type { Keys } from './rule';
 
 /** What the importer knows about a chart. */
@@ -55,8 +56,8 @@ export interface Chart {
 }
 
 export interface PolicyTraits {
-  /** Before this major version, the chart may create no policy unless the values enable it. */
-  readonly optionalBefore?: number;
+  /** Before this version, the chart creates a policy only if the values enable it. */
+  readonly optionalBefore?: ChartVersion;
   /** Whether a rule without ports opens only the server and Sentinel, rather than every port. */
   readonly hasDefaultPorts?: boolean;
   /** Whether a closed policy admits the whole namespace, rather than pods with the client label. */
@@ -74,6 +75,8 @@ export interface VersionRange {
   readonly name: string;
   /** The first major version. */
   readonly since: number;
+  /** The chart's version, if the user or the file names it. */
+  readonly version?: ChartVersion;
   /** The oldest server release line in these versions' images. */
   readonly server?: number;
   /** The rule for each key. */

@@ -46,7 +46,7 @@ export function props(
   storage(translation);
   directives(translation, configuration);
   placement(translation);
-  network(translation, old, range.since, chart.policy);
+  network(translation, old, range, chart.policy);
   ports(translation);
   return { oldName: old, password };
 }

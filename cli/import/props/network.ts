@@ -1,6 +1,6 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { isReachable } from '../access';
-import type { InputName } from '../charts';
+import type { InputName, VersionRange } from '../charts';
 import type { PolicyTraits } from '../charts/chart';
 import { isNotOff, isOn } from '../switch';
 import type { ChartValue, Translation } from '../translation';
@@ -13,7 +13,7 @@ const USUAL_PORTS = [6379, 26379];
 export function network(
   translation: Translation,
   name: string,
-  version: number,
+  range: VersionRange,
   traits: PolicyTraits = {},
 ): void {
   const enabled = translation.one('policy');
@@ -33,7 +33,7 @@ export function network(
     selector(translation, 'metricsNamespaces'),
     selector(translation, 'metricsPods'),
   ];
-  if (enabled ? !isNotOff(enabled.value) : hasNoPolicy(translation, version, traits)) {
+  if (enabled ? !isNotOff(enabled.value) : hasNoPolicy(translation, range, traits)) {
     translation.set('networkPolicy.enabled', false, enabled);
     if (!enabled) translation.addEntry(ENABLED, { outcome: 'taken over', prop: ENABLED }, true);
     translation.addStep(
@@ -115,13 +115,17 @@ const ENABLED = 'networkPolicy.enabled';
  */
 function hasNoPolicy(
   { chartValues }: Translation,
-  version: number,
-  { optionalBefore = 0 }: PolicyTraits,
+  { version, since }: VersionRange,
+  { optionalBefore: first = { major: 0, minor: 0 } }: PolicyTraits,
 ): boolean {
   const given = chartValues.filter(({ isChartDefault }) => !isChartDefault);
-  if (given.some(({ key, value }) => key.includes('.allowExternal') && !isOn(value))) return false;
+  const closed = given.filter(({ key, value }) => key.includes('.allowExternal') && !isOn(value));
+  if (closed.some(({ rule }) => rule === 'openPolicy')) return false;
   // In Helm, a blank value removes the default.
-  return version < optionalBefore || given.some(({ rule }) => rule === 'policy');
+  if (given.some(({ rule }) => rule === 'policy')) return true;
+  // The keys that restrict metrics and egress suggest a newer chart.
+  if (version === undefined) return since < first.major && closed.length === 0;
+  return version.major === first.major ? version.minor < first.minor : version.major < first.major;
 }
 
 /** The warning for an open policy that comes from a guess at the chart's version. */

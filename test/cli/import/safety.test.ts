@@ -533,13 +533,38 @@ test.each([
   ['12.0.0', { enabled: true, allowExternal: true }, ANY_POD],
   ['17.0.0', {}, { enabled: false }],
   ['17.0.0', { enabled: true }, ANY_POD],
+  ['redis-17.3.0', {}, { enabled: false }],
+  ['18.10.0', {}, { enabled: false }],
+  ['18.10.0', { metrics: { allowExternal: false } }, { enabled: false }],
+  ['18.11.0', {}, ANY_POD],
   ['18.19.0', { allowExternal: false }, CLIENTS],
+  ['19.0.0', { enabled: null, allowExternalEgress: false }, { enabled: false }],
   ['19.0.0', {}, ANY_POD],
   ['19.0.0', { enabled: null }, { enabled: false }],
 ])('bitnami/redis@%s with networkPolicy: %j becomes %j', (version, networkPolicy, expected) => {
   const values = JSON.stringify({ sentinel: { enabled: true }, networkPolicy });
   const found = imported(values, { chart: `bitnami/redis@${version}` });
   expect(found.release.networkPolicy).toMatchObject(expected);
+});
+
+test.each(['12', '17.x', 'latest', ''])('the chart version "%s" is refused', (version) => {
+  expect(() => imported('auth: { enabled: false }', { chart: `bitnami/redis@${version}` })).toThrow(
+    /chart version/,
+  );
+});
+
+test.each([
+  ['17.x.x', { enabled: false }],
+  ['^17.3.0', { enabled: false }],
+  ['~18.4.0', { enabled: false }],
+  ['^18.4.0', ANY_POD],
+  ['18.*', ANY_POD],
+  ['>=17.0.0', ANY_POD],
+])('an Application with the chart version %s gets the policy %j', (targetRevision, expected) => {
+  const helm = { valuesObject: { sentinel: { enabled: true } } };
+  const source = { repoURL: 'registry-1.docker.io/bitnamicharts', chart: 'redis', targetRevision };
+  const application = { kind: 'Application', spec: { source: { ...source, helm } } };
+  expect(imported(JSON.stringify(application)).release.networkPolicy).toMatchObject(expected);
 });
 
 test.each([
