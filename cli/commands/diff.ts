@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { changesFromRunning, type Installed, keptClaimsOf } from '../apply';
 import { type Command, CommandError } from '../command';
 import {
@@ -12,6 +11,7 @@ import {
   textOf,
   without,
 } from '../diff';
+import { readInput } from '../files';
 import { type Kubectl, KubectlError, unless } from '../kubectl';
 import { findReleases, selectorOf, syncOf } from '../release';
 import { documentsOf, YamlFileError } from '../release-file';
@@ -145,7 +145,7 @@ async function renames(kubectl: Kubectl, fresh: readonly Installed[], after: Man
 export function manifestsIn(
   file: string,
   namespace: string | undefined,
-  text = readFileSync(file === '-' ? 0 : file, 'utf8'),
+  text = readInput(file),
 ): Manifest[] {
   const objects = objectsIn(file, text).filter(isOfRelease);
   if (objects.length === 0)

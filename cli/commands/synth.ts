@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App } from 'cdk8s';
 import { type Command, CommandError } from '../command';
-import { writeOutput } from '../files';
+import { readInput, writeOutput } from '../files';
 import { type Problem, readReleases, YamlFileError } from '../release-file';
 
 /** Renders release files to manifests. */
@@ -45,7 +45,7 @@ export function manifestsOf(files: readonly string[], outdir: string): string {
   const problems: Problem[] = [];
   for (const file of files) {
     try {
-      readReleases(readFileSync(file === '-' ? 0 : file, 'utf8'), file, app);
+      readReleases(readInput(file), file, app);
     } catch (error) {
       if (!(error instanceof YamlFileError)) throw error;
       problems.push(...error.problems);

@@ -1,7 +1,9 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../cli';
+import bundle from '../../tools/bundle';
 
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -39,3 +41,13 @@ test('synth replaces its earlier output', async () => {
   await inFolder('synth edited.yaml --output out.k8s.yaml');
   expect(readFileSync(join(folder, 'out.k8s.yaml'), 'utf8')).toContain('name: edited');
 });
+
+test('waits for a slow command that writes to standard input', () => {
+  const program = join(folder, 'main.js');
+  bundle(program);
+  // The padding exceeds the pipe's buffer, so the pause begins only once the program is reading.
+  const writer = `yes '#' | head -n 100000; sleep 0.2; echo 'name: late'`;
+  const line = `(${writer}) | "$0" "$1" synth -`;
+  const { stdout, status } = spawnSync('sh', ['-c', line, process.execPath, program]);
+  expect([status, String(stdout)]).toEqual([0, expect.stringContaining('name: late-headless')]);
+}, 60_000);
