@@ -41,6 +41,7 @@ const SAMPLES: Record<string, unknown[]> = {
     podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey }] },
   })),
   members: [3, 5],
+  masterName: ['mymaster', 'other'],
   'ProxyProps.replicas': [2, 3],
   quorum: [3, 4],
   minReplicasToWrite: [1, 2],
@@ -99,7 +100,7 @@ const RELEASES: Record<string, Json> = {
     copy: { from: { 'ExternalRedis.server': { props: { host: 'old', tls: true } } } },
     backup: { schedule: '@daily', to: store },
   },
-  migrating: { migration: { from } },
+  migrating: { masterName: 'mymaster', migration: { from } },
 };
 
 /** Props that only lift a refusal. */

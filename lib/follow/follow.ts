@@ -31,7 +31,7 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
  * Resolves `migration` and `standby`. Returns undefined if neither is set.
  *
  * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a
- * username
+ * username or another master name
  */
 export function resolveFollow(
   release: Release,
@@ -58,6 +58,19 @@ export function resolveFollow(
       got: 'ExternalRedis.sentinel()',
       allowed: 'ExternalRedis.server()',
       fix: "use the address of the primary's read-only proxy Service, <name>-replicas",
+    });
+  // The source's Sentinels learn of this release's failovers only under their own master name.
+  // Otherwise they turn a newly elected master back into a replica.
+  const { masterName = release.masterName } = source;
+  if (masterName !== release.masterName && !hasToken([masterName, release.masterName]))
+    refuse({
+      prop: 'masterName',
+      reason:
+        "during a migration, the master name must be the same as the source's, or the source's " +
+        'Sentinels can undo a failover of this release',
+      got: release.masterName,
+      allowed: `${masterName}, as in migration.from`,
+      fix: `set masterName to '${masterName}'`,
     });
   // A standby may have backups: they are taken from a replica, and survive the loss of the primary.
   for (const job of ['restore', 'copy', 'verification', 'backup'] as const)

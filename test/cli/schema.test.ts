@@ -70,7 +70,7 @@ const COMBINATIONS = [
   '<|members: 1,> <|proxy: {},|proxy: { enabled: false },> services: { <master: {}|master: { name: a }|replicas: {}> }',
   '<|tls: { none: {} },|tls: { fromSecret: a },> <proxy: { tls: ORIGINATE }|metrics: { tls: true }>',
   '<|tls: { fromSecret: a },> <migration|standby>: { from: { server: { host: a, <|tls: true|username: a> } } }',
-  '<migration|standby>: { from: { sentinel: { hosts: [a] } } }',
+  'masterName: mymaster, <migration|standby>: { from: { sentinel: { hosts: [a] } } }',
   '<migration|standby>: { from: { server: { host: a } } }, <verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
   '<|members: 1,|members: 5,> failover: { <quorum|minReplicasToWrite>: <1|3>, <|allowMinorityWrites: true> }',
   '<|proxy: {},> metrics: { enabled: false }, <resources: { exporter: {} }|networkPolicy: { allowMetricsFrom: [] }>',

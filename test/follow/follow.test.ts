@@ -2,7 +2,11 @@ import { ExternalRedis, type RedisProps, RedisStorage, Tls } from '../../lib';
 import { type Json, refusal, render } from '../support';
 
 const passwordSecret = { secret: 'old', key: 'redis-password' };
-const from = ExternalRedis.sentinel({ hosts: ['old.shop.svc', 'old-1.shop.svc'], passwordSecret });
+const from = ExternalRedis.sentinel({
+  hosts: ['old.shop.svc', 'old-1.shop.svc'],
+  masterName: 'redis',
+  passwordSecret,
+});
 const following = (props: RedisProps = {}) => render({ migration: { from }, ...props });
 
 it('has files for it only while it follows another server', () => {

@@ -41,6 +41,7 @@ copy: { from: { server: { host: old } } }
 ---
 namespace: shop
 name: migrated
+masterName: mymaster
 migration: { from: { sentinel: { hosts: [old] } } }
 ---
 namespace: shop

@@ -27,7 +27,9 @@ const RELEASES: RedisProps[] = [
 const WITH_OTHER_CARDS: RedisProps[] = [
   { ...RELEASES[2], restore: { from: BackupStore.volume('backups') } },
   { standby: { from: ExternalRedis.server({ host: 'redis-replicas.east.example.com' }) } },
-  { migration: { from: ExternalRedis.sentinel({ hosts: ['redis.shop.svc'] }) } },
+  {
+    migration: { from: ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], masterName: 'redis' }) },
+  },
 ];
 
 it.each(WITH_OTHER_CARDS)('names only scripts that the release has: %#', (props) => {
