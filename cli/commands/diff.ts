@@ -49,7 +49,7 @@ export const diff: Command = {
       const fresh = installed.filter(({ release }) => changes.added.includes(release.statefulSet));
       const risks = [
         ...removals(changes),
-        ...(second ? [] : await dropped(kubectl, before, after)),
+        ...(second ? moves(changes) : await dropped(kubectl, before, after)),
         ...(second ? [] : keptServiceFields(before, first)),
         ...fresh.flatMap(reuse),
         ...(options.allowNew ? [] : await renames(kubectl, fresh, after)),
@@ -93,6 +93,14 @@ const removals = ({ left, plans }: Changes) =>
     .map(
       ({ metadata }) => `The release ${metadata.name} is removed. A sync with pruning deletes it.`,
     );
+
+/** Manifests without a namespace may be installed in any, so the files can't rule out a move. */
+const moves = ({ plans }: Changes) =>
+  plans.flatMap(({ change: { before, after } }) =>
+    !before.namespace === !after.namespace
+      ? []
+      : `Only one file sets the namespace of ${after.name} (${before.namespace || after.namespace}). In another namespace, the release would start empty, and a sync with pruning deletes the old one. Add --namespace with the namespace that the other file is applied to.`,
+  );
 
 /** The releases that are not in the file, but that a tool syncs together with one that is. */
 async function dropped(kubectl: Kubectl, before: Manifest[], after: Manifest[]) {

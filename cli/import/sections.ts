@@ -1,4 +1,4 @@
-import type { Keys, Rule, VersionRange } from './charts';
+import type { Keys, VersionRange } from './charts';
 import { ineffective } from './charts/rule';
 import { isOn } from './switch';
 import { isEmpty, type Tree, valueAt } from './tree';
@@ -10,14 +10,11 @@ import { isEmpty, type Tree, valueAt } from './tree';
 export function withoutDisabledSections(range: VersionRange, values: Tree): VersionRange {
   const at = (key: string) => valueAt(values, key.split('.'));
   const all = Object.entries(range.keys);
-  // Such as Bitnami's `createMaster`, which enables the same Service as `masterService.enabled`.
-  const isOnByAlias = (rule: Rule) =>
-    all.some(([key, other]) => other === rule && !key.endsWith('.enabled') && isOn(at(key)));
   const toggles = all.flatMap(([key, rule]) => {
     if (!key.endsWith('.enabled') || key === 'tls.enabled' || typeof rule === 'string') return [];
     const isSwitch = 'switches' in rule;
     const value = isEmpty(at(key)) ? (range.defaults[key] ?? !isSwitch) : at(key);
-    return isOn(value) || (isSwitch && isOnByAlias(rule)) ? [] : [key];
+    return isOn(value) ? [] : [key];
   });
   const toggleOf = (key: string) =>
     toggles.find((toggle) => key !== toggle && key.startsWith(toggle.replace(/enabled$/, '')));

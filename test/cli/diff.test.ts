@@ -62,6 +62,16 @@ test('says so when nothing changes', async () => {
   expect(await diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
 });
 
+test('a namespace that only one file sets may move the release', async () => {
+  const files = [manifests('anywhere', 'members: 3'), plain];
+  const codeOf = async (...words: string[]) => (await run(['diff', ...words])).code;
+  expect(await codeOf(...files)).toBe(2);
+  expect(await codeOf(files[1], files[0])).toBe(2);
+  expect(await codeOf(...files, '--namespace', 'other')).toBe(2);
+  expect(await codeOf(...files, '--namespace', 'shop')).toBe(0);
+  expect(await codeOf(files[0], files[0])).toBe(0);
+});
+
 test('a first password ends with 2, and with the commands in their order', async () => {
   const { output, code } = await diff('auth: { none: {} }', '');
   expect(output).toMatch(
