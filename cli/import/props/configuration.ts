@@ -45,7 +45,7 @@ function commonValues(translation: Translation): ChartValue[] {
 }
 
 /** The directives that decide which data a server keeps. */
-const OF_DATA = /^(appendonly|appendfsync|save|databases|maxmemory(-policy)?|min-replicas-.+)$/;
+const OF_DATA = /^(appendonly|appendfsync|save|databases|maxmemory(-policy)?)$/;
 
 /**
  * Without Sentinel, a chart configures its replicas separately, often to keep less than the master.

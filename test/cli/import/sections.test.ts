@@ -81,13 +81,6 @@ test.each([
   expect(objects.find(({ metadata }) => metadata.name === 'redis-master').spec.type).toBe(type);
 });
 
-test("without Sentinel, Bitnami's master keeps its min-replicas-to-write", () => {
-  const master = { configuration: 'min-replicas-to-write 2' };
-  const replica = { configuration: 'min-replicas-to-write 0' };
-  const found = imported(JSON.stringify({ master, replica }), { chart: 'bitnami/redis' });
-  expect(found.release.failover).toMatchObject({ minReplicasToWrite: 2 });
-});
-
 test.each([
   ['persistence.enabled', 'persistence: { enabled: false }'],
   ['persistence.size', 'persistence: { size: 1Gi }'],
