@@ -102,6 +102,26 @@ const restartsAll = (change: Change): boolean =>
     (row) => row.verdict === 'steps' && row.steps.includes('restart-all') && row.when?.(change),
   );
 
+/** The rows after which a server cannot replay some of the earlier writes. */
+const BREAKS_REPLAY = [
+  'fewer-databases',
+  'rename-command',
+  'engine-downgrade',
+  'engine-hincrbyfloat',
+];
+
+/**
+ * Once the append-only file is off, a new pod loads the dump.rdb of its last full sync, and replays
+ * all writes since then from the master's backlog. Without a database, it applies that database's
+ * writes to another one, including FLUSHDB.
+ */
+const replaysWrongly = (change: Change): boolean =>
+  change.before.isDurable &&
+  change.before.persistence === 'aof' &&
+  change.after.persistence !== 'aof' &&
+  change.after.members > 1 &&
+  TABLE.some((row) => BREAKS_REPLAY.includes(row.id) && row.when?.(change));
+
 /** Only a patch sets `maxUnavailable`. */
 const replacesSeveral = ({ statefulSet }: Facts) =>
   (statefulSet.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1) !== 1;
@@ -583,9 +603,9 @@ export const TABLE: readonly Row[] = [
   {
     id: 'combined',
     title: 'Combine changes that each need their own rollout',
-    props: ['members', 'placement.antiAffinity', 'redisConfig'],
+    props: ['members', 'placement.antiAffinity', 'redisConfig', 'engine'],
     verdict: 'impossible',
-    why: 'A rollout can do only one of the following: change `members`, change persistence, end a migration or standby, or restart all pods at once. If new members need a relaxed anti-affinity, relax it in an earlier rollout. If the release is scaled to zero, start it before you change its persistence.',
+    why: 'A rollout can do only one of the following: change `members`, change persistence, end a migration or standby, or restart all pods at once. A rollout that turns off the append-only file cannot also remove databases or commands. If new members need a relaxed anti-affinity, relax it in an earlier rollout. If the release is scaled to zero, start it before you change its persistence.',
     instead: 'Make one change at a time, and wait for each rollout.',
     when: (change) => {
       const parts = Object.entries({
@@ -593,6 +613,7 @@ export const TABLE: readonly Row[] = [
         persistence: changesPersistence(change),
         'migration or standby': differs(change, (each) => each.follows),
         'a restart of all pods': restartsAll(change),
+        'fewer databases or commands': replaysWrongly(change),
         'a stopped release':
           changesPersistence(change) &&
           [change.before, change.after].some(({ statefulSet }) => replicasOf(statefulSet) === 0),

@@ -59,6 +59,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     rewrites: appendOnly ? givenRewrites(redis) : {},
   });
   checkHeartbeat(redis);
+  if (!appendOnly && !snapshots) checkSyncFiles(redis);
   const modules = [...inputs.modules, ...loadedModules(redis)];
   const hasBuiltIn = closestLines(inputs.engine).lines.some((line) => line.moduleCommands.size > 0);
   if (appendOnly) checkPreamble(redis, modules.length > 0 || hasBuiltIn);
@@ -127,6 +128,20 @@ function checkHeartbeat(directives: Directive[]): void {
     got: given,
     allowed: `a repl-timeout (${timeout.seconds}) above repl-ping-replica-period (${period.seconds})`,
     fix: 'raise repl-timeout, or lower repl-ping-replica-period',
+  });
+}
+
+/** Without persistence, nothing updates the file that a full sync leaves on the volume. */
+function checkSyncFiles(directives: Directive[]): void {
+  const given = argumentsOf(directives, 'rdb-del-sync-files')[0]?.[0];
+  if (given?.toLowerCase() !== 'no') return;
+  refuse({
+    prop: "redisConfig['rdb-del-sync-files']",
+    reason:
+      'persistence is off, so a restarted member would load outdated data from its last full sync',
+    got: given,
+    allowed: 'yes, if persistence is off',
+    fix: 'leave it out',
   });
 }
 

@@ -128,6 +128,22 @@ const ON_MANIFESTS: [row: string, before: RedisProps, after: RedisProps][] = [
 const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['combined more-members', {}, { members: 5, placement: { antiAffinity: AntiAffinity.NONE } }],
   ['combined master-name persistence', {}, { masterName: 'other', ...snapshots }],
+  [
+    'combined fewer-databases persistence',
+    {},
+    { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
+  ],
+  [
+    'combined rename-command persistence-off',
+    {},
+    { redisConfig: { appendonly: 'no', 'rename-command FLUSHDB': '' } },
+  ],
+  [
+    'combined engine-downgrade persistence',
+    { engine: Engine.valkey('8.1') },
+    { ...snapshots, engine: Engine.redis('7.2') },
+  ],
+  ['fewer-databases persistence', snapshots, { redisConfig: { databases: 4 } }],
   ['combined password fewer-members', {}, { members: 1, auth: Auth.none() }],
   ['volatile', ephemeral, { ...ephemeral, redisConfig: { hz: 20 } }],
   ['volatile persistence-off', { members: 1 }, { members: 1, redisConfig: { appendonly: 'no' } }],
