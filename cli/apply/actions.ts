@@ -10,6 +10,7 @@ const TITLES: { readonly [id in Step['id']]?: string } = {
   'take-over': 'Taking over from the source',
   promote: 'Promoting the standby',
   'rewrite-aof': 'Rewriting the append-only files',
+  'save-snapshots': 'Saving snapshots',
   'switch-persistence': 'Switching persistence',
   switchover: 'Moving the master to the first member',
   'lower-min-replicas': 'Lowering min-replicas-to-write',
@@ -91,6 +92,14 @@ async function perform(context: Context, action: Action): Promise<unknown> {
       });
       if (info?.includes('aof_last_bgrewrite_status:ok')) return;
       throw new CommandError(`${action.pod} has not rewritten its append-only file; see its log`);
+    }
+    case 'await-snapshot': {
+      const info = await waitFor(seconds, async () => {
+        const text = await redis(action.pod, 'INFO', 'persistence');
+        return text.includes('rdb_bgsave_in_progress:0') && text;
+      });
+      if (info?.includes('rdb_last_bgsave_status:ok')) return;
+      throw new CommandError(`${action.pod} has not saved its snapshot; see its log`);
     }
     default:
       throw new Error(`${action.kind} has a task of its own`);

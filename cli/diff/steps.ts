@@ -1,5 +1,12 @@
 import type { Change, SecretKey } from './facts';
-import { changedJobs, hasAof, missingSecrets, movedPasswords, reclassedServices } from './findings';
+import {
+  changedJobs,
+  hasAof,
+  missingSecrets,
+  movedPasswords,
+  reclassedServices,
+  resumes,
+} from './findings';
 import { podNames, referenceOf, replicasOf } from './manifest';
 
 /** One operation on a release. `diff` prints it as a command, and tests perform it. */
@@ -16,6 +23,8 @@ export type Action =
   | { readonly kind: 'redis'; readonly pod: string; readonly command: readonly string[] }
   /** Waits until `INFO persistence` shows no rewrite of the append-only file. */
   | { readonly kind: 'await-rewrite'; readonly pod: string }
+  /** Waits until `INFO persistence` shows that no snapshot is being saved. */
+  | { readonly kind: 'await-snapshot'; readonly pod: string }
   /** The key must exist, with the value of `sameAs` if that is given. */
   | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
 
@@ -45,6 +54,15 @@ const rewrite = ({ before }: Change, pod: string): Action[] =>
   before.directives('rename-command').some((line) => /^bgrewriteaof /i.test(line))
     ? ['no', 'yes'].map((value) => redis(pod, 'CONFIG', 'SET', 'appendonly', value))
     : [redis(pod, 'BGREWRITEAOF')];
+
+/**
+ * Waits first, because a snapshot that is under way may lack the latest writes. SAVE is no
+ * substitute for a disabled BGSAVE: Sentinel would replace a master that it blocks.
+ */
+const snapshot = ({ before }: Change, pod: string): Action[] =>
+  before.directives('rename-command').some((line) => /^bgsave /i.test(line))
+    ? []
+    : [{ kind: 'await-snapshot', pod }, redis(pod, 'BGSAVE'), { kind: 'await-snapshot', pod }];
 
 /** All steps, in execution order. */
 export const STEPS = {
@@ -99,6 +117,12 @@ export const STEPS = {
         ...rewrite(change, pod),
         { kind: 'await-rewrite', pod },
       ]),
+  },
+  // The replacement of a killed pod replays all writes since that pod's last snapshot.
+  'save-snapshots': {
+    text: 'If the release uses snapshots without an append-only file, save a snapshot on every member.',
+    actions: (change) =>
+      (resumes(change) ? membersOf(change) : []).flatMap((pod) => snapshot(change, pod)),
   },
   'switch-persistence': {
     text: 'Turn on the new persistence mode in the running server, so that it writes the file that the new pod needs.',

@@ -438,7 +438,7 @@ export const TABLE: readonly Row[] = [
     title: 'Lower `databases`',
     props: ['redisConfig'],
     verdict: 'steps',
-    steps: ['empty-databases', 'rewrite-aof', 'apply', 'wait'],
+    steps: ['empty-databases', 'rewrite-aof', 'save-snapshots', 'apply', 'wait'],
     why: 'A server cannot load data for a database that no longer exists.',
     when: ({ before, after }) =>
       after.databases < before.databases && `${before.databases} -> ${after.databases}`,
@@ -457,7 +457,7 @@ export const TABLE: readonly Row[] = [
     title: 'Rename or disable a write command',
     props: ['redisConfig'],
     verdict: 'steps',
-    steps: ['stop-commands', 'rewrite-aof', 'apply', 'wait'],
+    steps: ['stop-commands', 'rewrite-aof', 'save-snapshots', 'apply', 'wait'],
     why: 'A server cannot replay or replicate a command whose name it does not recognize.',
     when: (change) => renamedCommands(change).join(', ').toUpperCase(),
   },
@@ -526,7 +526,7 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine that reads the data, but has fewer commands',
     props: ['engine'],
     verdict: 'steps',
-    steps: ['stop-newer-commands', 'rewrite-aof', 'apply', 'wait'],
+    steps: ['stop-newer-commands', 'rewrite-aof', 'save-snapshots', 'apply', 'wait'],
     why: 'A replica skips writes that use an unknown command or option, so a failover loses those writes. This applies when you downgrade to an earlier minor or major version, or move from Valkey to Redis, and the new engine can read the data.',
     when: (change) =>
       canRead(change.after, change.before) && losesCommands(change) && engines(change),
@@ -536,7 +536,7 @@ export const TABLE: readonly Row[] = [
     title: 'Move between Redis 8 and an older engine',
     props: ['engine'],
     verdict: 'steps',
-    steps: ['stop-hincrbyfloat', 'apply', 'wait'],
+    steps: ['stop-hincrbyfloat', 'save-snapshots', 'apply', 'wait'],
     why: 'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip HINCRBYFLOAT writes. Follow these steps whenever you move from Redis 8 to another engine. When you move to Redis 8, follow them only if the release uses snapshots without an append-only file.',
     when: (change) => {
       const { before, after } = change;

@@ -161,6 +161,11 @@ function commandsOf(action: Action, release: Facts, file: string): string[] {
         `while ${cli(action.pod, 'INFO', 'persistence')} |`,
         "  grep -qE 'aof_rewrite_(in_progress|scheduled):1'; do sleep 1; done",
       ];
+    case 'await-snapshot':
+      return [
+        `while ${cli(action.pod, 'INFO', 'persistence')} |`,
+        '  grep -q rdb_bgsave_in_progress:1; do sleep 1; done',
+      ];
     case 'secret':
       return [
         `# ${keyText(action.key)}${action.sameAs ? `: same as ${keyText(action.sameAs)}` : ''}`,

@@ -356,6 +356,14 @@ test('the steps of several rows run in one order, with one apply', () => {
   expect(steps[1].actions).toContainEqual({ kind: 'expand', claim: 'data-redis-2', size: '20Gi' });
 });
 
+test('with only snapshots, every member saves after its databases are emptied', () => {
+  const { steps } = planOf(snapshots, { redisConfig: { ...snapshots.redisConfig, databases: 4 } });
+  expect(steps.map(({ id }) => id)).toEqual(['empty-databases', 'save-snapshots', 'apply', 'wait']);
+  expect(steps[1].actions.filter(({ kind }) => kind === 'redis')).toEqual(
+    [0, 1, 2].map((n) => ({ kind: 'redis', pod: `redis-${n}`, command: ['BGSAVE'] })),
+  );
+});
+
 test('each release of a file has its own verdict', () => {
   const other = (props: RedisProps) => render(props, 'redis', 'staging').objects;
   const { plans } = changesOf(

@@ -83,6 +83,10 @@ export class Controller {
         while (/aof_rewrite_(in_progress|scheduled):1/.test(await this.redis(action.pod, 'INFO')))
           await sleep(200);
         return;
+      case 'await-snapshot':
+        while ((await this.redis(action.pod, 'INFO')).includes('rdb_bgsave_in_progress:1'))
+          await sleep(200);
+        return;
       case 'secret': {
         const { key, sameAs } = action;
         if (key.key === undefined) throw new Error(`the keys of ${key.secret} are not known`);
