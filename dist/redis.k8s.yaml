@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
     redis-sentinel/release: redis
-  name: redis-config-bed1a91c
+  name: redis-config-d10e3129
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -231,7 +231,7 @@ data:
               echo 'too few disks have data: all members must be up'
             fi
             ;;
-          empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;
+          empty) all_others is_empty || echo 'this disk is empty; another member is down or has data' ;;
           *) echo 'this disk is incomplete, or appendonly was changed' ;;
         esac
       fi
@@ -1664,7 +1664,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-bed1a91c
+            name: redis-config-d10e3129
           name: config
         - emptyDir:
             medium: Memory

@@ -16,9 +16,9 @@ function write(file, text) {
 
 const withSettings = (settings, text) => `---\n${JSON.stringify(settings)}\n---\n\n${text}`;
 
-/** The README, with its title and first paragraph as the hero. */
+/** The README, with its title, first paragraph and row of links as the hero. */
 function frontPage(readme) {
-  const [title, summary, ...rest] = readme.split('\n\n');
+  const [title, summary, _links, ...rest] = readme.split('\n\n');
   const tutorial = pages.find((page) => page.startsWith('docs/tutorial/'));
   const hero = {
     name: title.replace('# ', ''),

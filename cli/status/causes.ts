@@ -57,7 +57,11 @@ export async function lastWords(kubectl: Kubectl, pod: Json): Promise<string[] |
   // Between crashes, the current log has not reached the error yet.
   const previous = container.state.running && terminated?.exitCode > 0 ? ['--previous'] : [];
   const log = await kubectl.logs(name, container.name, '--tail=20', ...previous).catch(unless());
-  const lines = (log ?? '').split('\n').filter((line) => line.trim() !== '');
+  // Of the reasons that init.sh gives for waiting, only the last one still holds.
+  const lines = (log ?? '')
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+    .filter((line, at, all) => at === all.length - 1 || !line.includes('init.sh: waiting: '));
   return lines.length === 0 ? undefined : lines.slice(-LAST_WORDS).map(withoutTime).map(printable);
 }
 

@@ -39,6 +39,7 @@ export function problemsOf(state: Facts): Problem[] {
         !member.pod.startsWith('its node') &&
         (member.name === update.stuckAt || down.length === 1);
   const members = state.members.filter((each) => !isExplained(each));
+  const lostData = ofLostData(state);
   const ofMaster = state.follows
     ? ofSource(state)
     : isHidden(state) || members.length === 0
@@ -48,7 +49,8 @@ export function problemsOf(state: Facts): Problem[] {
   const checks = [
     ...ofCauses(state),
     ...ofRestore(state),
-    ...(state.takesBackup
+    ...lostData,
+    ...(state.takesBackup || lostData.length > 0
       ? []
       : [
           ...ofMaster,
@@ -98,6 +100,27 @@ function ofCauses({ members, update, missingSecrets, smallClaims }: Facts): Chec
       `the release requests volumes of ${claim?.wanted}, but ` +
         `${smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ')}`,
       'docs/how-to/operate.md#change-the-size',
+    ],
+  ];
+}
+
+/** The master waits because its volume lacks the data, and Sentinel has no replica to promote. */
+function ofLostData({ master, members, follows }: Facts): Check[] {
+  const log = members.find(({ name }) => name === master)?.lastWords?.at(-1) ?? '';
+  const disk = /waiting: this disk is (empty|incomplete)/.exec(log)?.[1];
+  const copies = members.filter(({ keys }) => keys).map(({ name }) => name);
+  const canFailOver = members.some(({ priority }) => priority);
+  const isEveryPodUp = members.every(({ pod }) => pod === 'Running');
+  if (follows || !disk || copies.length === 0 || canFailOver || !isEveryPodUp) return [];
+  return [
+    [
+      true,
+      `the last master, ${master}, cannot start because its volume is ${disk}. ` +
+        (disk === 'incomplete'
+          ? 'If you just changed appendonly, undo that. Otherwise, run'
+          : 'Run') +
+        ` the promote command to continue with the data of ${copies.join(' or ')}`,
+      `${ON_CALL}#the-master-is-lost-for-good`,
     ],
   ];
 }

@@ -49,7 +49,7 @@ reason_to_wait() {
           echo 'too few disks have data: all members must be up'
         fi
         ;;
-      empty) all_others is_empty || echo 'this disk is empty: all others must be up and empty' ;;
+      empty) all_others is_empty || echo 'this disk is empty; another member is down or has data' ;;
       *) echo 'this disk is incomplete, or appendonly was changed' ;;
     esac
   fi

@@ -358,6 +358,18 @@ test.each<[string, Cluster, object]>([
     },
   ],
   [
+    'a master that has lost its volume',
+    {
+      answers: [
+        answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, ''),
+        ...[1, 2].map((at) => answer(at, { link: 'down\r\nslave_priority:0' })),
+      ],
+      pods: [notReady({ state: { running: {} } })],
+      first: { '^logs redis-0': 'init.sh: waiting: this disk is empty; another member has data\n' },
+    },
+    { what: expect.stringMatching(/promote command .* redis-1 or redis-2$/) },
+  ],
+  [
     'full memory',
     { answers: [answer(0, { used: 130 })] },
     { what: expect.stringContaining('full: writes are rejected') },

@@ -209,6 +209,8 @@ step('`promote` keeps the copy that the user picks when the master is lost for g
     return said.includes(`choose ${first} or ${second} with --to`);
   };
   await until('two copies to choose from', 90, compares, () => said, 1000);
+  const advises = async () => (await attempt('status')).stdout.includes('the promote command');
+  await until('status advises a promotion', 30, advises);
   const keys = [
     [/want to keep/, DOWN + ENTER],
     [/Type redis/, `redis${ENTER}`],
