@@ -228,10 +228,15 @@ function build() {
     .withPanel(
       steps(
         'Failovers',
-        'The epoch of the last failover, per Sentinel. Each step is a switchover or a failover.',
+        'Switchovers and failovers in the last five minutes, as each Sentinel saw them.',
         'none',
-        [[`max by (pod) (redis_sentinel_master_config_epoch{${SENTINEL}})`, '{{pod}}']],
-      ).min(undefined), // after a migration or promotion, the epoch is a Unix time
+        [
+          [
+            `max by (pod) (changes(redis_sentinel_master_config_epoch{${SENTINEL}}[5m]))`,
+            '{{pod}}',
+          ],
+        ],
+      ),
     )
     .withPanel(
       steps(
