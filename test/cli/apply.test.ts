@@ -361,6 +361,25 @@ async function interrupt(settings: object, last: RegExp) {
 const SNAPSHOTS = { redisConfig: { appendonly: 'no', save: '300 1' } };
 const CACHE = { redisConfig: { appendonly: 'no' } };
 
+test.each([
+  ['ok', 0],
+  ['err', 1],
+])('fewer databases need new snapshots first, whose status is %s', async (status, code) => {
+  await install(SNAPSHOTS);
+  let isSaving = false;
+  override = ({ line }) => {
+    isSaving ||= line.endsWith('BGSAVE');
+    const last = isSaving ? status : 'ok';
+    return (
+      line.endsWith('INFO persistence') && `rdb_bgsave_in_progress:0 rdb_last_bgsave_status:${last}`
+    );
+  };
+  const settings = { redisConfig: { ...SNAPSHOTS.redisConfig, databases: 4 } };
+  expect((await apply(settings, ['--yes', '--checked'])).code ?? 0).toBe(code);
+  expect(cluster.writes[0]).toContain('BGSAVE');
+  expect(cluster.writes.some((each) => each.startsWith('apply'))).toBe(code === 0);
+});
+
 describe('an interruption, and then another file:', () => {
   test.each<[RegExp, object]>([
     [/add --checked/, { ...DOUBLED, redisConfig: { databases: 4 } }],
