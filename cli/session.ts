@@ -40,7 +40,9 @@ export class Session {
     const agreed =
       typed === undefined
         ? await terminal.agrees(`${action}?`)
-        : (await terminal.text(`${action}? Type ${typed} to confirm.`)).trim() === typed;
+        : (
+            await terminal.text(`${action}? Type the release name (${typed}) to confirm.`)
+          ).trim() === typed;
     if (!agreed) throw new CommandError('not confirmed; nothing was changed');
     return true;
   }

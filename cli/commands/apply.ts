@@ -79,7 +79,9 @@ async function manifestsToApply(file: string, { kubectl, terminal }: Session): P
   const manifests = manifestsIn(file, (await kubectl.target()).namespace, text);
   const others = objectsIn(file, text).filter((each) => each && !isOfRelease(each));
   if (others.length > 0)
-    terminal.warn(`skipping ${counted(others.length, 'object')} of ${file} outside any release.`);
+    terminal.info(
+      `Skipping ${counted(others.length, 'object')} in ${file}: this command installs only Redis. Use kubectl apply for the rest.`,
+    );
   await checkPolicies(kubectl, manifests, others);
   const { namespace } = kubectl.flags;
   const misplaced = manifests.find(

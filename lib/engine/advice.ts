@@ -44,8 +44,7 @@ export function engineWarning(engine: Engine): string | undefined {
   const since = ended === 'ended' ? '' : ` on ${ended}`;
   const problems = [
     ended && `reached end of life${since} and gets no security fixes`,
-    (engine._knownVulnerability ?? missingSecurityPatch(engine)) &&
-      'has known vulnerabilities, which also matter without TLS, especially with ACL users',
+    (engine._knownVulnerability ?? missingSecurityPatch(engine)) && 'has known vulnerabilities',
   ].filter(Boolean);
   if (problems.length === 0) return undefined;
   return `${family} ${version} ${problems.join(', and ')}; upgrade to ${upgradeOf(engine)}`;

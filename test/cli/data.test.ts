@@ -213,11 +213,17 @@ describe('restore', () => {
       return call.args.includes('load.sh') ? new Promise<Answer>(() => {}) : undefined;
     };
     const kubectl = cluster({ instead });
-    const wrong = await inTerminal(restore(), { kubectl, keys: [[/Type redis/, `yes${ENTER}`]] });
+    const wrong = await inTerminal(restore(), {
+      kubectl,
+      keys: [[/Type the release name/, `yes${ENTER}`]],
+    });
     expect(wrong).toMatchObject({ code: 1, screen: expect.stringMatching(/not confirmed/) });
     expect(created(calls, 'Job')).toEqual([]);
 
-    const keys = [[/Type redis/, `redis${ENTER}`] as const, [/: loading/, CTRL_C] as const];
+    const keys = [
+      [/Type the release name/, `redis${ENTER}`] as const,
+      [/: loading/, CTRL_C] as const,
+    ];
     expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code: 130 });
     expect(created(calls, 'Job')).toHaveLength(1);
     expectNoHelpers(calls);
@@ -334,7 +340,7 @@ describe('promote', () => {
       kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),
       keys: [
         [/want to keep/, DOWN + ENTER],
-        [/Type redis/, `redis${ENTER}`],
+        [/Type the release name/, `redis${ENTER}`],
       ],
     });
     expect(screen).toMatch(/redis-0 +down[\s\S]*TIE/);
