@@ -77,6 +77,12 @@ const OF_SEARCH = {
   'ft._createifnx': '@search',
 };
 
+/** These modules declare only the first key of these commands, which read their other keys too. */
+const READ_UNDECLARED = {
+  [RedisModule.JSON]: { 'json.mget': '@read @json' },
+  [RedisModule.BLOOM]: { 'cms.merge': '@write @cms', 'tdigest.merge': '@write @tdigest' },
+};
+
 /** Whether a key rule can match a key that begins like one of the options. */
 function matchesOption(rule: string): boolean {
   const [, prefix, rest] = /^(?:%R)?~([^*?[]*)(.*)$/.exec(rule) ?? [];
@@ -102,13 +108,26 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
         `${unconfined.map((command) => `'-${command}'`).join(', ')} after the categories, or ` +
         'allow these commands by name',
     );
-  const hasSearch = modules.some((file) => file.endsWith(`/${RedisModule.SEARCH}.so`));
-  if (hasSearch && implied(OF_SEARCH).length > 0)
+  const loads = (module: string) => modules.some((file) => file.endsWith(`/${module}.so`));
+  if (loads(RedisModule.SEARCH) && implied(OF_SEARCH).length > 0)
     warn(
       release,
       `the user ${name} can change or delete other users' keys with search commands such as ` +
         "FT.DEL, which ignore key patterns; use AclAccess.commands() with '-@search' after the " +
         "categories, then list the search commands it needs, like '+ft.search'",
+    );
+  const readers = Object.entries(READ_UNDECLARED).flatMap(([module, table]) =>
+    loads(module) ? implied(table) : [],
+  );
+  const readsSome =
+    reach.some((rule) => /^(%R)?~/.test(rule)) && !reach.some((rule) => /^%R~\*+$/.test(rule));
+  if (readers.length > 0 && readsSome)
+    warn(
+      release,
+      `the user ${name} can read other users' keys, because key patterns apply only to the first ` +
+        `key of ${readers.join(', ')}; set its access to a list of commands with ` +
+        `${readers.map((command) => `'-${command}'`).join(', ')} after the categories, or allow ` +
+        'these commands by name',
     );
   const [misparsed, pattern] = [implied(MISPARSED), reach.find(matchesOption)];
   if (misparsed.length > 0 && pattern !== undefined)

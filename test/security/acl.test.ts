@@ -183,6 +183,24 @@ test.each<[RedisModule, string, AclAccess, boolean]>([
   expect(warn.mock.calls.some(([text]) => text.includes('FT.DEL'))).toBe(expected);
 });
 
+test.each<[RedisModule, string[], AclAccess, string | undefined]>([
+  [RedisModule.JSON, ['shop:*'], AclAccess.readWrite(), "'-json.mget'"],
+  [RedisModule.JSON, ['shop:*'], AclAccess.readOnly(), "'-json.mget'"],
+  [RedisModule.JSON, ['shop:*'], AclAccess.commands(['+@json']), "'-json.mget'"],
+  [RedisModule.JSON, ['shop:*'], AclAccess.commands(['+@json', '-json.mget']), undefined],
+  [RedisModule.JSON, ['shop:*'], AclAccess.commands(['+@json', '+json.mget']), undefined],
+  [RedisModule.JSON, ['*'], AclAccess.readOnly(), undefined],
+  [RedisModule.JSON, [], AclAccess.readWrite(), undefined],
+  [RedisModule.BLOOM, ['shop:*'], AclAccess.readWrite(), "'-cms.merge', '-tdigest.merge'"],
+  [RedisModule.BLOOM, ['shop:*'], AclAccess.readOnly(), undefined],
+  [RedisModule.TIME_SERIES, ['shop:*'], AclAccess.readWrite(), undefined],
+])('warns of module commands that read any key (%#)', (module, keys, access, rules) => {
+  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
+  const users = [{ name: 'shop', keys, channels: ['shop:*'], access }];
+  render({ modules: [module], auth: Auth.acl({ users }) });
+  expect(warn.mock.calls).toEqual(rules ? [[expect.stringContaining(rules)]] : []);
+});
+
 describe('the channel that sentinels trust', () => {
   const channels = (pattern: string) =>
     Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] });
