@@ -71,7 +71,7 @@ export const STEPS = {
     text: 'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If you scale up from one member, also leave room for the replication backlog (`repl-backlog-size` in the new manifests). `diff` does this check when it compares with the cluster.',
   },
   'check-growth': {
-    text: 'Load a backup into a test server that has the new settings. Check that its `used_memory` is at least 10% below the `maxmemory` of the release.',
+    text: 'Load a backup into a test server that has the new engine and settings. Check that its `used_memory` is at least 10% below the `maxmemory` of the release.',
   },
   'empty-databases': {
     text:

@@ -526,8 +526,15 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine that reads the data, but has fewer commands',
     props: ['engine'],
     verdict: 'steps',
-    steps: ['stop-newer-commands', 'rewrite-aof', 'save-snapshots', 'apply', 'wait'],
-    why: 'A replica skips writes that use an unknown command or option, so a failover loses those writes. This applies when you downgrade to an earlier minor or major version, or move from Valkey to Redis, and the new engine can read the data.',
+    steps: [
+      'check-growth',
+      'stop-newer-commands',
+      'rewrite-aof',
+      'save-snapshots',
+      'apply',
+      'wait',
+    ],
+    why: 'A replica skips writes that use an unknown command or option, so a failover loses those writes. This applies when you downgrade to an earlier minor or major version, or move from Valkey to Redis, and the new engine can read the data. The new engine may also need more memory for the same data.',
     when: (change) =>
       canRead(change.after, change.before) && losesCommands(change) && engines(change),
   },

@@ -364,6 +364,14 @@ test('with only snapshots, every member saves after its databases are emptied', 
   );
 });
 
+test.each([
+  ['Redis 8.2 to 8.0', Engine.redis('8.2'), Engine.redis('8.0')],
+  ['Valkey 8.1 to Redis 8.2', Engine.valkey('8.1'), Engine.redis('8.2')],
+])('%s: the same keys need more memory, so you must check that they fit', (_, from, to) => {
+  const { steps } = planOf({ engine: from }, { engine: to });
+  expect(steps.map(({ id }) => id)).toContain('check-growth');
+});
+
 test('each release of a file has its own verdict', () => {
   const other = (props: RedisProps) => render(props, 'redis', 'staging').objects;
   const { plans } = changesOf(
