@@ -76,6 +76,7 @@ const CONTEXT: [RegExp, Json][] = [
   ],
   [/\.s3\(\)/, { pod: { serviceAccountName: 'redis' } }],
   [/^metrics\.readableKeys/, { auth: library.Auth.acl() }],
+  [/^migration\.from\.sentinel/, { masterName: 'mymaster' }],
   [/^copy\.caSecret/, { copy: { from: library.ExternalRedis.server({ host: 'old', tls: true }) } }],
 ];
 

@@ -215,15 +215,12 @@ describe('restore', () => {
     const kubectl = cluster({ instead });
     const wrong = await inTerminal(restore(), {
       kubectl,
-      keys: [[/Type the release name/, `yes${ENTER}`]],
+      keys: [[/confirm\./, `yes${ENTER}`]],
     });
     expect(wrong).toMatchObject({ code: 1, screen: expect.stringMatching(/not confirmed/) });
     expect(created(calls, 'Job')).toEqual([]);
 
-    const keys = [
-      [/Type the release name/, `redis${ENTER}`] as const,
-      [/: loading/, CTRL_C] as const,
-    ];
+    const keys = [[/confirm\./, `redis${ENTER}`] as const, [/: loading/, CTRL_C] as const];
     expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code: 130 });
     expect(created(calls, 'Job')).toHaveLength(1);
     expectNoHelpers(calls);
@@ -340,7 +337,7 @@ describe('promote', () => {
       kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),
       keys: [
         [/want to keep/, DOWN + ENTER],
-        [/Type the release name/, `redis${ENTER}`],
+        [/confirm\./, `redis${ENTER}`],
       ],
     });
     expect(screen).toMatch(/redis-0 +down[\s\S]*TIE/);

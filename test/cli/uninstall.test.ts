@@ -206,7 +206,7 @@ test.each([
     const { script, left } = namespace();
     const { screen, code } = await inTerminal(['uninstall', '--delete-data'], {
       kubectl: script,
-      keys: [[/Type the release name/, typed + ENTER]],
+      keys: [[/confirm\./, typed + ENTER]],
     });
     expect([code, left().includes(DATA[0])]).toEqual([expected, expected === 1]);
     expect(screen).toMatch(/Cluster: +prod\nNamespace: +shop/);

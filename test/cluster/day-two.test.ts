@@ -213,7 +213,7 @@ step('`promote` keeps the copy that the user picks when the master is lost for g
   await until('status advises a promotion', 30, advises);
   const keys = [
     [/want to keep/, DOWN + ENTER],
-    [/Type the release name/, `redis${ENTER}`],
+    [/confirm\./, `redis${ENTER}`],
   ] as const;
   const { screen, code } = await inTerminal(['promote', '-n', release.namespace], { keys });
   expect({ screen, code }).toEqual({ screen: expect.not.stringContaining('kubectl'), code: 0 });

@@ -44,7 +44,7 @@ step('`promote` proposes a copy once the primary is lost, and loses no write', a
   await release.kubectl('wait --for=delete pod/east-0 --timeout=90s');
 
   const { screen, code } = await inTerminal(['promote', 'redis', '-n', release.namespace], {
-    keys: [[/Type the release name/, `redis${ENTER}`]],
+    keys: [[/confirm\./, `redis${ENTER}`]],
     seconds: 180,
   });
   expect({ screen, code }).toEqual({ screen: expect.stringMatching(/is the master now/), code: 0 });
