@@ -27,7 +27,8 @@ export interface VolumeClaimProps {
    * The size of each member's volume: `8Gi`.
    *
    * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
-   * snapshots only, or 1 x without persistence. A `maxmemory` below 64Mi can need more.
+   * snapshots only, or 1 x without persistence. If `maxmemory` is below 64Mi, the append-only file
+   * needs up to 384Mi.
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example '8Gi'
    */
@@ -84,7 +85,8 @@ export interface EmptyDirProps {
    *
    * @default - no limit
    * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
-   * snapshots only, or 1 x without persistence. A `maxmemory` below 64Mi can need more.
+   * snapshots only, or 1 x without persistence. If `maxmemory` is below 64Mi, the append-only file
+   * needs up to 384Mi.
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
   readonly sizeLimit?: Size | string;

@@ -105,8 +105,9 @@ export interface AclUserProps {
    * `orders.*`.
    *
    * @default - none
-   * @constraint no whitespace or quotes, no prefix like `&`; no pattern other than `*` that matches
-   * `__sentinel__:hello`; not with AclAccess.unrestricted() or AclAccess.sentinelOnly()
+   * @constraint no whitespace or quotes, no prefix like `&`; patterns must not match
+   * `__sentinel__:hello`, but `*` is allowed; not with AclAccess.unrestricted() or
+   * AclAccess.sentinelOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly channels?: string[];
