@@ -29,7 +29,7 @@ export const diff: Command = {
       'two manifest files to compare (old, then new), or one file to compare with the cluster',
   },
   options: {
-    '--allow-new': 'confirm that a release that is not installed yet is new, not renamed',
+    '--allow-new': 'confirm a first install, which diff cannot tell apart from a renamed release',
   },
   examples: {
     'Compare with the cluster': 'diff redis.k8s.yaml -n shop',

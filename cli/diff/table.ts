@@ -256,7 +256,7 @@ export const TABLE: readonly Row[] = [
     verdict: 'impossible',
     why: "The key still holds the previous user's password. Both users would have the same password, and each could log in as the other.",
     instead:
-      "Move the previous user's password to a new key, and rotate it: docs/how-to/rotate-passwords.md. Then give the old key to the other user.",
+      "First move the previous user to a new Secret key. Then change that user's password: docs/how-to/rotate-passwords.md. After that, the other user can use the old key.",
     when: (change) => reusedPasswords(change).join(', '),
   },
   {
@@ -612,7 +612,7 @@ export const TABLE: readonly Row[] = [
     title: 'Combine changes that each need their own rollout',
     props: ['members', 'placement.antiAffinity', 'redisConfig', 'engine'],
     verdict: 'impossible',
-    why: 'A rollout can do only one of the following: change `members`, change persistence, end a migration or standby, or restart all pods at once. A rollout that turns off the append-only file cannot also remove databases or commands. If new members need a relaxed anti-affinity, relax it in an earlier rollout. If the release is scaled to zero, start it before you change its persistence.',
+    why: 'A rollout can do only one of the following: change `members`, change persistence, end a migration or standby, or restart all pods at once. A rollout that turns off the append-only file cannot also lower `databases`, rename or disable a write command, or change to an engine with fewer commands. If new members need a relaxed anti-affinity, relax it in an earlier rollout. If the release is scaled to zero, start it before you change its persistence.',
     instead: 'Make one change at a time, and wait for each rollout.',
     when: (change) => {
       const parts = Object.entries({
@@ -719,7 +719,7 @@ export const TABLE: readonly Row[] = [
     props: ['migration'],
     verdict: 'steps',
     steps: ['take-over', 'apply', 'wait'],
-    why: 'The release has no master until it takes over from the source. If you removed `migration` before the takeover, add it back. Then delete the PVC of the pod that the rollout restarted, and delete that pod.',
+    why: 'The release has no master until it takes over from the source. If you have already removed `migration` without a takeover, undo that first: add the setting back, then delete the PVC of the pod that restarted, and the pod itself.',
     when: ({ before, after }) => before.follows === 'migration' && !after.follows,
   },
   {
@@ -728,7 +728,7 @@ export const TABLE: readonly Row[] = [
     props: ['standby'],
     verdict: 'steps',
     steps: ['promote', 'apply', 'wait'],
-    why: 'A standby has no master until you promote it. If you removed `standby` before the promotion, add it back. Then delete the PVC of the pod that the rollout restarted, and delete that pod.',
+    why: 'A standby has no master until you promote it. If you have already removed `standby` without a promotion, undo that first: add the setting back, then delete the PVC of the pod that restarted, and the pod itself.',
     when: ({ before, after }) => before.follows === 'standby' && !after.follows,
   },
 
