@@ -90,7 +90,7 @@ async function perform(context: Context, action: Action): Promise<unknown> {
         const text = await redis(action.pod, 'INFO', 'persistence');
         return /aof_rewrite_in_progress:0/.test(text) && /_scheduled:0/.test(text) && text;
       });
-      if (info?.includes('aof_last_bgrewrite_status:ok')) return;
+      if (info && (action.mayFail || info.includes('aof_last_bgrewrite_status:ok'))) return;
       throw new CommandError(`${action.pod} has not rewritten its append-only file; see its log`);
     }
     case 'await-snapshot': {

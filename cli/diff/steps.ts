@@ -22,7 +22,7 @@ export type Action =
   | { readonly kind: 'exec'; readonly pod: string; readonly command: readonly string[] }
   | { readonly kind: 'redis'; readonly pod: string; readonly command: readonly string[] }
   /** Waits until `INFO persistence` shows no rewrite of the append-only file. */
-  | { readonly kind: 'await-rewrite'; readonly pod: string }
+  | { readonly kind: 'await-rewrite'; readonly pod: string; readonly mayFail?: boolean }
   /** Waits until `INFO persistence` shows that no snapshot is being saved. */
   | { readonly kind: 'await-snapshot'; readonly pod: string }
   /** The key must exist, with the value of `sameAs` if that is given. */
@@ -49,11 +49,14 @@ const claimOf = ({ before }: Change, pod: string) =>
 const exec = (pod: string, ...command: string[]): Action => ({ kind: 'exec', pod, command });
 const redis = (pod: string, ...command: string[]): Action => ({ kind: 'redis', pod, command });
 
-/** Re-enabling the AOF also rewrites it, which works even if BGREWRITEAOF is disabled. */
+/**
+ * Waits first, because a rewrite that is under way keeps all commands since its start. Re-enabling
+ * the AOF also rewrites it, which works even if BGREWRITEAOF is disabled.
+ */
 const rewrite = ({ before }: Change, pod: string): Action[] =>
   before.directives('rename-command').some((line) => /^bgrewriteaof /i.test(line))
     ? ['no', 'yes'].map((value) => redis(pod, 'CONFIG', 'SET', 'appendonly', value))
-    : [redis(pod, 'BGREWRITEAOF')];
+    : [{ kind: 'await-rewrite', pod, mayFail: true }, redis(pod, 'BGREWRITEAOF')];
 
 /**
  * Waits first, because a snapshot that is under way may lack the latest writes. SAVE is no

@@ -396,6 +396,25 @@ describe('an interruption, and then another file:', () => {
     expect(cluster.writes).toEqual([]);
   });
 
+  test.each(['ok', 'err'])('a rewrite that is under way is not enough: %s', async (status) => {
+    await install({ members: 1 });
+    let polls = 0;
+    let hasRewritten = false;
+    override = ({ line }) => {
+      const isBusy = polls < 5;
+      if (line.endsWith('BGREWRITEAOF')) {
+        if (isBusy) return 'ERR Background append only file rewriting already in progress';
+        hasRewritten = true;
+      }
+      if (!line.endsWith('INFO persistence')) return false;
+      polls++;
+      if (isBusy) return REWRITTEN.replace('progress:0', 'progress:1');
+      return hasRewritten ? REWRITTEN : REWRITTEN.replace(':ok', `:${status}`);
+    };
+    await succeed({ members: 1, redisConfig: { databases: 4 } }, ['--yes', '--checked']);
+    expect(hasRewritten).toBe(true);
+  });
+
   test('pods without their StatefulSet are prepared, also by diff', async () => {
     await install();
     await interrupt(DOUBLED, /--cascade=orphan/);
