@@ -176,6 +176,7 @@ const download: Command = {
   examples: {
     'Download the current data': 'backup download -n shop --to dump.rdb',
     'Download the latest backup': 'backup download latest -n shop',
+    'Download the current data of the release named orders': 'backup download orders -n shop',
   },
   run: async (args, { to, output }, { kubectl, terminal }) => {
     const [wanted, name] =

@@ -22,7 +22,7 @@ export const diff: Command = {
   name: 'diff',
   summary: 'Show what applying manifests would change',
   description:
-    'Show what applying manifests would change. Exits with code 0 if a rolling update is enough, or 2 if the change needs steps, is impossible, or may remove a release.',
+    'Show what applying manifests would change. Exits with code 0 if a rolling update is enough, or 2 if the change needs extra steps, is impossible, or is risky. For example, renaming a release is risky, because a GitOps sync with pruning deletes the old release.',
   usage: '[options] [old] <new>',
   arguments: {
     '[manifests...]':
