@@ -333,7 +333,7 @@ export const TABLE: readonly Row[] = [
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
     verdict: 'steps',
     steps: RESTART,
-    why: 'Members that require a client certificate reject members that do not present one, so a rolling update cannot finish. To avoid a full restart, roll out `optional` first, then the final value.',
+    why: 'Members that require a client certificate reject members that do not present one, so a rolling update cannot finish. To avoid downtime, roll out `optional` first, then the final value. You need the following steps only if you skip `optional`.',
     when: (change) => ['no yes', 'yes no'].includes(clientAuthentication(change)),
   },
   {
@@ -497,7 +497,7 @@ export const TABLE: readonly Row[] = [
     props: ['storage.emptyDir', 'redisConfig', 'members'],
     verdict: 'impossible',
     why: 'With an emptyDir or without persistence, the data exists only while a member runs. Replacing the only pod, or all pods at once, loses it.',
-    instead: `If the data is disposable, apply the manifests, then delete all pods and any PVCs. Otherwise, ${COPY}`,
+    instead: `To make the change anyway and lose the data, apply the manifests, then delete all pods and any PVCs. To keep the data, ${COPY}`,
     when: (change) => stopsAll(change) && !change.after.isDurable,
   },
   {
@@ -544,7 +544,7 @@ export const TABLE: readonly Row[] = [
     props: ['engine'],
     verdict: 'steps',
     steps: ['stop-hincrbyfloat', 'save-snapshots', 'apply', 'wait'],
-    why: 'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip HINCRBYFLOAT writes. Follow these steps whenever you move from Redis 8 to another engine. When you move to Redis 8, follow them only if the release uses snapshots without an append-only file.',
+    why: 'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip HINCRBYFLOAT writes. A move away from Redis 8 always needs these steps. An upgrade to Redis 8 needs them only if you use snapshots instead of the default append-only file.',
     when: (change) => {
       const { before, after } = change;
       return (
@@ -783,8 +783,9 @@ export const TABLE: readonly Row[] = [
     title: "Patch the number of replicas, or leave out a member's Service",
     props: [],
     verdict: 'impossible',
-    why: "Every member's configuration lists the Service addresses of all members.",
-    instead: 'Change the `members` setting instead, and keep all objects of a release in one file.',
+    why: "Each member is configured with a fixed list of all members' Services, and a patch does not update that list. You can only patch the StatefulSet to zero replicas, which stops the release.",
+    instead:
+      'To scale, change the `members` setting. Keep all objects of a release in one file, so that no Service is missing.',
     when: ({ after: { name, members, statefulSet, objects } }) =>
       ![0, members].includes(replicasOf(statefulSet)) ||
       podNames(name, 0, members).some(

@@ -28,7 +28,7 @@ export interface VolumeClaimProps {
    *
    * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
    * snapshots only, or 1 x without persistence. If `maxmemory` is below 64Mi, the append-only file
-   * needs up to 384Mi.
+   * needs 3.5 x `maxmemory` + 160Mi instead.
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
    * @example '8Gi'
    */
@@ -86,7 +86,7 @@ export interface EmptyDirProps {
    * @default - no limit
    * @constraint at least 6 x `maxmemory` with the append-only file (the default), 3 x with
    * snapshots only, or 1 x without persistence. If `maxmemory` is below 64Mi, the append-only file
-   * needs up to 384Mi.
+   * needs 3.5 x `maxmemory` + 160Mi instead.
    * @see https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
    */
   readonly sizeLimit?: Size | string;
