@@ -496,8 +496,8 @@ export const TABLE: readonly Row[] = [
     title: 'Stop all pods of a release that has no persistent data',
     props: ['storage.emptyDir', 'redisConfig', 'members'],
     verdict: 'impossible',
-    why: 'With an emptyDir or without persistence, the data exists only while a member runs. Replacing the only pod, or all pods at once, loses it.',
-    instead: `To make the change anyway and lose the data, apply the manifests, then delete all pods and any PVCs. To keep the data, ${COPY}`,
+    why: 'With an emptyDir or without persistence, the data exists only while a member runs. You lose the data if you scale to zero, or if a change replaces the only pod or needs a full restart.',
+    instead: `If you can afford to lose the data, apply the manifests, then delete all pods and any PVCs. To keep the data, ${COPY}`,
     when: (change) => stopsAll(change) && !change.after.isDurable,
   },
   {
