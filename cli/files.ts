@@ -12,18 +12,23 @@ import { CommandError } from './command';
 
 /** Reads a text file, or standard input for `-`. */
 export function readInput(file: string): string {
-  if (file !== '-') return readFileSync(file, 'utf8');
+  const bytes = file === '-' ? standardInput() : readFileSync(file);
+  // PowerShell writes `helm get values redis > values.yaml` in UTF-16.
+  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+}
+
+function standardInput(): Buffer {
   const chunks: Buffer[] = [];
   const buffer = Buffer.alloc(65536);
   for (;;) {
     try {
       const length = readSync(0, buffer);
-      if (length === 0) return Buffer.concat(chunks).toString('utf8');
+      if (length === 0) return Buffer.concat(chunks);
       chunks.push(Buffer.from(buffer.subarray(0, length)));
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       // Windows reports the end of a pipe as an error.
-      if (code === 'EOF') return Buffer.concat(chunks).toString('utf8');
+      if (code === 'EOF') return Buffer.concat(chunks);
       if (code !== 'EAGAIN') throw error;
       // Any use of `process.stdin` makes a pipe non-blocking, so wait for the writer.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);

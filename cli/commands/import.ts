@@ -1,8 +1,8 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { refusalOf } from '../../lib/internal';
 import { type Command, CommandError } from '../command';
-import { checkOutput, writeOutput } from '../files';
+import { checkOutput, readInput, writeOutput } from '../files';
 import { CHARTS, importValues, printable, releaseFile, reportOf, typescriptApp } from '../import';
 
 const FORMS: { readonly [form: string]: typeof releaseFile } = {
@@ -77,9 +77,7 @@ function textOf(file: string): string {
     throw new CommandError(
       `${file} is a folder: list its values files in the order that helm reads them`,
     );
-  const bytes = readFileSync(file === '-' ? 0 : file);
-  // PowerShell writes `helm get values redis > values.yaml` in UTF-16.
-  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+  return readInput(file);
 }
 
 /** Reports a refusal as a user error. */
