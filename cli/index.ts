@@ -22,7 +22,7 @@ import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { uninstall } from './commands/uninstall';
-import { YamlFileError } from './release-file';
+import { YamlFileError } from './release/file';
 import { Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';
 

@@ -1,4 +1,4 @@
-import type { Json } from './kubectl';
+import type { Json } from './kube/kubectl';
 
 /** A Secret that a pod uses. */
 export interface SecretUse {

@@ -1,5 +1,5 @@
 import { CommandError, type Options } from './command';
-import { Kubectl } from './kubectl';
+import { Kubectl } from './kube/kubectl';
 import type { Terminal } from './terminal';
 
 /** A command's context: the cluster, the terminal and user confirmation. */

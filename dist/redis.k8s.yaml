@@ -8,7 +8,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis-config-d10e3129
 data:
   README: |
@@ -1175,7 +1176,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis-headless
 spec:
   clusterIP: None
@@ -1195,7 +1197,8 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
 ---
 apiVersion: v1
 kind: Service
@@ -1205,7 +1208,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis-0
 spec:
   ports:
@@ -1224,7 +1228,8 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
     statefulset.kubernetes.io/pod-name: redis-0
 ---
 apiVersion: v1
@@ -1235,7 +1240,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis-1
 spec:
   ports:
@@ -1254,7 +1260,8 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
     statefulset.kubernetes.io/pod-name: redis-1
 ---
 apiVersion: v1
@@ -1265,7 +1272,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis-2
 spec:
   ports:
@@ -1284,7 +1292,8 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
     statefulset.kubernetes.io/pod-name: redis-2
 ---
 apiVersion: v1
@@ -1295,7 +1304,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis
 spec:
   ports:
@@ -1313,7 +1323,8 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
 ---
 apiVersion: v1
 kind: Service
@@ -1323,8 +1334,9 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/metrics-of: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/metrics-of: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis-metrics
 spec:
   ports:
@@ -1338,7 +1350,8 @@ spec:
     app.kubernetes.io/component: database
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -1348,7 +1361,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis
 spec:
   egress:
@@ -1363,7 +1377,8 @@ spec:
               app.kubernetes.io/component: database
               app.kubernetes.io/instance: redis
               app.kubernetes.io/name: redis
-              redis-sentinel/release: redis
+              cdk8s-redis-ha/release: redis
+              cdk8s-redis-ha/topology: sentinel
   ingress:
     - from:
         - podSelector:
@@ -1371,7 +1386,8 @@ spec:
               app.kubernetes.io/component: database
               app.kubernetes.io/instance: redis
               app.kubernetes.io/name: redis
-              redis-sentinel/release: redis
+              cdk8s-redis-ha/release: redis
+              cdk8s-redis-ha/topology: sentinel
       ports:
         - port: 6379
           protocol: TCP
@@ -1397,7 +1413,8 @@ spec:
       app.kubernetes.io/component: database
       app.kubernetes.io/instance: redis
       app.kubernetes.io/name: redis
-      redis-sentinel/release: redis
+      cdk8s-redis-ha/release: redis
+      cdk8s-redis-ha/topology: sentinel
   policyTypes:
     - Ingress
     - Egress
@@ -1410,7 +1427,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis
 spec:
   maxUnavailable: 1
@@ -1419,7 +1437,8 @@ spec:
       app.kubernetes.io/component: database
       app.kubernetes.io/instance: redis
       app.kubernetes.io/name: redis
-      redis-sentinel/release: redis
+      cdk8s-redis-ha/release: redis
+      cdk8s-redis-ha/topology: sentinel
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -1429,7 +1448,8 @@ metadata:
     app.kubernetes.io/instance: redis
     app.kubernetes.io/name: redis
     app.kubernetes.io/version: 8.2.11
-    redis-sentinel/release: redis
+    cdk8s-redis-ha/release: redis
+    cdk8s-redis-ha/topology: sentinel
   name: redis
 spec:
   minReadySeconds: 10
@@ -1444,7 +1464,8 @@ spec:
       app.kubernetes.io/component: database
       app.kubernetes.io/instance: redis
       app.kubernetes.io/name: redis
-      redis-sentinel/release: redis
+      cdk8s-redis-ha/release: redis
+      cdk8s-redis-ha/topology: sentinel
   serviceName: redis-headless
   template:
     metadata:
@@ -1455,7 +1476,8 @@ spec:
         app.kubernetes.io/instance: redis
         app.kubernetes.io/name: redis
         app.kubernetes.io/version: 8.2.11
-        redis-sentinel/release: redis
+        cdk8s-redis-ha/release: redis
+        cdk8s-redis-ha/topology: sentinel
     spec:
       affinity:
         podAntiAffinity:
@@ -1465,7 +1487,8 @@ spec:
                   app.kubernetes.io/component: database
                   app.kubernetes.io/instance: redis
                   app.kubernetes.io/name: redis
-                  redis-sentinel/release: redis
+                  cdk8s-redis-ha/release: redis
+                  cdk8s-redis-ha/topology: sentinel
               topologyKey: kubernetes.io/hostname
       automountServiceAccountToken: false
       containers:
@@ -1657,7 +1680,8 @@ spec:
               app.kubernetes.io/component: database
               app.kubernetes.io/instance: redis
               app.kubernetes.io/name: redis
-              redis-sentinel/release: redis
+              cdk8s-redis-ha/release: redis
+              cdk8s-redis-ha/topology: sentinel
           maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway

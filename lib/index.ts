@@ -1,17 +1,6 @@
 // jsii requires every prop type to be exported, and sidecars, volumes and affinities are Kubernetes
 // structs. In TypeScript, those from cdk8s-plus and `cdk8s import` work too.
 export * as k8s from '../imports/k8s';
-export { MaxmemoryPolicy } from './configuration';
-export { Engine, EngineFamily, type EngineProps, RedisModule } from './engine';
-export type { IRedis, RedisAttributes } from './existing-release';
-export {
-  ExternalRedis,
-  type ExternalRedisProps,
-  type ExternalSentinelProps,
-  type ExternalServerProps,
-  type MigrationProps,
-  type StandbyProps,
-} from './follow';
 export {
   Backup,
   type BackupProps,
@@ -26,8 +15,8 @@ export {
   type ScratchVolumeProps,
   type StoreClientProps,
   type VerificationProps,
-} from './jobs';
-export type { INamedSecret, SecretKeyReference } from './kubernetes';
+} from './backup';
+export type { INamedSecret, SecretKeyReference } from './core';
 export {
   AlertFormat,
   type AlertsProps,
@@ -59,37 +48,49 @@ export {
   TrafficPolicy,
   type WaitForMasterProps,
 } from './network';
+export type { IRedis, RedisAttributes } from './sentinel/existing-release';
+export {
+  ExternalRedis,
+  type ExternalRedisProps,
+  type ExternalSentinelProps,
+  type ExternalServerProps,
+  type MigrationProps,
+  type StandbyProps,
+} from './sentinel/external-source';
+export { type ProxyProps, ProxyTls, RedisProxy } from './sentinel/proxy';
+export { Redis } from './sentinel/redis';
+export type { RedisProps } from './sentinel/redis-props';
+export type { FailoverProps, ReleaseProps } from './server';
 export {
   AccessMode,
+  AclAccess,
+  type AclProps,
+  type AclUserProps,
   AntiAffinity,
+  Auth,
+  type AuthProps,
+  type CertManagerProps,
   ClaimRetention,
+  ClientAuthentication,
   type EmptyDirProps,
+  Engine,
+  EngineFamily,
+  type EngineProps,
   type ICpuAmount,
+  type IssuerReference,
+  MaxmemoryPolicy,
   type PlacementProps,
   PullPolicy,
   type RedisContainerResources,
+  RedisModule,
   type RedisPodProps,
   RedisStorage,
   type ResourcesProps,
   type SecurityContextProps,
   StorageMedium,
-  type VolumeClaimProps,
-  ZoneSpread,
-} from './pods';
-export { type ProxyProps, ProxyTls, RedisProxy } from './proxy';
-export { Redis } from './redis';
-export type { RedisProps } from './redis-props';
-export type { FailoverProps, ReleaseProps } from './release';
-export {
-  AclAccess,
-  type AclProps,
-  type AclUserProps,
-  Auth,
-  type AuthProps,
-  type CertManagerProps,
-  ClientAuthentication,
-  type IssuerReference,
   Tls,
   type TlsFromSecretProps,
   type TlsProps,
-} from './security';
+  type VolumeClaimProps,
+  ZoneSpread,
+} from './server';

@@ -1,7 +1,7 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
 const path = require('node:path');
-const { STEPS, TABLE } = require('../build/cli/diff');
+const { STEPS, TABLE } = require('../build/cli/operations/diff');
 const { anchor, linked } = require('./links');
 
 const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md');
@@ -25,7 +25,7 @@ tells you about any that you must do yourself, such as updating clients. With Ar
 
 In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
-<!-- Generated from cli/diff/table.ts by \`npm run generate\`. -->`;
+<!-- Generated from cli/operations/diff/table.ts by \`npm run generate\`. -->`;
 
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
@@ -51,7 +51,7 @@ function wrapped(text) {
   });
 }
 
-/** @typedef {import('../build/cli/diff').Row} Row */
+/** @typedef {import('../build/cli/operations/diff').Row} Row */
 
 /** @param {Row} row */
 const stepList = (row) =>

@@ -2,7 +2,7 @@
 // uses.
 
 const path = require('node:path');
-const { VULNERABILITIES, LINES } = require('../build/lib/engine/facts');
+const { VULNERABILITIES, LINES } = require('../build/lib/server/engine/versions');
 const { Engine } = require('../build/lib');
 
 const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'engines.md');
@@ -12,10 +12,10 @@ const titleOf = (family) => (family === 'redis' ? 'Redis' : 'Valkey');
 
 const INTRODUCTION = `# Engine versions
 
-<!-- Generated from lib/engine/facts.ts by \`npm run generate\`. -->
+<!-- Generated from lib/server/engine/versions.ts by \`npm run generate\`. -->
 
 Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
-[\`lib/engine/facts.ts\`](../../lib/engine/facts.ts) lists the sources.`;
+[\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists the sources.`;
 
 const NOTES = `## Data compatibility
 
@@ -58,7 +58,7 @@ function readBy(engine) {
     .join(', ');
 }
 
-/** @param {import('../lib/engine/facts').EngineLine} line */
+/** @param {import('../lib/server/engine/versions').EngineLine} line */
 function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }) {
   const line = `${major}.${minor}`;
   const fixed = fixedIn === undefined ? 'Not fixed' : `${line}.${fixedIn}`;

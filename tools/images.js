@@ -5,7 +5,7 @@
 //                                   release of one of them exists
 
 const { execFileSync } = require('node:child_process');
-const { IMAGES } = require('../build/lib/images');
+const { IMAGES } = require('../build/lib/core/images');
 
 /** The newest patch release of a tag's line. @param {string} repository @param {string} tag */
 function newestPatch(repository, tag) {

@@ -6,7 +6,7 @@ const { parse } = require('yaml');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
 /** @type {{ [name: string]: any }} */
 const compiled = require('../build/lib');
-const { inYaml, spellings } = require('../build/cli/release-file/notation');
+const { inYaml, spellings } = require('../build/cli/release/file/notation');
 const { compactType, factoriesOf, isText, library, propsOf, typeNamed } = require('./assembly');
 const { limitsOf, TYPES } = require('./schema-limits');
 const { rulesOf } = require('./schema-rules');
@@ -119,7 +119,7 @@ function instanceSchema(type) {
   };
 }
 
-/** Every form of arguments that a release file may have: see cli/release-file/values.ts. @param {Item} factory @param {boolean} mayBeBlank @returns {Schema} */
+/** Every form of arguments that a release file may have: see cli/release/file/values.ts. @param {Item} factory @param {boolean} mayBeBlank @returns {Schema} */
 function argumentsSchema({ name: factory, parameters = [] }, mayBeBlank) {
   const schemaOf = (/** @type {Item} */ { name, type }) => ({
     ...valueSchema(compactType(type)),

@@ -1,8 +1,8 @@
 // What release.schema.json knows of values beyond their types. It may be more lenient than synth,
-// never stricter: test/cli/schema.test.ts holds each against the other.
+// never stricter: test/unit/cli/schema.test.ts holds each against the other.
 
-const { REDIS, SENTINEL, OF_MASTER } = require('../build/lib/configuration/reserved');
-const { RESERVED_PATHS, RESERVED_VOLUMES } = require('../build/lib/pods/mounts');
+const { REDIS, SENTINEL, OF_MASTER } = require('../build/lib/server/configuration/reserved');
+const { RESERVED_PATHS, RESERVED_VOLUMES } = require('../build/lib/server/pods/mounts');
 
 /** @param {number} minimum @param {number} [maximum] */
 const whole = (minimum, maximum = 2 ** 31 - 1) => ({ type: 'integer', minimum, maximum });

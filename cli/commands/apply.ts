@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { type Command, CommandError, JSON_OPTION, jsonOf, type Options } from '../command';
+import type { Kubectl } from '../kube/kubectl';
 import {
   type ApplyPlan,
   awaitWhole,
@@ -7,10 +9,8 @@ import {
   PATIENCE,
   planOf,
   StuckError,
-} from '../apply';
-import { type Command, CommandError, JSON_OPTION, jsonOf, type Options } from '../command';
-import { Facts, isOfRelease, type Manifest, releaseOf, summaryOf } from '../diff';
-import type { Kubectl } from '../kubectl';
+} from '../operations/apply';
+import { Facts, isOfRelease, type Manifest, releaseOf, summaryOf } from '../operations/diff';
 import type { Session } from '../session';
 import { counted, wrapped } from '../terminal';
 import { manifestsIn, objectsIn } from './diff';

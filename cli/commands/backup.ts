@@ -7,9 +7,10 @@ import {
   PROGRAM,
   RELEASE_ARGUMENT,
 } from '../command';
-import { checkNew, saveDump, saveMember, sourceOf, timestamp } from '../data/dump';
-import { Helpers, silentNodeOf, whyWaiting } from '../data/helper';
-import { withoutPrefix } from '../data/scripts';
+import type { Json } from '../kube/kubectl';
+import { checkNew, saveDump, saveMember, sourceOf, timestamp } from '../operations/backup/dump';
+import { Helpers, silentNodeOf, whyWaiting } from '../operations/backup/helper';
+import { withoutPrefix } from '../operations/backup/scripts';
 import {
   backupCronJob,
   backupsIn,
@@ -17,10 +18,9 @@ import {
   chooseBackup,
   isBackupName,
   Store,
-} from '../data/store';
-import type { Json } from '../kubectl';
-import { findRelease, type InstalledRelease } from '../release';
-import { look } from '../status';
+} from '../operations/backup/store';
+import { look } from '../operations/status';
+import { findRelease, type InstalledRelease } from '../release/discovery';
 import { counted, size, type Terminal, table } from '../terminal';
 import { waitFor } from '../wait';
 

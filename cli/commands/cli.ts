@@ -1,7 +1,7 @@
 import { type Command, CommandError, RELEASE_ARGUMENT } from '../command';
-import { KubectlError } from '../kubectl';
-import { findRelease, type InstalledRelease } from '../release';
-import { conditionOf } from '../status/objects';
+import { KubectlError } from '../kube/kubectl';
+import { conditionOf } from '../operations/status/objects';
+import { findRelease, type InstalledRelease } from '../release/discovery';
 
 /** Prints the master's 1-based position among the members, if the Sentinels agree on one. */
 const ASK_FOR_MASTER = `

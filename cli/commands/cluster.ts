@@ -1,5 +1,6 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import { CommandError } from '../command';
+import { type Kubectl, unless } from '../kube/kubectl';
 import {
   bytes,
   type Changes,
@@ -13,9 +14,8 @@ import {
   releaseOf,
   withImmutableFields,
   without,
-} from '../diff';
-import { type Kubectl, unless } from '../kubectl';
-import { kindsOn } from '../release';
+} from '../operations/diff';
+import { kindsOn } from '../release/discovery';
 import { write } from './write';
 
 /**

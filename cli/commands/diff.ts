@@ -1,5 +1,7 @@
-import { changesFromRunning, type Installed, keptClaimsOf } from '../apply';
 import { type Command, CommandError } from '../command';
+import { readInput } from '../files';
+import { type Kubectl, KubectlError, unless } from '../kube/kubectl';
+import { changesFromRunning, type Installed, keptClaimsOf } from '../operations/apply';
 import {
   type Changes,
   changesOf,
@@ -10,11 +12,9 @@ import {
   pairsOf,
   textOf,
   without,
-} from '../diff';
-import { readInput } from '../files';
-import { type Kubectl, KubectlError, unless } from '../kubectl';
-import { findReleases, selectorOf, syncOf } from '../release';
-import { documentsOf, YamlFileError } from '../release-file';
+} from '../operations/diff';
+import { findReleases, selectorOf, syncOf } from '../release/discovery';
+import { documentsOf, YamlFileError } from '../release/file';
 import { onCluster } from './cluster';
 
 /** Shows what an apply would do. */

@@ -1,9 +1,9 @@
 import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { checkAsked } from '../data/dump';
-import { explain, withoutPrefix } from '../data/scripts';
-import { KubectlError } from '../kubectl';
-import { findRelease, type InstalledRelease } from '../release';
-import { look, type ReleaseState } from '../status';
+import { KubectlError } from '../kube/kubectl';
+import { checkAsked } from '../operations/backup/dump';
+import { explain, withoutPrefix } from '../operations/backup/scripts';
+import { look, type ReleaseState } from '../operations/status';
+import { findRelease, type InstalledRelease } from '../release/discovery';
 import type { Terminal } from '../terminal';
 import { waitFor } from '../wait';
 

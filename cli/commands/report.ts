@@ -2,11 +2,11 @@ import { stringify } from 'yaml';
 import { PACKAGE } from '../../imports/files';
 import { type Command, jsonOf, PROGRAM, RELEASE_ARGUMENT } from '../command';
 import { checkOutput, writeOutput } from '../files';
-import { type Json, KubectlError } from '../kubectl';
-import { findRelease, type InstalledRelease, kindsOn } from '../release';
-import { archiveOf, isOwnContainer, Redaction } from '../report';
+import { type Json, KubectlError } from '../kube/kubectl';
+import { archiveOf, isOwnContainer, Redaction } from '../operations/report';
+import { look, textOf } from '../operations/status';
+import { findRelease, type InstalledRelease, kindsOn } from '../release/discovery';
 import { podSpecOf, secretsOf } from '../secrets';
-import { look, textOf } from '../status';
 import { counted } from '../terminal';
 
 const LOG_LINES = 5000;

@@ -3,13 +3,20 @@ import { dirname } from 'node:path';
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { checkAsked, checkNew, metered, saveMember, sourceOf, timestamp } from '../data/dump';
-import { type Helper, Helpers } from '../data/helper';
-import { explain, script, withoutPrefix } from '../data/scripts';
-import { backupCronJob, chooseBackup, isBackupName, Store } from '../data/store';
-import { KubectlError } from '../kubectl';
-import { findRelease, type InstalledRelease } from '../release';
-import { look, type MemberState, type ReleaseState } from '../status';
+import { KubectlError } from '../kube/kubectl';
+import {
+  checkAsked,
+  checkNew,
+  metered,
+  saveMember,
+  sourceOf,
+  timestamp,
+} from '../operations/backup/dump';
+import { type Helper, Helpers } from '../operations/backup/helper';
+import { explain, script, withoutPrefix } from '../operations/backup/scripts';
+import { backupCronJob, chooseBackup, isBackupName, Store } from '../operations/backup/store';
+import { look, type MemberState, type ReleaseState } from '../operations/status';
+import { findRelease, type InstalledRelease } from '../release/discovery';
 import { counted, size, type Terminal } from '../terminal';
 import { waitFor } from '../wait';
 

@@ -7,8 +7,8 @@ import {
   jsonOf,
   RELEASE_ARGUMENT,
 } from '../command';
-import { findRelease, findReleases } from '../release';
-import { isWell, look, overviewOf, textOf } from '../status';
+import { isWell, look, overviewOf, textOf } from '../operations/status';
+import { findRelease, findReleases } from '../release/discovery';
 
 /** Shows an installed release's state. */
 export const status: Command = {

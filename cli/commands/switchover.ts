@@ -1,6 +1,6 @@
 import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { findRelease, type InstalledRelease } from '../release';
-import { look, type ReleaseState } from '../status';
+import { look, type ReleaseState } from '../operations/status';
+import { findRelease, type InstalledRelease } from '../release/discovery';
 import { size } from '../terminal';
 import { waitFor } from '../wait';
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { App } from 'cdk8s';
 import { type Command, CommandError } from '../command';
 import { readInput, writeOutput } from '../files';
-import { type Problem, readReleases, YamlFileError } from '../release-file';
+import { type Problem, readReleases, YamlFileError } from '../release/file';
 
 /** Renders release files to manifests. */
 export const synth: Command = {

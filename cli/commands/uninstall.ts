@@ -1,9 +1,9 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-import { isMember } from '../apply';
 import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { Facts, podNames } from '../diff';
-import { type Json, type Kubectl, unless } from '../kubectl';
-import { findRelease, kindsOn, ownerOf, selectorOf } from '../release';
+import { type Json, type Kubectl, unless } from '../kube/kubectl';
+import { isMember } from '../operations/apply';
+import { Facts, podNames } from '../operations/diff';
+import { findRelease, kindsOn, ownerOf, selectorOf } from '../release/discovery';
 import { podSpecOf, secretsOf } from '../secrets';
 import { counted, wrapped } from '../terminal';
 import { waitFor } from '../wait';

@@ -1,6 +1,6 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-import { isOfRelease, lastApplied, type Manifest, pairsOf } from '../diff';
-import type { Json, Kubectl } from '../kubectl';
+import type { Json, Kubectl } from '../kube/kubectl';
+import { isOfRelease, lastApplied, type Manifest, pairsOf } from '../operations/diff';
 
 const APPLY = ['apply'];
 

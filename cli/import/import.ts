@@ -1,5 +1,5 @@
 import { namespaceName, refuse } from '../../lib/internal';
-import { documentsOf, YamlFileError } from '../release-file';
+import { documentsOf, YamlFileError } from '../release/file';
 import { reportLostRestrictions, reportOutdatedKeys, reportRemovedSafeguards } from './access';
 import type { Chart, VersionRange } from './charts';
 import { removeDefaults } from './defaults';

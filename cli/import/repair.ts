@@ -1,5 +1,5 @@
 import { type Refusal, refuse } from '../../lib/internal';
-import { stepsOf } from '../release-file';
+import { stepsOf } from '../release/file';
 import { restrictsAccess } from './access';
 import { synthesize } from './synthesis';
 import type { Translation } from './translation';

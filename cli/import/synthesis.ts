@@ -1,7 +1,7 @@
 import { App, Chart } from 'cdk8s';
 import { Redis, type RedisProps } from '../../lib';
 import { type Refusal, refusalOf } from '../../lib/internal';
-import { propValue } from '../release-file';
+import { propValue } from '../release/file';
 import type { Tree } from './tree';
 
 /** Returns a release's manifests as JSON text, or the first refusal. */

@@ -1,4 +1,4 @@
-import { meant } from '../../lib/internal';
+import { closestMatch } from '../../lib/internal';
 import type { Chart, VersionRange } from './charts';
 import type { EntryDetails } from './translation';
 import type { Path } from './tree';
@@ -66,6 +66,6 @@ function hint(path: Path, known: ReadonlyMap<string, Set<string>>): string {
   const index = path.findIndex((_, length) => !isKnown(path.slice(0, length + 1)));
   if (index < 0) return '; it expects a section here, not a value';
   const above = path.slice(0, index);
-  const near = meant(path[index], [...(known.get(above.join('.')) ?? [])]);
+  const near = closestMatch(path[index], [...(known.get(above.join('.')) ?? [])]);
   return near === undefined ? '' : `; the closest key is ${[...above, near].join('.')}`;
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s } from '../kubernetes';
-import type { Release } from '../release';
+import { k8s } from '../core';
+import type { Release } from '../server';
 import generated from './dashboard.json'; // by tools/dashboard.js
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 

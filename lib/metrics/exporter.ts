@@ -1,7 +1,6 @@
-import { envFromSecret, type k8s, type PodPart } from '../kubernetes';
-import { containerSecurityContext, exporterProbes } from '../pods';
-import type { Release } from '../release';
-import type { Login, SecuritySettings } from '../security';
+import { envFromSecret, type k8s, type PodPart } from '../core';
+import type { Login, Release, SecuritySettings } from '../server';
+import { containerSecurityContext, exporterProbes } from '../server';
 import type { MetricsSettings } from './metrics';
 import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
 

@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { ServiceSettings } from '../network';
-import type { Release } from '../release';
+import type { Release } from '../server';
 import { type AlertObjectSettings, alertsObject } from './alerts';
 import { dashboardConfigMap } from './dashboard';
 import type { MetricsSettings } from './metrics';

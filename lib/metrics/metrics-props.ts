@@ -1,4 +1,4 @@
-import type { k8s } from '../kubernetes';
+import type { k8s } from '../core';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { ServiceMonitorProps } from './service-monitor';

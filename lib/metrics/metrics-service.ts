@@ -1,7 +1,7 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, type StringMap } from '../kubernetes';
+import { k8s, type StringMap } from '../core';
 import { type ServiceSettings, service } from '../network';
-import { METRICS_LABEL, type Release } from '../release';
+import { METRICS_LABEL, type Release } from '../server';
 import type { MetricsSettings } from './metrics';
 
 // The metrics port names, which Prometheus uses as the `endpoint` label.

@@ -1,17 +1,17 @@
-import { ifEnabled } from '../checks';
-import { defaultImage } from '../images';
 import {
   checkNames,
+  defaultImage,
   durationText,
+  ifEnabled,
   imageReference,
   type k8s,
   parseDuration,
+  refuse,
   SECONDS,
-} from '../kubernetes';
-import type { RedisContainerResources } from '../pods';
-import { refuse, wholeNumber } from '../refusal';
-import type { Release } from '../release';
-import { checkPatterns, type EncryptionSettings } from '../security';
+  wholeNumber,
+} from '../core';
+import type { RedisContainerResources, Release } from '../server';
+import { checkPatterns, type EncryptionSettings } from '../server';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { MetricsProps } from './metrics-props';

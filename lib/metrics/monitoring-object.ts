@@ -1,6 +1,5 @@
-import { namespaceName, type StringMap, userLabels } from '../kubernetes';
-import { refuse } from '../refusal';
-import type { Release } from '../release';
+import { namespaceName, refuse, type StringMap, userLabels } from '../core';
+import type { Release } from '../server';
 
 /**
  * Settings common to Prometheus and Grafana objects. Both tools often watch only their own

@@ -1,9 +1,8 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
-import { durationText, parseDuration, SECONDS } from '../kubernetes';
-import { refuse, wholeNumber } from '../refusal';
-import { METRICS_LABEL, type Release } from '../release';
-import type { EncryptionSettings } from '../security';
+import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
+import type { EncryptionSettings } from '../server';
+import { METRICS_LABEL, type Release } from '../server';
 import type { MetricsSettings } from './metrics';
 import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';

@@ -1,10 +1,8 @@
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { checkType } from '../checks';
-import type { k8s } from '../kubernetes';
-import { refusalText, refuse } from '../refusal';
-import type { Release } from '../release';
-import type { SecuritySettings } from '../security';
+import type { k8s } from '../core';
+import { checkType, refusalText, refuse } from '../core';
+import type { Release, SecuritySettings } from '../server';
 import { type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
 import { type Clients, checkHasNamespace } from './clients';
 import { allowEgress } from './egress';

@@ -2,7 +2,7 @@
 // file uses only the shapes that they share.
 
 import type { IConstruct } from 'constructs';
-import type { k8s } from '../kubernetes';
+import type { k8s } from '../core';
 
 interface Renders<T> {
   _toKube(): T;

@@ -1,9 +1,8 @@
 import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import { checkType } from '../checks';
-import type { k8s } from '../kubernetes';
-import { refuse } from '../refusal';
-import type { Release } from '../release';
+import type { k8s } from '../core';
+import { checkType, refuse } from '../core';
+import type { Release } from '../server';
 import { hasPodCriteria, isInAllNamespaces, type PlusPeer, plusPeer } from './cdk8s-plus';
 import { inNamespace, Peer, refuseEmpty } from './peer';
 import { objectOf, Workload } from './workload';

@@ -1,6 +1,6 @@
 import type { IConstruct, Node } from 'constructs';
-import type { INamedSecret } from '../kubernetes';
-import type { SecretReference } from '../security';
+import type { INamedSecret } from '../core';
+import type { SecretReference } from '../server';
 
 /** A Secret that an application reads. Compatible with the cdk8s-plus `ISecret`. */
 export interface IConnectionSecret extends INamedSecret, IConstruct {

@@ -1,16 +1,14 @@
 import type { IConstruct } from 'constructs';
-import { checkType } from '../checks';
-import { textFile } from '../files';
-import { envFromSecret, k8s } from '../kubernetes';
-import { applicationSecurityContext, type UserIds } from '../pods';
-import { refuse } from '../refusal';
-import type { Release } from '../release';
+import { checkType, envFromSecret, k8s, refuse, textFile } from '../core';
+import type { Release } from '../server';
 import {
+  applicationSecurityContext,
   ClientAuthentication,
   type SecretReference,
   type SecuritySettings,
+  type UserIds,
   userNamed,
-} from '../security';
+} from '../server';
 import { type ConnectionSecretKey, connectionSecret } from './connection-secret';
 import { type EnvProps, EnvStyle, type IConnection, type WaitForMasterProps } from './iconnection';
 

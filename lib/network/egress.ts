@@ -1,6 +1,6 @@
 import { ApiObject, Names } from 'cdk8s';
-import { isDnsName, k8s, type StringMap } from '../kubernetes';
-import type { Release } from '../release';
+import { isDnsName, k8s, type StringMap } from '../core';
+import type { Release } from '../server';
 import { isPlusIsolated } from './cdk8s-plus';
 import { portRules } from './network-policy';
 import { inNamespace } from './peer';

@@ -1,4 +1,4 @@
-import type { k8s } from '../kubernetes';
+import type { k8s } from '../core';
 import type { ConnectionSecretKey } from './connection-secret';
 
 /** The set of environment variables that an application receives. */

@@ -1,7 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, lazy, type StringMap } from '../kubernetes';
-import { refuse, wholeNumber } from '../refusal';
-import type { Release } from '../release';
+import { k8s, lazy, refuse, type StringMap, wholeNumber } from '../core';
+import type { Release } from '../server';
 import { Clients } from './clients';
 import type { EgressRule, RedisNetworkPolicyProps } from './network-policy-props';
 import { Peer } from './peer';

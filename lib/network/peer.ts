@@ -1,7 +1,14 @@
-import { checkType } from '../checks';
-import { isIP, prefixOf } from '../ip';
-import { type k8s, namespaceName, type StringMap, userLabels } from '../kubernetes';
-import { hasToken, refuse } from '../refusal';
+import {
+  checkType,
+  hasToken,
+  isIP,
+  type k8s,
+  namespaceName,
+  prefixOf,
+  refuse,
+  type StringMap,
+  userLabels,
+} from '../core';
 
 /** The label that Kubernetes sets on every namespace. */
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';

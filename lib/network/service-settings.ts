@@ -1,7 +1,15 @@
-import { dnsLabel, type k8s, type StringMap, userAnnotations, userLabels } from '../kubernetes';
-import { refuse, warn, wholeNumber } from '../refusal';
-import type { Release } from '../release';
-import { ClientAuthentication, type SecuritySettings } from '../security';
+import {
+  dnsLabel,
+  type k8s,
+  refuse,
+  type StringMap,
+  userAnnotations,
+  userLabels,
+  warn,
+  wholeNumber,
+} from '../core';
+import type { Release } from '../server';
+import { ClientAuthentication, type SecuritySettings } from '../server';
 import { checkCidr } from './peer';
 import {
   IpFamilyPolicy,

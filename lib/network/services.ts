@@ -1,6 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, type StringMap } from '../kubernetes';
-import type { Release } from '../release';
+import { k8s, type StringMap } from '../core';
+import type { Release } from '../server';
 import type { ServiceSettings, ServicesSettings } from './service-settings';
 
 /** Builds the `<name>-headless` Service, which gives the StatefulSet's pods their DNS names. */

@@ -1,11 +1,10 @@
 import { ApiObject, App, Names, type ResolutionContext } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import { isLabelValue, isOfRelease, k8s, type StringMap } from '../kubernetes';
-import { refusalText, refuse } from '../refusal';
+import { isLabelValue, isOfRelease, k8s, refusalText, refuse, type StringMap } from '../core';
 import { plusPodSelector } from './cdk8s-plus';
 
 /** The pod label that identifies a workload that was not made with cdk8s-plus. */
-const CLIENT_LABEL = 'redis-sentinel/client';
+const CLIENT_LABEL = 'cdk8s-redis-ha/client';
 
 interface Named {
   readonly name: string;

@@ -11,7 +11,7 @@ import {
   typescriptOfReleases,
 } from '../../cli/import';
 import type { Tree } from '../../cli/import/tree';
-import { documentsOf, readReleases, YamlFileError } from '../../cli/release-file';
+import { documentsOf, readReleases, YamlFileError } from '../../cli/release/file';
 import { refusalOf } from '../../lib/internal';
 
 declare const EXAMPLES: object;

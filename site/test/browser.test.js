@@ -73,7 +73,7 @@ function run(typescript) {
 }
 
 test('pasted chart values give the same bytes as import and synth', async () => {
-  const values = read('test/cli/import/fixtures/bitnami-redis.yaml');
+  const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
   await paste('Chart values', values);
   const { stdout, stderr } = cli('values.yaml', values, 'import');
   assert.equal(await downloaded('Report'), stderr);
@@ -84,7 +84,7 @@ test('pasted chart values give the same bytes as import and synth', async () => 
 });
 
 test('imported values get a namespace, and their release file can be edited', async () => {
-  const values = read('test/cli/import/fixtures/bitnami-redis.yaml');
+  const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
   await paste('Chart values', values);
   await page.getByRole('textbox', { name: 'Namespace' }).fill('blog');
   await idle();

@@ -1,4 +1,4 @@
-import { defaultImage } from '../../lib/images';
+import { defaultImage } from '../../lib/core/images';
 import type { ClusterRelease } from './release';
 
 /**

@@ -43,7 +43,10 @@ const AT_ONCE = ['rest', 'rollout', 'hangs', 'all', 'all-forced'];
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
   const git = (...words: string[]) =>
-    execFileSync('git', [...words, '--', 'lib/runtime'], { cwd: ROOT, encoding: 'utf8' }).trim();
+    execFileSync('git', [...words, '--', 'lib/sentinel/scripts'], {
+      cwd: ROOT,
+      encoding: 'utf8',
+    }).trim();
   return (
     git('log', '-1', '--format=%h') + (git('status', '--porcelain') === '' ? '' : ' with changes')
   );

@@ -31,7 +31,7 @@ test('the table has the stalls and the lost writes of each event, side by side',
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
 });
 
-test('fails when the results are of another version of lib/runtime', () => {
+test('fails when the results are of another version of lib/sentinel/scripts', () => {
   expect(() => demandVersion([run('redis-8.6', 'killed', 1200)], 'def')).toThrow(
     'at abc, which is now at def: delete the file',
   );

@@ -24,7 +24,7 @@ export interface Figures {
 }
 
 export interface Run extends Figures {
-  /** The commit of lib/runtime. */
+  /** The commit of lib/sentinel/scripts. */
   readonly version: string;
   /** What else the machine did meanwhile. */
   readonly note?: string;
@@ -35,7 +35,7 @@ export function demandVersion(runs: readonly Run[], version: string): void {
   const other = runs.find((run) => run.version !== version);
   if (other === undefined) return;
   throw new Error(
-    `faults-report/runs.jsonl is about lib/runtime at ${other.version}, which is now at ${version}: delete the file to begin anew`,
+    `faults-report/runs.jsonl is about lib/sentinel/scripts at ${other.version}, which is now at ${version}: delete the file to begin anew`,
   );
 }
 

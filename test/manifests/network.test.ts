@@ -26,7 +26,7 @@ function pods(workload: Manifest, prefix: string): Place[] {
 }
 
 /** Whether an object belongs to the release, and not to an application. */
-const isOwn = ({ metadata }: Manifest) => metadata.labels?.['redis-sentinel/release'] !== undefined;
+const isOwn = ({ metadata }: Manifest) => metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
 
 /** The parts of a synthesized app that decide about connections. */
 function scene(app: Synthesized) {

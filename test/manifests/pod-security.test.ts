@@ -7,7 +7,7 @@ import { all, titled } from './releases';
 type Json = any;
 
 const objects = titled(all());
-const isOwn = (object: Json) => object.metadata.labels?.['redis-sentinel/release'] !== undefined;
+const isOwn = (object: Json) => object.metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
 const isApplication = (object: Json) => object.kind === 'Deployment' && !isOwn(object);
 const pods = objects.flatMap(([title, object]): [string, Json][] => {
   const pod = podOf(object);

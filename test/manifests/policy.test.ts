@@ -9,7 +9,7 @@ const sets = objects.filter(([, object]) => object.kind === 'StatefulSet');
 const workloads = objects.filter(
   ([, { kind, metadata }]) =>
     ['StatefulSet', 'Deployment'].includes(kind) &&
-    metadata.labels?.['redis-sentinel/release'] !== undefined,
+    metadata.labels?.['cdk8s-redis-ha/release'] !== undefined,
 );
 
 // biome-ignore lint/suspicious/noExplicitAny: a container of a manifest
@@ -93,7 +93,7 @@ describe('secrets', () => {
 });
 
 describe('metadata', () => {
-  test.each(objects.filter(([, { metadata }]) => metadata.labels?.['redis-sentinel/release']))(
+  test.each(objects.filter(([, { metadata }]) => metadata.labels?.['cdk8s-redis-ha/release']))(
     '%s: the common labels',
     (_, { metadata }) => {
       expect(Object.keys(metadata.labels ?? {})).toEqual(
@@ -109,7 +109,7 @@ describe('metadata', () => {
   test.each(objects.filter(([title]) => !/Deployment (?!redis-proxy)/.test(title)))(
     '%s: belongs to the release',
     (_, { metadata }) => {
-      expect(metadata.labels).toHaveProperty(['redis-sentinel/release']);
+      expect(metadata.labels).toHaveProperty(['cdk8s-redis-ha/release']);
     },
   );
 

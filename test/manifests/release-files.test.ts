@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import Ajv from 'ajv';
 import { parse } from 'yaml';
 import { run } from '../../cli';
-import { readReleases } from '../../cli/release-file';
+import { readReleases } from '../../cli/release/file';
 import schema from '../../release.schema.json';
 import { refusal } from '../support';
 import { all, examples, root } from './releases';
@@ -28,7 +28,7 @@ test.each(examples)('%s: the release file makes the bytes of the app', async (na
   const app = (apps.get(name) ?? '').replaceAll(/cdk8s.io\/metadata.addr: shop-\w+/g, 'app: shop');
   expect(made).toContain('kind: StatefulSet');
   expect(app.slice(0, made.length)).toBe(made);
-  expect(app.slice(made.length)).not.toContain('redis-sentinel/release');
+  expect(app.slice(made.length)).not.toContain('cdk8s-redis-ha/release');
 });
 
 test.each(examples)('%s: release.schema.json has all of the release file', (name) => {

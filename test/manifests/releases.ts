@@ -107,7 +107,7 @@ export const markdown = [
     .map((file) => join('docs', file)),
 );
 
-const fixtures = join(root, 'test', 'cli', 'import', 'fixtures');
+const fixtures = join(root, 'test', 'unit', 'cli', 'import', 'fixtures');
 
 /** The releases from the values of charts in the fixtures. */
 export const imported = () =>

@@ -6,9 +6,9 @@ import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
 import { parse, parseAllDocuments } from 'yaml';
 import { STRUCTS } from '../../imports/props';
 import { Redis } from '../../lib';
-import { Network, podSpec } from '../network/network';
 import { notRun } from '../not-run';
 import { type Json, Rendered, render } from '../support';
+import { Network, podSpec } from '../unit/lib/network/network';
 import { reaches } from './reachability';
 import { read, root } from './releases';
 
@@ -55,7 +55,7 @@ beforeAll(() => {
   write(
     'main.js',
     `const { App } = require(${JSON.stringify(require.resolve('cdk8s'))});
-const { readReleases } = require(${JSON.stringify(join(root, 'build', 'cli', 'release-file'))});
+const { readReleases } = require(${JSON.stringify(join(root, 'build', 'cli', 'release', 'file'))});
 const file = ${JSON.stringify(releases)};
 const app = new App();
 readReleases(require('node:fs').readFileSync(file, 'utf8'), file, app);

@@ -1,9 +1,9 @@
 // The rows of the table of changes as stories: a release, and the changes made to it in turn.
-// changes.test.ts plays them, and test/cli/changes.test.ts checks that they leave no row out.
+// changes.test.ts plays them, and test/unit/cli/changes.test.ts checks that they leave no row out.
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import type { Step } from '../../cli/diff';
+import type { Step } from '../../cli/operations/diff';
 import {
   Auth,
   BackupStore,

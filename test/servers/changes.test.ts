@@ -2,7 +2,7 @@
 // against what happens. `npm run changes` plays all stories; otherwise a sample runs, on redis-8.2.
 
 import { usedMemoryIn } from '../../cli/commands/cluster';
-import { changesOf, type Plan, TABLE } from '../../cli/diff';
+import { changesOf, type Plan, TABLE } from '../../cli/operations/diff';
 import type { RedisProps } from '../../lib';
 import { type Load, readBack } from '../load';
 import { now } from '../load/ledger';

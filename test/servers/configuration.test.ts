@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Client from 'ioredis';
 import { AclAccess, type AclUserProps, Auth, MaxmemoryPolicy } from '../../lib';
-import { checkPolicy } from '../../lib/configuration';
-import { line, modern, splitArguments } from '../../lib/configuration/directives';
-import { checkDirective } from '../../lib/configuration/types';
+import { refusalOf } from '../../lib/core/refusal';
+import { checkPolicy } from '../../lib/server/configuration';
+import { line, modern, splitArguments } from '../../lib/server/configuration/directives';
+import { checkDirective } from '../../lib/server/configuration/types';
 import {
   userRedisDirectives,
   userSentinelDirectives,
-} from '../../lib/configuration/user-directives';
-import { closestLines } from '../../lib/engine';
-import { refusalOf } from '../../lib/refusal';
+} from '../../lib/server/configuration/user-directives';
+import { closestLines } from '../../lib/server/engine';
 import { render } from '../support';
 import { type InstalledEngine, installedEngine } from './engines';
 import { until } from './poll';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Action } from '../../cli/diff';
+import type { Action } from '../../cli/operations/diff';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 

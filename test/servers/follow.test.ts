@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
-import { answersIn, QUESTIONS } from '../../cli/status/answers';
+import { answersIn, QUESTIONS } from '../../cli/operations/status/answers';
 import { BackupStore, ExternalRedis, type RedisProps } from '../../lib';
 import { describeReport, type Load, type LoadOptions, openPlainWriter, type Writer } from '../load';
 import { installedEngine } from './engines';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import Client from 'ioredis';
-import { imported, objectsOf } from '../cli/import/support';
+import { imported, objectsOf } from '../unit/cli/import/support';
 import { installedEngine } from './engines';
 
 // A real server judges both the ACL rules of the values and those of the imported release.

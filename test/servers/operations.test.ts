@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { helperJob } from '../../cli/data/helper';
-import { script } from '../../cli/data/scripts';
+import { helperJob } from '../../cli/operations/backup/helper';
+import { script } from '../../cli/operations/backup/scripts';
 import { Auth, MaxmemoryPolicy, RedisStorage } from '../../lib';
 import { fill, picture } from './copied-data';
 import type { Pod } from './kubelet';

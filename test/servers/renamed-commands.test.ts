@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Client from 'ioredis';
-import { checkRename } from '../../lib/configuration/renamed-commands';
-import { closestLines } from '../../lib/engine';
-import { refusalOf } from '../../lib/refusal';
+import { refusalOf } from '../../lib/core/refusal';
+import { checkRename } from '../../lib/server/configuration/renamed-commands';
+import { closestLines } from '../../lib/server/engine';
 import type { Json } from '../support';
 import { type InstalledEngine, installedEngine } from './engines';
 import { until } from './poll';

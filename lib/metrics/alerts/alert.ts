@@ -1,4 +1,4 @@
-import type { Release } from '../../release';
+import type { Release } from '../../server';
 import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from '../metrics-service';
 
 /** An alert of a release. */

@@ -3,10 +3,8 @@ import {
   PrometheusRule,
   type PrometheusRuleSpecGroups,
 } from '../../../imports/monitoring.coreos.com';
-import { k8s, type StringMap } from '../../kubernetes';
-import { refuse } from '../../refusal';
-import type { Release } from '../../release';
-import type { SecuritySettings } from '../../security';
+import { k8s, refuse, type StringMap } from '../../core';
+import type { Release, SecuritySettings } from '../../server';
 import { knownNamespace, monitoringMetadata } from '../monitoring-object';
 import type { Alert, AlertSettings } from './alert';
 import { AlertFormat, type AlertsProps } from './alerts-props';

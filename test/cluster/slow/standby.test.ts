@@ -1,6 +1,6 @@
-import { ENTER, inTerminal } from '../../cli/terminal';
 import { findMaster, type Load, openPlainWriter, readBack } from '../../load';
 import { until } from '../../servers/poll';
+import { ENTER, inTerminal } from '../../unit/cli/terminal';
 import { story } from '../story';
 
 // The release `redis` is a standby of the release `east`, which is then lost.

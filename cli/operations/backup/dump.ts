@@ -1,0 +1,126 @@
+import { randomBytes } from 'node:crypto';
+import { createWriteStream, existsSync, renameSync, rmSync, statSync } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { PassThrough, type Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { CommandError } from '../../command';
+import { partialOf } from '../../files';
+import type { InstalledRelease } from '../../release/discovery';
+import { size } from '../../terminal';
+import type { MemberState, ReleaseState } from '../status';
+import { explain, script } from './scripts';
+
+type Progress = (text: string) => void;
+
+/** The length of the EOF marker that follows a diskless snapshot. */
+const MARK = 40;
+/** An RDB file ends with the byte 0xff and a checksum. */
+const TRAILER = 9;
+
+/** A UTC timestamp for filenames: `2026-12-24T02-00-10Z`. */
+export const timestamp = () => new Date().toISOString().replace(/\.\d+/, '').replaceAll(':', '-');
+
+/** @throws CommandError if the file exists, and Node's error if its directory does not */
+export function checkNew(file: string): void {
+  statSync(dirname(file));
+  if (existsSync(file))
+    throw new CommandError(`${file} already exists and was not changed; choose another file`);
+}
+
+/** A pass-through stream that reports progress every two seconds. */
+export function metered(progress: Progress, total?: number): PassThrough {
+  let [bytes, reported] = [0, Date.now()];
+  return new PassThrough({
+    transform(chunk, _, done) {
+      bytes += chunk.length;
+      if (Date.now() - reported > 2000) {
+        reported = Date.now();
+        progress(total === undefined ? size(bytes) : `${size(bytes)} of ${size(total)}`);
+      }
+      done(null, chunk);
+    },
+  });
+}
+
+/**
+ * Writes an RDB file that only the user can read. It is renamed into place once it is complete and
+ * synced, and never overwrites a file.
+ *
+ * @param total its size, if that is known
+ * @returns its size
+ */
+export async function saveDump(
+  file: string,
+  read: (output: Writable) => Promise<unknown>,
+  progress: Progress,
+  total?: number,
+): Promise<number> {
+  const partial = partialOf(`${file}.${randomBytes(3).toString('hex')}`);
+  const discard = () => rmSync(partial, { force: true });
+  process.on('exit', discard);
+  let handle: FileHandle | undefined;
+  try {
+    handle = await open(partial, 'wx+', 0o600);
+    const meter = metered(progress, total);
+    await Promise.all([pipeline(meter, createWriteStream(partial, { flags: 'r+' })), read(meter)]);
+    const { size: received } = await handle.stat();
+    const bytes = total ?? (await lengthOf(handle, received));
+    if (bytes === undefined || (total !== undefined && received !== total))
+      throw new CommandError('the transfer failed, so no file was written; try again');
+    await handle.truncate(bytes);
+    await handle.sync();
+    checkNew(file);
+    renameSync(partial, file);
+    return bytes;
+  } finally {
+    await handle?.close();
+    discard();
+    process.off('exit', discard);
+  }
+}
+
+/** The snapshot's length within redis-cli's output; undefined if it is truncated. */
+async function lengthOf(handle: FileHandle, received: number): Promise<number | undefined> {
+  const tail = Buffer.alloc(Math.min(received, TRAILER + MARK));
+  await handle.read(tail, 0, tail.length, received - tail.length);
+  if (tail[0] === 0xff && /^[0-9a-f]{40}$/.test(tail.toString('latin1', TRAILER)))
+    return received - MARK;
+  return tail.at(-TRAILER) === 0xff ? received : undefined;
+}
+
+/** Saves a member's current data. */
+export function saveMember(
+  { kubectl }: InstalledRelease,
+  pod: string,
+  file: string,
+  progress: Progress,
+): Promise<number> {
+  const read = (output: Writable) =>
+    kubectl
+      .exec(pod, script('dump'), { output, seconds: Infinity })
+      .catch(explain((reason) => `${pod} did not send its data: ${reason}`));
+  return saveDump(file, read, progress);
+}
+
+/** The member to snapshot: preferably an in-sync replica, which spares the master a fork. */
+export function sourceOf(state: ReleaseState): MemberState {
+  const { members, master, follows } = state;
+  const running = members.find(({ name, role }) => name === master && role === 'master');
+  const replicas = members
+    .filter(({ connected, lag }) => connected && (follows || (running && lag !== undefined)))
+    .sort((one, other) => (one.lag ?? 0) - (other.lag ?? 0));
+  const source = replicas[0] ?? running;
+  if (source !== undefined) return source;
+  checkAsked(state);
+  throw new CommandError('no member is the master or in sync with it; run status to see why');
+}
+
+/** @throws CommandError if no member could be queried, for example without exec permission */
+export function checkAsked({ name, members, unseen }: ReleaseState): void {
+  if (members.some(({ asked }) => asked)) return;
+  const reason = unseen.find((text) => members.some((each) => text.startsWith(`${each.name}: `)));
+  throw new CommandError(
+    reason?.replace(/^\S+ /, '') ?? `no pod of ${name} is running; run status to see why`,
+  );
+}

@@ -1,0 +1,226 @@
+import { randomBytes } from 'node:crypto';
+import { RELEASE_LABEL, selects } from '../../../lib/internal';
+import { CommandError } from '../../command';
+import { type Json, unless } from '../../kube/kubectl';
+import type { InstalledRelease } from '../../release/discovery';
+import { waitFor } from '../../wait';
+
+/** A temporary pod with one idle container, `helper`, for `exec`. */
+export interface Helper {
+  readonly pod: string;
+  readonly address: string;
+}
+
+export interface HelperPlan {
+  /**
+   * The release's pod template from which it inherits identity, placement and security settings.
+   */
+  readonly template: Json;
+  /** The container from which it inherits its image, environment and mounts. */
+  readonly container: string;
+  /** The volume that becomes an emptyDir. */
+  readonly scratch: string;
+  /** Whether it stands in for a member: it runs the init containers, and members can connect. */
+  readonly serves?: boolean;
+}
+
+const COMPONENT = 'app.kubernetes.io/component';
+const HELPER_LABEL = 'cdk8s-redis-ha/helper';
+const START_SECONDS = 300;
+/** A working kubelet acknowledges a pod at once, before it pulls images or mounts volumes. */
+const KUBELET_SECONDS = 30;
+const LEASE = { name: 'helper-lease', mountPath: '/run/lease' };
+const LEASE_FILE = `${LEASE.mountPath}/renewed`;
+
+/**
+ * Exits once the CLI stops renewing the lease. It fails, so `status` doesn't mistake it for a
+ * backup.
+ */
+const IDLE = `trap 'exit 1' TERM
+while sleep 300 & wait $! && rm ${LEASE_FILE}; do :; done
+exit 1`;
+
+/** A command's helper pods. They are deleted however the command ends, even if its machine dies. */
+export class Helpers {
+  private readonly stops = new Map<string, () => Promise<void>>();
+
+  public constructor(private readonly release: InstalledRelease) {}
+
+  /** Runs the work, then deletes the helpers that it started. */
+  public static async during<T>(
+    release: InstalledRelease,
+    work: (helpers: Helpers) => Promise<T>,
+  ): Promise<T> {
+    const helpers = new Helpers(release);
+    return work(helpers).finally(() => helpers.stopAll());
+  }
+
+  /** @throws CommandError if the pod does not start */
+  public async start(plan: HelperPlan, progress: (text: string) => void): Promise<Helper> {
+    const { release } = this;
+    const { kubectl } = release;
+    const name = `${release.name.slice(0, 40)}-helper-${randomBytes(3).toString('hex')}`;
+    const create = (object: object) =>
+      kubectl.json(['create', '--filename=-'], { input: JSON.stringify(object) });
+
+    let renewal: NodeJS.Timeout | undefined;
+    const keep = kubectl.deleteAtExit(`job/${name}`);
+    this.stops.set(name, async () => {
+      clearInterval(renewal);
+      await kubectl.delete([`job/${name}`], '--wait=false').catch(unless());
+      keep();
+    });
+    const job = await create(helperJob(release, name, plan));
+    if (plan.serves) {
+      const existing = await kubectl.list('networkpolicies.networking.k8s.io');
+      await Promise.all(helperPolicies(release, job, existing).map(create));
+    }
+
+    const { metadata, status } = await this.running(name, progress);
+    const renew = () =>
+      kubectl.exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' }).catch(unless());
+    renewal = setInterval(renew, 60_000).unref();
+    return { pod: metadata.name, address: status.podIP };
+  }
+
+  /** Deletes one helper early. Its pod is named after its Job. */
+  public async stop({ pod }: Helper): Promise<void> {
+    const job = pod.replace(/-\w+$/, '');
+    await this.stops.get(job)?.();
+    this.stops.delete(job);
+  }
+
+  private async stopAll(): Promise<void> {
+    await Promise.all([...this.stops.values()].map((stop) => stop()));
+  }
+
+  private async running(job: string, progress: (text: string) => void): Promise<Json> {
+    const { kubectl } = this.release;
+    let reason = 'waiting for the helper pod';
+    let boundAt: number | undefined;
+    const pod = await waitFor(START_SECONDS, async () => {
+      const [pod] = await kubectl.list('pods', `--selector=${HELPER_LABEL}=${job}`);
+      if (pod?.status.containerStatuses?.some(isRunningHelper) && pod.status.podIP) return pod;
+      const selector = `--field-selector=involvedObject.name=${job},reason=FailedCreate`;
+      const events = pod ? [] : await kubectl.list('events', selector).catch(unless('forbidden'));
+      const failure = events?.[0]?.message ?? (pod?.status.phase === 'Failed' && 'it failed');
+      if (failure) throw new CommandError(`the helper pod did not start: ${failure}`);
+      const node = silentNodeOf(pod);
+      if (node) boundAt ??= Date.now();
+      if (node && Date.now() - (boundAt as number) > KUBELET_SECONDS * 1000)
+        throw new CommandError(`the helper pod's node ${node} is not responding; try again`);
+      reason = whyWaiting(pod) ?? reason;
+      progress(reason);
+      return undefined;
+    });
+    if (pod === undefined) throw new CommandError(`the helper pod did not start: ${reason}`);
+    return pod;
+  }
+}
+
+const isRunningHelper = ({ name, state }: Json) => name === 'helper' && state.running;
+
+/** A pod's node, until its kubelet acknowledges the pod. The node may have just failed. */
+export const silentNodeOf = (pod: Json): string | undefined =>
+  pod?.status.startTime ? undefined : pod?.spec?.nodeName;
+
+/** Why a pod is unscheduled or a container can't start. */
+export function whyWaiting(pod: Json): string | undefined {
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
+  return [
+    ...conditions.filter(({ type }: Json) => type === 'PodScheduled'),
+    ...[...initContainerStatuses, ...containerStatuses].map(({ state }: Json) => state.waiting),
+  ].find((each) => each?.message)?.message;
+}
+
+/** A Job rather than a bare pod, because a Job can delete itself when it finishes. */
+export function helperJob(
+  release: Pick<InstalledRelease, 'name'>,
+  name: string,
+  { template, container, scratch, serves }: HelperPlan,
+): Json {
+  const { containers, initContainers = [], volumes = [], affinity, ...rest } = template.spec;
+  const { topologySpreadConstraints: _, readinessGates: __, ...spec } = rest;
+  const model = containers.find((each: Json) => each.name === container);
+  const { image, imagePullPolicy, env, envFrom, securityContext, resources = {} } = model;
+  const compute = ({ cpu, memory }: Json = {}) => ({ cpu, memory });
+  const helper = {
+    ...{ name: 'helper', image, imagePullPolicy, env, envFrom, securityContext },
+    command: ['sh', '-c', IDLE],
+    resources: { requests: compute(resources.requests), limits: compute(resources.limits) },
+    volumeMounts: [...model.volumeMounts, LEASE],
+  };
+  // Init containers may provide modules. Those with a restart policy are sidecars.
+  const before = serves ? initContainers.filter((each: Json) => !each.restartPolicy) : [];
+  const mounted = [helper, ...before].flatMap(({ volumeMounts = [] }: Json) => volumeMounts);
+  const volumeOf = (volume: string) =>
+    volumes.find((each: Json) => each.name === volume && volume !== scratch) ?? {
+      name: volume,
+      emptyDir: {},
+    };
+  // With a member's component label, Services and the PodDisruptionBudget would count it as one.
+  const labels = { ...template.metadata.labels, ...(serves && { [COMPONENT]: 'helper' }) };
+  const annotations = {
+    ...template.metadata.annotations,
+    'kubectl.kubernetes.io/default-container': 'helper',
+  };
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    // Omit the instance label, or Argo CD would claim and prune the Job.
+    metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT]: 'helper' } },
+    spec: {
+      backoffLimit: 0,
+      activeDeadlineSeconds: 86_400,
+      ttlSecondsAfterFinished: 30,
+      template: {
+        metadata: { labels: { ...labels, [HELPER_LABEL]: name }, annotations },
+        spec: {
+          ...spec,
+          affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
+          restartPolicy: 'Never',
+          terminationGracePeriodSeconds: 1,
+          initContainers: before,
+          containers: [helper],
+          volumes: [...new Set<string>(mounted.map((mount: Json) => mount.name))].map(volumeOf),
+        },
+      },
+    },
+  };
+}
+
+/**
+ * Allows only the members to connect to the helper, in each direction in which a policy restricts
+ * the members. That policy may be the user's. Adding an egress policy to members that have none
+ * would cut them off from each other. The Job owns the policies.
+ */
+function helperPolicies({ statefulSet }: InstalledRelease, job: Json, existing: Json[]): Json[] {
+  const restricted = existing
+    .filter(({ spec }) =>
+      selects(spec.podSelector ?? {}, statefulSet.spec.template.metadata.labels),
+    )
+    .flatMap(({ spec }) => spec.policyTypes);
+  const { name, uid, labels } = job.metadata;
+  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }];
+  const members = statefulSet.spec.selector;
+  const helper = { matchLabels: { [HELPER_LABEL]: name } };
+  const ports = [{ port: 6379, protocol: 'TCP' }];
+  const policy = (suffix: string, spec: object) => ({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: `${name}-${suffix}`, labels, ownerReferences },
+    spec,
+  });
+  return [
+    policy('in', {
+      podSelector: helper,
+      policyTypes: ['Ingress'],
+      ingress: [{ from: [{ podSelector: members }], ports }],
+    }),
+    policy('out', {
+      podSelector: members,
+      policyTypes: ['Egress'],
+      egress: [{ to: [{ podSelector: helper }], ports }],
+    }),
+  ].filter(({ spec }: Json) => restricted.includes(spec.policyTypes[0]));
+}

@@ -1,0 +1,123 @@
+import type { Writable } from 'node:stream';
+import { CommandError } from '../../command';
+import type { Json } from '../../kube/kubectl';
+import type { InstalledRelease } from '../../release/discovery';
+import type { Terminal } from '../../terminal';
+import type { Helper, Helpers } from './helper';
+import { explain } from './scripts';
+
+/** A file in the store, as `backup list --output json` prints it. */
+export interface StoredBackup {
+  /**
+   * The name for `restore` and `backup download`: the timestamp of this release's backups, or else
+   * the filename.
+   */
+  readonly id: string;
+  readonly file: string;
+  readonly bytes: number;
+  /** Whether this release created it, in this namespace and cluster. */
+  readonly own: boolean;
+  /** In ISO 8601. Like `keys`, undefined for a file that no release created. */
+  readonly time?: string;
+  readonly keys?: number;
+  /** Whether it has less than half the keys of the last good backup. */
+  readonly suspect: boolean;
+}
+
+/** See lib/backup/store.sh. */
+const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspect)?\.rdb$/;
+
+const LIST = `. /etc/redis/store.sh
+echo "$NAMESPACE.$RELEASE.$(cluster_id)"
+rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
+
+/** The cause in an error line of rclone, without its timestamp and the SDK's chain of wrappers. */
+export const causeIn = (line: string) =>
+  line
+    .replace(/^[\d/]{10} [\d:]{8} [A-Z]+ ?: /, '')
+    .replace(/^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/, 'HTTP $1 ')
+    .replace(/^.*(dial tcp|tls: )/, '$1');
+
+/** Whether an argument looks like a backup name. No release name has this form. */
+export const isBackupName = (word: string) => word === 'latest' || /\.|\dT\d/.test(word);
+
+/** @throws CommandError if the release has no backups set up */
+export async function backupCronJob(release: InstalledRelease, hint: string): Promise<Json> {
+  const cronJob = await release.kubectl.get('cronjobs.batch', `${release.name}-backup`);
+  if (cronJob === undefined)
+    throw new CommandError(`${release.name} has no backups set up; ${hint}`);
+  return cronJob;
+}
+
+/** A release's backup store, accessed through a pod with the backup CronJob's credentials. */
+export class Store {
+  private constructor(
+    private readonly release: InstalledRelease,
+    public readonly helper: Helper,
+    /** Newest first. */
+    public readonly backups: readonly StoredBackup[],
+  ) {}
+
+  public static open(
+    release: InstalledRelease,
+    cronJob: Json,
+    helpers: Helpers,
+    terminal: Terminal,
+  ): Promise<Store> {
+    return terminal.step('Reading the store', async (progress) => {
+      const { template } = cronJob.spec.jobTemplate.spec;
+      const plan = { template, container: 'upload', scratch: 'backup' };
+      const helper = await helpers.start(plan, progress);
+      const listing = await release.kubectl
+        .exec(helper.pod, ['sh', '-c', LIST], { container: 'helper', seconds: 300 })
+        .catch(explain((reason) => `cannot list the store: ${causeIn(reason)}`));
+      return new Store(release, helper, backupsIn(listing));
+    });
+  }
+
+  public async read({ file }: StoredBackup, output: Writable, signal?: AbortSignal): Promise<void> {
+    const command = ['sh', '-c', 'rclone cat "$STORE/$1"', 'sh', file];
+    await this.release.kubectl
+      .exec(this.helper.pod, command, { container: 'helper', output, signal, seconds: Infinity })
+      .catch(explain((reason) => `cannot read ${file} from the store: ${causeIn(reason)}`));
+  }
+}
+
+/** Parses the output of LIST. */
+export function backupsIn(listing: string): StoredBackup[] {
+  const [series, ...lines] = listing.trim().split('\n');
+  return lines
+    .flatMap((line): StoredBackup[] => {
+      const [, bytes, file] = /^(\d+);(.+\.rdb)$/.exec(line) ?? [];
+      if (file === undefined) return [];
+      const [, owner, id, hour, minute, second, keys, suspect] = NAME.exec(file) ?? [];
+      const own = owner === series;
+      const made = id && { time: `${hour}:${minute}:${second}`, keys: Number(keys) };
+      return [
+        { id: own ? id : file, file, bytes: Number(bytes), own, ...made, suspect: !!suspect },
+      ];
+    })
+    .sort((one, other) => (other.time ?? '').localeCompare(one.time ?? ''));
+}
+
+/** @throws CommandError if there is no such backup, or `latest` could be the wrong data */
+export function chooseBackup(backups: readonly StoredBackup[], wanted: string): StoredBackup {
+  const own = backups.filter((each) => each.own);
+  const found =
+    wanted === 'latest' ? own[0] : backups.find(({ id, file }) => wanted === id || wanted === file);
+  if (found === undefined)
+    throw new CommandError(
+      wanted === 'latest'
+        ? 'the store has no backup of this release from this cluster; backup list --all shows the others'
+        : `the store has no backup ${wanted}; see backup list`,
+    );
+  if (wanted === 'latest' && found.suspect) {
+    const good = own.find(({ suspect }) => !suspect);
+    const before = good ? `${good.id} (${good.keys} keys, before the loss) or ` : '';
+    throw new CommandError(
+      `the latest backup has lost most keys; specify ${before}${found.id} (${found.keys} keys)`,
+      2,
+    );
+  }
+  return found;
+}

@@ -1,0 +1,105 @@
+import type { Json } from '../../kube/kubectl';
+
+// What must not leave the cluster: passwords, and the keys and values in the database.
+
+const MASK = '[redacted]';
+
+const MEMBER_CONTAINERS = /^(redis|sentinel|(sentinel-)?exporter)$/;
+const OTHER_CONTAINERS = /^(haproxy|verification|backup|upload|download|restore|copy)$/;
+
+/**
+ * Whether a container of a pod or workload is the library's. Any other is the user's, and its spec
+ * and log may contain anything. A sidecar of a member may have the name of a Job's container.
+ */
+export function isOwnContainer(name: string, { metadata }: Json): boolean {
+  const component = metadata?.labels?.['app.kubernetes.io/component'];
+  const isJobOrProxy = /^(proxy|verification|backup|restore|copy)$/.test(component);
+  return (isJobOrProxy ? OTHER_CONTAINERS : MEMBER_CONTAINERS).test(name);
+}
+
+/** The parts of a crash report with commands, keys, memory or configuration. */
+const CRASH_DATA =
+  /^------ (\w+ CLIENT INFO|REGISTERS|DUMPING CODE|CONFIG DEBUG)[\s\S]*?(?=^------ |^=== \w+ BUG REPORT END|$(?![\s\S]))/gm;
+
+/** Log lines in which a server quotes a command or a key. */
+const QUOTED_DATA =
+  /(argv\[\d+\]:|Query buffer during protocol error:|qbuf initial bytes:|Latest backlog is:|unknown command|after processing the command|\b(?:key|stream)(?= ['"])).*/gi;
+
+/** The exporter's debug lines, as text or JSON. They show its options, commands and replies. */
+const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
+
+/** The copy Job's list of keys that differ. A termination message may lack the line's beginning. */
+const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
+
+/** Masks the values of the release's Secrets in any text, and whatever looks like a credential. */
+export class Redaction {
+  private readonly forms: string[];
+
+  public constructor(secretValues: readonly string[]) {
+    const lines = secretValues.flatMap((value) => value.split('\n')).map((line) => line.trim());
+    this.forms = lines
+      .filter((line) => line.length >= 4)
+      .flatMap((line) => [
+        line,
+        JSON.stringify(line).slice(1, -1),
+        encodeURIComponent(line),
+        Buffer.from(line).toString('base64').replaceAll('=', ''),
+      ])
+      .sort((one, other) => other.length - one.length);
+  }
+
+  public text(text: string): string {
+    return this.forms
+      .reduce((each, form) => each.replaceAll(form, MASK), text)
+      .replaceAll(/(?<=:\/\/)[^\s/@]+@/g, `${MASK}@`)
+      .replaceAll(
+        /^((?:>>> ')?(?:[\w.-]*(?:pass|password|auth|secret|token)|rename-command \S+|loadmodule \S+)) \S.*/gm,
+        `$1 ${MASK}`,
+      );
+  }
+
+  public log(text: string): string {
+    return this.text(
+      text
+        .replaceAll(CRASH_DATA, `${MASK}\n`)
+        .replaceAll(DIFFERENT_KEYS, `DIFFERENT keys: ${MASK}`)
+        .replaceAll(EXPORTER_DEBUG, `$1 ${MASK}`)
+        .replaceAll(QUOTED_DATA, `$1 ${MASK}`),
+    );
+  }
+
+  /** Returns a redacted copy of any JSON value. */
+  public value(value: Json): Json {
+    return JSON.parse(JSON.stringify(value), (key, each) => {
+      if (key === 'managedFields') return undefined;
+      if (key === 'annotations')
+        return Object.fromEntries(Object.keys(each).map((name) => [name, MASK]));
+      if (/^(initC|ephemeralC|c)ontainers$/.test(key))
+        return each.map((one: Json) => containerOf(one, value));
+      if (/^(initC|c)ontainerStatuses$/.test(key))
+        return each.map((one: Json) => statusOf(one, value));
+      if (key === 'message' && typeof each === 'string') return this.log(each);
+      return typeof each === 'string' ? this.text(each) : each;
+    });
+  }
+}
+
+function containerOf(container: Json, owner: Json): Json {
+  const { name, image, resources, volumeMounts, env, args } = container;
+  if (!isOwnContainer(name, owner)) return { name, image, resources, volumeMounts };
+  // Users add variables to the library's containers too.
+  const isHarmless = ({ name, value }: Json) =>
+    value === undefined || /^(MEMBERS|RELEASE|NAMESPACE|BACKUP|RETENTION|\w+_SECONDS)$/.test(name);
+  // The exporter's arguments are the user's, and may have passwords and keys.
+  const flagOf = (arg: string) => (arg.startsWith('-') ? arg.replace(/=.*/s, `=${MASK}`) : MASK);
+  return {
+    ...container,
+    args: name === 'exporter' ? args?.map(flagOf) : args,
+    env: env?.map((each: Json) => (isHarmless(each) ? each : { ...each, value: MASK })),
+  };
+}
+
+function statusOf(status: Json, owner: Json): Json {
+  const { name, ready, restartCount } = status;
+  return isOwnContainer(name, owner) ? status : { name, ready, restartCount };
+}

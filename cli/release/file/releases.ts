@@ -1,0 +1,155 @@
+import { ApiObject, App, Chart } from 'cdk8s';
+import { Redis, type RedisProps } from '../../../lib';
+import { type Refusal, refusalParts, refuse } from '../../../lib/internal';
+import { documentsOf, type Fault, type YamlDocument } from './documents';
+import { inYaml } from './notation';
+import { filePath, withFactories } from './paths';
+import { isMap, type PlainMap } from './plain';
+import { stepsOf } from './positions';
+import { MOST_REFUSALS, Reader } from './values';
+
+/** A release, as described by one YAML document. */
+export interface FileRelease {
+  /** The namespace. Without one, `kubectl apply` chooses it. */
+  readonly namespace?: string;
+  /** The props, as a TypeScript app would pass them. */
+  readonly props: RedisProps;
+  /** The construct. */
+  readonly redis: Redis;
+}
+
+/** An error at a position in a YAML file. */
+export interface Problem extends Fault {
+  readonly file: string;
+}
+
+/** Errors in YAML files. The message has one line for each: file, line, column and text. */
+export class YamlFileError extends Error {
+  public constructor(public readonly problems: readonly Problem[]) {
+    super(
+      problems
+        .map(({ file, line, column, text }) => `${file}:${line}:${column}: ${text}`)
+        .join('\n'),
+    );
+  }
+}
+
+/**
+ * The releases of a YAML file, one for each document.
+ *
+ * @param text the content of the file
+ * @param file the name of the file, for messages
+ * @param app the app that the releases become part of
+ * @throws YamlFileError with what is wrong with each field, or else with each release
+ */
+export function readReleases(text: string, file: string, app: App = new App()): FileRelease[] {
+  const faults: Fault[] = [];
+  const releases: FileRelease[] = [];
+  for (const document of documentsOf(text)) {
+    if (faults.length >= MOST_REFUSALS) break;
+    if (document.fault) {
+      faults.push(document.fault);
+      continue;
+    }
+    const reader = new Reader();
+    const fields = reader.attempt(() => reader.release(checkIsRelease(document.content)));
+    if (fields && reader.refusals.length === 0) releases.push(...build(app, fields, reader));
+    faults.push(...reader.refusals.map((refusal) => faultOf(refusal, document, reader)));
+  }
+  faults.sort((one, other) => one.line - other.line || one.column - other.column);
+  if (faults.length > 0) throw new YamlFileError(faults.map((fault) => ({ file, ...fault })));
+  return releases;
+}
+
+function faultOf(refusal: Refusal, document: YamlDocument, { factories }: Reader): Fault {
+  const { path, isSet } = filePath(refusal.prop, document.content, factories);
+  const { where, what } = refusalParts({ ...refusal, prop: path });
+  const subject = path === '' ? 'the release' : `${where}${isSet ? '' : ' (not set)'}`;
+  const text = `${subject}: ${withFactories(inYaml(what), factories)}`;
+  // A key can contain newlines and terminal escape sequences.
+  return { ...document.positionOf(path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
+}
+
+function checkIsRelease(content: unknown): PlainMap {
+  if (isMap(content) && !('apiVersion' in content && 'kind' in content)) return content;
+  const allowed = 'a map with the fields of a release';
+  return refuse(
+    isMap(content)
+      ? {
+          prop: 'kind',
+          reason: 'a Kubernetes object, not a release',
+          got: content.kind,
+          allowed,
+          fix: 'apply this object with kubectl, and remove it from this file',
+        }
+      : {
+          prop: '',
+          reason: 'must be a map',
+          // It may be a redis.conf.
+          sensitive: true,
+          allowed,
+          fix: "begin with 'name: redis', and separate releases with ---",
+        },
+  );
+}
+
+/**
+ * Builds a release, or records why it cannot. The library stops at its first refusal, so retry
+ * without each rejected directive to report them all: users paste entire redis.conf files.
+ */
+function build(app: App, fields: PlainMap, reader: Reader): FileRelease[] {
+  const release = reader.attempt(() => newRelease(app, fields));
+  if (release !== undefined) return [release];
+  let rest = withoutDirective(fields, reader.refusals[0]);
+  while (rest !== undefined) {
+    const [remaining, earlier] = [rest, reader.refusals.length];
+    reader.attempt(() => newRelease(new App(), remaining));
+    rest = withoutDirective(remaining, reader.refusals[earlier]);
+    // Any other refusal may just be a side effect of the removed directives.
+    if (rest === undefined) reader.refusals.length = earlier;
+  }
+  return [];
+}
+
+/** The fields without the rejected directive; undefined if the refusal is not about a directive. */
+function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undefined {
+  const [prop, key] = stepsOf(refusal?.prop ?? '');
+  const directives = /^(redis|sentinel)Config$/.test(prop) ? fields[prop] : undefined;
+  if (!isMap(directives) || !Object.hasOwn(directives, key)) return undefined;
+  const others = Object.entries(directives).filter(([other]) => other !== key);
+  return { ...fields, [prop]: Object.fromEntries(others) };
+}
+
+function newRelease(app: App, fields: PlainMap): FileRelease {
+  const { namespace, ...props } = fields as RedisProps & { readonly namespace?: string };
+  const chart = new Chart(app, `release ${app.node.children.length}`, { namespace });
+  const redis = new Redis(chart, 'redis', props);
+  checkNamesAreFree(app, redis);
+  return { namespace, props, redis };
+}
+
+/** The release that owns each of an app's objects. */
+const owners = new WeakMap<App, Map<string, Redis>>();
+
+/** `redis` with a proxy has a Service `redis-master`, and so has a release `redis-master`. */
+function checkNamesAreFree(app: App, redis: Redis): void {
+  const taken = owners.get(app) ?? new Map<string, Redis>();
+  owners.set(app, taken);
+  for (const object of redis.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]) {
+    const identity = [object.kind, object.metadata.namespace, object.name].join(' ');
+    const other = taken.get(identity)?.name;
+    taken.set(identity, redis);
+    if (other === undefined) continue;
+    refuse({
+      prop: 'name',
+      reason:
+        other === redis.name
+          ? 'another release in this namespace has this name, and one would overwrite the other'
+          : `the release ${other} also has a ${object.kind} ${object.name}, and one would ` +
+            'overwrite the other',
+      got: redis.name,
+      allowed: 'releases whose objects have different names',
+      fix: 'give one of them another name or namespace',
+    });
+  }
+}

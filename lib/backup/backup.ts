@@ -1,0 +1,76 @@
+import { cronSchedule, envFromField, refuse, wholeNumber } from '../core';
+import type { Release } from '../server';
+import { DATA_VOLUME } from '../server';
+import { type JobManifests, type JobSettings, jobManifests } from './job';
+import type { BackupProps } from './job-props';
+import { type BackupStore, checkUrl } from './store';
+import { type Dataset, rclone, storeJob } from './store-job';
+
+const TRIES = 3;
+
+/**
+ * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
+ * plus 2 per GiB of the memory limit.
+ */
+const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryLimit / 2 ** 30);
+
+/**
+ * Builds the backup CronJob.
+ *
+ * @throws if a prop is invalid
+ */
+export function resolveBackup(
+  release: Release,
+  inputs: JobSettings,
+  props: BackupProps,
+  dataset: Dataset,
+): JobManifests {
+  const { schedule: cron, to, retention = 14, pushgateway } = props;
+  const schedule = cronSchedule(
+    'backup.schedule',
+    typeof cron === 'string' ? cron : cron.expressionString,
+  );
+  if (pushgateway !== undefined)
+    checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
+  checkNotOwnVolume(release, to);
+  const deadline = deadlineSeconds(dataset.memoryLimit);
+  return jobManifests(release, inputs, {
+    ...storeJob(release, 'backup', inputs, props, to, dataset),
+    env: [
+      { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
+      ...(release.follows === 'standby' ? [{ name: 'STANDBY', value: 'yes' }] : []),
+    ],
+    schedule,
+    files: ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'],
+    spec: { backoffLimit: TRIES - 1, activeDeadlineSeconds: deadline },
+    after: [
+      rclone(release, inputs, 'backup', to, props, [
+        {
+          name: 'RETENTION',
+          value: String(
+            wholeNumber('backup.retention', retention, {
+              minimum: 1,
+              below: 'no backup would be kept',
+            }),
+          ),
+        },
+        envFromField('NAMESPACE', 'metadata.namespace'),
+        { name: 'RELEASE', value: release.name },
+        envFromField('POD_NAME', 'metadata.name'),
+        ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
+      ]),
+    ],
+  });
+}
+
+function checkNotOwnVolume({ name }: Release, { _settings: { volumes } }: BackupStore): void {
+  const claim = volumes[0]?.persistentVolumeClaim?.claimName;
+  if (claim?.replace(/\d+$/, '') !== `${DATA_VOLUME}-${name}-`) return;
+  refuse({
+    prop: 'backup.to',
+    reason: "this is a member's PVC, so the backups would be deleted with the data",
+    got: claim,
+    allowed: 'a PVC that no member uses',
+    fix: 'create a separate PVC for the backups',
+  });
+}

@@ -1,0 +1,155 @@
+import type { Cron, Size } from 'cdk8s';
+import type { SecretKeyReference } from '../core';
+import type { ExternalRedis } from '../sentinel/external-source';
+import type { RedisContainerResources } from '../server';
+import type { BackupStore } from './store';
+
+/** Settings that the `backup`, `restore`, `copy` and `verification` Jobs have in common. */
+export interface RedisJobProps {
+  /**
+   * Resource requests and limits for the Job's main container.
+   *
+   * | Job | Default CPU request | Default memory request | Default memory limit |
+   * |---|---|---|---|
+   * | `backup`, `restore` | 100m | same as the default limit | same as the `redis` container's limit |
+   * | `copy` | 100m | 64Mi | 512Mi |
+   * | `verification` | 50m | 32Mi | 128Mi |
+   *
+   * @default - depends on the Job, as the table of Jobs shows
+   * @constraint for `backup` and `restore`, a memory limit of at least the `redis` container's
+   * memory limit
+   */
+  readonly resources?: RedisContainerResources;
+
+  /**
+   * The name of an existing ServiceAccount for the Job's pods, for example one with an IAM role.
+   *
+   * @default - `pod.serviceAccountName`
+   */
+  readonly serviceAccountName?: string;
+}
+
+/** An ephemeral PVC that is created and deleted with each of the Job's pods. */
+export interface ScratchVolumeProps {
+  /**
+   * The volume size, as a Kubernetes quantity.
+   *
+   * @constraint at least the Redis memory limit
+   * @example '8Gi'
+   */
+  readonly size: Size | string;
+
+  /**
+   * The volume's storage class.
+   *
+   * @default - the cluster's default storage class
+   */
+  readonly storageClassName?: string;
+}
+
+/** Settings for the smoke test Job. */
+export interface VerificationProps extends RedisJobProps {
+  /**
+   * Annotations for the Job, such as a deployment hook: `argocd.argoproj.io/hook: PostSync`.
+   *
+   * @default - only the release's annotations
+   */
+  readonly annotations?: { [key: string]: string };
+}
+
+/** Settings for the Job that copies another server's keys into the release. */
+export interface CopyProps extends RedisJobProps {
+  /** The source server. The Job only reads from it. */
+  readonly from: ExternalRedis;
+
+  /**
+   * The CA certificate for verifying a source that uses TLS. The Job accepts every certificate from
+   * this CA, whatever its hostnames, because redis-cli and valkey-cli cannot verify hostnames.
+   *
+   * @default - the CAs that the engine image trusts
+   */
+  readonly caSecret?: SecretKeyReference;
+}
+
+/** Settings that the `backup` and `restore` Jobs have in common. */
+export interface StoreClientProps extends RedisJobProps {
+  /**
+   * The image of rclone, the tool that uploads and downloads backups.
+   *
+   * @default 'docker.io/rclone/rclone:1.75.2'
+   */
+  readonly image?: string;
+
+  /**
+   * Resource requests and limits for the rclone container.
+   *
+   * @default - a CPU request of 50m, a memory request of 64Mi, and a memory limit of 256Mi
+   */
+  readonly rcloneResources?: RedisContainerResources;
+
+  /**
+   * The volume that holds the RDB file while the Job runs.
+   *
+   * @default - an emptyDir on the node's disk
+   * @see https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/#generic-ephemeral-volumes
+   */
+  readonly scratchVolume?: ScratchVolumeProps;
+}
+
+/** Settings for scheduled backups. */
+export interface BackupProps extends StoreClientProps {
+  /**
+   * The backup schedule in cron syntax, in UTC. For example, `0 2 * * *` runs daily at 02:00.
+   *
+   * @see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
+   */
+  readonly schedule: Cron | string;
+
+  /** The bucket or PVC to upload backups to. */
+  readonly to: BackupStore;
+
+  /**
+   * The number of this release's backups to keep. If the number of keys drops by more than half,
+   * the backups from before the drop are also kept.
+   *
+   * @default 14
+   * @constraint at least 1
+   */
+  readonly retention?: number;
+
+  /**
+   * The URL of a Prometheus Pushgateway that receives each backup's key count, size and duration:
+   * `http://pushgateway.monitoring:9091`.
+   *
+   * @default - none
+   */
+  readonly pushgateway?: string;
+}
+
+/** Settings for restoring a backup into a new release. */
+export interface RestoreProps extends StoreClientProps {
+  /** The bucket or PVC to download the backup from. */
+  readonly from: BackupStore;
+
+  /**
+   * The backup's filename, or `latest` for the newest backup made in this cluster. To restore a
+   * backup from another Kubernetes cluster, give its filename.
+   *
+   * @default 'latest'
+   */
+  readonly backup?: string;
+
+  /**
+   * The namespace of the release whose latest backup is restored.
+   *
+   * @default - this release's namespace
+   */
+  readonly namespace?: string;
+
+  /**
+   * The name of the release whose latest backup is restored.
+   *
+   * @default - this release's name
+   */
+  readonly release?: string;
+}

@@ -1,0 +1,211 @@
+import type { ApiObjectProps } from 'cdk8s';
+import { k8s, objectName, refuse, type StringMap, textFile, UNCHANGED_BY_FLUX } from '../core';
+import { type JobReach, jobNetworkPolicy, type NetworkSettings } from '../network';
+import { LIBRARY_FILES } from '../sentinel/scripts';
+import type { Release } from '../server';
+import {
+  CONFIG_MOUNT,
+  containerSecurityContext,
+  identityEnv,
+  PASSWORD_MOUNT,
+  type PlacementSettings,
+  type PodSettings,
+  passwordVolume,
+  podSpec,
+  type ResourceDefaults,
+  requirements,
+  SCRIPTS_PATH,
+  type SecuritySettings,
+} from '../server';
+import type { RedisJobProps } from './job-props';
+
+/** The Jobs that a release can have. Each is both a prop name and a label value. */
+export const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
+
+/** The manifests of one Job. */
+export interface JobManifests {
+  readonly configMap: ApiObjectProps;
+  readonly networkPolicy?: ApiObjectProps;
+  /** The Job, or the CronJob if it has a schedule. */
+  readonly job: ApiObjectProps;
+}
+
+/** What the Jobs share with the members. */
+export interface JobSettings {
+  readonly pod: PodSettings;
+  readonly placement: PlacementSettings;
+  readonly network: NetworkSettings;
+  readonly security: SecuritySettings;
+  /** The members' files, some of which the Jobs use too. */
+  readonly files: StringMap;
+}
+
+/** What differs between the Jobs. */
+export interface JobTemplate {
+  readonly component: (typeof JOB_COMPONENTS)[number];
+  /** What the user has set. */
+  readonly props: RedisJobProps;
+  /** Its files in this folder. The first is the script that it runs. */
+  readonly files: string[];
+  /**
+   * The members' files that it needs, beyond those that every Job gets.
+   *
+   * @default - none
+   */
+  readonly memberFiles?: string[];
+  /**
+   * The cron schedule.
+   *
+   * @default - once, when it is applied
+   */
+  readonly schedule?: string;
+  /**
+   * Containers that run before and after the script.
+   *
+   * @default - none
+   */
+  readonly before?: k8s.Container[];
+  readonly after?: k8s.Container[];
+  /** Annotations of the Job itself. */
+  readonly annotations?: StringMap;
+  readonly podAnnotations?: StringMap;
+  readonly spec: Omit<k8s.JobSpec, 'template'>;
+  readonly env: k8s.EnvVar[];
+  readonly resources: ResourceDefaults;
+  /** Additional volumes and their mounts. */
+  readonly volumes?: k8s.Volume[];
+  readonly mounts?: k8s.VolumeMount[];
+  /** What it connects to. */
+  readonly reach: JobReach;
+}
+
+/**
+ * Builds the manifests for a Job, which authenticates as the release's internal user.
+ *
+ * @throws if the release name is too long for the Job, or one of its props is invalid
+ */
+export function jobManifests(
+  release: Release,
+  inputs: JobSettings,
+  plan: JobTemplate,
+): JobManifests {
+  const name = jobName(release, plan);
+  const podLabels = release.componentLabels(plan.component);
+  const base = release.metadata(name);
+  const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
+  const shared = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
+    file,
+    inputs.files[file],
+  ]);
+  const data = Object.fromEntries([
+    ...shared,
+    ...[...plan.files, 'job.sh'].map((file) => [file, textFile('backup', file)]),
+  ]);
+  const configMap = k8s.KubeConfigMap.manifest({
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
+    data,
+  });
+  const networkPolicy = jobNetworkPolicy(release, inputs.network, metadata, podLabels, plan.reach);
+  const template = {
+    metadata: {
+      labels: { ...metadata.labels, ...inputs.pod.labels },
+      annotations: unlessEmpty({ ...plan.podAnnotations, ...inputs.pod.annotations }),
+    },
+    spec: jobPod(release, name, inputs, plan),
+  };
+  const annotations = unlessEmpty({ ...metadata.annotations, ...plan.annotations });
+  const job = k8s.KubeJob.manifest({
+    metadata: { ...metadata, annotations },
+    spec: { ...plan.spec, template },
+  });
+  if (plan.schedule === undefined) return { configMap, networkPolicy, job };
+  const spec = {
+    schedule: plan.schedule,
+    timeZone: 'Etc/UTC',
+    concurrencyPolicy: 'Forbid',
+    jobTemplate: { spec: job.spec },
+  };
+  return { configMap, networkPolicy, job: { ...job, kind: 'CronJob', spec } };
+}
+
+const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);
+
+const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
+
+function jobPod(
+  release: Release,
+  configMap: string,
+  inputs: JobSettings,
+  plan: JobTemplate,
+): k8s.PodSpec {
+  const { credentials, encryption } = inputs.security;
+  const password =
+    credentials.itself && passwordVolume([{ user: 'default', secret: credentials.itself }]);
+  const script: k8s.Container = {
+    name: plan.component,
+    image: release.image,
+    imagePullPolicy: inputs.pod.imagePullPolicy,
+    command: ['sh', `${SCRIPTS_PATH}/${plan.files[0]}`],
+    env: [...identityEnv(release), ...plan.env],
+    resources: requirements(
+      `${plan.component}.resources`,
+      plan.resources,
+      plan.props.resources ?? {},
+    ),
+    securityContext: containerSecurityContext(),
+    volumeMounts: [
+      CONFIG_MOUNT,
+      RUN_MOUNT,
+      ...(password ? [PASSWORD_MOUNT] : []),
+      ...(encryption.mount ? [encryption.mount] : []),
+      ...(plan.mounts ?? []),
+    ],
+  };
+  const { before = [], after = [] } = plan;
+  const account = plan.props.serviceAccountName;
+  const { nodeSelector, tolerations, priorityClassName } = inputs.placement;
+  // `status` reads the termination message to explain a failed container.
+  const inOrder = [...before, script, ...after].map((each) => ({
+    ...each,
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+  }));
+  return podSpec(inputs.pod, {
+    restartPolicy: 'Never',
+    nodeSelector,
+    tolerations,
+    priorityClassName,
+    serviceAccountName:
+      account === undefined
+        ? inputs.pod.serviceAccountName
+        : objectName(`${plan.component}.serviceAccountName`, account),
+    // All but the last are init containers, so they run in sequence.
+    initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,
+    containers: inOrder.slice(-1),
+    volumes: [
+      { name: CONFIG_MOUNT.name, configMap: { name: configMap } },
+      {
+        name: RUN_MOUNT.name,
+        emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') },
+      },
+      ...(password ? [password] : []),
+      ...(encryption.part.volumes ?? []),
+      ...(plan.volumes ?? []),
+    ],
+  });
+}
+
+/**
+ * The Job's name. Kubernetes uses it as a label value, limited to 63 characters, and a CronJob
+ * appends 11.
+ */
+function jobName({ name }: Release, { component, schedule }: JobTemplate): string {
+  const maximum = (schedule === undefined ? 62 : 51) - component.length;
+  if (name.length <= maximum) return `${name}-${component}`;
+  return refuse({
+    prop: 'name',
+    reason: `the Job name ${name}-${component} is too long for Kubernetes`,
+    got: name,
+    allowed: `at most ${maximum} characters with a ${component}`,
+    fix: `set a shorter name, or leave the ${component} out`,
+  });
+}

@@ -1,0 +1,249 @@
+import {
+  checkType,
+  envFromSecret,
+  hasToken,
+  type INamedSecret,
+  type k8s,
+  objectName,
+  refuse,
+  resolveSecretKey,
+  type SecretKeyReference,
+  secretName,
+} from '../core';
+
+/** A PVC in the release's namespace. Compatible with a cdk8s-plus `PersistentVolumeClaim`. */
+export interface INamedClaim {
+  /** The name of the PersistentVolumeClaim. */
+  readonly name: string;
+}
+
+/** A bucket in Amazon S3 or an S3-compatible store. Jobs that use it are allowed all egress. */
+export interface S3Props {
+  /** The bucket name. */
+  readonly bucket: string;
+
+  /**
+   * The key prefix within the bucket: `redis/shop`.
+   *
+   * @default - none
+   */
+  readonly prefix?: string;
+
+  /**
+   * The endpoint URL: `https://minio.example.com`.
+   *
+   * @default - Amazon S3
+   */
+  readonly endpoint?: string;
+
+  /**
+   * The bucket's region: `eu-west-1`.
+   *
+   * @default - the endpoint's default region
+   */
+  readonly region?: string;
+
+  /**
+   * The Secret with static credentials in the keys `access-key-id` and `secret-access-key`.
+   *
+   * @default - no static credentials: the Job uses its ServiceAccount's identityEnv, through IRSA, EKS
+   * Pod Identity or `roleArn`
+   */
+  readonly secret?: INamedSecret | string;
+
+  /**
+   * The ARN of an IAM role that the Job assumes with its ServiceAccount token. Use it where no
+   * webhook injects credentials: on GKE, AKS or any cluster whose OIDC issuer the role trusts.
+   *
+   * @default - none
+   * @constraint only without `secret`
+   */
+  readonly roleArn?: string;
+
+  /**
+   * The CA certificate for verifying the endpoint.
+   *
+   * @default - the CAs that the rclone image trusts
+   */
+  readonly caSecret?: SecretKeyReference;
+}
+
+/** The endpoint's CA certificate. */
+const AUTHORITY: k8s.VolumeMount = {
+  name: 'authority',
+  mountPath: '/run/secrets/authority',
+  readOnly: true,
+};
+
+/** How the rclone containers access a store. */
+export interface StoreSettings {
+  /** Whether rclone authenticates as the pod's ServiceAccount. */
+  readonly usesPodIdentity?: boolean;
+  /** Whether the store is a mounted volume, which needs no network access. */
+  readonly isVolume?: boolean;
+  readonly env: k8s.EnvVar[];
+  readonly volumes: k8s.Volume[];
+  readonly mounts: k8s.VolumeMount[];
+}
+
+/** A storage location for backups: an S3 bucket or a PVC. */
+export class BackupStore {
+  /**
+   * Stores backups in Amazon S3 or an S3-compatible store.
+   *
+   * @throws if the bucket, the prefix, the endpoint, the Secret or the role is invalid
+   * @example
+   * BackupStore.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' });
+   */
+  public static s3(props: S3Props): BackupStore {
+    checkType('S3Props', 'store', props);
+    const { bucket, prefix = '', endpoint, region, caSecret } = props;
+    const authority = caSecret && resolveSecretKey('store.caSecret', caSecret);
+    check(
+      'store.bucket',
+      bucket,
+      /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
+      '3 to 63 lowercase letters, digits, dots and dashes',
+      'backups',
+    );
+    check(
+      'store.prefix',
+      prefix,
+      /^(?!(.*\/)?\.\.?(\/|$))([\w.-]+(\/[\w.-]+)*)?$/,
+      'names of letters, digits and . - _, with / between them, but not . or ..',
+      'redis/shop',
+    );
+    if (region !== undefined)
+      check('store.region', region, /^\w[\w.-]*$/, 'letters, digits and . - _', 'eu-west-1');
+    if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
+    if (authority && endpoint?.startsWith('http://'))
+      refuse({
+        prop: 'store.endpoint',
+        reason: 'the endpoint does not use TLS, so caSecret would have no effect',
+        got: endpoint,
+        allowed: 'an https:// endpoint with caSecret',
+        fix: 'use https://, or remove caSecret',
+      });
+    const login = s3Login(props);
+    const ca = authority && {
+      name: AUTHORITY.name,
+      secret: { secretName: authority.name, items: [{ key: authority.key, path: 'ca.crt' }] },
+    };
+    return new BackupStore(props, {
+      usesPodIdentity: props.secret === undefined,
+      env: [
+        { name: 'STORE', value: `store:${bucket}${prefix && `/${prefix}`}` },
+        variable('TYPE', 's3'),
+        variable('PROVIDER', endpoint === undefined ? 'AWS' : 'Other'),
+        ...(endpoint === undefined ? [] : [variable('ENDPOINT', endpoint)]),
+        ...(region === undefined ? [] : [variable('REGION', region)]),
+        variable('NO_CHECK_BUCKET', 'true'),
+        ...login.env,
+        ...(authority ? [{ name: 'RCLONE_CA_CERT', value: `${AUTHORITY.mountPath}/ca.crt` }] : []),
+      ],
+      volumes: [...login.volumes, ...(ca ? [ca] : [])],
+      mounts: [...login.mounts, ...(ca ? [AUTHORITY] : [])],
+    });
+  }
+
+  /**
+   * Stores backups on an existing PVC, separate from the members' data volumes.
+   *
+   * @param claim the PersistentVolumeClaim, or its name
+   * @throws if the name is invalid
+   * @example
+   * BackupStore.volume('redis-backups');
+   */
+  public static volume(claim: INamedClaim | string): BackupStore {
+    checkType('Claim', 'store.claim', claim);
+    const claimName = objectName('store.claim', typeof claim === 'string' ? claim : claim.name);
+    return new BackupStore(
+      { claim },
+      {
+        isVolume: true,
+        env: [{ name: 'STORE', value: '/store' }],
+        volumes: [{ name: 'store', persistentVolumeClaim: { claimName } }],
+        mounts: [{ name: 'store', mountPath: '/store' }],
+      },
+    );
+  }
+
+  private constructor(
+    /** @internal */
+    public readonly _given: object,
+    /** @internal */
+    public readonly _settings: StoreSettings,
+  ) {}
+}
+
+/** rclone reads the `store` remote's settings from these environment variables. */
+const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
+
+/** rclone's credentials: from a Secret, or from the AWS SDK's default credential chain. */
+function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSettings {
+  if (secret !== undefined && roleArn !== undefined)
+    refuse({
+      prop: 'store.roleArn',
+      reason: "the Secret's static keys would be used instead",
+      got: roleArn,
+      allowed: 'either secret or roleArn',
+      fix: 'leave secret out',
+    });
+  if (secret !== undefined) {
+    const name = secretName('store.secret', secret);
+    const env = [
+      envFromSecret('RCLONE_CONFIG_STORE_ACCESS_KEY_ID', name, 'access-key-id'),
+      envFromSecret('RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY', name, 'secret-access-key'),
+    ];
+    return { env, volumes: [], mounts: [] };
+  }
+  const fromEnvironment = variable('ENV_AUTH', 'true');
+  if (roleArn === undefined) return { env: [fromEnvironment], volumes: [], mounts: [] };
+  check(
+    'store.roleArn',
+    roleArn,
+    /^arn:[\w-]+:iam::\w*:role\/[\w+=,.@/-]+$/,
+    'the ARN of an IAM role',
+    'arn:aws:iam::111122223333:role/redis-backup',
+  );
+  const mount = { name: 'token', mountPath: '/run/secrets/token', readOnly: true };
+  const serviceAccountToken = { audience: 'sts.amazonaws.com', path: 'token' };
+  return {
+    env: [
+      fromEnvironment,
+      { name: 'AWS_ROLE_ARN', value: roleArn },
+      { name: 'AWS_WEB_IDENTITY_TOKEN_FILE', value: `${mount.mountPath}/token` },
+      { name: 'AWS_REGION', value: region }, // the SDK finds STS by it
+    ],
+    volumes: [{ name: mount.name, projected: { sources: [{ serviceAccountToken }] } }],
+    mounts: [mount],
+  };
+}
+
+/** Requires an HTTP or HTTPS URL without a path. */
+export function checkUrl(prop: string, url: string, example: string): void {
+  check(
+    prop,
+    url,
+    /^https?:\/\/[\w.:[\]-]+$/,
+    'an http:// or https:// URL without a path',
+    example,
+  );
+}
+
+function check(
+  prop: string,
+  value: string,
+  pattern: RegExp,
+  allowed: string,
+  example: string,
+): void {
+  if (pattern.test(value) || hasToken(value)) return;
+  refuse({
+    prop,
+    reason: 'the Job would not find it',
+    got: value,
+    allowed,
+    fix: `write it like '${example}'`,
+  });
+}

@@ -1,0 +1,61 @@
+import { type k8s, userAnnotations } from '../core';
+import type { MetricsSettings } from '../metrics';
+import type { ProxySettings } from '../sentinel/proxy';
+import type { Release } from '../server';
+import { addressOf } from '../server';
+import { type JobManifests, type JobSettings, jobManifests } from './job';
+import type { VerificationProps } from './job-props';
+
+/**
+ * The Job that verifies a release.
+ *
+ * @throws if a prop is invalid
+ */
+export function resolveVerification(
+  release: Release,
+  inputs: JobSettings,
+  props: VerificationProps,
+  metrics: MetricsSettings,
+  proxy: ProxySettings | undefined,
+): JobManifests {
+  return jobManifests(release, inputs, {
+    component: 'verification',
+    props,
+    files: ['verify.sh'],
+    annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
+    // A retry would hide the first failure.
+    spec: { backoffLimit: 0 },
+    env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],
+    resources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
+    reach: {
+      memberPorts: [...release.ports, ...metrics.ports],
+      proxyPorts: proxy && [proxy.masterPort, proxy.replicasPort, proxy.metricsPort],
+    },
+  });
+}
+
+/**
+ * The Service addresses for the script. It skips HTTPS metrics, because the Debian images have no
+ * client for them.
+ */
+function addresses(
+  release: Release,
+  metrics: MetricsSettings,
+  proxy: ProxySettings | undefined,
+): k8s.EnvVar[] {
+  const metricsAddresses = [
+    ...metrics.ports.map((port) => `${addressOf(release.metricsServiceName)}:${port}`),
+    ...(proxy ? [`${addressOf(release.proxyMetricsServiceName)}:${proxy.metricsPort}`] : []),
+  ];
+  return [
+    { name: 'CLIENT_SERVICE', value: addressOf(release.name) },
+    ...(proxy
+      ? [
+          { name: 'WRITE_PROXY', value: addressOf(release.masterServiceName) },
+          { name: 'READ_PROXY', value: addressOf(release.replicasServiceName) },
+        ]
+      : []),
+    ...(proxy?.originatesTls ? [{ name: 'PROXY_OPTIONS', value: '' }] : []),
+    ...(metrics.encrypted ? [] : [{ name: 'METRICS', value: metricsAddresses.join(' ') }]),
+  ];
+}

@@ -1,4 +1,0 @@
-export { ifEnabled } from './enabled';
-export { checkNamespaces } from './namespaces';
-export { meant } from './spelling';
-export { checkType } from './type';

@@ -1,0 +1,295 @@
+import { K8S_FIELDS } from '../../../imports/k8s-fields';
+import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../../imports/props';
+import { refuse } from '../refusal';
+import { closestMatch } from './spelling';
+
+/** A user-supplied object. */
+interface Given {
+  readonly [key: string]: unknown;
+}
+
+/**
+ * Type-checks a value at run time, for JavaScript and YAML users, who have no compiler.
+ *
+ * @param type a type from the generated `imports/props.ts` or `imports/k8s-fields.ts`: the name of
+ * a struct, class, enum or plain type, with `[]` for a list or `{}` for a map
+ * @param path the path of the prop, as the user writes it
+ * @throws if the value has another type
+ */
+export function checkType(type: string, path: string, value: unknown): void {
+  if (type === 'any') return;
+  if (type.endsWith('[]')) checkList(type, path, value);
+  else if (type.endsWith('{}')) checkMap(type, path, value);
+  else if (type.startsWith("'")) {
+    const choices = type.split(' | ');
+    if (typeof value !== 'string' || !choices.includes(`'${value}'`))
+      refuseChoice(path, value, choices);
+  } else if (Object.hasOwn(PLAIN, type)) checkPlain(PLAIN[type], path, value);
+  else if (Object.hasOwn(ENUMS, type)) {
+    const choices = Object.keys(ENUMS[type]).map((member) => `${type}.${member}`);
+    if (!Object.values<unknown>(ENUMS[type]).includes(value)) refuseChoice(path, value, choices);
+  } else if (Object.hasOwn(CLASSES, type)) checkInstance(type, path, value);
+  else checkStruct(type, path, value);
+}
+
+/** A plain type: its check, its description and the suggested fix for a mismatch. */
+interface Plain {
+  readonly allowed: string;
+  accepts(value: unknown): boolean;
+  fix(value: unknown): string;
+}
+
+const hasMethod = (value: unknown, name: string) =>
+  typeof (Object(value) as Given)[name] === 'function';
+const hasValue = (value: unknown) =>
+  ['string', 'number'].includes(typeof (Object(value) as Given).value);
+/** Whether a value is a string, or an object with a string in the given field. */
+const isText = (value: unknown, field: string) =>
+  typeof (typeof value === 'object' ? (Object(value) as Given)[field] : value) === 'string';
+const isReference = (kind: string, value: unknown) =>
+  isText(value, 'name') && ((Object(value) as Given).kind ?? kind) === kind;
+
+const PLAIN: { readonly [type: string]: Plain } = {
+  string: {
+    allowed: 'a string',
+    accepts: (value) => typeof value === 'string',
+    // An unquoted 8.10 arrives as 8.1, so don't suggest a decimal number back to the user.
+    fix: (value) =>
+      ['number', 'boolean'].includes(typeof value) && !/\./.test(String(value))
+        ? `write it in quotes: '${value}'`
+        : 'write it in quotes',
+  },
+  boolean: {
+    allowed: 'true or false',
+    accepts: (value) => typeof value === 'boolean',
+    fix: () => 'write true or false, without quotes',
+  },
+  number: {
+    allowed: 'a number',
+    accepts: (value) => typeof value === 'number',
+    fix: () => 'write a number, without quotes',
+  },
+  integer: {
+    allowed: 'a whole number',
+    accepts: Number.isSafeInteger,
+    fix: () => 'write a whole number, without quotes',
+  },
+  'string | number | boolean': {
+    allowed: 'a string, a number, true or false',
+    accepts: (value) => ['string', 'boolean'].includes(typeof value) || Number.isFinite(value),
+    fix: () => "write it as a string, like '100'",
+  },
+  // A number without a unit would count bytes, which nobody means.
+  Size: {
+    allowed: 'a cdk8s Size or a string',
+    accepts: (value) => typeof value === 'string' || hasMethod(value, 'toKibibytes'),
+    fix: () => "quote it and add a unit, like '8Gi' or '512Mi'",
+  },
+  Duration: {
+    allowed: 'a cdk8s Duration or a string',
+    accepts: (value) => typeof value === 'string' || hasMethod(value, 'toMilliseconds'),
+    fix: () => "quote it and add a unit, like '30s' or '24h'",
+  },
+  Secret: {
+    allowed: 'a Secret or its name',
+    accepts: (value) => isReference('Secret', value),
+    fix: () => "write the name of the Secret, like 'redis'",
+  },
+  Claim: {
+    allowed: 'a PersistentVolumeClaim or its name',
+    accepts: (value) => isReference('PersistentVolumeClaim', value),
+    fix: () => "write the PVC's name, like 'redis-backups'",
+  },
+  Cron: {
+    allowed: 'a cdk8s Cron or a string',
+    accepts: (value) => isText(value, 'expressionString'),
+    fix: () => "write it in quotes, like '0 2 * * *'",
+  },
+  Cpu: {
+    allowed: 'a cdk8s-plus Cpu or a string',
+    accepts: (value) => isText(value, 'amount'),
+    fix: (value) => `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
+  },
+  // Also accepts instances from another copy of the schema, such as cdk8s-plus's.
+  Quantity: {
+    allowed: 'a k8s.Quantity',
+    accepts: hasValue,
+    fix: () => "write it like k8s.Quantity.fromString('1Gi')",
+  },
+  IntOrString: {
+    allowed: 'a k8s.IntOrString',
+    accepts: hasValue,
+    fix: () => 'write it like k8s.IntOrString.fromNumber(8080)',
+  },
+};
+
+function checkPlain({ allowed, accepts, fix }: Plain, path: string, value: unknown): void {
+  if (!accepts(value))
+    refuse({ prop: path, reason: `must be ${allowed}`, got: value, allowed, fix: fix(value) });
+}
+
+/** @param choices as a user writes them: `'Always'`, `AntiAffinity.REQUIRED` */
+function refuseChoice(path: string, value: unknown, choices: readonly string[]): void {
+  const near =
+    typeof value === 'string'
+      ? choices.find(
+          (choice) => closestMatch(value, [choice.replace(/^\w+\.|'/g, '')]) !== undefined,
+        )
+      : undefined;
+  refuse({
+    prop: path,
+    reason: 'not one of the choices',
+    got: value,
+    allowed: choices.join(', '),
+    fix: near === undefined ? 'use one of these, or leave it out' : `write ${near}`,
+  });
+}
+
+function checkList(type: string, path: string, value: unknown): void {
+  const element = type.slice(0, -2);
+  if (!Array.isArray(value)) {
+    const example =
+      element === 'string' && typeof value === 'string' ? `'${value}'` : exampleOf(element);
+    refuse({
+      prop: path,
+      reason: 'must be a list',
+      got: value,
+      allowed: 'a list',
+      fix: `write it like [${example}]`,
+    });
+  }
+  for (const [index, each] of value.entries()) checkType(element, `${path}[${index}]`, each);
+}
+
+function checkMap(type: string, path: string, value: unknown): void {
+  const given = asObject(
+    path,
+    value,
+    'an object of keys and values',
+    "write it like { key: 'value' }",
+  );
+  for (const [key, each] of Object.entries(given)) {
+    // cdk8s crashes on the first of these keys, and drops the second.
+    if (key === 'constructor' || key === '__proto__') {
+      refuse({
+        prop: `${path}['${key}']`,
+        reason: 'this key cannot be written to a manifest',
+        got: key,
+        allowed: 'any key except constructor and __proto__',
+        fix: 'use another key',
+      });
+    }
+    checkType(type.slice(0, -2), `${path}['${key}']`, each);
+  }
+}
+
+/**
+ * Recognizes a class by its factory methods, because an app may have two copies of this package.
+ */
+function checkInstance(type: string, path: string, value: unknown): void {
+  const factories = Object.keys(CLASSES[type]);
+  if (factories.every((factory) => hasMethod(Object(value).constructor, factory))) return;
+  refuse({
+    prop: path,
+    reason: `must be an instance of ${type}`,
+    got: value,
+    allowed: `the result of ${factories.map((factory) => `${type}.${factory}()`).join(', ')}`,
+    fix: `write it like ${exampleOf(type)}`,
+  });
+}
+
+function checkStruct(struct: string, path: string, value: unknown): void {
+  const fields = STRUCTS[struct] ?? K8S_FIELDS[struct];
+  const known = Object.keys(fields).join(', ');
+  const fix =
+    typeof value === 'boolean' && 'enabled' in fields
+      ? `write { enabled: ${value} }`
+      : `write it like ${exampleOf(struct)}`;
+  const given = asObject(
+    path === '' ? 'props' : path,
+    value,
+    `an object with the fields ${known}`,
+    fix,
+  );
+  const within = (name: string) => (path === '' ? name : `${path}.${name}`);
+  for (const name of Object.keys(given))
+    if (!Object.hasOwn(fields, name)) refuseField(struct, within(name), name);
+  if (STRUCTS[struct] && given.enabled === false) refuseSettings(path, given);
+  for (const [name, written] of Object.entries(fields)) {
+    const type = written.replace('!', '');
+    if (given[name] !== undefined) checkType(type, within(name), given[name]);
+    else if (type !== written) {
+      const example = EXAMPLES[`${struct}.${name}`] ?? exampleOf(type);
+      refuse({
+        prop: within(name),
+        reason: 'a required field is missing',
+        allowed: `an object with the fields ${known}`,
+        fix: `add it, like ${name}: ${example}`,
+      });
+    }
+  }
+}
+
+/** Refuses the settings of a disabled feature, because the library would ignore them. */
+function refuseSettings(path: string, { enabled, ...settings }: Given): void {
+  for (const [name, value] of Object.entries(settings))
+    if (value !== undefined && Object(value).enabled !== false)
+      refuse({
+        prop: `${path}.${name}`,
+        reason: `${path} is disabled, so this setting would have no effect`,
+        got: `${path}.enabled: false`,
+        allowed: `${name} with ${path} enabled`,
+        fix: `enable ${path}, or leave ${name} out`,
+      });
+}
+
+/** Refuses an unknown field, because the library would ignore it. */
+function refuseField(struct: string, path: string, name: string): void {
+  const fields = STRUCTS[struct] ?? K8S_FIELDS[struct];
+  const near = closestMatch(name, Object.keys(fields));
+  const otherwise = STRUCTS[struct]
+    ? 'correct the name, or leave the field out'
+    : 'correct the name, or add the field with a JSON patch';
+  refuse({
+    prop: path,
+    reason: 'unknown field',
+    got: name,
+    allowed: Object.keys(fields).join(', '),
+    fix: near === undefined ? otherwise : `write ${near}`,
+  });
+}
+
+function asObject(path: string, value: unknown, allowed: string, fix: string): Given {
+  // Rejects a Map, for example: it has no enumerable fields, and empty labels would select every
+  // pod.
+  if (Object.prototype.toString.call(value) === '[object Object]') return value as Given;
+  return refuse({ prop: path, reason: 'must be an object', got: value, allowed, fix });
+}
+
+/** An example value of a type, for error messages. */
+function exampleOf(type: string): string {
+  if (type.endsWith('[]')) return `[${exampleOf(type.slice(0, -2))}]`;
+  if (type.endsWith('{}')) return `{ key: ${exampleOf(type.slice(0, -2))} }`;
+  if (Object.hasOwn(ENUMS, type)) return `${type}.${Object.keys(ENUMS[type])[0]}`;
+  const needed = Object.entries(STRUCTS[type] ?? K8S_FIELDS[type] ?? {}).filter(([, field]) =>
+    field.endsWith('!'),
+  );
+  const fields = needed.map(
+    ([name, field]) =>
+      `${name}: ${EXAMPLES[`${type}.${name}`] ?? exampleOf(field.replace('!', ''))}`,
+  );
+  if (fields.length > 0) return `{ ${fields.join(', ')} }`;
+  return (
+    EXAMPLES[type] ??
+    {
+      number: '3',
+      boolean: 'true',
+      Size: "'8Gi'",
+      Duration: "'30s'",
+      Secret: "'redis'",
+      Cron: "'0 2 * * *'",
+      string: "'...'",
+    }[type] ??
+    '{}'
+  );
+}

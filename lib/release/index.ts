@@ -1,4 +1,0 @@
-export type { FailoverSettings } from './failover';
-export type { FailoverProps } from './failover-props';
-export { DEFAULT_CONTAINER_ANNOTATION, METRICS_LABEL, RELEASE_LABEL, Release } from './release';
-export type { ReleaseProps } from './release-props';

@@ -1,0 +1,215 @@
+import {
+  checkType,
+  hasToken,
+  isDnsName,
+  refuse,
+  resolveSecretKey,
+  type SecretKeyReference,
+  wholeNumber,
+} from '../../core';
+import type { ServicesSettings } from '../../network';
+import type { Release, SecretReference } from '../../server';
+
+/** The credentials and TLS setting for a server outside this release. */
+export interface ExternalRedisProps {
+  /**
+   * The ACL username.
+   *
+   * @default - none: the `default` user
+   */
+  readonly username?: string;
+  /**
+   * The Secret key that holds the password. The Secret must be in the release's namespace.
+   *
+   * @default - no password
+   */
+  readonly passwordSecret?: SecretKeyReference;
+  /**
+   * Whether the server requires TLS.
+   *
+   * @default false
+   */
+  readonly tls?: boolean;
+}
+
+/** The address and credentials of an external server. */
+export interface ExternalServerProps extends ExternalRedisProps {
+  /**
+   * The hostname or IP address. For a Service in another namespace, include the namespace:
+   * `redis-master.shop.svc`.
+   *
+   * @example 'redis-master'
+   */
+  readonly host: string;
+  /**
+   * The server port.
+   *
+   * @default 6379
+   */
+  readonly port?: number;
+}
+
+/** The addresses of external Sentinels, and the master that they monitor. */
+export interface ExternalSentinelProps extends ExternalRedisProps {
+  /**
+   * The Sentinels' hostnames or IP addresses.
+   *
+   * @example ['old-redis.shop.svc']
+   */
+  readonly hosts: string[];
+  /**
+   * The Sentinel port.
+   *
+   * @default 26379
+   */
+  readonly port?: number;
+  /**
+   * The Sentinel master name.
+   *
+   * @default 'mymaster'
+   */
+  readonly masterName?: string;
+}
+
+/** Validated credentials for a source. */
+interface Login extends Omit<ExternalRedisProps, 'passwordSecret'> {
+  readonly passwordSecret?: SecretReference;
+}
+
+/** A validated source. */
+export interface SourceSettings extends Login {
+  /** The Sentinel hosts, or the server's host. */
+  readonly hosts: string[];
+  /** The Sentinel port, or the server's port. */
+  readonly port: number;
+  /** The Sentinel master name; undefined without Sentinel. */
+  readonly masterName?: string;
+}
+
+/** An existing Redis or Valkey server: the source of a `copy`, `migration` or `standby`. */
+export class ExternalRedis {
+  /**
+   * A server at a fixed address.
+   *
+   * @throws if the host, the port, the username or the Secret is invalid
+   * @example
+   * ExternalRedis.server({ host: 'redis-master', passwordSecret: { secret: 'redis', key: 'redis-password' } });
+   */
+  public static server(props: ExternalServerProps): ExternalRedis {
+    checkType('ExternalServerProps', 'source', props);
+    const { host, port = 6379, ...login } = props;
+    return new ExternalRedis(props, {
+      ...checked(login),
+      hosts: [hostName('source.host', host)],
+      port: portNumber(port),
+    });
+  }
+
+  /**
+   * A master discovered through Sentinel. A migration follows the new master after a failover.
+   *
+   * @throws if a host, the port, the master name, the username or the Secret is invalid
+   * @example
+   * ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { secret: 'redis', key: 'redis-password' } });
+   */
+  public static sentinel(props: ExternalSentinelProps): ExternalRedis {
+    checkType('ExternalSentinelProps', 'source', props);
+    const { hosts, port = 26379, masterName = 'mymaster', ...login } = props;
+    if (hosts.length === 0)
+      refuse({
+        prop: 'source.hosts',
+        reason: 'a Sentinel is needed to find the master',
+        got: hosts,
+        allowed: 'at least one host',
+        fix: "write it like hosts: ['redis.shop.svc']",
+      });
+    if (!/^[A-Za-z0-9._-]+$/.test(masterName) && !hasToken(masterName))
+      refuse({
+        prop: 'source.masterName',
+        reason: 'not a valid Sentinel master name',
+        got: masterName,
+        allowed: 'letters, digits, dots, dashes and underscores',
+        fix: 'write the name that SENTINEL MASTERS shows',
+      });
+    return new ExternalRedis(props, {
+      ...checked(login),
+      hosts: hosts.map((host, index) => hostName(`source.hosts[${index}]`, host)),
+      port: portNumber(port),
+      masterName,
+    });
+  }
+
+  private constructor(
+    /** @internal */
+    public readonly _given: object,
+    /** @internal */
+    public readonly _settings: SourceSettings,
+  ) {}
+}
+
+/**
+ * Rejects a source that is this release. Applying the release takes over a Service of the same
+ * name, so a host that leads to the source today would lead to the empty release.
+ *
+ * @param services the Services that the release has while it reads from the source
+ * @throws if a host is a member, or one of these Services
+ */
+export function checkNotItself(
+  prop: string,
+  { hosts }: SourceSettings,
+  release: Release,
+  services: ServicesSettings,
+): void {
+  const { namespace, memberNames, headlessServiceName } = release;
+  const names = [
+    ...memberNames,
+    ...memberNames.map((member) => `${member}.${headlessServiceName}`),
+    services.client && release.name,
+    services.headless && headlessServiceName,
+    services.directMaster,
+    ...(release.hasProxy && services.master ? release.proxyServiceNames : []),
+  ].filter((name) => name !== undefined);
+  const domains = namespace === undefined ? [] : ['', '.svc', '.svc.cluster.local'];
+  const suffixes = ['', ...domains.map((domain) => `.${namespace}${domain}`)];
+  const own = hosts.find((host) =>
+    names.some((name) => suffixes.some((suffix) => host.replace(/\.$/, '') === name + suffix)),
+  );
+  if (own === undefined) return;
+  refuse({
+    prop,
+    reason: 'once the release is applied, this host points to the release itself, not the source',
+    got: own,
+    allowed: "any host except the release's own pods and Services",
+    fix: "use the source's address; if it has a Service with this name, rename the release",
+  });
+}
+
+function checked({ username, passwordSecret, tls }: ExternalRedisProps): Login {
+  if (username !== undefined && !/^[^\s"'\\]+$/.test(username))
+    refuse({
+      prop: 'source.username',
+      reason: 'not a valid ACL user name',
+      got: username,
+      allowed: 'a name without spaces, quotes or backslashes',
+      fix: 'write the name that ACL USERS shows',
+    });
+  return {
+    username,
+    tls,
+    passwordSecret: passwordSecret && resolveSecretKey('source.passwordSecret', passwordSecret),
+  };
+}
+
+function hostName(prop: string, host: string): string {
+  if (isDnsName(host) || /^[0-9a-fA-F.:]+$/.test(host)) return host;
+  return refuse({
+    prop,
+    reason: 'not a hostname or an IP address',
+    got: host,
+    allowed: 'a lowercase hostname or an IP address, without a scheme or port',
+    fix: "write it like 'redis-master.shop.svc'",
+  });
+}
+
+const portNumber = (port: number) =>
+  wholeNumber('source.port', port, { minimum: 1, maximum: 65535 });

@@ -1,0 +1,99 @@
+import type { ApiObjectProps } from 'cdk8s';
+import { envFromSecret, k8s } from '../../core';
+import {
+  containerSecurityContext,
+  DEFAULT_CONTAINER_ANNOTATION,
+  type PodSettings,
+  podSpec,
+  type Release,
+} from '../../server';
+import { PROXY_PATH } from './haproxy-cfg';
+import type { ProxySettings } from './proxy';
+
+/**
+ * How long an old proxy keeps running after it leaves the Services. That is enough for all new
+ * proxies to become ready (if the image is cached) and for their endpoints to propagate.
+ */
+const GRACE_SECONDS = 20;
+
+const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, readOnly: true };
+
+/**
+ * Builds the `<name>-proxy` Deployment. A rollout starts all new proxies at once, and old ones keep
+ * running for a grace period. If the new ones become ready in that time, each client reconnects at
+ * most once.
+ */
+export function proxyDeployment(
+  release: Release,
+  proxy: ProxySettings,
+  pod: PodSettings,
+  configMapName: string,
+): ApiObjectProps {
+  const metadata = release.proxyMetadata(release.proxyName);
+  return k8s.KubeDeployment.manifest({
+    metadata,
+    spec: {
+      replicas: proxy.replicas,
+      selector: { matchLabels: release.proxyLabels },
+      strategy: {
+        rollingUpdate: {
+          maxSurge: k8s.IntOrString.fromString('100%'),
+          maxUnavailable: k8s.IntOrString.fromNumber(0),
+        },
+        type: 'RollingUpdate',
+      },
+      // A new proxy that crashes right after starting must not replace an old one.
+      minReadySeconds: 5,
+      revisionHistoryLimit: 3,
+      template: {
+        metadata: {
+          labels: { ...metadata.labels, ...pod.labels },
+          annotations: {
+            ...release.annotations,
+            ...pod.annotations,
+            [DEFAULT_CONTAINER_ANNOTATION]: 'haproxy',
+          },
+        },
+        spec: podSpec(pod, {
+          ...proxy.placement,
+          terminationGracePeriodSeconds: GRACE_SECONDS + 10,
+          containers: [haproxy(proxy, pod)],
+          volumes: [
+            { name: 'config', configMap: { name: configMapName } },
+            ...(proxy.encryption.part.volumes ?? []),
+          ],
+        }),
+      },
+    },
+  });
+}
+
+function haproxy(proxy: ProxySettings, pod: PodSettings): k8s.Container {
+  const { login, encryption } = proxy;
+  const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
+  const ask = (path: string) => ({
+    httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme },
+    timeoutSeconds: 5,
+  });
+  return {
+    name: 'haproxy',
+    image: proxy.image,
+    imagePullPolicy: pod.imagePullPolicy,
+    command: ['haproxy', '-f', `${PROXY_PATH}/haproxy.cfg`],
+    env: login && [envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key)],
+    ports: [
+      { name: 'tcp-master', containerPort: proxy.masterPort },
+      { name: 'tcp-replicas', containerPort: proxy.replicasPort },
+      { name: 'http-metrics', containerPort: proxy.metricsPort },
+    ],
+    resources: proxy.resources,
+    securityContext: containerSecurityContext(),
+    volumeMounts: [CONFIG_MOUNT, ...(encryption.mount ? [encryption.mount] : [])],
+    livenessProbe: { ...ask('/alive'), periodSeconds: 10, failureThreshold: 3 },
+    // A failover takes less than 20 seconds. If this proxy sees no master for longer, another one
+    // might.
+    readinessProbe: { ...ask('/ready'), periodSeconds: 2, failureThreshold: 10 },
+    // Let new connections move to other proxies before this one closes its sessions.
+    lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },
+  };
+}

@@ -1,0 +1,176 @@
+import {
+  defaultImage,
+  formatBytes,
+  imageReference,
+  type k8s,
+  MEBIBYTE,
+  parseBytes,
+  refuse,
+  serviceName,
+  sizeText,
+  wholeNumber,
+} from '../../core';
+import type { Release } from '../../server';
+import {
+  AntiAffinity,
+  ClientAuthentication,
+  type EncryptionSettings,
+  type Login,
+  memoryLimitOf,
+  type PlacementSettings,
+  placementOf,
+  type ResourceDefaults,
+  requirements,
+  type SecuritySettings,
+} from '../../server';
+import { type ProxyProps, ProxyTls } from './proxy-props';
+
+/** The resolved `proxy` prop. */
+export interface ProxySettings {
+  readonly replicas: number;
+  readonly image: string;
+  /** The number of client connections per port that fit in memory. */
+  readonly maxConnections: number;
+  readonly masterPort: number;
+  readonly replicasPort: number;
+  readonly metricsPort: number;
+  /** Whether the metrics and probe port uses TLS. */
+  readonly metricsUseTls: boolean;
+  /** Whether the proxy originates TLS for plaintext clients. */
+  readonly originatesTls: boolean;
+  /** The login for the proxy's role checks; undefined without authentication. */
+  readonly login?: Login;
+  /** The members' TLS. If they request a client certificate, the proxy presents the release's. */
+  readonly encryption: EncryptionSettings;
+  readonly resources: k8s.ResourceRequirements;
+  readonly placement: PlacementSettings;
+}
+
+const HAPROXY = defaultImage('haproxy');
+const RESOURCES: ResourceDefaults = {
+  cpuRequest: '50m',
+  memoryRequest: '64Mi',
+  memoryLimit: '128Mi',
+};
+/** HAProxy's memory usage without clients. */
+const BASE_BYTES = 48 * MEBIBYTE;
+/** Memory per client connection: a stream and a 16 KiB buffer per direction. TLS doubles it. */
+const CONNECTION_BYTES = 40 * 1024;
+
+/**
+ * Resolves the `proxy` prop.
+ *
+ * @throws if the release has one member, a number is out of range, the image is invalid, the memory
+ * is too small for the connections, or the TLS settings cannot work with a proxy
+ */
+export function resolveProxy(
+  release: Release,
+  { credentials, encryption }: SecuritySettings,
+  props: ProxyProps,
+  metricsUseTls = encryption.enabled,
+): ProxySettings {
+  if (release.members === 1)
+    refuse({
+      prop: 'proxy',
+      reason: 'with one member there is no failover, so the master never changes',
+      got: 'members: 1',
+      allowed: 'proxy with 3, 5, 7 or 9 members',
+      fix: `use members: 3, or leave proxy out: the Service ${release.name} points to the only member`,
+      minimum: { members: 3 },
+    });
+  serviceName(release.name, release.proxyMetricsServiceName.slice(release.name.length)); // the longest name of the proxy's Services
+  const originatesTls = props.tls === ProxyTls.ORIGINATE;
+  if (originatesTls && !encryption.enabled)
+    refuse({
+      prop: 'proxy.tls',
+      reason: 'the members accept only plaintext, so there is no TLS to originate',
+      got: props.tls,
+      allowed: 'ProxyTls.ORIGINATE with TLS',
+      fix: "leave it out, or set the release's tls prop",
+    });
+  const reliesOnCertificates =
+    credentials.itself === undefined &&
+    encryption.clientAuthentication === ClientAuthentication.REQUIRED;
+  if (originatesTls && reliesOnCertificates)
+    refuse({
+      prop: 'proxy.tls',
+      reason:
+        "client certificates are the release's only authentication, and the proxy would present " +
+        'one for any client',
+      got: props.tls,
+      allowed: 'ProxyTls.ORIGINATE with a password, or without required client certificates',
+      fix: 'leave it out so that clients present their own certificates, or set a password in auth',
+    });
+  // The liveness probe sees the certificate's expiry only over HTTPS: see haproxy-cfg.ts.
+  if (encryption.clientAuthentication !== ClientAuthentication.NONE && !metricsUseTls)
+    refuse({
+      prop: 'metrics.tls',
+      reason:
+        'the proxy would keep presenting its old client certificate after a renewal, and the ' +
+        'members would reject it once it expires',
+      got: false,
+      allowed: 'true, if the release has both a proxy and client authentication',
+      fix: 'leave it out',
+    });
+  const memoryLimit = memoryLimitOf('proxy.resources', RESOURCES, props.resources);
+  // One connection on the write port and one on the read port.
+  const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
+  const maxConnections = Math.floor(
+    (parseBytes('proxy.resources.memoryLimit', memoryLimit) - BASE_BYTES) / eachBytes,
+  );
+  if (maxConnections < 10)
+    refuse({
+      prop: 'proxy.resources.memoryLimit',
+      reason: 'too little memory for ten client connections',
+      got: sizeText(memoryLimit),
+      allowed: `at least ${formatBytes(BASE_BYTES + 10 * eachBytes)}`,
+      fix: `use ${RESOURCES.memoryLimit}`,
+      minimum: { 'proxy.resources.memoryLimit': formatBytes(BASE_BYTES + 10 * eachBytes) },
+    });
+  const replicas = wholeNumber('proxy.replicas', props.replicas ?? 2, { minimum: 1, maximum: 9 });
+  if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)
+    refuse({
+      prop: 'proxy.placement.antiAffinity',
+      reason:
+        'a rollout starts all new proxies before the old ones stop, and would wait forever for ' +
+        'free nodes',
+      got: 'AntiAffinity.REQUIRED',
+      allowed: 'AntiAffinity.PREFERRED or AntiAffinity.NONE',
+      fix: 'leave it out: the proxies run on separate nodes if possible',
+    });
+  const group = {
+    path: 'proxy.placement',
+    selectorLabels: release.proxyLabels,
+    size: replicas,
+    antiAffinity: AntiAffinity.PREFERRED,
+    matchLabelKeys: ['pod-template-hash'],
+  };
+  return {
+    replicas,
+    image: release.pulled(proxyImage(props.image ?? HAPROXY)),
+    maxConnections,
+    masterPort: release.redisPort,
+    replicasPort: release.proxyReplicasPort,
+    metricsPort: 8405,
+    metricsUseTls,
+    originatesTls,
+    login: credentials.proxy,
+    encryption,
+    resources: requirements('proxy.resources', RESOURCES, props.resources ?? {}),
+    placement: placementOf(group, props.placement ?? {}),
+  };
+}
+
+/** Checks the image, and its version if it is a `haproxy` image with a version tag. */
+function proxyImage(image: string): string {
+  const [, major, minor] = /(?:^|\/)haproxy:(\d+)\.(\d+)/.exec(image) ?? [];
+  if (major !== undefined && (Number(major) < 3 || (major === '3' && Number(minor) < 2)))
+    refuse({
+      prop: 'proxy.image',
+      reason: 'the proxy configuration needs a newer HAProxy',
+      got: image,
+      allowed: 'HAProxy 3.2 or newer',
+      fix: `leave it out to use ${HAPROXY}`,
+    });
+  return imageReference('proxy.image', image, HAPROXY);
+}

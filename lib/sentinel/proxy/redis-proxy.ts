@@ -1,0 +1,94 @@
+import type { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { apiObject, optionalObject, VersionedConfigMap } from '../../core';
+import { type NetworkSettings, proxyNetworkPolicy, type ServicesSettings } from '../../network';
+import type { Release } from '../../server';
+import { disruptionBudget, type PodSettings } from '../../server';
+import { proxyDeployment } from './deployment';
+import { haproxyCfg } from './haproxy-cfg';
+import type { ProxySettings } from './proxy';
+import { proxyMetricsService, roleService } from './services';
+
+/** What the proxy shares with the members. */
+interface SharedSettings {
+  readonly release: Release;
+  readonly pod: PodSettings;
+  readonly network: NetworkSettings;
+  readonly services: ServicesSettings;
+}
+
+/** The Kubernetes objects created by the `proxy` prop. */
+export class RedisProxy extends Construct {
+  /** @internal */
+  public static _create(
+    scope: Construct,
+    id: string,
+    proxy: ProxySettings,
+    shared: SharedSettings,
+  ): RedisProxy {
+    return new RedisProxy(scope, id, proxy, shared);
+  }
+
+  /** The `<name>-proxy-<hash>` ConfigMap with `haproxy.cfg`. */
+  public readonly configMap: ApiObject;
+  /** The `<name>-master` Service, for writes. Undefined with `migration` or `standby`. */
+  public readonly masterService?: ApiObject;
+  /** The `<name>-replicas` Service, for reads. Undefined with `migration` or `standby`. */
+  public readonly replicasService?: ApiObject;
+  /** The `<name>-proxy-metrics` Service. Undefined with `migration`. */
+  public readonly metricsService?: ApiObject;
+  /** The `<name>-proxy` NetworkPolicy. Undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The `<name>-proxy` PodDisruptionBudget. Undefined with a single proxy pod. */
+  public readonly podDisruptionBudget?: ApiObject;
+  /** The `<name>-proxy` Deployment, which is the default child. */
+  public readonly deployment: ApiObject;
+
+  private constructor(scope: Construct, id: string, proxy: ProxySettings, shared: SharedSettings) {
+    super(scope, id);
+    const { release, pod, network } = shared;
+    const { master, replicas, metrics, ipFamilies } = shared.services;
+    const metadata = release.proxyMetadata(release.proxyName);
+    const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
+    const policy = proxyNetworkPolicy(
+      release,
+      network,
+      [proxy.masterPort, proxy.replicasPort],
+      [proxy.metricsPort],
+    );
+    // Proxies are stateless, so an unready one need not block a drain.
+    const budget = disruptionBudget(metadata, release.proxyLabels, {
+      unhealthyPodEvictionPolicy: 'AlwaysAllow',
+    });
+
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, files);
+    this.configMap = configMap;
+    this.masterService = optionalObject(
+      this,
+      'MasterService',
+      master && roleService(release, 'master', master),
+    );
+    this.replicasService = optionalObject(
+      this,
+      'ReplicasService',
+      replicas && roleService(release, 'replicas', replicas),
+    );
+    this.metricsService = optionalObject(
+      this,
+      'MetricsService',
+      metrics && proxyMetricsService(release, proxy, metrics),
+    );
+    this.networkPolicy = optionalObject(this, 'NetworkPolicy', policy);
+    this.podDisruptionBudget = optionalObject(
+      this,
+      'PodDisruptionBudget',
+      proxy.replicas > 1 ? budget : undefined,
+    );
+    this.deployment = apiObject(
+      this,
+      'Deployment',
+      proxyDeployment(release, proxy, pod, configMap.reference),
+    );
+    this.node.defaultChild = this.deployment;
+  }
+}

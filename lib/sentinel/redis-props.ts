@@ -1,0 +1,216 @@
+import type { Size } from 'cdk8s';
+import type { BackupProps, CopyProps, RestoreProps, VerificationProps } from '../backup';
+import type { MetricsProps } from '../metrics';
+import type { RedisNetworkPolicyProps, ServicesProps } from '../network';
+import type {
+  Auth,
+  MaxmemoryPolicy,
+  PlacementProps,
+  RedisModule,
+  RedisPodProps,
+  RedisStorage,
+  ReleaseProps,
+  ResourcesProps,
+  Tls,
+} from '../server';
+import type { MigrationProps, StandbyProps } from './external-source';
+import type { ProxyProps } from './proxy';
+
+/** The settings of a release. All are optional, and the defaults are suitable for production. */
+export interface RedisProps extends ReleaseProps {
+  /**
+   * Whether to use defaults for local development and tests. Members may share a node and request
+   * less CPU, memory and disk. Props that you set explicitly still apply.
+   *
+   * @default false
+   */
+  readonly development?: boolean;
+
+  /**
+   * Each member's data volume. If you plan to add memory later, set the size explicitly. Otherwise,
+   * raising the memory can raise the default PVC size, and a rolling update alone cannot resize
+   * PVCs.
+   *
+   * @default - an 8Gi PVC, or a larger one if `maxmemory` requires it
+   * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+   */
+  readonly storage?: RedisStorage;
+
+  /**
+   * Resource requests and limits for the containers.
+   *
+   * @default - 1Gi of memory for Redis; see `ResourcesProps` for each container
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly resources?: ResourcesProps;
+
+  /**
+   * The `maxmemory` directive, as a Kubernetes quantity: `512Mi`. About 90% to 95% of `maxmemory`
+   * is available for data. The replication backlog and the server's overhead use the rest.
+   *
+   * @default - as much as safely fits in the memory limit, such as 535Mi with a limit of 1Gi. If
+   * you set a volume size but no memory limit, `maxmemory` is also reduced to fit the volume.
+   * @constraint at least 14Mi, and small enough for the memory limit and the volume, if you set
+   * them
+   * @see https://redis.io/docs/latest/develop/reference/eviction/
+   */
+  readonly maxmemory?: Size | string;
+
+  /**
+   * The eviction policy that applies when memory usage reaches `maxmemory`.
+   *
+   * @default MaxmemoryPolicy.NOEVICTION
+   * @see https://redis.io/docs/latest/develop/reference/eviction/
+   */
+  readonly maxmemoryPolicy?: MaxmemoryPolicy;
+
+  /**
+   * Additional or overriding directives for redis.conf. Each key is a directive name, and each
+   * value holds its arguments in redis.conf syntax. For a repeatable directive, include the first
+   * argument in the key, as in `client-output-buffer-limit pubsub`. `true` is written as `yes` and
+   * `false` as `no`. `'rename-command FLUSHALL': ''` disables a command.
+   *
+   * @default - none
+   * @constraint directives and values that the engine accepts; directives that the release depends
+   * on are reserved
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/config/
+   */
+  readonly redisConfig?: { [directive: string]: string | number | boolean };
+
+  /**
+   * The modules to load from the official Redis image: `[RedisModule.JSON, RedisModule.SEARCH]`.
+   *
+   * @default - none
+   * @constraint only with Redis 8.0 or newer
+   * @see https://redis.io/docs/latest/develop/data-types/
+   */
+  readonly modules?: RedisModule[];
+
+  /**
+   * Additional or overriding directives for sentinel.conf. For a per-master directive, use the key
+   * `sentinel <directive>`; the master name is inserted for you.
+   *
+   * @default - none
+   * @constraint directives and values that the engine accepts; directives that the release depends
+   * on are reserved
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
+   */
+  readonly sentinelConfig?: { [directive: string]: string | number | boolean };
+
+  /**
+   * Authentication: a single password, ACL users with separate permissions (`Auth.acl()`), or none.
+   * Passwords are read from Secrets.
+   *
+   * @default - Auth.fromSecret(): the `redis-password` key of the Secret named after the release
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
+   */
+  readonly auth?: Auth;
+
+  /**
+   * TLS for all connections, and where the certificate comes from.
+   *
+   * @default Tls.none()
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/
+   */
+  readonly tls?: Tls;
+
+  /**
+   * Scheduling settings for the member pods. They do not apply to the proxy; use `proxy.placement`.
+   *
+   * @default - one member per node, spread across zones where possible
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
+   */
+  readonly placement?: PlacementProps;
+
+  /**
+   * Pod customization: metadata, image pulls, security context, volumes and extra containers.
+   *
+   * @default - no additions; user and group 999
+   */
+  readonly pod?: RedisPodProps;
+
+  /**
+   * Prometheus exporters, ServiceMonitor, alerts and Grafana dashboard.
+   *
+   * @default - a Redis exporter in every pod, on port 9121
+   */
+  readonly metrics?: MetricsProps;
+
+  /**
+   * The traffic allowed to and from the members.
+   *
+   * @default - members accept traffic from the release's namespace and from Prometheus, and can
+   * connect only to each other
+   * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
+   */
+  readonly networkPolicy?: RedisNetworkPolicyProps;
+
+  /**
+   * A proxy for clients without Sentinel support, with one Service for writes and one for reads.
+   *
+   * @default - none: clients discover the master through Sentinel
+   * @constraint only with 3 or more members
+   */
+  readonly proxy?: ProxyProps;
+
+  /**
+   * The Services' types, labels, annotations and IP families.
+   *
+   * @default - ClusterIP Services
+   * @see https://kubernetes.io/docs/concepts/services-networking/service/
+   */
+  readonly services?: ServicesProps;
+
+  /**
+   * Scheduled backups, run by the `<name>-backup` CronJob. Every backup is test-restored before it
+   * is uploaded, and only then are old backups deleted.
+   *
+   * @default - no backups
+   */
+  readonly backup?: BackupProps;
+
+  /**
+   * Initializes a new release from a backup, using the `<name>-restore` Job. Nothing is restored if
+   * any member already has data.
+   *
+   * @default - a new release starts empty
+   */
+  readonly restore?: RestoreProps;
+
+  /**
+   * Copies all keys from a server of any version into this release, which must be empty, then
+   * compares the two. Runs as the `<name>-copy` Job. Stop all writes to the source first.
+   *
+   * @default - no copy
+   */
+  readonly copy?: CopyProps;
+
+  /**
+   * A smoke test, run by the `<name>-verification` Job. The test checks every member, Sentinel and
+   * Service. To rerun it, delete the Job and reapply the manifests.
+   *
+   * @default - no verification
+   */
+  readonly verification?: VerificationProps;
+
+  /**
+   * Replicates from a running Redis or Valkey server while clients keep using that server. While
+   * this prop is set, the release has no client Services. The source cannot be another release of
+   * this library. To finish the migration, see docs/how-to/move-a-running-redis.md.
+   *
+   * @default - the release has its own master
+   * @constraint the release's engine must be able to read the source's data format; incompatible
+   * with `backup`, `restore`, `copy` and `verification`
+   */
+  readonly migration?: MigrationProps;
+
+  /**
+   * Makes this release a disaster recovery standby for a primary release in another cluster. While
+   * this prop is set, the standby replicates from the primary and has no client Services. Promote
+   * it with the CLI's `promote` command.
+   *
+   * @default - the release has its own master
+   * @constraint incompatible with `migration`, `restore`, `copy` and `verification`
+   */
+  readonly standby?: StandbyProps;
+}

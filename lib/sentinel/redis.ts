@@ -1,0 +1,239 @@
+import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
+import { Construct, type IConstruct } from 'constructs';
+import { Backup, RedisJob, Restore } from '../backup';
+import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from '../core';
+import {
+  Access,
+  Connection,
+  type ConnectProps,
+  clientService,
+  directMasterService,
+  headlessService,
+  type IConnection,
+  memberService,
+  networkPolicy,
+  type Peer,
+} from '../network';
+import { memberDisruptionBudget, statefulSet } from '../server';
+import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
+import { RedisProxy } from './proxy';
+import type { RedisProps } from './redis-props';
+import { resolveProps } from './resolved-props';
+
+/**
+ * A highly available Redis or Valkey release: one master and its replicas, each with a Sentinel.
+ * The Sentinels promote a replica when the master fails.
+ *
+ * The release's Kubernetes objects are exposed as properties. They are plain API objects, so JSON
+ * patches use Kubernetes field names and can set fields that this library does not know. Construct
+ * IDs and object names are part of the public API.
+ *
+ * @throws if a prop is invalid or unsafe; the message gives the reason, the value, the allowed
+ * values and a fix
+ * @example
+ * const chart = new Chart(app, 'redis', { namespace: 'shop' });
+ * const redis = new Redis(chart, 'redis', {
+ *   storage: RedisStorage.persistentVolumeClaim({ size: '8Gi' }),
+ *   auth: Auth.fromSecret('redis'),
+ * });
+ * redis.connect(deployment);
+ */
+export class Redis extends Construct implements IRedis {
+  /** The release name. */
+  public readonly name: string;
+  /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
+  public readonly memberNames: string[];
+  /** The labels that select the member pods. */
+  public readonly selectorLabels: { [key: string]: string };
+  /** The addresses, environment variables and Secrets that an application needs to connect. */
+  public readonly connection: IConnection;
+
+  /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
+  public readonly configMap: ApiObject;
+  /** The `<name>-headless` Service. Undefined with `migration`. */
+  public readonly headlessService?: ApiObject;
+  /** The per-member Services (`<name>-0` and so on), in ordinal order. */
+  public readonly memberServices: ApiObject[];
+  /** The `<name>` Service for clients. Undefined with `migration` or `standby`. */
+  public readonly clientService?: ApiObject;
+  /**
+   * The `<name>-master` Service of a single-member release. Undefined without `services.master`;
+   * with a proxy, use `proxy.masterService`.
+   */
+  public readonly masterService?: ApiObject;
+  /** The `<name>-metrics` Service. Undefined without metrics or with `migration`. */
+  public readonly metricsService?: ApiObject;
+  /**
+   * The `<name>` ServiceMonitor. Undefined without `metrics.serviceMonitor` or with `migration`.
+   */
+  public readonly serviceMonitor?: ApiObject;
+  /**
+   * The `<name>` PrometheusRule or the `<name>-alerts` ConfigMap. Undefined without
+   * `metrics.alerts` or with `migration`.
+   */
+  public readonly alerts?: ApiObject;
+  /** The `<name>-dashboard` ConfigMap. Undefined without `metrics.dashboard`. */
+  public readonly dashboard?: ApiObject;
+  /** The `<name>-tls` Certificate. Undefined without `Tls.certManager()`. */
+  public readonly certificate?: ApiObject;
+  /**
+   * The `<name>` NetworkPolicy, named `<name>-migration` with `migration`. Undefined if
+   * `networkPolicy` is disabled.
+   */
+  public readonly networkPolicy?: ApiObject;
+  /** The proxy's objects. Undefined without the `proxy` prop. */
+  public readonly proxy?: RedisProxy;
+  /** The backup CronJob and related objects. Undefined without the `backup` prop. */
+  public readonly backup?: Backup;
+  /** The restore Job and related objects. Undefined without the `restore` prop. */
+  public readonly restore?: Restore;
+  /** The copy Job and related objects. Undefined without the `copy` prop. */
+  public readonly copy?: RedisJob;
+  /** The verification Job and related objects. Undefined without the `verification` prop. */
+  public readonly verification?: RedisJob;
+  /** The `<name>` StatefulSet, which is the default child. */
+  public readonly statefulSet: ApiObject;
+  /**
+   * The `<name>` PodDisruptionBudget, named `<name>-migration` with `migration`. Undefined with a
+   * single member.
+   */
+  public readonly podDisruptionBudget?: ApiObject;
+
+  private readonly access: Access;
+
+  /**
+   * References a release defined in another app, so that workloads can connect to it. Provides the
+   * same `connection` without rendering the release's objects.
+   *
+   * @throws if a value is invalid
+   * @example
+   * const redis = Redis.fromReleaseAttributes(chart, 'redis', { name: 'redis', namespace: 'databases' });
+   * redis.connect(deployment);
+   */
+  public static fromReleaseAttributes(
+    scope: Construct,
+    id: string,
+    attributes: RedisAttributes,
+  ): IRedis {
+    return new ExistingRelease(scope, id, attributes);
+  }
+
+  public constructor(scope: Construct, id: string, props: RedisProps = {}) {
+    // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
+    const resolved = resolveProps(id, Chart.of(scope).namespace, props);
+    super(scope, id);
+    const { release, members, security, network, services, metrics, monitoring } = resolved;
+    const { proxy, backup, restore, copy, verification } = resolved;
+    const { pod } = members;
+    const object = (child: string, manifest?: ApiObjectProps) =>
+      optionalObject(this, child, manifest);
+
+    this.name = release.name;
+    this.memberNames = release.memberNames;
+    this.selectorLabels = { ...release.selectorLabels };
+    this.connection = new Connection(this, release, security, pod.ids, proxy);
+    const clients = network.enabled ? network.clients : undefined;
+    this.access = new Access(release, this.connection, clients);
+    this.access.exposePorts(this);
+    this.access.claimOwnSecrets(this, security);
+
+    const metadata = release.metadata(release.configMapName);
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
+    this.configMap = configMap;
+
+    const { headless, client } = services;
+    this.headlessService = object(
+      'HeadlessService',
+      headless && headlessService(release, headless),
+    );
+    const perMember = new Construct(this, 'MemberServices');
+    this.memberServices = release.memberNames.map((member, ordinal) =>
+      apiObject(perMember, String(ordinal), memberService(release, member, services.members)),
+    );
+    this.clientService = object('ClientService', client && clientService(release, client));
+    this.masterService = object('MasterService', directMasterService(release, services));
+
+    this.metricsService = object('MetricsService', monitoring.service);
+    this.serviceMonitor = object('ServiceMonitor', monitoring.serviceMonitor);
+    this.alerts = object('Alerts', monitoring.alerts);
+    this.dashboard = object('Dashboard', monitoring.dashboard);
+
+    const egress = members.parts.flatMap((part) => part.egress ?? []);
+    this.certificate = object('Certificate', security.encryption.certificate);
+    this.networkPolicy = object(
+      'NetworkPolicy',
+      networkPolicy(release, network, metrics.ports, egress),
+    );
+
+    // A container gets environment variables only for Services that already exist, so the restore
+    // Service comes before the StatefulSet, and the other Jobs come last.
+    this.proxy =
+      proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
+    this.restore = restore && Restore._create(this, 'Restore', restore);
+    this.podDisruptionBudget = object(
+      'PodDisruptionBudget',
+      release.members > 1 ? memberDisruptionBudget(release) : undefined,
+    );
+    this.statefulSet = apiObject(
+      this,
+      'StatefulSet',
+      statefulSet(release, members, configMap.reference),
+    );
+    this.verification = verification && RedisJob._create(this, 'Verification', verification);
+    this.copy = copy && RedisJob._create(this, 'Copy', copy);
+    this.backup = backup && Backup._create(this, 'Backup', backup);
+
+    refuseConflicts(this);
+    this.node.defaultChild = this.statefulSet;
+  }
+
+  /**
+   * Allows clients through the NetworkPolicy, as if they were listed in `networkPolicy.allowFrom`.
+   * The first call removes the default rule, which allows every pod in the release's namespace. To
+   * keep that rule, also pass `Peer.pods()`. Workloads passed to `connect()` are always allowed.
+   *
+   * A workload that is not made with cdk8s-plus gets a pod label, which restarts its pods once.
+   * This allows ingress only. If the workload's own egress is restricted, use `connect()`.
+   *
+   * @param peers any mix of `Peer` values, workloads as for `connect()`, other releases, and
+   * cdk8s-plus peers such as `Pods`, `Namespace` or `NetworkPolicyIpBlock`
+   * @throws if the policy is disabled, or a construct has no pods, or has no namespace although the
+   * release has one
+   * @example
+   * redis.allowFrom(deployment, Peer.podsIn('keda'));
+   */
+  public allowFrom(...peers: (Peer | IConstruct)[]): void {
+    this.access.allowFrom(peers);
+  }
+
+  /**
+   * Connects a workload to the release. Adds the environment variables of `connection.env()`, an
+   * init container that waits for a master, and the NetworkPolicy rules for the connection.
+   *
+   * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
+   * or as an `ApiObject`
+   * @throws if the construct has no pods, only one of the workload and the release has a namespace,
+   * the user does not exist, a required client certificate is missing, or the release has
+   * `migration` or `standby`; if the workload is part of a release; at synth, if the workload's
+   * namespace needs a Secret of the same name for a release in another namespace
+   * @example
+   * redis.connect(deployment);
+   */
+  public connect(workload: IConstruct, props: ConnectProps = {}): void {
+    this.access.connect(workload, props);
+  }
+
+  // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members
+  public toPodSelectorConfig(): any {
+    return this.access.memberPods();
+  }
+
+  public toNetworkPolicyPeerConfig(): any {
+    return this.access.peer();
+  }
+
+  public toPodSelector(): any {
+    return this.access.policyTarget(this);
+  }
+  // biome-ignore-end lint/suspicious/noExplicitAny: see above
+}

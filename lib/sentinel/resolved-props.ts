@@ -1,0 +1,198 @@
+import {
+  JOB_COMPONENTS,
+  type JobManifests,
+  type RestoreSettings,
+  resolveBackup,
+  resolveCopy,
+  resolveRestore,
+  resolveVerification,
+} from '../backup';
+import { checkFiles, checkNamespaces, checkType, ifEnabled, type StringMap } from '../core';
+import {
+  type MetricsSettings,
+  type MonitoringManifests,
+  resolveExporters,
+  resolveMetrics,
+  resolveMonitoring,
+} from '../metrics';
+import {
+  type NetworkSettings,
+  resolveNetwork,
+  resolveServices,
+  type ServicesSettings,
+  warnOfOpenServices,
+} from '../network';
+import {
+  checkCommands,
+  checkContainerMounts,
+  checkKnownVulnerability,
+  checkMounts,
+  checkPolicy,
+  givenSizes,
+  type MemberSettings,
+  moduleFiles,
+  Release,
+  resolveCredentials,
+  resolveEncryption,
+  resolveExtras,
+  resolvePlacement,
+  resolvePod,
+  resolveResources,
+  resolveSettings,
+  resolveStorage,
+  type SecuritySettings,
+} from '../server';
+import { checkCanEnd, checkNotItself, resolveFollow } from './external-source';
+import { type ProxySettings, resolveProxy } from './proxy';
+import type { RedisProps } from './redis-props';
+import { isDurable, memberFiles } from './scripts';
+
+/** A release's validated settings. Building objects from them raises no further errors. */
+export interface ResolvedProps {
+  readonly release: Release;
+  readonly members: MemberSettings;
+  readonly security: SecuritySettings;
+  readonly network: NetworkSettings;
+  readonly services: ServicesSettings;
+  readonly metrics: MetricsSettings;
+  readonly monitoring: MonitoringManifests;
+  readonly proxy?: ProxySettings;
+  readonly backup?: JobManifests;
+  readonly restore?: RestoreSettings;
+  readonly copy?: JobManifests;
+  readonly verification?: JobManifests;
+  /** The files of the members' ConfigMap. */
+  readonly files: StringMap;
+}
+
+/**
+ * Checks all props of a release and applies the defaults, before any construct exists. Each step
+ * takes what it depends on as arguments.
+ *
+ * @throws if a prop is invalid, alone or in combination with others
+ */
+export function resolveProps(
+  id: string,
+  namespace: string | undefined,
+  props: RedisProps,
+): ResolvedProps {
+  checkType('RedisProps', '', props);
+  const release = new Release(id, namespace, props);
+  checkNamespaces(release.namespace, props);
+  const { development } = props;
+  const proxyProps = ifEnabled(props.proxy);
+
+  // The members.
+  const placement = resolvePlacement(release, props.placement, development);
+  const pod = resolvePod(release, props.pod);
+  const { master } = props.services ?? {};
+  const serviceNames = proxyProps
+    ? release.proxyServiceNames
+    : master && [master.name ?? release.masterServiceName];
+  const encryption = resolveEncryption(release, props.tls, serviceNames);
+  const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
+  const credentials = resolveCredentials(release, props.auth, {
+    exporterKeys: metrics.readableKeys,
+    proxy: release.hasProxy,
+  });
+  const security = { credentials, encryption };
+  checkKnownVulnerability(release, encryption);
+  const settings = resolveSettings({
+    release: release.name,
+    engine: release.engine,
+    senders: {
+      exporter: metrics.enabled,
+      copy: props.copy !== undefined,
+      standby: props.standby !== undefined,
+    },
+    masterName: release.masterName,
+    sizes: {
+      ...givenSizes(props.storage, props.resources?.redis),
+      maxmemory: props.maxmemory,
+      development,
+    },
+    receivesCopies:
+      release.members > 1 || [props.restore, props.migration, props.standby].some(Boolean),
+    maxmemoryPolicy: checkPolicy(release.engine, props.maxmemoryPolicy),
+    modules: moduleFiles(release.engine, props.modules),
+    redisConfig: props.redisConfig,
+    sentinelConfig: props.sentinelConfig,
+  });
+  const storage = resolveStorage(props.storage, settings.defaultVolume);
+  const resources = resolveResources(props.resources, settings.memoryLimit, development);
+  checkCommands(
+    { release: release.name, engine: release.engine, modules: settings.modules },
+    credentials.users,
+  );
+  const persistent = storage.claimTemplate !== undefined;
+  const files = memberFiles(release, {
+    settings,
+    security,
+    persistent,
+    sentinelMemoryLimit: resources.sentinelMemoryLimit,
+  });
+
+  // How they are reached.
+  const jobLabels = JOB_COMPONENTS.filter((job) => props[job]).map((job) =>
+    release.componentLabels(job),
+  );
+  const network = resolveNetwork(
+    metrics.enabled || release.hasProxy,
+    jobLabels,
+    props.networkPolicy,
+  );
+  const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
+  const allServices = resolveServices(release, props.services);
+  const following = resolveFollow(release, encryption, allServices, props);
+  checkCanEnd(release, isDurable({ persistent, settings }));
+  const services = following?.services ?? allServices;
+  warnOfOpenServices(release, services, security);
+  for (const prop of ['migration', 'standby', 'copy'] as const) {
+    const source = props[prop]?.from._settings;
+    if (source) checkNotItself(`${prop}.from`, source, release, services);
+  }
+  const monitoring = resolveMonitoring(release, metrics, services.metrics, {
+    maxmemoryPolicy: props.maxmemoryPolicy ?? 'noeviction',
+    hasClaims: persistent,
+    security,
+  });
+
+  // The Jobs.
+  const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
+  const shared = { pod, placement, security, network, files };
+  const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
+  const backup = props.backup && resolveBackup(release, shared, props.backup, dataset);
+  const restore = props.restore && resolveRestore(release, shared, props.restore, dataset);
+  const copy = props.copy && resolveCopy(release, shared, props.copy);
+  const verification =
+    props.verification && resolveVerification(release, shared, props.verification, metrics, proxy);
+
+  // What all of this adds to the members' pods.
+  const parts = [
+    credentials.part,
+    encryption.part,
+    resolveExporters(release, metrics, security, resources.exporter, pod.imagePullPolicy),
+    extras,
+    following?.part ?? {},
+    restore?.part ?? {},
+  ];
+  checkMounts('pod.volumeMounts', parts, props.pod?.volumeMounts);
+  checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
+  checkContainerMounts(parts, props.pod);
+
+  return {
+    release,
+    members: { pod, storage, resources, placement, encryption, parts },
+    security,
+    network,
+    services,
+    metrics,
+    monitoring,
+    proxy,
+    backup,
+    restore,
+    copy,
+    verification,
+    files: checkFiles(Object.assign({}, files, ...parts.map((part) => part.files))),
+  };
+}

@@ -1,0 +1,31 @@
+import { refuse } from '../../core';
+
+const FACTORS = { b: 1, k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 };
+
+/**
+ * Parses a size in redis.conf syntax, where `1mb` is 1024 x 1024 bytes and `1m` is 1000 x 1000.
+ * Returns undefined if the text is not a size.
+ */
+export function redisBytes(text: string): bigint | undefined {
+  const [, digits, unit = 'b'] = /^(\d+)(b|[kmg]b?)?$/.exec(text.toLowerCase()) ?? [];
+  return digits === undefined
+    ? undefined
+    : BigInt(digits) * BigInt(FACTORS[unit as keyof typeof FACTORS]);
+}
+
+/**
+ * Parses the size of a buffer that is part of the memory plan.
+ *
+ * @throws if the size is 0 (unlimited) or too large
+ */
+export function bufferSize(prop: string, text: string): number {
+  const bytes = Number(redisBytes(text));
+  if (bytes > 0 && Number.isSafeInteger(bytes)) return bytes;
+  return refuse({
+    prop,
+    reason: "must be a limit above 0, because it counts toward the release's memory budget",
+    got: text,
+    allowed: 'a size that fits within the memory limit',
+    fix: "write it like '64mb', or leave it out to use the default",
+  });
+}

@@ -1,0 +1,282 @@
+import { checkType, imageReference, refuse } from '../../core';
+import { officialImage, PROPOSED } from './official-image';
+import {
+  CLIENT_SETINFO,
+  DIRECTIVES,
+  type EngineFeature,
+  type EngineLine,
+  type KnownVulnerability,
+  LINES,
+  NEWEST_OF_REDIS_IN_VALKEY,
+  OLDEST,
+  reads,
+  VULNERABILITIES,
+} from './versions';
+
+/** The server that an image contains. */
+export enum EngineFamily {
+  /** Redis: `redis-server` and `redis-cli`. */
+  REDIS = 'redis',
+  /** Valkey: `valkey-server` and `valkey-cli`. */
+  VALKEY = 'valkey',
+}
+
+/** A custom Redis or Valkey image, and the server version in it. */
+export interface EngineProps {
+  /** The image reference, with a tag or digest: `registry.example.com/redis@sha256:...`. */
+  readonly image: string;
+  /** The server in the image. Determines the binary names and the supported directives. */
+  readonly family: EngineFamily;
+  /**
+   * The server version: `8.2` or `8.2.11`. The generated configuration depends on this version, not
+   * on the image tag. A version without a patch level is treated as the latest patch release.
+   *
+   * @constraint Redis 7.0 or newer, Valkey 7.2 or newer
+   */
+  readonly version: string;
+}
+
+/** A Redis or Valkey version and its container image. */
+export class Engine {
+  /**
+   * The official Redis image, `docker.io/library/redis:<version>`.
+   *
+   * @param version an image tag that starts with the version: `8.2`, `8.2.11`, `8.2-alpine`
+   * @param digest pins the image (`sha256:...`); `version` still determines the available features
+   * @throws if the version is invalid, older than 7.0 or was never released, or if the digest is
+   * invalid or is used with a version that has no patch level
+   * @example
+   * new Redis(chart, 'redis', { engine: Engine.redis('8.2.11') });
+   */
+  public static redis(version: string, digest?: string): Engine {
+    return new Engine({
+      image: officialImage('redis', version, digest),
+      family: EngineFamily.REDIS,
+      version,
+    });
+  }
+
+  /**
+   * The official Valkey image, `docker.io/valkey/valkey:<version>`.
+   *
+   * @param version an image tag that starts with the version: `9.1`, `9.1.3`, `9.1-alpine`
+   * @param digest pins the image (`sha256:...`); `version` still determines the available features
+   * @throws if the version is invalid, older than 7.2 or was never released, or if the digest is
+   * invalid or is used with a version that has no patch level
+   * @see https://valkey.io/topics/releases/
+   * @example
+   * new Redis(chart, 'redis', { engine: Engine.valkey('9.1.4') });
+   */
+  public static valkey(version: string, digest?: string): Engine {
+    return new Engine({
+      image: officialImage('valkey', version, digest),
+      family: EngineFamily.VALKEY,
+      version,
+    });
+  }
+
+  /**
+   * A custom image, for example from a private registry or with extra modules. Like the official
+   * images, it must contain the Redis or Valkey binaries and a shell.
+   *
+   * @throws if the image has neither tag nor digest, the family is unknown, or the version is
+   * invalid or too old
+   * @example
+   * new Redis(chart, 'redis', {
+   *   engine: Engine.fromImage({ image: 'registry.example.com/redis:8.2.11', family: EngineFamily.REDIS, version: '8.2.11' }),
+   * });
+   */
+  public static fromImage(props: EngineProps): Engine {
+    return new Engine(props);
+  }
+
+  /** The image of the `redis` and `sentinel` containers, before `imageRegistry` is applied. */
+  public readonly image: string;
+  /** Redis or Valkey. */
+  public readonly family: EngineFamily;
+  /** The version as specified. Used as the `app.kubernetes.io/version` label. */
+  public readonly version: string;
+  /** The name of the server binary in the image. */
+  public readonly server: string;
+  /** The name of the command-line client in the image. */
+  public readonly cli: string;
+
+  private readonly parsed: Version;
+
+  private constructor(props: EngineProps) {
+    checkType('EngineProps', 'engine', props);
+    this.image = imageReference('engine.image', props.image);
+    this.family = props.family;
+    this.version = props.version;
+    this.server = `${props.family}-server`;
+    this.cli = `${props.family}-cli`;
+    this.parsed = parseVersion(props.family, props.version);
+  }
+
+  /**
+   * Whether this engine can load data written by another engine. A version newer than all known
+   * versions is assumed to read every data format of its own family.
+   */
+  public canRead(other: Engine): boolean {
+    return reads(this.readable, other.readable[other.readable.length - 1]);
+  }
+
+  /**
+   * Whether this version supports a directive in the release's `redis.conf`.
+   *
+   * @internal
+   */
+  public _knows(directive: string): boolean {
+    const only = DIRECTIVES[directive];
+    return only === undefined || this.has(only);
+  }
+
+  /**
+   * The newest Redis and Valkey RDB formats that the server reads, as file headers such as
+   * `REDIS0011`. It writes the last one.
+   */
+  private get readable(): string[] {
+    const { line, newer } = this.line;
+    if (this.family === 'redis') return [newer ? 'REDIS9999' : line.writes];
+    const written = newer ? 'VALKEY999' : line.writes;
+    return written.startsWith('REDIS') ? [written] : [NEWEST_OF_REDIS_IN_VALKEY, written];
+  }
+
+  /**
+   * This version's TLS vulnerability, and the versions that fix it. A version without a patch level
+   * is treated as the latest patch release.
+   *
+   * @internal
+   */
+  public get _knownVulnerability(): KnownVulnerability | undefined {
+    const { line, newer } = this.line;
+    if (newer) return undefined;
+    const { family } = this;
+    const { major, minor, patch } = this.parsed;
+    const known = line.major === major && line.minor === minor;
+    const fixedIn = known ? line.fixedIn : undefined;
+    if (fixedIn !== undefined && (patch === undefined || patch >= fixedIn)) return undefined;
+    return {
+      ...VULNERABILITIES[family],
+      fixed: linesOf(family).flatMap((each) =>
+        each.fixedIn !== undefined ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [],
+      ),
+    };
+  }
+
+  /**
+   * The facts about this version's line; undefined if the library does not know the line.
+   *
+   * @internal
+   */
+  public get _line(): EngineLine | undefined {
+    const { major, minor } = this.parsed;
+    return linesOf(this.family).find((line) => line.major === major && line.minor === minor);
+  }
+
+  /** @internal */
+  public get _patch(): number | undefined {
+    return this.parsed.patch;
+  }
+
+  /**
+   * Whether the server supports CLIENT SETINFO.
+   *
+   * @internal
+   */
+  public get _knowsClientSetInfo(): boolean {
+    return CLIENT_SETINFO.some((each) => this.has(each));
+  }
+
+  /**
+   * Whether the official image has modules.
+   *
+   * @internal
+   */
+  public get _hasModules(): boolean {
+    return this.has({ family: 'redis', from: [8, 0] });
+  }
+
+  /**
+   * Whether the server has the eviction policies `allkeys-lrm` and `volatile-lrm`.
+   *
+   * @internal
+   */
+  public get _hasLrmEviction(): boolean {
+    return this.has({ family: 'redis', from: [8, 6] });
+  }
+
+  /**
+   * The newest version that this library knows, if this version is newer.
+   *
+   * @internal
+   */
+  public get _newestKnown(): string | undefined {
+    const { line, newer } = this.line;
+    return newer ? `${line.major}.${line.minor}` : undefined;
+  }
+
+  private has({ family, from, before }: EngineFeature): boolean {
+    return (
+      family === this.family &&
+      !isOlder(this.parsed, from) &&
+      (before === undefined || isOlder(this.parsed, before))
+    );
+  }
+
+  /**
+   * The newest known line that is not newer than this version, and whether this version belongs to
+   * a line that is newer than all known lines.
+   */
+  private get line(): { line: EngineLine; newer: boolean } {
+    const { major, minor } = this.parsed;
+    const lines = linesOf(this.family);
+    const newest = lines[lines.length - 1];
+    const line =
+      [...lines].reverse().find((each) => !isOlder(this.parsed, [each.major, each.minor])) ??
+      lines[0];
+    return { line, newer: line === newest && (newest.major !== major || newest.minor !== minor) };
+  }
+}
+
+/** A parsed version. `patch` is undefined if the version has no patch level. */
+interface Version {
+  readonly major: number;
+  readonly minor: number;
+  readonly patch?: number;
+}
+
+function linesOf(family: string): EngineLine[] {
+  return LINES.filter((each) => each.family === family);
+}
+
+function isOlder(
+  { major, minor }: Version,
+  [thanMajor, thanMinor]: readonly [number, number],
+): boolean {
+  return major < thanMajor || (major === thanMajor && minor < thanMinor);
+}
+
+function parseVersion(family: string, version: string): Version {
+  const [oldest] = OLDEST.filter((each) => each.family === family);
+  const match =
+    /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$/.exec(
+      version,
+    );
+  const [, major, minor, patch] = match ?? [];
+  const parsed = {
+    major: Number(major),
+    minor: Number(minor),
+    patch: patch === undefined ? undefined : Number(patch),
+  };
+  if (match && !isOlder(parsed, oldest.from)) return parsed;
+  return refuse({
+    prop: 'engine.version',
+    reason: match
+      ? `${family} ${version} is too old: it cannot wait for its replicas when it stops`
+      : 'not a valid version, and the supported directives depend on it',
+    got: version,
+    allowed: `${family} ${oldest.from.join('.')} or newer, as major.minor with an optional patch level and suffix`,
+    fix: `use ${PROPOSED[family]}`,
+  });
+}

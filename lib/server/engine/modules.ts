@@ -1,0 +1,55 @@
+import { refuse } from '../../core';
+import type { Engine } from './engine';
+
+/** A module bundled with the official Redis image since Redis 8.0. */
+export enum RedisModule {
+  /** JSON documents (`JSON.*` commands). */
+  JSON = 'rejson',
+  /** Secondary indexes, full-text search and vector search (`FT.*` commands). */
+  SEARCH = 'redisearch',
+  /**
+   * Bloom filters, top-k and other probabilistic data types (`BF.*`, `TOPK.*` and related
+   * commands).
+   */
+  BLOOM = 'redisbloom',
+  /** Time series (`TS.*` commands). */
+  TIME_SERIES = 'redistimeseries',
+}
+
+/**
+ * The module files to load in redis.conf. The image's entrypoint would load them too, but the
+ * release bypasses it because it would also load them into Sentinel.
+ *
+ * @throws if the engine has no modules
+ * @see https://github.com/redis/docker-library-redis/blob/release/8.6/debian/docker-entrypoint.sh
+ */
+export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []): string[] {
+  if (modules.length > 0 && !engine._hasModules) {
+    refuse({
+      prop: 'modules',
+      reason: `${engine.family} ${engine.version} does not include the Redis modules`,
+      got: modules.join(', '),
+      allowed: 'redis 8.0 or newer',
+      fix:
+        "use Engine.redis('8.6'), or load a file from your image: redisConfig: { loadmodule: " +
+        "'/usr/lib/valkey/libjson.so' }",
+    });
+  }
+  return modules.map((module) => `/usr/local/lib/redis/modules/${module}.so`);
+}
+
+/** The prefixes of each official module's directives, commands and ACL categories. */
+const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
+  [RedisModule.JSON]: /^(re)?json\b/,
+  [RedisModule.SEARCH]: /^(search|_?ft)\b/,
+  [RedisModule.BLOOM]: /^(bf|bloom|cf|cms|cuckoo|tdigest|topk)\b/,
+  [RedisModule.TIME_SERIES]: /^(timeseries|ts)\b/,
+};
+
+/** Whether one of these module files may define a directive, a command or an ACL category. */
+export function mayDefine(files: readonly string[], name: string): boolean {
+  return files.some((file) => {
+    const official = Object.values(RedisModule).find((each) => file.endsWith(`/${each}.so`));
+    return official === undefined || PREFIXES[official].test(name);
+  });
+}

@@ -1,0 +1,69 @@
+import { checkType, IMAGES, imageDigest, refuse } from '../../core';
+import { type EngineLine, LINES } from './versions';
+
+/** The engine that errors and warnings suggest for each family. */
+export const PROPOSED: { readonly [family: string]: string } = {
+  redis: `Engine.redis('${IMAGES.redis.tag}')`,
+  valkey: `Engine.valkey('${IMAGES.valkey.tag}')`,
+};
+
+/**
+ * The official image of a server.
+ *
+ * @param tag a version with an optional suffix
+ * @throws if the image has no such tag, or the digest is invalid
+ */
+export function officialImage(
+  family: 'redis' | 'valkey',
+  tag: string,
+  digest: string | undefined,
+): string {
+  checkType('string', 'engine.version', tag);
+  const [, major, minor, patch, suffix = ''] = /^(\d+)\.(\d+)(\.\d+)?(-.*)?$/.exec(tag) ?? [];
+  if (major !== undefined) checkReleased(family, Number(major), Number(minor));
+  checkSuffix(tag, suffix);
+  if (digest !== undefined && major !== undefined && patch === undefined)
+    refuse({
+      prop: 'engine.version',
+      reason:
+        'a digest pins one patch release, and the vulnerability check needs its exact version',
+      got: tag,
+      allowed: 'major.minor.patch with a digest',
+      fix: `add the patch level that ${family}-server --version shows in that image`,
+    });
+  const image = `${IMAGES[family].repository}:${tag}`;
+  return digest === undefined ? image : `${image}@${imageDigest('engine.digest', digest)}`;
+}
+
+/** Rejects a version that was never released, often one from the other family. */
+function checkReleased(family: string, major: number, minor: number): void {
+  const lines = LINES.filter((line) => line.family === family);
+  const isNewer = (line: EngineLine) =>
+    line.major > major || (line.major === major && line.minor > minor);
+  // The engine itself refuses a version that is older than all lines.
+  if (
+    isNewer(lines[0]) ||
+    !lines.some(isNewer) ||
+    lines.some((line) => line.major === major && line.minor === minor)
+  )
+    return;
+  refuse({
+    prop: 'engine.version',
+    reason: `there is no ${family} ${major}.${minor}, so there is no image`,
+    got: `${major}.${minor}`,
+    allowed: `${lines.map((line) => `${line.major}.${line.minor}`).join(', ')} and newer`,
+    fix: `use ${PROPOSED[family]}`,
+  });
+}
+
+/** Rejects the tags of other builds, whose images have different binaries and paths. */
+function checkSuffix(tag: string, suffix: string): void {
+  if (/^(-(rc|m)\d+[a-z\d-]*)?(-(alpine(\d+\.\d+)?|[a-z]+))?$/.test(suffix)) return;
+  refuse({
+    prop: 'engine.version',
+    reason: 'the official image has no such tag',
+    got: tag,
+    allowed: 'a version with an optional suffix, such as -alpine, -alpine3.22 or -bookworm',
+    fix: "use a tag of the official image, or Engine.fromImage({ image: 'registry.example.com/redis:stable', family: EngineFamily.REDIS, version: '8.2.9' }) for another image",
+  });
+}

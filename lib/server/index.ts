@@ -1,0 +1,5 @@
+export * from './configuration';
+export * from './engine';
+export * from './pods';
+export * from './release';
+export * from './security';

@@ -1,0 +1,238 @@
+import {
+  firstRepeated,
+  type k8s,
+  objectName,
+  refuse,
+  type StringMap,
+  userLabels,
+  wholeNumber,
+} from '../../core';
+import type { Release } from '../release';
+
+/** Whether members may share a node. */
+export enum AntiAffinity {
+  /** Members never share a node. A pod stays Pending until a node without a member is available. */
+  REQUIRED = 'required',
+  /**
+   * Members share a node only if there are too few nodes. One node failure can then take down
+   * several members.
+   */
+  PREFERRED = 'preferred',
+  /** No anti-affinity rule. */
+  NONE = 'none',
+}
+
+/** How members are spread across zones. */
+export enum ZoneSpread {
+  /** Spread evenly where possible. Nodes without a zone label are also eligible. */
+  PREFERRED = 'preferred',
+  /** Spread evenly. A pod stays Pending if that is not possible. */
+  REQUIRED = 'required',
+  /** No zone spread constraint. */
+  NONE = 'none',
+}
+
+/** Pod scheduling settings. */
+export interface PlacementProps {
+  /**
+   * Whether members may share a node. For the proxy, the default is PREFERRED, and REQUIRED is not
+   * allowed.
+   *
+   * @default AntiAffinity.REQUIRED
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
+   */
+  readonly antiAffinity?: AntiAffinity;
+
+  /**
+   * How members are spread across zones, by the `topology.kubernetes.io/zone` node label.
+   *
+   * @default ZoneSpread.PREFERRED
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
+   */
+  readonly zoneSpread?: ZoneSpread;
+
+  /**
+   * Additional topology spread constraints. A constraint without a `labelSelector` applies to the
+   * members of this release.
+   *
+   * @default - none
+   * @constraint no two constraints with the same `topologyKey` and `whenUnsatisfiable`;
+   * `zoneSpread` also counts as a constraint
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
+   */
+  readonly topologySpreadConstraints?: k8s.TopologySpreadConstraint[];
+
+  /**
+   * The labels that a node must have.
+   *
+   * @default - any node
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
+   */
+  readonly nodeSelector?: { [key: string]: string };
+
+  /**
+   * The pods' tolerations.
+   *
+   * @default - none
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
+   */
+  readonly tolerations?: k8s.Toleration[];
+
+  /**
+   * Node affinity and pod affinity rules. With AntiAffinity.NONE, also pod anti-affinity rules.
+   *
+   * @default - none
+   * @constraint `podAntiAffinity` only with AntiAffinity.NONE
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
+   */
+  readonly affinity?: k8s.Affinity;
+
+  /**
+   * The name of the pods' PriorityClass.
+   *
+   * @default - the cluster's default
+   * @see https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
+   */
+  readonly priorityClassName?: string;
+}
+
+const HOST = 'kubernetes.io/hostname';
+const ZONE = 'topology.kubernetes.io/zone';
+
+/** A pod's scheduling fields. */
+export type PlacementSettings = Pick<
+  k8s.PodSpec,
+  'affinity' | 'topologySpreadConstraints' | 'nodeSelector' | 'tolerations' | 'priorityClassName'
+>;
+
+/** The pods to schedule: a release's members or its proxies. */
+export interface PodGroup {
+  /** The path of the prop, as the user writes it. */
+  readonly path: string;
+  readonly selectorLabels: StringMap;
+  /** The number of pods. One pod needs no anti-affinity and no spread constraint. */
+  readonly size: number;
+  /** The default anti-affinity. */
+  readonly antiAffinity: AntiAffinity;
+  /**
+   * Counts only pods with the same values for these labels, so that a rollout's old pods don't skew
+   * the spread of the new ones.
+   */
+  readonly matchLabelKeys?: string[];
+}
+
+/**
+ * Resolves the members' `placement` prop.
+ *
+ * @throws if two constraints are the same, or a label or name is invalid
+ */
+export function resolvePlacement(
+  release: Release,
+  props: PlacementProps = {},
+  development = false,
+): PlacementSettings {
+  const { selectorLabels, members } = release;
+  const antiAffinity = development ? AntiAffinity.PREFERRED : AntiAffinity.REQUIRED;
+  return placementOf({ path: 'placement', selectorLabels, size: members, antiAffinity }, props);
+}
+
+/**
+ * Resolves the placement of a group of pods.
+ *
+ * @throws if two constraints are the same, or a label or name is invalid
+ */
+export function placementOf(group: PodGroup, props: PlacementProps): PlacementSettings {
+  const { path } = group;
+  checkTolerations(`${path}.tolerations`, props.tolerations);
+  return {
+    affinity: affinity(group, props),
+    topologySpreadConstraints: spread(group, props),
+    nodeSelector: props.nodeSelector && userLabels(`${path}.nodeSelector`, props.nodeSelector, {}),
+    tolerations: props.tolerations,
+    priorityClassName:
+      props.priorityClassName === undefined
+        ? undefined
+        : objectName(`${path}.priorityClassName`, props.priorityClassName),
+  };
+}
+
+function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefined {
+  const rule = props.antiAffinity ?? group.antiAffinity;
+  if (rule !== AntiAffinity.NONE && props.affinity?.podAntiAffinity) {
+    refuse({
+      prop: `${group.path}.affinity.podAntiAffinity`,
+      reason: 'the release sets podAntiAffinity itself, from the antiAffinity prop',
+      got: 'podAntiAffinity',
+      allowed:
+        'nodeAffinity and podAffinity; podAntiAffinity only with antiAffinity: AntiAffinity.NONE',
+      fix: 'set antiAffinity to AntiAffinity.NONE, or leave podAntiAffinity out',
+    });
+  }
+  if (rule === AntiAffinity.NONE || (group.size === 1 && !props.antiAffinity))
+    return props.affinity;
+  const term = { labelSelector: { matchLabels: group.selectorLabels }, topologyKey: HOST };
+  const podAntiAffinity =
+    rule === AntiAffinity.REQUIRED
+      ? { requiredDuringSchedulingIgnoredDuringExecution: [term] }
+      : {
+          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
+        };
+  return { ...props.affinity, podAntiAffinity };
+}
+
+function spread(
+  group: PodGroup,
+  props: PlacementProps,
+): k8s.TopologySpreadConstraint[] | undefined {
+  const labelSelector = { matchLabels: group.selectorLabels };
+  const rule = props.zoneSpread ?? ZoneSpread.PREFERRED;
+  const whenUnsatisfiable = rule === ZoneSpread.REQUIRED ? 'DoNotSchedule' : 'ScheduleAnyway';
+  const { matchLabelKeys } = group;
+  const zones =
+    rule === ZoneSpread.NONE || (group.size === 1 && !props.zoneSpread)
+      ? []
+      : [{ maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable, labelSelector, matchLabelKeys }];
+  const all = [
+    ...zones,
+    ...(props.topologySpreadConstraints ?? []).map((constraint, index) => ({
+      ...constraint,
+      maxSkew: wholeNumber(
+        `${group.path}.topologySpreadConstraints[${index}].maxSkew`,
+        constraint.maxSkew,
+        { minimum: 1, fix: 'write 1' },
+      ),
+      labelSelector: constraint.labelSelector ?? labelSelector,
+    })),
+  ];
+  const pairs = all.map(
+    (constraint) => `${constraint.topologyKey} ${constraint.whenUnsatisfiable}`,
+  );
+  const repeated = firstRepeated(pairs);
+  if (repeated >= 0) {
+    refuse({
+      prop: `${group.path}.topologySpreadConstraints[${repeated - zones.length}]`,
+      reason:
+        'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes does not accept',
+      got: pairs[repeated],
+      allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
+      fix:
+        "remove one of them, or set zoneSpread to ZoneSpread.NONE to replace the release's " +
+        'constraint',
+    });
+  }
+  return all.length > 0 ? all : undefined;
+}
+
+function checkTolerations(path: string, tolerations: k8s.Toleration[] = []): void {
+  const index = tolerations.findIndex(
+    ({ key = '', operator }) => key === '' && operator !== 'Exists',
+  );
+  if (index < 0) return;
+  refuse({
+    prop: `${path}[${index}]`,
+    reason: 'has neither a taint key nor the Exists operator, which Kubernetes does not accept',
+    got: tolerations[index],
+    allowed: "a key, or { operator: 'Exists' } for all taints",
+    fix: 'add the taint key',
+  });
+}

@@ -1,0 +1,123 @@
+import type { Duration } from 'cdk8s';
+import type { INamedSecret, k8s } from '../../core';
+import type { SecurityContextProps } from './security-context';
+
+/** Pod customization: metadata, image pulls, security context, volumes and extra containers. */
+export interface RedisPodProps {
+  /**
+   * Labels for the pods only.
+   *
+   * @default - none
+   * @constraint not the `app.kubernetes.io/...` labels that the release sets
+   * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
+   */
+  readonly labels?: { [key: string]: string };
+
+  /**
+   * Annotations for the pods only.
+   *
+   * @default - none
+   * @constraint not `kubectl.kubernetes.io/default-container`
+   * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
+   */
+  readonly annotations?: { [key: string]: string };
+
+  /**
+   * The Secrets with credentials for private registries.
+   *
+   * @default - none
+   * @see https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/
+   */
+  readonly imagePullSecrets?: (INamedSecret | string)[];
+
+  /**
+   * The image pull policy.
+   *
+   * @default - the Kubernetes default: IfNotPresent, or Always for the `latest` tag
+   * @see https://kubernetes.io/docs/concepts/containers/images/#image-pull-policy
+   */
+  readonly imagePullPolicy?: PullPolicy;
+
+  /**
+   * The name of an existing ServiceAccount for all member, proxy and Job pods. Its API token is not
+   * mounted, because the release never calls the Kubernetes API.
+   *
+   * @default - the namespace's `default` ServiceAccount
+   * @see https://kubernetes.io/docs/concepts/security/service-accounts/
+   */
+  readonly serviceAccountName?: string;
+
+  /**
+   * The user and group that the containers run as.
+   *
+   * @default - user and group 999
+   */
+  readonly securityContext?: SecurityContextProps;
+
+  /**
+   * How long a member pod may take to shut down before Kubernetes kills it.
+   *
+   * @default '60s'
+   * @constraint whole seconds, at least 60s, so that a stopping master has time to hand over to a
+   * replica
+   * @see https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
+   */
+  readonly terminationGracePeriod?: Duration | string;
+
+  /**
+   * Additional environment variables for the `redis` container.
+   *
+   * @default - none
+   * @constraint unique names not used by the release; no `REDISCLI_` or `VALKEYCLI_` prefix
+   * @see https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
+   */
+  readonly env?: k8s.EnvVar[];
+
+  /**
+   * Additional pod volumes.
+   *
+   * @default - none
+   * @constraint unique names not used by the release
+   * @see https://kubernetes.io/docs/concepts/storage/volumes/
+   */
+  readonly volumes?: k8s.Volume[];
+
+  /**
+   * Additional volume mounts for the `redis` container.
+   *
+   * @default - none
+   * @constraint existing pod volumes; unique paths not used by the release
+   * @see https://kubernetes.io/docs/concepts/storage/volumes/
+   */
+  readonly volumeMounts?: k8s.VolumeMount[];
+
+  /**
+   * Init containers for the member pods. A container without a security context gets one that meets
+   * the `restricted` Pod Security Standard.
+   *
+   * @default - none
+   * @constraint unique names not used by the release
+   * @see https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
+   */
+  readonly initContainers?: k8s.Container[];
+
+  /**
+   * Sidecar containers for the member pods. A container without a security context gets one that
+   * meets the `restricted` Pod Security Standard.
+   *
+   * @default - none
+   * @constraint unique names not used by the release
+   * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
+   */
+  readonly sidecars?: k8s.Container[];
+}
+
+/** An image pull policy. */
+export enum PullPolicy {
+  /** Pull the image every time a container starts. */
+  ALWAYS = 'Always',
+  /** Pull the image only if it is not already on the node. */
+  IF_NOT_PRESENT = 'IfNotPresent',
+  /** Never pull. The image must already be on the node. */
+  NEVER = 'Never',
+}

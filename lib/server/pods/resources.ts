@@ -1,0 +1,258 @@
+import type { Size } from 'cdk8s';
+import { formatBytes, k8s, parseBytes, parseMillicores, refuse, sizeText } from '../../core';
+
+/** An amount of CPU. Compatible with a cdk8s-plus `Cpu`. */
+export interface ICpuAmount {
+  /** The amount as a Kubernetes quantity: `250m` or `1`. */
+  readonly amount: string;
+}
+
+/** Resource requests and limits for one container. */
+export interface RedisContainerResources {
+  /**
+   * The CPU request: `250m` or `1`.
+   *
+   * @default - depends on the container, and is never more than `cpuLimit`
+   * @constraint at most `cpuLimit`
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly cpuRequest?: ICpuAmount | string;
+
+  /**
+   * The CPU limit. Unset by default, because Sentinel can mistake a throttled server for a failed
+   * one.
+   *
+   * @default - no limit
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly cpuLimit?: ICpuAmount | string;
+
+  /**
+   * The memory request: `512Mi`.
+   *
+   * @default - depends on the container, and is never more than `memoryLimit`
+   * @constraint at most `memoryLimit`
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly memoryRequest?: Size | string;
+
+  /**
+   * The memory limit. For Redis, `maxmemory`, the replication backlog and the buffer sizes are
+   * derived from it.
+   *
+   * @default - depends on the container, and is never less than `memoryRequest`
+   * @constraint at least 16Mi; for Redis, at least 61Mi and large enough for `maxmemory`
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly memoryLimit?: Size | string;
+
+  /**
+   * The ephemeral storage request: `1Gi`. Container logs and a disk-backed
+   * `RedisStorage.emptyDir()` count toward it; PVCs and in-memory volumes do not. In a namespace
+   * with an ephemeral storage quota, every container needs a request.
+   *
+   * @default - the same as `ephemeralStorageLimit`, or none
+   * @constraint at most `ephemeralStorageLimit`
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly ephemeralStorageRequest?: Size | string;
+
+  /**
+   * The ephemeral storage limit. Kubernetes evicts a pod that exceeds it.
+   *
+   * @default - no limit
+   * @constraint if Redis stores its data in an emptyDir on disk, large enough for that volume
+   * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+   */
+  readonly ephemeralStorageLimit?: Size | string;
+}
+
+/** Resource requests and limits for each container in a member pod. */
+export interface ResourcesProps {
+  /**
+   * Resources for the `redis` container.
+   *
+   * @default - a CPU request of 100m, and a memory request and limit of 1Gi. If you set `maxmemory`
+   * or use an in-memory volume, the memory is sized to fit.
+   */
+  readonly redis?: RedisContainerResources;
+
+  /**
+   * Resources for the `sentinel` container.
+   *
+   * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 128Mi
+   */
+  readonly sentinel?: RedisContainerResources;
+
+  /**
+   * Resources for each of the `exporter` and `sentinel-exporter` containers.
+   *
+   * @default - a CPU request of 10m, a memory request of 16Mi, and a memory limit of 64Mi
+   */
+  readonly exporter?: RedisContainerResources;
+}
+
+/** The requests and limits of all containers, and the limits that the configuration depends on. */
+export interface ResourceSettings {
+  readonly redis: k8s.ResourceRequirements;
+  readonly sentinel: k8s.ResourceRequirements;
+  readonly exporter: k8s.ResourceRequirements;
+  /** The `redis` container's memory limit, in bytes. */
+  readonly memoryLimit: number;
+  /** The `sentinel` container's memory limit, in bytes. */
+  readonly sentinelMemoryLimit: number;
+}
+
+/** A container's default requests and limit. */
+export interface ResourceDefaults {
+  readonly cpuRequest: string;
+  readonly memoryRequest?: string;
+  readonly memoryLimit: string;
+}
+
+const SENTINEL: ResourceDefaults = {
+  cpuRequest: '100m',
+  memoryRequest: '32Mi',
+  memoryLimit: '128Mi',
+};
+const EXPORTER: ResourceDefaults = {
+  cpuRequest: '10m',
+  memoryRequest: '16Mi',
+  memoryLimit: '64Mi',
+};
+const SMALLEST_LIMIT = '16Mi';
+
+/**
+ * Resolves the `resources` prop.
+ *
+ * @param memoryLimit the `redis` container's memory limit in bytes, given or derived
+ * @throws if a quantity is invalid, or a request is larger than its limit
+ */
+export function resolveResources(
+  props: ResourcesProps | undefined,
+  memoryLimit: number,
+  development = false,
+): ResourceSettings {
+  const { redis = {}, sentinel = {}, exporter = {} } = props ?? {};
+  const defaults = {
+    cpuRequest: development ? '50m' : '100m',
+    memoryLimit: formatBytes(memoryLimit),
+  };
+  return {
+    redis: requirements('resources.redis', defaults, redis),
+    sentinel: requirements('resources.sentinel', SENTINEL, sentinel),
+    exporter: requirements('resources.exporter', EXPORTER, exporter),
+    memoryLimit,
+    sentinelMemoryLimit: parseBytes(
+      'resources.sentinel.memoryLimit',
+      memoryLimitOf('resources.sentinel', SENTINEL, sentinel),
+    ),
+  };
+}
+
+/** A container's memory limit: the user's, or else the larger of the default and the request. */
+export function memoryLimitOf(
+  path: string,
+  defaults: ResourceDefaults,
+  { memoryLimit, memoryRequest }: RedisContainerResources = {},
+): Size | string {
+  if (memoryLimit !== undefined) return memoryLimit;
+  const isLarger =
+    memoryRequest !== undefined &&
+    parseBytes(`${path}.memoryRequest`, memoryRequest) > parseBytes(path, defaults.memoryLimit);
+  return isLarger ? memoryRequest : defaults.memoryLimit;
+}
+
+/**
+ * The requests and limits of one container.
+ *
+ * @throws if a quantity is invalid, or a request is larger than its limit
+ */
+export function requirements(
+  path: string,
+  defaults: ResourceDefaults,
+  given: RedisContainerResources,
+): k8s.ResourceRequirements {
+  const memoryLimit = sizeText(memoryLimitOf(path, defaults, given));
+  const limitPath = `${path}.memoryLimit`;
+  if (parseBytes(limitPath, memoryLimit) < parseBytes(path, SMALLEST_LIMIT)) {
+    refuse({
+      prop: limitPath,
+      reason: 'no process would start with so little memory',
+      got: memoryLimit,
+      allowed: `at least ${SMALLEST_LIMIT}`,
+      fix: `use ${defaults.memoryLimit}`,
+      minimum: { [limitPath]: SMALLEST_LIMIT },
+    });
+  }
+  const memoryRequest = request(
+    `${path}.memory`,
+    parseBytes,
+    given.memoryRequest,
+    memoryLimit,
+    defaults.memoryRequest ?? memoryLimit,
+  );
+  const cpuRequest = request(
+    `${path}.cpu`,
+    parseMillicores,
+    cpuText(given.cpuRequest),
+    cpuText(given.cpuLimit),
+    defaults.cpuRequest,
+  );
+  const diskRequest = request(
+    `${path}.ephemeralStorage`,
+    parseBytes,
+    given.ephemeralStorageRequest,
+    given.ephemeralStorageLimit,
+  );
+  return {
+    requests: quantities({
+      cpu: cpuRequest,
+      memory: memoryRequest,
+      'ephemeral-storage': diskRequest,
+    }),
+    limits: quantities({
+      memory: memoryLimit,
+      cpu: cpuText(given.cpuLimit),
+      'ephemeral-storage': given.ephemeralStorageLimit,
+    }),
+  };
+}
+
+const cpuText = (cpu?: ICpuAmount | string) => (typeof cpu === 'object' ? cpu.amount : cpu);
+
+/** The quantities that are defined. */
+function quantities(given: { readonly [resource: string]: Size | string | undefined }): {
+  [resource: string]: k8s.Quantity;
+} {
+  const entries = Object.entries(given).flatMap(([name, size]) =>
+    size === undefined ? [] : [[name, sizeText(size)] as const],
+  );
+  return Object.fromEntries(entries.map(([name, text]) => [name, k8s.Quantity.fromString(text)]));
+}
+
+/**
+ * The user's request, or else the default capped at the limit.
+ *
+ * @param path the path of both props, without `Request` and `Limit`
+ */
+function request<T extends Size | string>(
+  path: string,
+  parse: (prop: string, given: T) => number,
+  given: T | undefined,
+  limit: T | undefined,
+  otherwise?: T,
+): T | undefined {
+  const maximum = limit === undefined ? Number.POSITIVE_INFINITY : parse(`${path}Limit`, limit);
+  const chosen = given ?? otherwise;
+  if (chosen === undefined || parse(`${path}Request`, chosen) <= maximum) return chosen;
+  if (given === undefined) return limit;
+  return refuse({
+    prop: `${path}Request`,
+    reason: 'the request is larger than the limit',
+    got: sizeText(given),
+    allowed: `at most the limit, ${sizeText(limit as T)}`,
+    fix: 'lower the request or raise the limit',
+    minimum: { [`${path}Limit`]: sizeText(given) },
+  });
+}

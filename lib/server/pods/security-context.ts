@@ -1,0 +1,117 @@
+import type { k8s } from '../../core';
+import { refuse, wholeNumber } from '../../core';
+
+/**
+ * The user and group that the containers run as. The release's containers meet the `restricted` Pod
+ * Security Standard with any of these settings.
+ */
+export interface SecurityContextProps {
+  /**
+   * The user ID of all processes. 999 is the `redis` user in the official Debian images, but any
+   * non-root ID works.
+   *
+   * @default 999
+   * @constraint at least 1
+   * @see https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
+   */
+  readonly runAsUser?: number;
+
+  /**
+   * The group ID of all processes, also used as the volumes' `fsGroup`.
+   *
+   * @default - the same as `runAsUser`
+   * @constraint at least 1
+   * @see https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
+   */
+  readonly runAsGroup?: number;
+
+  /**
+   * Whether the platform assigns the user and group IDs. OpenShift takes them from the namespace's
+   * range and rejects pods with fixed IDs.
+   *
+   * @default false
+   * @constraint only without `runAsUser` and `runAsGroup`
+   */
+  readonly assignedByPlatform?: boolean;
+}
+
+const DEFAULT_USER = 999;
+
+/** The user and group IDs; empty if the platform assigns them. */
+export interface UserIds {
+  readonly runAsUser?: number;
+  readonly runAsGroup?: number;
+  readonly fsGroup?: number;
+}
+
+/** The security context of a pod. */
+export function podSecurityContext(ids: UserIds): k8s.PodSecurityContext {
+  return {
+    ...ids,
+    runAsNonRoot: true,
+    // Change file ownership only if the volume root's group differs, because it takes minutes on
+    // large volumes.
+    fsGroupChangePolicy: 'OnRootMismatch',
+    seccompProfile: { type: 'RuntimeDefault' },
+  };
+}
+
+/** The security context of the release's own containers. */
+export function containerSecurityContext(): k8s.SecurityContext {
+  return { ...restrictedContext(), readOnlyRootFilesystem: true };
+}
+
+/**
+ * The minimum for the `restricted` Pod Security Standard. Used for the user's containers, which may
+ * need a writable root file system.
+ */
+export function restrictedContext(): k8s.SecurityContext {
+  return { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
+}
+
+/**
+ * The security context for a container injected into an application's pod. It includes the
+ * pod-level settings, which that pod may lack.
+ */
+export function applicationSecurityContext({
+  runAsUser,
+  runAsGroup,
+}: UserIds): k8s.SecurityContext {
+  return {
+    ...containerSecurityContext(),
+    runAsUser,
+    runAsGroup,
+    runAsNonRoot: true,
+    seccompProfile: { type: 'RuntimeDefault' },
+  };
+}
+
+/**
+ * Resolves the user and group IDs.
+ *
+ * @param path the path of the prop
+ * @throws if an id is 0 or invalid, or set although the platform assigns the ids
+ */
+export function resolveUserIds(path: string, props: SecurityContextProps = {}): UserIds {
+  if (props.assignedByPlatform) {
+    const given = (['runAsUser', 'runAsGroup'] as const).find((name) => props[name] !== undefined);
+    if (given === undefined) return {};
+    return refuse({
+      prop: `${path}.${given}`,
+      reason: 'the platform assigns the IDs',
+      got: props[given],
+      allowed: `${given} without assignedByPlatform`,
+      fix: `leave ${given} or assignedByPlatform out`,
+    });
+  }
+  const ids = { minimum: 1, above: 'not a valid ID' };
+  const runAsUser = wholeNumber(`${path}.runAsUser`, props.runAsUser ?? DEFAULT_USER, {
+    ...ids,
+    below: 'running as root violates the restricted Pod Security Standard',
+  });
+  const runAsGroup = wholeNumber(`${path}.runAsGroup`, props.runAsGroup ?? runAsUser, {
+    ...ids,
+    below: 'the processes do not need the root group',
+  });
+  return { runAsUser, runAsGroup, fsGroup: runAsGroup };
+}

@@ -1,0 +1,181 @@
+import { checkType, refuse } from '../../core';
+
+const RULE = /^[+-](@[a-z]+|[a-z][a-z0-9_.-]*(\|[a-z][a-z0-9_.-]*)?)$/;
+
+/**
+ * Commands outside `@dangerous` that key patterns do not restrict, with their categories. All users
+ * share functions and scripts. Given STORE twice, most servers check the first destination of
+ * GEORADIUS, and overwrite the second.
+ */
+export const UNCONFINED: { readonly [command: string]: string } = {
+  'function|load': '@write @slow @scripting',
+  'function|delete': '@write @slow @scripting',
+  'function|flush': '@write @slow @scripting',
+  'function|restore': '@write @slow @scripting',
+  'script|flush': '@slow @scripting',
+  georadius: '@write @geo @slow',
+  georadiusbymember: '@write @geo @slow',
+};
+
+/**
+ * Commands in `@dangerous` that common frameworks need: BullMQ and its dashboards list workers, and
+ * Rails and others sort. SORT can read other keys only if the user may read all keys.
+ */
+export const OF_FRAMEWORKS = ['+client|list', '+sort', '+sort_ro'];
+
+/** Not in `@dangerous`, although a debugging session blocks the server for all clients. */
+const NO_DEBUGGER = '-script|debug';
+
+export const XREADGROUP_CATEGORIES = '@write @stream @slow @blocking';
+
+/** The last rule that applies to a command, or the empty string. */
+export function decidingRule(rules: string[], command: string, categories: string): string {
+  const names = [command, command.split('|')[0], '@all', ...categories.split(' ')];
+  return rules.filter((rule) => names.includes(rule.slice(1))).pop() ?? '';
+}
+
+/** A user's ACL permissions. */
+export interface AclRights {
+  /** The command rules, in ACL syntax. */
+  readonly rules: string[];
+  /** The rules as the user listed them, with `AclAccess.commands()`. */
+  readonly listed: string[];
+  /** Whether the user may only read keys. */
+  readonly readsOnly: boolean;
+  /** Whether the user exists in Redis too, and not only in Sentinel. */
+  readonly onRedis: boolean;
+  /** Whether the user may use all keys and all channels. */
+  readonly unlimited: boolean;
+  /** Additional rules for a user that may write all keys. */
+  readonly rulesForAllKeys: string[];
+  /** Additional rules for a user that may write only some keys. */
+  readonly rulesForSomeKeys: string[];
+}
+
+/**
+ * The commands that an ACL user may run. Key and channel permissions are separate props of the
+ * user.
+ */
+export class AclAccess {
+  /**
+   * Allows all data, pub/sub, transaction and scripting commands. Admin and dangerous commands such
+   * as FLUSHALL, KEYS, CONFIG and SHUTDOWN are denied. A user with write access to all keys may
+   * also run FLUSHDB, which caches rely on. A user who is limited to some keys cannot run FLUSHDB,
+   * modify functions or flush scripts, because that would affect other users. Such a user must also
+   * use GEOSEARCH instead of GEORADIUS and GEORADIUSBYMEMBER.
+   *
+   * @example
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], access: AclAccess.readWrite() }] }) });
+   */
+  public static readWrite(): AclAccess {
+    return new AclAccess({
+      rules: ['+@all', '-@admin', '-@dangerous', NO_DEBUGGER, ...OF_FRAMEWORKS],
+      rulesForAllKeys: ['+flushdb'],
+      rulesForSomeKeys: Object.keys(UNCONFINED).map((command) => `-${command}`),
+    });
+  }
+
+  /**
+   * Allows read commands and subscriptions. The user's keys are read-only.
+   *
+   * @example
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'reports', keys: ['*'], access: AclAccess.readOnly() }] }) });
+   */
+  public static readOnly(): AclAccess {
+    const rules = [
+      '-@all',
+      '+@read',
+      '+@transaction',
+      '+subscribe',
+      '+psubscribe',
+      '+unsubscribe',
+      '+punsubscribe',
+      '-@dangerous',
+    ];
+    return new AclAccess({ rules, readsOnly: true });
+  }
+
+  /**
+   * Allows only the listed commands, plus connection commands such as PING, SELECT, INFO and ROLE.
+   * To deny a connection command, list it with a minus sign. A rule can allow a whole command
+   * category, such as `+@write`. Some categories contain commands that ignore key patterns, such as
+   * FLUSHALL. Add `-@dangerous` to exclude those commands.
+   *
+   * @param rules command rules in ACL syntax, applied in order: `+get`, `+@hash`, `-hgetall`,
+   * `+script|load`
+   * @throws if a rule is not an ACL command rule; the `Redis` constructor throws if the engine does
+   * not know a command or category
+   * @see https://valkey.io/topics/acl/
+   * @example
+   * new Redis(chart, 'redis', {
+   *   auth: Auth.acl({ users: [{ name: 'queue', keys: ['*'], access: AclAccess.commands(['+@list', '+del']) }] }),
+   * });
+   */
+  public static commands(rules: string[]): AclAccess {
+    checkType('string[]', 'access.rules', rules);
+    const wrong = rules.findIndex((rule) => !RULE.test(rule));
+    if (wrong >= 0) {
+      refuse({
+        prop: `access.rules[${wrong}]`,
+        reason: 'not a valid ACL command rule, so the server would not start',
+        got: rules[wrong],
+        allowed:
+          'plus or minus, then a command, a command|subcommand, or @ and a category, in lowercase',
+        fix:
+          "write it like '+get', '+@hash' or '+script|load'; set keys and channels in the " +
+          "user's props",
+      });
+    }
+    const impliesDebugger =
+      rules.some((rule) => /^\+(@all|@scripting|@slow|script)$/.test(rule)) &&
+      !rules.includes('+script|debug');
+    return new AclAccess({
+      rules: ['-@all', ...rules, ...(impliesDebugger ? [NO_DEBUGGER] : [])],
+      listed: [...rules],
+    });
+  }
+
+  /**
+   * Allows only Sentinel queries, with no access to Redis. Intended for a monitor or a proxy.
+   *
+   * @example
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'monitor', access: AclAccess.sentinelOnly() }] }) });
+   */
+  public static sentinelOnly(): AclAccess {
+    return new AclAccess({ rules: [], onRedis: false });
+  }
+
+  /**
+   * Allows all commands on all keys and channels, for administrators. Such a user can also change
+   * settings that the release manages.
+   *
+   * @example
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'admin', access: AclAccess.unrestricted() }] }) });
+   */
+  public static unrestricted(): AclAccess {
+    return new AclAccess({ rules: ['+@all'], unlimited: true });
+  }
+
+  private readonly rights: AclRights;
+
+  private constructor(rights: Partial<AclRights> & Pick<AclRights, 'rules'>) {
+    this.rights = {
+      listed: [],
+      readsOnly: false,
+      onRedis: true,
+      unlimited: false,
+      rulesForAllKeys: [],
+      rulesForSomeKeys: [],
+      ...rights,
+    };
+  }
+
+  /**
+   * The user's permissions in the ACL files.
+   *
+   * @internal
+   */
+  public _rights(): AclRights {
+    return this.rights;
+  }
+}

@@ -1,0 +1,114 @@
+import type { INamedSecret } from '../../core';
+import type { AclAccess } from './access';
+
+/** The applications' ACL users, and the release's internal password. */
+export interface AclProps {
+  /**
+   * The Secret that holds the passwords.
+   *
+   * @default - the Secret named after the release
+   */
+  readonly secret?: INamedSecret | string;
+
+  /**
+   * The Secret key that holds the internal password. Members use it to authenticate to each other
+   * as the `default` user; applications do not need it. The Secret also needs an
+   * `exporter-password` key for metrics, and a `proxy-password` key for a proxy.
+   *
+   * @default 'internal-password'
+   */
+  readonly internalKey?: string;
+
+  /**
+   * The application users. By default, `redis.connect()` uses the first one. In Python, pass
+   * `AclUserProps(...)`. In a plain dict, fields such as `readable_keys` are ignored.
+   *
+   * @default - one user, `app`, with access to all keys and channels and its password in the
+   * `redis-password` key
+   * @constraint unique names; not `default`, `members`, `exporter` or `proxy`
+   */
+  readonly users?: AclUserProps[];
+
+  /**
+   * Whether clients may discover the master through Sentinel without a password. Use this mode for
+   * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
+   * events.
+   *
+   * @default false
+   */
+  readonly passwordlessDiscovery?: boolean;
+}
+
+/**
+ * An application's ACL user. These permissions apply to Redis. In Sentinel, the user has the
+ * permissions needed to discover the master.
+ */
+export interface AclUserProps {
+  /**
+   * The username.
+   *
+   * @constraint lowercase letters, digits and dashes; not `default`, `members`, `exporter` or
+   * `proxy`
+   * @example 'shop'
+   */
+  readonly name: string;
+
+  /**
+   * The Secret that holds the user's password.
+   *
+   * @default - the Secret that holds the internal password
+   */
+  readonly secret?: INamedSecret | string;
+
+  /**
+   * The Secret key that holds the user's password. An optional `<key>-other` key holds a second
+   * valid password, for rotation.
+   *
+   * @default - `<username>-password`
+   * @constraint a key that holds no other password of this release
+   */
+  readonly key?: string;
+
+  /**
+   * The commands that the user may run.
+   *
+   * @default AclAccess.readWrite()
+   * @see https://valkey.io/topics/acl/
+   */
+  readonly access?: AclAccess;
+
+  /**
+   * Glob patterns for the keys that the user may read and write. `*` matches every key.
+   *
+   * @default - none
+   * @constraint no whitespace or quotes, no prefix like `~`; not with AclAccess.unrestricted() or
+   * AclAccess.sentinelOnly()
+   * @see https://valkey.io/topics/acl/
+   */
+  readonly keys?: string[];
+
+  /**
+   * Glob patterns for additional keys that the user may read. A key that also matches `keys`
+   * remains writable.
+   *
+   * @default - none
+   * @constraint no whitespace or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or
+   * AclAccess.sentinelOnly()
+   * @see https://valkey.io/topics/acl/
+   */
+  readonly readableKeys?: string[];
+
+  /**
+   * Glob patterns for the channels that the user may publish and subscribe to. To protect Sentinel's
+   * channel, `*` excludes channels that start with `__s`. If the application uses PSUBSCRIBE, also
+   * list each of its patterns exactly. For example, `PSUBSCRIBE orders.*` needs the entry
+   * `orders.*`.
+   *
+   * @default - none
+   * @constraint no whitespace or quotes, no prefix like `&`; patterns must not match
+   * `__sentinel__:hello`, but `*` is allowed; not with AclAccess.unrestricted() or
+   * AclAccess.sentinelOnly()
+   * @see https://valkey.io/topics/acl/
+   */
+  readonly channels?: string[];
+}

@@ -1,0 +1,307 @@
+import { firstRepeated, refuse, secretKey, secretName, warn } from '../../core';
+import { AclAccess, type AclRights } from './access';
+import type { AclProps, AclUserProps } from './acl-props';
+import { globCovers, globMatches } from './glob';
+import type { SecretReference } from './secret-reference';
+
+/** A validated application user. */
+export interface ApplicationUser {
+  readonly name: string;
+  readonly secret: SecretReference;
+  /** Whether the user exists in Redis too, and not only in Sentinel. */
+  readonly onRedis: boolean;
+  /** The key and channel rules, in ACL syntax. */
+  readonly reach: string[];
+  /** The rules for commands. */
+  readonly commands: string[];
+  /** The rules as the user listed them, with `AclAccess.commands()`. */
+  readonly listed: string[];
+}
+
+/** Reserved usernames. The release uses `default`, and `members` with passwordless discovery. */
+const TAKEN = ['default', 'members', 'exporter', 'proxy'];
+
+const HELPER_KEYS = ['exporter-password', 'proxy-password'];
+
+/**
+ * All channels except Sentinel's, which start with `__sentinel__`. Rails and .NET also use names
+ * with underscores.
+ */
+const CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
+
+/**
+ * Resolves the application users.
+ *
+ * @param own the key from which the passwords of the release's own users are derived
+ * @throws if a name is invalid or exists already, the name of a Secret or a key is invalid, or a
+ * key or a pattern is unsafe
+ */
+export function applicationUsers(props: AclProps, own: SecretReference): ApplicationUser[] {
+  const users = props.users ?? [
+    { name: 'app', key: 'redis-password', keys: ['*'], channels: ['*'] },
+  ];
+  checkRepeated(users.map(({ name }) => name));
+  const resolved = users.map((user, index) => {
+    const path = `auth.users[${index}]`;
+    checkName(`${path}.name`, user.name);
+    const rights = (user.access ?? AclAccess.readWrite())._rights();
+    return {
+      name: user.name,
+      secret: {
+        name: user.secret === undefined ? own.name : secretName(`${path}.secret`, user.secret),
+        key: secretKey(`${path}.key`, user.key ?? `${user.name}-password`),
+      },
+      onRedis: rights.onRedis,
+      listed: rights.listed,
+      reach: reach(path, user, rights),
+      commands: [
+        ...rights.rules,
+        ...(writesAllKeys(user) ? rights.rulesForAllKeys : rights.rulesForSomeKeys),
+      ],
+    };
+  });
+  checkKeys(
+    own,
+    resolved.map(({ secret }) => secret),
+  );
+  return resolved;
+}
+
+/**
+ * Finds a user by name, by default the first. Returns undefined without ACL users.
+ *
+ * @param prop the prop that names the user
+ * @throws if there is no user of that name
+ */
+export function userNamed(
+  prop: string,
+  users: ApplicationUser[],
+  wanted: string | undefined,
+): ApplicationUser | undefined {
+  const user = wanted === undefined ? users[0] : users.find(({ name }) => name === wanted);
+  if (user !== undefined || wanted === undefined) return user;
+  return refuse({
+    prop,
+    reason: 'the release has no such user',
+    got: wanted,
+    allowed:
+      users.map(({ name }) => name).join(', ') || 'none: without Auth.acl() there are no users',
+    fix: 'name a user defined in auth, or leave it out',
+  });
+}
+
+// An application that knows the internal password has full access. `<key>-other` is a second
+// password for the user of `<key>`, so it must not be another user's password. Usernames are no
+// secret, so whoever has a shared password can log in as either user.
+function checkKeys(own: SecretReference, users: SecretReference[]): void {
+  const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
+    name === taken.name && key === taken.key;
+  const other = ({ name, key }: SecretReference) => ({ name, key: `${key}-other` });
+  const ofHelpers = HELPER_KEYS.map((key) => ({ ...own, key }));
+  const shared = [own, ...users].findIndex((user) =>
+    ofHelpers.some((taken) => isIn(taken, user) || isIn(other(taken), user)),
+  );
+  if (shared >= 0) {
+    refuse({
+      prop: shared === 0 ? 'auth.internalKey' : `auth.users[${shared - 1}].key`,
+      reason:
+        "this is the exporter's or the proxy's password, so it would get these permissions too",
+      got: [own, ...users][shared].key,
+      allowed: `in the same Secret, any key except ${HELPER_KEYS.join(', ')} and their -other keys`,
+      fix: 'choose another key',
+    });
+  }
+  const internal = users.findIndex(
+    (user) => [own, other(own)].some((taken) => isIn(taken, user)) || isIn(other(user), own),
+  );
+  if (internal >= 0) {
+    refuse({
+      prop: `auth.users[${internal}].key`,
+      reason: "this is the release's own password, so the application could run any command",
+      got: users[internal].key,
+      allowed:
+        `in the same Secret, any key except ${own.key}, ${own.key}-other, and a key with ` +
+        `${own.key} as its -other key`,
+      fix: "give the user its own key, like '<name>-password', or its own Secret",
+    });
+  }
+  const repeated = firstRepeated(users.map(({ name, key }) => `${name}/${key}`));
+  if (repeated >= 0) {
+    refuse({
+      prop: `auth.users[${repeated}].key`,
+      reason: "this key holds another user's password, so each could log in as the other",
+      got: users[repeated].key,
+      allowed: 'a different key or Secret for each user',
+      fix: "give the user its own key, like '<name>-password', or its own Secret",
+    });
+  }
+  const second = users.findIndex((user) => users.some((each) => isIn(other(each), user)));
+  if (second < 0) return;
+  refuse({
+    prop: `auth.users[${second}].key`,
+    reason:
+      "this key holds another user's second password, so one password would be valid for both " +
+      'users',
+    got: users[second].key,
+    allowed: "in the same Secret, any key except another user's -other key",
+    fix: "give the user its own key, like '<name>-password', or its own Secret",
+  });
+}
+
+function checkName(prop: string, name: string): void {
+  const isName = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(name);
+  if (isName && !TAKEN.includes(name)) return;
+  refuse({
+    prop,
+    reason: isName
+      ? 'the release already has a user with this name'
+      : 'not a valid user name: it is written unquoted into ACL files and scripts',
+    got: name,
+    allowed: isName
+      ? `any name except ${TAKEN.join(', ')}`
+      : '1 to 63 lowercase letters, digits and dashes, beginning and ending with a letter or digit',
+    fix: "use the name of the application, like 'shop'",
+  });
+}
+
+function checkRepeated(names: string[]): void {
+  const repeated = firstRepeated(names);
+  if (repeated < 0) return;
+  refuse({
+    prop: `auth.users[${repeated}].name`,
+    reason: 'another user in the list has this name',
+    got: names[repeated],
+    allowed: 'unique names',
+    fix: 'rename or remove one of them',
+  });
+}
+
+function writesAllKeys({ keys = [] }: AclUserProps): boolean {
+  return keys.some((pattern) => /^\*+$/.test(pattern));
+}
+
+function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
+  if (rights.unlimited || !rights.onRedis) {
+    refuseReach(path, user, rights);
+    return rights.unlimited ? ['~*', '&*'] : [];
+  }
+  const keys = checkPatterns(`${path}.keys`, user.keys ?? []);
+  const readable = checkPatterns(`${path}.readableKeys`, user.readableKeys ?? []);
+  if (!rights.readsOnly) checkNotWritable(`${path}.readableKeys`, readable, keys);
+  const given = checkPatterns(`${path}.channels`, user.channels ?? []);
+  given.forEach((channel, index) => void checkChannel(`${path}.channels[${index}]`, channel));
+  const channels = given.flatMap((channel) => (channel === '*' ? CHANNELS : [channel]));
+  const ofKeys = [
+    ...keys.map((pattern) => (rights.readsOnly ? `%R~${pattern}` : `~${pattern}`)),
+    ...readable.map((pattern) => `%R~${pattern}`),
+  ];
+  // `~*` covers every pattern, and the server fails to start if another follows it.
+  return [...(ofKeys.includes('~*') ? ['~*'] : ofKeys), ...channels.map((each) => `&${each}`)];
+}
+
+/** ACL patterns only add permissions, so a read-only pattern is no exception to a writable one. */
+function checkNotWritable(prop: string, readable: string[], keys: string[]): void {
+  readable.forEach((pattern, index) => {
+    const writable = keys.find((each) => globCovers(each, pattern));
+    if (writable === undefined) return;
+    refuse({
+      prop: `${prop}[${index}]`,
+      reason: `the user could still change and delete these keys, because keys includes ${writable}`,
+      got: pattern,
+      allowed: 'patterns that keys does not cover',
+      fix: 'list in keys only what the user may write, or remove this pattern',
+    });
+  });
+}
+
+/**
+ * Warns about users that can log in but access nothing, which is rarely intended. In Python, a dict
+ * with the wrong keys produces such a user.
+ */
+export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
+  for (const { name, onRedis, reach } of users) {
+    if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
+    warn(
+      release,
+      `the user ${name} has no keys, so it cannot read or write anything; list them, or write ` +
+        "keys: ['*']",
+    );
+  }
+}
+
+/**
+ * Rejects key and channel props that would have no effect, because the user has full or no access.
+ */
+function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights): void {
+  const given = (['keys', 'readableKeys', 'channels'] as const).find(
+    (name) => user[name] !== undefined,
+  );
+  if (given === undefined) return;
+  refuse({
+    prop: `${path}.${given}`,
+    reason: unlimited
+      ? 'the user has AclAccess.unrestricted(): all keys and channels'
+      : 'the user has AclAccess.sentinelOnly(): no access to Redis',
+    got: user[given],
+    allowed: `${given} with AclAccess.readWrite(), AclAccess.readOnly() or AclAccess.commands()`,
+    fix: `leave ${given} out, or change the user's access`,
+  });
+}
+
+/** The pattern prefixes in ACL syntax. */
+const PREFIX = /^(?:[~&]|%(?:R|W|RW|WR)~)/i;
+
+/**
+ * Checks key or channel patterns.
+ *
+ * @throws if a pattern is not a single word of an ACL file, or begins like a rule of an ACL file
+ */
+export function checkPatterns(prop: string, patterns: string[]): string[] {
+  const rule = patterns.findIndex((pattern) => PREFIX.test(pattern));
+  if (rule >= 0) {
+    const [prefix] = PREFIX.exec(patterns[rule]) ?? [''];
+    refuse({
+      prop: `${prop}[${rule}]`,
+      reason: `begins with ${prefix} like an ACL rule, but the release adds this prefix itself`,
+      got: patterns[rule],
+      allowed: 'patterns that do not begin with ~, &, %R~, %W~ or %RW~',
+      fix: `write the pattern alone: '${patterns[rule].slice(prefix.length) || '*'}'`,
+    });
+  }
+  patterns.forEach((pattern, index) => {
+    // The server writes patterns back to its config file without quoting them.
+    if (!/^[!#-&(-~]+$/.test(pattern)) {
+      refuse({
+        prop: `${prop}[${index}]`,
+        reason: 'not a valid pattern: it must be a single word in an ACL file',
+        got: pattern,
+        allowed: 'one or more printable ASCII characters, without spaces or quotes',
+        fix: 'write a question mark in place of such a character',
+      });
+    }
+    if (pattern.replaceAll(/\\[\\*?[\]^-]/g, '').includes('\\')) {
+      refuse({
+        prop: `${prop}[${index}]`,
+        reason: 'a backslash escapes the next character, so this one would not match a backslash',
+        got: pattern,
+        allowed: 'a backslash before one of \\ * ? [ ] ^ -',
+        fix: 'write two backslashes to match one',
+      });
+    }
+  });
+  return patterns;
+}
+
+/** The channel on which Sentinels announce the master to each other. */
+const HELLO = '__sentinel__:hello';
+
+function checkChannel(prop: string, pattern: string): void {
+  if (pattern === '*' || !globMatches(pattern, HELLO)) return;
+  refuse({
+    prop,
+    reason: `the pattern matches ${HELLO}, and a client that publishes there can make any address the master`,
+    got: pattern,
+    allowed: `patterns that do not match ${HELLO}`,
+    fix: "list the application's channels, like 'orders:*', or leave it out",
+  });
+}

@@ -1,0 +1,195 @@
+import type { ApiObjectProps } from 'cdk8s';
+import {
+  checkType,
+  type INamedSecret,
+  type k8s,
+  type PodPart,
+  refuse,
+  secretKey,
+  secretName,
+} from '../../core';
+import type { Release } from '../release';
+import { type CertManagerProps, certificate, checkCertificate } from './certificate';
+import type { SecretReference } from './secret-reference';
+import { ClientAuthentication, type TlsProps } from './tls-props';
+
+/** TLS settings for a certificate from an existing Secret. */
+export interface TlsFromSecretProps extends TlsProps {
+  /**
+   * The Secret key that holds the certificate, including any intermediates.
+   *
+   * @default 'tls.crt'
+   */
+  readonly certificateKey?: string;
+
+  /**
+   * The Secret key that holds the private key.
+   *
+   * @default 'tls.key'
+   */
+  readonly privateKeyKey?: string;
+
+  /**
+   * The Secret key that holds the CA certificate, which members use to verify each other and
+   * clients.
+   *
+   * @default 'ca.crt'
+   */
+  readonly caKey?: string;
+}
+
+/**
+ * TLS for client, replication, Sentinel, probe and metrics traffic. With TLS enabled, Redis and
+ * Sentinel accept no plaintext connections.
+ *
+ * All members share one certificate. Members trust every certificate from their CA, whatever its
+ * hostnames, so use a private CA rather than a public one.
+ */
+export class Tls {
+  /**
+   * Uses the certificate, private key and CA certificate from a Secret in the release's namespace.
+   * Pods wait until the Secret exists. Redis loads a renewed certificate without a restart;
+   * Sentinel restarts automatically to load it.
+   *
+   * @param secret the Secret or its name
+   * @throws if the name or a key is invalid, or applications would receive the private key
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/
+   * @example
+   * new Redis(chart, 'redis', { tls: Tls.fromSecret('redis-tls') });
+   */
+  public static fromSecret(secret: INamedSecret | string, props: TlsFromSecretProps = {}): Tls {
+    checkType('Secret', 'tls.secret', secret);
+    checkType('TlsFromSecretProps', 'tls', props);
+    const name = secretName('tls.secret', secret);
+    const keys = [
+      secretKey('tls.certificateKey', props.certificateKey ?? 'tls.crt'),
+      secretKey('tls.privateKeyKey', props.privateKeyKey ?? 'tls.key'),
+      secretKey('tls.caKey', props.caKey ?? 'ca.crt'),
+    ];
+    if (keys[2] === keys[1])
+      refuse({
+        prop: 'tls.caKey',
+        reason: 'the same key as privateKeyKey, so applications would receive the private key',
+        got: keys[2],
+        allowed: 'the key of the CA certificate',
+        fix: "add the CA certificate to the Secret under its own key, like 'ca.crt'",
+      });
+    return new Tls(props, keys, name, undefined, { secret });
+  }
+
+  /**
+   * Creates the `<name>-tls` Certificate, which cert-manager issues into a Secret of the same name.
+   * The certificate covers the hostnames that clients connect to, and the pods' hostnames under the
+   * headless Service, such as `redis-0.redis-headless.shop.svc`. The issuer must add `ca.crt` to
+   * the Secret, as CA, self-signed and Vault issuers do.
+   *
+   * @throws if the issuer name, a duration, a DNS name or an IP address is invalid
+   * @see https://cert-manager.io/docs/usage/certificate/
+   * @example
+   * new Redis(chart, 'redis', { tls: Tls.certManager({ issuerRef: { name: 'redis-ca', kind: 'ClusterIssuer' } }) });
+   */
+  public static certManager(props: CertManagerProps): Tls {
+    checkCertificate(props);
+    return new Tls(props, ['tls.crt', 'tls.key', 'ca.crt'], undefined, props);
+  }
+
+  /**
+   * Disables TLS. Passwords and data travel unencrypted.
+   *
+   * @example
+   * new Redis(chart, 'redis', { tls: Tls.none() });
+   */
+  public static none(): Tls {
+    return new Tls({});
+  }
+
+  private constructor(
+    private readonly props: TlsProps,
+    private readonly keys?: string[],
+    private readonly name?: string,
+    private readonly request?: CertManagerProps,
+    /** @internal */
+    public readonly _given?: object,
+  ) {}
+
+  /**
+   * The TLS settings for a release.
+   *
+   * @internal
+   */
+  public _encryption(release: Release, services: string[]): EncryptionSettings {
+    const { keys, props } = this;
+    const clientAuthentication = props.clientAuthentication ?? ClientAuthentication.NONE;
+    const acceptsRemoteCodeExecution = props.acceptRemoteCodeExecution ?? false;
+    if (!keys)
+      return { enabled: false, clientAuthentication, acceptsRemoteCodeExecution, part: {} };
+    const name = this.name ?? release.certificateName;
+    const [certificateKey, privateKeyKey, caKey] = keys;
+    const items = [
+      { key: certificateKey, path: 'tls.crt' },
+      { key: privateKeyKey, path: 'tls.key' },
+      { key: caKey, path: 'ca.crt' },
+    ];
+    return {
+      enabled: true,
+      clientAuthentication,
+      acceptsRemoteCodeExecution,
+      authority: { name, key: caKey },
+      certificate: this.request && certificate(release, this.request, services),
+      part: {
+        volumes: [{ name: 'tls', secret: { secretName: name, items, defaultMode: 0o440 } }],
+        memberMounts: [TLS_MOUNT],
+      },
+      mount: TLS_MOUNT,
+    };
+  }
+}
+
+/** The resolved `tls` prop. */
+export interface EncryptionSettings {
+  readonly enabled: boolean;
+  readonly clientAuthentication: ClientAuthentication;
+  /** Whether the user accepts a server with a known vulnerability. */
+  readonly acceptsRemoteCodeExecution: boolean;
+  /** The Secret key with the CA certificate; undefined without TLS. */
+  readonly authority?: SecretReference;
+  /** The manifest of the Certificate; undefined without cert-manager. */
+  readonly certificate?: ApiObjectProps;
+  /** The volume with the certificate, and its mount in both containers. */
+  readonly part: PodPart;
+  /** The mount for another container; undefined without TLS. */
+  readonly mount?: k8s.VolumeMount;
+}
+
+/**
+ * Resolves the `tls` prop.
+ *
+ * @param services the names of Services besides those of the members
+ */
+export function resolveEncryption(
+  release: Release,
+  tls: Tls = Tls.none(),
+  services: string[] = [],
+): EncryptionSettings {
+  return tls._encryption(release, services);
+}
+
+/**
+ * The redis-cli options for connecting to a member; empty without TLS.
+ *
+ * @param verifies whether to verify the member's certificate
+ */
+export function cliOptions(
+  { enabled, clientAuthentication }: EncryptionSettings,
+  verifies = true,
+): string[] {
+  if (!enabled) return [];
+  const own =
+    clientAuthentication === ClientAuthentication.NONE
+      ? []
+      : ['--cert', '/run/tls/tls.crt', '--key', '/run/tls/tls.key'];
+  return ['--tls', ...(verifies ? ['--cacert', '/run/tls/ca.crt'] : ['--insecure']), ...own];
+}
+
+/** The certificate mount, with fixed filenames. */
+const TLS_MOUNT: k8s.VolumeMount = { name: 'tls', mountPath: '/run/tls', readOnly: true };

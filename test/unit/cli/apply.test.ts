@@ -1,0 +1,749 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseAllDocuments, stringify } from 'yaml';
+import { run } from '../../../cli';
+import type { Json } from '../../../cli/kube/kubectl';
+import { Session } from '../../../cli/session';
+import { type Call, failed, fakeKubectl, forbidden } from './kubectl';
+import { managed, SimulatedCluster } from './simulated-cluster';
+import { CTRL_C, ENTER, inTerminal } from './terminal';
+
+let cluster: SimulatedCluster;
+let calls: Call[];
+let clock = 0;
+/** After this many writes, the command line is as good as killed. */
+let lastWrite = Number.POSITIVE_INFINITY;
+let override: ((call: Call) => Error | string | false) | undefined;
+
+jest.mock('node:timers/promises', () => ({
+  setTimeout: async () => {
+    clock += 5000;
+    cluster.tick();
+  },
+}));
+jest.mock('../../../cli/operations/status/look', () => ({ look: async () => cluster.state }));
+jest.mock('../../../cli/commands/switchover', () => ({
+  switchover: {
+    ...jest.requireActual('../../../cli/commands/switchover').switchover,
+    run: async (_: string[], { to }: { to: string }) => {
+      cluster.master = to;
+      cluster.writes.push(`switchover ${to}`);
+    },
+  },
+}));
+
+jest.setTimeout(120_000);
+
+const folder = mkdtempSync(join(tmpdir(), 'apply-'));
+const file = join(folder, 'release.yaml');
+afterAll(() => rmSync(folder, { recursive: true }));
+beforeEach(() => {
+  cluster = new SimulatedCluster();
+  override = undefined;
+  jest.spyOn(Date, 'now').mockImplementation(() => clock);
+  jest.spyOn(console, 'warn').mockImplementation(() => {});
+  calls = fakeKubectl((call) =>
+    cluster.writes.length >= lastWrite
+      ? failed('killed')
+      : override?.(call) || cluster.kubectl(call),
+  );
+});
+
+const sized = (memoryLimit: string, size: string) => ({
+  resources: { redis: { memoryLimit } },
+  storage: { persistentVolumeClaim: { size } },
+});
+const BASE = { name: 'redis', engine: { redis: '8.2.11' }, ...sized('256Mi', '1Gi') };
+const DOUBLED = sized('512Mi', '2Gi');
+const USERS = { auth: { acl: {} } };
+
+function apply(settings: object = {}, flags = ['--yes']) {
+  writeFileSync(file, stringify({ ...BASE, ...settings }));
+  return run(['apply', file, ...flags]);
+}
+
+async function succeed(settings: object = {}, flags?: string[]) {
+  const result = await apply(settings, flags);
+  if (result.code) throw new Error(result.stderr);
+  return result;
+}
+
+async function install(settings: object = {}) {
+  await succeed(settings);
+  cluster.writes.length = 0;
+}
+
+const sizes = () =>
+  cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.resources.requests.storage);
+const secret = () => cluster.find('Secret', 'redis').data;
+
+/** What is on the cluster, without what is random or depends on the way there. */
+const inventory = () =>
+  cluster.objects
+    .filter(({ kind }) => kind !== 'ControllerRevision')
+    .map(({ kind, metadata, spec, data = {} }) =>
+      JSON.stringify([
+        kind,
+        metadata.name,
+        metadata.deletionTimestamp,
+        spec,
+        kind === 'Secret' && Object.keys(data).sort(),
+      ]),
+    )
+    .sort();
+
+test('installs with a random password that is neither an argument nor printed', async () => {
+  const { output, stderr } = await succeed();
+  const password = atob(secret()['redis-password']);
+  expect(password).toMatch(/^[0-9a-f]{48}$/);
+  expect(JSON.stringify([output, stderr, calls.map(({ line }) => line)])).not.toMatch(
+    new RegExp(`${password}|${btoa(password).slice(0, 40).replaceAll('+', '\\+')}`),
+  );
+  expect(stderr).toMatch(/Cluster: +prod\nNamespace: +shop/);
+  expect(cluster.state.members.map(({ ready }) => ready)).toEqual([true, true, true]);
+});
+
+test('adds keys to a Secret, and keeps those that it has', async () => {
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old'), other: btoa('x') } });
+  await succeed(USERS);
+  expect(secret()).toMatchObject({ 'redis-password': btoa('old'), other: btoa('x') });
+  expect(secret()['internal-password']).not.toBe(secret()['exporter-password']);
+});
+
+test('copies a password that moves to another Secret', async () => {
+  await install();
+  await succeed({ auth: { fromSecret: { secret: 'moved' } } });
+  expect(cluster.find('Secret', 'moved').data).toEqual(secret());
+});
+
+const BACKUPS = { backup: { schedule: '0 2 * * *', to: { volume: 'backups' } } };
+
+test('creates a missing backup PVC once, without the label of the release', async () => {
+  await install(BACKUPS);
+  const created = calls.filter(({ line, input }) => /^create/.test(line) && /Claim/.test(input));
+  expect(created.map(({ input }) => JSON.parse(input).metadata)).toEqual([{ name: 'backups' }]);
+  expect(cluster.find('PersistentVolumeClaim', 'backups').spec.resources.requests.storage).toBe(
+    '1Gi',
+  );
+  expect((await succeed(BACKUPS)).output).toContain('up to date');
+});
+
+test('warns of downtime, and ends with what clients need after it', async () => {
+  const installed = await succeed();
+  expect(installed.output).toMatch(/redis\.shop\.svc:26379\n.*redis\n.*key redis-password\n$/);
+  expect((await succeed(DOUBLED, ['--dry-run'])).stderr).not.toContain('downtime');
+  const { output, stderr } = await succeed(USERS);
+  expect(stderr).toContain('downtime');
+  expect(output?.match(/User: .*/g)).toEqual([expect.stringMatching(/app, .* redis-password$/)]);
+});
+
+test('names the PVCs that removed members leave behind', async () => {
+  await install({ members: 5 });
+  expect((await succeed()).output).toMatch(/kept: data-redis-3, data-redis-4\.\n/);
+});
+
+test('with several releases, a failure says which of them have changed', async () => {
+  await install();
+  const others = [{ name: 'cart' }, { name: 'queue' }];
+  const documents = [{ ...BASE, ...USERS }, ...others].map((each) => stringify(each));
+  writeFileSync(file, documents.join('---\n'));
+  override = ({ line }) => /statefulset cart/.test(line) && forbidden('get', 'statefulsets');
+  const { stderr, code } = await run(['apply', file, '--yes']);
+  expect(stderr).toMatch(/redis changed, cart failed, queue skipped\.\n$/);
+  expect(code).toBe(1);
+});
+
+test('--yes does not vouch for a step that is up to the user', async () => {
+  await install();
+  const cache = { redisConfig: { appendonly: 'no' } };
+  expect(await apply(cache)).toMatchObject({ code: 2 });
+  expect(cluster.writes).toEqual([]);
+  await succeed(cache, ['--yes', '--checked']);
+});
+
+/** Adds an object of a Helm chart. */
+function addForeign(kind: string, name: string, spec = {}) {
+  cluster.add(kind, name, { spec }).metadata.labels = {};
+}
+
+test.each([
+  ['Service', 'redis'],
+  ['NetworkPolicy', 'redis'],
+  ['PersistentVolumeClaim', 'data-redis-1'],
+])("--yes does not take over a chart's %s", async (kind, name) => {
+  addForeign(kind, name, { resources: { requests: { storage: '1Gi' } } });
+  expect(await apply()).toMatchObject({ code: 2 });
+  expect(cluster.writes).toEqual([]);
+  await succeed({}, ['--yes', '--checked']);
+});
+
+test("a migration leaves the chart's objects alone until it ends, and then removes its own", async () => {
+  const kinds = ['NetworkPolicy', 'PodDisruptionBudget'];
+  for (const kind of [...kinds, 'Service']) addForeign(kind, 'redis');
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await succeed({ migration: { from: { server: { host: 'redis-master' } } } });
+  for (const kind of kinds) expect(cluster.find(kind, 'redis').spec).toEqual({});
+  await succeed();
+  // Only the client-side apply lets the next one remove fields.
+  const applies = cluster.writes.filter((line) => /\bapply\b/.test(line));
+  expect(applies.slice(-2).map((line) => line.includes('--server-side'))).toEqual([true, false]);
+  const names = kinds.map((kind) => cluster.all(kind).map(({ metadata }) => metadata.name));
+  expect(names).toEqual([['redis-source', 'redis'], ['redis']]);
+});
+
+test("the end of a migration keeps the chart's NetworkPolicy for the old pods only", async () => {
+  const matchLabels = { 'app.kubernetes.io/instance': 'redis' };
+  const ingress = [{ from: [{ podSelector: { matchLabels: { app: 'shop' } } }] }];
+  addForeign('NetworkPolicy', 'redis', { podSelector: { matchLabels }, ingress });
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ migration: { from: { server: { host: 'redis-master' } } } });
+  // The copy must exist before the original is overwritten.
+  override = ({ line }) => /^apply --server-side/.test(line) && failed('killed');
+  expect((await apply()).code).toBe(1);
+  override = undefined;
+  const matchExpressions = [{ key: 'cdk8s-redis-ha/release', operator: 'DoesNotExist' }];
+  const expected = { podSelector: { matchLabels, matchExpressions }, ingress };
+  expect(cluster.find('NetworkPolicy', 'redis-source').spec).toEqual(expected);
+  await succeed();
+  await succeed(DOUBLED);
+  expect(cluster.find('NetworkPolicy', 'redis-source').spec).toEqual(expected);
+});
+
+test.each<[object, string | undefined]>([
+  [{ type: 'LoadBalancer' }, 'type: LoadBalancer'],
+  [{ externalIPs: ['192.0.2.1'] }, 'externalIPs: 192.0.2.1'],
+  [{ publishNotReadyAddresses: true }, 'publishNotReadyAddresses: true'],
+  [{ ports: [{ port: 6379 }, { port: 9121 }] }, '(port: 9121/TCP)'],
+  [{ type: 'ClusterIP', selector: { app: 'old' }, ports: [{ port: 6379 }] }, undefined],
+])("the end of a migration asks before it keeps a Service's %j", async (spec, kept) => {
+  addForeign('Service', 'redis', spec);
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ migration: { from: { server: { host: 'redis-master' } } } });
+  if (kept) {
+    const { code, output, stderr } = await apply();
+    expect([code, cluster.writes]).toEqual([2, []]);
+    expect(`${output}${stderr}`.replace(/\s+/g, ' ')).toContain(kept);
+  }
+  await succeed({}, kept ? ['--yes', '--checked'] : ['--yes']);
+});
+
+test('the end of a migration continues after an interruption between its two applies', async () => {
+  addForeign('Service', 'redis');
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ migration: { from: { server: { host: 'redis-master' } } } });
+  override = () => cluster.writes.join().includes('--server-side') && failed('killed');
+  expect((await apply()).code).toBe(1);
+  override = undefined;
+  for (let tick = 0; tick < 30; tick++) cluster.tick();
+  cluster.writes.length = 0;
+  await succeed();
+  const applies = cluster.writes.filter((line) => /\bapply\b/.test(line));
+  expect(applies.map((line) => line.includes('--server-side'))).toEqual([true, false]);
+  expect((await succeed()).output).toContain('up to date');
+});
+
+test('--dry-run, and a missing --yes, change nothing', async () => {
+  await install();
+  const { output = '' } = await succeed(DOUBLED, ['--dry-run', '-o', 'json']);
+  expect(JSON.parse(output)).toMatchObject([{ name: 'redis', result: 'dry run' }]);
+  expect((await apply(DOUBLED, [])).stderr).toContain('add --yes');
+  expect(cluster.writes).toEqual([]);
+});
+
+test('takes manifests as well as a release file', async () => {
+  await install();
+  await run(['synth', file, '--output', join(folder, 'redis.k8s.yaml')]);
+  expect((await run(['apply', join(folder, 'redis.k8s.yaml')])).output).toContain('up to date');
+});
+
+test("keeps its NetworkPolicy until the file's own replacement exists", async () => {
+  await install();
+  await succeed({ networkPolicy: { enabled: false } }, ['--dry-run']);
+  const { output } = await run(['synth', file]);
+  const own = { apiVersion: 'v1', kind: 'NetworkPolicy', metadata: { name: 'own' } };
+  writeFileSync(file, `${output}---\n${stringify(own)}`);
+  expect([(await run(['apply', file, '--yes'])).code, cluster.writes]).toEqual([2, []]);
+  addForeign('NetworkPolicy', 'own');
+  expect(await run(['apply', file, '--yes'])).not.toHaveProperty('code');
+});
+
+/** Renders the release file once, and without its scripts: a hundred applies then take seconds. */
+async function rendered(): Promise<string> {
+  const { output = '' } = await run(['synth', file]);
+  const items = parseAllDocuments(output).map((each) => each.toJSON());
+  const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, (key, value) =>
+    key.endsWith('.sh') ? undefined : value,
+  );
+  writeFileSync(join(folder, 'manifests.json'), json.replace('{', '{\n'));
+  return join(folder, 'manifests.json');
+}
+
+interface Change {
+  readonly from?: object;
+  readonly to: object;
+  readonly canExpand?: boolean;
+  check(): void;
+}
+
+const CHANGES: { readonly [name: string]: Change } = {
+  'larger volumes, by expansion': {
+    to: DOUBLED,
+    canExpand: true,
+    check: () => {
+      expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
+      expect(cluster.writes.join()).not.toContain('delete persistentvolumeclaim');
+    },
+  },
+  'larger volumes, by replacement': {
+    to: DOUBLED,
+    check: () => expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']),
+  },
+  'fewer members': {
+    from: { members: 5 },
+    to: { members: 3 },
+    check: () => {
+      expect(sizes()).toHaveLength(5); // retentionWhenScaled is Retain
+      expect(cluster.find('Service', 'redis-3')).toBeUndefined();
+      expect(cluster.writes[0]).toBe('switchover redis-0');
+    },
+  },
+  users: { to: USERS, check: () => expect(secret()).toHaveProperty('internal-password') },
+};
+
+test.each(Object.keys(CHANGES))(
+  '%s: continues after an interruption at any write',
+  async (name) => {
+    const { from, to, canExpand = false, check } = CHANGES[name];
+    await install(from);
+    const installed = JSON.stringify(cluster.objects);
+    const reset = () => {
+      Object.assign(cluster, { objects: JSON.parse(installed), canExpand, master: 'redis-1' });
+      cluster.writes.length = 0;
+    };
+    reset();
+    await succeed(to);
+    check();
+    expect(cluster.all('ConfigMap')).toHaveLength(1);
+    const [expected, writes] = [inventory(), cluster.writes.length];
+    expect((await succeed(to)).output).toContain('up to date');
+
+    const manifests = await rendered();
+    const again = () => run(['apply', manifests, '--yes']);
+    for (let count = 1; count < writes; count++)
+      for (const ticks of [0, 4, 30]) {
+        reset();
+        lastWrite = count;
+        expect((await again()).code).toBe(1);
+        lastWrite = Number.POSITIVE_INFINITY;
+        for (let tick = 0; tick < ticks; tick++) cluster.tick();
+        expect(await again()).not.toHaveProperty('code');
+        cluster.tick();
+        expect([count, ticks, inventory()]).toEqual([count, ticks, expected]);
+      }
+    expect(cluster.harm).toEqual([]);
+  },
+);
+
+const REWRITTEN = 'aof_rewrite_in_progress:0 aof_rewrite_scheduled:0 aof_last_bgrewrite_status:ok';
+
+/** Applies settings, and is killed after the first write that matches. */
+async function interrupt(settings: object, last: RegExp) {
+  override = ({ line }) =>
+    cluster.writes.some((each) => last.test(each))
+      ? failed('killed')
+      : line.endsWith('INFO persistence') && REWRITTEN;
+  expect((await apply(settings, ['--yes', '--checked'])).code).toBe(1);
+  override = undefined;
+  cluster.writes.length = 0;
+}
+
+const SNAPSHOTS = { redisConfig: { appendonly: 'no', save: '300 1' } };
+const CACHE = { redisConfig: { appendonly: 'no' } };
+
+test.each([
+  ['ok', 0],
+  ['err', 1],
+])('fewer databases need new snapshots first, whose status is %s', async (status, code) => {
+  await install(SNAPSHOTS);
+  let isSaving = false;
+  override = ({ line }) => {
+    isSaving ||= line.endsWith('BGSAVE');
+    const last = isSaving ? status : 'ok';
+    return (
+      line.endsWith('INFO persistence') && `rdb_bgsave_in_progress:0 rdb_last_bgsave_status:${last}`
+    );
+  };
+  const settings = { redisConfig: { ...SNAPSHOTS.redisConfig, databases: 4 } };
+  expect((await apply(settings, ['--yes', '--checked'])).code ?? 0).toBe(code);
+  expect(cluster.writes[0]).toContain('BGSAVE');
+  expect(cluster.writes.some((each) => each.startsWith('apply'))).toBe(code === 0);
+});
+
+describe('an interruption, and then another file:', () => {
+  test.each<[RegExp, object]>([
+    [/add --checked/, { ...DOUBLED, redisConfig: { databases: 4 } }],
+    [/previous number of members/, { ...DOUBLED, members: 1 }],
+    [/can't be done/, { storage: { emptyDir: {} } }],
+  ])('pods without their StatefulSet get every verdict: %s', async (message, settings) => {
+    cluster.canExpand = true;
+    await install();
+    await interrupt(DOUBLED, /--cascade=orphan/);
+    expect(await apply(settings)).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(message),
+    });
+    expect(cluster.writes).toEqual([]);
+  });
+
+  test.each(['ok', 'err'])('a rewrite that is under way is not enough: %s', async (status) => {
+    await install({ members: 1 });
+    let polls = 0;
+    let hasRewritten = false;
+    override = ({ line }) => {
+      const isBusy = polls < 5;
+      if (line.endsWith('BGREWRITEAOF')) {
+        if (isBusy) return 'ERR Background append only file rewriting already in progress';
+        hasRewritten = true;
+      }
+      if (!line.endsWith('INFO persistence')) return false;
+      polls++;
+      if (isBusy) return REWRITTEN.replace('progress:0', 'progress:1');
+      return hasRewritten ? REWRITTEN : REWRITTEN.replace(':ok', `:${status}`);
+    };
+    await succeed({ members: 1, redisConfig: { databases: 4 } }, ['--yes', '--checked']);
+    expect(hasRewritten).toBe(true);
+  });
+
+  test('pods without their StatefulSet are prepared, also by diff', async () => {
+    await install();
+    await interrupt(DOUBLED, /--cascade=orphan/);
+    await succeed({ redisConfig: { databases: 4 } }, ['--dry-run']);
+    expect((await run(['diff', await rendered()])).output).toContain('BGREWRITEAOF');
+    override = ({ line }) => line.endsWith('INFO persistence') && REWRITTEN;
+    await succeed({ redisConfig: { databases: 4 } }, ['--yes', '--checked']);
+    expect(cluster.writes[0]).toContain('BGREWRITEAOF');
+  });
+
+  test('the steps of every running revision count', async () => {
+    const older = { engine: { redis: '8.0.6' } };
+    await install({ redisConfig: { hz: 20 } });
+    await interrupt({ ...older, redisConfig: { databases: 32 } }, /^apply/);
+    for (let tick = 0; tick < 4; tick++) cluster.tick();
+    const { output } = await succeed(older, ['--dry-run']);
+    expect(output).toMatch(/Stop using the databases.*Stop using the commands/s);
+  });
+
+  test('an abandoned scale-down gets its min-replicas-to-write back', async () => {
+    await install({ members: 5 });
+    await interrupt({}, /redis-2 .*min-replicas-to-write/);
+    expect([...cluster.settings.values()]).toEqual(['1', '1', '1']);
+    await succeed({ members: 5 });
+    expect([...cluster.settings.values()]).toEqual(['2', '2', '2']);
+  });
+
+  test('after kubectl rollout undo, a new member that became the master is not just removed', async () => {
+    await install({ members: 1 });
+    const { template } = cluster.find('StatefulSet', 'redis').spec;
+    const manifests = join(folder, 'single.k8s.yaml');
+    await run(['synth', file, '--output', manifests]);
+    await interrupt({}, /^apply/);
+    while (cluster.master === 'redis-0') cluster.tick();
+    const { spec, status } = cluster.find('StatefulSet', 'redis');
+    spec.template = template; // the number of replicas stays
+    Object.assign(status, { updateRevision: status.currentRevision, replicas: 3 });
+    expect((await run(['diff', manifests])).code).toBe(2);
+    expect((await succeed({ members: 1 }, ['--dry-run'])).output).toContain('member 0 the master');
+  });
+
+  test.each([{}, CACHE])(
+    'a rollback is not applied if the rollout went on during the question: %j',
+    async (settings) => {
+      await install({ ...settings, members: 1 });
+      await interrupt(settings, /^apply/);
+      cluster.tick();
+      const confirm = jest.spyOn(Session.prototype, 'confirm').mockImplementation(async () => {
+        while (cluster.master === 'redis-0') cluster.tick();
+        return true;
+      });
+      const { code } = await apply({ ...settings, members: 1 }, []);
+      expect(confirm).toHaveBeenCalled();
+      confirm.mockRestore();
+      expect([code, cluster.writes, cluster.harm]).toEqual([2, [], []]);
+    },
+  );
+
+  test('a confirmed change is applied if its steps are still the same', async () => {
+    await install();
+    const confirm = jest.spyOn(Session.prototype, 'confirm').mockResolvedValue(true);
+    await succeed({ ...USERS, ...DOUBLED }, []).finally(() => confirm.mockRestore());
+    expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
+  });
+
+  test('an abandoned switch to snapshots gets its append-only file back', async () => {
+    await install({ members: 1 });
+    await interrupt({ members: 1, ...SNAPSHOTS }, /appendonly no/);
+    override = ({ line }) =>
+      / INFO( persistence)?$/.test(line) &&
+      'loading:0\nrole:master\nused_memory:1\nmem_not_counted_for_evict:0\naof_enabled:0\n'.concat(
+        REWRITTEN,
+      );
+    await succeed({ members: 1 });
+    expect(cluster.writes[0]).toContain('appendonly yes');
+  });
+
+  test('a PVC that is being deleted does not become the only copy', async () => {
+    await install();
+    await interrupt(DOUBLED, /delete persistentvolumeclaim/);
+    expect((await apply(USERS)).stderr).toContain('data-redis-1 is being deleted');
+    expect(cluster.writes).toEqual([]);
+  });
+
+  test('pods that still have no password are not exposed', async () => {
+    await install({ auth: { none: {} } });
+    await interrupt({}, /^apply/);
+    const { stderr } = await apply({ services: { client: { type: 'NodePort' } } });
+    expect([stderr, cluster.writes]).toEqual([expect.stringContaining("can't be done"), []]);
+  });
+});
+
+test('deletes the snapshots of a release that becomes a cache, even in a second run', async () => {
+  await install(SNAPSHOTS);
+  await interrupt(CACHE, /^apply/);
+  for (let tick = 0; tick < 30; tick++) cluster.tick();
+  await succeed(CACHE);
+  expect(cluster.writes.filter((line) => line.endsWith('rm -f /data/dump.rdb'))).toHaveLength(3);
+  expect((await succeed(CACHE)).output).toContain('up to date');
+});
+
+test.each<[string | undefined, RegExp]>([
+  ['terraform', /^apply --server-side --force-conflicts --field-manager=terraform /],
+  [undefined, /^replace /],
+])('removes fields the way that their manager, %s, would', async (manager, command) => {
+  await install();
+  const service = cluster.find('Service', 'redis');
+  service.metadata.annotations = {};
+  if (manager) Object.assign(service, managed(service, manager));
+  calls.length = 0;
+  await succeed();
+  const sent = calls.filter(({ line }) => command.test(line));
+  expect(sent.map(({ line }) => line.includes('--dry-run'))).toEqual([true, false]);
+  expect((await succeed()).output).toContain('up to date');
+});
+
+describe('larger volumes after kubectl rollout restart', () => {
+  const LARGER = sized('256Mi', '2Gi');
+  const pods = () => cluster.all('Pod').map(({ metadata }) => metadata.uid);
+  beforeEach(() => {
+    cluster.canExpand = true;
+  });
+
+  test.each([
+    ['a cache', CACHE, () => {}],
+    ['a member that cannot save', SNAPSHOTS, () => Object.assign(cluster, { fullPod: 'redis-0' })],
+  ])('do not replace the only pod of %s', async (_, persistence, spoil) => {
+    const settings = { members: 1, ...persistence };
+    await install(settings);
+    spoil();
+    const first = pods();
+    await succeed({ ...settings, ...sized('256Mi', '1536Mi') });
+    expect(pods()).toEqual(first);
+
+    cluster.restart();
+    const restarted = pods();
+    const { code } = await apply({ ...settings, ...LARGER });
+    expect([code, pods()]).toEqual([2, restarted]);
+  });
+
+  test('are announced as a restart, by apply and by diff', async () => {
+    await install({ members: 1 });
+    cluster.restart();
+    expect((await succeed({ members: 1 })).output).toContain('up to date');
+    const { stderr } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
+    expect(stderr).toContain('downtime');
+    expect((await run(['diff', await rendered()])).output).toContain('replaced: redis-0');
+  });
+});
+
+test('deletes no further PVC once another member is down', async () => {
+  await install();
+  override = () => {
+    if (sizes().includes('2Gi')) cluster.lostPod = 'redis-1';
+    return false;
+  };
+  expect(await apply(DOUBLED)).toMatchObject({ code: 1, stderr: expect.stringMatching(/node b/) });
+  expect(sizes().sort()).toEqual(['1Gi', '1Gi', '2Gi']);
+});
+
+test.each([
+  [{ members: 3 }, DOUBLED],
+  [{ members: 1 }, {}],
+])('a stuck upgrade of %j ends with its cause, and can be reverted', async (from, to) => {
+  await install(from);
+  const before = inventory();
+  const { stderr, code } = await apply({ ...from, ...to, engine: { redis: '8.6.99' } });
+  expect(stderr).toMatch(/stuck at redis-\d: no such image\n.*apply the previous file/);
+  expect(code).toBe(1);
+  await succeed(from);
+  expect(inventory()).toEqual(before);
+});
+
+test('a server that never starts ends the wait long before the timeout', async () => {
+  await install();
+  cluster.haltedPod = 'redis-2';
+  const begin = clock;
+  expect((await apply({ redisConfig: { hz: 20 } })).stderr).toContain('stuck at redis-2');
+  expect(clock - begin).toBeLessThan(180_000);
+});
+
+describe('stops with one sentence, before it changes anything:', () => {
+  const without = (kind: string, kept = 0) => cluster.remove(...cluster.all(kind).slice(kept));
+  const mark = (metadata: Json) => async () => {
+    await install();
+    const set = cluster.find('StatefulSet', 'redis');
+    set.metadata = { ...set.metadata, ...metadata };
+  };
+  const spoiled = (spoil: () => unknown) => async () => {
+    await install();
+    spoil();
+    cluster.tick();
+  };
+  const uninstalled = spoiled(() => ['StatefulSet', 'Pod'].map((kind) => without(kind)));
+  const standby = { standby: { from: { server: { host: 'redis.example.org' } } } };
+  const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
+  const S3 = { s3: { bucket: 'backups', region: 'eu-west-1', secret: 's3' } };
+  const moved = { auth: { fromSecret: { secret: 'moved' } } };
+
+  test.each<[RegExp, () => unknown, object]>([
+    [/prod has no namespace shop/, () => without('Namespace'), {}],
+    [/needs 3 nodes, and the cluster has 2/, () => without('Node', 2), {}],
+    [/no default StorageClass/, () => without('StorageClass'), {}],
+    [/no CRD for Certificate/, () => {}, { tls: { certManager: { issuerRef: { name: 'ca' } } } }],
+    [/Secret certs does not exist/, () => {}, { tls: { fromSecret: { secret: 'certs' } } }],
+    [/PVC backups does not exist/, () => {}, { ...BACKUPS, storage: { emptyDir: {} } }],
+    [/Secret s3 does not exist/, () => {}, { backup: { ...BACKUPS.backup, to: S3 } }],
+    ...['redis-password', 'exporter-password-other'].map((key): [RegExp, () => unknown, object] => [
+      new RegExp(`key ${key} .* same password as the key internal-password `),
+      () => {
+        const data = { 'internal-password': btoa('same\n'), [key]: btoa('same') };
+        cluster.add('Secret', 'redis', { data });
+      },
+      { auth: { acl: {} } },
+    ]),
+    [/Argo CD manages redis/, mark(tracked), DOUBLED],
+    [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
+    [/another tool created/, mark({ labels: {} }), {}],
+    [/Service redis-1 belongs to the release redis,/, install, { name: 'redis-1' }],
+    [/add --checked/, uninstalled, {}],
+    [/does not use all of them/, uninstalled, { members: 1 }],
+    [/standby would overwrite/, uninstalled, standby],
+    [/can't be done/, () => install({ ...standby, members: 5 }), standby],
+    [/can't be done/, install, { engine: { valkey: '9.1' } }],
+    [/no default StorageClass;/, spoiled(() => without('StorageClass')), DOUBLED],
+    [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
+    [
+      /differs/,
+      spoiled(() => cluster.add('Secret', 'moved', { data: { 'redis-password': 'eA==' } })),
+      moved,
+    ],
+    [
+      /redis-1 is down \(its node/,
+      spoiled(() => Object.assign(cluster, { lostPod: 'redis-1' })),
+      USERS,
+    ],
+    [
+      /redis-2 is down \(its node/, // although its pod is still ready
+      () => install().then(() => Object.assign(cluster, { lostPod: 'redis-2' })),
+      USERS,
+    ],
+    [
+      /redis-1 is not responding, and replacing/,
+      spoiled(() => Object.assign(cluster, { silentPod: 'redis-1' })),
+      USERS,
+    ],
+    [
+      /only redis-2 is up/,
+      async () => {
+        await install(CACHE);
+        cluster.remove(...cluster.all('Pod').slice(0, 2));
+      },
+      { redisConfig: { ...CACHE.redisConfig, hz: 20 } },
+    ],
+    [
+      /redis-1 cannot save/,
+      () => install(SNAPSHOTS).then(() => Object.assign(cluster, { fullPod: 'redis-1' })),
+      { ...SNAPSHOTS, ...USERS },
+    ],
+    [
+      /redis-2 cannot save/,
+      async () => {
+        await install(SNAPSHOTS);
+        cluster.remove(...cluster.all('Pod').slice(0, 2));
+        Object.assign(cluster, { master: 'redis-2', fullPod: 'redis-2' });
+      },
+      { redisConfig: { ...SNAPSHOTS.redisConfig, hz: 20 } },
+    ],
+    [
+      /lack.*: delete pods$/,
+      spoiled(() => Object.assign(cluster, { denied: /delete pods/ })),
+      DOUBLED,
+    ],
+    [
+      /jo is not allowed to get statefulsets/,
+      () => {
+        override = ({ line }) => line.includes('statefulset') && forbidden('get', 'statefulsets');
+      },
+      {},
+    ],
+  ])('%s', async (message, prepare, settings) => {
+    await prepare();
+    const { stderr = '', code } = await apply(settings);
+    expect(stderr.trimEnd().split('\n').slice(1)).toEqual([expect.stringMatching(message)]);
+    expect(code).toBeGreaterThan(0);
+    expect(cluster.writes).toEqual([]);
+  });
+});
+
+test.each([
+  ['y', 0, ['create', 'create', 'apply']],
+  [ENTER, 1, []],
+  [CTRL_C, 130, []],
+])('asks in a terminal, and takes %j for an answer', async (key, code, verbs) => {
+  writeFileSync(file, stringify(BASE));
+  jest.restoreAllMocks(); // this test starts a real process
+  cluster.denied = /exec/;
+  cluster.remove(...cluster.all('Namespace')); // the plan offers to create it
+  const kubectl = (call: Call) => {
+    for (let tick = 0; tick < 3; tick++) cluster.tick();
+    return cluster.kubectl(call);
+  };
+  const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
+  expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
+  expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
+});
+
+test('shows readable progress in a terminal that reports no width', async () => {
+  writeFileSync(file, stringify(BASE));
+  jest.restoreAllMocks();
+  cluster.denied = /exec/;
+  const kubectl = (call: Call) => {
+    for (let tick = 0; tick < 3; tick++) cluster.tick();
+    return cluster.kubectl(call);
+  };
+  const { code, screen } = await inTerminal(['apply', file, '--yes'], { kubectl, columns: 0 });
+  expect(code).toBe(0);
+  expect(screen.split('\n').filter((line) => line.trim().length === 1)).toEqual([]);
+});
+
+test.each([
+  ['y', /Install redis\?/, 1],
+  [ENTER, /add\s+--checked/, 2],
+])('asks in a terminal about the steps that are up to the user: %j', async (key, next, code) => {
+  await install();
+  cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod'));
+  jest.restoreAllMocks();
+  const keys = [[/Have you done/, key] as const, ...(key === 'y' ? [[next, ENTER] as const] : [])];
+  const result = await inTerminal(['apply', file], { kubectl: cluster.kubectl, keys });
+  expect(result).toMatchObject({ code, screen: expect.stringMatching(next) });
+  expect(cluster.writes).toEqual([]);
+});

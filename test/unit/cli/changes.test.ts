@@ -1,0 +1,420 @@
+import { changesOf, type Manifest, propsOf, TABLE } from '../../../cli/operations/diff';
+import { bytes } from '../../../cli/operations/diff/immutable';
+import { CLASSES, STRUCTS } from '../../../imports/props';
+import {
+  AccessMode,
+  AntiAffinity,
+  Auth,
+  BackupStore,
+  ClaimRetention,
+  ClientAuthentication,
+  Engine,
+  ExternalRedis,
+  IpFamily,
+  Peer,
+  ProxyTls,
+  RedisModule,
+  type RedisProps,
+  RedisServiceType,
+  RedisStorage,
+  Tls,
+} from '../../../lib';
+import { STORIES } from '../../servers/change-stories';
+import { type Json, render } from '../../support';
+
+const objectsOf = (props: RedisProps): Manifest[] => render(props, 'redis', 'shop').objects;
+const planOf = (before: RedisProps, after: RedisProps) =>
+  changesOf(objectsOf(before), objectsOf(after)).plans[0];
+const idsOf = (before: RedisProps, after: RedisProps) =>
+  planOf(before, after).rows.map(({ row }) => row.id);
+
+describe('the table and the props', () => {
+  /** Values that change as a whole: an engine, a location, a reference. */
+  const WHOLE = [
+    'Engine',
+    'BackupStore',
+    'ExternalRedis',
+    'Peer',
+    'AclAccess',
+    'INamedSecret',
+    'SecretKeyReference',
+    'IssuerReference',
+    'RelabelingProps',
+  ];
+
+  /** The paths of all settings, as a release file spells them. */
+  function pathsOf(path: string, type: string): string[] {
+    const name = type.replaceAll(/[^\w |]/g, '');
+    const below = (fields: object) =>
+      Object.entries(fields).flatMap(([field, each]) =>
+        pathsOf(field === 'props' ? path : `${path}.${field}`, each),
+      );
+    if (WHOLE.includes(name)) return [path];
+    if (name in STRUCTS) return below(STRUCTS[name]);
+    if (!(name in CLASSES)) return [path];
+    return Object.entries(CLASSES[name]).flatMap(([factory, parameters]) => {
+      const paths = below(parameters).map((each) => each.replace(path, `${path}.${factory}`));
+      return paths.length > 0 ? paths : [`${path}.${factory}`];
+    });
+  }
+
+  const paths = pathsOf('', 'RedisProps').map((path) => path.slice(1));
+  const named = TABLE.flatMap(propsOf);
+
+  test('every prop has a row in cli/operations/diff/table.ts', () => {
+    expect(paths).toContain('auth.acl.users.keys');
+    expect(paths.filter((path) => !named.includes(path))).toEqual([]);
+  });
+
+  test('every prop that a row names exists', () => {
+    const exists = (name: string) => paths.some((path) => `${path}.`.startsWith(`${name}.`));
+    expect(named.filter((name) => !exists(name))).toEqual([]);
+  });
+});
+
+const claim = (props: object) => ({
+  storage: RedisStorage.persistentVolumeClaim({ size: '8Gi', ...props }),
+});
+const balanced = (loadBalancerClass: string): RedisProps => ({
+  proxy: {},
+  services: { master: { type: RedisServiceType.LOAD_BALANCER, loadBalancerClass } },
+});
+const proxied = (tls: ProxyTls) => ({ tls: Tls.fromSecret('redis-tls'), proxy: { tls } });
+const issued = (name: string) => ({ tls: Tls.certManager({ issuerRef: { name } }) });
+const backup = (schedule: string) => ({ backup: { schedule, to: BackupStore.volume('backups') } });
+const restore = (props: object) => ({ restore: { from: BackupStore.volume('b'), ...props } });
+const from = ExternalRedis.server({ host: 'old.shop.svc' });
+const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
+const standby = { standby: { from } };
+const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
+
+const open = { auth: Auth.none() };
+const external = { services: { client: { type: RedisServiceType.NODE_PORT } } };
+beforeEach(() => {
+  jest.spyOn(console, 'warn').mockImplementation(() => {});
+});
+const exposedProxy = { proxy: {}, services: { master: { type: RedisServiceType.NODE_PORT } } };
+const clients = (peer: Peer) => ({ networkPolicy: { allowFrom: [peer] } });
+const mutual = {
+  tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
+};
+const originating = { ...mutual, proxy: { tls: ProxyTls.ORIGINATE } };
+const anywhere = clients(Peer.podsAnywhere({ app: 'shop' }));
+const redis7 = { engine: Engine.redis('7.2') };
+
+/** Rows that the API server, the scheduler, the kernel or a client decides, and no server. */
+const ON_MANIFESTS: [row: string, before: RedisProps, after: RedisProps][] = [
+  ['larger-volumes', {}, claim({ size: '20Gi' })],
+  ['larger-volumes', claim({ size: '9G' }), claim({ size: '9Gi' })],
+  ['other-volumes', claim({ size: '20Gi' }), claim({ size: '10Gi' })],
+  ['other-volumes', {}, claim({ storageClassName: 'fast' })],
+  ['other-volumes', {}, claim({ accessModes: [AccessMode.READ_WRITE_ONCE_POD] })],
+  ['other-volumes', {}, { storage: RedisStorage.emptyDir() }],
+  ['other-volumes', { storage: RedisStorage.emptyDir() }, {}],
+  ['file-owner', {}, { pod: { securityContext: { runAsUser: 1001 } } }],
+  ['file-owner', {}, { pod: { securityContext: { assignedByPlatform: true } } }],
+  ['exposure password new-secret', open, external],
+  ['engine-hincrbyfloat engine-upgrade', { ...redis7, ...snapshots }, snapshots],
+  ['more-databases', snapshots, { redisConfig: { ...snapshots.redisConfig, databases: 32 } }],
+  ['name', {}, { name: 'cache' }],
+  ['job', { verification: {} }, { verification: {}, engine: Engine.redis('8.2.11-alpine') }],
+  ['job', restore({}), restore({ backup: 'dump.rdb' })],
+  ['load-balancer-class', balanced('example.com/one'), balanced('example.com/other')],
+  ['ip-family', {}, { services: { ipFamilies: [IpFamily.IPV6] } }],
+  ['proxy-tls', proxied(ProxyTls.PASSTHROUGH), proxied(ProxyTls.ORIGINATE)],
+];
+
+/** Further ways into rows, beside those of the stories. */
+const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
+  ['combined more-members', {}, { members: 5, placement: { antiAffinity: AntiAffinity.NONE } }],
+  ['combined master-name persistence', {}, { masterName: 'other', ...snapshots }],
+  [
+    'combined fewer-databases persistence',
+    {},
+    { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
+  ],
+  [
+    'combined rename-command persistence-off',
+    {},
+    { redisConfig: { appendonly: 'no', 'rename-command FLUSHDB': '' } },
+  ],
+  [
+    'combined engine-downgrade persistence',
+    { engine: Engine.valkey('8.1') },
+    { ...snapshots, engine: Engine.redis('7.2') },
+  ],
+  ['fewer-databases persistence', snapshots, { redisConfig: { databases: 4 } }],
+  ['combined password fewer-members', {}, { members: 1, auth: Auth.none() }],
+  ['volatile', ephemeral, { ...ephemeral, redisConfig: { hz: 20 } }],
+  ['volatile persistence-off', { members: 1 }, { members: 1, redisConfig: { appendonly: 'no' } }],
+  ['remove-module', { modules: [RedisModule.JSON] }, {}],
+  ['exposure password new-secret', open, { networkPolicy: { enabled: false } }],
+  ['exposure password new-secret', open, clients(Peer.podsAnywhere({ app: 'shop' }))],
+  ['exposure password new-secret', { ...open, ...clients(Peer.pods({ app: 'shop' })) }, {}],
+  ['exposure tls', {}, { ...issued('one'), ...exposedProxy }],
+  ['exposure password', exposedProxy, open],
+  ['exposure password new-secret', { ...mutual, ...open }, originating],
+  ['exposure password', originating, { ...mutual, ...open }],
+  ['exposure password proxy-tls', originating, { ...mutual, ...open, proxy: {} }],
+  ['password new-secret', { ...mutual, ...open }, { ...mutual, proxy: {} }],
+  ['exposure password', { ...anywhere, proxy: {} }, open],
+  ['password', { proxy: {} }, open],
+  [
+    'exposure proxy-tls',
+    proxied(ProxyTls.ORIGINATE),
+    { ...exposedProxy, ...proxied(ProxyTls.PASSTHROUGH) },
+  ],
+  ['password new-secret', open, { ...clients(Peer.pods({ app: 'shop' })), proxy: {} }],
+  ['password new-secret', { ...open, ...external }, external],
+  ['', {}, external],
+  ['engine-upgrade', redis7, {}],
+  ['memory-unknown more-members', { members: 1 }, {}],
+  ['engine-downgrade engine-hincrbyfloat', {}, { engine: Engine.redis('7.4') }],
+  ['engine-downgrade', { engine: Engine.valkey('8.1') }, { engine: Engine.redis('7.2') }],
+  ['engine-downgrade engine-upgrade', { engine: Engine.valkey('8.1') }, {}],
+  ['', { engine: Engine.redis('8.2.11') }, { engine: Engine.redis('8.2.10') }],
+  ['', { engine: Engine.redis('7.2') }, { engine: Engine.valkey('7.2') }],
+  ['fewer-databases', {}, { redisConfig: { databases: '"4"' } }],
+  [
+    'persistence-single',
+    { members: 1, ...snapshots },
+    { members: 1, redisConfig: { ...snapshots.redisConfig, appendonly: '"yes"' } },
+  ],
+  ['fewer-followers fewer-members', { ...standby, members: 5 }, standby],
+  ['add-source', {}, { migration: { from } }],
+  ['add-source', {}, { standby: { from } }],
+  ['other-source', { migration: { from } }, { standby: { from } }],
+  ['certificate-source', issued('one'), issued('other')],
+  ['tls', {}, issued('one')],
+  ['new-secret', { auth: Auth.acl() }, { auth: Auth.acl(), proxy: {} }],
+  ['password-source', { auth: Auth.acl() }, { auth: Auth.acl({ internalKey: 'other' }) }],
+  ['discovery', { auth: Auth.acl() }, { auth: Auth.acl({ passwordlessDiscovery: true }) }],
+  ['memory-unknown', {}, { maxmemory: '100Mi' }],
+  ['encodings', { redisConfig: { 'zset-max-ziplist-value': '1kb' } }, {}],
+  ['encodings', { redisConfig: { 'list-compress-depth': 1 } }, {}],
+  ['encodings', {}, { redisConfig: { 'set-max-intset-entries': 0 } }],
+  ['', {}, { redisConfig: { 'hash-max-listpack-entries': 1024, 'list-compress-depth': 1 } }],
+  ['', { redisConfig: { 'hash-max-ziplist-entries': 512 } }, {}],
+  ['', { redisConfig: { 'rename-command FLUSHALL': '' } }, {}],
+  [
+    'rename-command',
+    { redisConfig: { ...snapshots.redisConfig, 'rename-command SWAPDB': '' } },
+    snapshots,
+  ],
+  ['', {}, { redisConfig: { databases: 32 } }],
+  [
+    'exposure proxy-tls',
+    proxied(ProxyTls.ORIGINATE),
+    { ...exposedProxy, ...proxied(ProxyTls.PASSTHROUGH) },
+  ],
+  ['', claim({ size: '8192Mi' }), {}],
+  ['', {}, { proxy: {} }],
+  ['', {}, { services: { ipFamilies: [IpFamily.IPV4] } }],
+];
+
+test.each([...ON_MANIFESTS, ...SIBLINGS])('%s is found in manifests (%#)', (ids, before, after) => {
+  expect(idsOf(before, after).join(' ')).toBe(ids);
+});
+
+test.each<[RedisProps, RedisProps]>([
+  [{}, { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
+  [{}, { services: { client: { annotations: { team: 'shop' } } } }],
+  [{}, claim({ retentionWhenDeleted: ClaimRetention.DELETE })],
+  [{}, { metrics: { sentinel: false, serviceMonitor: {} } }],
+  [backup('0 2 * * *'), backup('0 3 * * *')],
+])('objects: a change to other objects rolls, and replaces no member (%#)', (before, after) => {
+  const { plans, pods, objects, added } = changesOf(objectsOf(before), objectsOf(after));
+  expect([plans[0].verdict, pods]).toEqual(['rolls', []]);
+  expect(objects.length + added.length).toBeGreaterThan(0);
+});
+
+test.each([
+  ['StatefulSet', 'selector'],
+  ['StatefulSet', 'serviceName'],
+  ['StatefulSet', 'podManagementPolicy'],
+  ['Deployment', 'selector'],
+])("selector: a patch of a %s's %s can't be applied", (kind, field) => {
+  const objects = objectsOf({ proxy: {} });
+  const patched = objects.map((each) =>
+    each.kind === kind ? { ...each, spec: { ...each.spec, [field]: 'other' } } : each,
+  );
+  expect(changesOf(objects, patched).plans[0].rows).toMatchObject([{ row: { id: 'selector' } }]);
+});
+
+test('missing-members: patched replicas, or a file with only some of the objects', () => {
+  const objects = objectsOf({});
+  const scaled = objects.map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 1 } } : each,
+  );
+  const some = objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'ConfigMap');
+  for (const after of [scaled, some])
+    expect(changesOf(objects, after).plans[0].rows).toMatchObject([
+      { row: { id: 'missing-members' } },
+    ]);
+});
+
+test.each<[string, RedisProps, RegExp, string]>([
+  ['engine-unreadable', {}, /(?<=redis:)8\.2\.\d+/g, '7.2.4'],
+  ['volatile', { storage: RedisStorage.emptyDir() }, /"partition":0/g, '"maxUnavailable":3'],
+])('%s is found in patched manifests', (id, props, pattern, patch) => {
+  const json = JSON.stringify(objectsOf({ ...props, redisConfig: { hz: 20 } }));
+  const after = JSON.parse(json.replaceAll(pattern, patch));
+  expect(changesOf(objectsOf(props), after).plans[0].rows).toMatchObject([{ row: { id } }]);
+});
+
+test("password-reuse: the release's password does not become an application's", () => {
+  const users = [{ name: 'reports', keys: ['report:*'] }];
+  const before = { auth: Auth.acl({ internalKey: 'redis-password', users }) };
+  const moved = { auth: Auth.acl({ users }) };
+  const reused = {
+    auth: Auth.acl({ users: [...users, { name: 'app', key: 'redis-password', keys: ['app:*'] }] }),
+  };
+  expect(planOf(before, reused)).toMatchObject({ verdict: 'impossible', steps: [] });
+  expect([planOf(before, moved).verdict, planOf(moved, reused).verdict]).toEqual([
+    'steps',
+    'steps',
+  ]);
+});
+
+test.each([
+  [ClaimRetention.DELETE, 'impossible'],
+  [ClaimRetention.RETAIN, 'rolls'],
+])('stop-deletes-volumes: with %s, scaling to zero is %s', (retentionWhenScaled, verdict) => {
+  const objects = objectsOf(claim({ retentionWhenScaled }));
+  const stopped = objects.map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
+  );
+  expect(changesOf(objects, stopped).plans[0].verdict).toBe(verdict);
+});
+
+test("the engine is that of the pods: kubectl rollout undo leaves the StatefulSet's labels", () => {
+  const older = objectsOf({ engine: Engine.redis('8.0.6') });
+  const { metadata } = older.find(({ kind }) => kind === 'StatefulSet') as Manifest;
+  const undone = objectsOf({}).map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, metadata } : each,
+  );
+  expect(changesOf(undone, older).plans[0].verdict).toBe('steps');
+});
+
+test('persistence cannot change while the release is stopped', () => {
+  const stopped = objectsOf({}).map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
+  );
+  const cache = objectsOf({ redisConfig: { appendonly: 'no' } });
+  expect(changesOf(cache, stopped).plans[0].verdict).toBe('impossible');
+  expect(changesOf(stopped, objectsOf(snapshots)).plans[0].verdict).toBe('impossible');
+});
+
+test('persistence-single: the append-only file stays on until a snapshot has been saved', () => {
+  const [{ actions }] = planOf({ members: 1 }, { members: 1, ...snapshots }).steps;
+  expect(actions[0]).toEqual({ kind: 'redis', pod: 'redis-0', command: ['SAVE'] });
+});
+
+test.each<[number | undefined, string]>([
+  [undefined, 'memory-unknown'],
+  [100, 'memory-fits'],
+  [400, 'memory-below-data'],
+])('a larger backlog takes its room from the data (%s MiB in use)', (used, id) => {
+  const before = { maxmemory: '500Mi' };
+  const after = { ...before, redisConfig: { 'repl-backlog-size': '256mb' } };
+  const usedMemory = () => (used === undefined ? undefined : used * 2 ** 20);
+  const cluster = { usedMemory, hasSecret: () => undefined };
+  const [{ rows }] = changesOf(objectsOf(before), objectsOf(after), cluster).plans;
+  expect(rows.map(({ row }) => row.id)).toEqual([id]);
+});
+
+test('every row is played on servers, or checked here', () => {
+  const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
+  const own = [
+    'objects',
+    'selector',
+    'missing-members',
+    'combined',
+    'password-reuse',
+    'stop-deletes-volumes',
+    'fewer-followers',
+  ];
+  const checked = [...own, ...ON_MANIFESTS.flatMap(([ids]) => ids.split(' '))];
+  expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...played, ...checked])].sort());
+});
+
+test('the steps of several rows run in one order, with one apply', () => {
+  const { steps } = planOf(
+    { verification: {} },
+    { verification: {}, auth: Auth.acl(), ...claim({ size: '20Gi' }) },
+  );
+  expect(steps.map(({ id }) => id)).toEqual([
+    'create-secrets',
+    'expand-volumes',
+    'orphan-pods',
+    'delete-jobs',
+    'apply',
+    'restart-all',
+    'update-clients',
+    'wait',
+  ]);
+  expect(steps[1].actions).toContainEqual({ kind: 'expand', claim: 'data-redis-2', size: '20Gi' });
+});
+
+test('with only snapshots, every member saves after its databases are emptied', () => {
+  const { steps } = planOf(snapshots, { redisConfig: { ...snapshots.redisConfig, databases: 4 } });
+  expect(steps.map(({ id }) => id)).toEqual(['empty-databases', 'save-snapshots', 'apply', 'wait']);
+  expect(steps[1].actions.filter(({ kind }) => kind === 'redis')).toEqual(
+    [0, 1, 2].map((n) => ({ kind: 'redis', pod: `redis-${n}`, command: ['BGSAVE'] })),
+  );
+});
+
+test.each([
+  ['Redis 8.2 to 8.0', Engine.redis('8.2'), Engine.redis('8.0')],
+  ['Valkey 8.1 to Redis 8.2', Engine.valkey('8.1'), Engine.redis('8.2')],
+])('%s: the same keys need more memory, so you must check that they fit', (_, from, to) => {
+  const { steps } = planOf({ engine: from }, { engine: to });
+  expect(steps.map(({ id }) => id)).toContain('check-growth');
+});
+
+test('each release of a file has its own verdict', () => {
+  const other = (props: RedisProps) => render(props, 'redis', 'staging').objects;
+  const { plans } = changesOf(
+    [...objectsOf({}), ...other({})],
+    [...objectsOf({}), ...other({ masterName: 'other' })],
+  );
+  expect(plans.map(({ verdict }) => verdict)).toEqual(['rolls', 'steps']);
+});
+
+describe('what the API server adds to objects is no change', () => {
+  const NONE = { pods: [], objects: [], added: [], left: [], plans: [{ verdict: 'rolls' }] };
+
+  test('the ConfigMaps of earlier revisions', () => {
+    const earlier = render({ redisConfig: { hz: 20 } }, 'redis', 'shop').configMap;
+    expect(changesOf([earlier, ...objectsOf({})], objectsOf({}))).toMatchObject(NONE);
+  });
+
+  test('the Jobs of the backup CronJob', () => {
+    const objects: Json[] = objectsOf(backup('0 2 * * *'));
+    const { metadata, spec } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate;
+    const job = {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { ...metadata, name: 'now' },
+      spec,
+    };
+    expect(changesOf([job, ...objects], objects)).toMatchObject(NONE);
+  });
+
+  test('the defaults of a Job and of a PVC template', () => {
+    const objects = objectsOf({ verification: {} });
+    const live: Json[] = JSON.parse(JSON.stringify(objects));
+    const [job, set] = ['Job', 'StatefulSet'].map((kind) =>
+      live.find((each) => each.kind === kind),
+    );
+    job.metadata.uid = '1';
+    job.spec.template.spec.containers[0].resources.limits.memory = String(
+      bytes(job.spec.template.spec.containers[0].resources.limits.memory),
+    );
+    job.spec.selector = { matchLabels: {} };
+    job.spec.template.spec.dnsPolicy = 'ClusterFirst';
+    set.spec.volumeClaimTemplates[0].status = { phase: 'Pending' };
+    set.spec.volumeClaimTemplates[0].metadata.creationTimestamp = null;
+    expect(changesOf(live, objects)).toMatchObject(NONE);
+  });
+});

@@ -1,0 +1,52 @@
+import { run } from '../../../cli';
+import { type Cluster, cluster } from './cluster';
+import { fakeKubectl, forbidden } from './kubectl';
+import { inTerminal } from './terminal';
+
+const never = new Promise(() => {});
+
+test.each<[string[], string]>([
+  [['--', 'GET', 'a'], 'redis-1 --container=redis -- sh /etc/redis/cli.sh -e GET a'],
+  [
+    ['redis', '--replica', '--', '-n', '2', '--scan'],
+    'redis-2 --container=redis --stdin -- sh /etc/redis/cli.sh -e -n 2 --scan',
+  ],
+])('%j goes to the right member, also while another one hangs', async (words, line) => {
+  const calls = fakeKubectl(
+    cluster({ first: { '^exec redis-0[^]*has_master': never, has_master: '2\n' } }),
+  );
+  expect(await run(['cli', ...words])).toEqual({ code: 0 });
+  expect(calls.at(-1)).toMatchObject({ line: `exec ${line}`, flags: { namespace: 'shop' } });
+});
+
+test.each([
+  ['OK\n"(error) a value"\n', 0],
+  ['(error) ERR unknown command\nOK\n', 1],
+])('commands from a pipe with the replies %j exit with %d', async (output, code) => {
+  fakeKubectl(cluster({ first: { '--no-raw': output } }));
+  expect(await run(['cli'])).toEqual({ output, code });
+});
+
+test.each<[string[], Cluster, string]>([
+  [['GET', 'a'], {}, 'put -- before the command'],
+  [[], { first: { has_master: '' } }, 'redis has no ready master'],
+  [
+    [],
+    { first: { '^exec': forbidden('create', 'pods/exec') } },
+    'jo is not allowed to create pods/exec',
+  ],
+])('fails for %j, case %#', async (words, broken, message) => {
+  fakeKubectl(cluster(broken));
+  expect(await run(['cli', ...words])).toEqual({
+    stderr: expect.stringContaining(message),
+    code: 1,
+  });
+});
+
+test('in a terminal, it says where it is and passes the terminal on', async () => {
+  const kubectl = cluster({ first: { '--stdin --tty': 'the prompt' } });
+  expect(await inTerminal(['cli'], { kubectl })).toEqual({
+    screen: 'redis-0, the master, in the namespace shop of prod\nthe prompt',
+    code: 0,
+  });
+}, 60_000);

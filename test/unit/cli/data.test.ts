@@ -1,0 +1,370 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { App, Chart } from 'cdk8s';
+import { run } from '../../../cli';
+import { type Json, Kubectl } from '../../../cli/kube/kubectl';
+import { BackupStore, Redis } from '../../../lib';
+import { type Answer, type Call, failed, fakeKubectl, forbidden, type Script } from './kubectl';
+import { CTRL_C, DOWN, ENTER, inTerminal } from './terminal';
+
+// backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
+// scripts, and test/cluster the whole commands.
+
+jest.setTimeout(90_000);
+
+const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
+const objects: Json[] = chart.toJson();
+const objectOf = (kind: string) => objects.find((each) => each.kind === kind);
+
+const UPDATING = {
+  ...objectOf('StatefulSet'),
+  status: { currentRevision: 'a', updateRevision: 'b' },
+};
+const RDB = Buffer.from('REDIS0012data\xff12345678', 'latin1');
+const STREAMED = Buffer.concat([RDB, Buffer.from('ab'.repeat(20))]);
+const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+const LISTING = `shop.redis.3f9a1c2e
+${RDB.length};shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.4001-keys.rdb
+90;shop.redis.3f9a1c2e.2026-12-25T02-00-09Z.1-keys.suspect.rdb
+70;shop.redis.00000000.2026-12-26T02-00-09Z.7-keys.rdb
+`;
+const COPIES = `POD      REDIS    KEYS
+redis-0  down     ?
+redis-1  replica  7
+redis-2  replica  7
+TIE: no copy is clearly newest. Compare KEYS, run ONE of:
+  kubectl exec redis-1 -- sh /etc/redis/choose-copy.sh
+`;
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'data-'));
+  writeFileSync(join(folder, 'dump.rdb'), RDB);
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+const at = (name: string) => join(folder, name);
+
+interface Cluster {
+  readonly isMasterLost?: boolean;
+  readonly isNodeDown?: boolean;
+  /** The NetworkPolicies, instead of the release's own. */
+  readonly policies?: object[];
+  /** Answers instead of the cluster, unless it returns undefined. */
+  readonly instead?: (call: Call) => Answer | Promise<Answer>;
+}
+
+function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}): Script {
+  let master = 0;
+  const info = (ordinal: number) => {
+    if (ordinal === 0 && isMasterLost) return '';
+    const role = ordinal === master ? 'master' : 'slave\nmaster_link_status:up';
+    return `role:${role}\nmaster_host:${ADDRESSES[master]}\nmaxmemory:1000\ndb0:keys=7,expires=0`;
+  };
+  const pod = (name: string, nodeName: string) => ({
+    metadata: { name },
+    spec: { nodeName },
+    status: {
+      phase: 'Running',
+      podIP: '10.1.0.9',
+      containerStatuses: [{ name: 'helper', restartCount: 0, state: { running: {} } }],
+    },
+  });
+  const conditions = [{ type: 'Ready', status: isNodeDown ? 'Unknown' : 'True' }];
+  return async (call) => {
+    const { args, line, input } = call;
+    const [verb, what] = args;
+    const given = await instead?.(call);
+    if (given !== undefined) return given;
+    const helper = /helper=(\S+)/.exec(line)?.[1];
+    if (verb === 'get' && helper) return [pod(`${helper}-x7k2p`, 'n0')];
+    if (line.startsWith('get cronjobs.batch redis-backup')) return objectOf('CronJob');
+    if (what.startsWith('networkpolicies')) return policies ?? [objectOf('NetworkPolicy')];
+    if (what === 'statefulsets.apps') return [objectOf('StatefulSet')];
+    if (what === 'pods') return [0, 1, 2].map((each) => pod(`redis-${each}`, `n${each}`));
+    if (what === 'nodes') return [{ metadata: { name: 'n2', labels: {} }, status: { conditions } }];
+    if (verb === 'get') return [];
+    if (verb !== 'exec') return input;
+    if (args.includes('load.sh')) return '4001 500\n';
+    if (args.includes('dump.sh')) return STREAMED;
+    if (line.includes('rclone lsf')) return LISTING;
+    if (line.includes('rclone cat')) return RDB;
+    if (line.endsWith('/status.sh')) return COPIES;
+    if (line.endsWith('/choose-copy.sh')) master = Number(what.at(-1));
+    return `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(what.at(-1)))}
+=== sentinel\nip\n${ADDRESSES[master]}\n=== quorum\nOK 3\n`;
+  };
+}
+
+/** Plays replace.sh, and records whether the old data was saved when it got its order. */
+function replaceScript(): { savedAtOrder?: boolean } {
+  const seen: { savedAtOrder?: boolean } = {};
+  const { exec } = Kubectl.prototype;
+  jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {
+    const [, command, options = {}] = args;
+    if (!command.includes('replace.sh')) return exec.apply(this, args);
+    options.onLine?.('frozen');
+    for await (const chunk of options.input as AsyncIterable<Buffer>) {
+      if (!chunk.includes('r')) continue;
+      seen.savedAtOrder = existsSync(at('old.rdb'));
+      options.onLine?.('replaced');
+      await new Promise(setImmediate);
+      break;
+    }
+    return '';
+  });
+  return seen;
+}
+
+const created = (calls: readonly Call[], kind: string): Json[] =>
+  calls
+    .filter(({ args, input }) => args[0] === 'create' && input !== '')
+    .map(({ input }) => JSON.parse(input))
+    .filter((object) => object.kind === kind);
+
+function expectNoHelpers(calls: readonly Call[]): void {
+  const deleted = calls.filter(({ args }) => args[0] === 'delete').map(({ args }) => args[1]);
+  const jobs = created(calls, 'Job').map(({ metadata }) => `job/${metadata.name}`);
+  expect(deleted.sort()).toEqual(jobs.sort());
+}
+
+const restore = (backup = at('dump.rdb')) => ['restore', backup, '--save-to', at('old.rdb')];
+const when = (word: string, answer: Answer) => (call: Call) =>
+  call.args.includes(word) ? answer : undefined;
+const exited = (code: number, text = '') =>
+  failed(`${text}\ncommand terminated with exit code ${code}\n`);
+
+describe('restore', () => {
+  it('replaces the data only after it has saved it', async () => {
+    const calls = fakeKubectl(cluster());
+    const seen = replaceScript();
+    const result = await run([...restore('2026-12-24T02-00-10Z'), '--yes', '-o', 'json']);
+    expect(JSON.parse(result.output as string)).toMatchObject({ keys: 4001, saved: at('old.rdb') });
+    expect(seen.savedAtOrder).toBe(true);
+    expect(readFileSync(at('old.rdb'))).toEqual(RDB);
+    expectNoHelpers(calls);
+  });
+
+  it.each<[string, Cluster, RegExp]>([
+    ['the file is damaged', { instead: when('load.sh', exited(1, 'Short read')) }, /Short read/],
+    ['it exceeds the limit', { instead: when('load.sh', exited(137)) }, /memory limit/],
+    ['it exceeds maxmemory', { instead: when('load.sh', '5 1001') }, /maxmemory is 1000 B/],
+    ['the save fails', { instead: when('dump.sh', exited(1, 'I/O error')) }, /I\/O error/],
+    ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /transfer failed/],
+    ['a node is down', { isNodeDown: true }, /redis-2 is unavailable \(its node n2/],
+    ['an update is under way', { instead: when('statefulsets.apps', [UPDATING]) }, /an update/],
+    ['Jobs are forbidden', { instead: when('create', forbidden('create', 'jobs')) }, /create jobs/],
+  ])('changes nothing if %s', async (_, state, reason) => {
+    const calls = fakeKubectl(cluster(state));
+    const seen = replaceScript();
+    const { code, stderr } = await run([...restore(), '--yes']);
+    expect(stderr?.trim().split('\n').at(-1)).toMatch(reason);
+    expect(code).toBe(1);
+    expect(seen).toEqual({});
+    expect(readdirSync(folder)).toEqual(['dump.rdb']);
+    expectNoHelpers(calls);
+  });
+
+  it('does not choose between the data before and after a loss', async () => {
+    fakeKubectl(cluster());
+    const { code, stderr } = await run([...restore('latest'), '--yes']);
+    expect(stderr).toMatch(/2026-12-24T02-00-10Z .* or 2026-12-25T02-00-09Z/);
+    expect(code).toBe(2);
+  });
+
+  it('creates nothing in a dry run', async () => {
+    const calls = fakeKubectl(cluster());
+    expect((await run([...restore(), '--dry-run'])).code).toBeUndefined();
+    expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
+  });
+
+  const policy = (name: string, component: string, ...policyTypes: string[]) => ({
+    metadata: { name },
+    spec: {
+      podSelector: { matchLabels: { 'app.kubernetes.io/component': component } },
+      policyTypes,
+    },
+  });
+  it.each([
+    ["the release's policy", undefined, ['Ingress', 'Egress']],
+    ['no policy', [], []],
+    ["the user's policy", [policy('mine', 'database', 'Ingress', 'Egress')], ['Ingress', 'Egress']],
+    [
+      "an ingress policy of the release's name",
+      [policy('redis', 'database', 'Ingress')],
+      ['Ingress'],
+    ],
+    ['a policy for other pods', [policy('redis', 'shop', 'Ingress', 'Egress')], []],
+  ])('restricts only what is restricted for the members: %s', async (_, policies, added) => {
+    const calls = fakeKubectl(cluster({ policies }));
+    replaceScript();
+    await run([...restore(), '--yes']);
+    expect(created(calls, 'NetworkPolicy').flatMap(({ spec }) => spec.policyTypes)).toEqual(added);
+    const { metadata, spec } = created(calls, 'Job')[0].spec.template;
+    expect(metadata.labels).not.toMatchObject(objectOf('StatefulSet').spec.selector.matchLabels);
+    expect(JSON.stringify(spec)).not.toMatch(/persistentVolumeClaim|podAntiAffinity/);
+  });
+
+  it('wants the name typed, and deletes its helper on Ctrl-C', async () => {
+    const calls: Call[] = [];
+    const instead = (call: Call) => {
+      calls.push(call);
+      return call.args.includes('load.sh') ? new Promise<Answer>(() => {}) : undefined;
+    };
+    const kubectl = cluster({ instead });
+    const wrong = await inTerminal(restore(), {
+      kubectl,
+      keys: [[/confirm\./, `yes${ENTER}`]],
+    });
+    expect(wrong).toMatchObject({ code: 1, screen: expect.stringMatching(/not confirmed/) });
+    expect(created(calls, 'Job')).toEqual([]);
+
+    const keys = [[/confirm\./, `redis${ENTER}`] as const, [/: loading/, CTRL_C] as const];
+    expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code: 130 });
+    expect(created(calls, 'Job')).toHaveLength(1);
+    expectNoHelpers(calls);
+  });
+});
+
+describe('backup', () => {
+  it('lists the backups of this cluster, newest first', async () => {
+    const calls = fakeKubectl(cluster());
+    expect((await run(['backup', 'list'])).output).toBe(`BACKUP                KEYS  SIZE  NOTE
+2026-12-25T02-00-09Z  1     90 B  suspect: most keys are gone
+2026-12-24T02-00-10Z  4001  22 B
+`);
+    expectNoHelpers(calls);
+  });
+
+  it('never overwrites a file, and keeps no partial one', async () => {
+    fakeKubectl(cluster());
+    const download = (...words: string[]) => run(['backup', 'download', ...words]);
+    writeFileSync(at('dump.rdb'), 'mine');
+    expect(await download('--to', at('dump.rdb'))).toMatchObject({ code: 1 });
+    expect(await download('2026-12-25T02-00-09Z', '--to', at('short'))).toMatchObject({ code: 1 });
+    await download('redis', '--to', at('now.rdb'));
+    expect(readFileSync(at('dump.rdb'), 'utf8')).toBe('mine');
+    expect(readFileSync(at('now.rdb'))).toEqual(RDB);
+    expect(readdirSync(folder)).toEqual(['dump.rdb', 'now.rdb']);
+  });
+
+  it('asks in a terminal, and creates no Job without a yes', async () => {
+    const calls: Call[] = [];
+    const { screen, code } = await inTerminal(['backup', 'create'], {
+      kubectl: cluster({ instead: (call) => void calls.push(call) }),
+      keys: [[/Back up redis\?/, ENTER]],
+    });
+    expect([screen, code]).toEqual([expect.stringContaining('not confirmed'), 1]);
+    expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
+  });
+
+  it('gives up on a helper pod whose node has just failed', async () => {
+    let now = Date.now();
+    const clock = jest.spyOn(Date, 'now').mockImplementation(() => now);
+    const instead = ({ line }: Call) => {
+      if (!line.includes('helper=')) return undefined;
+      now += 31_000;
+      return [{ spec: { nodeName: 'n2' }, status: { phase: 'Pending' } }];
+    };
+    const calls = fakeKubectl(cluster({ instead }));
+    const { stderr } = await run(['backup', 'list']).finally(() => clock.mockRestore());
+    expect(stderr).toMatch(/node n2 is not responding; try again\n$/);
+    expectNoHelpers(calls);
+  });
+
+  it('waits for the backup that is running, and reports why it failed', async () => {
+    const job = { metadata: { name: 'redis-backup-1' } };
+    const message = `2026/12/24 02:00:09 CRITICAL: Failed to create file system for "store:backups/redis": operation error S3: HeadObject, https response error StatusCode: 403, RequestID: , HostID: , api error Forbidden: Forbidden
+2026-12-24T02:00:09Z upload.sh: No backup: cannot list the store. Earlier backups are unchanged.
+`;
+    const terminated = { exitCode: 1, message };
+    const instead = ({ line }: Call) => {
+      if (line.startsWith('get jobs.batch --selector')) return [job];
+      if (line.startsWith('get jobs.batch redis-backup-1'))
+        return { ...job, status: { conditions: [{ type: 'Failed', status: 'True' }] } };
+      if (!line.includes('job-name=redis-backup-1')) return undefined;
+      return [{ status: { containerStatuses: [{ state: { terminated } }] } }];
+    };
+    const calls = fakeKubectl(cluster({ instead }));
+    expect((await run(['backup', 'create', '--yes'])).stderr).toMatch(
+      /no backup: cannot list the store \(HTTP 403 Forbidden: Forbidden\)\. Earlier.*\n$/,
+    );
+    expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
+  });
+});
+
+describe('promote', () => {
+  const chosen = (calls: readonly Call[]) =>
+    calls.filter(({ line }) => line.endsWith('/choose-copy.sh')).map(({ args }) => args[1]);
+
+  it.each<[string[], Cluster, number | undefined]>([
+    [[], { isMasterLost: true }, 2],
+    [['--to', 'redis-0'], { isMasterLost: true }, 1],
+    [['--to', 'redis-1', '--dry-run'], { isMasterLost: true }, undefined],
+    [['--to', 'redis-1'], {}, 1],
+    [[], {}, undefined],
+  ])('--yes %j promotes nobody in %j', async (words, state, code) => {
+    const calls = fakeKubectl(cluster(state));
+    expect((await run(['promote', '--yes', ...words])).code).toBe(code);
+    expect(chosen(calls)).toEqual([]);
+  });
+
+  it.each([
+    ['loading', 'redis-1 is loading: choose nothing now.', /redis-1 is loading/],
+    ['replica', 'Too few Sentinels agree: choose nothing now.', /Too few Sentinels agree/],
+    ['stale  ', '', /choose redis-2 with --to/],
+  ])('does not offer a copy that is %s, with the advice "%s"', async (role, advice, message) => {
+    const table = `${COPIES.replace('replica', role)}\n${advice}\n`;
+    const instead = ({ line }: Call) => (line.endsWith('/status.sh') ? table : undefined);
+    fakeKubectl(cluster({ isMasterLost: true, instead }));
+    expect((await run(['promote', '--yes'])).stderr).toMatch(message);
+  });
+
+  it('promotes a replica while the first member keeps crashing', async () => {
+    const instead = ({ args }: Call) =>
+      args[1] === 'redis-0' && args.at(-1)?.endsWith('/status.sh')
+        ? failed('error: unable to upgrade connection: container not found ("redis")\n')
+        : undefined;
+    const calls = fakeKubectl(cluster({ isMasterLost: true, instead }));
+    await run(['promote', '--yes', '--to', 'redis-1']);
+    expect(chosen(calls)).toEqual(['redis-1']);
+  });
+
+  it('shows all copies, and promotes the one that the user picks', async () => {
+    const calls: Call[] = [];
+    const { screen, code } = await inTerminal(['promote'], {
+      kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),
+      keys: [
+        [/want to keep/, DOWN + ENTER],
+        [/confirm\./, `redis${ENTER}`],
+      ],
+    });
+    expect(screen).toMatch(/redis-0 +down[\s\S]*TIE/);
+    expect(screen).not.toContain('kubectl');
+    expect([code, chosen(calls)]).toEqual([0, ['redis-2']]);
+  });
+});
+
+describe.each([
+  'backup create -y',
+  'backup list',
+  'backup download',
+  'restore latest -y',
+  'promote',
+])('%s ends with one sentence', (line) => {
+  it.each<[string, Cluster['instead'], RegExp]>([
+    ['without a release', when('statefulsets.apps', []), /no release/],
+    [
+      'without rights',
+      ({ args }) => (/create|exec/.test(args[0]) ? forbidden('create', 'things') : undefined),
+      /jo is not allowed to create things/,
+    ],
+  ])('%s', async (_, instead, reason) => {
+    fakeKubectl(cluster({ instead }));
+    const { code, stderr = '' } = await run(line.split(' '));
+    expect(stderr.slice(stderr.indexOf('cdk8s-redis-ha: '))).toMatch(/^[^\n]+\n$/);
+    expect(stderr).toMatch(reason);
+    expect(code).toBe(1);
+  });
+});

@@ -1,0 +1,330 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { parseAllDocuments } from 'yaml';
+import { run } from '../../../cli';
+import { manifestsOf } from '../../../cli/commands/synth';
+import type { Json } from '../../support';
+import { failed, fakeKubectl, forbidden } from './kubectl';
+
+const folder = mkdtempSync(join(tmpdir(), 'diff-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The manifests of a release file. */
+function manifests(name: string, release: string): string {
+  const [file, output] = [join(folder, `${name}.yaml`), join(folder, `${name}.k8s.yaml`)];
+  writeFileSync(file, release);
+  writeFileSync(output, manifestsOf([file], folder));
+  return output;
+}
+
+let files = 0;
+
+/** Compares the manifests of two release files. */
+async function diff(before: string, after: string) {
+  const [old, next] = [before, after].map((text) =>
+    manifests(`${files++}`, `namespace: shop\n${text}`),
+  );
+  const { output = '', code } = await run(['diff', old, next]);
+  return { output: output.replaceAll(next, 'new.yaml'), code };
+}
+
+function written(text: string): string {
+  const file = join(folder, `${files++}.yaml`);
+  writeFileSync(file, text);
+  return file;
+}
+
+const objectsIn = (file: string): Json[] =>
+  parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS());
+
+const isSet = ({ kind }: Json) => kind === 'StatefulSet';
+const plain = manifests('plain', 'namespace: shop');
+
+test('shows the directives that change, and ends with 0 if the change rolls', async () => {
+  expect(
+    await diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
+  ).toEqual({
+    output: `Pods:
+  replaced: redis-0, redis-1, redis-2
+    redis.conf: hz 20 -> 30
+    redis.conf: - timeout 5
+    redis.conf: + loglevel warning
+
+The change to redis in shop rolls.
+`,
+    code: 0,
+  });
+});
+
+test('says so when nothing changes', async () => {
+  expect(await diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
+});
+
+test('a namespace that only one file sets may move the release', async () => {
+  const files = [manifests('anywhere', 'members: 3'), plain];
+  const codeOf = async (...words: string[]) => (await run(['diff', ...words])).code;
+  expect(await codeOf(...files)).toBe(2);
+  expect(await codeOf(files[1], files[0])).toBe(2);
+  expect(await codeOf(...files, '--namespace', 'other')).toBe(2);
+  expect(await codeOf(...files, '--namespace', 'shop')).toBe(0);
+  expect(await codeOf(files[0], files[0])).toBe(0);
+});
+
+test('a first password ends with 2, and with the commands in their order', async () => {
+  const { output, code } = await diff('auth: { none: {} }', '');
+  expect(output).toMatch(
+    /# Secret redis, key redis-password\n.*kubectl -n shop apply -f new.yaml\n.*kubectl -n shop delete pods -l \S*component=database,\S*release=redis\n.*rollout status/s,
+  );
+  expect(code).toBe(2);
+});
+
+test('an impossible change ends with 2, and with no command', async () => {
+  const { output, code } = await diff('proxy: {}', 'storage: { emptyDir: {} }');
+  expect(output).toContain("The change to redis in shop can't be done.");
+  expect(output).not.toContain('kubectl');
+  expect(code).toBe(2);
+});
+
+test('two files cannot tell whether the data fits into less memory', async () => {
+  const { output, code } = await diff('maxmemory: 200Mi', 'maxmemory: 100Mi');
+  expect(output).toContain('redis.conf: maxmemory 200mb -> 100mb');
+  expect(output).toContain('with unknown memory usage');
+  expect(code).toBe(2);
+});
+
+test('lists what an apply leaves behind', async () => {
+  expect((await diff('proxy: {}', '')).output).toContain(
+    'kubectl -n shop delete deployment/redis-proxy\n',
+  );
+});
+
+test('a release that leaves the file ends with 2', async () => {
+  expect(await diff('---\nname: cache', '')).toEqual({
+    output: expect.stringContaining('The release cache is removed.'),
+    code: 2,
+  });
+});
+
+test('compares the data of a ConfigMap that no pod mounts', async () => {
+  const alerts = (team: string) =>
+    `metrics: { alerts: { format: ConfigMap, alertLabels: { team: ${team} } } }`;
+  expect((await diff(alerts('shop'), alerts('platform'))).output).toMatch(
+    /^Other changes:\n {2}ConfigMap /,
+  );
+});
+
+test('warns once of an engine upgrade without rollback, also with a verification Job', async () => {
+  const { output } = await diff('verification: {}', "verification: {}\nengine: { redis: '8.12' }");
+  expect(output.match(/rollback/g)).toHaveLength(1);
+});
+
+test('only commands are wider than 80 columns', async () => {
+  const backup = (to: string) => `backup: { schedule: '0 2 * * *', to: ${to} }\n`;
+  const { output } = await diff(
+    `${backup('{ volume: backups }')}members: 5`,
+    backup('{ s3: { bucket: backups, secret: store } }'),
+  );
+  expect(
+    output.split('\n').filter((line) => line.length > 80 && !/kubectl|npx/.test(line)),
+  ).toEqual([]);
+});
+
+describe('with the cluster', () => {
+  /** Stands in for kubectl on a cluster with these objects. An error is a kubectl that fails. */
+  function cluster(items: Json[], answers: { readonly [words: string]: string | Error } = {}) {
+    const withDefaults = (json: string) =>
+      json.replaceAll('"enableServiceLinks"', '"dnsPolicy":"ClusterFirst","enableServiceLinks"');
+    fakeKubectl(({ line, input }) => {
+      const all = {
+        ...answers,
+        '^api-resources': 'statefulsets.apps\n',
+        '^get statefulsets': withDefaults(JSON.stringify({ items })),
+        '^get --ignore-not-found': '',
+        '^get pods': '',
+        '^(apply|replace) --dry-run=server': withDefaults(input),
+      };
+      const [, answer] = Object.entries(all).find(([each]) => line.match(each)) ?? [];
+      return answer ?? failed('Forbidden');
+    });
+  }
+
+  test('the defaults of the API server are no change', async () => {
+    cluster(objectsIn(plain));
+    expect(await run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
+  });
+
+  const info = (mebibytes: number, loading = 0) =>
+    `loading:${loading}\r\nrole:master\r\nused_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;
+
+  test.each([
+    [info(50), 'rolls', 0],
+    [info(95), "can't be done", 2],
+    [info(50, 1), 'needs steps', 2],
+    [failed('Forbidden'), 'needs steps', 2],
+  ])('a lower maxmemory is compared with the memory in use (%#)', async (answer, verdict, code) => {
+    const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
+    cluster(objectsIn(plain), { '^exec redis-1 ': answer });
+    expect(await run(['diff', smaller])).toEqual({
+      output: expect.stringContaining(`shop ${verdict}.`),
+      code,
+    });
+  });
+
+  test.each([
+    ['internal-password proxy-password ', 0],
+    ['internal-password ', 2],
+  ])('a new Secret key is looked up (%s)', async (keys, code) => {
+    const [before, after] = ['', 'proxy: {}'].map((text, index) =>
+      manifests(`acl-${index}`, `auth: { acl: {} }\n${text}`),
+    );
+    cluster(objectsIn(before), { '^get secret redis ': keys });
+    expect((await run(['diff', after])).code).toBe(code);
+  });
+
+  test.each([
+    ['name: cache\nnamespace: shop', 'cache is not installed in shop'],
+    ['namespace: other', 'redis is not installed in other'],
+  ])('a release that is not installed may be a renamed one: %j', async (text, message) => {
+    const renamed = manifests('renamed', text);
+    cluster([], { 'all-namespaces': JSON.stringify({ items: objectsIn(plain).filter(isSet) }) });
+    expect(await run(['diff', renamed])).toEqual({
+      output: expect.stringContaining(message),
+      code: 2,
+    });
+    expect((await run(['diff', renamed, '--allow-new'])).code).toBe(0);
+  });
+
+  test.each([
+    [
+      'argocd.argoproj.io/tracking-id',
+      'a:apps/StatefulSet:shop/redis',
+      'a:apps/StatefulSet:x/y',
+      2,
+    ],
+    [
+      'argocd.argoproj.io/tracking-id',
+      'a:apps/StatefulSet:shop/redis',
+      'b:apps/StatefulSet:x/y',
+      0,
+    ],
+    ['kustomize.toolkit.fluxcd.io/name', 'a', 'a', 2],
+    ['meta.helm.sh/release-name', 'a', 'a', 2],
+    ['meta.helm.sh/release-name', 'a', 'b', 0],
+    ['team', 'a', 'a', 0],
+  ])('finds a release that the file has dropped (%s: %s, %s)', async (key, own, other, code) => {
+    const marked = (file: string, value: string) =>
+      objectsIn(file).map((each) => ({
+        ...each,
+        metadata: { ...each.metadata, annotations: { ...each.metadata.annotations, [key]: value } },
+      }));
+    const kept = marked(plain, own);
+    const second = marked(manifests('second', 'name: cache\nnamespace: shop'), other);
+    const sets = JSON.stringify({ items: [...kept, ...second].filter(isSet) });
+    for (const everywhere of [sets, forbidden('list', 'statefulsets')]) {
+      cluster(kept, { 'all-namespaces': everywhere, '^get statefulsets(?!.*--selector)': sets });
+      const result = await run(['diff', plain]);
+      expect([result.code, result.output?.includes('release cache')]).toEqual([code, code === 2]);
+    }
+  });
+
+  test("a chart's StatefulSet can't be taken over", async () => {
+    cluster([{ kind: 'StatefulSet', metadata: { name: 'redis', namespace: 'shop' } }]);
+    expect(await run(['diff', plain])).toEqual({
+      stderr: expect.stringContaining('--names new'),
+      code: 2,
+    });
+  });
+
+  test("names what a chart's Service would keep", async () => {
+    const metadata = { name: 'redis', namespace: 'shop' };
+    cluster([{ kind: 'Service', metadata, spec: { type: 'NodePort' } }]);
+    expect((await run(['diff', plain])).output).toContain('type: NodePort');
+  });
+
+  test("a cluster's first release is new, unless it finds PVCs", async () => {
+    cluster([]);
+    expect((await run(['diff', plain])).code).toBe(0);
+    const [claim] = objectsIn(plain).find(isSet).spec.volumeClaimTemplates;
+    const items = [{ ...claim, metadata: { name: 'data-redis-0' } }];
+    cluster([], { '^get pods,': JSON.stringify({ items }) });
+    expect((await run(['diff', plain])).code).toBe(2);
+  });
+
+  test('an unfinished rollout is named', async () => {
+    const status = { currentRevision: 'a', updateRevision: 'b' };
+    cluster(objectsIn(plain).map((each) => ({ ...each, status })));
+    expect((await run(['diff', plain])).output).toMatch(/^A rollout of redis has not finished/);
+  });
+
+  test("a chart's object with the same name needs a server-side apply", async () => {
+    cluster([{ kind: 'Service', metadata: { name: 'redis', namespace: 'shop' } }]);
+    expect(await run(['diff', plain])).toMatchObject({
+      output: expect.stringMatching(/another owner:\n {2}Service redis\n.*--server-side/),
+      code: 2,
+    });
+  });
+
+  test('fails with 2 and the reasons of the API server', async () => {
+    const reason = 'Service "redis" is invalid: spec.clusterIPs[0]: wrong';
+    cluster([], { '^apply': failed(`for: "STDIN": error when patching "STDIN": ${reason}`) });
+    expect(await run(['diff', plain])).toEqual({
+      stderr: `cdk8s-redis-ha: Kubernetes refuses:\n  ${reason}\n`,
+      code: 2,
+    });
+  });
+
+  test('fails with what kubectl says', async () => {
+    cluster([], { '^api': failed('error: no context\n') });
+    expect(await run(['diff', plain])).toEqual({
+      stderr: 'cdk8s-redis-ha: kubectl: no context\n',
+      code: 1,
+    });
+  });
+});
+
+const BOMB = Array.from({ length: 9 }, (_, n) => `k${n + 1}: &k${n + 1} [${`*k${n},`.repeat(9)}]`);
+
+test.each<[string, () => string[], RegExp]>([
+  ['no file', () => [], /diff needs one or two manifest files/],
+  ['three files', () => [plain, plain, plain], /diff needs one or two manifest files/],
+  ['a release file', () => [plain, written('members: 3')], /run synth first/],
+  ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml:\d+:\d+: .*\n$/],
+  ['an unknown alias', () => [plain, written('name: *nope')], /\d\.yaml:\d+:\d+: .*\n$/],
+  [
+    'an anchor that contains itself',
+    () => [plain, written('a: &a [*a]')],
+    /\d\.yaml:\d+:\d+: .*\n$/,
+  ],
+  [
+    'an alias bomb',
+    () => [plain, written(['k0: &k0 x', ...BOMB].join('\n'))],
+    /\d\.yaml:\d+:\d+: .*\n$/,
+  ],
+  [
+    'a merge of a number',
+    () => [plain, written('%YAML 1.1\n---\n<<: 5')],
+    /\d\.yaml:\d+:\d+: .*\n$/,
+  ],
+])('fails in one line with %s', async (_, files, message) => {
+  expect(await run(['diff', ...files()])).toEqual({
+    stderr: expect.stringMatching(message),
+    code: 1,
+  });
+});
+
+test('no value in any field gives a stack trace', async () => {
+  const objects = objectsIn(plain).map(({ data: _, ...rest }) => rest);
+  const items = JSON.stringify({ kind: 'List', items: objects });
+  const before = written(items);
+  const values = fc.constantFrom<unknown>(null, 1e12, 'constructor', [null], {}, { toString: 1 });
+  await fc.assert(
+    fc.asyncProperty(fc.nat(items.split('":').length), values, async (position, value) => {
+      let field = 0;
+      const after = JSON.parse(items, (_, each) => (field++ === position ? value : each));
+      await run(['diff', before, written(JSON.stringify(after))]);
+    }),
+    { numRuns: 40 },
+  );
+});

@@ -1,0 +1,60 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { run } from '../../../cli';
+import bundle from '../../../tools/bundle';
+
+const folder = mkdtempSync(join(tmpdir(), 'files-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const FILES = {
+  'release.yaml': 'name: redis\n',
+  'edited.yaml': 'name: edited\n',
+  'values.txt': 'apiVersion: v2\nsentinel: { masterSet: shop, enabled: true }\n',
+};
+for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+symlinkSync(join(folder, 'release.yaml'), join(folder, 'link.yaml'));
+
+const inFolder = (line: string) =>
+  run(line.split(' ').map((word) => (word.includes('.') ? join(folder, word) : word)));
+
+test.each([
+  'synth release.yaml --output release.yaml',
+  'synth release.yaml --output link.yaml',
+  'synth release.yaml --output edited.yaml',
+  'import values.txt --chart bitnami/redis --output edited.yaml',
+  'import values.txt --chart bitnami/redis --report edited.yaml',
+  'import values.txt --chart bitnami/redis --report values.txt',
+  'init edited.yaml',
+])('%s overwrites nothing', async (line) => {
+  expect(await inFolder(line)).toEqual({
+    stderr: expect.stringMatching(/choose another file\n$/),
+    code: 1,
+  });
+  for (const [name, text] of Object.entries(FILES))
+    expect(readFileSync(join(folder, name), 'utf8')).toBe(text);
+});
+
+test('synth replaces its earlier output', async () => {
+  await inFolder('synth release.yaml --output out.k8s.yaml');
+  await inFolder('synth edited.yaml --output out.k8s.yaml');
+  expect(readFileSync(join(folder, 'out.k8s.yaml'), 'utf8')).toContain('name: edited');
+});
+
+test.each([
+  ['synth -', 'name: late', 'name: late-headless'],
+  ['import - --chart bitnami/redis', 'fullnameOverride: late', 'name: late'],
+])(
+  '%s waits for a slow command that writes to standard input',
+  (command, input, output) => {
+    const program = join(folder, 'main.js');
+    bundle(program);
+    // The padding exceeds the pipe's buffer, so the pause begins only once the program is reading.
+    const writer = `yes '#' | head -n 100000; sleep 0.2; echo '${input}'`;
+    const line = `(${writer}) | "$0" "$1" ${command}`;
+    const { stdout, status } = spawnSync('sh', ['-c', line, process.execPath, program]);
+    expect([status, String(stdout)]).toEqual([0, expect.stringContaining(output)]);
+  },
+  60_000,
+);

@@ -1,0 +1,159 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { reportOf } from '../../../../cli/import';
+import { Engine } from '../../../../lib';
+import { LINES } from '../../../../lib/server/engine/versions';
+import { refusal } from '../../../support';
+import { imported, objectsOf, outcomesOf } from './support';
+
+describe('the official Valkey chart', () => {
+  const old = readFileSync(join(__dirname, 'fixtures', 'valkey-0.yaml'), 'utf8');
+
+  test('memory, storage, settings and users are taken over, and default keeps its password', () => {
+    expect(imported(old).release).toMatchObject({
+      members: 1,
+      resources: { redis: { memoryLimit: '1Gi' } },
+      storage: { persistentVolumeClaim: { size: '4Gi' } },
+      maxmemoryPolicy: 'allkeys-lru',
+      auth: {
+        acl: {
+          secret: 'cache-users',
+          internalKey: 'default',
+          users: [{ name: 'shop', key: 'shop', keys: ['shop:*'] }],
+        },
+      },
+    });
+  });
+
+  test('its values are refused for another chart', () => {
+    expect(refusal(() => imported(old, { chart: 'bitnami/valkey' }))).toMatch(
+      /^chart: bitnami\/valkey does not have \d+ of .*--chart valkey-io\/valkey$/,
+    );
+  });
+
+  test.each([
+    ['0.x', 'replica: { enabled: true, replicas: 4, persistence: { size: 8Gi } }'],
+    ['1.x', 'replica: { enabled: true, replicas: 5 }\npersistence: { enabled: true, size: 8Gi }'],
+  ])('%s counts replicas in its way, and writing clients need another address', (_, text) => {
+    const found = imported(text);
+    expect(found.release).toMatchObject({ members: 5, proxy: {} });
+    expect(outcomesOf(found, 'replica.enabled')).toEqual(['dangerous']);
+    expect(reportOf(found)).toContain('valkey -> valkey-master');
+  });
+});
+
+test.each<[string, string, string]>([
+  ['bitnami/redis', 'redis-master', 'architecture: standalone\nauth: { enabled: false }'],
+  ['bitnami/redis', 'redis-master', 'replica: { replicaCount: 0 }'],
+  ['bitnami/redis', 'redis-master', 'cluster: { enabled: false }\nusePassword: false'],
+  [
+    'bitnami/valkey',
+    'valkey-primary',
+    'valkey: { architecture: standalone, primary: { persistence: { size: 4Gi } } }',
+  ],
+  ['valkey-io/valkey', 'valkey', 'valkeyLogLevel: warning'],
+  ['cloudpirates/redis', 'redis', 'config: { content: appendonly yes }\nnameOverride: redis'],
+])('a single server of %s becomes one member at %s:6379: %j', (chart, name, text) => {
+  const found = imported(text);
+  expect(found.chart.name).toBe(chart);
+  const objects = objectsOf(found);
+  const workloads = objects.filter(({ spec }) => spec?.template);
+  expect(workloads.map(({ spec }) => spec.replicas)).toEqual([1]);
+  const { metadata, spec } = workloads[0].spec.template;
+  const service = objects.find((each) => each.kind === 'Service' && each.metadata.name === name);
+  expect(metadata.labels).toMatchObject(service.spec.selector);
+  const { targetPort } = service.spec.ports.find(({ port }: { port: number }) => port === 6379);
+  expect(spec.containers[0].ports).toContainEqual(
+    expect.objectContaining({ name: targetPort, containerPort: 6379 }),
+  );
+  expect(found.steps.join()).toContain('For failover, set `members: 3` and `proxy: {}`');
+});
+
+test.each([
+  'auth: { enabled: false }',
+  'auth: { password: a }\nmetrics: { enabled: true }',
+  'commonConfiguration: hz 20',
+  'master: { persistence: { size: 8Gi } }\nsentinel: { image: { repository: a/redis-sentinel } }',
+])('short Bitnami values keep the Service redis-master: %j', (text) => {
+  const found = imported(text);
+  expect(found.chart.name).toBe('bitnami/redis');
+  expect(objectsOf(found).map(({ metadata }) => metadata.name)).toContain('redis-master');
+});
+
+test('the load balancer of a single server does not expose Sentinel', () => {
+  const found = imported('valkeyLogLevel: notice\nservice: { type: LoadBalancer }');
+  const exposed = objectsOf(found).filter(({ spec }) => spec?.type === 'LoadBalancer');
+  expect(exposed.map(({ spec }) => spec.ports)).toMatchObject([[{ port: 6379 }]]);
+});
+
+test('values that mostly have unknown keys are refused', () => {
+  const text = 'auth: { enabled: true }\nstorage: { size: 8Gi, class: fast }';
+  expect(refusal(() => imported(text, { chart: 'bitnami/redis' }))).toMatch(
+    /^chart: bitnami\/redis does not have 2 of the 3 keys/,
+  );
+});
+
+test.each([
+  'apiVersion: databases.spotahome.com/v1\nkind: RedisFailover\nspec: { sentinel: { replicas: 3 } }',
+  'apiVersion: redis.redis.opstreelabs.in/v1beta2\nkind: RedisReplication',
+  'apiVersion: v1\nkind: Namespace\n---\napiVersion: hyperspike.io/v1\nkind: Valkey',
+  'redisReplication: { clusterSize: 3 }',
+])('operators are not supported: %j', (text) => {
+  expect(refusal(() => imported(text))).toMatch(
+    /^values: operator custom resources are not supported/,
+  );
+});
+
+describe("the engine reads the chart's data", () => {
+  const newest = (family: string) => LINES.filter((line) => line.family === family).slice(-1)[0];
+  const reads = (
+    chart: string,
+    image: string,
+    { family, major, minor }: (typeof LINES)[number],
+  ) => {
+    const [{ spec }] = objectsOf(imported(`image: ${image}`, { chart })).filter(
+      ({ kind }) => kind === 'StatefulSet',
+    );
+    const [, name, tag] = /(redis|valkey):(.*)$/.exec(spec.template.spec.containers[0].image) ?? [];
+    const engineOf = (each: string) => (each === 'redis' ? Engine.redis : Engine.valkey);
+    return engineOf(name)(tag).canRead(engineOf(family)(`${major}.${minor}`));
+  };
+
+  test.each(LINES)('of $family $major.$minor', (line) => {
+    const image = `{ tag: ${line.major}.${line.minor}.0-debian-12-r0 }`;
+    expect(reads(`bitnami/${line.family}`, image, line)).toBe(true);
+  });
+
+  test.each([
+    ['bitnami/redis', '{}', 'redis'],
+    ['bitnami/redis@23.1.0', '{}', 'redis'],
+    ['bitnami/redis@20.0.0', '{ tag: latest }', 'redis'],
+    ['bitnami/redis', `{ digest: 'sha256:${'0'.repeat(64)}' }`, 'redis'],
+    ['redis-ha', '{ tag: 8-alpine }', 'redis'],
+    ['cloudpirates/redis', '{ repository: mirror.example.com/redis }', 'redis'],
+    ['redis-ha', '{ repository: valkey/valkey, tag: 9.2.0 }', 'valkey'],
+    ['valkey-io/valkey', '{}', 'valkey'],
+    ['valkey-io/valkey', '{ registry: $REGISTRY, tag: 9.2.2 }', 'valkey'],
+  ])('%s with the image %s may run the newest %s', (chart, image, family) => {
+    expect(reads(chart, image, newest(family))).toBe(true);
+  });
+
+  test('an old version of the chart gets the default engine, and 8.10 is not 8.1', () => {
+    expect(imported('auth: {}', { chart: 'bitnami/redis@20.0.0' }).release.engine).toBeUndefined();
+    expect(imported('image: { tag: 8.10 }', { chart: 'redis-ha' }).release.engine).toEqual({
+      redis: '8.10',
+    });
+  });
+});
+
+test.each([
+  ['cloudpirates/redis', 'architecture: standalone', true],
+  ['cloudpirates/valkey', 'architecture: replication', true],
+  ['valkey-io/valkey', 'replica: { enabled: true }', true],
+  ['valkey-io/valkey', 'replica: { enabled: false }', false],
+  ['bitnami/redis', 'architecture: replication', false],
+])("the report says if the StatefulSet of %s has the release's name (%s)", (chart, values, is) => {
+  const collides = (keepNames: boolean) =>
+    imported(values, { chart, keepNames }).steps.some((step) => step.includes('--names new'));
+  expect([collides(true), collides(false)]).toEqual([is, false]);
+});

@@ -1,0 +1,90 @@
+import { PassThrough } from 'node:stream';
+import { run } from '../../../cli';
+import { version } from '../../../package.json';
+import { failed, fakeKubectl, forbidden } from './kubectl';
+
+/** The help of a command and of all below it, by their words. */
+async function helps(words: string[] = []): Promise<[string[], string][]> {
+  const { output = '' } = await run([...words, '--help']);
+  const names = [...output.split('Examples:')[0].matchAll(/^ {2}(?!help )([a-z]+) {2,}[A-Z]/gm)];
+  const below = await Promise.all(names.map(([, name]) => helps([...words, name])));
+  return [[words, output], ...below.flat()];
+}
+
+test('every help fits 80 columns, and every command has examples', async () => {
+  const all = await helps();
+  expect(all.length).toBeGreaterThan(6);
+  for (const [words, help] of all) {
+    expect(help.split('\n').filter((line) => line.length > 80)).toEqual([]);
+    if (words.length > 0)
+      expect(help).toMatch(new RegExp(`Examples:\n.*  cdk8s-redis-ha ${words.join(' ')}`, 's'));
+  }
+});
+
+test('--version prints the version', async () => {
+  expect(await run(['--version'])).toEqual({ output: `${version}\n` });
+});
+
+test('fails without a command, with the help', async () => {
+  expect(await run([])).toEqual({ stderr: (await run(['--help'])).output, code: 1 });
+});
+
+test.each<[string[], RegExp]>([
+  [['synht'], /^cdk8s-redis-ha: unknown command 'synht' \(did you mean synth\?\)\n$/],
+  [['synth', '--outptu', 'x'], /^cdk8s-redis-ha: unknown option '--outptu'/],
+  [['--output', 'x'], /^cdk8s-redis-ha: unknown option '--output'/],
+])('fails with %j', async (words, message) => {
+  expect(await run(words)).toEqual({ stderr: expect.stringMatching(message), code: 1 });
+});
+
+test.each([
+  [['-n', 'cart', '--context', 'test', '--kubeconfig=file', 'status']],
+  [['--context=test', 'status', '-ncart', '--kubeconfig', 'file']],
+])("kubectl's flags work anywhere: %j", async (words) => {
+  const calls = fakeKubectl(() => []);
+  expect((await run(words)).stderr).toContain('the namespace cart of test');
+  expect(calls[0].flags).toEqual({ context: 'test', kubeconfig: 'file', namespace: 'cart' });
+});
+
+test('wraps an error between words on a terminal', async () => {
+  fakeKubectl(() => []);
+  const narrow = Object.assign(new PassThrough(), { columns: 40 });
+  const { stderr = '' } = await run(['status'], { stdout: narrow, stderr: narrow });
+  expect(stderr.split('\n').filter((line) => line.length > 40)).toEqual([]);
+  expect(stderr.split(/\s/)).toEqual((await run(['status'])).stderr?.split(/\s/));
+});
+
+test('says when kubectl is missing', async () => {
+  const childProcess =
+    jest.requireActual<typeof import('node:child_process')>('node:child_process');
+  const { spawn } = childProcess;
+  jest.spyOn(childProcess, 'spawn').mockImplementation(() => spawn('no-such-program'));
+  expect((await run(['status'])).stderr).toMatch(
+    /^cdk8s-redis-ha: kubectl is not in the PATH.*\n$/,
+  );
+});
+
+const RETRY = 'E1226 08:00:00.000000 7 memcache.go:265] "Unhandled Error" err="no API group"\n';
+
+describe.each([['status'], ['switchover'], ['cli'], ['report'], ['uninstall']])(
+  '%s fails in one sentence',
+  (...words) => {
+    test.each([
+      [
+        forbidden('list', 'statefulsets'),
+        'jo is not allowed to list statefulsets in the namespace shop',
+      ],
+      [
+        failed(`${RETRY}${RETRY}Unable to connect to the server: i/o timeout\n`),
+        'cannot reach the cluster',
+      ],
+      [failed('error: You must be logged in to the server (Unauthorized)'), 'log in again'],
+      [[], 'no release in the namespace shop of prod'],
+    ])('%#', async (answer, message) => {
+      fakeKubectl(({ args }) => (args[0] === 'api-resources' ? '' : answer));
+      const { stderr, code } = await run(words);
+      expect([stderr, code]).toEqual([expect.stringContaining(message), 1]);
+      expect(stderr).toMatch(/^cdk8s-redis-ha: .*\n$/);
+    });
+  },
+);

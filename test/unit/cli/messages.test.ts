@@ -1,0 +1,145 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stepsOf } from '../../../cli/release/file';
+import { CLASSES, ENUMS, STRUCTS } from '../../../imports/props';
+import { PLACES, problemsOf } from './release-files';
+
+const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
+const TYPESCRIPT = new RegExp(
+  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s|\\w\\(\\)|\\bnew [A-Z]|\\b(the class|construct|undefined|props?|charts?)\\b|the result of|(be|got) an object\\b`,
+);
+
+/** What is wrong with the messages about a file. */
+function faultsOf(file: object): string[] {
+  return problemsOf(file).flatMap((message) => {
+    const [, path, notSet] = /^(.*?)( \(not set\))?: /.exec(message) ?? [];
+    const steps = stepsOf(path);
+    const has = (count: number) =>
+      steps.slice(0, count).reduce((value, step) => Object(value)[step], file) !== undefined;
+    // The key of a directive with a password is cut off after its name.
+    const isThere = has(steps.length) || message.includes('not shown');
+    const isRight = notSet ? !has(steps.length) && has(steps.length - 1) : isThere;
+    const word = TYPESCRIPT.exec(message)?.[0];
+    const lacksFactory = /[ (](storage\.(size|medium)|tls\.(duration|client)|auth\.users)/;
+    return [
+      ...(word ? [`"${word}" in ${message}`] : []),
+      ...(isRight && !lacksFactory.test(message) ? [] : [`wrong path in ${message}`]),
+    ];
+  });
+}
+
+const WRONG = [null, 0, '', 'Not Valid!', '1s', '1Mi', [], [7], {}, { unknown: 1 }];
+
+test.each(PLACES)('messages about $path speak YAML, and name a path of the file', (place) => {
+  expect(WRONG.flatMap((value) => faultsOf(place.with(value)))).toEqual([]);
+});
+
+test('so do the messages about the props in refused.txt', () => {
+  // In place of the library, factories that write their own notation, and enums of names.
+  const factory =
+    (name: string, parameters: object) =>
+    (...values: unknown[]) => {
+      const names = Object.keys(parameters);
+      const entries = values.flatMap((value, index) =>
+        ['props', 'peer'].includes(names[index])
+          ? Object.entries(Object(value))
+          : [[names[index], value]],
+      );
+      return { [name]: Object.fromEntries(entries) };
+    };
+  const classes = Object.entries(CLASSES).map(([type, factories]) => [
+    type,
+    Object.fromEntries(
+      Object.entries(factories).map(([name, each]) => [name, factory(name, each)]),
+    ),
+  ]);
+  const notation = { ...ENUMS, ...Object.fromEntries(classes) };
+  const files = readFileSync(join(__dirname, '..', 'lib', 'refused.txt'), 'utf8')
+    .split('\n')
+    .filter(
+      (line) => line.startsWith('{') && !/\b(new|k8s|kplus|Size|Duration|Cron|Cpu)\b/.test(line),
+    )
+    .map((line) => new Function(...Object.keys(notation), `return ${line}`))
+    .map((make) => JSON.parse(JSON.stringify(make(...Object.values(notation)))));
+  expect(files.length).toBeGreaterThan(150);
+  expect(files.flatMap(faultsOf)).toEqual([]);
+});
+
+test.each([
+  ['storage: { persistentVolumeClaim: { size: 8GB } }', /^storage.persistentVolumeClaim.size: /],
+  ['engine: { valkey: 9.10 }', /^engine.valkey: must be a string .* in quotes$/],
+  ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
+  ['backups: {}', /allowed: namespace, .*\bbackup, .*; write backup$/],
+  ['namespce: shop', /; write namespace$/],
+  ['auth: { fromSecret: { name: a } }', /; write secret$/],
+  ['replicas: 3', /; write members\b/],
+  ['maxmemoryPolicy: allkeys_lru', /; write allkeys-lru$/],
+])('%s', (file, message) => {
+  expect(problemsOf(file)).toEqual([expect.stringMatching(message)]);
+});
+
+test('one run reports every unknown key', () => {
+  const file = `
+    memers: 3
+    metrics: { enabeld: true, serviceMonitor: { intervall: 1s, lables: {} } }
+    auth: { acl: { users: [{ name: a, keyss: [a] }, { name: b, chanels: [a] }] } }`;
+  expect(problemsOf(file).map((message) => message.replace(/.*; write /, ''))).toEqual(
+    'members enabled interval labels keys channels'.split(' '),
+  );
+});
+
+test('one run reports every refused directive, and nothing that follows from leaving one out', () => {
+  const file = `
+    redisConfig: { port: 1, hz: 20, bind: 0.0.0.0, timeout: 5m, daemonize: yes }
+    sentinelConfig: { dir: /tmp }`;
+  expect(problemsOf(file).map((message) => stepsOf(message.split(':')[0])[1])).toEqual(
+    'port bind timeout daemonize dir'.split(' '),
+  );
+});
+
+describe('no message repeats a password', () => {
+  const leaks = (file: string | object) =>
+    problemsOf(file).filter((message) => /hunter|31337/i.test(message));
+
+  test.each([
+    'https://key:Hunter2@host',
+    'redis://:Hunter/2@@host:6379',
+    'admin:Hunter2@host',
+    'Hunter2@host',
+    'host/?signature=Hunter2',
+    'requirepass Hunter2',
+    '--masterauth=Hunter2 x',
+    'user shop on >Hunter2 ~*',
+  ])('within %s, at any place', (text) => {
+    const found = PLACES.flatMap((place) => [text, [text]].flatMap((v) => leaks(place.with(v))));
+    expect(found).toEqual([]);
+  });
+
+  test('in place of a Secret, or of its key', () => {
+    const places = PLACES.filter(
+      ({ path, type }) => /^Secret/.test(type) || /^auth(\.\w+)?$|(Secret|\])\.key$/.test(path),
+    );
+    expect(places.length).toBeGreaterThan(15);
+    const values = ['Hunter2!', 31337, ['Hunter2!'], { password: 'Hunter2!' }];
+    expect(places.flatMap((place) => values.flatMap((v) => leaks(place.with(v))))).toEqual([]);
+  });
+
+  test.each([
+    'requirepass hunter2\nport 6379',
+    'redisConfig: |\n  tls-key-file-pass hunter2',
+    'redisConfig: [sentinel auth-pass redis hunter2]',
+    'redisConfig: { requirepass hunter2: }',
+    'redisConfig: { masterauth: 31337 }',
+    'sentinelConfig: { sentinel auth-pass: hunter2 }',
+    'pod: { env: [{ name: PASSWORD, value: 31337 }] }',
+    'pod: { env: [DB_PW=hunter2] }',
+    'password: hunter2',
+    ...['*', '!', '!!', '|', '>', '@', '%', '`', '&a *', '"\\q', '"a" ', '[a] '].map(
+      (start) => `auth: ${start}hunter2`,
+    ),
+    '%hunter2\n---\nname: redis',
+  ])('%j', (file) => {
+    expect(problemsOf(file)).not.toEqual([]);
+    expect(leaks(file)).toEqual([]);
+  });
+});

@@ -1,0 +1,106 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { run } from '../../../cli';
+import { isOwnContainer } from '../../../cli/operations/report';
+import { containersOf, podSpecOf } from '../../../cli/secrets';
+import { BackupStore } from '../../../lib';
+import { render } from '../../support';
+import { cluster } from './cluster';
+import { fakeKubectl, forbidden } from './kubectl';
+
+const folder = mkdtempSync(join(tmpdir(), 'report-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const PASSWORD = 'LEAK "a/b"';
+const LOG = `Ready to accept connections
+login with ${PASSWORD}, ${encodeURIComponent(PASSWORD)} or ${JSON.stringify(PASSWORD)}
+pushing to https://jo:LEAK@example.com
+>>> 'tls-key-file-pass LEAK'
+Error running command for key 'LEAK'
+argv[1]: '"LEAK"'
+# == CRITICAL == This replica is sending an error to its master: 'unknown command 'hset', with args beginning with: 'LEAK' ' after processing the command '<unknown>'
+* Latest backlog is: '"*3 set LEAK"'
+level=error msg="couldn't get info for stream 'LEAK', err: WRONGTYPE"
+time="2026-01-01T00:00:00Z" level=debug msg="c.Send() GET  args: [LEAK]"
+{"level":"debug","msg":"c.Send() TYPE [LEAK]","time":"2026-01-01T00:00:00Z"}
+DIFFERENT in database 0: string "LEAK" (value), hash "LEAK" (type here: none)
+the cut-off start of a termination message LEAK" (expiry time)
+------ CURRENT CLIENT INFO ------
+LEAK
+
+------ STACK TRACE ------
+the stack
+------ REGISTERS ------
+LEAK`;
+
+test('has status, objects, events and logs, no password and no data, and says what is missing', async () => {
+  const env = [{ name: 'TOKEN', value: 'LEAK' }];
+  // The library's backup Job has a container of this name too.
+  const sidecars = [{ name: 'backup', image: 'mine:1', args: ['LEAK'], env }];
+  const metrics = { args: ['--check-streams=LEAK', '--check-keys', 'LEAK'] };
+  const props = { pod: { sidecars }, metrics, annotations: { note: 'LEAK' } };
+  const set = render(props, 'redis', 'shop').object('StatefulSet');
+  const containerStatuses = ['redis', 'backup'].map((name) => ({
+    name,
+    ready: true,
+    restartCount: 1,
+    state: {},
+  }));
+  const first = {
+    '^api-resources': 'statefulsets.apps\nconfigmaps\n',
+    '^version': { serverVersion: { gitVersion: 'v1.36.0' } },
+    '^get configmaps': forbidden('list', 'configmaps'),
+    '^get secret redis --ignore': { data: { password: btoa(`${PASSWORD}\n`) } },
+    '^get events': [
+      { involvedObject: { name: 'redis-0' }, message: `probe failed: ${PASSWORD}` },
+      { involvedObject: { name: 'app' }, message: 'LEAK' },
+    ],
+    '^get pods': [
+      {
+        kind: 'Pod',
+        metadata: { name: 'redis-0', labels: set.spec.template.metadata.labels },
+        spec: set.spec.template.spec,
+        status: { phase: 'Running', containerStatuses },
+      },
+    ],
+    '^logs .*=backup': 'LEAK',
+    '^logs': LOG,
+  };
+  fakeKubectl(cluster({ statefulSets: [set], first }));
+  const file = join(folder, 'report.tar.gz');
+  expect(await run(['report', '-o', file])).toMatchObject({ output: `${file}\n` });
+
+  const tar = (flags: string) => execFileSync('tar', [flags, file], { encoding: 'utf8' });
+  expect(tar('-tzf')).toMatch(/\/redis-0\/redis.previous.log$/m);
+  const text = tar('-xzOf');
+  expect(text.match(/.*LEAK.*/g)).toBeNull();
+  for (const part of [
+    'v1.36.0',
+    'kind: StatefulSet',
+    'probe failed',
+    'Ready to accept',
+    'the stack',
+    '--check-streams=',
+    'MEMBER ',
+    'to list configmaps',
+  ])
+    expect(text).toContain(part);
+  expect((await run(['report', '-o', file])).stderr).toContain('already exists');
+});
+
+test("knows the library's containers", () => {
+  const store = BackupStore.volume('backups');
+  const props = {
+    proxy: {},
+    metrics: {},
+    verification: {},
+    backup: { schedule: '0 2 * * *', to: store },
+    restore: { from: store },
+  };
+  const unknown = render(props).objects.flatMap((each) =>
+    containersOf(podSpecOf(each)).filter(({ name }) => !isOwnContainer(name, each)),
+  );
+  expect(unknown).toEqual([]);
+});

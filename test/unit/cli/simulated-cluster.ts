@@ -1,0 +1,287 @@
+import { createHash } from 'node:crypto';
+import type { Json } from '../../../cli/kube/kubectl';
+import { RELEASE_LABEL } from '../../../lib/internal';
+import { type Call, failed } from './kubectl';
+
+const KINDS = ['configmaps', 'services', 'statefulsets.apps', 'deployments.apps', 'jobs.batch'];
+const KNOWN = [...KINDS, 'networkpolicies.networking.k8s.io', 'poddisruptionbudgets.policy'];
+const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
+
+const isKind = (word: string, { kind }: Json) => {
+  const singular = kind.toLowerCase();
+  const plural = singular.replace(/y$/, 'ie').replace(/ss$/, 'sse');
+  return [singular, `${plural}s`].includes(word.split('.')[0]);
+};
+const ordinalOf = ({ metadata }: Json) => Number(/\d+$/.exec(metadata.name)?.[0]);
+const isReady = (pod: Json) =>
+  pod?.status.conditions[0].status === 'True' && !pod.metadata.deletionTimestamp;
+
+/**
+ * An API server, a StatefulSet controller and the members of a release `redis`, as far as `apply`
+ * can tell. Time passes only in `tick`. What would harm a real release is added to `harm`.
+ */
+export class SimulatedCluster {
+  objects: Json[] = [];
+  master = 'redis-0';
+  canExpand = false;
+  lostPod?: string;
+  /** Its containers run, but its server never starts. */
+  haltedPod?: string;
+  /** Still ready, although its node has just failed. */
+  silentPod?: string;
+  /** Its disk is full. */
+  fullPod?: string;
+  /** Matches the permissions that `auth can-i` denies. */
+  denied = /^$/;
+  /** The settings that `CONFIG SET` has changed, by pod UID and name. */
+  readonly settings = new Map<string, string>();
+  readonly harm: string[] = [];
+  /** The calls that have changed something. */
+  readonly writes: string[] = [];
+  private uids = 0;
+
+  constructor() {
+    this.add('Namespace', 'shop');
+    const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
+    this.add('StorageClass', 'standard').metadata.annotations = annotations;
+    for (const name of ['a', 'b', 'c', 'd', 'e'])
+      this.add('Node', name, { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+  }
+
+  all = (kind: string): Json[] => this.objects.filter((each) => each.kind === kind);
+
+  find = (kind: string, name: string): Json =>
+    this.all(kind).find(({ metadata }) => metadata.name === name);
+
+  remove(...objects: Json[]): void {
+    this.objects = this.objects.filter((each) => !objects.includes(each));
+  }
+
+  add(kind: string, name: string, rest: Json = {}): Json {
+    const labels = { [RELEASE_LABEL]: 'redis', ...rest.metadata?.labels };
+    const metadata = { uid: `${this.uids++}`, ...rest.metadata, name, namespace: 'shop', labels };
+    this.objects.push({ ...rest, kind, metadata });
+    return this.objects.at(-1);
+  }
+
+  /** What `look` would see. */
+  get state() {
+    const members = Array.from({ length: this.set.spec.replicas }, (_, ordinal) => {
+      const name = `redis-${ordinal}`;
+      const ready = isReady(this.find('Pod', name));
+      const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
+      const pod = name === this.lostPod ? 'its node b is not responding' : 'Running';
+      const asked = (ready || name === this.haltedPod) && name !== this.silentPod;
+      const persistenceFails = name === this.fullPod;
+      return {
+        name,
+        pod,
+        ready,
+        asked,
+        role,
+        connected: ready,
+        promotable: ready,
+        persistenceFails,
+      };
+    });
+    const canFailOver = members.filter(({ ready }) => ready).length;
+    return {
+      master: this.master,
+      members,
+      sentinels: { canFailOver },
+      problems: [],
+      missingSecrets: [],
+    };
+  }
+
+  private get set(): Json {
+    return this.find('StatefulSet', 'redis');
+  }
+
+  tick(): void {
+    const isLeaving = ({ metadata }: Json) => metadata.deletionTimestamp;
+    this.remove(...this.all('Pod').filter(isLeaving));
+    for (const claim of this.all('PersistentVolumeClaim').filter(isLeaving))
+      if (!this.find('Pod', `redis-${ordinalOf(claim)}`)) this.remove(claim);
+    for (const pod of this.all('Pod')) this.start(pod);
+    const { set } = this;
+    if (set === undefined) return;
+
+    const { template, replicas } = set.spec;
+    const revision = createHash('sha256').update(JSON.stringify(template)).digest('hex');
+    if (!this.find('ControllerRevision', revision))
+      this.add('ControllerRevision', revision, { data: { spec: { template } } });
+    const isDone = (pod: Json) =>
+      isReady(pod) && pod.metadata.labels['controller-revision-hash'] === revision;
+    for (const pod of this.all('Pod')) if (ordinalOf(pod) >= replicas) this.stop(pod);
+    const pods = Array.from({ length: replicas }, (_, ordinal) => this.podOf(ordinal, revision));
+    const next = pods.reverse().find((pod) => !isDone(pod));
+    if (isReady(next)) this.stop(next);
+    const currentRevision = next ? (set.status?.currentRevision ?? revision) : revision;
+    const observedGeneration = set.metadata.generation;
+    set.status = { observedGeneration, currentRevision, updateRevision: revision };
+  }
+
+  private podOf(ordinal: number, revision: string): Json {
+    const name = `redis-${ordinal}`;
+    const { template, volumeClaimTemplates } = this.set.spec;
+    if (this.find('Pod', name)) return this.find('Pod', name);
+    if (!this.find('PersistentVolumeClaim', `data-${name}`)) {
+      const spec = { ...volumeClaimTemplates[0].spec, storageClassName: 'standard' };
+      this.add('PersistentVolumeClaim', `data-${name}`, { spec, status: { phase: 'Bound' } });
+    }
+    return this.add('Pod', name, {
+      metadata: { labels: { 'controller-revision-hash': revision } },
+      spec: { ...template.spec, nodeName: 'a' },
+      status: { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False' }] },
+    });
+  }
+
+  private start(pod: Json): void {
+    if (pod.spec.containers[0].image.endsWith('.99')) {
+      const waiting = { reason: 'ImagePullBackOff', message: 'no such image' };
+      pod.status.containerStatuses = [{ name: 'redis', state: { waiting } }];
+      return;
+    }
+    const isRejected = this.all('Pod').some(
+      (each) => isReady(each) && this.loginOf(each) !== this.loginOf(pod),
+    );
+    const ready = !isRejected && ![this.lostPod, this.haltedPod].includes(pod.metadata.name);
+    // A pod needs two ticks, so that a caller can act too early.
+    const status = ready && pod.status.phase === 'Running' ? 'True' : 'False';
+    pod.status = { phase: 'Running', conditions: [{ type: 'Ready', status }] };
+  }
+
+  /** The password with which a member logs in to the others. */
+  private loginOf({ spec }: Json): string {
+    const sources = spec.volumes.find(({ name }: Json) => name === 'auth')?.projected.sources;
+    if (sources === undefined) return '';
+    const isOwn = ({ path }: Json) => path === 'default';
+    const { secret } = sources.find((each: Json) => each.secret.items.some(isOwn));
+    return this.find('Secret', secret.name).data[secret.items.find(isOwn).key];
+  }
+
+  private stop(pod: Json): void {
+    pod.metadata.deletionTimestamp = 'now';
+    if (pod.metadata.name === this.master)
+      this.master = this.all('Pod').find(isReady)?.metadata.name ?? this.master;
+  }
+
+  private delete(object: Json): void {
+    const { kind, metadata } = object;
+    if (kind === 'Pod') this.stop(object);
+    else if (kind !== 'PersistentVolumeClaim') this.remove(object);
+    else {
+      const pod = `redis-${ordinalOf(object)}`;
+      const others = this.state.members.filter(({ name }) => name !== pod);
+      const isDoomed = (each: Json) => each !== object && each.metadata.deletionTimestamp;
+      const isSurplus = ordinalOf(object) >= this.set.spec.replicas;
+      if (pod === this.master || others.some(({ ready }) => !ready))
+        this.harm.push(`${metadata.name} was deleted while it was needed`);
+      if (!isSurplus && this.all(kind).some(isDoomed)) this.harm.push('two PVCs are being deleted');
+      metadata.deletionTimestamp = 'now';
+    }
+  }
+
+  private apply(item: Json): Json {
+    const old = this.find(item.kind, item.metadata.name);
+    const claims = (each: Json) => JSON.stringify(each.spec?.volumeClaimTemplates);
+    if (old && claims(old) !== claims(item)) throw failed('StatefulSet "redis" is invalid: spec');
+    if (old?.kind === 'StatefulSet' && item.spec.replicas < old.spec.replicas)
+      this.harm.push('the apply has removed members');
+    this.remove(old);
+    const metadata = { ...item.metadata, generation: (old?.metadata.generation ?? 0) + 1 };
+    const added = this.add(item.kind, metadata.name, { ...item, metadata, status: old?.status });
+    added.metadata.labels = { ...metadata.labels };
+    return added;
+  }
+
+  /** As `kubectl rollout restart` does. */
+  restart(): void {
+    this.set.spec.template = JSON.parse(JSON.stringify(this.set.spec.template));
+    this.set.spec.template.metadata.annotations[RESTARTED] = 'now';
+    for (let tick = 0; tick < 30; tick++) this.tick();
+  }
+
+  /** An apply keeps the fields that no manifest has set. */
+  private keepRestart({ kind, spec }: Json): void {
+    const time = kind === 'StatefulSet' && this.set?.spec.template.metadata.annotations[RESTARTED];
+    if (time) spec.template.metadata.annotations[RESTARTED] = time;
+  }
+
+  /** Answers a call of kubectl. */
+  readonly kubectl = ({ args, line, input }: Call) => {
+    const [verb, ...words] = args.filter((each) => !each.startsWith('--'));
+    const isDry = args.includes('--dry-run=server');
+    const given = input === '' ? undefined : JSON.parse(input);
+    if (verb === 'apply') for (const item of given.items) this.keepRestart(item);
+    const flag = (name: string) => args.find((each) => each.startsWith(name))?.slice(name.length);
+    const ofKinds = (kinds: string) =>
+      this.objects.filter((each) => kinds.split(',').some((kind) => isKind(kind, each)));
+    const named = (kind: string, name: string) =>
+      ofKinds(kind.replace(/^pvc$/, 'persistentvolumeclaim')).find((o) => o.metadata.name === name);
+
+    if (verb === 'api-resources') return KNOWN.join('\n');
+    if (verb === 'auth') return this.denied.test(line) ? Object.assign(failed(''), NO) : 'yes';
+    if (verb === 'get' && given)
+      return given.items.flatMap(
+        ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
+      );
+    if (verb === 'get' && words[1]) return named(words[0], words[1]);
+    if (verb === 'get')
+      return ofKinds(words[0]).filter(
+        ({ metadata }) => !flag('--selector=') || metadata.labels[RELEASE_LABEL],
+      );
+    if (verb === 'logs') return '';
+    const setting = (name: string) => `${named('pod', words[0])?.metadata.uid} ${name}`;
+    if (line.endsWith('INFO')) return `role:${words[0] === this.master ? 'master' : 'slave'}`;
+    if (line.includes('CONFIG GET')) return this.settings.get(setting(words[5])) ?? '';
+    if (line.includes('CONFIG SET')) this.settings.set(setting(words[5]), words[6]);
+    if (verb === 'patch' && !this.canExpand)
+      return failed('Error from server (Forbidden): the storageclass must support resize');
+    if (isDry) return given?.items ?? '';
+
+    this.writes.push(line);
+    if (verb === 'apply') {
+      const manager = flag('--field-manager=') ?? 'kubectl';
+      const items = given.items.map((item: Json) =>
+        args.includes('--server-side') ? managed(item, manager) : recorded(item),
+      );
+      return items.map((item: Json) => this.apply(item));
+    }
+    if (verb === 'exec') return 'OK';
+    if (verb === 'replace' && given.items) return given.items.map((item: Json) => this.apply(item));
+    if (verb === 'scale') this.set.spec.replicas = Number(flag('--replicas='));
+    else if (verb === 'patch') {
+      const claim = named(words[0], words[1]);
+      claim.spec = { ...claim.spec, ...JSON.parse(flag('--patch=') as string).spec };
+    } else if (verb === 'delete') {
+      const targets = flag('--selector=')
+        ? ofKinds(words[0])
+        : words.flatMap((each) => named(...(each.split('/') as [string, string])) ?? []);
+      for (const each of targets) this.delete(each);
+      if (!args.includes('--wait=false')) this.tick();
+    } else if (given) this.apply(given);
+    else this.add('Namespace', words[1]);
+    return '';
+  };
+}
+
+/** `kubectl auth can-i` answers on standard output, and fails. */
+const NO = { stdout: 'no\n' };
+
+/** An object as a server-side apply stores it. */
+export function managed(item: Json, manager: string): Json {
+  const fieldsV1 = { 'f:metadata': { 'f:labels': { [`f:${RELEASE_LABEL}`]: {} } } };
+  const managedFields = [{ manager, operation: 'Apply', fieldsV1 }];
+  return { ...item, metadata: { ...item.metadata, managedFields } };
+}
+
+/** An object as a client-side apply stores it. */
+function recorded(item: Json): Json {
+  const annotations = {
+    ...item.metadata.annotations,
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(item),
+  };
+  return { ...item, metadata: { ...item.metadata, annotations } };
+}

@@ -1,0 +1,455 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { run } from '../../../cli';
+import { Authority } from '../../servers/certificates';
+import { answer, type Cluster, cluster, labels } from './cluster';
+import { failed, fakeKubectl, forbidden } from './kubectl';
+import { inTerminal } from './terminal';
+
+const kubectl = (broken?: Cluster) => fakeKubectl(cluster(broken));
+
+const ended = (exitCode: number, message: string) => [
+  { state: { terminated: { exitCode, message } } },
+];
+const failedJob = (component: string) => ({
+  component,
+  status: { conditions: [{ type: 'Failed', status: 'True' }] },
+  pod: { initContainerStatuses: ended(1, 'copying\n2026-12-24T02:00:00Z job-x7k2p: the reason\n') },
+});
+
+test('all is well', async () => {
+  kubectl();
+  const { output, code } = await run(['status']);
+  expect(code).toBe(0);
+  expect(output).toMatch(/^master +redis-0, for 2 hours or longer$/m);
+  expect(output).toMatch(
+    /^redis-1 +replica +10 B +7 +10 B of 100 B +100 KiB of 1000 KiB +5 +1 +node-1$/m,
+  );
+  expect(output).toMatch(/\nAll is well\.\n$/);
+});
+
+test.each([
+  ['1000Ki', /^storage +1000Ki per member$/m],
+  ['100Ki', /^storage +100Ki per member requested; VOLUME shows the larger disk/m],
+])('tells a request of %s from the size of the filesystem', async (storage, line) => {
+  const template = { metadata: { name: 'data' }, spec: { resources: { requests: { storage } } } };
+  kubectl({ spec: { volumeClaimTemplates: [template] } });
+  expect((await run(['status'])).output).toMatch(line);
+});
+
+test('a master whose node is lost is no master, though the sentinels still name it', async () => {
+  kubectl({ nodeIsLost: true });
+  expect((await run(['status'])).output).toMatch(/^master +none: redis-0 is expected/m);
+});
+
+test('a restore says what it has brought, and there is no master before', async () => {
+  const pod = { phase: 'Succeeded', containerStatuses: ended(0, '7 keys from dump.rdb\n') };
+  kubectl({ job: { component: 'restore', status: { succeeded: 1 }, pod } });
+  expect((await run(['status'])).output).toMatch(/^restore +complete: 7 keys from dump\.rdb$/m);
+  const waiting = `${answer(0).replace('role:master', '')}=== restore\nwaits\n`;
+  kubectl({ answers: [waiting], job: { component: 'restore', status: { active: 1 } } });
+  expect((await run(['status'])).output).toMatch(
+    /^master +none: redis-0 starts when it has the backup\nrestore +under way$/m,
+  );
+});
+
+test.each<[string, Cluster, RegExp]>([
+  [
+    'a master that needs more replicas than there are',
+    { answers: [`${answer(0)}=== replicas\n99\n`] },
+    /redis-0 rejects all writes/,
+  ],
+  [
+    'a pod that finds no node',
+    {
+      pods: {
+        2: {
+          phase: 'Pending',
+          conditions: [{ type: 'PodScheduled', status: 'False', message: '0/3 nodes are free' }],
+        },
+      },
+    },
+    /redis-2 is not running: 0\/3 nodes are free\n.*#redisdown/,
+  ],
+  [
+    'a pod that is not ready',
+    { pods: { 1: { conditions: [{ type: 'Ready', status: 'False' }] } } },
+    /redis-1 is not ready yet, and gets no traffic/,
+  ],
+  [
+    'a restore under way',
+    { job: { component: 'restore', status: { active: 1 } } },
+    /the restore has not finished yet: its Job is running/,
+  ],
+  [
+    'a first member that waits for a restore which has ended',
+    {
+      answers: [`${answer(0)}=== restore\nwaits\n`],
+      job: { component: 'restore', status: { succeeded: 1 } },
+    },
+    /Problems:\n- Redis is waiting for a backup, but no Job is providing one/,
+  ],
+  [
+    'a restore that failed',
+    { job: failedJob('restore') },
+    /the restore failed: the reason\n.*#restore/,
+  ],
+  [
+    'a backup that failed',
+    { backups: {}, job: failedJob('backup') },
+    /the last backup failed: the reason\n.*#redisbackupfails/,
+  ],
+  [
+    'a backup that has lost most keys',
+    {
+      backups: { lastSuccessfulTime: '2026-12-24T02:00:10Z' },
+      job: {
+        component: 'backup',
+        status: { succeeded: 1 },
+        pod: {
+          phase: 'Succeeded',
+          containerStatuses: ended(0, '{"keys":1,"bytes":9,"seconds":1,"lastGood":"good.rdb"}'),
+        },
+      },
+    },
+    /the last backup has lost most keys: 1 are left. Restore good.rdb.*\n.*#when-a-backup-has-lost/,
+  ],
+  [
+    'a restore without its Secret',
+    {
+      job: {
+        component: 'restore',
+        status: {},
+        pod: { initContainerStatuses: [{ state: { waiting: { message: 'no secret' } } }] },
+      },
+    },
+    /the restore has not finished yet: no secret/,
+  ],
+  [
+    'a Service with a new address',
+    { answers: { 1: answer(1).replace('10.0.0.1 ', '10.0.0.9 ') } },
+    /the Service redis-0 no longer has/,
+  ],
+  [
+    'a server without room for a client',
+    {
+      answers: [
+        answer(0).replace(
+          /# Server[\s\S]*(?==== sentinel)/,
+          'AUTH failed: ERR max number of clients reached\nError: closed\n',
+        ),
+      ],
+    },
+    /redis-0 returns ERR max number of clients reached\n.*#redisconnectionsrejected/,
+  ],
+  [
+    'a lost node',
+    { nodeIsLost: true },
+    /redis-0 is not running: its node node-0 is not responding/,
+  ],
+  [
+    'a release without pods',
+    { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] },
+    /is scaled to 0/,
+  ],
+  [
+    'a replica that lost its master',
+    { answers: { 1: answer(1, { link: 'down' }) } },
+    /redis-1 is not connected to the master\n.*#redisreplicadisconnected/,
+  ],
+  [
+    'sentinels that disagree',
+    { answers: { 2: answer(2, { master: 2 }) } },
+    /redis-0 and redis-2 are masters\n.*#redisseveralmasters/,
+  ],
+  [
+    'a full memory',
+    { answers: { 0: answer(0, { used: 99 }) } },
+    /the memory of redis-0 is nearly full/,
+  ],
+])('%s is a problem, with the page that helps', async (_, cluster, expected) => {
+  kubectl(cluster);
+  const { output, code } = await run(['status', 'redis', '--namespace', 'shop']);
+  expect(code).toBe(2);
+  expect(output).toMatch(expected);
+});
+
+test('a standby says what it follows, and is well without a master', async () => {
+  const replica = (ordinal: number) =>
+    answer(ordinal, { master: 3 })
+      .replace(/(?<==== sentinel\n)[^=]*/, '\n')
+      .replace(/(?<==== quorum\n)[^=]*/, '\n')
+      .replace(
+        'role:slave',
+        'role:slave\r\nmaster_host:redis.example.com\r\nmaster_port:6379\r\nmaster_last_io_seconds_ago:1\r\nslave_repl_offset:100',
+      )
+      .concat('=== source\nmaster_repl_offset:170\r\n');
+  kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
+  expect(await run(['status'])).toEqual({
+    output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 second ago$/m),
+    code: 0,
+  });
+  expect((await run(['status'])).output).toMatch(/^redis-1 +replica +70 B/m);
+  expect((await run(['switchover', '--yes'])).stderr).toContain(
+    'this release follows redis.example.com:6379',
+  );
+
+  const withInfo = async (fields: string, rest = '') => {
+    const changed = replica(1).replace('=== sentinel', `${fields}\r\n=== sentinel`) + rest;
+    kubectl({ answers: [replica(0), changed, replica(2)] });
+    return (await run(['status'])).output;
+  };
+  const cache = 'maxmemory_policy:allkeys-lru\r\nmem_not_counted_for_evict:0\r\nmaxmemory:100';
+  expect(await withInfo(`${cache}\r\nused_memory:101`)).toContain('All is well');
+  expect(await withInfo(`${cache}\r\nused_memory:150`)).toMatch(/redis-1 .* would evict keys/);
+  expect(await withInfo('unexpected_error_replies:4')).toContain('redis-1 has skipped 4 writes');
+  expect(await withInfo('', '=== copy\nkeep\n')).toContain('has lost most keys');
+  const own = 'redis_version:8.2.11';
+  expect(await withInfo(own, 'redis_version:8.10.0\r\n')).toContain('source runs redis 8.10');
+  expect(await withInfo(own, 'redis_version:8.2.12\r\n')).not.toContain('source runs');
+
+  kubectl({
+    answers: [0, 1, 2].map((ordinal) =>
+      replica(ordinal).replace('link_status:up', 'link_status:down'),
+    ),
+  });
+  expect(await run(['status'])).toEqual({
+    output: expect.stringMatching(/would overwrite this copy\n.*keep-a-standby/),
+    code: 2,
+  });
+});
+
+test('a release says how far its standby is behind the master', async () => {
+  kubectl({
+    answers: {
+      1: answer(1).replace(
+        '# Server',
+        'slave9:ip=redis-0.standby.invalid,port=6379,state=online,offset=70,lag=0',
+      ),
+    },
+  });
+  expect((await run(['status'])).output).toMatch(
+    /^standby +1 of its members connected, at most 40 B behind the master$/m,
+  );
+});
+
+test('a backup that is under way is shown, and is no problem', async () => {
+  kubectl({ backups: {}, job: { component: 'backup', status: { active: 1 } } });
+  expect(await run(['status'])).toEqual({
+    output: expect.stringMatching(/^backup .*a new one is under way$/m),
+    code: 0,
+  });
+});
+
+test('tells the last backup, and that a release without keys has one', async () => {
+  const pod = {
+    phase: 'Succeeded',
+    containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}'),
+  };
+  kubectl({
+    backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' },
+    job: { component: 'backup', status: { succeeded: 1 }, pod },
+  });
+  const line =
+    /^backup +verified and uploaded on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
+  expect(await run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
+  const empty = { 0: answer(0, { keys: 0 }), 1: answer(1, { keys: 0 }), 2: answer(2, { keys: 0 }) };
+  kubectl({ answers: empty, backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
+  expect(await run(['status'])).toEqual({
+    output: expect.stringContaining('the release has no keys, but backups exist'),
+    code: 2,
+  });
+});
+
+test('says what the rights of the user do not show', async () => {
+  kubectl({ nodes: failed('Error from server (Forbidden): nodes is forbidden') });
+  const { unseen, members } = JSON.parse((await run(['status', '--output', 'json'])).output ?? '');
+  expect(unseen).toEqual([expect.stringMatching(/^the node zones: .*forbidden/)]);
+  expect(members).toHaveLength(3);
+  expect((await run(['status'])).code).toBe(0);
+});
+
+test('calls nothing wrong that it may not see, and nothing well', async () => {
+  const forbidden = failed('Error from server (Forbidden): cannot create resource "pods/exec"');
+  kubectl({ answers: [forbidden, forbidden, forbidden] });
+  const { output, code } = await run(['status']);
+  expect(output).toMatch(/^master +not seen$/m);
+  expect(output).not.toMatch(/Problems|All is well/);
+  expect(code).toBe(2);
+});
+
+test('a full cache is well', async () => {
+  kubectl({
+    answers: [answer(0, { used: 99 }).replace('# Server', 'maxmemory_policy:allkeys-lru')],
+  });
+  expect((await run(['status'])).code).toBe(0);
+});
+
+test('an authority that ends before its certificate is a problem, and another authority is none', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'authority-'));
+  const files = new Authority(folder).sign({ name: 'redis', serial: 1, days: 365 });
+  const other = new Authority(folder, 'other').certificate;
+  rmSync(folder, { recursive: true });
+  kubectl({ answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}`] });
+  expect((await run(['status'])).code).toBe(0);
+  kubectl({
+    answers: [`${answer(0)}${files['tls.crt']}=== authorities\n${other}${files['ca.crt']}`],
+  });
+  expect((await run(['status'])).output).toContain('the certificate or its CA expires on');
+});
+
+test('fails for a release of a chart, and says where it can go', async () => {
+  const spec = { template: { spec: { containers: [{ image: 'bitnami/redis:7' }] } } };
+  kubectl({ statefulSets: [{ metadata: { name: 'cache-node', labels: {} }, spec }] });
+  expect(await run(['status'])).toEqual({
+    stderr: expect.stringMatching(/cache-node was created by another tool.*import/),
+    code: 1,
+  });
+});
+
+const notReady = (container: object) => ({
+  conditions: [{ type: 'Ready', status: 'False' }],
+  containerStatuses: [{ name: 'redis', ready: false, restartCount: 0, ...container }],
+});
+const updating = {
+  status: { currentRevision: 'a', updateRevision: 'b' },
+  revisions: ['a', 'b', 'b'],
+};
+const withSecret = {
+  template: {
+    spec: {
+      volumes: [{ name: 'auth', secret: { secretName: 'redis', items: [{ key: 'password' }] } }],
+    },
+  },
+};
+const creating = {
+  phase: 'Pending',
+  ...notReady({ state: { waiting: { reason: 'ContainerCreating' } } }),
+};
+
+test.each<[string, Cluster, object]>([
+  [
+    'a missing Secret',
+    {
+      spec: withSecret,
+      pods: [creating, creating, creating],
+      first: { '^get secret': failed('Error from server (NotFound): secrets "redis" not found') },
+    },
+    { what: expect.stringContaining('the Secret redis does not exist') },
+  ],
+  [
+    'a missing key',
+    { spec: withSecret, first: { '^get secret': 'keys: other' } },
+    { what: expect.stringContaining('the Secret redis has no key password') },
+  ],
+  [
+    'a stuck update',
+    {
+      ...updating,
+      pods: {
+        1: notReady({ restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } }),
+      },
+      first: { '^logs redis-1': "1:M 26 Dec 2026 08:00:00.000 # Can't handle RDB\u001b\n" },
+    },
+    {
+      what: 'the update is stuck at redis-1: CrashLoopBackOff',
+      lastWords: ["Can't handle RDB\\u001b"],
+    },
+  ],
+  [
+    'a master that has lost its volume',
+    {
+      answers: [
+        answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, ''),
+        ...[1, 2].map((at) => answer(at, { link: 'down\r\nslave_priority:0' })),
+      ],
+      pods: [notReady({ state: { running: {} } })],
+      first: { '^logs redis-0': 'init.sh: waiting: this disk is empty; another member has data\n' },
+    },
+    { what: expect.stringMatching(/promote command .* redis-1 or redis-2$/) },
+  ],
+  [
+    'full memory',
+    { answers: [answer(0, { used: 130 })] },
+    { what: expect.stringContaining('full: writes are rejected') },
+  ],
+  [
+    'a replaced password',
+    { answers: [`${answer(0)}=== password\nchanged\n`] },
+    { what: expect.stringContaining('replaced in one step') },
+  ],
+  [
+    'a PVC that is too small',
+    {
+      spec: {
+        volumeClaimTemplates: [
+          { metadata: { name: 'data' }, spec: { resources: { requests: { storage: '3Gi' } } } },
+        ],
+      },
+      first: {
+        '^get persistent': ['3072Mi', '2Gi'].map((storage, at) => ({
+          metadata: { name: `data-redis-${at}` },
+          status: { capacity: { storage } },
+        })),
+      },
+    },
+    { what: 'the release requests volumes of 3Gi, but data-redis-1 has 2Gi' },
+  ],
+])('%s is named as the one cause', async (_, broken, problem) => {
+  kubectl(broken);
+  const { output = '', code } = await run(['status', '-o', 'json']);
+  expect([JSON.parse(output).problems, code]).toMatchObject([[problem], 2]);
+});
+
+test('without the permission to read Secrets, an event names the cause', async () => {
+  const first = {
+    '^get secret': forbidden('get', 'secrets'),
+    '^get events': [{ message: 'secret "redis" not found' }],
+  };
+  kubectl({ spec: withSecret, pods: [creating], first });
+  expect((await run(['status'])).output).toContain('| secret "redis" not found');
+});
+
+test('an update shows its progress, and the pod that is being replaced is no problem', async () => {
+  kubectl({ ...updating, pods: { 1: creating } });
+  const { output, code } = await run(['status']);
+  expect([output, code]).toEqual([expect.stringMatching(/^update +1 of 3 pods$/m), 2]);
+  expect(output).not.toMatch(/Problems|All is well/);
+});
+
+test.each([
+  ['7.0.15', /redis 7.0.15 reached end of life/],
+  ['8.2.1', /redis 8.2.1 has known vulnerabilities.*upgrade to \{ redis: '8.2.\d+' \}/],
+])('warns about %s, whatever the image is called', async (version, warning) => {
+  kubectl({ answers: { 2: answer(2).replace('8.2.99', version) } });
+  expect(await run(['status'])).toEqual({ output: expect.stringMatching(warning), code: 0 });
+});
+
+test('-A has a line for each release', async () => {
+  const set = (namespace: string) => ({
+    metadata: { name: 'redis', namespace, labels },
+    spec: { replicas: 3 },
+  });
+  const calls = kubectl({ statefulSets: [set('shop'), set('cart')] });
+  expect((await run(['status', '-A'])).output).toMatch(
+    /^shop\/redis +well +3\/3 +redis-0 .*\ncart\/redis /m,
+  );
+  expect(
+    calls.filter(({ args, flags }) => args[0] === 'exec' && flags.namespace === 'cart'),
+  ).toHaveLength(3);
+});
+
+test.each([80, 120])(
+  'fits %d columns, and leaves nothing out',
+  async (columns) => {
+    const message = `0/3 nodes are available: ${'3 Insufficient memory. '.repeat(8)}`;
+    const broken = {
+      pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message }] } },
+    };
+    const { screen } = await inTerminal(['status'], { kubectl: cluster(broken), columns });
+    expect(screen.split('\n').filter((line) => line.length > columns)).toEqual([]);
+    expect(screen).toMatch(/^cluster +prod$.*RESTARTS.*node-0 +north.*Insufficient/ms);
+  },
+  60_000,
+);

@@ -1,0 +1,116 @@
+import { run } from '../../../cli';
+import { answer, type Cluster, cluster } from './cluster';
+import { type Call, fakeKubectl, forbidden, type Script } from './kubectl';
+import { CTRL_C, inTerminal } from './terminal';
+
+const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
+
+/** Hands over to redis-2 when redis-0 is deleted, which is not ready at the first look after that. */
+function handingOver(before: Cluster = {}): Script {
+  const answers = [0, 1, 2].map((ordinal) => answer(ordinal, { master: 2 }));
+  let deleted = () => {};
+  const deletion = new Promise<void>((resolve) => (deleted = resolve));
+  let looks: number | undefined;
+  return async (call) => {
+    if (call.line.includes('CONFIG SET')) return 'OK\n';
+    if (call.line.includes('echo measuring')) {
+      call.print('measuring\n');
+      await deletion;
+      return 'paused 120\n';
+    }
+    if (isChange(call)) {
+      looks = 0;
+      deleted();
+    }
+    if (looks === undefined) return cluster(before)(call);
+    if (call.line.startsWith('get pods')) looks++;
+    return cluster({ answers, pods: looks < 2 ? [{ conditions: [] }] : [] })(call);
+  };
+}
+
+test('prefers the next master, deletes the old one, and returns when that is back', async () => {
+  const answers = { 1: answer(1).replace('# Server', 'slave_priority:10') };
+  const calls = fakeKubectl(handingOver({ answers }));
+  const {
+    output = '',
+    stderr,
+    code,
+  } = await run(['switchover', '--to', 'redis-2', '-y', '-o', 'json']);
+  expect([JSON.parse(output), code]).toEqual([{ master: 'redis-2', pauseMilliseconds: 120 }, 0]);
+  expect(stderr).toMatch(/Cluster: +prod\nNamespace: +shop\n.*redis-0 is not ready/s);
+  expect(calls.filter(isChange).map(({ line }) => line)).toEqual([
+    expect.stringMatching(/^exec redis-2 .* replica-priority 9$/),
+    expect.stringMatching(/^delete pod\/redis-0 /),
+  ]);
+});
+
+const stale = answer(0).replace('master_repl_offset:100', 'master_repl_offset:99999999');
+
+test.each<[string[], Cluster, string, number]>([
+  [['-y'], { status: { currentRevision: 'a', updateRevision: 'b' } }, 'an update is under way', 2],
+  [
+    ['-y'],
+    { status: { currentRevision: 'a', updateRevision: 'a' }, revisions: ['a', 'a', 'b'] },
+    'an update',
+    2,
+  ],
+  [['-y'], { pods: { 1: { phase: 'Pending' } } }, 'redis-1 is not ready', 2],
+  [['-y'], { answers: { 1: answer(1, { link: 'down' }) } }, 'redis-1 is not ready', 2],
+  [['-y'], { answers: [stale] }, 'redis-1 is 95 MiB behind', 2],
+  [['-y'], { answers: [`${answer(0)}=== replicas\n2\n`] }, 'minReplicasToWrite', 2],
+  [['-y'], { answers: [`${answer(0)}=== password\nchanged\n`] }, 'password', 2],
+  [['-y'], { nodeIsLost: true }, 'its node node-0 is not responding', 2],
+  [['-y'], { first: { '^delete': forbidden('delete', 'pods') } }, 'not allowed to delete pods', 1],
+  [
+    ['-y'],
+    { first: { '^exec': forbidden('create', 'pods/exec') } },
+    'not allowed to create pods/exec',
+    1,
+  ],
+  [['--to', 'redis-7'], {}, "redis-7 can't be the next master; choose redis-1 or redis-2", 1],
+  [
+    ['--to', 'redis-1'],
+    { answers: { 1: answer(1).replace('# Server', 'slave_priority:0') } },
+    'choose redis-2',
+    1,
+  ],
+  [[], {}, 'cannot prompt without a terminal', 1],
+  [['--dry-run', '-y'], {}, 'dry run', 0],
+  [['--to', 'redis-0'], {}, 'redis-0 is already the master', 0],
+])('changes nothing for %j, case %#', async (words, broken, message, expected) => {
+  const calls = fakeKubectl(cluster(broken));
+  const { output = '', stderr = '', code = 0 } = await run(['switchover', ...words]);
+  expect([stderr + output, code]).toEqual([expect.stringContaining(message), expected]);
+  expect(calls.filter(isChange)).toEqual([]);
+});
+
+test('--force goes on although a member is down', async () => {
+  fakeKubectl(handingOver({ pods: { 1: { phase: 'Pending' } } }));
+  expect((await run(['switchover', '--force', '-y'])).code).toBe(0);
+});
+
+test.each([
+  ['y', 0, /redis-2 is the master now/],
+  ['\r', 1, /nothing was changed/],
+  [CTRL_C, 130, /interrupted/],
+])(
+  'asks in a terminal, and takes %j',
+  async (key, expected, text) => {
+    const { screen, code } = await inTerminal(['switchover', '--to', 'redis-2'], {
+      kubectl: handingOver(),
+      keys: [[/Make redis-2 the master instead of redis-0\?/, key]],
+    });
+    expect([screen, code]).toEqual([expect.stringMatching(text), expected]);
+  },
+  60_000,
+);
+
+test('Ctrl-C during a spinner is no success', async () => {
+  const script = handingOver();
+  const { screen, code } = await inTerminal(['switchover', '--yes'], {
+    kubectl: (call) => (isChange(call) ? new Promise(() => {}) : script(call)),
+    keys: [[/Handing over/, CTRL_C]],
+  });
+  expect([screen, code]).toEqual([expect.stringContaining('Run the same command again'), 130]);
+  expect(screen).toMatch(/[■x] {2}Interrupted/);
+}, 60_000);

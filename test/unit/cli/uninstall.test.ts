@@ -1,0 +1,215 @@
+import { run } from '../../../cli';
+import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../lib';
+import { type Json, render } from '../../support';
+import { labels } from './cluster';
+import { failed, fakeKubectl, forbidden, type Script } from './kubectl';
+import { ENTER, inTerminal } from './terminal';
+
+const object = (kind: string, name: string, more: Json = {}) => ({
+  kind,
+  ...more,
+  metadata: { name, namespace: 'shop', labels, ...more.metadata },
+});
+
+/** A namespace in which deletions take effect. */
+function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['secret/redis']) {
+  let objects: Json[] = [
+    ...render(props, 'redis', 'shop').objects,
+    object('ConfigMap', 'redis-config-old'),
+    object('PersistentVolumeClaim', 'data-redis-0'),
+    object('PersistentVolumeClaim', 'data-redis-4'),
+    ...['redis', 'tls'].map((name) => object('Secret', name, { metadata: { labels: {} } })),
+    ...others,
+  ];
+  const nameOf = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
+  const labeled = [...generated];
+  const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
+    if (verb === 'label') labeled.push(kinds);
+    if (verb === 'api-resources' || verb === 'label') return '';
+    if (kinds === 'secrets')
+      return labeled.filter((each) => objects.map(nameOf).includes(each)).join('\n');
+    if (kinds === 'pods') return [];
+    if (verb === 'get')
+      return objects.filter(
+        ({ metadata }) => !line.includes('--selector') || metadata.labels['cdk8s-redis-ha/release'],
+      );
+    const names = [kinds, ...rest].map((each) => each.replace(/\..*\//, '/'));
+    if (!line.includes('--dry-run'))
+      objects = objects.filter((each) => !names.includes(nameOf(each)));
+    return '';
+  };
+  return { script, left: () => objects.map(nameOf) };
+}
+
+const DATA = ['persistentvolumeclaim/data-redis-0', 'persistentvolumeclaim/data-redis-4'];
+const FULL = {
+  tls: Tls.fromSecret('tls'),
+  proxy: {},
+  backup: { schedule: '0 2 * * *', to: BackupStore.volume('backups') },
+};
+
+test('leaves only the data and the Secrets, lists them, and can delete the data later', async () => {
+  const { script, left } = namespace(FULL);
+  fakeKubectl(script);
+  const { output } = await run(['uninstall', '--yes']);
+  expect(left()).toEqual([...DATA, 'secret/redis', 'secret/tls']);
+  for (const each of [...left(), 'persistentvolumeclaim/backups'])
+    expect(output).toContain(`  ${each}: `);
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/tls']);
+});
+
+test('a PVC that Kubernetes would delete with its owner does not count as kept', async () => {
+  const metadata = { ownerReferences: [{ kind: 'StatefulSet', name: 'redis' }] };
+  const owned = (name: string) =>
+    namespace({}, [object('PersistentVolumeClaim', name, { metadata })]);
+  const { script, left } = owned('data-redis-1');
+  fakeKubectl(script);
+  expect((await run(['uninstall', '--yes'])).code).toBe(1);
+  expect(left()).toContain('statefulset/redis');
+  // A removed member has only an outdated copy, and no pod that could release it.
+  fakeKubectl(owned('data-redis-3').script);
+  expect(await run(['uninstall', '--yes'])).not.toHaveProperty('code');
+});
+
+const env = [{ valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } } }];
+const app = object('Deployment', 'app', {
+  metadata: { labels: {} },
+  spec: { template: { spec: { containers: [{ env }] } } },
+});
+
+test.each([
+  [[], ['secret/tls']],
+  [[app], ['secret/redis', 'secret/tls', 'deployment/app']],
+  [[object('PersistentVolumeClaim', 'backups')], ['secret/tls', 'persistentvolumeclaim/backups']],
+])('--delete-data spares backups and what others may use, case %#', async (others, expected) => {
+  const { script, left } = namespace(FULL, others);
+  fakeKubectl(script);
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(expected);
+});
+
+test("--delete-data never deletes the user's own Secret, in one run or in two", async () => {
+  for (const runs of [[['--delete-data']], [[], ['--delete-data']]]) {
+    const { script, left } = namespace({}, [], []);
+    fakeKubectl(script);
+    const results = [];
+    for (const words of runs) results.push(await run(['uninstall', '--yes', ...words]));
+    expect(results[0].output).toContain('secret/redis: apply did not create it');
+    expect(left()).toEqual(['secret/redis', 'secret/tls']);
+  }
+});
+
+test('a later --delete-data finds the Secret that cert-manager issued', async () => {
+  const certificate = object('Certificate', 'redis', { spec: { secretName: 'tls' } });
+  const { script, left } = namespace({}, [certificate]);
+  fakeKubectl(script);
+  await run(['uninstall', '--yes']);
+  expect(left()).toContain('secret/tls');
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual([]);
+});
+
+test('goes on after an interruption', async () => {
+  const { script, left } = namespace();
+  let isAway = true;
+  fakeKubectl((call) => (isAway && call.args[1] === 'pods' ? failed('gone') : script(call)));
+  expect((await run(['uninstall', '--yes', '--delete-data'])).code).toBe(1);
+  expect(left()).not.toContain('statefulset/redis');
+  isAway = false;
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/tls']);
+});
+
+test('keeps the NetworkPolicy of a pod on a lost node, and says why it stops', async () => {
+  const { script, left } = namespace();
+  fakeKubectl((call) => {
+    if (call.args[1] !== 'pods') return script(call);
+    jest.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);
+    return [object('Pod', 'redis-1', { spec: { nodeName: 'n2' } })];
+  });
+  expect((await run(['uninstall', '--yes'])).stderr).toMatch(
+    /redis-1 does not stop; when its node n2 .*\n$/,
+  );
+  expect(left()).toContain('networkpolicy/redis');
+});
+
+const deleting = RedisStorage.persistentVolumeClaim({
+  size: '8Gi',
+  retentionWhenDeleted: ClaimRetention.DELETE,
+});
+const ofCache = object('Service', 'cache', {
+  metadata: { labels: { 'cdk8s-redis-ha/release': 'cache' } },
+});
+
+/** A pod that an interrupted apply has not replaced. */
+const cache = render({ redisConfig: { appendonly: 'no' } }, 'redis', 'shop');
+const oldPod = object('Pod', 'redis-0', {
+  metadata: { labels: { ...labels, 'controller-revision-hash': 'old' } },
+  spec: cache.objects.find(({ kind }: Json) => kind === 'StatefulSet').spec.template.spec,
+});
+const doomed = object('PersistentVolumeClaim', 'data-redis-1', {
+  metadata: { deletionTimestamp: 'now' },
+});
+
+test.each<[string[], RedisProps, Json[], string]>([
+  [['-y'], {}, [oldPod, cache.configMap], 'persistence is off'],
+  [['-y'], {}, [doomed], 'data-redis-1 is being deleted'],
+  [['-y'], { storage: RedisStorage.emptyDir() }, [], 'would be lost'],
+  [['-y'], { storage: deleting }, [], 'would be lost'],
+  [['-y'], { redisConfig: { appendonly: 'no' } }, [], 'would be lost'],
+  [['-y'], { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }, [], 'Flux manages redis'],
+  [['-y'], {}, [ofCache], 'specify one of redis, cache'],
+  [['-y', '--delete-data', '--dry-run'], {}, [], 'dry run'],
+  [[], {}, [], 'without a terminal'],
+])('deletes nothing for %j, case %#', async (words, props, others, message) => {
+  const { script, left } = namespace(props, others);
+  const before = left();
+  fakeKubectl(script);
+  expect([(await run(['uninstall', ...words])).stderr, left()]).toEqual([
+    expect.stringContaining(message),
+    before,
+  ]);
+});
+
+test('deletes nothing unless it may delete everything', async () => {
+  const { script, left } = namespace();
+  const before = left();
+  fakeKubectl((call) =>
+    /^delete.*service\//.test(call.line) ? forbidden('delete', 'services') : script(call),
+  );
+  expect([(await run(['uninstall', '-y'])).code, left()]).toEqual([1, before]);
+});
+
+test.each([
+  [ENTER, 1],
+  ['y', 0],
+])(
+  'in a terminal, it asks; %j gives %d',
+  async (key, expected) => {
+    const { script, left } = namespace();
+    const { code } = await inTerminal(['uninstall'], {
+      kubectl: script,
+      keys: [[/Uninstall redis\?/, key]],
+    });
+    expect([code, left().includes('statefulset/redis')]).toEqual([expected, expected === 1]);
+  },
+  60_000,
+);
+
+test.each([
+  ['y', 1],
+  ['redis', 0],
+])(
+  'in a terminal, --delete-data wants the name; %s gives %d',
+  async (typed, expected) => {
+    const { script, left } = namespace();
+    const { screen, code } = await inTerminal(['uninstall', '--delete-data'], {
+      kubectl: script,
+      keys: [[/confirm\./, typed + ENTER]],
+    });
+    expect([code, left().includes(DATA[0])]).toEqual([expected, expected === 1]);
+    expect(screen).toMatch(/Cluster: +prod\nNamespace: +shop/);
+  },
+  60_000,
+);

@@ -1,0 +1,171 @@
+import { Chart, Testing } from 'cdk8s';
+import { readReleases } from '../../../../cli/release/file';
+import { BackupStore, type RedisProps } from '../../../../lib';
+import { type Json, render } from '../../../support';
+
+const objects = (props: RedisProps): Json[] =>
+  render({ resources: { redis: { memoryLimit: '2Gi' } }, ...props }, 'redis', 'shop').objects;
+
+const find = (all: Json[], kind: string, name: string): Json =>
+  all.find((each) => each.kind === kind && each.metadata.name === name);
+const to = BackupStore.s3({
+  bucket: 'backups',
+  prefix: 'shop',
+  endpoint: 'https://minio.example.com',
+  region: 'eu',
+  secret: 'store',
+});
+
+const backup = () =>
+  find(objects({ backup: { schedule: '0 2 * * *', to, retention: 3 } }), 'CronJob', 'redis-backup')
+    .spec;
+const restore = () =>
+  find(objects({ restore: { from: to, release: 'old' } }), 'Job', 'redis-restore').spec;
+
+test('a backup is saved and loaded by a server with the memory of a member, and then stored', () => {
+  const { schedule, concurrencyPolicy, jobTemplate } = backup();
+  expect([schedule, concurrencyPolicy]).toEqual(['0 2 * * *', 'Forbid']);
+  const { initContainers, containers } = jobTemplate.spec.template.spec;
+  expect([initContainers, containers].map((list) => list.map(({ name }: Json) => name))).toEqual([
+    ['backup'],
+    ['upload'],
+  ]);
+  expect(initContainers[0].resources.limits.memory).toBe('2048Mi');
+  expect(containers[0].resources.limits).toEqual({ memory: '256Mi' });
+});
+
+test('a Job runs on the nodes of the release, with the image of rclone that it is given', () => {
+  const placement = {
+    nodeSelector: { pool: 'data' },
+    tolerations: [{ key: 'data', operator: 'Exists' }],
+  };
+  const backup = {
+    schedule: '0 2 * * *',
+    to,
+    image: `registry.example.com/rclone@sha256:${'a'.repeat(64)}`,
+  };
+  const { spec } = find(objects({ placement, backup }), 'CronJob', 'redis-backup').spec.jobTemplate
+    .spec.template;
+  expect(spec).toMatchObject(placement);
+  expect(spec.affinity).toBeUndefined();
+  expect(spec.containers[0].image).toContain('registry.example.com/rclone@sha256:');
+});
+
+test('a restore loads the file after it was fetched', () => {
+  const { initContainers, containers } = restore().template.spec;
+  expect([initContainers[0].name, containers[0].name]).toEqual(['download', 'restore']);
+  expect(initContainers[0].env).toContainEqual({ name: 'RELEASE', value: 'old' });
+});
+
+test('the members reach the Job of a restore, whose Service is older than their pods, and know nothing of the store', () => {
+  const all = objects({ restore: { from: to } });
+  const position = (kind: string, name: string) => all.indexOf(find(all, kind, name));
+  expect(position('Service', 'redis-restore')).toBeLessThan(position('StatefulSet', 'redis'));
+  const { template } = find(all, 'StatefulSet', 'redis').spec;
+  expect(JSON.stringify(template)).not.toContain('store"');
+  const { selector } = find(all, 'Service', 'redis-restore').spec;
+  expect(find(all, 'Job', 'redis-restore').spec.template.metadata.labels).toMatchObject(selector);
+  const ports = [{ port: 6379, protocol: 'TCP' }];
+  const members = find(all, 'NetworkPolicy', 'redis').spec;
+  expect(members.egress).toContainEqual({
+    to: [{ podSelector: { matchLabels: selector } }],
+    ports,
+  });
+  expect(find(all, 'NetworkPolicy', 'redis-restore').spec.ingress).toEqual([
+    { from: [{ podSelector: members.podSelector }], ports },
+  ]);
+});
+
+test('the container that knows the store has no password of redis, and the other way round', () => {
+  for (const { initContainers, containers } of [
+    backup().jobTemplate.spec.template.spec,
+    restore().template.spec,
+  ]) {
+    for (const container of [...initContainers, ...containers]) {
+      const knowsStore = JSON.stringify(container.env).includes('"store"');
+      const knowsRedis = JSON.stringify(container.volumeMounts).includes('/run/secrets/redis');
+      expect([knowsStore, knowsRedis].filter(Boolean)).toHaveLength(1);
+    }
+  }
+});
+
+test('a volume is mounted only where the file is stored', () => {
+  const all = objects({ backup: { schedule: '@daily', to: BackupStore.volume('backups') } });
+  const { initContainers, containers, volumes } = find(all, 'CronJob', 'redis-backup').spec
+    .jobTemplate.spec.template.spec;
+  expect(volumes).toContainEqual({
+    name: 'store',
+    persistentVolumeClaim: { claimName: 'backups' },
+  });
+  const mounts = [...initContainers, ...containers].map(({ volumeMounts }: Json) =>
+    volumeMounts.map(({ name }: Json) => name).includes('store'),
+  );
+  expect(mounts).toEqual([false, true]);
+});
+
+test('a release file can have both', () => {
+  const text =
+    'backup: { schedule: 0 2 * * *, to: { s3: { bucket: backups, secret: store } } }\nrestore: { from: { volume: backups } }\n';
+  const [{ redis }] = readReleases(text, 'release.yaml');
+  const names = Testing.synth(Chart.of(redis)).map(
+    ({ kind, metadata }) => `${kind} ${metadata.name}`,
+  );
+  expect(names).toEqual(
+    expect.arrayContaining([
+      'CronJob redis-backup',
+      'Job redis-restore',
+      'NetworkPolicy redis-backup',
+    ]),
+  );
+});
+
+test('fails for a name that is too long for a CronJob', () => {
+  const add = (length: number) => () =>
+    render({ name: 'a'.repeat(length), backup: { schedule: '@daily', to } });
+  expect(add(45)).not.toThrow();
+  expect(add(46)).toThrow('at most 45 characters with a backup');
+});
+
+test('a backup of the default release fails within an hour, even if its pod never starts', () => {
+  const { objects } = render({ backup: { schedule: '@daily', to } });
+  const { spec } = find(objects, 'CronJob', 'redis-backup').spec.jobTemplate;
+  expect(spec.activeDeadlineSeconds).toBeLessThan(3600);
+});
+
+test("a restore takes its own namespace's backups, unless it is given another", () => {
+  const variable = (namespace?: string) =>
+    find(
+      objects({ restore: { from: to, namespace } }),
+      'Job',
+      'redis-restore',
+    ).spec.template.spec.initContainers[0].env.find(({ name }: Json) => name === 'NAMESPACE');
+  expect(variable().valueFrom).toMatchObject({ fieldRef: { fieldPath: 'metadata.namespace' } });
+  expect(variable('prod').value).toBe('prod');
+});
+
+test('the Jobs get the volume of a module and the init container that fills it, and no others', () => {
+  const mount = (name: string) => ({ name, mountPath: `/${name}` });
+  const filler = (name: string) => ({ name, image: 'files:1', volumeMounts: [mount(name)] });
+  const names = ['modules', 'mod'];
+  const all = objects({
+    backup: { schedule: '@daily', to },
+    restore: { from: to },
+    redisConfig: { loadmodule: '/modules/json.so' },
+    pod: {
+      volumes: names.map((name) => ({ name, emptyDir: {} })),
+      volumeMounts: names.map(mount),
+      initContainers: names.map(filler),
+    },
+  });
+  const users = (list: Json[]) =>
+    list.map(({ name }) => name).filter((each) => names.includes(each));
+  for (const [job, { spec }] of [
+    ['backup', find(all, 'CronJob', 'redis-backup').spec.jobTemplate.spec.template],
+    ['restore', find(all, 'Job', 'redis-restore').spec.template],
+  ]) {
+    const server = [...spec.initContainers, ...spec.containers].find(({ name }) => name === job);
+    for (const list of [spec.volumes, spec.initContainers, server.volumeMounts])
+      expect(users(list)).toEqual(['modules']);
+    expect(spec.initContainers[0].name).toBe('modules');
+  }
+});

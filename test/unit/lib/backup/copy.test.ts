@@ -1,0 +1,102 @@
+import { Chart, Testing } from 'cdk8s';
+import { readReleases } from '../../../../cli/release/file';
+import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../../../lib';
+import { type Json, refusal, refusalForm, render } from '../../../support';
+
+const passwordSecret = { secret: 'old', key: 'password' };
+const from = ExternalRedis.server({ host: 'redis-old' });
+
+/** The objects of a release with a copy. */
+function copied(copy: CopyProps = { from }, props: RedisProps = {}): Json[] {
+  return render({ ...props, copy }, 'redis', 'shop').objects;
+}
+
+const pod = (objects: Json[]) => objects.find(({ kind }) => kind === 'Job').spec.template.spec;
+const variables = (copy: CopyProps) =>
+  Object.fromEntries(
+    pod(copied(copy)).containers[0].env.map(({ name, value }: Json) => [name, value]),
+  );
+
+test('a copy changes no object of the release but the NetworkPolicy, so no pod restarts', () => {
+  const before = new Set(render({}, 'redis', 'shop').objects.map((each) => JSON.stringify(each)));
+  const other = copied().filter((each) => !before.has(JSON.stringify(each)));
+  expect(other.map(({ kind, metadata }) => `${kind} ${metadata.name}`).sort()).toEqual([
+    ...[
+      'ConfigMap redis-copy',
+      'Job redis-copy',
+      'NetworkPolicy redis',
+      'NetworkPolicy redis-copy',
+    ],
+  ]);
+});
+
+test('the script gets the address of the source, and the password as a file', () => {
+  const source = ExternalRedis.server({
+    host: 'redis-old',
+    port: 6380,
+    username: 'reader',
+    passwordSecret,
+  });
+  expect(variables({ from: source })).toMatchObject({
+    SOURCE_HOSTS: 'redis-old',
+    SOURCE_PORT: '6380',
+    SOURCE_OPTIONS: '--user reader',
+  });
+  const { volumes } = pod(copied({ from: source }));
+  expect(volumes.find(({ name }: Json) => name === 'source').projected.sources).toEqual([
+    { secret: { name: 'old', items: [{ key: 'password', path: 'password' }] } },
+  ]);
+});
+
+test('sentinels can name the source', () => {
+  expect(
+    variables({ from: ExternalRedis.sentinel({ hosts: ['a', 'b'], masterName: 'main' }) }),
+  ).toMatchObject({
+    ...{ SOURCE_HOSTS: 'a b', SOURCE_PORT: '26379', SOURCE_MASTER_NAME: 'main' },
+  });
+});
+
+test('a source with TLS is found by its name, and checked by its own authority', () => {
+  const service = ExternalRedis.server({ host: 'cache.example.com', tls: true });
+  expect(variables({ from: service })).toHaveProperty(
+    'SOURCE_OPTIONS',
+    '--tls --sni cache.example.com',
+  );
+  const caSecret = { secret: 'old-ca', key: 'ca.pem' };
+  expect(
+    variables({ from: ExternalRedis.server({ host: '10.0.0.1', tls: true }), caSecret }),
+  ).toHaveProperty(...['SOURCE_OPTIONS', '--tls --cacert /run/secrets/source/ca.crt']);
+});
+
+test.each<[boolean, CopyProps['caSecret'], number]>([
+  [true, undefined, 1],
+  [true, { secret: 'old-ca', key: 'ca.pem' }, 0],
+  [false, undefined, 0],
+])('warns if any public certificate would pass (TLS: %p, CA: %j)', (tls, caSecret, count) => {
+  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
+  copied({ from: ExternalRedis.server({ host: 'old', tls }), caSecret });
+  expect(warn.mock.calls.filter(([text]) => /hostname/.test(text))).toHaveLength(count);
+});
+
+test('a release file has the same Job', () => {
+  const [{ redis }] = readReleases(
+    'namespace: shop\ncopy: { from: { server: { host: redis-old } } }',
+    'release.yaml',
+  );
+  expect(Testing.synth(Chart.of(redis))).toEqual(copied());
+});
+
+test.each<[string, Partial<CopyProps>, RedisProps, string]>([
+  [
+    'a certificate without TLS',
+    { caSecret: { secret: 'ca', key: 'ca.crt' } },
+    { tls: Tls.none() },
+    'copy.caSecret',
+  ],
+  ['a release that follows another server', {}, { migration: { from } }, 'copy'],
+  ['no source', { from: undefined }, {}, 'copy.from'],
+])('fails with %s', (_, copy, props, prop) => {
+  const text = refusal(() => copied({ from, ...copy }, props));
+  expect(text).toMatch(refusalForm);
+  expect(text).toMatch(new RegExp(`^${prop}: `));
+});

@@ -1,0 +1,109 @@
+import {
+  Auth,
+  ClientAuthentication,
+  ExternalRedis,
+  Peer,
+  type RedisProps,
+  Tls,
+  type VerificationProps,
+} from '../../../../lib';
+import { type Json, refusal, refusalForm, render } from '../../../support';
+
+/** The objects of a release with a verification. */
+function verified(props: RedisProps = {}, verification: VerificationProps = {}): Json[] {
+  return render({ ...props, verification }, 'redis', 'shop').objects;
+}
+
+const find = (objects: Json[], kind: string, name = 'redis-verification') =>
+  objects.find((object) => object.kind === kind && object.metadata.name === name);
+
+const variables = (props: RedisProps) =>
+  Object.fromEntries(
+    find(verified(props), 'Job').spec.template.spec.containers[0].env.map(
+      ({ name, value }: Json) => [name, value],
+    ),
+  );
+
+test('the Job runs once, with labels that no Service selects', () => {
+  const job = find(
+    verified(
+      { annotations: { team: 'shop' } },
+      { annotations: { 'argocd.argoproj.io/hook': 'PostSync' } },
+    ),
+    'Job',
+  );
+  expect(job.metadata.annotations).toEqual({ team: 'shop', 'argocd.argoproj.io/hook': 'PostSync' });
+  expect(job.spec).toMatchObject({
+    backoffLimit: 0,
+    template: { spec: { restartPolicy: 'Never' } },
+  });
+  expect(job.spec.template.metadata.labels['app.kubernetes.io/component']).toBe('verification');
+});
+
+test('the script gets the addresses of the Services that the release has', () => {
+  expect(variables({})).toMatchObject({
+    CLIENT_SERVICE: '$(REDIS_SERVICE_HOST)',
+    METRICS: '$(REDIS_METRICS_SERVICE_HOST):9121',
+  });
+  expect(variables({ proxy: {}, metrics: { enabled: false } })).toMatchObject({
+    WRITE_PROXY: '$(REDIS_MASTER_SERVICE_HOST)',
+    READ_PROXY: '$(REDIS_REPLICAS_SERVICE_HOST)',
+    METRICS: '$(REDIS_PROXY_METRICS_SERVICE_HOST):8405',
+  });
+});
+
+test('the Job has the password of the release itself and its certificate, and no password of an application', () => {
+  const tls = Tls.fromSecret('redis-tls', {
+    clientAuthentication: ClientAuthentication.REQUIRED,
+    acceptRemoteCodeExecution: true,
+  });
+  const { volumes } = find(verified({ auth: Auth.acl(), tls }), 'Job').spec.template.spec;
+  const sources = volumes.flatMap(({ secret, projected }: Json) => [
+    secret,
+    ...(projected?.sources ?? []).map((each: Json) => each.secret),
+  ]);
+  const files = sources.flatMap((secret: Json) =>
+    (secret?.items ?? []).map(({ path }: Json) => path),
+  );
+  expect(files).toEqual(['default', 'default.other', 'tls.crt', 'tls.key', 'ca.crt']);
+});
+
+test.each<[string, RedisProps, VerificationProps, RegExp]>([
+  [
+    'a release that follows another server',
+    { migration: { from: ExternalRedis.server({ host: 'old' }) } },
+    {},
+    /^verification: the release replicates from/,
+  ],
+  [
+    'a name that is too long for a Job',
+    { name: 'r'.repeat(51) },
+    {},
+    /^name: the Job name r+-verification is too long/,
+  ],
+  [
+    'an annotation that Kubernetes refuses',
+    {},
+    { annotations: { 'a b': '' } },
+    /^verification.annotations\['a b'\]: /,
+  ],
+])('fails with %s', (_, props, verification, message) => {
+  const text = refusal(() => verified(props, verification));
+  expect(text).toMatch(message);
+  expect(text).toMatch(refusalForm);
+});
+
+test('its own NetworkPolicy opens nothing to it, and named clients do not shut it out', () => {
+  const objects = verified({ networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } });
+  expect(find(objects, 'NetworkPolicy').spec.ingress).toEqual([]);
+  const selected = {
+    podSelector: {
+      matchLabels: expect.objectContaining({ 'app.kubernetes.io/component': 'verification' }),
+    },
+  };
+  expect(find(objects, 'NetworkPolicy', 'redis').spec.ingress).toContainEqual({
+    from: [selected],
+    ports: [6379, 26379, 9121].map((port) => ({ port, protocol: 'TCP' })),
+  });
+  expect(find(verified({ networkPolicy: { enabled: false } }), 'NetworkPolicy')).toBeUndefined();
+});

@@ -1,0 +1,152 @@
+import { ApiObject, Chart, Testing } from 'cdk8s';
+import * as plus27 from 'cdk8s-plus-27';
+import * as plusNewest from 'cdk8s-plus-34';
+import { Auth, EnvStyle, Peer, Redis, type RedisProps, Tls } from '../../../lib';
+import { type Json, refusal } from '../../support';
+
+// A release beside other constructs: applications of cdk8s-plus, applications of other apps, and the conventions of cdk8s constructs.
+
+const newChart = (namespace?: string) => new Chart(Testing.app(), 'test', { namespace });
+const find = (chart: Chart, kind: string, name: string): Json =>
+  Testing.synth(chart).find(
+    (object: Json) => object.kind === kind && object.metadata.name === name,
+  );
+const names = (list: { readonly name: string }[]) => list.map(({ name }) => name);
+
+describe.each([
+  ['cdk8s-plus-27', plus27],
+  ['the newest cdk8s-plus', plusNewest as unknown as typeof plus27],
+])('an application of %s', (_, kplus) => {
+  function application(props?: RedisProps) {
+    const chart = newChart('shop');
+    const redis = new Redis(chart, 'redis', props);
+    const deployment = new kplus.Deployment(chart, 'shop', {
+      metadata: { name: 'shop' },
+      containers: [{ image: 'shop:1', envVariables: { PORT: kplus.EnvValue.fromValue('80') } }],
+    });
+    redis.connect(deployment);
+    return { chart, redis, deployment };
+  }
+
+  test('gets the variables of the connection before its own', () => {
+    const { chart, redis } = application();
+    const [{ env }] = find(chart, 'Deployment', 'shop').spec.template.spec.containers;
+    expect(env).toEqual([...redis.connection.env(), { name: 'PORT', value: '80' }]);
+  });
+
+  test('waits for the master before its own init containers', () => {
+    const { chart, deployment } = application();
+    deployment.addInitContainer({ name: 'own', image: 'own:1' });
+    const { initContainers } = find(chart, 'Deployment', 'shop').spec.template.spec;
+    expect(names(initContainers)).toEqual(['wait-for-redis', 'own']);
+    expect(initContainers[0].resources.limits).toEqual({ memory: '32Mi' });
+  });
+
+  test('is let in, whoever else may connect', () => {
+    const { chart, deployment } = application({
+      networkPolicy: { allowFrom: [Peer.pods({ app: 'other' })] },
+    });
+    const { ingress } = find(chart, 'NetworkPolicy', 'redis').spec;
+    expect(ingress[1].from).toEqual([
+      { podSelector: { matchLabels: { app: 'other' } } },
+      { podSelector: { matchLabels: expect.objectContaining(deployment.matchLabels) } },
+    ]);
+  });
+});
+
+describe('Redis.fromReleaseAttributes', () => {
+  test('connects as the release itself does, and makes no objects', () => {
+    const there = newChart('data');
+    const props = {
+      members: 5,
+      masterName: 'orders',
+      auth: Auth.acl({ users: [{ name: 'shop' }] }),
+      tls: Tls.fromSecret('certificates'),
+    };
+    const { connection } = new Redis(there, 'redis', { name: 'store', ...props });
+    const here = newChart('shop');
+    const existing = Redis.fromReleaseAttributes(here, 'redis', {
+      name: 'store',
+      namespace: 'data',
+      ...props,
+    });
+    expect(existing.connection.env()).toEqual(connection.env());
+    expect(existing.connection.env({ style: EnvStyle.SPRING, user: 'shop' })).toEqual(
+      connection.env({ style: EnvStyle.SPRING, user: 'shop' }),
+    );
+    expect(existing.connection.waitForMaster()).toEqual(connection.waitForMaster());
+    for (const attribute of [
+      'address',
+      'port',
+      'sentinelPort',
+      'sentinels',
+      'masterName',
+      'username',
+      'passwordSecret',
+      'caSecret',
+      'tlsServerName',
+    ] as const)
+      expect({ [attribute]: existing.connection[attribute] }).toEqual({
+        [attribute]: connection[attribute],
+      });
+    expect(Testing.synth(here)).toEqual([]);
+  });
+
+  test('is in the namespace of the chart by default', () => {
+    expect(
+      Redis.fromReleaseAttributes(newChart('shop'), 'redis', { name: 'redis' }).connection.address,
+    ).toBe('redis.shop.svc');
+  });
+
+  test.each<[string, object, RegExp]>([
+    ['no name', {}, /^name: a required field is missing/],
+    [
+      'an invalid namespace',
+      { name: 'redis', namespace: 'My Shop' },
+      /^namespace: not a valid namespace name/,
+    ],
+    [
+      'two members',
+      { name: 'redis', members: 2 },
+      /^members: losing one of two members leaves no majority/,
+    ],
+    ['a password as text', { name: 'redis', auth: 'secret' }, /^auth: must be an instance of Auth/],
+  ])('fails for %s', (_, props, message) => {
+    expect(refusal(() => Redis.fromReleaseAttributes(newChart(), 'redis', props as never))).toMatch(
+      message,
+    );
+  });
+});
+
+describe('a construct of cdk8s', () => {
+  test('has the StatefulSet as its default child', () => {
+    const redis = new Redis(newChart(), 'redis');
+    expect(ApiObject.of(redis)).toBe(redis.statefulSet);
+  });
+
+  test('takes ids in PascalCase and camelCase', () => {
+    const chart = newChart();
+    expect([
+      new Redis(chart, 'Cache').name,
+      new Redis(chart, 'SessionCache').name,
+      new Redis(chart, 'pageCache').name,
+    ]).toEqual(['cache', 'session-cache', 'page-cache']);
+  });
+
+  test('accepts an object of another kind, name, or namespace', () => {
+    const chart = newChart();
+    new Redis(chart, 'redis');
+    new ApiObject(chart, 'kind', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' } });
+    new ApiObject(chart, 'name', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'other' },
+    });
+    new ApiObject(chart, 'namespace', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'redis', namespace: 'other' },
+    });
+    expect(() => Testing.synth(chart)).not.toThrow();
+  });
+});

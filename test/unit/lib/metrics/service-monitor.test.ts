@@ -1,0 +1,113 @@
+import { RelabelAction, type ServiceMonitorProps, Tls } from '../../../../lib';
+import { render } from '../../../support';
+
+it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone can say', () => {
+  const rendered = render({ metrics: { sentinel: true, serviceMonitor: {} } });
+  expect(rendered.object('ServiceMonitor')).toMatchObject({
+    apiVersion: 'monitoring.coreos.com/v1',
+    metadata: { labels: rendered.redis.selectorLabels },
+    spec: {
+      selector: { matchLabels: { 'cdk8s-redis-ha/metrics-of': 'redis' } },
+      endpoints: [
+        { port: 'http-metrics', interval: '30s', scrapeTimeout: '10s' },
+        {
+          port: 'http-sentinel',
+          metricRelabelings: [{ sourceLabels: ['__name__'], action: RelabelAction.KEEP }],
+        },
+      ],
+    },
+  });
+  expect(rendered.object('ServiceMonitor').metadata.namespace).toBeUndefined();
+  const [{ regex }] = rendered.object('ServiceMonitor').spec.endpoints[1].metricRelabelings;
+  const keeps = (name: string) => new RegExp(`^(?:${regex})$`).test(name);
+  expect(
+    ['redis_up', 'redis_sentinel_master_status', 'redis_connected_clients', 'redis_db_keys'].map(
+      keeps,
+    ),
+  ).toEqual([true, true, false, false]);
+});
+
+it('selects the metrics Service and no other, also when Argo CD has written its Application into a label of every object', () => {
+  for (const tracked of [{}, { 'app.kubernetes.io/instance': 'shop-cache' }]) {
+    const { objects } = render({ metrics: { serviceMonitor: {} }, labels: { team: 'shop' } });
+    for (const { metadata } of objects) metadata.labels = { ...metadata.labels, ...tracked };
+    const wanted = Object.entries(
+      objects.find(({ kind }) => kind === 'ServiceMonitor').spec.selector.matchLabels,
+    );
+    const selected = objects.filter(
+      ({ kind, metadata }) =>
+        kind === 'Service' && wanted.every(([key, value]) => metadata.labels[key] === value),
+    );
+    expect(selected.map(({ metadata }) => metadata.name)).toEqual(['redis-metrics']);
+  }
+});
+
+it('renders every prop', () => {
+  const relabeling = {
+    sourceLabels: ['pod'],
+    separator: '-',
+    regex: '(.+)-0',
+    modulus: 2,
+    targetLabel: 'first',
+    replacement: 'yes',
+    action: RelabelAction.REPLACE,
+  };
+  const allProps: Required<ServiceMonitorProps> = {
+    enabled: true,
+    namespace: 'monitoring',
+    interval: '1m',
+    scrapeTimeout: '2500ms',
+    labels: { release: 'prometheus' },
+    honorLabels: true,
+    relabelings: [relabeling],
+    metricRelabelings: [{ regex: 'os', action: RelabelAction.LABEL_DROP }],
+  };
+  const monitor = render(
+    { metrics: { sentinel: true, serviceMonitor: allProps } },
+    'redis',
+    'shop',
+  ).object('ServiceMonitor', 'shop-redis');
+  const { honorLabels, interval, scrapeTimeout, relabelings } = allProps;
+  expect(monitor.spec.endpoints).toMatchObject([
+    {
+      port: 'http-metrics',
+      interval,
+      scrapeTimeout,
+      honorLabels,
+      relabelings,
+      metricRelabelings: allProps.metricRelabelings,
+    },
+    {
+      port: 'http-sentinel',
+      interval,
+      scrapeTimeout,
+      honorLabels,
+      relabelings,
+      metricRelabelings: [{}, ...allProps.metricRelabelings],
+    },
+  ]);
+  expect(monitor.metadata.namespace).toBe('monitoring');
+  expect(monitor.spec.namespaceSelector).toEqual({ matchNames: ['shop'] });
+  expect(monitor.metadata.labels).toMatchObject({
+    release: 'prometheus',
+    'app.kubernetes.io/instance': 'redis',
+  });
+});
+
+it('takes its own labels rather than those of all objects', () => {
+  const serviceMonitor = { labels: { release: 'prometheus' } };
+  const monitor = render({
+    labels: { release: 'shop', team: 'shop' },
+    metrics: { serviceMonitor },
+  }).object('ServiceMonitor');
+  expect(monitor.metadata.labels).toMatchObject({ release: 'prometheus', team: 'shop' });
+});
+
+it('scrapes a release with TLS with or without it', () => {
+  const schemes = (tls?: boolean) =>
+    render({ tls: Tls.fromSecret('redis-tls'), metrics: { tls, serviceMonitor: {} } })
+      .object('ServiceMonitor')
+      .spec.endpoints.map(({ scheme }: { scheme?: string }) => scheme);
+  expect(schemes()).toEqual(['https']);
+  expect(schemes(false)).toEqual([undefined]);
+});

@@ -1,0 +1,105 @@
+import {
+  Auth,
+  ClientAuthentication,
+  IpFamily,
+  IpFamilyPolicy,
+  type RedisProps,
+  type RedisServiceProps,
+  RedisServiceType,
+  type ServicesProps,
+  Tls,
+  TrafficPolicy,
+} from '../../../../lib';
+import { render } from '../../../support';
+
+const service = (name: string, services: ServicesProps, props: RedisProps = {}) =>
+  render({ ...props, services }).object('Service', name);
+
+describe('services', () => {
+  it('take labels and annotations of their own', () => {
+    const own = { labels: { team: 'data' }, annotations: { 'example.com/zone': 'a' } };
+    const services: ServicesProps = {
+      client: own,
+      master: own,
+      replicas: own,
+    };
+    const rendered = render({
+      services,
+      proxy: {},
+      annotations: { everywhere: 'yes' },
+    });
+    for (const name of ['redis', 'redis-master', 'redis-replicas'])
+      expect(rendered.object('Service', name).metadata).toMatchObject({
+        labels: own.labels,
+        annotations: { ...own.annotations, everywhere: 'yes' },
+      });
+    expect(rendered.configMap.metadata.labels).not.toHaveProperty('team');
+  });
+
+  it('render every setting of a Service for clients', () => {
+    const allProps: Required<Omit<RedisServiceProps, 'labels' | 'annotations'>> = {
+      type: RedisServiceType.LOAD_BALANCER,
+      loadBalancerClass: 'internal',
+      loadBalancerSourceRanges: ['192.0.2.0/24'],
+      nodePort: 30_379,
+      externalTrafficPolicy: TrafficPolicy.LOCAL,
+    };
+    const { spec } = service('redis-replicas', { replicas: allProps }, { proxy: {} });
+    expect(spec).toMatchObject({
+      type: 'LoadBalancer',
+      loadBalancerClass: 'internal',
+      loadBalancerSourceRanges: ['192.0.2.0/24'],
+      externalTrafficPolicy: 'Local',
+    });
+    expect(spec.ports[0]).toMatchObject({ port: 6379, nodePort: 30_379 });
+  });
+
+  it('change nothing by default', () => {
+    expect(render({ services: { client: {} } }).objects).toEqual(render().objects);
+  });
+
+  it.each([
+    ['IPv4 first', [IpFamily.IPV4, IpFamily.IPV6]],
+    ['IPv6 first', [IpFamily.IPV6, IpFamily.IPV4]],
+  ])('have both families for clients, and one for members: %s', (_, ipFamilies) => {
+    const rendered = render({ services: { ipFamilies }, proxy: {} });
+    for (const name of ['redis', 'redis-metrics', 'redis-master', 'redis-replicas'])
+      expect(rendered.object('Service', name).spec).toMatchObject({
+        ipFamilies,
+        ipFamilyPolicy: 'RequireDualStack',
+      });
+    for (const name of ['redis-0', 'redis-headless'])
+      expect(rendered.object('Service', name).spec).toMatchObject({
+        ipFamilies: [ipFamilies[0]],
+        ipFamilyPolicy: 'SingleStack',
+      });
+  });
+
+  it('have one family, or both where the cluster has them', () => {
+    expect(service('redis', { ipFamilies: [IpFamily.IPV6] }).spec).toMatchObject({
+      ipFamilies: ['IPv6'],
+    });
+    const { spec } = service('redis', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK });
+    expect([spec.ipFamilies, spec.ipFamilyPolicy]).toEqual([undefined, 'PreferDualStack']);
+    expect(
+      service('redis-0', { ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK }).spec.ipFamilyPolicy,
+    ).toBeUndefined();
+  });
+});
+
+test('a Service that exposes a release without authentication causes a warning', () => {
+  const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const warns = (services: ServicesProps, props: RedisProps = {}) => {
+    warn.mockClear();
+    render({ auth: Auth.none(), proxy: {}, services, ...props });
+    return warn.mock.calls.some(([text]) => text.includes('no password'));
+  };
+  const master = { type: RedisServiceType.LOAD_BALANCER };
+  const tls = Tls.fromSecret('tls', { clientAuthentication: ClientAuthentication.REQUIRED });
+  for (const name of ['client', 'master', 'replicas'])
+    for (const type of Object.values(RedisServiceType))
+      expect(warns({ [name]: { type } })).toBe(type !== RedisServiceType.CLUSTER_IP);
+  expect(warns({ master }, { auth: Auth.fromSecret() })).toBe(false);
+  expect(warns({ master }, { tls })).toBe(false);
+  expect(warns({ master: { ...master, loadBalancerSourceRanges: ['192.0.2.0/24'] } })).toBe(false);
+});

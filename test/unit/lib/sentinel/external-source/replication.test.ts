@@ -1,0 +1,181 @@
+import { ExternalRedis, type RedisProps, RedisStorage, Tls } from '../../../../../lib';
+import { type Json, refusal, render } from '../../../../support';
+
+const passwordSecret = { secret: 'old', key: 'redis-password' };
+const from = ExternalRedis.sentinel({
+  hosts: ['old.shop.svc', 'old-1.shop.svc'],
+  masterName: 'redis',
+  passwordSecret,
+});
+const following = (props: RedisProps = {}) => render({ migration: { from }, ...props });
+
+it('has files for it only while it follows another server', () => {
+  expect(Object.keys(following().files)).toContain('source.env');
+  expect(Object.keys(render().files)).not.toContain('source.env');
+});
+
+it('mounts the password of the source into the container redis only', () => {
+  const { pod } = following();
+  const mounts = (name: string) =>
+    pod.containers
+      .find((each: Json) => each.name === name)
+      .volumeMounts.map((each: Json) => each.name);
+  expect(mounts('redis')).toContain('source');
+  expect(mounts('sentinel')).not.toContain('source');
+  expect(pod.volumes).toContainEqual({
+    name: 'source',
+    secret: {
+      secretName: 'old',
+      defaultMode: 0o440,
+      items: [{ key: 'redis-password', path: 'password' }],
+    },
+  });
+});
+
+it('has no Services for clients, whose names the old release may have, and no alerts', () => {
+  const names = (props: RedisProps) =>
+    render(
+      { proxy: {}, metrics: { alerts: {}, serviceMonitor: {} }, ...props },
+      'redis',
+      'shop',
+    ).objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+  const withheld = names({}).filter(
+    (name) => !name.startsWith('ConfigMap') && !names({ migration: { from } }).includes(name),
+  );
+  expect(withheld).toEqual([
+    'Service redis-headless',
+    'Service redis',
+    'Service redis-metrics',
+    'ServiceMonitor redis',
+    'PrometheusRule redis',
+    'NetworkPolicy redis',
+    'Service redis-master',
+    'Service redis-replicas',
+    'Service redis-proxy-metrics',
+    'PodDisruptionBudget redis',
+  ]);
+});
+
+it("protects its members, and replaces none of the source's objects that have the release's name", () => {
+  const release = following();
+  const named = release.objects.filter(({ metadata }) => metadata.name === 'redis');
+  expect(named.map(({ kind }) => kind)).toEqual(['StatefulSet']);
+  const { selector } = named[0].spec;
+  expect(release.object('NetworkPolicy', 'redis-migration').spec.podSelector).toEqual(selector);
+  expect(release.object('PodDisruptionBudget', 'redis-migration').spec.selector).toEqual(selector);
+});
+
+it('has metrics and alerts as a standby of another cluster, but not those that need a master', () => {
+  const props = {
+    metrics: { alerts: {} },
+    standby: { from: ExternalRedis.server({ host: 'redis.example.com' }) },
+  };
+  const standby = render(props, 'redis', 'shop');
+  expect(standby.object('Service', 'redis-metrics')).toBeDefined();
+  expect(
+    standby.objects.some(({ kind, metadata }) => kind === 'Service' && metadata.name === 'redis'),
+  ).toBe(false);
+  const alerts = JSON.stringify(standby.object('PrometheusRule', 'redis').spec);
+  expect(alerts).toContain('RedisReplicaDisconnected');
+  expect(alerts).not.toContain('RedisNoMaster');
+  expect(Object.keys(standby.files)).toContain('promote.sh');
+  expect(Object.keys(standby.files)).not.toContain('take-over.sh');
+});
+
+it('lets the members connect to the ports of the source, anywhere', () => {
+  const { ports, to } = following().object('NetworkPolicy', 'redis-migration').spec.egress.at(-1);
+  expect(to).toBeUndefined();
+  expect(ports).toEqual(
+    expect.arrayContaining([26379, 6379].map((port) => ({ port, protocol: 'TCP' }))),
+  );
+});
+
+const tls = Tls.fromSecret('tls', { acceptRemoteCodeExecution: true });
+it.each([
+  [
+    'a source that has TLS, and a release without',
+    { migration: { from: ExternalRedis.server({ host: 'old', tls: true }) } },
+    /^migration.from.tls: both must use TLS/,
+  ],
+  [
+    'a release that has TLS, and a source without',
+    { migration: { from }, tls },
+    /^migration.from.tls: both must use TLS/,
+  ],
+  [
+    'a user of the source',
+    { migration: { from: ExternalRedis.server({ host: 'old', username: 'shop' }) } },
+    /^migration.from.username: the release has no such user/,
+  ],
+])('fails with %s', (_, props, message) => {
+  expect(refusal(() => render(props))).toMatch(message);
+});
+
+it.each([
+  [
+    'a host with a port',
+    () => ExternalRedis.server({ host: 'old:6379' }),
+    /^source.host: not a hostname/,
+  ],
+  [
+    'a port that does not exist',
+    () => ExternalRedis.server({ host: 'old', port: 0 }),
+    /^source.port: /,
+  ],
+  [
+    'no sentinels',
+    () => ExternalRedis.sentinel({ hosts: [] }),
+    /^source.hosts: a Sentinel is needed/,
+  ],
+  [
+    'a master name with a blank',
+    () => ExternalRedis.sentinel({ hosts: ['old'], masterName: 'my master' }),
+    /^source.masterName: /,
+  ],
+  [
+    'a user name with a blank',
+    () => ExternalRedis.server({ host: 'old', username: 'a b' }),
+    /^source.username: /,
+  ],
+])('fails with %s', (_, make, message) => {
+  expect(make).toThrow(message);
+});
+
+describe.each<[string, RedisProps]>([
+  ['a proxy', { proxy: {} }],
+  ['no proxy', {}],
+  ['one member', { members: 1, services: { master: { name: 'redis-primary' } } }],
+])('with %s', (_, props) => {
+  const names = ['', '-0', '-2', '-3', '-headless', '-master', '-replicas', '-primary', '-node-0'];
+
+  it.each(['migration', 'standby', 'copy'])('a %s can name any Service but its own', (prop) => {
+    const readsFrom = (host: string) =>
+      render({ ...props, [prop]: { from: ExternalRedis.server({ host }) } }, 'redis', 'shop');
+    const warn = jest.spyOn(console, 'warn').mockImplementation();
+    const own = readsFrom('old')
+      .objects.filter(({ kind }) => kind === 'Service')
+      .map(({ metadata }) => metadata.name);
+    for (const name of names.map((suffix) => `redis${suffix}`)) {
+      if (!own.includes(name)) readsFrom(`${name}.shop.svc`);
+      else
+        for (const domain of ['', '.shop', '.shop.svc', '.shop.svc.cluster.local'])
+          expect(refusal(() => readsFrom(name + domain))).toMatch(`${prop}.from: `);
+    }
+    readsFrom('redis-0.staging.svc');
+    warn.mockRestore();
+  });
+});
+
+it.each(['migration', 'standby'])('a %s needs data that outlives a pod', (prop) => {
+  const follows = (props: RedisProps) =>
+    render({ ...props, [prop]: { from: ExternalRedis.server({ host: 'old' }) } });
+  const volatile: RedisProps[] = [
+    { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
+    { redisConfig: { appendonly: false } },
+  ];
+  for (const props of volatile) {
+    expect(refusal(() => follows({ ...props, members: 1 }))).toMatch(`${prop}: removing`);
+    follows(props);
+  }
+  follows({ members: 1, redisConfig: { appendonly: false, save: '300 1' } });
+});

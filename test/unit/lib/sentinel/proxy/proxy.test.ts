@@ -1,0 +1,198 @@
+import {
+  AntiAffinity,
+  Auth,
+  ClientAuthentication,
+  Engine,
+  IpFamily,
+  type ProxyProps,
+  ProxyTls,
+  type RedisProps,
+  Tls,
+} from '../../../../../lib';
+import { type Json, type Rendered, refusal, refusalForm, render } from '../../../../support';
+
+const rendered = (proxy: ProxyProps = {}, props: RedisProps = {}) =>
+  render({ ...props, proxy }, 'redis', 'shop');
+const deployment = (release: Rendered): Json => release.object('Deployment', 'redis-proxy').spec;
+const container = (release: Rendered): Json => deployment(release).template.spec.containers[0];
+const configMap = (release: Rendered): string =>
+  deployment(release).template.spec.volumes[0].configMap.name;
+const conf = (release: Rendered): string =>
+  release.object('ConfigMap', configMap(release)).data['haproxy.cfg'];
+
+describe('haproxy.cfg', () => {
+  it('has each member as a server for writes and for reads', () => {
+    const text = conf(rendered({}, { members: 5 }));
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable for HAProxy
+    expect(text.split('server redis-4 "${REDIS_4_SERVICE_HOST-no-Service}:6379"')).toHaveLength(3);
+  });
+
+  it('needs no IPv6 where the Services have none', () => {
+    expect(conf(rendered())).toContain('bind :::6379 v4v6');
+    expect(conf(rendered({}, { services: { ipFamilies: [IpFamily.IPV4] } }))).not.toContain(':::');
+  });
+
+  it('sends writes only to a master that enough replicas follow', () => {
+    expect(conf(rendered())).toContain('min_slaves_good_slaves:[1-9]"');
+    expect(conf(rendered({}, { members: 5 }))).toContain('min_slaves_good_slaves:[2-9]"');
+    // The server does not say it then.
+    expect(
+      conf(rendered({}, { failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } })),
+    ).not.toContain('min_slaves');
+  });
+
+  it.each<[object, boolean]>([
+    [{}, false],
+    [{ members: 5 }, false],
+    [{ failover: { allowMinorityWrites: true, minReplicasToWrite: 0 } }, true],
+  ])('sends a standby to a master only if that cannot unblock writes: %j', (props, expected) => {
+    const [, check] = /listen replicas.*?rstring "(.*?)"/s.exec(conf(rendered({}, props))) ?? [];
+    expect(new RegExp(check).test('role:master\r\nconnected_slaves:0\r\nmaster_')).toBe(expected);
+    const withMember = 'slave0:ip=backup.invalid,port=1\r\nslave1:ip=10.0.0.1,port=1\r\nmaster_';
+    expect(`role:master\r\nconnected_slaves:2\r\n${withMember}`).not.toMatch(new RegExp(check));
+    expect('role:slave\r\nmaster_link_status:up\r\n').toMatch(new RegExp(check));
+  });
+
+  it('logs in as the user proxy, or with the one password, or not at all', () => {
+    const withUsers = rendered({}, { auth: Auth.acl({ users: [{ name: 'shop' }] }) });
+    expect(conf(withUsers)).toContain('AUTH\\r\\n\\$5\\r\\nproxy\\r\\n');
+    expect(container(withUsers).env[0].valueFrom.secretKeyRef).toEqual({
+      name: 'redis',
+      key: 'proxy-password',
+    });
+    expect(conf(rendered())).toContain('AUTH\\r\\n\\$7\\r\\ndefault\\r\\n');
+    expect(container(rendered()).env[0].valueFrom.secretKeyRef).toEqual({
+      name: 'redis',
+      key: 'redis-password',
+    });
+    const open = rendered({}, { auth: Auth.none() });
+    expect(conf(open)).not.toContain('AUTH');
+    expect(container(open).env).toBeUndefined();
+  });
+
+  it('encrypts its questions, and what clients send only if it is told to', () => {
+    const withTls = (clientAuthentication?: ClientAuthentication): RedisProps => ({
+      engine: Engine.valkey('9.1'),
+      tls: Tls.fromSecret('redis-tls', { clientAuthentication }),
+    });
+    expect(conf(rendered({}, withTls()))).toMatch(
+      / check-ssl verify required ca-file \/run\/tls\/ca.crt$/m,
+    );
+    expect(conf(rendered({ tls: ProxyTls.ORIGINATE }, withTls()))).toMatch(
+      / ssl verify required ca-file \/run\/tls\/ca.crt$/m,
+    );
+    expect(conf(rendered({}, withTls(ClientAuthentication.REQUIRED)))).toMatch(
+      /ca.crt crt \/run\/tls\/tls.crt$/m,
+    );
+    expect(conf(rendered())).not.toMatch(/ssl|tls/);
+  });
+
+  it('takes as many connections as fit into the memory', () => {
+    expect(conf(rendered())).toContain('\n  maxconn 1024\n');
+    expect(conf(rendered({ resources: { memoryLimit: '256Mi' } }))).toContain('\n  maxconn 2662\n');
+  });
+});
+
+describe('the Deployment', () => {
+  it('starts all new proxies of a rollout before it ends the old ones', () => {
+    expect(deployment(rendered()).strategy.rollingUpdate).toEqual({
+      maxSurge: '100%',
+      maxUnavailable: 0,
+    });
+    expect(
+      deployment(rendered()).template.spec.topologySpreadConstraints[0].matchLabelKeys,
+    ).toEqual(['pod-template-hash']);
+  });
+
+  it('rolls when haproxy.cfg changes', () => {
+    expect(configMap(rendered())).toBe(configMap(rendered()));
+    expect(configMap(rendered())).not.toBe(configMap(rendered({}, { members: 5 })));
+  });
+});
+
+describe('the other objects', () => {
+  it('are Services for writes and reads', () => {
+    const release = rendered();
+    const ports = (name: string) =>
+      release
+        .object('Service', name)
+        .spec.ports.map(({ port, targetPort }: Json) => [port, targetPort]);
+    expect(ports('redis-master')).toEqual([[6379, 'tcp-master']]);
+    expect(ports('redis-replicas')).toEqual([[6379, 'tcp-replicas']]);
+    expect(ports('redis-proxy-metrics')).toEqual([[8405, 'http-metrics']]);
+    for (const name of ['redis-master', 'redis-replicas', 'redis-proxy-metrics'])
+      expect(release.object('Service', name).spec.selector).toEqual(
+        deployment(release).selector.matchLabels,
+      );
+  });
+
+  it('are selected by the ServiceMonitor', () => {
+    const release = rendered({}, { metrics: { serviceMonitor: {} } });
+    const { matchLabels } = release.object('ServiceMonitor').spec.selector;
+    expect(release.object('Service', 'redis-proxy-metrics').metadata.labels).toMatchObject(
+      matchLabels,
+    );
+  });
+
+  it('do not exist without the prop', () => {
+    expect(
+      render()
+        .names()
+        .filter((name) => /proxy|redis-master|redis-replicas/.test(name)),
+    ).toEqual([]);
+    expect(render().redis.proxy).toBeUndefined();
+  });
+
+  it('let one proxy go at a time, unless there is only one', () => {
+    const { maxUnavailable, unhealthyPodEvictionPolicy } = rendered().object(
+      'PodDisruptionBudget',
+      'redis-proxy',
+    ).spec;
+    expect([maxUnavailable, unhealthyPodEvictionPolicy]).toEqual([1, 'AlwaysAllow']);
+    expect(rendered({ replicas: 1 }).names()).not.toContain('PodDisruptionBudget redis-proxy');
+  });
+
+  it('are named in the certificate of the release', () => {
+    const tls = Tls.certManager({ issuerRef: { name: 'ca' } });
+    const { dnsNames } = rendered({}, { engine: Engine.valkey('9.1'), tls }).object(
+      'Certificate',
+      'redis-tls',
+    ).spec;
+    expect(dnsNames).toEqual(
+      expect.arrayContaining(['redis-master.shop.svc', 'redis-replicas.shop.svc']),
+    );
+  });
+});
+
+describe('refusals', () => {
+  it.each<[string, RedisProps, string]>([
+    ['fails with one member', { members: 1, proxy: {} }, 'proxy: '],
+    [
+      'fails when there is no TLS to originate',
+      { proxy: { tls: ProxyTls.ORIGINATE } },
+      'proxy.tls: ',
+    ],
+    [
+      'fails with too little memory',
+      { proxy: { resources: { memoryLimit: '48Mi' } } },
+      'proxy.resources.memoryLimit: ',
+    ],
+    ['fails without a proxy', { proxy: { replicas: 0 } }, 'proxy.replicas: '],
+    ['fails with an image without a tag', { proxy: { image: 'haproxy' } }, 'proxy.image: '],
+    ['fails with an image that is too old', { proxy: { image: 'haproxy:3.0' } }, 'proxy.image: '],
+    [
+      'fails with a name that is too long for its Services',
+      { name: 'a'.repeat(50), proxy: {} },
+      'name: ',
+    ],
+    [
+      'fails when a rollout would wait for free nodes',
+      { proxy: { placement: { antiAffinity: AntiAffinity.REQUIRED } } },
+      'proxy.placement.antiAffinity: ',
+    ],
+  ])('%s', (_, props, prop) => {
+    const message = refusal(() => render(props));
+    expect(message).toMatch(refusalForm);
+    expect(message.startsWith(prop)).toBe(true);
+  });
+});

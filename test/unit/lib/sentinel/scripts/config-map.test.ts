@@ -1,0 +1,46 @@
+import { JsonPatch } from 'cdk8s';
+import type { RedisProps } from '../../../../../lib';
+import { Rendered, render } from '../../../../support';
+
+/** The name of the ConfigMap, which the volume of the pods must have too. */
+function nameIn(rendered: Rendered): string {
+  const { metadata, immutable } = rendered.configMap;
+  expect(immutable).toBe(true);
+  const volume = rendered.pod.volumes.find(({ name }: { name: string }) => name === 'config');
+  expect(volume.configMap.name).toBe(metadata.name);
+  return metadata.name;
+}
+
+const named = (props: RedisProps = {}) => nameIn(render(props));
+
+it('is immutable, and has the same name for the same files', () => {
+  expect(named()).toMatch(/^redis-config-[0-9a-f]{8}$/);
+  expect(named()).toBe(named());
+  expect(named({ labels: { team: 'shop' }, resources: { redis: { cpuRequest: '200m' } } })).toBe(
+    named(),
+  );
+});
+
+it.each<RedisProps>([
+  { maxmemory: '100Mi' },
+  { redisConfig: { 'slowlog-max-len': 5 } },
+  { sentinelConfig: { loglevel: 'verbose' } },
+])('has another name with another file, so that the pods are replaced: %j', (props) => {
+  expect(named(props)).not.toBe(named());
+});
+
+it('has another name after a JSON patch, too', () => {
+  const { redis } = render();
+  redis.configMap.addJsonPatch(JsonPatch.replace('/data/redis.conf', 'port 6379'));
+  const patched = new Rendered(redis);
+  expect(patched.files['redis.conf']).toBe('port 6379');
+  expect(nameIn(patched)).not.toBe(named());
+});
+
+it('is left alone by the variable substitution of Flux, with any annotations of the release', () => {
+  const annotations = { note: 'x', 'kustomize.toolkit.fluxcd.io/substitute': 'enabled' };
+  expect(render({ annotations }).configMap.metadata.annotations).toEqual({
+    note: 'x',
+    'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
+  });
+});

@@ -1,0 +1,78 @@
+import { FILES } from '../../../../../imports/files';
+import { Engine, type RedisProps, Tls } from '../../../../../lib';
+import { render } from '../../../../support';
+
+const scriptsOf = (props: RedisProps = {}) =>
+  Object.entries(render(props).files).filter(([name]) => name.endsWith('.sh'));
+
+/** A script without comments, indentation and blank lines. */
+const code = (text: string) =>
+  text
+    .replace(/^ *#.*$/gm, '')
+    .replace(/ +# .*$/gm, '')
+    .replace(/^\s+/gm, '');
+
+const ALL = Object.entries(FILES as Record<string, string>);
+
+it('no script or conf template has a line of more than 100 columns', () => {
+  const long = ALL.filter(([name]) => /\.(sh|conf|lua)$/.test(name)).flatMap(([name, text]) =>
+    text.split('\n').flatMap((line, index) => (line.length > 100 ? [`${name}:${index + 1}`] : [])),
+  );
+  expect(long).toEqual([]);
+});
+
+it('each script begins with who calls it and what it changes', () => {
+  for (const [name, text] of ALL.filter(([name]) => name.endsWith('.sh')))
+    expect(`${name}\n${text}`).toMatch(
+      /^.*\n(#.*\n)?# (Called|Sourced) by: .*\n(# Usage: .*\n)?# Changes: /,
+    );
+});
+
+it('the default release has at most 18,000 characters of shell code', () => {
+  const size = scriptsOf().reduce((sum, [, text]) => sum + code(text).length, 0);
+  expect(size).toBeLessThanOrEqual(18_000);
+});
+
+it.each<[string, RedisProps]>([
+  ['tls.sh', { tls: Tls.fromSecret('redis-tls') }],
+  ['valkey.sh', { engine: Engine.valkey('9.1') }],
+  ['snapshots.sh', { redisConfig: { appendonly: false, save: '60 1' } }],
+])('only a release that needs %s carries it', (file, props) => {
+  const usual = new Set(scriptsOf().map(([name]) => name));
+  expect(scriptsOf(props).flatMap(([name]) => (usual.has(name) ? [] : [name]))).toEqual([file]);
+});
+
+it.each([1, 3])('a release of %i has every script that its pods refer to', (members) => {
+  const { files, pod } = render({ members, engine: Engine.valkey('9.1') });
+  const texts = Object.entries(files).map(([name, text]) =>
+    name === 'README' ? text : code(text),
+  );
+  const used = [...`${texts}${JSON.stringify(pod)}`.matchAll(/\/etc\/redis\/([\w-]+\.\w+)/g)];
+  expect(Object.keys(files)).toEqual(expect.arrayContaining(used.map(([, name]) => name)));
+});
+
+describe('timing.sh', () => {
+  it.each(['4s', '30s'])('meets its own requirements with a downAfter of %s', (downAfter) => {
+    const { files, pod } = render({ failover: { downAfter } });
+    const values: Record<string, number> = { GRACE_SECONDS: pod.terminationGracePeriodSeconds };
+    const evaluate = (expression: string) =>
+      new Function(...Object.keys(values), `return ${expression}`)(...Object.values(values));
+    const assignments = `${files['release.env']}${files['timing.sh']}`.matchAll(
+      /^(\w+_(?:MS|SECONDS))=\$?(.*)$/gm,
+    );
+    for (const [, name, value] of assignments) values[name] = evaluate(value);
+    expect(files.README).toContain(`up to ${values.PROMOTION_SECONDS} s for`);
+    const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];
+    expect(requirements.length).toBeGreaterThan(5);
+    expect(requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each]))).toEqual([]);
+  });
+
+  it('has every wait: no other script of the runtime contains a duration', () => {
+    const literal = /\b(sleep|timeout|retry|PAUSE|info-period) "?[1-9.0]|^\w+_(MS|SECONDS)=/m;
+    const others = ALL.filter(([name]) => /^runtime\/(?!timing).*\.sh$/.test(name));
+    const found = others.filter(([, text]) =>
+      literal.test(code(text).replace('shutdown-timeout 0', '')),
+    );
+    expect(found.map(([name]) => name)).toEqual([]);
+  });
+});

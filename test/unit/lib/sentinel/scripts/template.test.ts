@@ -1,0 +1,40 @@
+import { fillTemplate } from '../../../../../lib/sentinel/scripts/template';
+
+const template = `# One comment.
+port {{port}}
+replicaof @MASTER@ 6379
+
+# Only with replicas.
+backlog {{backlog}}
+
+save ""
+`;
+
+it('fills in values, and leaves what only the pod knows', () => {
+  expect(fillTemplate(template, { port: 6379, backlog: '1mb' })).toBe(
+    template.replace('{{port}}', '6379').replace('{{backlog}}', '1mb'),
+  );
+});
+
+it('leaves out lines without a value, and comments without a line', () => {
+  expect(fillTemplate(template, { port: 6379 })).toBe(
+    '# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave ""\n',
+  );
+  expect(fillTemplate(template, {})).toBe('# One comment.\nreplicaof @MASTER@ 6379\n\nsave ""\n');
+});
+
+it('leaves out directives that the server does not know', () => {
+  expect(
+    fillTemplate(template, { port: 6379, backlog: 1 }, { knows: (name) => name !== 'backlog' }),
+  ).not.toContain('replicas.');
+});
+
+it('puts the directives of the user in place of its own, and the others at the end', () => {
+  const added = [
+    { name: 'save', text: '3600 1' },
+    { name: 'slowlog-max-len', text: '5' },
+  ];
+  expect(fillTemplate(template, { port: 6379 }, { added })).toBe(
+    '# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave 3600 1\n\n# Added by the settings of this release.\nslowlog-max-len 5\n',
+  );
+});

@@ -1,0 +1,124 @@
+import fc from 'fast-check';
+import {
+  type Directive,
+  directiveKey,
+  line,
+  modern,
+  parseDirective,
+  parseLine,
+  splitArguments,
+} from '../../../../../lib/server/configuration/directives';
+import { refusal, refusalForm } from '../../../../support';
+
+describe('splitArguments', () => {
+  // What sdssplitargs of redis 7.0 makes of the same lines.
+  it.each([
+    ['  a   b ', ['a', 'b']],
+    ['', []],
+    ['""', ['']],
+    ["'a b' c", ['a b', 'c']],
+    ["'it\\'s'", ["it's"]],
+    ["'a\\nb'", ['a\\nb']],
+    ['"a\\nb\\x41\\q"', ['a\nbAq']],
+    ['a\\nb', ['a\\nb']],
+    ['pre"fix"', ['prefix']],
+    ['"\\x4"', ['x4']],
+    ['x"a b"', ['xa b']],
+    ["'\\\\\\''", ["\\\\'"]],
+  ])('%p are the arguments %p', (text, args) => {
+    expect(splitArguments(text)).toEqual(args);
+  });
+
+  it.each(['"a', "'a", '"a"b', "'a'b", '"a\\"', '"a""b"', "'\\\\'"])(
+    '%p are not valid arguments',
+    (text) => {
+      expect(splitArguments(text)).toBeUndefined();
+    },
+  );
+});
+
+describe('identity', () => {
+  it.each([
+    ['save 3600 1', 'save'],
+    ['client-output-buffer-limit pubsub 1 1 1', 'client-output-buffer-limit pubsub'],
+    ['client-output-buffer-limit SLAVE 1 1 1', 'client-output-buffer-limit replica'],
+    ['rename-command FLUSHALL ""', 'rename-command flushall'],
+  ])('%s sets %s', (given, expected) => {
+    expect(directiveKey(parseLine(given) as Directive)).toBe(expected);
+  });
+});
+
+describe('modern', () => {
+  it.each([
+    ['slaveof', 'replicaof'],
+    ['SlaveOf', 'replicaof'],
+    ['slave-priority', 'replica-priority'],
+    ['min-slaves-to-write', 'min-replicas-to-write'],
+    ['repl-ping-slave-period', 'repl-ping-replica-period'],
+    ['primaryauth', 'masterauth'],
+    ['primaryuser', 'masteruser'],
+    ['MaxMemory', 'maxmemory'],
+    ['hash-max-listpack-entries', 'hash-max-listpack-entries'],
+  ])('%s is %s', (name, expected) => {
+    expect(modern(name)).toBe(expected);
+  });
+});
+
+describe('parseDirective', () => {
+  it.each([
+    ['slowlog-max-len', '256', 'slowlog-max-len 256'],
+    ['notify-keyspace-events', '', 'notify-keyspace-events ""'],
+    ['notify-keyspace-events', '  ', 'notify-keyspace-events ""'],
+    [
+      'client-output-buffer-limit pubsub',
+      '64mb 16mb 60',
+      'client-output-buffer-limit pubsub 64mb 16mb 60',
+    ],
+    ['rename-command FLUSHALL', '""', 'rename-command FLUSHALL ""'],
+    ['rename-command FLUSHALL', '', 'rename-command FLUSHALL ""'],
+    ['rename-command FLUSHALL ""', '', 'rename-command FLUSHALL ""'],
+    ['loadmodule /modules/x.so', '', 'loadmodule /modules/x.so'],
+    ['proc-title-template', '"{title} {role}"', 'proc-title-template "{title} {role}"'],
+    [' slowlog-max-len ', ' 256 ', 'slowlog-max-len 256'],
+    ['search.workers', '2', 'search.workers 2'],
+  ])('%p: %p is the line %s', (key, value, expected) => {
+    expect(line(parseDirective('redisConfig', key, value).directive)).toBe(expected);
+  });
+
+  it.each([
+    ['a line break', 'save', '60 1\nport 1', /a line break or control character/],
+    ['a line break in the key', 'save\nport', '1', /a line break or control character/],
+    ['a carriage return', 'save', '60 1\r', /a line break or control character/],
+    ['a tab', 'save', '60\t1', /a line break or control character/],
+    ['a NUL', 'save', 'a\0b', /a line break or control character/],
+    [
+      'a placeholder',
+      'proc-title-template',
+      '@MASTER@',
+      /contains a placeholder that the scripts replace/,
+    ],
+    ['no name', '', 'x', /the key is not a valid directive name/],
+    ['a comment', '# save', 'x', /the key is not a valid directive name/],
+    ['a quoted name', '"save"', 'x', /the key is not a valid directive name/],
+    ['an open quote', 'save', '"60 1', /unbalanced quotes/],
+    ['an open quote in the key', 'rename-command "A', 'B', /unbalanced quotes/],
+    ['text after a quote', 'save', '"60"1', /unbalanced quotes/],
+  ])('fails for %s', (_, key, value, message) => {
+    const text = refusal(() => parseDirective('redisConfig', key, value));
+    expect(text).toMatch(message);
+    expect(text).toMatch(refusalForm);
+    expect(text.startsWith(`redisConfig['${key}']: `)).toBe(true);
+  });
+
+  it('never lets a value become a second line', () => {
+    fc.assert(
+      fc.property(fc.string(), (value) => {
+        try {
+          expect(line(parseDirective('redisConfig', 'x', value).directive)).not.toMatch(/[\r\n]/);
+        } catch (error) {
+          expect((error as Error).message).toMatch(/^redisConfig/);
+        }
+      }),
+    );
+  });
+});

@@ -1,0 +1,86 @@
+import { Engine, EngineFamily } from '../../../../../lib';
+import { refusal, refusalForm, render } from '../../../../support';
+
+const image = 'registry.example.com/redis:8';
+
+describe('Engine', () => {
+  it.each([
+    [Engine.redis('8.0'), 'docker.io/library/redis:8.0', 'redis-server', 'redis-cli'],
+    [
+      Engine.redis('7.2.4-alpine'),
+      'docker.io/library/redis:7.2.4-alpine',
+      'redis-server',
+      'redis-cli',
+    ],
+    [Engine.valkey('9.1'), 'docker.io/valkey/valkey:9.1', 'valkey-server', 'valkey-cli'],
+    [
+      Engine.fromImage({ image, family: EngineFamily.VALKEY, version: '8.1' }),
+      image,
+      'valkey-server',
+      'valkey-cli',
+    ],
+  ])('knows image and programs', (engine, expected, server, cli) => {
+    expect([engine.image, engine.server, engine.cli]).toEqual([expected, server, cli]);
+  });
+
+  it.each([
+    ['redis', '8.6', 'redis', '7.0', true],
+    ['redis', '7.0', 'redis', '8.6', false],
+    ['valkey', '9.1', 'redis', '7.2', true],
+    ['valkey', '9.1', 'redis', '7.4', false],
+    ['redis', '8.6', 'valkey', '9.0', false],
+    ['redis', '7.2', 'valkey', '8.1', true],
+    ['valkey', '8.1', 'valkey', '9.0', false],
+    ['redis', '9.9', 'redis', '8.10', true], // newer than all known versions
+  ])('%s %s reads the data of %s %s: %s', (family, version, otherFamily, otherVersion, reads) => {
+    const of = (family: string, version: string) =>
+      Engine.fromImage({ image, family: family as EngineFamily, version });
+    expect(of(family, version).canRead(of(otherFamily, otherVersion))).toBe(reads);
+  });
+
+  it('takes a digest, also beside a tag', () => {
+    const digest = `@sha256:${'0'.repeat(64)}`;
+    for (const name of [`redis${digest}`, `localhost:5000/team/redis:8.0${digest}`]) {
+      expect(
+        Engine.fromImage({ image: name, family: EngineFamily.REDIS, version: '8.0' }).image,
+      ).toBe(name);
+    }
+  });
+
+  it.each([
+    ['valkey', '8.6', "8.1, 9.0, .*use Engine.valkey\\('9.1.4'\\)"],
+    ['valkey', '7.4.2', "7.2, 8.0, .*use Engine.valkey\\('9.1.4'\\)"],
+    ['redis', '8.1-alpine', "8.0, 8.2, .*use Engine.redis\\('8.2.11'\\)"],
+  ] as const)('fails for %s %s, which was never released', (family, version, allowed) => {
+    const message = refusal(() => Engine[family](version));
+    expect(message).toMatch(
+      new RegExp(
+        `^engine.version: there is no ${family} \\d\\.\\d, so there is no image .*allowed: .*${allowed}$`,
+      ),
+    );
+    expect(message).toMatch(refusalForm);
+  });
+
+  it('warns of a version that is newer than all known ones, and may be one of the other family', () => {
+    const warn = jest.spyOn(console, 'warn').mockImplementation();
+    render({ engine: Engine.redis('9.1') });
+    render({ engine: Engine.redis('8.12') });
+    expect(warn.mock.calls).toEqual([
+      [
+        expect.stringMatching(
+          /^\[WARNING\] redis: redis 9\.1 is newer than redis 8\.\d+, the newest/,
+        ),
+      ],
+    ]);
+    warn.mockRestore();
+  });
+
+  it('pins an official image by its digest, and keeps the tag for people', () => {
+    const digest = `sha256:${'0'.repeat(64)}`;
+    expect(Engine.redis('8.0.2', digest)).toMatchObject({
+      image: `docker.io/library/redis:8.0.2@${digest}`,
+      version: '8.0.2',
+    });
+    expect(Engine.valkey('8.1.1', digest).image).toBe(`docker.io/valkey/valkey:8.1.1@${digest}`);
+  });
+});

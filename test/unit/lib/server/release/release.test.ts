@@ -1,0 +1,147 @@
+import { Duration } from 'cdk8s';
+import { Engine, EngineFamily, type FailoverProps } from '../../../../../lib';
+import type { FailoverSettings } from '../../../../../lib/server/release';
+import { Release } from '../../../../../lib/server/release';
+import { facts, render } from '../../../../support';
+
+describe('derived values', () => {
+  it('for the defaults', () => {
+    expect(facts()).toMatchObject({
+      name: 'redis',
+      members: 3,
+      masterName: 'redis',
+      failover: {
+        quorum: 2,
+        downAfterMilliseconds: 4000,
+        timeoutMilliseconds: 5000,
+        minReplicasToWrite: 1,
+        minReplicasMaxLagSeconds: 3,
+      },
+      redisPort: 6379,
+      sentinelPort: 26379,
+    });
+    expect(facts().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.2.11' });
+  });
+
+  it.each([
+    [1, 1, 0],
+    [3, 2, 1],
+    [5, 3, 2],
+    [7, 4, 3],
+    [9, 5, 4],
+  ])('for %d members: quorum %d, %d replicas to write', (members, quorum, minReplicasToWrite) => {
+    expect(facts({ members })).toMatchObject({ members, failover: { quorum, minReplicasToWrite } });
+  });
+
+  it.each([3, 5, 7, 9])(
+    'of %d members, a master and the replicas that it needs are always a majority',
+    (members) => {
+      const { minReplicasToWrite, quorum } = facts({ members }).failover;
+      expect(1 + minReplicasToWrite).toBe(quorum);
+    },
+  );
+
+  it.each([
+    [4999, 3],
+    [5000, 4],
+    [10_000, 9],
+  ])('for down-after %d: a lag of %d, always below it', (downAfterMilliseconds, lag) => {
+    expect(
+      facts({ failover: { downAfter: `${downAfterMilliseconds}ms` } }).failover
+        .minReplicasMaxLagSeconds,
+    ).toBe(lag);
+    expect(lag * 1000).toBeLessThan(downAfterMilliseconds);
+  });
+
+  it('failover-timeout follows a long down-after', () => {
+    expect(facts({ failover: { downAfter: '200s' } }).failover.timeoutMilliseconds).toBe(200_000);
+  });
+
+  it('names, from the name or else the id', () => {
+    expect(new Release('cache', undefined, {}).memberNames).toEqual([
+      'cache-0',
+      'cache-1',
+      'cache-2',
+    ]);
+    const named = new Release('Any Id', undefined, { name: 'sessions', members: 1 });
+    expect([
+      named.memberNames,
+      named.configMapName,
+      named.headlessServiceName,
+      named.metricsServiceName,
+    ]).toEqual([['sessions-0'], 'sessions-config', 'sessions-headless', 'sessions-metrics']);
+    expect(named.masterName).toBe('sessions');
+  });
+
+  it('labels: selectors never have the version', () => {
+    const release = facts({ engine: Engine.valkey('8.1'), labels: { team: 'shop' } });
+    expect(release.labels).toEqual({
+      ...release.selectorLabels,
+      'app.kubernetes.io/version': '8.1',
+      team: 'shop',
+    });
+    expect(facts({ engine: Engine.redis('7.0') }).selectorLabels).toEqual(release.selectorLabels);
+    expect(Object.keys(release.selectorLabels)).not.toContain('team');
+  });
+
+  it('metadata, without empty annotations', () => {
+    expect(facts().metadata('x').annotations).toBeUndefined();
+    expect(facts({ annotations: { note: 'a b' } }).metadata('x')).toMatchObject({
+      name: 'x',
+      annotations: { note: 'a b' },
+    });
+  });
+});
+
+describe('explicit values replace derived ones', () => {
+  it.each<[FailoverProps, Partial<FailoverSettings>]>([
+    [{ quorum: 2 }, { quorum: 2 }],
+    [{ downAfter: '4500ms' }, { downAfterMilliseconds: 4500 }],
+    [{ downAfter: Duration.seconds(7) }, { downAfterMilliseconds: 7000 }],
+    [{ timeout: '9s' }, { timeoutMilliseconds: 9000 }],
+    [{ minReplicasToWrite: 2 }, { minReplicasToWrite: 2 }],
+    [{ minReplicasMaxLag: '1s' }, { minReplicasMaxLagSeconds: 1 }],
+  ])('%j', (failover, resolved) => {
+    expect(facts({ failover }).failover).toMatchObject(resolved);
+  });
+});
+
+describe('allowMinorityWrites', () => {
+  it('gets the same defaults', () => {
+    expect(facts({ members: 5, failover: { allowMinorityWrites: true } })).toEqual(
+      facts({ members: 5 }),
+    );
+  });
+
+  it.each([0, 1, 4])('may ask for %d replicas of five members', (minReplicasToWrite) => {
+    expect(
+      facts({ members: 5, failover: { allowMinorityWrites: true, minReplicasToWrite } }).failover
+        .minReplicasToWrite,
+    ).toBe(minReplicasToWrite);
+  });
+});
+
+describe('images', () => {
+  it('of every container come from the mirror, also of waitForMaster in other pods', () => {
+    const rendered = render({ imageRegistry: 'mirror.example.com/hub' });
+    const containers = [...rendered.pod.containers, rendered.redis.connection.waitForMaster()];
+    expect(containers.map(({ image }) => image.replace(/:.*/, ''))).toEqual([
+      'mirror.example.com/hub/library/redis',
+      'mirror.example.com/hub/library/redis',
+      'mirror.example.com/hub/oliver006/redis_exporter',
+      'mirror.example.com/hub/library/redis',
+    ]);
+  });
+
+  it('of another registry, and of the user, stay unchanged', () => {
+    const engine = Engine.fromImage({
+      image: 'registry.example.com/redis:8.0',
+      family: EngineFamily.REDIS,
+      version: '8.2.11',
+    });
+    const sidecars = [{ name: 'helper', image: 'busybox:1.36' }];
+    const rendered = render({ imageRegistry: 'mirror.example.com', engine, pod: { sidecars } });
+    expect(rendered.container('redis').image).toBe('registry.example.com/redis:8.0');
+    expect(rendered.container('helper').image).toBe('busybox:1.36');
+  });
+});

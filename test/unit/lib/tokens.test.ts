@@ -1,0 +1,143 @@
+import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../../imports/props';
+import * as library from '../../../lib';
+import { type Json, refusal, render } from '../../support';
+
+// What the AWS CDK passes for `bucket.bucketName`. It replaces the text at deployment.
+// biome-ignore lint/suspicious/noTemplateCurlyInString: the format of a token
+const TOKEN = '${Token[TOKEN.25]}';
+
+const classes: Json = library;
+const evaluate = (code: string) =>
+  new Function(...Object.keys(library), `return ${code}`)(...Object.values(library));
+
+const VALID: Json = {
+  image: 'registry.example.com/redis:8.2.11',
+  version: '8.2.11',
+  cidr: '192.0.2.0/24',
+  schedule: '@daily',
+  namespaceLabels: { team: 'shop' },
+  rules: ['+get'],
+  family: library.EngineFamily.REDIS,
+};
+
+/** The required fields of a struct or parameters of a factory, with valid values. */
+function required(owner: string, fields: Record<string, string>): Json {
+  const valid = (name: string, type: string) => {
+    if (owner === 'valkey') return '9.1.4';
+    const example = EXAMPLES[`${owner}.${name}`] ?? EXAMPLES[type];
+    if (example) return evaluate(example);
+    return VALID[name] ?? (STRUCTS[type] ? required(type, STRUCTS[type]) : 'valid');
+  };
+  return Object.fromEntries(
+    Object.entries(fields)
+      .filter(([, type]) => type.endsWith('!'))
+      .map(([name, type]) => [name, valid(name, type.slice(0, -1))]),
+  );
+}
+
+/** Synth parses the values of other types, such as sizes and enums. */
+const COPIED = /^(string|Secret|Claim|Cron)\b/;
+
+type Case = [path: string, type: string, make: () => Json];
+
+/** For each string within a type, a value that has the token there. */
+function cases(path: string, written: string): Case[] {
+  const type = written.replace('!', '');
+  const wrap = (inner: Case[], around: (value: Json) => Json) =>
+    inner.map(([at, leaf, make]): Case => [at, leaf, () => around(make())]);
+  const inFields = (at: string, owner: string, fields: Record<string, string>) =>
+    Object.entries(fields).flatMap(([name, field]) =>
+      wrap(cases(name === 'props' ? at : `${at}.${name}`, field), (value) => ({
+        ...required(at.endsWith('valkey()') ? 'valkey' : owner, fields),
+        [name]: value,
+      })),
+    );
+  const key = { redisConfig: 'loglevel', sentinelConfig: 'loglevel' }[path.slice(1)] ?? 'team';
+  if (type.endsWith('[]')) return wrap(cases(path, type.slice(0, -2)), (value) => [value]);
+  if (type.endsWith('{}')) return wrap(cases(path, type.slice(0, -2)), (v) => ({ [key]: v }));
+  if (STRUCTS[type]) return inFields(path, type, STRUCTS[type]);
+  if (CLASSES[type]) {
+    return Object.entries(CLASSES[type]).flatMap(([factory, parameters]) =>
+      wrap(inFields(`${path}.${factory}()`, type, parameters), (values) =>
+        classes[type][factory](...Object.keys(parameters).map((name) => values[name])),
+      ),
+    );
+  }
+  const isText = COPIED.test(type) || ['Size', 'Duration', 'Cpu'].includes(type) || type in ENUMS;
+  return isText ? [[path.slice(1), type, () => TOKEN]] : [];
+}
+
+/** What some props need in order to have an effect. */
+const CONTEXT: [RegExp, Json][] = [
+  [/^services\./, { proxy: {} }],
+  [
+    /^services\.(\w+)\.(loadBalancer|external)/,
+    (name: string) => ({ services: { [name]: { type: 'LoadBalancer' } } }),
+  ],
+  [/\.s3\(\)/, { pod: { serviceAccountName: 'redis' } }],
+  [/^metrics\.readableKeys/, { auth: library.Auth.acl() }],
+  [/^migration\.from\.sentinel/, { masterName: 'mymaster' }],
+  [/^copy\.caSecret/, { copy: { from: library.ExternalRedis.server({ host: 'old', tls: true }) } }],
+];
+
+const isPlain = (value: Json) => value?.constructor === Object;
+const merge = (one: Json, other: Json): Json =>
+  isPlain(one) && isPlain(other)
+    ? Object.fromEntries(
+        Object.keys({ ...one, ...other }).map((key) => [key, merge(one[key], other[key])]),
+      )
+    : (other ?? one);
+
+const inContext = (path: string, props: Json) =>
+  CONTEXT.reduce((merged, [pattern, context]) => {
+    const match = pattern.exec(path);
+    if (!match) return merged;
+    return merge(merged, typeof context === 'function' ? context(match[1]) : context);
+  }, props);
+
+/** The props that synth has to read: to derive names or settings, or to hash a ConfigMap. */
+const NEEDED = new RegExp(
+  [
+    '^(name|masterName|redisConfig|sentinelConfig|metrics.image|metrics.readableKeys)$',
+    '^services.master.name$',
+    '^engine.*version$',
+    'users.(name|keys|readableKeys|channels|access.*)$',
+    '^(migration|standby).*(username|masterName)$',
+  ].join('|'),
+);
+
+beforeAll(() => void jest.spyOn(console, 'warn').mockImplementation());
+
+const all = cases('', 'RedisProps').filter(([path]) => !path.startsWith('standby.from.sentinel'));
+
+test.each(all)('a token in %s', (path, type, make) => {
+  const synth = () => render(inContext(path, make()), 'redis', 'shop').objects;
+  if (NEEDED.test(path) || !COPIED.test(type)) {
+    expect(refusal(synth)).toMatch(/AWS CDK token/);
+    return;
+  }
+  const objects = synth();
+  expect(JSON.stringify(objects)).toContain(TOKEN);
+  for (const { metadata, immutable, data } of objects)
+    expect(JSON.stringify([metadata.name, immutable && data])).not.toContain('Token[');
+});
+
+test('a token as the namespace gets into the addresses, and into no ConfigMap', () => {
+  const { redis, objects } = render({ proxy: {} }, 'redis', TOKEN);
+  expect(redis.connection.address).toBe(`redis.${TOKEN}.svc`);
+  expect(JSON.stringify(objects.map(({ data }) => data))).not.toContain('Token[');
+});
+
+test('a mirror applies to an image of Docker Hub whose digest is a token', () => {
+  const engine = library.Engine.redis('8.2.11', TOKEN);
+  expect(render({ engine, imageRegistry: TOKEN }).container('redis').image).toBe(
+    `${TOKEN}/library/redis:8.2.11@${TOKEN}`,
+  );
+});
+
+test.each<[string, Json]>([
+  ['a number', { members: -1.888154589708815e289 }],
+  ['the key of a map', { labels: { [`${TOKEN}/team`]: 'shop' } }],
+])('a token as %s is refused', (_, props) => {
+  expect(refusal(() => render(props))).toMatch(/AWS CDK token/);
+});
