@@ -2,6 +2,9 @@
 export {
   checkType,
   closestMatch,
+  DESCRIPTOR_ANNOTATION,
+  DESCRIPTOR_VERSION,
+  type Descriptor,
   namespaceName,
   type Refusal,
   refusalOf,
@@ -18,4 +21,5 @@ export {
   newestVersion,
   RELEASE_LABEL,
   RESERVED_VOLUMES,
+  TOPOLOGY_LABEL,
 } from './server';

@@ -7,7 +7,15 @@ import {
   resolveRestore,
   resolveVerification,
 } from '../backup';
-import { checkFiles, checkNamespaces, checkType, ifEnabled, type StringMap } from '../core';
+import {
+  checkFiles,
+  checkNamespaces,
+  checkType,
+  DESCRIPTOR_VERSION,
+  type Descriptor,
+  ifEnabled,
+  type StringMap,
+} from '../core';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -180,9 +188,19 @@ export function resolveProps(
   checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
   checkContainerMounts(parts, props.pod);
 
+  const descriptor: Descriptor = {
+    version: DESCRIPTOR_VERSION,
+    topology: 'sentinel',
+    group: { name: release.name, members: release.members },
+    engine: { family: release.engine.family, version: release.engine.version },
+    auth: credentials.secret ? 'password' : credentials.itself ? 'users' : 'none',
+    tls: encryption.enabled,
+    source: release.follows,
+  };
+
   return {
     release,
-    members: { pod, storage, resources, placement, encryption, parts },
+    members: { descriptor, pod, storage, resources, placement, encryption, parts },
     security,
     network,
     services,

@@ -1,4 +1,4 @@
-import { envFromField, type k8s, type PodPart } from '../../core';
+import { type Descriptor, envFromField, type k8s, type PodPart } from '../../core';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
 import type { PlacementSettings } from './placement';
@@ -36,6 +36,7 @@ export function identityEnv({ memberNames }: Release): k8s.EnvVar[] {
 
 /** The settings of the member pods. */
 export interface MemberSettings {
+  readonly descriptor: Descriptor;
   readonly storage: StorageSettings;
   readonly placement: PlacementSettings;
   readonly resources: ResourceSettings;

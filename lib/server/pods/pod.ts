@@ -1,4 +1,5 @@
 import {
+  DESCRIPTOR_ANNOTATION,
   type k8s,
   objectName,
   parseDuration,
@@ -47,6 +48,7 @@ export function resolvePod(release: Release, props: RedisPodProps = {}): PodSett
     labels: userLabels('pod.labels', props.labels ?? {}, release.versionedLabels),
     annotations: userAnnotations('pod.annotations', props.annotations ?? {}, [
       DEFAULT_CONTAINER_ANNOTATION,
+      DESCRIPTOR_ANNOTATION,
     ]),
     imagePullPolicy: props.imagePullPolicy,
     imagePullSecrets: (props.imagePullSecrets ?? []).map((name, index) =>

@@ -1,5 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s } from '../../core';
+import { DESCRIPTOR_ANNOTATION, k8s } from '../../core';
 import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
 import { type MemberSettings, redisContainer, sentinelContainer } from './containers';
 import { podSpec } from './pod';
@@ -37,6 +37,7 @@ export function statefulSet(
             ...release.annotations,
             ...members.pod.annotations,
             [DEFAULT_CONTAINER_ANNOTATION]: 'redis',
+            [DESCRIPTOR_ANNOTATION]: JSON.stringify(members.descriptor),
           },
         },
         spec: memberPod(release, members, configMapName),
