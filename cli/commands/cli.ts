@@ -6,7 +6,7 @@ import { findRelease, type InstalledRelease } from '../release/discovery';
 /** Prints the master's 1-based position among the members, if the Sentinels agree on one. */
 const ASK_FOR_MASTER = `
 . /etc/redis/library.sh
-has_master() { master=$(agreed_master) && [ -n "$master" ]; }
+has_master() { master=$(current_master) && [ -n "$master" ]; }
 if retry 3 has_master; then list_members | grep -nxF "$master" | cut -d : -f 1; fi`;
 
 const CLIENT = ['sh', '/etc/redis/cli.sh'];

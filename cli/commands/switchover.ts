@@ -18,7 +18,7 @@ const MEASURE = `
 clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 is_writable() { [ "$(redis "$1" PERSIST cdk8s-redis-ha:no-such-key)" = 0 ]; }
 in_time() { [ $(($(clock) - begin)) -lt 9000 ]; }
-old=$(agreed_master) begin=$(clock)
+old=$(current_master) begin=$(clock)
 is_writable "$old" || die 'the master rejects writes'
 last=$(clock)
 echo measuring

@@ -41,7 +41,7 @@ offset_of() {
 
 # Prints the replica with the most writes, which spares the master a fork, or else the master.
 choose_source() {
-  in_parallel "$MEMBERS" offset_of "$(agreed_master)" | sort -nr | awk 'NR == 1 { print $2 }' |
+  in_parallel "$MEMBERS" offset_of "$(current_master)" | sort -nr | awk 'NR == 1 { print $2 }' |
     grep . || running_master
 }
 

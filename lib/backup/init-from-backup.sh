@@ -37,7 +37,7 @@ reason_to_wait() {
 wait_for_turn() {
   local master reason logged=''
   while true; do
-    master=$(agreed_master)
+    master=$(current_master)
     [ "${master:-$SELF}" = "$SELF" ] || return 1
     reason=$(reason_to_wait "$master")
     [ -n "$reason" ] || return 0

@@ -22,7 +22,7 @@ give_up() {
 # Prints the member that the Sentinels agree on. Fails unless it responds as master.
 running_master() {
   local master
-  master=$(agreed_master)
+  master=$(current_master)
   [ -n "$master" ] && is_master "$(redis_info "$master")" && echo "$master"
 }
 

@@ -1,12 +1,12 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { k8s, objectName, refuse, type StringMap, textFile, UNCHANGED_BY_FLUX } from '../core';
 import { type JobReach, jobNetworkPolicy, type NetworkSettings } from '../network';
-import { LIBRARY_FILES } from '../sentinel/scripts';
 import type { Release } from '../server';
 import {
   CONFIG_MOUNT,
   containerSecurityContext,
   identityEnv,
+  LIBRARY_FILES,
   PASSWORD_MOUNT,
   type PlacementSettings,
   type PodSettings,

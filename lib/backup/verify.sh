@@ -101,7 +101,7 @@ main() {
   local master
   prepare_job
   retry "$WAIT_SECONDS" has_master
-  master=$(agreed_master)
+  master=$(current_master)
   check_sentinels "${master:=none}"
   check_replication "$master"
   check_services "$master"

@@ -37,6 +37,7 @@ import {
   checkMounts,
   checkPolicy,
   givenSizes,
+  isDurable,
   type MemberSettings,
   moduleFiles,
   Release,
@@ -53,7 +54,7 @@ import {
 import { checkCanEnd, checkNotItself, resolveFollow } from './external-source';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
-import { isDurable, memberFiles } from './scripts';
+import { memberFiles } from './scripts';
 
 /** A release's validated settings. Building objects from them raises no further errors. */
 export interface ResolvedProps {

@@ -43,7 +43,7 @@ const AT_ONCE = ['rest', 'rollout', 'hangs', 'all', 'all-forced'];
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
   const git = (...words: string[]) =>
-    execFileSync('git', [...words, '--', 'lib/sentinel/scripts'], {
+    execFileSync('git', [...words, '--', 'lib/server/scripts', 'lib/sentinel/scripts'], {
       cwd: ROOT,
       encoding: 'utf8',
     }).trim();

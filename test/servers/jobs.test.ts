@@ -157,7 +157,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
 
   /** Empties the release, as docs/how-to/copy-data.md says it. */
   async function empty(): Promise<void> {
-    const command = '. /etc/redis/library.sh; redis "$(agreed_master)" FLUSHALL';
+    const command = '. /etc/redis/library.sh; redis "$(current_master)" FLUSHALL';
     expect((await release.pod(1).container('redis').exec(['sh', '-c', command])).output).toBe(
       'OK\n',
     );

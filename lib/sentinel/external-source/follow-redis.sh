@@ -5,7 +5,7 @@
 . /etc/redis/source.sh
 
 has_taken_over() {
-  is_monitored || [ -n "$(agreed_master)" ]
+  is_monitored || [ -n "$(current_master)" ]
 }
 
 # A standby must also run while the source is down: that is when it is needed.

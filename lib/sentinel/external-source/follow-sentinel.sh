@@ -14,7 +14,7 @@ member_master() {
   elif follows_member "$info"; then
     field "$info" master_host
   else
-    agreed_master | grep .
+    current_master | grep .
   fi
 }
 

@@ -29,7 +29,7 @@ is_source_up() {
 }
 
 is_the_master() {
-  [ "$(agreed_master)" = "$SELF" ] && is_master "$(redis_info "$LOCALHOST")"
+  [ "$(current_master)" = "$SELF" ] && is_master "$(redis_info "$LOCALHOST")"
 }
 
 # Sets "info".

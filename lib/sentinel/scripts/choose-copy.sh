@@ -8,7 +8,7 @@ is_promoted() {
   is_master "$(local_info)"
 }
 
-master=$(agreed_master)
+master=$(current_master)
 if [ -z "$master" ] || ! is_master_down; then
   die 'nothing changed: no agreement that the master is down'
 fi

@@ -1,1 +1,1 @@
-export { isDurable, LIBRARY_FILES, memberFiles, type RuntimeSettings } from './files';
+export { memberFiles } from './files';

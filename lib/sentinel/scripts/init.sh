@@ -74,7 +74,7 @@ main() {
   remember_last_write
   while true; do
     previous=$master
-    master=$(agreed_master)
+    master=$(current_master)
     [ "$master" = "$previous" ] || named_at=$(now)
     reason=$(reason_to_wait "$master" $(($(now) - named_at)))
     [ -n "$reason" ] || break

@@ -23,7 +23,7 @@ remembered_master() {
 initial_master() {
   local master
   master=$(remembered_master)
-  master=${master:-${INITIAL_MASTER:-$(agreed_master)}}
+  master=${master:-${INITIAL_MASTER:-$(current_master)}}
   echo "${master:-${MEMBERS%% *}}"
 }
 
@@ -35,7 +35,8 @@ sentinel_id() {
 # print_config MASTER
 print_config() {
   local member
-  print_template "$1" /etc/redis/sentinel.conf
+  print_template "$1" /etc/redis/sentinel.conf |
+    sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
   print_users sentinel
   if [ -n "${REDISCLI_AUTH:-}" ]; then
     print_setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"

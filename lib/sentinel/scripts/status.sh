@@ -41,7 +41,7 @@ mark_stale() {
 # Reads the lines newest first, and skips those that are clearly older than the first candidate.
 # A candidate runs and has keys. It may call itself master, if a failover was aborted halfway.
 print_advice() {
-  awk -v master="$(pod_of "$(agreed_master)")" -v tie="$TIE_SECONDS" '
+  awk -v master="$(pod_of "$(current_master)")" -v tie="$TIE_SECONDS" '
     BEGIN { if (!master) stop = "Too few Sentinels agree" }
     $2 == "loading" || $2 == "master" && $1 == master { stop = $1 " is " $2 }
     copies && $6 && $6 < newest - tie { next }

@@ -117,7 +117,7 @@ function checkHeartbeat(directives: Directive[]): void {
   const [timeout, period] = ['repl-timeout', 'repl-ping-replica-period'].map((name) => {
     const given = argumentsOf(directives, name)[0]?.[0];
     const preset = new RegExp(`^${name} (\\d+)$`, 'm').exec(
-      textFile('sentinel/scripts', 'redis.conf'),
+      textFile('server/scripts', 'redis.conf'),
     )?.[1];
     return { name, given, seconds: Number(given ?? preset) };
   });

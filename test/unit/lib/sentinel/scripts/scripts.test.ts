@@ -69,7 +69,7 @@ describe('timing.sh', () => {
 
   it('has every wait: no other script of the runtime contains a duration', () => {
     const literal = /\b(sleep|timeout|retry|PAUSE|info-period) "?[1-9.0]|^\w+_(MS|SECONDS)=/m;
-    const others = ALL.filter(([name]) => /^runtime\/(?!timing).*\.sh$/.test(name));
+    const others = ALL.filter(([name]) => /^\w+\/scripts\/(?!timing).*\.sh$/.test(name));
     const found = others.filter(([, text]) =>
       literal.test(code(text).replace('shutdown-timeout 0', '')),
     );

@@ -1,4 +1,4 @@
-import { type Directive, directiveKey, line, parseLine } from '../../server';
+import { type Directive, directiveKey, line, parseLine } from '../configuration';
 
 /** Template values by name. A line with an undefined value is omitted. */
 export interface TemplateValues {

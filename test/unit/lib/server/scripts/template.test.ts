@@ -1,4 +1,4 @@
-import { fillTemplate } from '../../../../../lib/sentinel/scripts/template';
+import { fillTemplate } from '../../../../../lib/server/scripts/template';
 
 const template = `# One comment.
 port {{port}}

@@ -1,4 +1,4 @@
-# Sourced by: startup.sh, reconcile.sh and report-disk.sh.
+# Sourced by: startup.sh, and the scripts that watch the disk.
 # Changes:    nothing by itself. This is what the scripts know about the disk with appendonly off,
 #             when Redis loads dump.rdb if there is one.
 

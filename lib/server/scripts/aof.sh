@@ -1,4 +1,4 @@
-# Sourced by: startup.sh, reconcile.sh and report-disk.sh.
+# Sourced by: startup.sh, and the scripts that watch the disk.
 # Changes:    nothing by itself. This is what the scripts know about the append-only file (AOF).
 # With appendonly on, Redis ignores dump.rdb at startup. No script of this ConfigMap deletes one.
 

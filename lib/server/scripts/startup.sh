@@ -1,4 +1,4 @@
-# Sourced by: init.sh and sentinel.sh.
+# Sourced by: the scripts that start a server, such as init.sh.
 # Changes:    nothing by itself. These are the steps of starting a server.
 . /etc/redis/library.sh
 . "/etc/redis/$PERSISTENCE.sh"
@@ -15,7 +15,7 @@ prepare_container() {
   lock_directory "$1"
 }
 
-# A mounted Secret changes under a running pod. Redis and Sentinel keep the pod's first passwords.
+# A mounted Secret changes under a running pod. The servers keep the pod's first passwords.
 copy_passwords() {
   if [ -d "$SECRET" ] && [ ! -d "$PASSWORDS" ]; then
     is_password "$SECRET/default" || die 'the password in the Secret is empty'
@@ -26,8 +26,8 @@ copy_passwords() {
   fi
 }
 
-# After a forced deletion the old pod may still use the volume. This takes REDIS_LOCK, or its twin
-# for Sentinel. The kernel frees the lock however the container ends.
+# After a forced deletion the old pod may still use the volume. In /data this takes REDIS_LOCK.
+# The kernel frees the lock however the container ends.
 lock_directory() {
   mkdir -p "$1"
   touch "$1/lock" || die "user $(id -u) can't write to the volume"
@@ -40,13 +40,13 @@ lock_directory() {
 }
 
 clean_up_after_last_run() {
-  # Safety: after a crash, Sentinel could promote us on what it read from the previous process.
+  # Safety: after a crash, we could be promoted on what was read from the previous process.
   [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
   rm -f "$REDIS_CONF" "$STOPPING"
   rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
 }
 
-# A repair changes the mtime of the data file, and old data would look new to status.sh. LAST_WRITE
+# A repair changes the mtime of the data file, and old data would look new. LAST_WRITE
 # keeps the original mtime (0 on a new disk) until the disk has current data again.
 remember_last_write() {
   touch -d "@$(last_write)" "$LAST_WRITE"
@@ -56,11 +56,10 @@ remember_last_write() {
 print_template() {
   local master="$1"
   shift
-  sed -e "s/@SELF@/$SELF/" -e "s/@MASTER@/$master/" \
-    -e "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/" "$@"
+  sed -e "s/@SELF@/$SELF/" -e "s/@MASTER@/$master/" "$@"
 }
 
-# print_users redis|sentinel: a `user` directive for each line of users.acl. Every rule is quoted,
+# print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
 # so no key pattern can add a rule or a line.
 print_users() {
   grep "^$1 " /etc/redis/users.acl | while read -r _ user rules; do

@@ -1,0 +1,9 @@
+export {
+  isDurable,
+  LIBRARY_FILES,
+  type RuntimeSettings,
+  renderSharedEnv,
+  sharedScripts,
+} from './files';
+export { formatSize, listenDirectives, renderRedisConf } from './redis-conf';
+export { fillTemplate } from './template';

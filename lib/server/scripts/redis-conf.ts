@@ -1,0 +1,67 @@
+import { MEBIBYTE, textFile } from '../../core';
+import { clientMemory, type ServerSettings } from '../configuration';
+import type { Release } from '../release';
+import type { EncryptionSettings } from '../security';
+import { fillTemplate } from './template';
+
+/** How a master and its replicas depend on each other. */
+export interface ReplicationSettings {
+  /** The replicas that a master needs in order to take writes, or 0. */
+  readonly minReplicasToWrite: number;
+  /** How recently each of those must have answered. */
+  readonly minReplicasMaxLagSeconds: number;
+}
+
+/**
+ * Renders `redis.conf`.
+ *
+ * @param replication undefined if a master has no replicas
+ */
+export function renderRedisConf(
+  release: Release,
+  { appendOnly, memory, snapshots, rewrites, maxmemoryPolicy, redis }: ServerSettings,
+  encryption: EncryptionSettings,
+  replication: ReplicationSettings | undefined,
+): string {
+  const buffer = Math.max(memory.replicaBuffer, memory.backlog);
+  const minReplicas = replication?.minReplicasToWrite || undefined;
+  const values = {
+    listen: listenDirectives(release.redisPort, encryption),
+    maxmemory: formatSize(memory.maxmemory),
+    'maxmemory-policy': maxmemoryPolicy,
+    clients: formatSize(clientMemory(memory.maxmemory)),
+    shutdown: appendOnly ? 'nosave force' : 'force',
+    'rewrite-percentage': rewrites.percentage,
+    'rewrite-min-size': formatSize(rewrites.minSize),
+    'min-replicas-to-write': minReplicas,
+    'min-replicas-max-lag': minReplicas && replication?.minReplicasMaxLagSeconds,
+    backlog: replication && formatSize(memory.backlog),
+    'replica-buffer': replication && formatSize(buffer),
+    'delete-copies': appendOnly || snapshots ? undefined : 'yes',
+    'replica-buffer-soft': formatSize(Math.floor(buffer / 2 / MEBIBYTE) * MEBIBYTE),
+  };
+  return fillTemplate(textFile('server/scripts', 'redis.conf'), values, {
+    knows: (name) => release.engine._knows(name),
+    added: redis,
+  });
+}
+
+/** A server's listen directives. With TLS, the plaintext port is off and replication uses TLS. */
+export function listenDirectives(
+  port: number,
+  { enabled, clientAuthentication }: EncryptionSettings,
+): string {
+  if (!enabled) return `port ${port}`;
+  return `port 0
+tls-port ${port}
+tls-replication yes
+tls-cert-file /run/tls/tls.crt
+tls-key-file /run/tls/tls.key
+tls-ca-cert-file /run/tls/ca.crt
+tls-auth-clients ${clientAuthentication}`;
+}
+
+/** Formats a size for redis.conf, in `mb` (1024 x 1024 bytes) if exact, and otherwise in bytes. */
+export function formatSize(bytes: number): string {
+  return bytes % MEBIBYTE === 0 ? `${bytes / MEBIBYTE}mb` : String(bytes);
+}
