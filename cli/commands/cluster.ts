@@ -125,12 +125,6 @@ export async function liveChanges(
 function clusterOf(ask: (release: Facts, ...args: string[]) => string | undefined): Cluster {
   const command = ['--container=redis', '--', 'sh', '/etc/redis/cli.sh', 'INFO'];
   return {
-    isAppendOnly(release) {
-      const info = ask(release, 'exec', `${release.name}-0`, ...command) ?? '';
-      // A server also turns its AOF off while it loads data.
-      if (usedMemoryIn(info) === undefined || !info.includes('role:master')) return undefined;
-      return info.includes('aof_enabled:1');
-    },
     usedMemory(release) {
       const sizes = podNames(release.name, 0, release.members).flatMap(
         (pod) => usedMemoryIn(ask(release, 'exec', pod, ...command) ?? '') ?? [],

@@ -1,5 +1,6 @@
-// Plays the table of changes on releases with data, under writes, and holds each verdict of `diff`
-// against what happens. `npm run changes` plays all stories; otherwise a sample runs, on redis-8.2.
+// Runs the table of changes on releases with data, under writes, and compares each verdict of
+// `diff` with what happens. `npm run changes` runs all scenarios; otherwise a sample runs, on
+// redis-8.2.
 
 import { usedMemoryIn } from '../../cli/commands/cluster';
 import { changesOf, type Plan, TABLE } from '../../cli/operations/diff';
@@ -7,42 +8,48 @@ import type { RedisProps } from '../../lib';
 import { type Load, readBack } from '../load';
 import { now } from '../load/ledger';
 import { Authority } from './certificates';
-import { type Move, STORIES, type Stage, type Story, stopsAtFirstPod } from './change-stories';
+import {
+  SCENARIOS,
+  type Scenario,
+  type ScenarioChange,
+  type ScenarioContext,
+  stopsAtFirstPod,
+} from './change-scenarios';
 import { Controller } from './controller';
 import { type InstalledEngine, installedEngine } from './engines';
 import { SourceServers } from './follow-source';
 import { until } from './poll';
 import { LocalRelease } from './release';
 
-function engineOf(name: string): InstalledEngine {
+function requireEngine(name: string): InstalledEngine {
   const engine = installedEngine(name);
   if (engine === undefined) throw new Error(`TEST_ENGINES="${name}=/folder" is needed`);
   return engine;
 }
 
-class Play implements Stage {
+class ScenarioRun implements ScenarioContext {
   readonly release: LocalRelease;
   readonly controller: Controller;
-  /** Checked at the end of a story, so that a slow move does not hide data loss in a later one. */
+  /** Checked at the end, so that a slow change does not hide data loss in a later one. */
   readonly longPauses: string[] = [];
   private engine: InstalledEngine;
   private props: RedisProps = {};
   private source?: SourceServers;
   private readonly authorities = new Map<string, Authority>();
-  /** The writers of all moves so far: each move must keep the data of the earlier ones. */
+  /** The writers of all changes so far: each one must keep the data of the earlier ones. */
   private readonly loads: Load[] = [];
 
-  constructor(private readonly story: Story) {
-    this.engine = engineOf(story.engine);
+  constructor(private readonly scenario: Scenario) {
+    this.engine = requireEngine(scenario.engine);
     this.release = new LocalRelease({ engine: this.engine });
     this.controller = new Controller(this.release);
   }
 
   async start(): Promise<void> {
-    const { release, story } = this;
-    if (story.follows) this.source = new SourceServers(release, this.engine, true);
-    const props = this.propsAfter(story.props ?? {});
-    if (props.tls) this.certify('redis-tls', 'first');
+    const { release, scenario } = this;
+    if (scenario.hasSource) this.source = new SourceServers(release, this.engine, true);
+    const props = this.propsAfter(scenario.props ?? {});
+    if (props.tls) this.issueCertificate('redis-tls', 'first');
     // The tests of the restore Job cover how such a release gets its data.
     release.apply({ ...props, restore: undefined });
     this.updateClients();
@@ -57,32 +64,32 @@ class Play implements Stage {
     await this.release.close();
   }
 
-  async play(move: Move): Promise<void> {
+  async makeChange(change: ScenarioChange): Promise<void> {
     const { release, controller } = this;
     await this.write();
-    await move.prepare?.(this);
-    const props = this.propsAfter(move.to);
-    const engine = move.engine ? engineOf(move.engine) : this.engine;
-    const plan = await this.planOf(move, props, engine);
-    const rows = TABLE.filter(({ id }) => move.rows.includes(id));
+    await change.prepare?.(this);
+    const props = this.propsAfter(change.to);
+    const engine = change.engine ? requireEngine(change.engine) : this.engine;
+    const plan = await this.planChange(change, props, engine);
+    const rows = TABLE.filter(({ id }) => change.rows.includes(id));
     expect(rows.map(({ verdict }) => verdict)).toEqual(rows.map(() => plan.verdict));
     expect(plan.rows.map(({ row }) => row.id)).toEqual(
       expect.arrayContaining(rows.filter(({ when }) => when).map(({ id }) => id)),
     );
 
-    if (move.withoutSteps) {
+    if (change.withoutSteps) {
       release.apply(props, engine);
-      await move.withoutSteps(this);
-      if (plan.verdict === 'impossible' && move === this.story.moves.at(-1)) return;
-      await this.rollBack(move.rollbackNeedsNewVolume);
+      await change.withoutSteps(this);
+      if (plan.verdict === 'impossible' && change === this.scenario.changes.at(-1)) return;
+      await this.rollBack(change.rollbackNeedsNewVolume);
       await this.write();
     }
     const load = this.loads[this.loads.length - 1];
     const begin = now();
     for (const { id, actions } of plan.steps) {
-      if (id === 'restart-all') await (move.atFirstPod ?? stopsAtFirstPod)(this);
+      if (id === 'restart-all') await (change.atFirstPod ?? stopsAtFirstPod)(this);
       if (id === 'update-clients') this.updateClients();
-      await move.byHand?.[id]?.(this);
+      await change.manualSteps?.[id]?.(this);
       for (const action of actions)
         if (action.kind === 'apply') release.apply(props, engine);
         else await controller.perform(action);
@@ -92,7 +99,7 @@ class Play implements Stage {
     const reconnects = plan.steps.some(({ id }) => id === 'restart-all' || id === 'promote');
     if (reconnects) await this.write();
     await this.verify();
-    await move.check?.(this);
+    await change.check?.(this);
     const pauses = load.ledger.stalls(200).filter(({ from }) => from > begin);
     const milliseconds = Math.max(0, ...pauses.map((pause) => pause.milliseconds));
     const figures = pauses.map(
@@ -100,25 +107,29 @@ class Play implements Stage {
         `${Math.round(pause.milliseconds)} ms at ${new Date(pause.from).toISOString().slice(11, 19)}`,
     );
     process.stderr.write(
-      `figure: ${this.story.name}, ${move.rows}: ${load.ledger.acknowledged} writes, pauses: ${figures.join(', ')}\n`,
+      `figure: ${this.scenario.name}, ${change.rows}: ${load.ledger.acknowledged} writes, pauses: ${figures.join(', ')}\n`,
     );
-    if (!reconnects && release.members > 1 && milliseconds >= (move.pause ?? 3) * 1000) {
-      this.longPauses.push(`${move.rows}: ${Math.round(milliseconds)} ms`);
-      process.stderr.write(`${release.logs()}\n`); // the next move replaces these pods
+    if (!reconnects && release.members > 1 && milliseconds >= (change.pause ?? 3) * 1000) {
+      this.longPauses.push(`${change.rows}: ${Math.round(milliseconds)} ms`);
+      process.stderr.write(`${release.logs()}\n`); // the next change replaces these pods
     }
   }
 
-  private propsAfter(to: Move['to']): RedisProps {
+  private propsAfter(to: ScenarioChange['to']): RedisProps {
     return { ...this.props, ...(typeof to === 'function' ? to(this.release) : to) };
   }
 
-  private async planOf(move: Move, props: RedisProps, engine: InstalledEngine): Promise<Plan> {
+  private async planChange(
+    change: ScenarioChange,
+    props: RedisProps,
+    engine: InstalledEngine,
+  ): Promise<Plan> {
     const { release } = this;
     const before = release.manifests;
     release.apply(props, engine);
     const after = release.manifests;
     release.apply(this.props, this.engine);
-    const info = move.live ? await this.controller.redis('redis-0', 'INFO') : '';
+    const info = change.live ? await this.controller.redis('redis-0', 'INFO') : '';
     const cluster = { usedMemory: () => usedMemoryIn(info), hasSecret: () => undefined };
     return changesOf(before, after, cluster).plans[0];
   }
@@ -194,7 +205,7 @@ class Play implements Stage {
     return this.release.ask(await this.release.settled(), (redis) => redis.call(name, ...words));
   };
 
-  certify(secret: string, ca: string): void {
+  issueCertificate(secret: string, ca: string): void {
     this.release.secrets[secret] = {
       ...this.authority(ca).sign({ name: 'redis.shop.svc', serial: 1 }),
     };
@@ -212,28 +223,28 @@ class Play implements Stage {
   }
 }
 
-const stories = STORIES.filter(({ sample }) => sample || process.env.CHANGES === 'all');
+const scenarios = SCENARIOS.filter(({ sample }) => sample || process.env.CHANGES === 'all');
 
-test.each(stories)(
+test.each(scenarios)(
   '$name',
-  async (story) => {
-    const play = new Play(story);
+  async (scenario) => {
+    const run = new ScenarioRun(scenario);
     let current = 'the start';
     try {
-      await play.start();
-      for (const move of story.moves) {
-        current = `move ${story.moves.indexOf(move) + 1}, ${move.rows}`;
-        await play.play(move);
+      await run.start();
+      for (const change of scenario.changes) {
+        current = `change ${scenario.changes.indexOf(change) + 1}, ${change.rows}`;
+        await run.makeChange(change);
       }
     } catch (error) {
       process.stderr.write(
-        `${story.name} failed at ${current}: ${error}\n${play.release.logs()}\n`,
+        `${scenario.name} failed at ${current}: ${error}\n${run.release.logs()}\n`,
       );
       throw error;
     } finally {
-      await play.close();
+      await run.close();
     }
-    expect(play.longPauses).toEqual([]);
+    expect(run.longPauses).toEqual([]);
   },
   600_000,
 );

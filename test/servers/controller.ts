@@ -1,9 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Action } from '../../cli/operations/diff';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 
-const ordinalOf = (name: string) => Number(/\d+$/.exec(name)?.[0]);
+const parseOrdinal = (name: string) => Number(/\d+$/.exec(name)?.[0]);
 
 /** The StatefulSet controller, and kubectl, for a release on this machine. */
 export class Controller {
@@ -71,22 +70,14 @@ export class Controller {
         return this.scale(action.replicas);
       case 'delete':
         for (const claim of action.objects.filter((each) => each.startsWith('pvc/')))
-          await release.loseVolume(ordinalOf(claim));
+          await release.loseVolume(parseOrdinal(claim));
         return;
       case 'switchover':
-        return this.switchover(ordinalOf(action.to));
+        return this.switchover(parseOrdinal(action.to));
       case 'exec':
         return void (await this.exec(action.pod, ...action.command));
       case 'redis':
-        return expect(await this.redis(action.pod, ...action.command)).toMatch(/^(OK|Background)/);
-      case 'await-rewrite':
-        while (/aof_rewrite_(in_progress|scheduled):1/.test(await this.redis(action.pod, 'INFO')))
-          await sleep(200);
-        return;
-      case 'await-snapshot':
-        while ((await this.redis(action.pod, 'INFO')).includes('rdb_bgsave_in_progress:1'))
-          await sleep(200);
-        return;
+        return expect(await this.redis(action.pod, ...action.command)).toMatch(/^OK/);
       case 'secret': {
         const { key, sameAs } = action;
         if (key.key === undefined) throw new Error(`the keys of ${key.secret} are not known`);
@@ -112,9 +103,9 @@ export class Controller {
     expect(await this.release.settled()).toBe(next);
   }
 
-  private async exec(pod: string, ...command: string[]): Promise<string> {
+  async exec(pod: string, ...command: string[]): Promise<string> {
     const { code, output } = await this.release
-      .pod(ordinalOf(pod))
+      .pod(parseOrdinal(pod))
       .container('redis')
       .exec(command);
     if (code !== 0) throw new Error(`${command.join(' ')} in ${pod} ended with ${code}: ${output}`);

@@ -1,6 +1,4 @@
 import { CommandError } from '../../command';
-import { KubectlError } from '../../kube/kubectl';
-import { waitFor } from '../../wait';
 import type { Action, Step } from '../diff';
 import { awaitWhole, hasMaster, makeMaster } from './members';
 import { stateOf } from './rollout';
@@ -9,9 +7,6 @@ import { type Context, EXEC, type Task } from './task';
 const TITLES: { readonly [id in Step['id']]?: string } = {
   'take-over': 'Taking over from the source',
   promote: 'Promoting the standby',
-  'rewrite-aof': 'Rewriting the append-only files',
-  'save-snapshots': 'Saving snapshots',
-  'switch-persistence': 'Switching persistence',
   switchover: 'Moving the master to the first member',
   'lower-min-replicas': 'Lowering min-replicas-to-write',
   'scale-down': 'Removing the surplus pods',
@@ -76,30 +71,11 @@ async function perform(context: Context, action: Action): Promise<unknown> {
       await awaitWhole(context);
       return makeMaster(context, action.to);
     case 'exec':
-      return kubectl.exec(action.pod, action.command, { seconds }).catch((error) => {
-        const isMoved = action.command[0] === 'mv' && /No such file/.test(error.stderr);
-        if (!(error instanceof KubectlError && isMoved)) throw error;
-      });
+      return kubectl.exec(action.pod, action.command, { seconds });
     case 'redis': {
       const reply = (await redis(action.pod, ...action.command)).trim();
-      if (/^(OK|Background|ERR Background .* in progress)/.test(reply)) return;
+      if (reply === 'OK') return;
       throw new CommandError(`${action.pod} rejects ${action.command.join(' ')}: ${reply}`);
-    }
-    case 'await-rewrite': {
-      const info = await waitFor(seconds, async () => {
-        const text = await redis(action.pod, 'INFO', 'persistence');
-        return /aof_rewrite_in_progress:0/.test(text) && /_scheduled:0/.test(text) && text;
-      });
-      if (info && (action.mayFail || info.includes('aof_last_bgrewrite_status:ok'))) return;
-      throw new CommandError(`${action.pod} has not rewritten its append-only file; see its log`);
-    }
-    case 'await-snapshot': {
-      const info = await waitFor(seconds, async () => {
-        const text = await redis(action.pod, 'INFO', 'persistence');
-        return text.includes('rdb_bgsave_in_progress:0') && text;
-      });
-      if (info?.includes('rdb_last_bgsave_status:ok')) return;
-      throw new CommandError(`${action.pod} has not saved its snapshot; see its log`);
     }
     default:
       throw new Error(`${action.kind} has a task of its own`);

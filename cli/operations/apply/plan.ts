@@ -130,7 +130,6 @@ export async function planOf(
     if (SCALING.includes(step.id)) return mustScale;
     // Once the StatefulSet has the new template, it is too late to prepare for that.
     if (replacesPods || !isBeforeApply(step)) return true;
-    if (step.id === 'switch-persistence') return changes.pods.length === 0;
     return step.actions.every(({ kind }) => kind === 'delete');
   };
   const steps = (plan?.steps ?? []).filter(isDue);

@@ -13,11 +13,6 @@ export const differs = ({ before, after }: Change, setting: (release: Facts) => 
 export const replacesPods = ({ before, after }: Change) =>
   differences(before.statefulSet.spec?.template, after.statefulSet.spec?.template).length > 0;
 
-/** Whether the only member has an append-only file, which an interrupted apply may have changed. */
-export const hasAof = ({ before, cluster }: Change) =>
-  (before.members === 1 ? cluster?.isAppendOnly?.(before) : undefined) ??
-  before.persistence === 'aof';
-
 /**
  * Whether a replaced replica resumes from its snapshot without a full sync. It then never receives
  * the writes of an updated master that its old pod could not apply.
@@ -98,19 +93,18 @@ export function loosenedEncodings({ before, after }: Change): string[] {
   ];
 }
 
-/** Commands that are commonly renamed, and that a server never writes to its append-only file. */
+/** Commands that are commonly disabled, and that a server neither logs nor replicates. */
 const NEVER_LOGGED = /^(keys|scan|debug|monitor|shutdown|save|bgsave|bgrewriteaof|module|acl)$/;
 
-/** The commands that the append-only file may hold under a name that the new server lacks. */
-export function renamedCommands(change: Change): string[] {
+/** The write commands that some members would accept, and that others could not replay. */
+export function toggledCommands(change: Change): string[] {
   const [old, next] = [change.before, change.after].map((each) =>
-    each.directives('rename-command'),
+    each
+      .directives('rename-command')
+      .map((line) => /\w*/.exec(line.replace(/^["']/, ''))?.[0].toLowerCase() ?? ''),
   );
-  const changed = [
-    ...next.filter((line) => !old.includes(line)),
-    // A disabled command cannot be in the AOF, but an old replica skips it.
-    ...old.filter((line) => !next.includes(line) && (resumes(change) || !/ (""|'')$/.test(line))),
-  ];
-  const names = changed.map((line) => line.split(' ')[0].replaceAll(/["']/g, '').toLowerCase());
-  return [...new Set(names)].filter((name) => !NEVER_LOGGED.test(name));
+  const disabled = next.filter((name) => !old.includes(name));
+  // No file holds a command that was disabled, but an old replica skips it.
+  const enabled = old.filter((name) => !next.includes(name) && resumes(change));
+  return [...disabled, ...enabled].filter((name) => !NEVER_LOGGED.test(name));
 }

@@ -19,8 +19,6 @@ export interface SecretKey {
 export interface Cluster {
   /** The bytes that count toward `maxmemory`. */
   usedMemory(release: Facts): number | undefined;
-  /** Whether the first member writes an append-only file right now. */
-  isAppendOnly?(release: Facts): boolean | undefined;
   hasSecret(release: Facts, key: SecretKey): boolean | undefined;
 }
 

@@ -1,11 +1,4 @@
-import {
-  changedJobs,
-  hasAof,
-  missingSecrets,
-  movedPasswords,
-  reclassedServices,
-  resumes,
-} from './findings';
+import { changedJobs, missingSecrets, movedPasswords, reclassedServices } from './findings';
 import { podNames, referenceOf, replicasOf } from './manifest';
 import type { Change, SecretKey } from './rendered-release';
 
@@ -21,10 +14,6 @@ export type Action =
   | { readonly kind: 'switchover'; readonly to: string }
   | { readonly kind: 'exec'; readonly pod: string; readonly command: readonly string[] }
   | { readonly kind: 'redis'; readonly pod: string; readonly command: readonly string[] }
-  /** Waits until `INFO persistence` shows no rewrite of the append-only file. */
-  | { readonly kind: 'await-rewrite'; readonly pod: string; readonly mayFail?: boolean }
-  /** Waits until `INFO persistence` shows that no snapshot is being saved. */
-  | { readonly kind: 'await-snapshot'; readonly pod: string }
   /** The key must exist, with the value of `sameAs` if that is given. */
   | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
 
@@ -37,6 +26,7 @@ export interface Step {
 
 interface StepType {
   readonly text: string;
+  readonly isNeeded?: (change: Change) => boolean;
   /** A step with nothing to do for a change is left out. */
   readonly actions?: (change: Change) => Action[];
 }
@@ -48,24 +38,6 @@ const claimOf = ({ before }: Change, pod: string) =>
   `${before.claimTemplate?.metadata.name}-${pod}`;
 const exec = (pod: string, ...command: string[]): Action => ({ kind: 'exec', pod, command });
 const redis = (pod: string, ...command: string[]): Action => ({ kind: 'redis', pod, command });
-
-/**
- * Waits first, because a rewrite that is under way keeps all commands since its start. Re-enabling
- * the AOF also rewrites it, which works even if BGREWRITEAOF is disabled.
- */
-const rewrite = ({ before }: Change, pod: string): Action[] =>
-  before.directives('rename-command').some((line) => /^bgrewriteaof /i.test(line))
-    ? ['no', 'yes'].map((value) => redis(pod, 'CONFIG', 'SET', 'appendonly', value))
-    : [{ kind: 'await-rewrite', pod, mayFail: true }, redis(pod, 'BGREWRITEAOF')];
-
-/**
- * Waits first, because a snapshot that is under way may lack the latest writes. SAVE is no
- * substitute for a disabled BGSAVE: Sentinel would replace a master that it blocks.
- */
-const snapshot = ({ before }: Change, pod: string): Action[] =>
-  before.directives('rename-command').some((line) => /^bgsave /i.test(line))
-    ? []
-    : [{ kind: 'await-snapshot', pod }, redis(pod, 'BGSAVE'), { kind: 'await-snapshot', pod }];
 
 /** All steps, in execution order. */
 export const STEPS = {
@@ -83,12 +55,19 @@ export const STEPS = {
   },
   'avoid-databases': { text: 'Do not use the added databases until the rollout has finished.' },
   'stop-commands': {
-    text: 'Stop sending the renamed or disabled commands until the rollout has finished.',
+    text: 'Stop sending these commands until the rollout has finished.',
   },
   'stop-newer-commands': {
     text: 'Stop using the commands, options and data types that the new engine lacks.',
   },
   'stop-hincrbyfloat': { text: 'Stop sending HINCRBYFLOAT until the rollout has finished.' },
+  'drop-history': {
+    text: "Then drop the earlier writes from every member's files: docs/how-to/operate.md#rewrite-the-data-files.",
+    isNeeded: ({ before }) => before.isDurable,
+  },
+  'write-new-file': {
+    text: 'Make the running server write the file that the new pod needs: docs/how-to/operate.md#switch-the-persistence-of-a-single-member.',
+  },
   'check-source': {
     text: 'Check that the new source server has the right data. All data in this release is overwritten.',
   },
@@ -112,43 +91,6 @@ export const STEPS = {
   promote: {
     text: 'Promote the standby, unless you already have. See docs/how-to/keep-a-standby.md.',
     actions: ({ before }) => [exec(`${before.name}-0`, 'sh', '/etc/redis/promote.sh')],
-  },
-  'rewrite-aof': {
-    text: 'Rewrite the append-only file of every member, to drop its history of commands.',
-    actions: (change) =>
-      (change.before.persistence === 'aof' ? membersOf(change) : []).flatMap((pod) => [
-        ...rewrite(change, pod),
-        { kind: 'await-rewrite', pod },
-      ]),
-  },
-  // The replacement of a killed pod replays all writes since that pod's last snapshot.
-  'save-snapshots': {
-    text: 'If the release uses snapshots without an append-only file, save a snapshot on every member.',
-    actions: (change) =>
-      (resumes(change) ? membersOf(change) : []).flatMap((pod) => snapshot(change, pod)),
-  },
-  'switch-persistence': {
-    text: 'Turn on the new persistence mode in the running server, so that it writes the file that the new pod needs.',
-    actions: (change) => {
-      const { name, persistence } = change.after;
-      return persistence === 'aof'
-        ? [
-            redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'yes'),
-            { kind: 'await-rewrite', pod: `${name}-0` },
-            // Turning the AOF off left these behind, and the marker would block the new pod.
-            exec(`${name}-0`, 'rm', '-rf', '/data/aof-stalled', '/data/appendonlydir.old'),
-          ]
-        : [
-            // First, so that the AOF stays on if SAVE is disabled or fails.
-            redis(`${name}-0`, 'SAVE'),
-            redis(`${name}-0`, 'CONFIG', 'SET', 'appendonly', 'no'),
-            redis(`${name}-0`, 'CONFIG', 'SET', 'shutdown-on-sigterm', 'save'),
-            // A member does not start from a snapshot while an append-only file may be newer.
-            ...(change.before.persistence === 'aof' || hasAof(change)
-              ? [exec(`${name}-0`, 'mv', '/data/appendonlydir', '/data/appendonlydir.old')]
-              : []),
-          ];
-    },
   },
   switchover: {
     text: 'Make member 0 the master, unless it already is.',
@@ -231,7 +173,7 @@ export type StepId = keyof typeof STEPS;
 /** Resolves these steps for a change, deduplicated and in execution order. */
 export function stepsOf(ids: readonly StepId[], change: Change): Step[] {
   return (Object.entries(STEPS) as [StepId, StepType][])
-    .filter(([id]) => ids.includes(id))
+    .filter(([id, { isNeeded }]) => ids.includes(id) && (isNeeded?.(change) ?? true))
     .flatMap(([id, type]) => {
       const actions = type.actions?.(change);
       return actions?.length === 0 ? [] : [{ id, text: type.text, actions: actions ?? [] }];

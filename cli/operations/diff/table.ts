@@ -6,16 +6,15 @@ import { exposures } from './exposure';
 import {
   changedJobs,
   differs,
-  hasAof,
   loosenedEncodings,
   missingSecrets,
   movedPasswords,
   reclassedServices,
   rejected,
-  renamedCommands,
   replacesPods,
   resumes,
   reusedPasswords,
+  toggledCommands,
 } from './findings';
 import { bytes } from './immutable';
 import { podNames, replicasOf } from './manifest';
@@ -105,7 +104,7 @@ const restartsAll = (change: Change): boolean =>
 /** The rows after which a server cannot replay some of the earlier writes. */
 const BREAKS_REPLAY = [
   'fewer-databases',
-  'rename-command',
+  'disable-command',
   'engine-downgrade',
   'engine-hincrbyfloat',
 ];
@@ -438,7 +437,7 @@ export const TABLE: readonly Row[] = [
     title: 'Lower `databases`',
     props: ['redisConfig'],
     verdict: 'steps',
-    steps: ['empty-databases', 'rewrite-aof', 'save-snapshots', 'apply', 'wait'],
+    steps: ['empty-databases', 'drop-history', 'apply', 'wait'],
     why: 'A server cannot load data for a database that no longer exists.',
     when: ({ before, after }) =>
       after.databases < before.databases && `${before.databases} -> ${after.databases}`,
@@ -453,13 +452,13 @@ export const TABLE: readonly Row[] = [
     when: (change) => resumes(change) && change.after.databases > change.before.databases,
   },
   {
-    id: 'rename-command',
-    title: 'Rename or disable a write command',
+    id: 'disable-command',
+    title: 'Disable a write command',
     props: ['redisConfig'],
     verdict: 'steps',
-    steps: ['stop-commands', 'rewrite-aof', 'save-snapshots', 'apply', 'wait'],
-    why: 'A server cannot replay or replicate a command whose name it does not recognize.',
-    when: (change) => renamedCommands(change).join(', ').toUpperCase(),
+    steps: ['stop-commands', 'drop-history', 'apply', 'wait'],
+    why: 'A server cannot replay or replicate a disabled command, such as FLUSHALL. With only snapshots, enabling such a command again needs the same steps.',
+    when: (change) => toggledCommands(change).join(', ').toUpperCase(),
   },
   {
     id: 'persistence',
@@ -475,12 +474,10 @@ export const TABLE: readonly Row[] = [
     title: 'Turn persistence on or switch it, with one member',
     props: ['redisConfig'],
     verdict: 'steps',
-    steps: ['switch-persistence', 'apply', 'wait'],
+    steps: ['write-new-file', 'apply', 'wait'],
     why: 'The new pod expects the data in a file that the old pod does not write, so it would start without the data.',
     when: (change) =>
-      change.after.isDurable &&
-      change.after.members === 1 &&
-      (changesPersistence(change) || hasAof(change) !== (change.after.persistence === 'aof')),
+      change.after.isDurable && change.after.members === 1 && changesPersistence(change),
   },
   {
     id: 'persistence-off',
@@ -526,14 +523,7 @@ export const TABLE: readonly Row[] = [
     title: 'Change to an engine that reads the data, but has fewer commands',
     props: ['engine'],
     verdict: 'steps',
-    steps: [
-      'check-growth',
-      'stop-newer-commands',
-      'rewrite-aof',
-      'save-snapshots',
-      'apply',
-      'wait',
-    ],
+    steps: ['check-growth', 'stop-newer-commands', 'drop-history', 'apply', 'wait'],
     why: 'A replica skips writes that use an unknown command or option, so a failover loses those writes. This applies when you downgrade to an earlier minor or major version, or move from Valkey to Redis, and the new engine can read the data. The new engine may also need more memory for the same data.',
     when: (change) =>
       canRead(change.after, change.before) && losesCommands(change) && engines(change),
@@ -543,7 +533,7 @@ export const TABLE: readonly Row[] = [
     title: 'Move between Redis 8 and an older engine',
     props: ['engine'],
     verdict: 'steps',
-    steps: ['stop-hincrbyfloat', 'save-snapshots', 'apply', 'wait'],
+    steps: ['stop-hincrbyfloat', 'drop-history', 'apply', 'wait'],
     why: 'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip HINCRBYFLOAT writes. A move away from Redis 8 always needs these steps. An upgrade to Redis 8 needs them only if you use snapshots instead of the default append-only file.',
     when: (change) => {
       const { before, after } = change;
@@ -612,7 +602,7 @@ export const TABLE: readonly Row[] = [
     title: 'Combine changes that each need their own rollout',
     props: ['members', 'placement.antiAffinity', 'redisConfig', 'engine'],
     verdict: 'impossible',
-    why: 'A rollout can do only one of the following: change `members`, change persistence, end a migration or standby, or restart all pods at once. A rollout that turns off the append-only file cannot also lower `databases`, rename or disable a write command, or change to an engine with fewer commands. If new members need a relaxed anti-affinity, relax it in an earlier rollout. If the release is scaled to zero, start it before you change its persistence.',
+    why: 'A rollout can do only one of the following: change `members`, change persistence, end a migration or standby, or restart all pods at once. A rollout that turns off the append-only file cannot also lower `databases`, disable a write command, or change to an engine with fewer commands. If new members need a relaxed anti-affinity, relax it in an earlier rollout. If the release is scaled to zero, start it before you change its persistence.',
     instead: 'Make one change at a time, and wait for each rollout.',
     when: (change) => {
       const parts = Object.entries({

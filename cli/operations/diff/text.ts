@@ -156,16 +156,6 @@ function commandsOf(action: Action, release: Facts, file: string): string[] {
       return [exec(action.pod, action.command)];
     case 'redis':
       return [cli(action.pod, ...action.command)];
-    case 'await-rewrite':
-      return [
-        `while ${cli(action.pod, 'INFO', 'persistence')} |`,
-        "  grep -qE 'aof_rewrite_(in_progress|scheduled):1'; do sleep 1; done",
-      ];
-    case 'await-snapshot':
-      return [
-        `while ${cli(action.pod, 'INFO', 'persistence')} |`,
-        '  grep -q rdb_bgsave_in_progress:1; do sleep 1; done',
-      ];
     case 'secret':
       return [
         `# ${keyText(action.key)}${action.sameAs ? `: same as ${keyText(action.sameAs)}` : ''}`,

@@ -345,14 +345,9 @@ test.each(Object.keys(CHANGES))(
   },
 );
 
-const REWRITTEN = 'aof_rewrite_in_progress:0 aof_rewrite_scheduled:0 aof_last_bgrewrite_status:ok';
-
 /** Applies settings, and is killed after the first write that matches. */
 async function interrupt(settings: object, last: RegExp) {
-  override = ({ line }) =>
-    cluster.writes.some((each) => last.test(each))
-      ? failed('killed')
-      : line.endsWith('INFO persistence') && REWRITTEN;
+  override = () => cluster.writes.some((each) => last.test(each)) && failed('killed');
   expect((await apply(settings, ['--yes', '--checked'])).code).toBe(1);
   override = undefined;
   cluster.writes.length = 0;
@@ -361,23 +356,18 @@ async function interrupt(settings: object, last: RegExp) {
 const SNAPSHOTS = { redisConfig: { appendonly: 'no', save: '300 1' } };
 const CACHE = { redisConfig: { appendonly: 'no' } };
 
-test.each([
-  ['ok', 0],
-  ['err', 1],
-])('fewer databases need new snapshots first, whose status is %s', async (status, code) => {
-  await install(SNAPSHOTS);
-  let isSaving = false;
-  override = ({ line }) => {
-    isSaving ||= line.endsWith('BGSAVE');
-    const last = isSaving ? status : 'ok';
-    return (
-      line.endsWith('INFO persistence') && `rdb_bgsave_in_progress:0 rdb_last_bgsave_status:${last}`
-    );
-  };
-  const settings = { redisConfig: { ...SNAPSHOTS.redisConfig, databases: 4 } };
-  expect((await apply(settings, ['--yes', '--checked'])).code ?? 0).toBe(code);
-  expect(cluster.writes[0]).toContain('BGSAVE');
-  expect(cluster.writes.some((each) => each.startsWith('apply'))).toBe(code === 0);
+test.each<[object, object]>([
+  [{}, { redisConfig: { databases: 4 } }],
+  [{}, { redisConfig: { 'rename-command FLUSHALL': '' } }],
+  [{ members: 1 }, { members: 1, ...SNAPSHOTS }],
+  [{ members: 1, ...CACHE }, { members: 1 }],
+])('a rare change from %j to %j waits for the user, and then only applies', async (from, to) => {
+  await install(from);
+  const { code, output } = await apply(to);
+  expect([code, cluster.writes]).toEqual([2, []]);
+  expect(output).toMatch(/Up to you: .*docs\/how-to\/operate.md#/s);
+  await succeed(to, ['--yes', '--checked']);
+  expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(['apply', 'delete']);
 });
 
 describe('an interruption, and then another file:', () => {
@@ -396,33 +386,11 @@ describe('an interruption, and then another file:', () => {
     expect(cluster.writes).toEqual([]);
   });
 
-  test.each(['ok', 'err'])('a rewrite that is under way is not enough: %s', async (status) => {
-    await install({ members: 1 });
-    let polls = 0;
-    let hasRewritten = false;
-    override = ({ line }) => {
-      const isBusy = polls < 5;
-      if (line.endsWith('BGREWRITEAOF')) {
-        if (isBusy) return 'ERR Background append only file rewriting already in progress';
-        hasRewritten = true;
-      }
-      if (!line.endsWith('INFO persistence')) return false;
-      polls++;
-      if (isBusy) return REWRITTEN.replace('progress:0', 'progress:1');
-      return hasRewritten ? REWRITTEN : REWRITTEN.replace(':ok', `:${status}`);
-    };
-    await succeed({ members: 1, redisConfig: { databases: 4 } }, ['--yes', '--checked']);
-    expect(hasRewritten).toBe(true);
-  });
-
-  test('pods without their StatefulSet are prepared, also by diff', async () => {
+  test('pods without their StatefulSet get the manual steps, also from diff', async () => {
     await install();
     await interrupt(DOUBLED, /--cascade=orphan/);
     await succeed({ redisConfig: { databases: 4 } }, ['--dry-run']);
-    expect((await run(['diff', await rendered()])).output).toContain('BGREWRITEAOF');
-    override = ({ line }) => line.endsWith('INFO persistence') && REWRITTEN;
-    await succeed({ redisConfig: { databases: 4 } }, ['--yes', '--checked']);
-    expect(cluster.writes[0]).toContain('BGREWRITEAOF');
+    expect((await run(['diff', await rendered()])).output).toContain('#rewrite-the-data-files');
   });
 
   test('the steps of every running revision count', async () => {
@@ -478,18 +446,6 @@ describe('an interruption, and then another file:', () => {
     const confirm = jest.spyOn(Session.prototype, 'confirm').mockResolvedValue(true);
     await succeed({ ...USERS, ...DOUBLED }, []).finally(() => confirm.mockRestore());
     expect(sizes()).toEqual(['2Gi', '2Gi', '2Gi']);
-  });
-
-  test('an abandoned switch to snapshots gets its append-only file back', async () => {
-    await install({ members: 1 });
-    await interrupt({ members: 1, ...SNAPSHOTS }, /appendonly no/);
-    override = ({ line }) =>
-      / INFO( persistence)?$/.test(line) &&
-      'loading:0\nrole:master\nused_memory:1\nmem_not_counted_for_evict:0\naof_enabled:0\n'.concat(
-        REWRITTEN,
-      );
-    await succeed({ members: 1 });
-    expect(cluster.writes[0]).toContain('appendonly yes');
   });
 
   test('a PVC that is being deleted does not become the only copy', async () => {

@@ -19,7 +19,7 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
-import { STORIES } from '../../servers/change-stories';
+import { SCENARIOS } from '../../servers/change-scenarios';
 import { type Json, render } from '../../support';
 
 const objectsOf = (props: RedisProps): Manifest[] => render(props, 'redis', 'shop').objects;
@@ -88,6 +88,8 @@ const ephemeral = { members: 1, storage: RedisStorage.emptyDir() };
 const standby = { standby: { from } };
 const snapshots = { redisConfig: { appendonly: 'no', save: '300 1' } };
 
+const cache = { redisConfig: { appendonly: 'no' } };
+
 const open = { auth: Auth.none() };
 const external = { services: { client: { type: RedisServiceType.NODE_PORT } } };
 beforeEach(() => {
@@ -124,7 +126,7 @@ const ON_MANIFESTS: [row: string, before: RedisProps, after: RedisProps][] = [
   ['proxy-tls', proxied(ProxyTls.PASSTHROUGH), proxied(ProxyTls.ORIGINATE)],
 ];
 
-/** Further ways into rows, beside those of the stories. */
+/** Further ways into rows, beside those of the scenarios. */
 const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['combined more-members', {}, { members: 5, placement: { antiAffinity: AntiAffinity.NONE } }],
   ['combined master-name persistence', {}, { masterName: 'other', ...snapshots }],
@@ -134,7 +136,7 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
     { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
   ],
   [
-    'combined rename-command persistence-off',
+    'combined disable-command persistence-off',
     {},
     { redisConfig: { appendonly: 'no', 'rename-command FLUSHDB': '' } },
   ],
@@ -197,8 +199,8 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['', { redisConfig: { 'hash-max-ziplist-entries': 512 } }, {}],
   ['', { redisConfig: { 'rename-command FLUSHALL': '' } }, {}],
   [
-    'rename-command',
-    { redisConfig: { ...snapshots.redisConfig, 'rename-command SWAPDB': '' } },
+    'disable-command',
+    { redisConfig: { ...snapshots.redisConfig, 'rename-command FLUSHDB': '' } },
     snapshots,
   ],
   ['', {}, { redisConfig: { databases: 32 } }],
@@ -300,14 +302,8 @@ test('persistence cannot change while the release is stopped', () => {
   const stopped = objectsOf({}).map((each) =>
     each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
   );
-  const cache = objectsOf({ redisConfig: { appendonly: 'no' } });
-  expect(changesOf(cache, stopped).plans[0].verdict).toBe('impossible');
+  expect(changesOf(objectsOf(cache), stopped).plans[0].verdict).toBe('impossible');
   expect(changesOf(stopped, objectsOf(snapshots)).plans[0].verdict).toBe('impossible');
-});
-
-test('persistence-single: the append-only file stays on until a snapshot has been saved', () => {
-  const [{ actions }] = planOf({ members: 1 }, { members: 1, ...snapshots }).steps;
-  expect(actions[0]).toEqual({ kind: 'redis', pod: 'redis-0', command: ['SAVE'] });
 });
 
 test.each<[number | undefined, string]>([
@@ -323,8 +319,8 @@ test.each<[number | undefined, string]>([
   expect(rows.map(({ row }) => row.id)).toEqual([id]);
 });
 
-test('every row is played on servers, or checked here', () => {
-  const played = STORIES.flatMap(({ moves }) => moves.flatMap(({ rows }) => rows));
+test('every row runs on servers, or checked here', () => {
+  const run = SCENARIOS.flatMap(({ changes }) => changes.flatMap(({ rows }) => rows));
   const own = [
     'objects',
     'selector',
@@ -335,7 +331,7 @@ test('every row is played on servers, or checked here', () => {
     'fewer-followers',
   ];
   const checked = [...own, ...ON_MANIFESTS.flatMap(([ids]) => ids.split(' '))];
-  expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...played, ...checked])].sort());
+  expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...run, ...checked])].sort());
 });
 
 test('the steps of several rows run in one order, with one apply', () => {
@@ -356,12 +352,23 @@ test('the steps of several rows run in one order, with one apply', () => {
   expect(steps[1].actions).toContainEqual({ kind: 'expand', claim: 'data-redis-2', size: '20Gi' });
 });
 
-test('with only snapshots, every member saves after its databases are emptied', () => {
-  const { steps } = planOf(snapshots, { redisConfig: { ...snapshots.redisConfig, databases: 4 } });
-  expect(steps.map(({ id }) => id)).toEqual(['empty-databases', 'save-snapshots', 'apply', 'wait']);
-  expect(steps[1].actions.filter(({ kind }) => kind === 'redis')).toEqual(
-    [0, 1, 2].map((n) => ({ kind: 'redis', pod: `redis-${n}`, command: ['BGSAVE'] })),
-  );
+test.each<[RedisProps, RedisProps, string]>([
+  [{}, { redisConfig: { databases: 4 } }, 'empty-databases drop-history'],
+  [
+    snapshots,
+    { redisConfig: { ...snapshots.redisConfig, databases: 4 } },
+    'empty-databases drop-history',
+  ],
+  // A snapshot would bring back outdated data.
+  [cache, { redisConfig: { ...cache.redisConfig, databases: 4 } }, 'empty-databases'],
+  [{}, { redisConfig: { 'rename-command FLUSHALL': '' } }, 'stop-commands drop-history'],
+  [{}, { redisConfig: { 'set-max-intset-entries': 0 } }, 'check-growth'],
+  [{ members: 1 }, { members: 1, ...snapshots }, 'write-new-file'],
+])('a rare change has only manual steps (%#)', (before, after, manual) => {
+  const { verdict, steps } = planOf(before, after);
+  expect(verdict).toBe('steps');
+  expect(steps.map(({ id }) => id).join(' ')).toBe(`${manual} apply wait`);
+  expect(steps.slice(0, -2).flatMap(({ actions }) => actions)).toEqual([]);
 });
 
 test.each([

@@ -1,7 +1,8 @@
-// The rows of the table of changes as stories: a release, and the changes made to it in turn.
-// changes.test.ts plays them, and test/unit/cli/changes.test.ts checks that they leave no row out.
+// The rows of the table of changes as scenarios: a release, and the changes made to it in turn.
+// changes.test.ts runs them, and test/unit/cli/changes.test.ts checks that they leave no row out.
 
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Step } from '../../cli/operations/diff';
 import {
@@ -17,63 +18,78 @@ import {
 import type { Controller } from './controller';
 import type { LocalRelease } from './release';
 
-/** What a story can use while it is played. */
-export interface Stage {
+/** What a scenario can use while it runs. */
+export interface ScenarioContext {
   readonly release: LocalRelease;
   readonly controller: Controller;
   /** Runs a command on the master. */
   call(...command: string[]): Promise<unknown>;
   /** Puts a certificate from the CA of this name into a Secret. Clients trust the CA `first`. */
-  certify(secret: string, ca: string): void;
+  issueCertificate(secret: string, ca: string): void;
   /** The acknowledged writes that a member does not have. */
   lostOn(ordinal: number): Promise<number>;
-  /** Ends the servers that the release follows, once it has all their writes. */
+  /** Ends the servers that the release replicates from, once it has all their writes. */
   stopSource(): Promise<void>;
 }
 
-type Scene = (stage: Stage) => Promise<unknown> | unknown;
+type Hook = (context: ScenarioContext) => Promise<unknown> | unknown;
 
-export interface Move {
+export interface ScenarioChange {
   /** The rows of the table that this change is an example of. */
   readonly rows: readonly string[];
   /** The props that change. A function gets the addresses and the folder of the release. */
   readonly to: RedisProps | ((release: LocalRelease) => RedisProps);
   /** The name of another engine. */
   readonly engine?: string;
-  /** Whether `diff` may ask the running release, as when it compares with a cluster. */
+  /** Whether `diff` may query the running release, as when it compares with a cluster. */
   readonly live?: boolean;
-  readonly prepare?: Scene;
+  readonly prepare?: Hook;
   /** Shows what goes wrong with an apply alone. The change is rolled back afterwards. */
-  readonly withoutSteps?: Scene;
+  readonly withoutSteps?: Hook;
   readonly rollbackNeedsNewVolume?: boolean;
   /** What happens between the apply and a restart of all pods. @default stopsAtFirstPod */
-  readonly atFirstPod?: Scene;
+  readonly atFirstPod?: Hook;
   /** The steps that are up to a person. */
-  readonly byHand?: { readonly [id in Step['id']]?: Scene };
-  readonly check?: Scene;
+  readonly manualSteps?: { readonly [id in Step['id']]?: Hook };
+  readonly check?: Hook;
   /** The longest pause of writes, in seconds. @default 3, or no limit if all pods are down */
   readonly pause?: number;
 }
 
-export interface Story {
+export interface Scenario {
   readonly name: string;
   readonly engine: string;
-  readonly props?: Move['to'];
-  /** Whether the release follows servers that the test starts. */
-  readonly follows?: boolean;
-  /** Whether it is played without `CHANGES=all`. */
+  readonly props?: ScenarioChange['to'];
+  /** Whether the release replicates from servers that the test starts. */
+  readonly hasSource?: boolean;
+  /** Whether it runs without `CHANGES=all`. */
   readonly sample?: boolean;
-  readonly moves: readonly Move[];
+  readonly changes: readonly ScenarioChange[];
 }
 
 /** The first new pod does not become ready. One that works takes about two seconds. */
-export const stopsAtFirstPod: Scene = async ({ release, controller }) => {
+export const stopsAtFirstPod: Hook = async ({ release, controller }) => {
   await controller.replace(release.members - 1);
   expect(await controller.isReady(release.members - 1, 10)).toBe(false);
 };
 
-const hasConfig = (name: string, value: string) => async (stage: Stage) =>
-  expect(await stage.call('CONFIG', 'GET', name)).toEqual([name, value]);
+const GUIDE = readFileSync(join(__dirname, '../../docs/how-to/operate.md'), 'utf8');
+
+/** Runs the script that follows these words in the guide on every member, as a user would. */
+const followGuide =
+  (words: string, expected: RegExp): Hook =>
+  async ({ controller, release }) => {
+    const [, script] = new RegExp(`${words}.*?sh -ec '(.*?)'`, 's').exec(GUIDE) ?? [];
+    for (let ordinal = 0; ordinal < release.members; ordinal++)
+      expect(await controller.exec(`redis-${ordinal}`, 'sh', '-ec', script)).toMatch(expected);
+  };
+
+const dropHistory = followGuide('### Rewrite the data files', /^done$/m);
+const switchToAof = { 'write-new-file': followGuide('To switch to the append-only', /:ok/) };
+const switchToSnapshots = { 'write-new-file': followGuide('To switch to snapshots', /OK/) };
+
+const hasConfig = (name: string, value: string) => async (context: ScenarioContext) =>
+  expect(await context.call('CONFIG', 'GET', name)).toEqual([name, value]);
 
 const tls = (clientAuthentication: ClientAuthentication, secret = 'redis-tls') => ({
   tls: Tls.fromSecret(secret, { clientAuthentication }),
@@ -83,7 +99,7 @@ const users = (...names: string[]) => ({
   auth: Auth.acl({ users: names.map((name) => ({ name, keys: [`${name}:*`] })) }),
 });
 
-const asUser = ({ release }: Stage, username: string, key: string) =>
+const asUser = ({ release }: ScenarioContext, username: string, key: string) =>
   release.ask(0, (redis) => redis.get(key), {
     username,
     password: `${username}-password-value`,
@@ -113,7 +129,7 @@ int RedisModule_OnLoad(void *context, void **words, int count) {
   return create(context, "example.touch", touch, "write", 0, 0, 0);
 }`;
 
-const moduleOf = ({ folder }: LocalRelease) => join(folder, 'example.so');
+const modulePath = ({ folder }: LocalRelease) => join(folder, 'example.so');
 
 const passwordSecret = { secret: 'redis', key: 'redis-password' };
 
@@ -125,15 +141,16 @@ const sourceAt = ({ network }: LocalRelease, number: number) => ({
 });
 
 /** The master is one of the members that go away. */
-const leadFromLast: Scene = ({ release, controller }) => controller.switchover(release.members - 1);
+const makeLastMemberMaster: Hook = ({ release, controller }) =>
+  controller.switchover(release.members - 1);
 
-export const STORIES: readonly Story[] = [
+export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'everyday changes',
     engine: 'redis-8.2',
     props: { auth: Auth.none() },
     sample: true,
-    moves: [
+    changes: [
       { rows: ['password'], to: { auth: Auth.fromSecret() } },
       {
         rows: ['settings', 'failover'],
@@ -155,29 +172,34 @@ export const STORIES: readonly Story[] = [
     name: 'three and five members',
     engine: 'redis-8.2',
     sample: true,
-    moves: [
+    changes: [
       { rows: ['more-members'], to: { members: 5 }, pause: 10 },
-      { rows: ['fewer-members'], to: { members: 3 }, prepare: leadFromLast, pause: 10 },
+      { rows: ['fewer-members'], to: { members: 3 }, prepare: makeLastMemberMaster, pause: 10 },
     ],
   },
   {
     name: 'one member and more',
     engine: 'redis-8.2',
     props: { members: 1 },
-    moves: [
+    changes: [
       { rows: ['more-members'], to: { members: 3 }, live: true, pause: 10 },
-      { rows: ['fewer-members'], to: { members: 1 }, prepare: leadFromLast },
+      { rows: ['fewer-members'], to: { members: 1 }, prepare: makeLastMemberMaster },
       { rows: ['more-members'], to: { members: 5 }, live: true, pause: 10 },
-      { rows: ['fewer-members'], to: { members: 1 }, prepare: leadFromLast },
+      { rows: ['fewer-members'], to: { members: 1 }, prepare: makeLastMemberMaster },
     ],
   },
   {
     name: 'one member and its persistence',
     engine: 'redis-8.2',
     props: { members: 1 },
-    moves: [
+    changes: [
       { rows: ['settings'], to: { redisConfig: { hz: 20 } } },
-      { rows: ['persistence-single'], to: SNAPSHOTS, withoutSteps: stopsAtFirstPod },
+      {
+        rows: ['persistence-single'],
+        to: SNAPSHOTS,
+        withoutSteps: stopsAtFirstPod,
+        manualSteps: switchToSnapshots,
+      },
       {
         rows: ['persistence-single'],
         to: { redisConfig: {} },
@@ -185,13 +207,34 @@ export const STORIES: readonly Story[] = [
         prepare: ({ release }) =>
           release.pod(0).container('redis').exec(['touch', '/data/aof-stalled']),
         withoutSteps: stopsAtFirstPod,
+        manualSteps: switchToAof,
+      },
+    ],
+  },
+  {
+    name: 'from a single cache to snapshots',
+    engine: 'redis-8.2',
+    props: { members: 1, redisConfig: { appendonly: 'no' } },
+    changes: [{ rows: ['persistence-single'], to: SNAPSHOTS, manualSteps: switchToSnapshots }],
+  },
+  {
+    name: 'fewer databases with snapshots',
+    engine: 'redis-8.2',
+    props: SNAPSHOTS,
+    changes: [
+      {
+        rows: ['fewer-databases'],
+        to: { redisConfig: { ...SNAPSHOTS.redisConfig, databases: 4 } },
+        // A replica that replays this without database 9 would empty database 0.
+        prepare: ({ call }) => call('EVAL', "redis.call('SELECT', 9) redis.call('FLUSHDB')", '0'),
+        manualSteps: { 'drop-history': dropHistory },
       },
     ],
   },
   {
     name: 'passwords',
     engine: 'redis-8.2',
-    moves: [
+    changes: [
       {
         rows: ['password-source'],
         to: { auth: Auth.fromSecret('other', { key: 'password' }) },
@@ -209,17 +252,17 @@ export const STORIES: readonly Story[] = [
   {
     name: 'users',
     engine: 'valkey-9.1',
-    moves: [
+    changes: [
       { rows: ['acl'], to: users('orders') },
       {
         rows: ['new-secret'],
         to: users('orders', 'reports'),
-        check: async (stage) => expect(await asUser(stage, 'reports', 'reports:1')).toBeNull(),
+        check: async (context) => expect(await asUser(context, 'reports', 'reports:1')).toBeNull(),
       },
       {
         rows: ['permissions'],
         to: { auth: Auth.acl({ users: [{ name: 'orders', keys: ['cart:*'] }] }) },
-        check: (stage) => expect(asUser(stage, 'orders', 'orders:1')).rejects.toThrow('NOPERM'),
+        check: (context) => expect(asUser(context, 'orders', 'orders:1')).rejects.toThrow('NOPERM'),
       },
       { rows: ['acl'], to: { auth: Auth.fromSecret() } },
     ],
@@ -227,11 +270,11 @@ export const STORIES: readonly Story[] = [
   {
     name: 'TLS',
     engine: 'valkey-9.1',
-    moves: [
+    changes: [
       {
         rows: ['tls'],
         to: tls(ClientAuthentication.NONE),
-        prepare: (stage) => stage.certify('redis-tls', 'first'),
+        prepare: (context) => context.issueCertificate('redis-tls', 'first'),
       },
       { rows: ['client-auth-optional'], to: tls(ClientAuthentication.OPTIONAL) },
       { rows: ['client-auth-required'], to: tls(ClientAuthentication.REQUIRED) },
@@ -239,9 +282,9 @@ export const STORIES: readonly Story[] = [
       {
         rows: ['certificate-source'],
         to: tls(ClientAuthentication.NONE, 'other-tls'),
-        prepare: (stage) => stage.certify('other-tls', 'second'),
+        prepare: (context) => context.issueCertificate('other-tls', 'second'),
         withoutSteps: stopsAtFirstPod,
-        byHand: { 'check-ca': (stage) => stage.certify('other-tls', 'first') },
+        manualSteps: { 'check-ca': (context) => context.issueCertificate('other-tls', 'first') },
       },
       { rows: ['tls'], to: { tls: Tls.none() } },
     ],
@@ -250,11 +293,11 @@ export const STORIES: readonly Story[] = [
     name: 'client certificates',
     engine: 'valkey-9.1',
     props: tls(ClientAuthentication.NONE),
-    moves: [
+    changes: [
       {
         rows: ['client-auth-switch'],
         to: tls(ClientAuthentication.REQUIRED),
-        // The new pod starts, but the old master's stop hook could not ask it whether it is in sync.
+        // The new pod starts, but the old master's stop hook cannot check that it is in sync.
         atFirstPod: async ({ controller, release }) => {
           await controller.replace(2);
           expect(await controller.isReady(2)).toBe(true);
@@ -270,42 +313,32 @@ export const STORIES: readonly Story[] = [
   {
     name: 'databases and commands',
     engine: 'redis-8.2',
-    moves: [
+    changes: [
       {
         rows: ['fewer-databases'],
         to: { redisConfig: { databases: 4 } },
         prepare: ({ call }) =>
           call('EVAL', "redis.call('SELECT', 9) redis.call('SET', 'k', 1)", '0'),
         withoutSteps: stopsAtFirstPod,
-        byHand: {
+        manualSteps: {
           'empty-databases': ({ call }) =>
             call('EVAL', "redis.call('SELECT', 9) redis.call('DEL', 'k')", '0'),
+          'drop-history': dropHistory,
         },
       },
       {
-        rows: ['rename-command'],
-        to: {
-          redisConfig: {
-            databases: 4,
-            'rename-command SWAPDB': 'EXCHANGE',
-            'rename-command BGREWRITEAOF': '',
-          },
-        },
-        prepare: ({ call }) => call('SWAPDB', '2', '3'),
+        rows: ['disable-command'],
+        to: { redisConfig: { databases: 4, 'rename-command FLUSHDB': '' } },
+        prepare: ({ call }) => call('EVAL', "redis.call('SELECT', 3) redis.call('FLUSHDB')", '0'),
         withoutSteps: stopsAtFirstPod,
-      },
-      {
-        rows: ['rename-command'],
-        to: { redisConfig: { databases: 4 } },
-        prepare: ({ call }) => call('EXCHANGE', '2', '3'),
-        withoutSteps: stopsAtFirstPod,
+        manualSteps: { 'drop-history': dropHistory },
       },
     ],
   },
   {
     name: 'persistence',
     engine: 'redis-8.2',
-    moves: [
+    changes: [
       { rows: ['persistence'], to: SNAPSHOTS },
       { rows: ['persistence'], to: { redisConfig: {} } },
       { rows: ['persistence-off'], to: { redisConfig: { appendonly: 'no' } } },
@@ -318,7 +351,7 @@ export const STORIES: readonly Story[] = [
     name: 'from snapshots to a cache',
     engine: 'redis-8.2',
     props: SNAPSHOTS,
-    moves: [
+    changes: [
       {
         rows: ['persistence-off'],
         to: { redisConfig: { appendonly: 'no' } },
@@ -332,7 +365,7 @@ export const STORIES: readonly Story[] = [
   {
     name: 'memory',
     engine: 'redis-8.2',
-    moves: [
+    changes: [
       {
         rows: ['memory-unknown'],
         to: memory('768Mi'),
@@ -356,7 +389,7 @@ export const STORIES: readonly Story[] = [
     name: 'compact encodings',
     engine: 'redis-8.2',
     props: { maxmemory: '20Mi' },
-    moves: [
+    changes: [
       {
         rows: ['encodings'],
         to: { redisConfig: { 'hash-max-listpack-entries': 128 } },
@@ -375,7 +408,7 @@ export const STORIES: readonly Story[] = [
           const info = await controller.redis('redis-2', 'INFO');
           expect(Number(/used_memory:(\d+)/.exec(info)?.[1])).toBeGreaterThan(20 * 2 ** 20);
         },
-        byHand: {
+        manualSteps: {
           'check-growth': ({ call }) =>
             call('DEL', ...Array.from({ length: 1201 }, (_, key) => `hash:${key}`)),
         },
@@ -385,15 +418,20 @@ export const STORIES: readonly Story[] = [
   {
     name: 'strict failover settings',
     engine: 'redis-8.2',
-    moves: [
+    changes: [
       { rows: ['all-replicas-required'], to: { failover: { minReplicasToWrite: 2 } }, pause: 20 },
     ],
   },
   {
     name: 'Redis versions',
     engine: 'redis-8.2',
-    moves: [
-      { rows: ['engine-downgrade'], to: {}, engine: 'redis-8.0' },
+    changes: [
+      {
+        rows: ['engine-downgrade'],
+        to: {},
+        engine: 'redis-8.0',
+        manualSteps: { 'drop-history': dropHistory },
+      },
       { rows: ['engine'], to: {}, engine: 'redis-8.2' },
       {
         rows: ['engine-upgrade'],
@@ -411,12 +449,12 @@ export const STORIES: readonly Story[] = [
         rows: ['engine-unreadable'],
         to: {},
         engine: 'redis-8.2',
-        withoutSteps: async (stage) => {
-          await stopsAtFirstPod(stage);
-          await stage.release.stop(2);
-          await stage.release.loseVolume(2);
-          await stage.controller.scale();
-          expect(await stage.controller.isReady(2, 5)).toBe(false);
+        withoutSteps: async (context) => {
+          await stopsAtFirstPod(context);
+          await context.release.stop(2);
+          await context.release.loseVolume(2);
+          await context.controller.scale();
+          expect(await context.controller.isReady(2, 5)).toBe(false);
         },
       },
       { rows: ['engine-unreadable'], to: {}, engine: 'valkey-9.1', withoutSteps: stopsAtFirstPod },
@@ -425,7 +463,7 @@ export const STORIES: readonly Story[] = [
   {
     name: 'from Redis to Valkey',
     engine: 'redis-7.0',
-    moves: [
+    changes: [
       { rows: ['engine-upgrade'], to: {}, engine: 'valkey-8.1' },
       { rows: ['engine-upgrade'], to: {}, engine: 'valkey-9.1' },
     ],
@@ -433,12 +471,12 @@ export const STORIES: readonly Story[] = [
   {
     name: 'a module',
     engine: 'redis-8.2',
-    moves: [
+    changes: [
       {
         rows: ['add-module'],
-        to: (release) => ({ redisConfig: { loadmodule: moduleOf(release) } }),
+        to: (release) => ({ redisConfig: { loadmodule: modulePath(release) } }),
         prepare: ({ release }) =>
-          execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', moduleOf(release)], {
+          execFileSync('cc', ['-shared', '-fPIC', '-xc', '-', '-o', modulePath(release)], {
             input: MODULE,
           }),
       },
@@ -454,7 +492,7 @@ export const STORIES: readonly Story[] = [
     name: 'an emptyDir',
     engine: 'redis-8.2',
     props: { storage: RedisStorage.emptyDir(), members: 1 },
-    moves: [
+    changes: [
       { rows: ['more-members'], to: { members: 3 }, live: true, pause: 10 },
       { rows: ['settings'], to: { storage: RedisStorage.emptyDir({ sizeLimit: '20Gi' }) } },
       {
@@ -471,7 +509,7 @@ export const STORIES: readonly Story[] = [
     name: 'a restore',
     engine: 'redis-8.2',
     props: { restore: { from: BackupStore.volume('backups') } },
-    moves: [
+    changes: [
       { rows: ['remove-restore'], to: { restore: undefined } },
       {
         rows: ['add-restore'],
@@ -495,8 +533,8 @@ export const STORIES: readonly Story[] = [
         }),
       },
     }),
-    follows: true,
-    moves: [
+    hasSource: true,
+    changes: [
       {
         rows: ['end-migration'],
         to: { migration: undefined },
@@ -506,7 +544,7 @@ export const STORIES: readonly Story[] = [
       {
         rows: ['add-source'],
         to: (release) => ({ standby: sourceAt(release, 110) }),
-        // The new pod stays a member of its release, and follows nothing.
+        // The new pod stays a member of its release, and ignores the source.
         withoutSteps: async ({ controller, release }) => {
           await controller.replace(2);
           expect(await controller.isReady(2)).toBe(true);
@@ -519,13 +557,13 @@ export const STORIES: readonly Story[] = [
     name: 'a standby',
     engine: 'redis-8.2',
     props: (release) => ({ standby: sourceAt(release, 101) }),
-    follows: true,
-    moves: [
+    hasSource: true,
+    changes: [
       { rows: ['other-source'], to: (release) => ({ standby: sourceAt(release, 102) }) },
       {
         rows: ['end-standby'],
         to: { standby: undefined },
-        prepare: (stage) => stage.stopSource(),
+        prepare: (context) => context.stopSource(),
         pause: Number.POSITIVE_INFINITY,
       },
     ],
