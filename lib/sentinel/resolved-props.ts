@@ -51,7 +51,7 @@ import {
   resolveStorage,
   type SecuritySettings,
 } from '../server';
-import { checkCanEnd, checkNotItself, resolveFollow } from './external-source';
+import { checkCanEnd, checkNotItself, resolveReplication } from './external-source';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { memberFiles } from './scripts';
@@ -152,9 +152,9 @@ export function resolveProps(
   );
   const proxy = proxyProps && resolveProxy(release, security, proxyProps, metrics.encrypted);
   const allServices = resolveServices(release, props.services);
-  const following = resolveFollow(release, encryption, allServices, props);
+  const replication = resolveReplication(release, encryption, allServices, props);
   checkCanEnd(release, isDurable({ persistent, settings }));
-  const services = following?.services ?? allServices;
+  const services = replication?.services ?? allServices;
   warnOfOpenServices(release, services, security);
   for (const prop of ['migration', 'standby', 'copy'] as const) {
     const source = props[prop]?.from._settings;
@@ -182,7 +182,7 @@ export function resolveProps(
     encryption.part,
     resolveExporters(release, metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
-    following?.part ?? {},
+    replication?.part ?? {},
     restore?.part ?? {},
   ];
   checkMounts('pod.volumeMounts', parts, props.pod?.volumeMounts);

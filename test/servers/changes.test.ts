@@ -17,9 +17,9 @@ import {
 } from './change-scenarios';
 import { Controller } from './controller';
 import { type InstalledEngine, installedEngine } from './engines';
-import { SourceServers } from './follow-source';
 import { until } from './poll';
 import { LocalRelease } from './release';
+import { SourceServers } from './source-servers';
 
 function requireEngine(name: string): InstalledEngine {
   const engine = installedEngine(name);

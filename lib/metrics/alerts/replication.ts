@@ -1,6 +1,6 @@
 import { type Alert, type AlertSettings, Series } from './alert';
 
-/** The addresses that a standby's members announce; see follow-redis.sh. */
+/** The addresses that a standby's members announce; see init-from-source.sh. */
 const STANDBY = '".*standby.invalid"';
 
 /** Alerts for replication, and for the writes that depend on it. */

@@ -78,7 +78,7 @@ await_members() {
   done
 }
 
-# Its container restarts, and follow-sentinel.sh looks up the master again.
+# Its container restarts, and await-takeover.sh looks up the master again.
 restart_sentinel() {
   ask 26379 "$1" SHUTDOWN > /dev/null
 }

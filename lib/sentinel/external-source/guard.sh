@@ -1,5 +1,5 @@
 #!/bin/sh
-# Called by: follow-redis.sh, in a standby. Runs beside Redis until the promotion.
+# Called by: init-from-source.sh, in a standby. Runs beside Redis until the promotion.
 # Changes:   the login that this pod's Redis uses at the primary, the channels of its default user,
 #            SOURCE_STREAM and SKIPPED_WRITES.
 # Redis reconnects by itself and copies whatever it finds, even a primary that was recreated empty.

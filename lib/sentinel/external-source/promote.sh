@@ -22,7 +22,7 @@ describe() {
     as_of=$(field "$info" master_link_down_since_seconds)
     as_of=$(($(now) - ${as_of:-0}))
   else
-    # It has not synced since it started, so its offset means nothing. See follow-redis.sh.
+    # It has not synced since it started, so its offset means nothing. See init-from-source.sh.
     set -- "$1" $(redis "$1" CONFIG GET proc-title-template | sed -n 's/.* disk //p')
     state=${2:-unknown}
     as_of=${3:-0}
@@ -99,7 +99,7 @@ attach() {
   log "$(pod_at "$1") does not answer. It becomes a replica when it is back."
 }
 
-# promote HOST: follow-sentinel.sh then starts Sentinel, and reconcile.sh releases the replicas.
+# promote HOST: await-takeover.sh then starts Sentinel, and reconcile.sh releases the replicas.
 promote() {
   trap '' HUP INT PIPE # finish even if kubectl is interrupted
   in_parallel "$MEMBERS" set_epoch "$(now)" &

@@ -9,14 +9,14 @@ import type { MigrationProps, StandbyProps } from './replication-props';
 import type { SourceSettings } from './source';
 
 /** What changes in a release while it replicates from another server. */
-export interface FollowSettings {
+export interface ReplicationSettings {
   readonly part: PodPart;
   /** The Services that the release has in the meantime. */
   readonly services: ServicesSettings;
 }
 
 /** The `migration` and `standby` props, and those that require a master. */
-interface FollowProps
+interface ReplicationProps
   extends Partial<Record<'backup' | 'restore' | 'copy' | 'verification', object>> {
   readonly migration?: MigrationProps;
   readonly standby?: StandbyProps;
@@ -32,12 +32,12 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
  * @throws if both are set, a Job needs a master, only one side has TLS, or the source has a
  * username or another master name
  */
-export function resolveFollow(
+export function resolveReplication(
   release: Release,
   encryption: EncryptionSettings,
   { members, ipFamilies, headless, metrics }: ServicesSettings,
-  props: FollowProps,
-): FollowSettings | undefined {
+  props: ReplicationProps,
+): ReplicationSettings | undefined {
   const prop = release.follows;
   if (prop === undefined) return undefined;
   const source = (props[prop] as MigrationProps | StandbyProps).from._settings;
@@ -124,7 +124,7 @@ export function resolveFollow(
     // namespace, with Services of the same names and its own alerts.
     services: standby ? { members, ipFamilies, headless, metrics } : { members, ipFamilies },
     part: {
-      scripts: { redis: 'follow-redis.sh', sentinel: 'follow-sentinel.sh' },
+      scripts: { redis: 'init-from-source.sh', sentinel: 'await-takeover.sh' },
       egress: [egressAnywhere([...new Set(ports)])],
       volumes: secret && [
         {
@@ -157,7 +157,7 @@ export function resolveFollow(
   };
 }
 
-const SCRIPTS = ['source.sh', 'follow-redis.sh', 'follow-sentinel.sh'];
+const SCRIPTS = ['source.sh', 'init-from-source.sh', 'await-takeover.sh'];
 
 /** Renders `source.env`: the source's settings as shell variables. */
 function sourceEnv(

@@ -7,15 +7,15 @@ const from = ExternalRedis.sentinel({
   masterName: 'redis',
   passwordSecret,
 });
-const following = (props: RedisProps = {}) => render({ migration: { from }, ...props });
+const migrating = (props: RedisProps = {}) => render({ migration: { from }, ...props });
 
-it('has files for it only while it follows another server', () => {
-  expect(Object.keys(following().files)).toContain('source.env');
+it('has files for it only while it replicates from another server', () => {
+  expect(Object.keys(migrating().files)).toContain('source.env');
   expect(Object.keys(render().files)).not.toContain('source.env');
 });
 
 it('mounts the password of the source into the container redis only', () => {
-  const { pod } = following();
+  const { pod } = migrating();
   const mounts = (name: string) =>
     pod.containers
       .find((each: Json) => each.name === name)
@@ -57,7 +57,7 @@ it('has no Services for clients, whose names the old release may have, and no al
 });
 
 it("protects its members, and replaces none of the source's objects that have the release's name", () => {
-  const release = following();
+  const release = migrating();
   const named = release.objects.filter(({ metadata }) => metadata.name === 'redis');
   expect(named.map(({ kind }) => kind)).toEqual(['StatefulSet']);
   const { selector } = named[0].spec;
@@ -83,7 +83,7 @@ it('has metrics and alerts as a standby of another cluster, but not those that n
 });
 
 it('lets the members connect to the ports of the source, anywhere', () => {
-  const { ports, to } = following().object('NetworkPolicy', 'redis-migration').spec.egress.at(-1);
+  const { ports, to } = migrating().object('NetworkPolicy', 'redis-migration').spec.egress.at(-1);
   expect(to).toBeUndefined();
   expect(ports).toEqual(
     expect.arrayContaining([26379, 6379].map((port) => ({ port, protocol: 'TCP' }))),
@@ -167,15 +167,15 @@ describe.each<[string, RedisProps]>([
 });
 
 it.each(['migration', 'standby'])('a %s needs data that outlives a pod', (prop) => {
-  const follows = (props: RedisProps) =>
+  const migrates = (props: RedisProps) =>
     render({ ...props, [prop]: { from: ExternalRedis.server({ host: 'old' }) } });
   const volatile: RedisProps[] = [
     { storage: RedisStorage.emptyDir({ sizeLimit: '8Gi' }) },
     { redisConfig: { appendonly: false } },
   ];
   for (const props of volatile) {
-    expect(refusal(() => follows({ ...props, members: 1 }))).toMatch(`${prop}: removing`);
-    follows(props);
+    expect(refusal(() => migrates({ ...props, members: 1 }))).toMatch(`${prop}: removing`);
+    migrates(props);
   }
-  follows({ members: 1, redisConfig: { appendonly: false, save: '300 1' } });
+  migrates({ members: 1, redisConfig: { appendonly: false, save: '300 1' } });
 });

@@ -1,24 +1,28 @@
-import { ExternalRedis } from '../../lib';
-import type { InstalledEngine } from './engines';
+import { ExternalRedis, type RedisProps } from '../../lib';
+import { type InstalledEngine, installedEngine } from './engines';
 import type { Pod } from './kubelet';
 import { until } from './poll';
-import { type LocalRelease, PASSWORD } from './release';
+import { LocalRelease, PASSWORD } from './release';
 
 const passwordSecret = { secret: 'redis', key: 'redis-password' };
 const password = JSON.stringify(PASSWORD); // as a conf file has it
 
-/** Servers that run before the release: a master alone, or a master with two replicas and a sentinel beside each. */
+/** Servers outside the release: a master alone, or with two replicas and three Sentinels. */
 export class SourceServers {
   readonly hosts: string[];
-  /** What the release follows. */
+  /** The source of a migration. */
   readonly source: ExternalRedis;
-  /** What a standby follows. */
+  /** The source of a standby. */
   readonly replicas: ExternalRedis;
   private readonly pods: Pod[];
   /** Starts one more server as a replica of a host, and returns its address. */
   readonly addReplica: (host: string) => string;
 
-  constructor(release: LocalRelease, { name, programs }: InstalledEngine, withSentinels: boolean) {
+  constructor(
+    private readonly release: LocalRelease,
+    { name, programs }: InstalledEngine,
+    withSentinels: boolean,
+  ) {
     const numbers = withSentinels ? [100, 101, 102] : [100];
     this.hosts = numbers.map((number) => release.network.address(number));
     const [master, replica] = this.hosts;
@@ -75,6 +79,13 @@ export class SourceServers {
     await until('the end of the source', 5, () => container.restarts > before);
   }
 
+  /** Publishes what a Sentinel of the source announces, here after nine failovers. */
+  announce(): Promise<unknown> {
+    const [host] = this.hosts;
+    const hello = `${host},26379,${'a'.repeat(40)},9,redis,${host},6379,9`;
+    return this.release.askAt(host, 6379, (redis) => redis.publish('__sentinel__:hello', hello));
+  }
+
   signal(signal: 'STOP' | 'CONT'): void {
     this.pods[0].container('redis').signal(signal);
   }
@@ -84,11 +95,44 @@ export class SourceServers {
   }
 }
 
-function redisConf(master?: string): string {
-  return `save ""\nrepl-diskless-sync-delay 0\n${master === undefined ? '' : `masterauth ${password}\nreplicaof ${master} 6379\n`}`;
+/** Starts the source's servers, beside a release that has not started yet. */
+export function createWithSource(engineName: string, sourceName: string, withSentinels: boolean) {
+  const [engine, sourceEngine] = [engineName, sourceName].map((name) => {
+    const found = installedEngine(name);
+    if (found === undefined)
+      throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+    return found;
+  });
+  const release = new LocalRelease({ engine });
+  return { release, servers: new SourceServers(release, sourceEngine, withSentinels) };
 }
 
-/** Less patient than most, so that a sentinel that was told nothing would soon promote another server. */
+export async function startReplicating(
+  release: LocalRelease,
+  servers: SourceServers,
+  props: RedisProps,
+): Promise<void> {
+  release.apply(props);
+  release.start();
+  const isReady = () => release.pods.every((pod) => pod?.container('redis').started);
+  await until('all members replicate', 40, isReady, () => `${servers.logs}\n${release.logs()}`);
+}
+
+/** Gives a member a key of another type than the source has, so that a write to the list fails. */
+export function makeWriteFail(release: LocalRelease, ordinal: number, list: string) {
+  return release.ask(ordinal, async (redis) => {
+    await redis.config('SET', 'replica-read-only', 'no');
+    await redis.set(list, 'text');
+    await redis.config('SET', 'replica-read-only', 'yes');
+  });
+}
+
+function redisConf(master?: string): string {
+  const replica = master === undefined ? '' : `masterauth ${password}\nreplicaof ${master} 6379\n`;
+  return `save ""\nrepl-diskless-sync-delay 0\n${replica}`;
+}
+
+/** With short timeouts, so that a Sentinel that was not suspended would soon start a failover. */
 function sentinelConf(host: string, master: string): string {
   return `sentinel announce-ip ${host}
 sentinel monitor redis ${master} 6379 2
