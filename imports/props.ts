@@ -53,7 +53,7 @@ export const CLASSES: { readonly [name: string]: { readonly [factory: string]: {
   Peer: {"pods":{"labels":"string{}"},"podsIn":{"namespace":"string!","labels":"string{}"},"podsInNamespaces":{"namespaceLabels":"string{}!","labels":"string{}"},"podsAnywhere":{"labels":"string{}"},"addresses":{"cidr":"string!"},"of":{"peer":"NetworkPolicyPeer!"}},
   BackupStore: {"s3":{"props":"S3Props!"},"volume":{"claim":"Claim!"}},
   ExternalRedis: {"server":{"props":"ExternalServerProps!"},"sentinel":{"props":"ExternalSentinelProps!"}},
-  AclAccess: {"readWrite":{},"readOnly":{},"commands":{"rules":"string[]!"},"sentinelOnly":{},"unrestricted":{}},
+  AclAccess: {"readWrite":{},"readOnly":{},"commands":{"rules":"string[]!"},"discoveryOnly":{},"unrestricted":{}},
 };
 /** By enum, its members with their values. */
 export const ENUMS: { readonly [name: string]: { readonly [member: string]: string } } = {

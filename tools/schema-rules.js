@@ -147,7 +147,7 @@ const RULES = {
   ],
   AclUserProps: [
     when(
-      any(has('access.unrestricted'), has('access.sentinelOnly')),
+      any(has('access.unrestricted'), has('access.discoveryOnly')),
       never('Has no effect with this access.', 'keys', 'readableKeys', 'channels'),
     ),
   ],

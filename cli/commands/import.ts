@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { refusalOf } from '../../lib/internal';
+import { findRefusal } from '../../lib/internal';
 import { type Command, CommandError } from '../command';
 import { checkOutput, readInput, writeOutput } from '../files';
 import { CHARTS, importValues, printable, releaseFile, reportOf, typescriptApp } from '../import';
@@ -85,6 +85,6 @@ function attempt<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw refusalOf(error) ? new CommandError(printable((error as Error).message)) : error;
+    throw findRefusal(error) ? new CommandError(printable((error as Error).message)) : error;
   }
 }

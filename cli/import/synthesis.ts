@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { Redis, type RedisProps } from '../../lib';
-import { type Refusal, refusalOf } from '../../lib/internal';
+import { findRefusal, type Refusal } from '../../lib/internal';
 import { propValue } from '../release/file';
 import type { Tree } from './tree';
 
@@ -14,7 +14,7 @@ export function synthesize({ namespace, ...release }: Tree): string | Refusal {
     new Redis(chart, 'redis', propValue('RedisProps', release, '') as RedisProps);
     return JSON.stringify(chart.toJson());
   } catch (error) {
-    const refusal = refusalOf(error);
+    const refusal = findRefusal(error);
     if (refusal === undefined) throw error;
     return refusal;
   } finally {

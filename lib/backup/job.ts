@@ -140,7 +140,7 @@ function jobPod(
 ): k8s.PodSpec {
   const { credentials, encryption } = inputs.security;
   const password =
-    credentials.itself && passwordVolume([{ user: 'default', secret: credentials.itself }]);
+    credentials.internal && passwordVolume([{ user: 'default', secret: credentials.internal }]);
   const script: k8s.Container = {
     name: plan.component,
     image: release.image,

@@ -2,7 +2,7 @@ import type { ApiObjectProps } from 'cdk8s';
 import { envFromField, hasToken, k8s, type PodPart, refuse, textFile } from '../core';
 import { egressTo } from '../network';
 import type { Release } from '../server';
-import { addressOf } from '../server';
+import { serviceAddress } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { RestoreProps } from './job-props';
 import { type Dataset, rclone, storeJob } from './store-job';
@@ -62,7 +62,7 @@ ${inputs.files.README}`;
     part: {
       scripts: { redis: 'init-from-backup.sh' },
       files: { README: readme, ...Object.fromEntries(scripts) },
-      redisEnv: [{ name: 'RESTORE', value: addressOf(metadata.name as string) }],
+      redisEnv: [{ name: 'RESTORE', value: serviceAddress(metadata.name as string) }],
       egress: egressTo(selector, [release.redisPort]),
     },
   };

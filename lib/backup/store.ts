@@ -46,7 +46,7 @@ export interface S3Props {
   /**
    * The Secret with static credentials in the keys `access-key-id` and `secret-access-key`.
    *
-   * @default - no static credentials: the Job uses its ServiceAccount's identityEnv, through IRSA, EKS
+   * @default - no static credentials: the Job uses its ServiceAccount's identity, through IRSA, EKS
    * Pod Identity or `roleArn`
    */
   readonly secret?: INamedSecret | string;

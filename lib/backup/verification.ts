@@ -2,7 +2,7 @@ import { type k8s, userAnnotations } from '../core';
 import type { MetricsSettings } from '../metrics';
 import type { ProxySettings } from '../sentinel/proxy';
 import type { Release } from '../server';
-import { addressOf } from '../server';
+import { serviceAddress } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { VerificationProps } from './job-props';
 
@@ -44,15 +44,15 @@ function addresses(
   proxy: ProxySettings | undefined,
 ): k8s.EnvVar[] {
   const metricsAddresses = [
-    ...metrics.ports.map((port) => `${addressOf(release.metricsServiceName)}:${port}`),
-    ...(proxy ? [`${addressOf(release.proxyMetricsServiceName)}:${proxy.metricsPort}`] : []),
+    ...metrics.ports.map((port) => `${serviceAddress(release.metricsServiceName)}:${port}`),
+    ...(proxy ? [`${serviceAddress(release.proxyMetricsServiceName)}:${proxy.metricsPort}`] : []),
   ];
   return [
-    { name: 'CLIENT_SERVICE', value: addressOf(release.name) },
+    { name: 'CLIENT_SERVICE', value: serviceAddress(release.name) },
     ...(proxy
       ? [
-          { name: 'WRITE_PROXY', value: addressOf(release.masterServiceName) },
-          { name: 'READ_PROXY', value: addressOf(release.replicasServiceName) },
+          { name: 'WRITE_PROXY', value: serviceAddress(release.masterServiceName) },
+          { name: 'READ_PROXY', value: serviceAddress(release.replicasServiceName) },
         ]
       : []),
     ...(proxy?.originatesTls ? [{ name: 'PROXY_OPTIONS', value: '' }] : []),

@@ -8,18 +8,20 @@ export function isIP(text: string): 0 | 4 | 6 {
 }
 
 /** The bits that all addresses in a valid CIDR range share, after the IP version: `4:00001010`. */
-export function prefixOf(cidr: string): string {
+export function networkPrefix(cidr: string): string {
   const [address, length] = cidr.split('/');
   const version = isIP(address);
   const bits =
     version === 4
       ? address.split('.').map((part) => Number(part).toString(2).padStart(8, '0'))
-      : groupsOf(address).map((group) => Number.parseInt(group, 16).toString(2).padStart(16, '0'));
+      : splitGroups(address).map((group) =>
+          Number.parseInt(group, 16).toString(2).padStart(16, '0'),
+        );
   return `${version}:${bits.join('').slice(0, Number(length))}`;
 }
 
 /** The eight groups of an IPv6 address. `URL` converts an embedded IPv4 address to two groups. */
-function groupsOf(address: string): string[] {
+function splitGroups(address: string): string[] {
   const halves = new URL(`http://[${address}]`).hostname.split('::');
   const [head = [], tail = []] = halves.map((half) => half.match(/\w+/g) ?? []);
   return [...head, ...Array(8 - head.length - tail.length).fill('0'), ...tail];

@@ -71,7 +71,7 @@ const TOKEN = {
 const refusals = new WeakMap<object, Refusal>();
 
 /** Returns the refusal behind one of this library's errors; undefined for other errors. */
-export function refusalOf(error: unknown): Refusal | undefined {
+export function findRefusal(error: unknown): Refusal | undefined {
   return refusals.get(Object(error));
 }
 

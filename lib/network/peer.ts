@@ -4,7 +4,7 @@ import {
   isIP,
   type k8s,
   namespaceName,
-  prefixOf,
+  networkPrefix,
   refuse,
   type StringMap,
   userLabels,
@@ -178,7 +178,7 @@ function checkIpBlock({ cidr, except = [] }: k8s.IpBlock): void {
   for (const excluded of except) {
     checkCidr('peer.ipBlock.except', excluded);
     if (hasToken(cidr) || hasToken(excluded)) continue;
-    const [outer, inner] = [cidr, excluded].map(prefixOf);
+    const [outer, inner] = [cidr, excluded].map(networkPrefix);
     if (inner !== outer && inner.startsWith(outer)) continue;
     refuse({
       prop: 'peer.ipBlock.except',
@@ -230,9 +230,9 @@ export function checkCidr(prop: string, cidr: string): string {
 /** Kubernetes 1.36 rejects these ranges. Before that, their meaning depends on the CNI plugin. */
 function checkUnambiguous(prop: string, cidr: string): string {
   const [address] = cidr.split('/');
-  const bits = prefixOf(`${address}/128`);
-  const isMapped = bits.startsWith(prefixOf('::ffff:0:0/96'));
-  if (!isMapped && !bits.includes('1', prefixOf(cidr).length)) return cidr;
+  const bits = networkPrefix(`${address}/128`);
+  const isMapped = bits.startsWith(networkPrefix('::ffff:0:0/96'));
+  if (!isMapped && !bits.includes('1', networkPrefix(cidr).length)) return cidr;
   return refuse({
     prop,
     reason: `${isMapped ? 'the address is IPv4-mapped' : 'the address has bits set beyond the prefix length'}, which Kubernetes 1.36 and later reject`,

@@ -123,7 +123,7 @@ export function warnOfOpenServices(
   services: ServicesSettings,
   { credentials, encryption }: SecuritySettings,
 ): void {
-  if (credentials.itself || encryption.clientAuthentication === ClientAuthentication.REQUIRED)
+  if (credentials.internal || encryption.clientAuthentication === ClientAuthentication.REQUIRED)
     return;
   for (const name of ['client', 'master', 'replicas'] as const) {
     const { type, loadBalancerSourceRanges } = services[name]?.spec ?? {};

@@ -194,7 +194,7 @@ export function resolveProps(
     topology: 'sentinel',
     group: { name: release.name, members: release.members },
     engine: { family: release.engine.family, version: release.engine.version },
-    auth: credentials.secret ? 'password' : credentials.itself ? 'users' : 'none',
+    auth: credentials.secret ? 'password' : credentials.internal ? 'users' : 'none',
     tls: encryption.enabled,
     source: release.follows,
   };

@@ -12,7 +12,7 @@ import {
 } from '../../cli/import';
 import type { Tree } from '../../cli/import/tree';
 import { documentsOf, readReleases, YamlFileError } from '../../cli/release/file';
-import { refusalOf } from '../../lib/internal';
+import { findRefusal } from '../../lib/internal';
 
 declare const EXAMPLES: object;
 export const examples = EXAMPLES;
@@ -90,6 +90,6 @@ function manifestsOf(text: string): string {
 function problemsOf(error: unknown): Problem[] {
   if (error instanceof YamlFileError)
     return error.problems.map((problem) => ({ severity: 'error', ...problem }));
-  const text = refusalOf(error) ? (error as Error).message : `Please report this bug: ${error}`;
+  const text = findRefusal(error) ? (error as Error).message : `Please report this bug: ${error}`;
   return [{ severity: 'error', text }];
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Client from 'ioredis';
 import { AclAccess, type AclUserProps, Auth, MaxmemoryPolicy } from '../../lib';
-import { refusalOf } from '../../lib/core/refusal';
+import { findRefusal } from '../../lib/core/refusal';
 import { checkPolicy } from '../../lib/server/configuration';
 import { line, modern, splitArguments } from '../../lib/server/configuration/directives';
 import { checkDirective } from '../../lib/server/configuration/types';
@@ -61,7 +61,7 @@ function isAccepted(check: () => unknown): boolean {
     check();
     return true;
   } catch (error) {
-    if (refusalOf(error) === undefined) throw error;
+    if (findRefusal(error) === undefined) throw error;
     return false;
   }
 }
@@ -105,7 +105,7 @@ describe.each(ENGINES)('%s', (name) => {
       try {
         parse({ [directive]: '1' });
       } catch (error) {
-        return refusalOf(error)?.reserved === true;
+        return findRefusal(error)?.reserved === true;
       }
       return false;
     };

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Client from 'ioredis';
-import { refusalOf } from '../../lib/core/refusal';
+import { findRefusal } from '../../lib/core/refusal';
 import { checkRename } from '../../lib/server/configuration/renamed-commands';
 import { closestLines } from '../../lib/server/engine';
 import type { Json } from '../support';
@@ -89,7 +89,7 @@ function mayRename({ engine }: InstalledEngine, command: string, target: string)
     checkRename({ release: 'redis', engine, modules: [] }, senders, 'prop', [command, target], []);
     return true;
   } catch (error) {
-    if (refusalOf(error) === undefined) throw error;
+    if (findRefusal(error) === undefined) throw error;
     return false;
   }
 }

@@ -1,5 +1,5 @@
 import { Engine } from '../../../lib';
-import { engineWarning, refusalOf } from '../../../lib/internal';
+import { engineWarning, findRefusal } from '../../../lib/internal';
 import { printable } from '../../import';
 import { type Json, type Kubectl, KubectlError, unless } from '../../kube/kubectl';
 import { inYaml } from '../../release/file';
@@ -136,7 +136,7 @@ export function engineWarnings(engines: readonly string[]): string[] {
       const warning = engineWarning(Engine[family](version));
       return warning === undefined ? [] : [inYaml(warning)];
     } catch (error) {
-      if (!refusalOf(error)) throw error;
+      if (!findRefusal(error)) throw error;
       return [`${engine} is not a version that this library supports`];
     }
   });

@@ -1,7 +1,7 @@
 import { K8S_FIELDS } from '../../../imports/k8s-fields';
 import { CLASSES, ENUMS, EXAMPLES, K8S_SPELLINGS, STRUCTS } from '../../../imports/props';
 import * as library from '../../../lib';
-import { checkType, closestMatch, type Refusal, refusalOf, refuse } from '../../../lib/internal';
+import { checkType, closestMatch, findRefusal, type Refusal, refuse } from '../../../lib/internal';
 import { isMap, type PlainMap } from './plain';
 
 /** The library's classes, by name. */
@@ -48,7 +48,7 @@ export class Reader {
     try {
       return work();
     } catch (error) {
-      const refusal = refusalOf(error);
+      const refusal = findRefusal(error);
       if (refusal === undefined) throw error;
       this.refusals.push(refusal);
       return undefined;
@@ -136,7 +136,7 @@ export class Reader {
       return named[type][factory](...values);
     } catch (error) {
       // A factory does not know where its result goes: `peer.cidr` is `allowFrom[0].cidr`.
-      const refusal = refusalOf(error);
+      const refusal = findRefusal(error);
       if (refusal === undefined) throw error;
       const { prop } = refusal;
       const at = prop.includes('.') ? prop.replace(/^\w+/, path) : `${path}.${factory}`;

@@ -149,7 +149,7 @@ function checkList(type: string, path: string, value: unknown): void {
   const element = type.slice(0, -2);
   if (!Array.isArray(value)) {
     const example =
-      element === 'string' && typeof value === 'string' ? `'${value}'` : exampleOf(element);
+      element === 'string' && typeof value === 'string' ? `'${value}'` : exampleValue(element);
     refuse({
       prop: path,
       reason: 'must be a list',
@@ -194,7 +194,7 @@ function checkInstance(type: string, path: string, value: unknown): void {
     reason: `must be an instance of ${type}`,
     got: value,
     allowed: `the result of ${factories.map((factory) => `${type}.${factory}()`).join(', ')}`,
-    fix: `write it like ${exampleOf(type)}`,
+    fix: `write it like ${exampleValue(type)}`,
   });
 }
 
@@ -204,7 +204,7 @@ function checkStruct(struct: string, path: string, value: unknown): void {
   const fix =
     typeof value === 'boolean' && 'enabled' in fields
       ? `write { enabled: ${value} }`
-      : `write it like ${exampleOf(struct)}`;
+      : `write it like ${exampleValue(struct)}`;
   const given = asObject(
     path === '' ? 'props' : path,
     value,
@@ -219,7 +219,7 @@ function checkStruct(struct: string, path: string, value: unknown): void {
     const type = written.replace('!', '');
     if (given[name] !== undefined) checkType(type, within(name), given[name]);
     else if (type !== written) {
-      const example = EXAMPLES[`${struct}.${name}`] ?? exampleOf(type);
+      const example = EXAMPLES[`${struct}.${name}`] ?? exampleValue(type);
       refuse({
         prop: within(name),
         reason: 'a required field is missing',
@@ -267,16 +267,16 @@ function asObject(path: string, value: unknown, allowed: string, fix: string): G
 }
 
 /** An example value of a type, for error messages. */
-function exampleOf(type: string): string {
-  if (type.endsWith('[]')) return `[${exampleOf(type.slice(0, -2))}]`;
-  if (type.endsWith('{}')) return `{ key: ${exampleOf(type.slice(0, -2))} }`;
+function exampleValue(type: string): string {
+  if (type.endsWith('[]')) return `[${exampleValue(type.slice(0, -2))}]`;
+  if (type.endsWith('{}')) return `{ key: ${exampleValue(type.slice(0, -2))} }`;
   if (Object.hasOwn(ENUMS, type)) return `${type}.${Object.keys(ENUMS[type])[0]}`;
   const needed = Object.entries(STRUCTS[type] ?? K8S_FIELDS[type] ?? {}).filter(([, field]) =>
     field.endsWith('!'),
   );
   const fields = needed.map(
     ([name, field]) =>
-      `${name}: ${EXAMPLES[`${type}.${name}`] ?? exampleOf(field.replace('!', ''))}`,
+      `${name}: ${EXAMPLES[`${type}.${name}`] ?? exampleValue(field.replace('!', ''))}`,
   );
   if (fields.length > 0) return `{ ${fields.join(', ')} }`;
   return (

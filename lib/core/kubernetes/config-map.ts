@@ -43,7 +43,7 @@ export class VersionedConfigMap extends ApiObject {
     const annotations = { ...metadata.annotations, ...UNCHANGED_BY_FLUX };
     const props = { metadata: { ...metadata, annotations }, immutable: true, data };
     super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
-    const nameOf = (content: unknown) =>
+    const hashedName = (content: unknown) =>
       `${metadata.name}-${createHash('sha256')
         .update(unescapeForHelm(JSON.stringify(content ?? {})))
         .digest('hex')
@@ -52,10 +52,10 @@ export class VersionedConfigMap extends ApiObject {
     // contains the name.
     let isRendering = false;
     const get = () => {
-      if (isRendering) return nameOf(data);
+      if (isRendering) return hashedName(data);
       isRendering = true;
       try {
-        return nameOf(this.toJson().data);
+        return hashedName(this.toJson().data);
       } finally {
         isRendering = false;
       }

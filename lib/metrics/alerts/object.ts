@@ -38,7 +38,7 @@ export function alertsObject(
   const settings: AlertSettings = {
     ...others,
     release,
-    hasPasswords: credentials.itself !== undefined,
+    hasPasswords: credentials.internal !== undefined,
     certificate: encryption.authority && {
       secret: encryption.authority.name,
       managed: encryption.certificate !== undefined,

@@ -15,10 +15,10 @@ import {
   AntiAffinity,
   ClientAuthentication,
   type EncryptionSettings,
+  effectiveMemoryLimit,
   type Login,
-  memoryLimitOf,
   type PlacementSettings,
-  placementOf,
+  placePods,
   type ResourceDefaults,
   requirements,
   type SecuritySettings,
@@ -89,7 +89,7 @@ export function resolveProxy(
       fix: "leave it out, or set the release's tls prop",
     });
   const reliesOnCertificates =
-    credentials.itself === undefined &&
+    credentials.internal === undefined &&
     encryption.clientAuthentication === ClientAuthentication.REQUIRED;
   if (originatesTls && reliesOnCertificates)
     refuse({
@@ -112,7 +112,7 @@ export function resolveProxy(
       allowed: 'true, if the release has both a proxy and client authentication',
       fix: 'leave it out',
     });
-  const memoryLimit = memoryLimitOf('proxy.resources', RESOURCES, props.resources);
+  const memoryLimit = effectiveMemoryLimit('proxy.resources', RESOURCES, props.resources);
   // One connection on the write port and one on the read port.
   const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
   const maxConnections = Math.floor(
@@ -157,7 +157,7 @@ export function resolveProxy(
     login: credentials.proxy,
     encryption,
     resources: requirements('proxy.resources', RESOURCES, props.resources ?? {}),
-    placement: placementOf(group, props.placement ?? {}),
+    placement: placePods(group, props.placement ?? {}),
   };
 }
 

@@ -43,7 +43,7 @@ export function memberFiles(release: Release, runtime: SentinelRuntimeSettings):
       durable: isDurable(runtime),
       appendOnly: settings.appendOnly,
       appendFsync: settings.redis.find(({ name }) => name === 'appendfsync')?.text,
-      password: credentials.users[0]?.secret ?? credentials.itself,
+      password: credentials.users[0]?.secret ?? credentials.internal,
       sharedLogin: credentials.secret !== undefined,
     }),
     'redis.conf': renderRedisConf(release, settings, encryption, replication),

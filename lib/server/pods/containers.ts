@@ -22,7 +22,7 @@ export const CONFIG_MOUNT: k8s.VolumeMount = {
 const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
 
 /** An environment variable reference that Kubernetes expands to a Service's cluster IP. */
-export function addressOf(service: string): string {
+export function serviceAddress(service: string): string {
   return `$(${service.toUpperCase().replaceAll('-', '_')}_SERVICE_HOST)`;
 }
 
@@ -30,7 +30,7 @@ export function addressOf(service: string): string {
 export function identityEnv({ memberNames }: Release): k8s.EnvVar[] {
   return [
     envFromField('POD_NAME', 'metadata.name'),
-    { name: 'MEMBERS', value: memberNames.map(addressOf).join(' ') },
+    { name: 'MEMBERS', value: memberNames.map(serviceAddress).join(' ') },
   ];
 }
 

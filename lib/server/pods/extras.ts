@@ -95,7 +95,7 @@ interface UserContainers {
   readonly initContainers: k8s.Container[];
 }
 
-function portsOf({ sidecars, initContainers }: UserContainers) {
+function listPorts({ sidecars, initContainers }: UserContainers) {
   const containers = [
     ...sidecars.map((container, index) => ({ path: `pod.sidecars[${index}]`, container })),
     ...initContainers.map((container, index) => ({
@@ -113,7 +113,7 @@ function portsOf({ sidecars, initContainers }: UserContainers) {
 }
 
 function checkPortNumbers(containers: UserContainers): void {
-  const wrong = portsOf(containers).find(
+  const wrong = listPorts(containers).find(
     ({ containerPort }) => containerPort < 1 || containerPort > 65535,
   );
   if (wrong === undefined) return;
@@ -131,7 +131,7 @@ function checkPortNumbers(containers: UserContainers): void {
  * count.
  */
 function checkPorts({ sidecars, initContainers }: UserContainers, ports: number[]): void {
-  const given = portsOf({
+  const given = listPorts({
     sidecars,
     initContainers: initContainers.map((each) =>
       each.restartPolicy === 'Always' ? each : { name: '' },

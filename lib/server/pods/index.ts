@@ -1,9 +1,9 @@
 export {
-  addressOf,
   CONFIG_MOUNT,
   identityEnv,
   type MemberSettings,
   SCRIPTS_PATH,
+  serviceAddress,
 } from './containers';
 export * from './disruption';
 export * from './extras';

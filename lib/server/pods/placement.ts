@@ -133,7 +133,7 @@ export function resolvePlacement(
 ): PlacementSettings {
   const { selectorLabels, members } = release;
   const antiAffinity = development ? AntiAffinity.PREFERRED : AntiAffinity.REQUIRED;
-  return placementOf({ path: 'placement', selectorLabels, size: members, antiAffinity }, props);
+  return placePods({ path: 'placement', selectorLabels, size: members, antiAffinity }, props);
 }
 
 /**
@@ -141,7 +141,7 @@ export function resolvePlacement(
  *
  * @throws if two constraints are the same, or a label or name is invalid
  */
-export function placementOf(group: PodGroup, props: PlacementProps): PlacementSettings {
+export function placePods(group: PodGroup, props: PlacementProps): PlacementSettings {
   const { path } = group;
   checkTolerations(`${path}.tolerations`, props.tolerations);
   return {

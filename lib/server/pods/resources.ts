@@ -145,13 +145,13 @@ export function resolveResources(
     memoryLimit,
     sentinelMemoryLimit: parseBytes(
       'resources.sentinel.memoryLimit',
-      memoryLimitOf('resources.sentinel', SENTINEL, sentinel),
+      effectiveMemoryLimit('resources.sentinel', SENTINEL, sentinel),
     ),
   };
 }
 
 /** A container's memory limit: the user's, or else the larger of the default and the request. */
-export function memoryLimitOf(
+export function effectiveMemoryLimit(
   path: string,
   defaults: ResourceDefaults,
   { memoryLimit, memoryRequest }: RedisContainerResources = {},
@@ -173,7 +173,7 @@ export function requirements(
   defaults: ResourceDefaults,
   given: RedisContainerResources,
 ): k8s.ResourceRequirements {
-  const memoryLimit = sizeText(memoryLimitOf(path, defaults, given));
+  const memoryLimit = sizeText(effectiveMemoryLimit(path, defaults, given));
   const limitPath = `${path}.memoryLimit`;
   if (parseBytes(limitPath, memoryLimit) < parseBytes(path, SMALLEST_LIMIT)) {
     refuse({

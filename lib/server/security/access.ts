@@ -21,7 +21,7 @@ export const UNCONFINED: { readonly [command: string]: string } = {
  * Commands in `@dangerous` that common frameworks need: BullMQ and its dashboards list workers, and
  * Rails and others sort. SORT can read other keys only if the user may read all keys.
  */
-export const OF_FRAMEWORKS = ['+client|list', '+sort', '+sort_ro'];
+export const FRAMEWORK_COMMANDS = ['+client|list', '+sort', '+sort_ro'];
 
 /** Not in `@dangerous`, although a debugging session blocks the server for all clients. */
 const NO_DEBUGGER = '-script|debug';
@@ -69,7 +69,7 @@ export class AclAccess {
    */
   public static readWrite(): AclAccess {
     return new AclAccess({
-      rules: ['+@all', '-@admin', '-@dangerous', NO_DEBUGGER, ...OF_FRAMEWORKS],
+      rules: ['+@all', '-@admin', '-@dangerous', NO_DEBUGGER, ...FRAMEWORK_COMMANDS],
       rulesForAllKeys: ['+flushdb'],
       rulesForSomeKeys: Object.keys(UNCONFINED).map((command) => `-${command}`),
     });
@@ -139,9 +139,9 @@ export class AclAccess {
    * Allows only Sentinel queries, with no access to Redis. Intended for a monitor or a proxy.
    *
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'monitor', access: AclAccess.sentinelOnly() }] }) });
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'monitor', access: AclAccess.discoveryOnly() }] }) });
    */
-  public static sentinelOnly(): AclAccess {
+  public static discoveryOnly(): AclAccess {
     return new AclAccess({ rules: [], onRedis: false });
   }
 

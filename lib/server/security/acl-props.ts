@@ -82,7 +82,7 @@ export interface AclUserProps {
    *
    * @default - none
    * @constraint no whitespace or quotes, no prefix like `~`; not with AclAccess.unrestricted() or
-   * AclAccess.sentinelOnly()
+   * AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly keys?: string[];
@@ -93,7 +93,7 @@ export interface AclUserProps {
    *
    * @default - none
    * @constraint no whitespace or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or
-   * AclAccess.sentinelOnly()
+   * AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly readableKeys?: string[];
@@ -107,7 +107,7 @@ export interface AclUserProps {
    * @default - none
    * @constraint no whitespace or quotes, no prefix like `&`; patterns must not match
    * `__sentinel__:hello`, but `*` is allowed; not with AclAccess.unrestricted() or
-   * AclAccess.sentinelOnly()
+   * AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly channels?: string[];

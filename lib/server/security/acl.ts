@@ -19,7 +19,7 @@ export interface ApplicationUser {
 }
 
 /** Reserved usernames. The release uses `default`, and `members` with passwordless discovery. */
-const TAKEN = ['default', 'members', 'exporter', 'proxy'];
+const RESERVED_USERS = ['default', 'members', 'exporter', 'proxy'];
 
 const HELPER_KEYS = ['exporter-password', 'proxy-password'];
 
@@ -150,7 +150,7 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
 
 function checkName(prop: string, name: string): void {
   const isName = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(name);
-  if (isName && !TAKEN.includes(name)) return;
+  if (isName && !RESERVED_USERS.includes(name)) return;
   refuse({
     prop,
     reason: isName
@@ -158,7 +158,7 @@ function checkName(prop: string, name: string): void {
       : 'not a valid user name: it is written unquoted into ACL files and scripts',
     got: name,
     allowed: isName
-      ? `any name except ${TAKEN.join(', ')}`
+      ? `any name except ${RESERVED_USERS.join(', ')}`
       : '1 to 63 lowercase letters, digits and dashes, beginning and ending with a letter or digit',
     fix: "use the name of the application, like 'shop'",
   });
@@ -241,7 +241,7 @@ function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights)
     prop: `${path}.${given}`,
     reason: unlimited
       ? 'the user has AclAccess.unrestricted(): all keys and channels'
-      : 'the user has AclAccess.sentinelOnly(): no access to Redis',
+      : 'the user has AclAccess.discoveryOnly(): no access to Redis',
     got: user[given],
     allowed: `${given} with AclAccess.readWrite(), AclAccess.readOnly() or AclAccess.commands()`,
     fix: `leave ${given} out, or change the user's access`,

@@ -148,7 +148,7 @@ export class Auth {
       users: applications ?? [],
       discovery,
       secret: applications ? undefined : secret,
-      itself: secret,
+      internal: secret,
       passwords,
       exporter,
       proxy,
@@ -170,7 +170,7 @@ export interface CredentialSettings {
   /** The shared client password; undefined with `Auth.none()` or `Auth.acl()`. */
   readonly secret?: SecretReference;
   /** The `default` user's password, which the release itself uses; undefined with `Auth.none()`. */
-  readonly itself?: SecretReference;
+  readonly internal?: SecretReference;
   /** All passwords; empty with `Auth.none()`. */
   readonly passwords: Password[];
   /** How the exporter logs in; undefined without an exporter or without passwords. */

@@ -199,7 +199,7 @@ export function certificate(
       usages: ['digital signature', 'key encipherment', 'server auth', 'client auth'],
       dnsNames: [
         ...new Set([
-          ...namesOf(release, props.clusterDomain ?? CLUSTER_DOMAIN, services),
+          ...serviceDnsNames(release, props.clusterDomain ?? CLUSTER_DOMAIN, services),
           ...(props.dnsNames ?? []),
         ]),
       ],
@@ -209,7 +209,7 @@ export function certificate(
 }
 
 /** The DNS names of the Services, of the pods behind the headless Service, and localhost. */
-function namesOf(release: Release, domain: string, others: string[]): string[] {
+function serviceDnsNames(release: Release, domain: string, others: string[]): string[] {
   const { memberNames, headlessServiceName } = release;
   const services = [
     release.name,

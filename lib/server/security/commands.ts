@@ -1,6 +1,6 @@
 import { warn } from '../../core';
 import { checkKnown, closestLines, RedisModule, type Server } from '../engine';
-import { decidingRule, OF_FRAMEWORKS, UNCONFINED, XREADGROUP_CATEGORIES } from './access';
+import { decidingRule, FRAMEWORK_COMMANDS, UNCONFINED, XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
 import { CONNECT } from './rules';
 
@@ -140,7 +140,7 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
 
 /** The dangerous commands that the rules allow, and whether only a broad category does. */
 function grantedDangerous({ engine }: Server, rules: string[]) {
-  const usual = [...CONNECT, ...OF_FRAMEWORKS.map((rule) => rule.slice(1))];
+  const usual = [...CONNECT, ...FRAMEWORK_COMMANDS.map((rule) => rule.slice(1))];
   const [{ dangerous }] = closestLines(engine).lines.slice(-1);
   const granted = [...dangerous].flatMap(([command, categories]) => {
     const last = decidingRule(rules, command, categories);

@@ -76,7 +76,7 @@ const COMBINATIONS = [
   '<|proxy: {},> metrics: { enabled: false }, <resources: { exporter: {} }|networkPolicy: { allowMetricsFrom: [] }>',
   '<|namespace: a,> metrics: { <|enabled: false,|sentinel: false,> <alerts: {}|alerts: { enabled: false }|sentinelPort: 9200> }',
   '<|auth: { acl: {} },> metrics: { readableKeys: <[]|[a]> }',
-  'auth: { acl: { users: [{ name: a, keys: [a], access: { <readOnly|unrestricted|sentinelOnly>: {} } }] } }',
+  'auth: { acl: { users: [{ name: a, keys: [a], access: { <readOnly|unrestricted|discoveryOnly>: {} } }] } }',
   'engine: { <redis: "8.6"|valkey: "9.1"> }, <modules: [JSON]|maxmemoryPolicy: allkeys-lrm>',
   'proxy: {}, services: { <client|master>: { <|type: NodePort,|type: LOAD_BALANCER,> <nodePort: 30000|loadBalancerClass: a> } }',
   '<|pod: { serviceAccountName: a },> restore: { from: { s3: { bucket: abc, <|secret: a,> <|roleArn: "arn:aws:iam::1:role/a"> } } }',

@@ -1,7 +1,7 @@
 import { App, Chart } from 'cdk8s';
 import { CLASSES, ENUMS, STRUCTS } from '../../../imports/props';
 import * as library from '../../../lib';
-import { refusalOf } from '../../../lib/core/refusal';
+import { findRefusal } from '../../../lib/core/refusal';
 import type { Json } from '../../support';
 
 // No setting is ignored: in each of several very different releases, two values of a prop give two
@@ -186,7 +186,7 @@ function output(props: Json): string | undefined {
   try {
     new library.Redis(chart, 'redis', made(props));
   } catch (error) {
-    if (refusalOf(error) === undefined) throw error;
+    if (findRefusal(error) === undefined) throw error;
     expect(chart.node.children).toEqual([]);
     return undefined;
   }

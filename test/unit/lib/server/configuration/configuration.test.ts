@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { type RedisProps, RedisStorage, StorageMedium } from '../../../../../lib';
-import { refusalOf } from '../../../../../lib/core/refusal';
+import { findRefusal } from '../../../../../lib/core/refusal';
 import { type Json, refusal, render } from '../../../../support';
 
 const claim = (size: string) => RedisStorage.persistentVolumeClaim({ size });
@@ -112,7 +112,7 @@ describe('defaults adapt to what the user has set', () => {
     try {
       render(props);
     } catch (error) {
-      const found = refusalOf(error);
+      const found = findRefusal(error);
       if (found === undefined) throw error;
       return found;
     }

@@ -1,5 +1,5 @@
 import { AclAccess, Auth, Engine, RedisModule, type RedisProps } from '../../../../../lib';
-import { refusalOf } from '../../../../../lib/core/refusal';
+import { findRefusal } from '../../../../../lib/core/refusal';
 import { render } from '../../../../support';
 
 // What no installed server can answer: lines that were not probed, and modules.
@@ -13,7 +13,7 @@ function verdict(props: RedisProps): string {
   try {
     render(props);
   } catch (error) {
-    if (!/^(redisConfig|auth\.users)/.test(refusalOf(error)?.prop ?? '')) throw error;
+    if (!/^(redisConfig|auth\.users)/.test(findRefusal(error)?.prop ?? '')) throw error;
     return 'refused';
   }
   return warn.mock.calls.some(([text]) => /Config\[|auth\.users/.test(text))

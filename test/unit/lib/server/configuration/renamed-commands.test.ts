@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Engine, ExternalRedis, type RedisProps } from '../../../../../lib';
-import { refusalOf } from '../../../../../lib/core/refusal';
+import { findRefusal } from '../../../../../lib/core/refusal';
 import { closestLines } from '../../../../../lib/server/engine';
 import { render } from '../../../../support';
 
@@ -25,7 +25,7 @@ function canDisable(command: string, props: RedisProps = {}): boolean {
     render({ ...props, redisConfig: { [`rename-command ${command}`]: '' } });
     return true;
   } catch (error) {
-    if (!refusalOf(error)?.prop.startsWith('redisConfig')) throw error;
+    if (!findRefusal(error)?.prop.startsWith('redisConfig')) throw error;
     return false;
   }
 }

@@ -114,8 +114,8 @@ describe('an application', () => {
       /^-@all \+get \+@hash -hgetall \+ping /,
     );
     expect(shop({ access: AclAccess.unrestricted() })).toMatch(/^~\* &\* \+@all /);
-    expect(shop({ access: AclAccess.sentinelOnly() })).toBeUndefined();
-    expect(shop({ access: AclAccess.sentinelOnly() }, 'sentinel')).toMatch(
+    expect(shop({ access: AclAccess.discoveryOnly() })).toBeUndefined();
+    expect(shop({ access: AclAccess.discoveryOnly() }, 'sentinel')).toMatch(
       /^&\* \+ping .*\+sentinel\|get-master-addr-by-name/,
     );
   });
