@@ -1,7 +1,11 @@
 // What release.schema.json knows of values beyond their types. It may be more lenient than synth,
 // never stricter: test/unit/cli/schema.test.ts holds each against the other.
 
-const { REDIS, SENTINEL, OF_MASTER } = require('../build/lib/server/configuration/reserved');
+const {
+  PER_MASTER_DIRECTIVES,
+  RESERVED_IN_REDIS,
+  RESERVED_IN_SENTINEL,
+} = require('../build/lib/sentinel/configuration');
 const { RESERVED_PATHS, RESERVED_VOLUMES } = require('../build/lib/server/pods/mounts');
 
 /** @param {number} minimum @param {number} [maximum] */
@@ -54,12 +58,13 @@ const PATTERNS = {
 const except = (names, message = 'The release uses this name.') =>
   text(new RegExp(`^(?!(${[...names].join('|')})$)`), message);
 
+/** @param {readonly import('../lib/server').Reservation[]} reservations */
+const reservedPatterns = (reservations) =>
+  reservations.flatMap(({ names }) => names.map((name) => name.replace('*', '.*')));
+
 /** @param {string[]} names patterns */
 const directivesExcept = (names) => ({
-  propertyNames: except(
-    [...names, '(tls-|cluster-|rdma-|unixsocket).*'],
-    'The release sets this directive.',
-  ),
+  propertyNames: except(names, 'The release sets this directive.'),
 });
 
 /** Adds limits to the Kubernetes structs in a list. @param {object} properties @param {string[]} required */
@@ -134,11 +139,11 @@ const FIELDS = {
       'Write a Prometheus label name that the release does not set.',
     ),
   },
-  redisConfig: directivesExcept([...REDIS.keys()]),
+  redisConfig: directivesExcept(reservedPatterns(RESERVED_IN_REDIS)),
   sentinelConfig: directivesExcept([
-    ...REDIS.keys(),
-    ...OF_MASTER.keys(),
-    `(sentinel )?(${[...SENTINEL.keys()].join('|')})`,
+    ...reservedPatterns(RESERVED_IN_REDIS),
+    ...PER_MASTER_DIRECTIVES.keys(),
+    `(sentinel )?(${reservedPatterns(RESERVED_IN_SENTINEL).join('|')})`,
   ]),
 
   key: SECRET_KEY,

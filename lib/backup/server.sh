@@ -13,13 +13,9 @@ readonly NO_MASTER='127.0.0.1 1'
 # Set by start_server.
 server_pid=''
 
-# The members may have renamed or disabled these commands, which the scripts send.
-readonly NEEDED_COMMANDS='^rename-command "?(eval|exists|save|scan|type)"? '
-
 # The members' settings, so that it loads the same modules and understands the replication stream.
 print_inherited_config() {
-  sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf | # Sentinel ignores an invalid address
-    grep -viE "$NEEDED_COMMANDS"
+  sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf # Sentinel ignores an invalid address
 }
 
 print_private_config() {
@@ -56,12 +52,12 @@ start_server() {
   server_pid=$!
 }
 
-# Serves dump.rdb on the members' port, so it needs their password and their disabled commands.
+# Serves dump.rdb on the members' port, so it needs their password.
 start_listening_server() {
   if [ -d "$SECRET" ] && ! is_password "$SECRET/default"; then
     die 'the password in the Secret is empty'
   fi
-  start_server "$(grep -iE -e '^(tls-)?port ' -e "$NEEDED_COMMANDS" /etc/redis/redis.conf)"
+  start_server "$(grep -E '^(tls-)?port ' /etc/redis/redis.conf)"
 }
 
 # start_replica HOST: loads straight into memory, because a member may share the disk.
@@ -69,7 +65,6 @@ start_replica() {
   start_server "replicaof $1 6379" 'repl-diskless-load swapdb'
 }
 
-# Uses a signal, because SHUTDOWN may be disabled.
 stop_server() {
   kill "$server_pid"
   wait "$server_pid"

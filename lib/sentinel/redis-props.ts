@@ -68,7 +68,9 @@ export interface RedisProps extends ReleaseProps {
    * Additional or overriding directives for redis.conf. Each key is a directive name, and each
    * value holds its arguments in redis.conf syntax. For a repeatable directive, include the first
    * argument in the key, as in `client-output-buffer-limit pubsub`. `true` is written as `yes` and
-   * `false` as `no`. `'rename-command FLUSHALL': ''` disables a command.
+   * `false` as `no`. The directives are appended to the file, sorted by key.
+   * `'rename-command FLUSHALL': ''` disables a command. That works for DEBUG, FLUSHALL, FLUSHDB and
+   * KEYS; use `Auth.acl()` to restrict others.
    *
    * @default - none
    * @constraint directives and values that the engine accepts; directives that the release depends

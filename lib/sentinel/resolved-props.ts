@@ -51,6 +51,7 @@ import {
   resolveStorage,
   type SecuritySettings,
 } from '../server';
+import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkCanEnd, checkNotItself, resolveReplication } from './external-source';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
@@ -109,12 +110,7 @@ export function resolveProps(
   const settings = resolveSettings({
     release: release.name,
     engine: release.engine,
-    senders: {
-      exporter: metrics.enabled,
-      copy: props.copy !== undefined,
-      standby: props.standby !== undefined,
-    },
-    masterName: release.masterName,
+    reserved: RESERVED_IN_REDIS,
     sizes: {
       ...givenSizes(props.storage, props.resources?.redis),
       maxmemory: props.maxmemory,
@@ -125,8 +121,12 @@ export function resolveProps(
     maxmemoryPolicy: checkPolicy(release.engine, props.maxmemoryPolicy),
     modules: moduleFiles(release.engine, props.modules),
     redisConfig: props.redisConfig,
-    sentinelConfig: props.sentinelConfig,
   });
+  const sentinelDirectives = parseSentinelConfig(
+    props.sentinelConfig ?? {},
+    { release: release.name, engine: release.engine, modules: [] },
+    release.masterName,
+  );
   const storage = resolveStorage(props.storage, settings.defaultVolume);
   const resources = resolveResources(props.resources, settings.memoryLimit, development);
   checkCommands(
@@ -138,6 +138,7 @@ export function resolveProps(
     settings,
     security,
     persistent,
+    sentinelDirectives,
     sentinelMemoryLimit: resources.sentinelMemoryLimit,
   });
 

@@ -63,7 +63,6 @@ export const DIMENSIONS = {
   renamed: {
     none: {},
     dangerous: disabled('FLUSHALL', 'FLUSHDB', 'KEYS', 'DEBUG'),
-    administrative: disabled('SHUTDOWN', 'SAVE', 'BGSAVE', 'MONITOR', 'EVAL', 'SCAN'),
     config: disabled('CONFIG'),
   },
   // What real redis.conf files set.

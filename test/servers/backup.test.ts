@@ -192,16 +192,12 @@ function backups(): void {
   }, 120_000);
 
   test.each(['redis-8.2', 'valkey-9.1'])(
-    '%s: a backup copes with disabled commands, vanishing hashes and a stalled source, and Sentinel never sees it',
+    '%s: a backup copes with vanishing hashes and a stalled source, and Sentinel never sees it',
     async (engine) => {
-      const disabled = ['SHUTDOWN', 'SAVE', 'EVAL', 'SCAN', 'TYPE', 'EXISTS'];
       const redis = {
         members: 1,
         backup: { schedule: '@daily', to: BackupStore.volume('backups') },
-        redisConfig: {
-          ...Object.fromEntries(disabled.map((name) => [`rename-command ${name}`, '""'])),
-          save: '900 1',
-        },
+        redisConfig: { save: '900 1' },
       };
       await withRelease(engine, { redis }, async (release) => {
         await release.ask(0, (client) => vanishingHashes(client, 20));

@@ -5,13 +5,10 @@ import { join } from 'node:path';
 import Client from 'ioredis';
 import { AclAccess, type AclUserProps, Auth, MaxmemoryPolicy } from '../../lib';
 import { findRefusal } from '../../lib/core/refusal';
-import { checkPolicy } from '../../lib/server/configuration';
-import { line, modern, splitArguments } from '../../lib/server/configuration/directives';
-import { checkDirective } from '../../lib/server/configuration/types';
-import {
-  userRedisDirectives,
-  userSentinelDirectives,
-} from '../../lib/server/configuration/user-directives';
+import { parseSentinelConfig, RESERVED_IN_REDIS } from '../../lib/sentinel/configuration';
+import { checkDirective, checkPolicy, parseDirective } from '../../lib/server/configuration';
+import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
+import { parseRedisConfig } from '../../lib/server/configuration/redis-config';
 import { closestLines } from '../../lib/server/engine';
 import { render } from '../support';
 import { type InstalledEngine, installedEngine } from './engines';
@@ -78,7 +75,7 @@ describe.each(ENGINES)('%s', (name) => {
   const installed = installedEngine(name) as InstalledEngine;
   const server = { release: 'redis', engine: installed.engine, modules: [] };
   const parse = (directives: Record<string, string>) =>
-    userRedisDirectives(directives, server, { exporter: true, copy: false, standby: false });
+    parseRedisConfig(directives, server, RESERVED_IN_REDIS);
   const socket = join(folder, name);
   let end: () => void;
   let redis: Client;
@@ -113,8 +110,9 @@ describe.each(ENGINES)('%s', (name) => {
       index % 2 === 1 || isReserved(directive) || OF_THE_BUILD.test(directive)
         ? []
         : VALUES.map((value) => {
-            const args = splitArguments(value) as string[];
-            const check = () => checkDirective(server, 'prop', modern(directive), args);
+            const parsed = parseDirective('prop', directive, value);
+            const { args } = parsed;
+            const check = () => checkDirective(server, parsed);
             return { directive, args, line: `${directive} ${value}`, accepted: isAccepted(check) };
           }),
     );
@@ -144,8 +142,8 @@ describe.each(ENGINES)('%s', (name) => {
       .filter((key) => !OF_THE_BUILD.test(key) && !key.includes('cpulist'))
       .flatMap((key) =>
         ['-1', '1mb', 'yes', '0', '1', '100'].flatMap((value) => {
-          const parsed = () => userSentinelDirectives({ [key]: value }, server, 'redis');
-          return isAccepted(parsed) ? parsed().map(line) : [];
+          const parsed = () => parseSentinelConfig({ [key]: value }, server, 'redis');
+          return isAccepted(parsed) ? parsed().map(({ name, text }) => `${name} ${text}`) : [];
         }),
       );
     expect(lines).toContain('sentinel parallel-syncs redis 1');
@@ -217,19 +215,13 @@ describe.each(ENGINES)('%s', (name) => {
     }
   });
 
-  test('has the commands of the table, and reads a file that disables all that synth allows', async () => {
+  test('has the commands of the table', async () => {
     const [{ commands, moduleCommands, categories }] = closestLines(server.engine).lines;
     const listed = (await redis.call('COMMAND', 'LIST')) as string[];
     expect(new Set([...commands, ...moduleCommands])).toEqual(
       new Set(listed.map((command) => command.toLowerCase())),
     );
     expect(categories).toEqual(new Set((await redis.call('ACL', 'CAT')) as string[]));
-    const lines = listed
-      .filter((command) => isAccepted(() => parse({ [`rename-command ${command}`]: '' })))
-      .flatMap((command) => parse({ [`rename-command ${command}`]: '' }))
-      .map((directive) => `${directive.name} ${directive.text}`);
-    expect(lines).toContain('rename-command flushall ""');
-    expect(firstRejected(installed, lines)).toBeUndefined();
   });
 });
 
@@ -254,8 +246,8 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
       redis: {
         members: 1,
         auth: Auth.acl({ users }),
-        // The rules of the users name these commands.
-        redisConfig: { 'rename-command FLUSHDB': '', 'rename-command SORT': 'arrange' },
+        // The rules of the users name this command.
+        redisConfig: { 'rename-command FLUSHDB': '' },
       },
       secrets: {
         redis: { 'internal-password': 'own', 'exporter-password': 'e', ...passwords },
@@ -295,24 +287,46 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
   90_000,
 );
 
-test('a release fails over without all the commands that synth lets a user disable', async () => {
-  const { engine } = installedEngine('redis-8.2') as InstalledEngine;
-  const server = { release: 'redis', engine, modules: [] };
-  const disabled = [...closestLines(engine).lines[0].commands]
-    .filter((command) => command !== 'setex')
-    .map((command) => ({ [`rename-command ${command}`]: '' }))
-    .filter((each) =>
-      isAccepted(() =>
-        userRedisDirectives(each, server, { exporter: false, copy: false, standby: false }),
-      ),
-    );
-  const redis = { redisConfig: Object.assign({}, ...disabled), metrics: { enabled: false } };
-  await withRelease('redis-8.2', { redis }, async (release) => {
-    const first = await release.settled();
-    await release.ask(first, (client) => client.setex('key', 600, 'value'));
-    await release.restart(first);
-    const second = await release.settled();
-    expect(second).not.toBe(first);
-    expect(await release.ask(second, (client) => client.get('key'))).toBe('value');
-  });
-}, 120_000);
+// The files contain our default first and the user's value last.
+test.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])(
+  'on %s, appended directives override the defaults, and the optional commands are not missed',
+  async (name) => {
+    const overrides = {
+      appendfsync: 'no',
+      appendonly: 'no',
+      'proto-max-bulk-len': '2097152',
+      'repl-backlog-size': '4194304',
+      'repl-ping-slave-period': '3',
+      save: '900 1 300 10',
+      'slave-lazy-flush': 'no',
+    };
+    const redis = {
+      members: 5,
+      redisConfig: {
+        ...overrides,
+        ...Object.fromEntries(OPTIONAL_COMMANDS.map((each) => [`rename-command ${each}`, ''])),
+        'client-output-buffer-limit normal': '9000000 0 0',
+        'client-output-buffer-limit slave': '8000000 7000000 6',
+      },
+      sentinelConfig: { 'sentinel parallel-syncs': 2 },
+    };
+    await withRelease(name, { redis }, async (release) => {
+      const get = async (directive: string) =>
+        ((await release.ask(1, (client) => client.config('GET', directive))) as string[])[1];
+      for (const [directive, value] of Object.entries(overrides))
+        expect([directive, await get(directive)]).toEqual([directive, value]);
+      expect(await get('client-output-buffer-limit')).toBe(
+        'normal 9000000 0 0 slave 8000000 7000000 6 pubsub 33554432 8388608 60',
+      );
+      expect(String(await release.askSentinel(1, 'MASTER', 'redis'))).toContain('parallel-syncs,2');
+
+      const first = await release.settled();
+      await release.ask(first, (client) => client.set('key', 'value'));
+      await release.restart(first);
+      const second = await release.settled();
+      expect(second).not.toBe(first);
+      expect(await release.ask(second, (client) => client.get('key'))).toBe('value');
+    });
+  },
+  120_000,
+);

@@ -11,7 +11,7 @@ const SAMPLE: Partial<Case>[] = [
     persistence: 'both',
     metrics: 'redis',
     backup: 'on',
-    renamed: 'administrative',
+    renamed: 'dangerous',
     neighbour: 'same name',
   },
   {

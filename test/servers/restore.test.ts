@@ -69,11 +69,7 @@ async function restore(release: LocalRelease, files: string): Promise<string> {
 }
 
 test.each<[string, string, Partial<LocalReleaseProps>]>([
-  [
-    'redis-7.0',
-    'one member and no password',
-    { redis: { members: 1, auth: Auth.none(), redisConfig: { 'rename-command SHUTDOWN': '""' } } },
-  ],
+  ['redis-7.0', 'one member and no password', { redis: { members: 1, auth: Auth.none() } }],
   [
     'redis-8.0',
     'users and TLS',
@@ -97,7 +93,7 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
     'redis-8.2',
     'snapshots only, and busybox',
     {
-      redis: { redisConfig: { appendonly: false, save: '3600 1', 'rename-command SAVE': '""' } },
+      redis: { redisConfig: { appendonly: false, save: '3600 1' } },
       programs: busybox,
     },
   ],
@@ -222,7 +218,7 @@ test('a release that would evict part of the backup starts only when it has room
 
 test('the Job serves the backup with the protections of a member, or not at all', async () => {
   const { files } = await backupOf('redis-8.2', (client) => client.set('secret', 1));
-  const redis = { members: 1, redisConfig: { 'rename-command EVAL': '' } };
+  const redis = { members: 1, redisConfig: { 'rename-command KEYS': '' } };
   const secrets = { redis: { 'redis-password': '\n' } }; // so no member starts, and the Job waits
   await withNewRelease('redis-8.2', { redis, secrets }, async (release) => {
     /** What the Job's server replies to a command, or else the Job's exit code. */
@@ -243,7 +239,7 @@ test('the Job serves the backup with the protections of a member, or not at all'
     expect(await reply(undefined, 'GET', 'secret')).toBe('ended with 1');
     await release.crash(0);
     release.secrets.redis = { 'redis-password': PASSWORD };
-    expect(await reply(PASSWORD, 'EVAL', 'return 1', '0')).toMatch(/unknown command/);
+    expect(await reply(PASSWORD, 'KEYS', '*')).toMatch(/unknown command/);
   });
 });
 

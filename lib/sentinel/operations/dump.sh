@@ -39,7 +39,7 @@ save_and_print() {
 }
 
 # Valkey streams an old format to its CLI, and fails if a hash field has an expiry.
-if [ "$SERVER" = valkey-server ] && ! grep -qiE '^rename-command "?bgsave' "$REDIS_CONF"; then
+if [ "$SERVER" = valkey-server ]; then
   # In a separate process, which cleans up even if the connection is lost.
   trap '' HUP INT
   save_and_print &

@@ -1,6 +1,7 @@
 import { MEBIBYTE, type StringMap, textFile } from '../../core';
 import {
   cliOptions,
+  type Directive,
   type EncryptionSettings,
   fillTemplate,
   formatSize,
@@ -18,6 +19,8 @@ import { renderReadme } from './readme';
 export interface SentinelRuntimeSettings extends RuntimeSettings {
   /** The `sentinel` container's memory limit, in bytes. */
   readonly sentinelMemoryLimit: number;
+  /** What the user adds to sentinel.conf. */
+  readonly sentinelDirectives: Directive[];
 }
 
 const SCRIPTS = ['topology.sh', 'timing.sh', 'init.sh', 'reconcile.sh', 'ready.sh', 'sentinel.sh'];
@@ -65,7 +68,7 @@ function helperScripts({ members, engine }: Release, encryption: EncryptionSetti
 
 function renderSentinelConf(
   release: Release,
-  { settings: { sentinel }, security, sentinelMemoryLimit }: SentinelRuntimeSettings,
+  { sentinelDirectives, security, sentinelMemoryLimit }: SentinelRuntimeSettings,
 ): string {
   const { credentials, encryption } = security;
   const values = {
@@ -80,7 +83,9 @@ function renderSentinelConf(
     // Replicas keep serving their old data while they resync, so all may resync at once.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
-  return fillTemplate(textFile('sentinel/scripts', 'sentinel.conf'), values, { added: sentinel });
+  return fillTemplate(textFile('sentinel/scripts', 'sentinel.conf'), values, {
+    added: sentinelDirectives,
+  });
 }
 
 /** Renders `release.env`: the release's settings as shell variables. */

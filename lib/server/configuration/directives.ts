@@ -13,32 +13,35 @@ export interface UserDirectives {
   readonly [directive: string]: string | number | boolean;
 }
 
-// Repeatable directives, whose first argument selects the setting.
-const REPEATABLE = new Set([
-  'client-output-buffer-limit',
-  'loadmodule',
-  'rename-command',
-  'sentinel',
-]);
+/** A directive from props. */
+export interface UserDirective extends Directive {
+  /** Where the user wrote it: `redisConfig['hz']`. */
+  readonly prop: string;
+  /** The value in the prop. */
+  readonly value: string;
+  /** The arguments without quotes. There is at least one. */
+  readonly args: string[];
+  /** What it sets: its name, and for a repeatable directive its first argument. */
+  readonly setting: string;
+}
+
+const REPEATABLE = ['client-output-buffer-limit', 'loadmodule', 'rename-command'];
 
 // Control characters: everything below the space character, and DEL.
 const CONTROL = /[^ -~\u0080-\u{10ffff}]/gu;
 
-/** Converts a prop value to redis.conf syntax: `true` becomes `yes`. */
-export function written(value: string | number | boolean): string {
-  if (typeof value === 'boolean') return value ? 'yes' : 'no';
-  return String(value);
-}
-
-/** Formats a directive as a config file line. */
-export function line(directive: Directive): string {
-  return directive.text === '' ? directive.name : `${directive.name} ${directive.text}`;
-}
-
-/** Parses a config file line. Returns undefined for an empty line. */
-export function parseLine(text: string): Directive | undefined {
-  const [, name, rest] = /^(\S+) ?(.*)$/.exec(text) ?? [];
-  return name === undefined ? undefined : { name, text: rest };
+/**
+ * The keys with their values in redis.conf syntax, where `true` is `yes`. They are sorted, so that
+ * the output does not depend on the order of a map, which Helm and Go do not preserve.
+ */
+export function sortedEntries(config: UserDirectives): [key: string, value: string][] {
+  return Object.keys(config)
+    .sort()
+    .map((key) => {
+      const value = config[key];
+      if (typeof value === 'boolean') return [key, value ? 'yes' : 'no'];
+      return [key, String(value)];
+    });
 }
 
 /**
@@ -84,37 +87,31 @@ function decodeEscape(code: string): string {
  * @throws if the key is not a valid name, or the value has line breaks, control characters,
  * placeholders or unbalanced quotes
  */
-export function parseDirective(
-  prop: string,
-  key: string,
-  value: string,
-): { directive: Directive; args: string[] } {
-  const path = `${prop}['${key}']`;
+export function parseDirective(prop: string, key: string, value: string): UserDirective {
   if ((key + value).search(CONTROL) >= 0) {
     refuse({
-      prop: path,
+      prop,
       reason:
         'contains a line break or control character, which would start another directive or ' +
         'end the file',
       got: value,
       allowed: 'one line of text',
-      fix: 'write each directive under its own key, and control characters as escapes in double quotes',
+      fix: 'give each directive its own key, and escape control characters in double quotes',
     });
   }
   if (/@[A-Z_]+@/.test(key + value)) {
     refuse({
-      prop: path,
+      prop,
       reason: 'contains a placeholder that the scripts replace when a member starts',
       got: value,
       allowed: 'text without placeholders like @MASTER@',
       fix: 'leave the placeholder out, or write it with an escape: "\\x40MASTER@"',
     });
   }
-  const text = value.trim() === '' ? '""' : value.trim();
-  const [name, ...words] = key.trim().split(/ +/);
-  if (!/^[a-zA-Z][a-zA-Z0-9._-]*$/.test(name)) {
+  const [spelling, ...words] = key.trim().split(/ +/);
+  if (!/^[a-zA-Z][a-zA-Z0-9._-]*$/.test(spelling)) {
     refuse({
-      prop: path,
+      prop,
       reason: 'the key is not a valid directive name',
       got: key,
       allowed:
@@ -123,29 +120,25 @@ export function parseDirective(
       fix: "write it like 'slowlog-max-len' or 'client-output-buffer-limit pubsub'",
     });
   }
-  const inKey = words.length > 0 && value.trim() === '';
+  const name = canonicalName(spelling);
   // In `'rename-command KEYS': ''`, the empty value is the new name. Elsewhere, an empty value
-  // means that the key holds all arguments.
-  const isNewName = modern(name) === 'rename-command' && words.length === 1;
-  const all = (inKey && !isNewName ? words : [...words, text]).join(' ');
-  const args = splitArguments(all);
+  // means that the key holds all arguments, if it has any.
+  const isComplete = words.length > (name === 'rename-command' ? 1 : 0);
+  if (value.trim() !== '' || !isComplete) words.push(value.trim() || '""');
+  const text = words.join(' ');
+  const args = splitArguments(text);
   if (!args) {
     refuse({
-      prop: path,
+      prop,
       reason: 'unbalanced quotes, so the server would not start',
       got: value,
       allowed: 'arguments in redis.conf syntax, with each quote closed and followed by a space',
       fix: 'close the quote, or escape it with a backslash within double quotes',
     });
   }
-  return { directive: { name: modern(name), text: all }, args };
-}
-
-/** A user's directive: its key and value in the prop, and the setting that it changes. */
-export interface UserDirective {
-  readonly key: string;
-  readonly value: string;
-  readonly setting: string;
+  const selector = args[0].toLowerCase().replace(/^slave$/, 'replica');
+  const setting = REPEATABLE.includes(name) ? `${name} ${selector}` : name;
+  return { prop, value, name, text, args, setting };
 }
 
 /**
@@ -153,12 +146,12 @@ export interface UserDirective {
  *
  * @throws if two keys are spellings of the same directive
  */
-export function checkOnce(prop: string, directives: UserDirective[]): void {
+export function checkOnce(directives: UserDirective[]): void {
   const repeated = firstRepeated(directives.map(({ setting }) => setting));
   if (repeated < 0) return;
-  const { key, value, setting } = directives[repeated];
+  const { prop, value, setting } = directives[repeated];
   refuse({
-    prop: `${prop}['${key}']`,
+    prop,
     reason: `another key, spelled differently, also sets ${setting}`,
     got: value,
     allowed: 'one key per directive',
@@ -170,18 +163,8 @@ export function checkOnce(prop: string, directives: UserDirective[]): void {
  * Normalizes a directive name. Redis 5+ accepts `slave` for `replica`, Valkey 8+ accepts `primary`
  * for `master`, and all versions accept `lua-time-limit`.
  */
-export function modern(name: string): string {
+export function canonicalName(name: string): string {
   const lower = name.toLowerCase();
-  if (lower === 'slaveof' || lower === 'replicaof' || lower === 'primaryof') return 'replicaof';
   if (lower === 'lua-time-limit') return 'busy-reply-threshold';
-  return lower
-    .replace('slave', 'replica')
-    .replace(/^primary(auth|user|-reboot-down-after-period)$/, 'master$1');
-}
-
-/** The setting that a directive changes. If two directives share an directiveKey, the last one wins. */
-export function directiveKey(directive: Directive): string {
-  if (!REPEATABLE.has(directive.name)) return directive.name;
-  const [first] = splitArguments(directive.text) ?? [''];
-  return `${directive.name} ${(first ?? '').toLowerCase().replace(/^slave$/, 'replica')}`;
+  return lower.replace('slave', 'replica').replace(/^primary/, 'master');
 }

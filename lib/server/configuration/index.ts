@@ -1,13 +1,15 @@
 export {
+  checkOnce,
   type Directive,
-  directiveKey,
-  line,
-  modern,
-  parseLine,
-  splitArguments,
+  parseDirective,
+  sortedEntries,
+  type UserDirective,
   type UserDirectives,
 } from './directives';
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
 export { clientMemory } from './memory';
+export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
 export type { GivenSizes, GivenVolume } from './sizes';
+export { checkDirective, checkValue, integerType, TEXT_TYPE } from './types';
+export { checkSafe } from './unsafe';

@@ -92,6 +92,7 @@ const REPLICA_BUFFER = "redisConfig['client-output-buffer-limit replica']";
 function refuseMaxmemory(given: number, inputs: MemoryProps): never {
   const isBacklogTooLarge = given >= smallestMaxmemory({});
   const { backlog } = memoryPlan(inputs, given);
+  const smallest = formatBytes(smallestMaxmemory(inputs));
   return refuse({
     prop: isBacklogTooLarge ? BACKLOG : 'maxmemory',
     reason:
@@ -99,11 +100,11 @@ function refuseMaxmemory(given: number, inputs: MemoryProps): never {
       `${formatBytes(backlog)} of backlog count as used memory, so the server would reject ` +
       'nearly every write, or evict a key on each',
     got: isBacklogTooLarge ? exactBytes(backlog) : exactBytes(given),
-    allowed: `${isBacklogTooLarge ? 'with this backlog, a maxmemory of ' : ''}at least ${formatBytes(smallestMaxmemory(inputs))}`,
+    allowed: `${isBacklogTooLarge ? 'with this backlog, a maxmemory of ' : ''}at least ${smallest}`,
     fix: isBacklogTooLarge
       ? 'lower it, or raise maxmemory'
       : 'raise it, or leave it out to derive it from the memory limit',
-    minimum: { maxmemory: formatBytes(smallestMaxmemory(inputs)) },
+    minimum: { maxmemory: smallest },
   });
 }
 
@@ -114,22 +115,22 @@ function refuseLimit(
 ): never {
   const { limit, volumeInMemory = 0 } = inputs;
   const { server, beyondBacklog, data, copies } = parts(minimalPlan);
+  const needed = formatBytes(memoryNeeded(minimalPlan) + volumeInMemory);
   const needs = [
     `${formatBytes(server)} for the server`,
     ...(beyondBacklog > 0
       ? [`${formatBytes(beyondBacklog)} for a replica's output buffer beyond the backlog`]
       : []),
-    `${formatBytes(data)} for a maxmemory of ${formatBytes(minimalPlan.maxmemory)} with ${formatBytes(minimalPlan.backlog)} of backlog`,
+    `${formatBytes(data)} for a maxmemory of ${formatBytes(minimalPlan.maxmemory)} with ` +
+      `${formatBytes(minimalPlan.backlog)} of backlog`,
     `${formatBytes(copies)} for copy-on-write while the server saves`,
     ...(volumeInMemory > 0 ? [`${formatBytes(volumeInMemory)} for the memory-backed volume`] : []),
   ];
   return refuse({
     ...propToBlame(inputs, given),
     reason: `the container would exceed its memory limit: ${needs.join(', ')}`,
-    allowed: `a memory limit of at least ${formatBytes(memoryNeeded(minimalPlan) + volumeInMemory)} (it is ${exactBytes(limit)})`,
-    minimum: {
-      'resources.redis.memoryLimit': formatBytes(memoryNeeded(minimalPlan) + volumeInMemory),
-    },
+    allowed: `a memory limit of at least ${needed} (it is ${exactBytes(limit)})`,
+    minimum: { 'resources.redis.memoryLimit': needed },
   });
 }
 
@@ -158,12 +159,9 @@ function propToBlame(
 /** The total memory that a plan needs, in bytes. */
 export function memoryNeeded(memory: MemorySettings): number {
   const { server, beyondBacklog, data, copies } = parts(memory);
-  return Math.ceil(server + beyondBacklog + data + copies);
-}
-
-/** The memory available for keys and values, in bytes. */
-export function dataStored(memory: MemorySettings): number {
-  return memory.maxmemory - memory.backlog - SERVER_USE;
+  // Each part is a whole number of fortieths of a byte. Rounding to those removes floating-point
+  // noise, which would cost a mebibyte wherever a plan fits its limit exactly.
+  return Math.ceil(Math.round((server + beyondBacklog + data + copies) * 40) / 40);
 }
 
 /**

@@ -1,29 +1,23 @@
-import { refuse, textFile } from '../../core';
-import { closestLines, type Engine } from '../engine';
-import { type Directive, splitArguments, type UserDirectives } from './directives';
+import { refuse } from '../../core';
+import { closestLines, type Server } from '../engine';
+import type { Directive, UserDirective, UserDirectives } from './directives';
 import type { MaxmemoryPolicy } from './maxmemory-policy';
 import type { Buffers } from './memory';
-import type { Senders } from './renamed-commands';
+import { loadedModules, parseRedisConfig } from './redis-config';
+import type { Reservation } from './reserved';
 import { type GivenSizes, planSizes, type Sizes } from './sizes';
-import { loadedModules, userRedisDirectives, userSentinelDirectives } from './user-directives';
 import { bufferSize, redisBytes } from './values';
 import { defaultRewrites, type Rewrites } from './volume';
 
 /** The inputs to the server settings. */
-export interface ServerProps {
-  /** The release name, for warnings. */
-  readonly release: string;
-  readonly engine: Engine;
-  readonly senders: Senders;
-  readonly masterName: string;
+export interface ServerProps extends Server {
+  /** The directives that the topology does not let users set. */
+  readonly reserved: readonly Reservation[];
   readonly sizes: GivenSizes;
   /** Whether a member can receive a full sync, from its master or from a backup. */
   readonly receivesCopies: boolean;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** The module files that Redis loads. */
-  readonly modules: readonly string[];
   readonly redisConfig?: UserDirectives;
-  readonly sentinelConfig?: UserDirectives;
 }
 
 /** The validated server settings, with defaults applied. */
@@ -34,12 +28,10 @@ export interface ServerSettings extends Sizes {
   readonly appendOnly: boolean;
   /** Whether periodic snapshots (`save`) are enabled. */
   readonly snapshots: boolean;
-  /** The user's directives for redis.conf, and those that load modules. */
+  /** What is appended to redis.conf: the `modules` in their order, then `redisConfig` by key. */
   readonly redis: Directive[];
   /** All module files that Redis loads, including those from `loadmodule`. */
   readonly modules: string[];
-  /** The user's directives for sentinel.conf. */
-  readonly sentinel: Directive[];
 }
 
 /**
@@ -48,99 +40,91 @@ export interface ServerSettings extends Sizes {
  * @throws if the memory or the volume is too small, or the release refuses a directive
  */
 export function resolveSettings(inputs: ServerProps): ServerSettings {
-  const redis = userRedisDirectives(inputs.redisConfig ?? {}, inputs, inputs.senders);
-  const appendOnly = argumentsOf(redis, 'appendonly')[0]?.[0]?.toLowerCase() !== 'no';
-  const snapshots = argumentsOf(redis, 'save').some(([seconds]) => Boolean(seconds));
-  const sizes = planSizes(inputs.sizes, givenBuffers(redis), {
+  const directives = parseRedisConfig(inputs.redisConfig ?? {}, inputs, inputs.reserved);
+  const appendOnly = firstArgument(directives, 'appendonly') !== 'no';
+  const snapshots = Boolean(firstArgument(directives, 'save'));
+  const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
     appendOnly,
     snapshots,
     copies: inputs.receivesCopies,
-    rewrites: appendOnly ? givenRewrites(redis) : {},
+    rewrites: appendOnly ? givenRewrites(directives) : {},
   });
-  checkHeartbeat(redis);
-  if (!appendOnly && !snapshots) checkSyncFiles(redis);
-  const modules = [...inputs.modules, ...loadedModules(redis)];
+  checkHeartbeat(directives);
+  if (!appendOnly && !snapshots) checkSyncFiles(directives);
+  const modules = [...inputs.modules, ...loadedModules(directives)];
   const hasBuiltIn = closestLines(inputs.engine).lines.some((line) => line.moduleCommands.size > 0);
-  if (appendOnly) checkPreamble(redis, modules.length > 0 || hasBuiltIn);
+  if (appendOnly && (modules.length > 0 || hasBuiltIn)) checkPreamble(directives);
   return {
     ...sizes,
     rewrites: defaultRewrites(sizes.memory.maxmemory),
     maxmemoryPolicy: inputs.maxmemoryPolicy,
     appendOnly,
     snapshots,
-    redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...redis],
+    redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...directives],
     modules,
-    sentinel: userSentinelDirectives(inputs.sentinelConfig ?? {}, inputs, inputs.masterName),
   };
 }
 
-function argumentsOf(directives: Directive[], name: string): string[][] {
-  return directives
-    .filter((directive) => directive.name === name)
-    .map((directive) => splitArguments(directive.text) ?? []);
+/** In lowercase, because the server ignores the case of keywords and units. */
+function firstArgument(directives: UserDirective[], name: string): string | undefined {
+  return directives.find((directive) => directive.name === name)?.args[0].toLowerCase();
 }
 
-function givenBuffers(directives: Directive[]): Buffers {
-  const [backlog] = argumentsOf(directives, 'repl-backlog-size');
-  const replica = argumentsOf(directives, 'client-output-buffer-limit').find(([kind]) =>
-    /^(replica|slave)$/i.test(kind),
+function givenBuffers(directives: UserDirective[]): Buffers {
+  const backlog = directives.find(({ name }) => name === 'repl-backlog-size');
+  const replica = directives.find(
+    ({ setting }) => setting === 'client-output-buffer-limit replica',
   );
   return {
-    backlog: backlog && bufferSize("redisConfig['repl-backlog-size']", backlog[0]),
-    replicaBuffer:
-      replica && bufferSize("redisConfig['client-output-buffer-limit replica']", replica[1]),
+    backlog: backlog && bufferSize(backlog.prop, backlog.args[0]),
+    replicaBuffer: replica && bufferSize(replica.prop, replica.args[1]),
   };
 }
 
-function givenRewrites(directives: Directive[]): Partial<Rewrites> {
-  const [percentage] = argumentsOf(directives, 'auto-aof-rewrite-percentage');
-  const [minSize] = argumentsOf(directives, 'auto-aof-rewrite-min-size');
-  if (percentage?.[0] === '0') {
+function givenRewrites(directives: UserDirective[]): Partial<Rewrites> {
+  const percentage = firstArgument(directives, 'auto-aof-rewrite-percentage');
+  const minSize = firstArgument(directives, 'auto-aof-rewrite-min-size');
+  if (percentage === '0') {
     refuse({
       prop: "redisConfig['auto-aof-rewrite-percentage']",
       reason: 'the append-only file would grow until the volume is full',
-      got: '0',
+      got: percentage,
       allowed: 'a number above 0',
       fix: 'leave it out',
     });
   }
   return {
-    percentage: percentage && Number(percentage[0]),
-    minSize: minSize && Number(redisBytes(minSize[0])),
+    percentage: percentage ? Number(percentage) : undefined,
+    minSize: minSize ? Number(redisBytes(minSize)) : undefined,
   };
 }
 
 /**
  * An idle master sends only pings, and a replica drops a link that is silent for `repl-timeout`.
+ * The defaults are those of our redis.conf.
  */
-function checkHeartbeat(directives: Directive[]): void {
-  const [timeout, period] = ['repl-timeout', 'repl-ping-replica-period'].map((name) => {
-    const given = argumentsOf(directives, name)[0]?.[0];
-    const preset = new RegExp(`^${name} (\\d+)$`, 'm').exec(
-      textFile('server/scripts', 'redis.conf'),
-    )?.[1];
-    return { name, given, seconds: Number(given ?? preset) };
-  });
-  if (timeout.seconds > period.seconds) return;
-  const { name, given } = timeout.given === undefined ? period : timeout;
+function checkHeartbeat(directives: UserDirective[]): void {
+  const givenTimeout = firstArgument(directives, 'repl-timeout');
+  const timeout = givenTimeout ?? '15';
+  const period = firstArgument(directives, 'repl-ping-replica-period') ?? '5';
+  if (Number(timeout) > Number(period)) return;
   refuse({
-    prop: `redisConfig['${name}']`,
+    prop: `redisConfig['${givenTimeout ? 'repl-timeout' : 'repl-ping-replica-period'}']`,
     reason: 'replicas would keep disconnecting from an idle master',
-    got: given,
-    allowed: `a repl-timeout (${timeout.seconds}) above repl-ping-replica-period (${period.seconds})`,
+    got: givenTimeout ?? period,
+    allowed: `a repl-timeout (${timeout}) above repl-ping-replica-period (${period})`,
     fix: 'raise repl-timeout, or lower repl-ping-replica-period',
   });
 }
 
 /** Without persistence, nothing updates the file that a full sync leaves on the volume. */
-function checkSyncFiles(directives: Directive[]): void {
-  const given = argumentsOf(directives, 'rdb-del-sync-files')[0]?.[0];
-  if (given?.toLowerCase() !== 'no') return;
+function checkSyncFiles(directives: UserDirective[]): void {
+  if (firstArgument(directives, 'rdb-del-sync-files') !== 'no') return;
   refuse({
     prop: "redisConfig['rdb-del-sync-files']",
     reason:
       'persistence is off, so a restarted member would load outdated data from its last full sync',
-    got: given,
+    got: 'no',
     allowed: 'yes, if persistence is off',
     fix: 'leave it out',
   });
@@ -148,25 +132,17 @@ function checkSyncFiles(directives: Directive[]): void {
 
 /**
  * Modules write data outside of keys, such as index definitions, only in the RDB format. So do the
- * vector sets that are built into Redis 8: one such key crashes every rewrite. Without that format,
- * a rewrite stores functions as FUNCTION LOAD, even if the command has another name.
+ * vector sets that are built into Redis 8: one such key crashes every rewrite.
  */
-function checkPreamble(directives: Directive[], hasModules: boolean): void {
-  const given = argumentsOf(directives, 'aof-use-rdb-preamble')[0]?.[0];
-  if (given?.toLowerCase() !== 'no') return;
-  const renamesFunction = argumentsOf(directives, 'rename-command').some(
-    ([command]) => command.toLowerCase() === 'function',
-  );
-  if (!hasModules && !renamesFunction) return;
+function checkPreamble(directives: UserDirective[]): void {
+  if (firstArgument(directives, 'aof-use-rdb-preamble') !== 'no') return;
   refuse({
     prop: "redisConfig['aof-use-rdb-preamble']",
-    reason: hasModules
-      ? 'with modules or vector sets, a rewrite of the append-only file could fail, or lose search indexes'
-      : 'FUNCTION is renamed or disabled, so a server could not load an append-only file that contains functions',
-    got: given,
-    allowed: hasModules
-      ? 'yes, with Redis 8 or later, or if the release loads a module'
-      : 'yes, if FUNCTION is renamed or disabled',
+    reason:
+      'with modules or vector sets, a rewrite of the append-only file could fail, or lose search ' +
+      'indexes',
+    got: 'no',
+    allowed: 'yes, with Redis 8 or later, or if the release loads a module',
     fix: 'leave it out',
   });
 }

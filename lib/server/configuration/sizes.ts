@@ -106,12 +106,15 @@ function refuseVolume(
 ): never {
   const needed = volumeNeeded(maxmemory, files);
   const larger = formatBytes(needed > GIBIBYTE ? roundedUp(needed, GIBIBYTE) : needed);
+  const alternative = fitting ? `, or set maxmemory to at most ${fitting / MEBIBYTE}Mi` : '';
   return refuse({
     prop,
-    reason: `the volume is too small for ${volumeContent(files)}, and a full volume makes a member fail`,
+    reason:
+      `the volume is too small for ${volumeContent(files)}, and a full ` +
+      'volume makes a member fail',
     got: exactBytes(size),
     allowed: `at least ${formatBytes(needed)}, for a maxmemory of ${formatBytes(maxmemory)}`,
-    fix: `raise the size to ${larger}${fitting ? `, or set maxmemory to at most ${fitting / MEBIBYTE}Mi` : ''}`,
+    fix: `raise the size to ${larger}${alternative}`,
     minimum: { [prop]: larger },
   });
 }

@@ -1,6 +1,6 @@
 import { refuse } from '../../core';
 import { checkKnown, closestLines, type Server, warnUnverified } from '../engine';
-import { splitArguments } from './directives';
+import { splitArguments, type UserDirective } from './directives';
 import { redisBytes } from './values';
 
 /** The arguments that a directive accepts. */
@@ -36,12 +36,12 @@ const isSize = (text: string) => within(redisBytes(text), 0n, NO_MAXIMUM);
 const range = (minimum: bigint, maximum: bigint) =>
   maximum >= NO_MAXIMUM ? `of at least ${minimum}` : `from ${minimum} to ${maximum}`;
 
-export const integer = (minimum: bigint, maximum = LARGEST_INT) =>
+export const integerType = (minimum: bigint, maximum = LARGEST_INT) =>
   single(`a whole number ${range(minimum, maximum)}, without a unit`, (arg) =>
     isInteger(arg, minimum, maximum),
   );
 
-export const TEXT = single('one argument, in double quotes if it contains spaces', () => true);
+export const TEXT_TYPE = single('one argument, in double quotes if it contains spaces', () => true);
 
 /** Directives with their own syntax, which can't be inferred from the server's error messages. */
 const SPECIAL = new Map<string, ValueType>(
@@ -72,7 +72,8 @@ const SPECIAL = new Map<string, ValueType>(
       (args) => args.every((arg) => /^\d+(\.\d+)?$/.test(arg) && Number(arg) <= 100),
     ),
     'proc-title-template': single(
-      'one quoted argument with the variables {title}, {listen-addr}, {server-mode}, {port}, {tls-port}, {unixsocket} and {config-file}',
+      'one quoted argument with the variables {title}, {listen-addr}, {server-mode}, ' +
+        '{port}, {tls-port}, {unixsocket} and {config-file}',
       (arg) =>
         arg.trim() !== '' &&
         !arg
@@ -99,7 +100,7 @@ function valueType(name: string, entry: string): ValueType {
         [...arg].every((flag) => values[0].includes(flag)),
       );
     case 'integer':
-      return integer(BigInt(values[0]), BigInt(values[1]));
+      return integerType(BigInt(values[0]), BigInt(values[1]));
     case 'size': {
       const [minimum, maximum] = values.map(BigInt);
       return single(`a size ${range(minimum, maximum)}, ${UNITS}`, (arg) =>
@@ -112,7 +113,7 @@ function valueType(name: string, entry: string): ValueType {
         (arg) => isSize(arg) || (arg.endsWith('%') && isInteger(arg.slice(0, -1), 0n, 100n)),
       );
     default:
-      return SPECIAL.get(name) ?? TEXT;
+      return SPECIAL.get(name) ?? TEXT_TYPE;
   }
 }
 
@@ -121,7 +122,8 @@ function valueType(name: string, entry: string): ValueType {
  *
  * @throws if the server does not know the directive, or would reject its arguments
  */
-export function checkDirective(server: Server, prop: string, name: string, args: string[]): void {
+export function checkDirective(server: Server, directive: UserDirective): void {
+  const { prop, name, args } = directive;
   checkKnown(server, { prop, kind: 'directive', name, among: (line) => line.directives.keys() });
   const types = closestLines(server.engine).lines.flatMap(({ directives }) => {
     const entry = directives.get(name);
@@ -130,7 +132,7 @@ export function checkDirective(server: Server, prop: string, name: string, args:
   const rejecting = types.filter((type) => !type.accepts(args));
   if (rejecting.length === 0) return;
   if (rejecting.length < types.length) warnUnverified(server, prop, 'this value');
-  else checkValue(server, prop, rejecting[0], args);
+  else checkValue(server, directive, rejecting[0]);
 }
 
 /**
@@ -140,9 +142,8 @@ export function checkDirective(server: Server, prop: string, name: string, args:
  */
 export function checkValue(
   { engine }: Server,
-  prop: string,
+  { prop, args }: UserDirective,
   type: ValueType,
-  args: string[],
 ): void {
   if (type.accepts(args)) return;
   refuse({

@@ -1,5 +1,6 @@
 import { refuse, warn } from '../../core';
 import type { Server } from '../engine';
+import type { UserDirective } from './directives';
 
 /** A value that the server accepts, and that would break the release or undo a protection. */
 interface Unsafe {
@@ -13,7 +14,7 @@ const UNSAFE = new Map<string, Unsafe>(
   Object.entries<Unsafe>({
     'acl-pubsub-default': {
       is: (value) => value === 'allchannels',
-      reason: "any user could publish on Sentinel's channel and make any address the master",
+      reason: 'every user could publish on every channel, including those of the release itself',
       allowed: 'resetchannels',
       fix: "leave it out, and set channels: ['*'] on the users that need it",
     },
@@ -25,13 +26,15 @@ const UNSAFE = new Map<string, Unsafe>(
     'aof-load-corrupt-tail-max-size': {
       is: (value) => !/^0+\D*$/.test(value),
       reason:
-        'a master with a corrupted file would start without its last writes, and overwrite the intact copies on its replicas',
+        'a master with a corrupted file would start without its last writes, and overwrite the ' +
+        'intact copies on its replicas',
       allowed: '0',
     },
     'replica-ignore-maxmemory': {
       is: (value) => value === 'no',
       reason:
-        'a full replica would drop writes and still count as in sync, so a failover would lose them',
+        'a full replica would drop writes and still count as in sync, so a failover would lose ' +
+        'them',
       allowed: 'yes',
     },
     'import-mode': {
@@ -41,7 +44,7 @@ const UNSAFE = new Map<string, Unsafe>(
     },
     maxclients: {
       is: (value) => Number(value) < 32,
-      reason: 'Sentinel, the replicas and the probes need connections too',
+      reason: 'the members and the probes need connections too',
       allowed: 'at least 32',
     },
   }),
@@ -61,7 +64,7 @@ const GUARDS = new Map([
  *
  * @throws if the value would break the release or widen the rights of its users
  */
-export function checkSafe({ release }: Server, prop: string, name: string, args: string[]): void {
+export function checkSafe({ release }: Server, { prop, name, args }: UserDirective): void {
   const value = args[0].toLowerCase();
   if (GUARDS.has(name) && value !== 'no') warn(release, `${prop}: this lets ${GUARDS.get(name)}`);
   if (name === 'maxmemory-clients' && /^0+\D*$/.test(value))

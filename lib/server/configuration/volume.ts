@@ -43,7 +43,8 @@ export function volumeNeeded(maxmemory: number, files: DataFiles): number {
   const defaults = defaultRewrites(maxmemory);
   const { percentage = defaults.percentage, minSize = defaults.minSize } = files.rewrites;
   const newFile = maxmemory + Math.max(maxmemory, LEAST_WRITTEN);
-  return Math.ceil(Math.max((1 + percentage / 100) * newFile, minSize) + newFile + maxmemory);
+  const grownFile = ((100 + percentage) * newFile) / 100;
+  return Math.ceil(Math.max(grownFile, minSize)) + newFile + maxmemory;
 }
 
 /** Describes what fills the volume, for error messages. */

@@ -24,7 +24,7 @@ export function missingSecurityPatch(engine: Engine): string | undefined {
 }
 
 /** The code for a supported, patched engine that can read this engine's data. */
-export function upgradeOf(engine: Engine): string {
+export function suggestUpgrade(engine: Engine): string {
   const family = engine.family === 'valkey' ? 'valkey' : 'redis';
   const patched = endOfSupport(engine) === undefined ? missingSecurityPatch(engine) : undefined;
   const preferred = IMAGES[family].tag;
@@ -39,7 +39,10 @@ export function upgradeOf(engine: Engine): string {
 export function engineWarning(engine: Engine): string | undefined {
   const { family, version, _newestKnown: newest } = engine;
   if (newest !== undefined)
-    return `${family} ${version} is newer than ${family} ${newest}, the newest version that this library knows; check that it exists`;
+    return (
+      `${family} ${version} is newer than ${family} ${newest}, the newest version that ` +
+      'this library knows; check that it exists'
+    );
   const ended = endOfSupport(engine);
   const since = ended === 'ended' ? '' : ` on ${ended}`;
   const problems = [
@@ -47,5 +50,5 @@ export function engineWarning(engine: Engine): string | undefined {
     (engine._knownVulnerability ?? missingSecurityPatch(engine)) && 'has known vulnerabilities',
   ].filter(Boolean);
   if (problems.length === 0) return undefined;
-  return `${family} ${version} ${problems.join(', and ')}; upgrade to ${upgradeOf(engine)}`;
+  return `${family} ${version} ${problems.join(', and ')}; upgrade to ${suggestUpgrade(engine)}`;
 }

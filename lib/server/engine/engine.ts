@@ -83,14 +83,18 @@ export class Engine {
    * invalid or too old
    * @example
    * new Redis(chart, 'redis', {
-   *   engine: Engine.fromImage({ image: 'registry.example.com/redis:8.2.11', family: EngineFamily.REDIS, version: '8.2.11' }),
+   *   engine: Engine.fromImage({
+   *     image: 'registry.example.com/redis:8.2.11',
+   *     family: EngineFamily.REDIS,
+   *     version: '8.2.11',
+   *   }),
    * });
    */
   public static fromImage(props: EngineProps): Engine {
     return new Engine(props);
   }
 
-  /** The image of the `redis` and `sentinel` containers, before `imageRegistry` is applied. */
+  /** The image of the containers that run a server, before `imageRegistry` is applied. */
   public readonly image: string;
   /** Redis or Valkey. */
   public readonly family: EngineFamily;
@@ -158,20 +162,20 @@ export class Engine {
     if (fixedIn !== undefined && (patch === undefined || patch >= fixedIn)) return undefined;
     return {
       ...VULNERABILITIES[family],
-      fixed: linesOf(family).flatMap((each) =>
+      fixed: familyLines(family).flatMap((each) =>
         each.fixedIn !== undefined ? [`${each.major}.${each.minor}.${each.fixedIn}`] : [],
       ),
     };
   }
 
   /**
-   * The facts about this version's line; undefined if the library does not know the line.
+   * This version's release line; undefined if the library does not know the line.
    *
    * @internal
    */
   public get _line(): EngineLine | undefined {
     const { major, minor } = this.parsed;
-    return linesOf(this.family).find((line) => line.major === major && line.minor === minor);
+    return familyLines(this.family).find((line) => line.major === major && line.minor === minor);
   }
 
   /** @internal */
@@ -230,7 +234,7 @@ export class Engine {
    */
   private get line(): { line: EngineLine; newer: boolean } {
     const { major, minor } = this.parsed;
-    const lines = linesOf(this.family);
+    const lines = familyLines(this.family);
     const newest = lines[lines.length - 1];
     const line =
       [...lines].reverse().find((each) => !isOlder(this.parsed, [each.major, each.minor])) ??
@@ -246,7 +250,7 @@ interface Version {
   readonly patch?: number;
 }
 
-function linesOf(family: string): EngineLine[] {
+function familyLines(family: string): EngineLine[] {
   return LINES.filter((each) => each.family === family);
 }
 
@@ -276,7 +280,9 @@ function parseVersion(family: string, version: string): Version {
       ? `${family} ${version} is too old: it cannot wait for its replicas when it stops`
       : 'not a valid version, and the supported directives depend on it',
     got: version,
-    allowed: `${family} ${oldest.from.join('.')} or newer, as major.minor with an optional patch level and suffix`,
+    allowed:
+      `${family} ${oldest.from.join('.')} or newer, as major.minor with an optional patch ` +
+      'level and suffix',
     fix: `use ${PROPOSED[family]}`,
   });
 }

@@ -1,4 +1,4 @@
-export { defaultEngine, engineWarning, upgradeOf } from './advice';
+export { defaultEngine, engineWarning, suggestUpgrade } from './advice';
 export { closestLines } from './capabilities';
 export { Engine, EngineFamily, type EngineProps } from './engine';
 export { checkKnown, type Server, warnUnverified } from './known-names';

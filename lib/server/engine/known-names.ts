@@ -52,6 +52,7 @@ export function checkKnown(server: Server, { prop, kind, name, among }: Named): 
 export function warnUnverified({ release, engine }: Server, prop: string, what: string): void {
   warn(
     release,
-    `${prop}: cannot verify that ${engine.family} ${engine.version} supports ${what}; if it does not, the pods will not start`,
+    `${prop}: cannot verify that ${engine.family} ${engine.version} supports ${what}; if it ` +
+      'does not, the pods will not start',
   );
 }

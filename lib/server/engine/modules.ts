@@ -18,7 +18,7 @@ export enum RedisModule {
 
 /**
  * The module files to load in redis.conf. The image's entrypoint would load them too, but the
- * release bypasses it because it would also load them into Sentinel.
+ * release starts its servers without it.
  *
  * @throws if the engine has no modules
  * @see https://github.com/redis/docker-library-redis/blob/release/8.6/debian/docker-entrypoint.sh

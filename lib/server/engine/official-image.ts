@@ -64,6 +64,6 @@ function checkSuffix(tag: string, suffix: string): void {
     reason: 'the official image has no such tag',
     got: tag,
     allowed: 'a version with an optional suffix, such as -alpine, -alpine3.22 or -bookworm',
-    fix: "use a tag of the official image, or Engine.fromImage({ image: 'registry.example.com/redis:stable', family: EngineFamily.REDIS, version: '8.2.9' }) for another image",
+    fix: 'use a tag of the official image, or Engine.fromImage() for another image',
   });
 }

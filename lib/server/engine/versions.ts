@@ -1,5 +1,5 @@
 /**
- * Facts about each release line, with their sources.
+ * The release lines, with their sources.
  *
  * - Data formats: RDB_VERSION in each line's src/rdb.h. A server reads its own format and all older
  *   formats of its family. Valkey reads Redis formats up to 11 (RDB_FOREIGN_VERSION_MIN). Redis
@@ -15,8 +15,7 @@
  *   redis#14747, and omits 7.0. Valkey: valkey.io/topics/releases. Dates that these sources do not
  *   give are omitted.
  * - Security patches: the Redis releases of 18 September 2026
- *   (docker-library/official-images#22312) and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944, in
- *   Sentinel's hello messages).
+ *   (docker-library/official-images#22312) and Valkey 9.2.2 of 9 December 2026 (CVE-2026-125944).
  * - Redis 8.12 is assumed to have a new data format, so that no older line is considered able to
  *   read it.
  */
@@ -112,8 +111,8 @@ export interface EngineFeature {
  * Directives in the release's `redis.conf` that exist only in these versions.
  *
  * Both make a replica run its full sync over a second connection, where it announces its
- * pod IP instead of the configured address. Sentinel then registers a ghost replica. The release
- * disables the feature in versions that may lack the fix:
+ * pod IP instead of the configured address. The master then lists a replica that does not exist.
+ * The release disables the feature in versions that may lack the fix:
  * - Redis: on by default (src/config.c 8.0.2); redis#14728, fixed by redis#14729 (January 2026). An
  *   `8.x` image tag does not show whether it has the fix.
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
@@ -147,10 +146,10 @@ export const OLDEST: readonly EngineFeature[] = [
  * @param readable the newest format that it reads per family, as file headers: `REDIS0011`
  */
 export function reads(readable: readonly string[], format: string): boolean {
-  const [family, version] = partsOf(format);
-  return readable.map(partsOf).some(([other, newest]) => other === family && version <= newest);
+  const [family, version] = splitFormat(format);
+  return readable.map(splitFormat).some(([other, newest]) => other === family && version <= newest);
 }
 
-function partsOf(format: string): [string, number] {
+function splitFormat(format: string): [string, number] {
   return [format.replace(/\d+$/, ''), Number(/\d+$/.exec(format))];
 }

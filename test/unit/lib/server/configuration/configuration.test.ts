@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { type RedisProps, RedisStorage, StorageMedium } from '../../../../../lib';
+import { RedisModule, type RedisProps, RedisStorage, StorageMedium } from '../../../../../lib';
 import { findRefusal } from '../../../../../lib/core/refusal';
 import { type Json, refusal, render } from '../../../../support';
 
@@ -72,6 +72,38 @@ test('a volume that is too small for the given memory is refused with sizes that
     }),
     { numRuns: 15 },
   );
+});
+
+test('modules keep their order, and directives follow them sorted by key', () => {
+  const rendered = render({
+    modules: [RedisModule.SEARCH, RedisModule.JSON],
+    redisConfig: { save: '60 1', 'loadmodule /b.so': '', 'loadmodule /a.so': '', hz: 20 },
+    sentinelConfig: { 'sentinel parallel-syncs': 2, loglevel: 'verbose' },
+  });
+  expect(rendered.directives('redis.conf').slice(-6)).toEqual([
+    'loadmodule /usr/local/lib/redis/modules/redisearch.so',
+    'loadmodule /usr/local/lib/redis/modules/rejson.so',
+    'hz 20',
+    'loadmodule /a.so',
+    'loadmodule /b.so',
+    'save 60 1',
+  ]);
+  expect(rendered.directives('sentinel.conf').slice(-2)).toEqual([
+    'loglevel verbose',
+    'sentinel parallel-syncs redis 2',
+  ]);
+});
+
+test('the heartbeat is checked against the defaults in redis.conf', () => {
+  const conf = render().files['redis.conf'];
+  const [timeout, period] = ['repl-timeout', 'repl-ping-replica-period'].map(
+    (name) => new RegExp(`^${name} (.*)$`, 'm').exec(conf)?.[1] as string,
+  );
+  const equalValues = { 'repl-timeout': period, 'repl-ping-replica-period': timeout };
+  for (const [name, value] of Object.entries(equalValues))
+    expect(() => render({ redisConfig: { [name]: value } })).toThrow(
+      /repl-timeout \((\d+)\) above repl-ping-replica-period \(\1\)/,
+    );
 });
 
 describe('defaults adapt to what the user has set', () => {

@@ -1,11 +1,8 @@
 import fc from 'fast-check';
 import {
+  canonicalName,
   type Directive,
-  directiveKey,
-  line,
-  modern,
   parseDirective,
-  parseLine,
   splitArguments,
 } from '../../../../../lib/server/configuration/directives';
 import { refusal, refusalForm } from '../../../../support';
@@ -37,18 +34,21 @@ describe('splitArguments', () => {
   );
 });
 
-describe('identity', () => {
+const parse = (key: string, value: string) => parseDirective(`redisConfig['${key}']`, key, value);
+const line = ({ name, text }: Directive) => `${name} ${text}`;
+
+describe('the setting of a directive', () => {
   it.each([
     ['save 3600 1', 'save'],
     ['client-output-buffer-limit pubsub 1 1 1', 'client-output-buffer-limit pubsub'],
     ['client-output-buffer-limit SLAVE 1 1 1', 'client-output-buffer-limit replica'],
     ['rename-command FLUSHALL ""', 'rename-command flushall'],
   ])('%s sets %s', (given, expected) => {
-    expect(directiveKey(parseLine(given) as Directive)).toBe(expected);
+    expect(parse(given, '').setting).toBe(expected);
   });
 });
 
-describe('modern', () => {
+describe('canonicalName', () => {
   it.each([
     ['slaveof', 'replicaof'],
     ['SlaveOf', 'replicaof'],
@@ -60,7 +60,7 @@ describe('modern', () => {
     ['MaxMemory', 'maxmemory'],
     ['hash-max-listpack-entries', 'hash-max-listpack-entries'],
   ])('%s is %s', (name, expected) => {
-    expect(modern(name)).toBe(expected);
+    expect(canonicalName(name)).toBe(expected);
   });
 });
 
@@ -82,7 +82,7 @@ describe('parseDirective', () => {
     [' slowlog-max-len ', ' 256 ', 'slowlog-max-len 256'],
     ['search.workers', '2', 'search.workers 2'],
   ])('%p: %p is the line %s', (key, value, expected) => {
-    expect(line(parseDirective('redisConfig', key, value).directive)).toBe(expected);
+    expect(line(parse(key, value))).toBe(expected);
   });
 
   it.each([
@@ -104,7 +104,7 @@ describe('parseDirective', () => {
     ['an open quote in the key', 'rename-command "A', 'B', /unbalanced quotes/],
     ['text after a quote', 'save', '"60"1', /unbalanced quotes/],
   ])('fails for %s', (_, key, value, message) => {
-    const text = refusal(() => parseDirective('redisConfig', key, value));
+    const text = refusal(() => parse(key, value));
     expect(text).toMatch(message);
     expect(text).toMatch(refusalForm);
     expect(text.startsWith(`redisConfig['${key}']: `)).toBe(true);
@@ -114,7 +114,7 @@ describe('parseDirective', () => {
     fc.assert(
       fc.property(fc.string(), (value) => {
         try {
-          expect(line(parseDirective('redisConfig', 'x', value).directive)).not.toMatch(/[\r\n]/);
+          expect(line(parse('x', value))).not.toMatch(/[\r\n]/);
         } catch (error) {
           expect((error as Error).message).toMatch(/^redisConfig/);
         }

@@ -52,5 +52,4 @@ test('the directives and commands of a module are accepted where it is loaded', 
   expect(verdict({ auth, redisConfig: { ...redisConfig, ...own } })).toBe('accepted');
   expect(verdict({ redisConfig, modules: [RedisModule.JSON] })).toBe('refused');
   expect(verdict({ auth, modules: [RedisModule.JSON] })).toBe('refused');
-  expect(verdict({ redisConfig: { ...own, 'rename-command own.get': '' } })).toBe('refused');
 });

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { MEBIBYTE } from '../../../../../lib/core/kubernetes';
 import {
-  dataStored,
+  type MemorySettings,
   memoryNeeded,
+  memoryPlan,
   planMemory,
 } from '../../../../../lib/server/configuration/memory';
 import { refusal, refusalForm } from '../../../../support';
@@ -10,6 +11,8 @@ import { refusal, refusalForm } from '../../../../support';
 const Mi = (bytes: number) => bytes / MEBIBYTE;
 const plan = (mebibytes: number) => planMemory({ limit: mebibytes * MEBIBYTE });
 const least = 61;
+/** The memory for keys and values: an empty server uses 2 MiB. */
+const dataStored = ({ maxmemory, backlog }: MemorySettings) => maxmemory - backlog - 2 * MEBIBYTE;
 
 describe('planMemory', () => {
   // worked by hand: limit = server + buffer beyond the backlog + 1.1 x maxmemory + copies
@@ -62,6 +65,26 @@ describe('planMemory', () => {
       { numRuns: 1000 },
     );
     expect(accepted).toBeGreaterThan(100);
+  });
+
+  it('agrees with exact integer arithmetic', () => {
+    const min = (a: bigint, b: bigint) => (a < b ? a : b);
+    const max = (a: bigint, b: bigint) => (a > b ? a : b);
+    const MIB = BigInt(MEBIBYTE);
+    const exactlyNeeded = (memory: MemorySettings) => {
+      const maxmemory = BigInt(memory.maxmemory);
+      const fortieths =
+        min(640n * MIB + 5n * maxmemory, 2560n * MIB) +
+        40n * max(BigInt(memory.replicaBuffer - memory.backlog), 0n) +
+        44n * maxmemory +
+        max(11n * maxmemory, min(44n * maxmemory, 2560n * MIB));
+      return Number((fortieths + 39n) / 40n);
+    };
+    const small = Array.from({ length: 20_000 }, (_, index) => (14 + index) * MEBIBYTE);
+    const any = fc.sample(fc.integer({ min: 14 * MEBIBYTE, max: 2 ** 42 }), 5000);
+    const plans = [...small, ...any].map((maxmemory) => memoryPlan({}, maxmemory));
+    expect(plans.filter((memory) => memoryNeeded(memory) !== exactlyNeeded(memory))).toEqual([]);
+    expect(Mi(plan(461).maxmemory)).toBe(234);
   });
 
   it('uses the limit as far as whole mebibytes allow', () => {

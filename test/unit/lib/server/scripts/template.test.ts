@@ -29,12 +29,14 @@ it('leaves out directives that the server does not know', () => {
   ).not.toContain('replicas.');
 });
 
-it('puts the directives of the user in place of its own, and the others at the end', () => {
+it('appends the directives of the user', () => {
   const added = [
     { name: 'save', text: '3600 1' },
     { name: 'slowlog-max-len', text: '5' },
   ];
   expect(fillTemplate(template, { port: 6379 }, { added })).toBe(
-    '# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave 3600 1\n\n# Added by the settings of this release.\nslowlog-max-len 5\n',
+    '# One comment.\nport 6379\nreplicaof @MASTER@ 6379\n\nsave ""\n\n' +
+      '# Added by the settings of this release. These override the lines above.\n' +
+      'save 3600 1\nslowlog-max-len 5\n',
   );
 });

@@ -1,0 +1,174 @@
+import { refuse } from '../core';
+import {
+  checkDirective,
+  checkNotReserved,
+  checkOnce,
+  checkSafe,
+  checkValue,
+  type Directive,
+  integerType,
+  parseDirective,
+  RESERVED_DIRECTIVES,
+  type Reservation,
+  type Server,
+  sortedEntries,
+  TEXT_TYPE,
+  type UserDirective,
+  type UserDirectives,
+} from '../server';
+
+/** The directives of redis.conf that users cannot set. Sentinel reads them too. */
+export const RESERVED_IN_REDIS: readonly Reservation[] = [
+  ...RESERVED_DIRECTIVES,
+  {
+    names: ['replicaof', 'replica-priority', 'replica-announced'],
+    reason: 'the Sentinels choose the master, from the replicas that have been in sync',
+  },
+  {
+    names: ['min-replicas-to-write'],
+    reason: 'it depends on the number of members',
+    fix: 'set failover.minReplicasToWrite',
+  },
+  {
+    names: ['min-replicas-max-lag'],
+    reason: 'it must be below down-after',
+    fix: 'set failover.minReplicasMaxLag',
+  },
+  {
+    names: ['repl-rdb-channel', 'dual-channel-replication-enabled'],
+    reason: 'on some versions, it makes Sentinel list replicas that do not exist',
+  },
+  {
+    names: ['sentinel'],
+    reason: 'Redis and Sentinel have separate config files',
+    fix: 'use the sentinelConfig prop',
+  },
+  { names: ['cluster-*'], reason: 'cluster mode is incompatible with Sentinel' },
+];
+
+/** What sentinel.conf reserves in addition, with or without the prefix `sentinel`. */
+export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
+  {
+    names: ['monitor'],
+    reason: 'a release has one master, whose name and quorum are props',
+    fix: 'use the masterName and failover.quorum props',
+  },
+  {
+    names: ['down-after-milliseconds'],
+    reason: 'each member waits a little longer than the previous one',
+    fix: 'set failover.downAfter',
+  },
+  {
+    names: ['failover-timeout'],
+    reason: 'it must be at least down-after',
+    fix: 'set failover.timeout',
+  },
+  {
+    names: ['client-reconfig-script'],
+    reason: 'its own script demotes a master that was replaced',
+    fix: "use 'sentinel notification-script'",
+  },
+  {
+    names: ['auth-pass', 'auth-user', 'sentinel-pass', 'sentinel-user'],
+    reason: 'passwords come from a Secret',
+    fix: 'use the auth prop',
+  },
+  {
+    names: ['myid', 'announce-ip', 'announce-port'],
+    reason: 'each Sentinel needs its own ID and address, which it derives at startup',
+  },
+  {
+    names: ['announce-hostnames', 'resolve-hostnames'],
+    reason: 'with host names, a failover would depend on DNS',
+  },
+  {
+    names: ['deny-scripts-reconfig'],
+    reason: 'a client with the password could run programs in the pod',
+  },
+  { names: ['rename-command'], reason: 'Redis never renames the commands that Sentinel sends' },
+  {
+    names: ['loadmodule'],
+    reason: 'Sentinel loads no modules',
+    fix: 'use the modules or redisConfig prop',
+  },
+  {
+    names: ['config-epoch', 'leader-epoch', 'current-epoch', 'known-sentinel', 'known-replica'],
+    reason: 'Sentinel maintains this state itself',
+  },
+];
+
+/** The per-master directives that users may set, as `sentinel <directive>`. */
+export const PER_MASTER_DIRECTIVES = new Map([
+  ['master-reboot-down-after-period', integerType(0n)],
+  ['notification-script', TEXT_TYPE],
+  ['parallel-syncs', integerType(1n)],
+]);
+
+const PREFIX = /^\s*sentinel\s+/i;
+
+/**
+ * Parses `sentinelConfig`. A key that starts with `sentinel` is a per-master directive, into which
+ * the master name is inserted.
+ *
+ * @throws if Sentinel would reject a directive, the release sets it, or it occurs twice
+ */
+export function parseSentinelConfig(
+  config: UserDirectives,
+  server: Server,
+  masterName: string,
+): Directive[] {
+  const directives = sortedEntries(config).map(([key, value]) => {
+    const prop = `sentinelConfig['${key}']`;
+    const name = key.replace(PREFIX, '').trim();
+    // With arguments, a key could address another master.
+    if (/\s/.test(name)) {
+      refuse({
+        prop,
+        reason: 'the key must be just the directive name, because the release adds the master name',
+        got: value,
+        allowed: "'<directive>', or 'sentinel <directive>' for a per-master directive",
+        fix: "write it like { loglevel: 'verbose' } or { 'sentinel parallel-syncs': 1 }",
+      });
+    }
+    const directive = parseDirective(prop, name, value);
+    if (PREFIX.test(key)) checkPerMaster(server, directive);
+    else checkGlobal(server, directive);
+    return directive;
+  });
+  checkOnce(directives);
+  return directives.map(({ name, text }) => ({
+    name: PER_MASTER_DIRECTIVES.has(name) ? `sentinel ${name} ${masterName}` : name,
+    text,
+  }));
+}
+
+function checkPerMaster(server: Server, directive: UserDirective): void {
+  checkNotReserved(directive, RESERVED_IN_SENTINEL);
+  const type = PER_MASTER_DIRECTIVES.get(directive.name);
+  if (!type) {
+    refuse({
+      prop: directive.prop,
+      reason: 'Sentinel has no such directive and would not start',
+      got: directive.name,
+      allowed: [...PER_MASTER_DIRECTIVES.keys()].join(', '),
+      fix: 'correct the name, or leave it out',
+    });
+  }
+  checkValue(server, directive, type);
+}
+
+function checkGlobal(server: Server, directive: UserDirective): void {
+  const { prop, name, value } = directive;
+  checkNotReserved(directive, [...RESERVED_IN_REDIS, ...RESERVED_IN_SENTINEL]);
+  if (PER_MASTER_DIRECTIVES.has(name)) {
+    refuse({
+      prop,
+      reason: 'the directive lacks the sentinel prefix, so Sentinel would not start',
+      got: value,
+      allowed: `sentinel ${name}`,
+      fix: `write { 'sentinel ${name}': '${value}' }`,
+    });
+  }
+  checkDirective(server, directive);
+  checkSafe(server, directive);
+}

@@ -1,0 +1,26 @@
+import { refuse } from '../../core';
+import type { UserDirective } from './directives';
+
+/** The commands that `rename-command` may disable. A test checks that we never send them. */
+export const OPTIONAL_COMMANDS = ['DEBUG', 'FLUSHALL', 'FLUSHDB', 'KEYS'];
+
+/**
+ * Checks a `rename-command` directive.
+ *
+ * @throws unless it disables one of the optional commands
+ */
+export function checkDisabledCommand({ prop, args }: UserDirective): void {
+  const [command, newName] = args;
+  const isOptional = OPTIONAL_COMMANDS.includes(command.toUpperCase());
+  if (isOptional && newName === '' && args.length === 2) return;
+  refuse({
+    prop,
+    reason: isOptional
+      ? 'a command can be disabled, but not renamed'
+      : 'this command cannot be renamed or disabled, because the release may need it',
+    // The new name serves as a password.
+    got: command,
+    allowed: `the empty string, to disable one of ${OPTIONAL_COMMANDS.join(', ')}`,
+    fix: 'leave it out, and give applications ACL users without the command: Auth.acl()',
+  });
+}
