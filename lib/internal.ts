@@ -14,6 +14,7 @@ export {
 } from './core';
 export { runbookOf } from './metrics';
 export { selects } from './network';
+export { ORIGINATES_TLS_ANNOTATION } from './sentinel/proxy';
 export {
   engineWarning,
   globCovers,

@@ -26,4 +26,6 @@ export interface Descriptor {
   readonly tls: boolean;
   /** Why the members replicate from a server outside the release. Absent if they do not. */
   readonly source?: 'migration' | 'standby';
+  /** Identifies that server: its hosts, its port and its master name, if it has one. */
+  readonly sourceAddress?: string;
 }

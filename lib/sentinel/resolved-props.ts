@@ -190,6 +190,7 @@ export function resolveProps(
   checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
   checkContainerMounts(parts, props.pod);
 
+  const external = (props.migration ?? props.standby)?.from._settings;
   const descriptor: Descriptor = {
     version: DESCRIPTOR_VERSION,
     topology: 'sentinel',
@@ -198,6 +199,7 @@ export function resolveProps(
     auth: credentials.secret ? 'password' : credentials.internal ? 'users' : 'none',
     tls: encryption.enabled,
     source: release.follows,
+    sourceAddress: external && `${external.hosts}:${external.port}/${external.masterName ?? ''}`,
   };
 
   return {

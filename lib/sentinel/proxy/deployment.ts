@@ -16,6 +16,12 @@ import type { ProxySettings } from './proxy';
  */
 const GRACE_SECONDS = 20;
 
+/**
+ * Marks proxies that encrypt on behalf of their clients. It is not in the members' descriptor,
+ * because a change must not restart the members.
+ */
+export const ORIGINATES_TLS_ANNOTATION = 'cdk8s-redis-ha/originates-tls';
+
 const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, readOnly: true };
 
 /**
@@ -52,6 +58,7 @@ export function proxyDeployment(
             ...release.annotations,
             ...pod.annotations,
             [DEFAULT_CONTAINER_ANNOTATION]: 'haproxy',
+            ...(proxy.originatesTls && { [ORIGINATES_TLS_ANNOTATION]: 'true' }),
           },
         },
         spec: podSpec(pod, {
