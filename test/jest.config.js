@@ -1,4 +1,10 @@
-// One jest project per tier, so that each can run alone: `jest --selectProjects unit`.
+// One Jest project for each folder of tests, so that each can run alone:
+// `jest --selectProjects unit`.
+//
+// - unit/ mirrors the source: unit/lib tests lib/, unit/cli tests cli/, and unit/harness tests the
+//   code in test/ itself.
+// - The tiers below test whole releases, each with the programs that it needs.
+// - The other folders have no tests: support/ is shared code, and matrix/ and faults/ are programs.
 
 const path = require('node:path');
 
@@ -6,7 +12,6 @@ const rootDir = path.dirname(__dirname);
 
 require('../tools/embed')();
 
-/** Folders of test/ that are tiers of their own; everything else under test/ mirrors lib/ and is the unit tier. */
 const tiers = ['manifests', 'alerts', 'package', 'languages', 'servers', 'cluster', 'clients'];
 
 const common = {
@@ -32,8 +37,7 @@ module.exports = {
     {
       ...common,
       displayName: 'unit',
-      testMatch: ['<rootDir>/main.test.ts', '<rootDir>/test/**/*.test.ts'],
-      testPathIgnorePatterns: tiers.map((tier) => `<rootDir>/test/${tier}/`),
+      testMatch: ['<rootDir>/main.test.ts', '<rootDir>/test/unit/**/*.test.ts'],
     },
     ...tiers.map((tier) => ({
       ...common,

@@ -4,13 +4,13 @@ import { createInterface } from 'node:readline';
 import { App, Chart } from 'cdk8s';
 import { Auth, EnvStyle, Redis, type RedisProps, Tls } from '../../lib';
 import { folder } from '../languages/packages';
-import { notRun } from '../not-run';
 import { Authority } from '../servers/certificates';
 import { installedEngine } from '../servers/engines';
 import { variables } from '../servers/kubelet';
 import { until } from '../servers/poll';
 import { LocalRelease } from '../servers/release';
 import { withRelease } from '../servers/with-release';
+import { notRun } from '../support/not-run';
 import { type ClientProgram, install, missingTools, PROGRAMS } from './programs';
 
 // The clients of common frameworks, each with a user of its own: all write to one release, whose master stops, crashes, and loses its node. The table in

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type LoadOptions, openPlainWriter } from '../load';
+import { type LoadOptions, openPlainWriter } from '../support/load';
 import { run } from './command';
 import { type ClusterRelease, MEMBERS } from './release';
 

@@ -8,7 +8,7 @@ import {
   type LoadOptions,
   type LoadReport,
   settled,
-} from '../load';
+} from '../support/load';
 import { kubectl } from './command';
 import { admitThisMachine, Outside } from './outside';
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ClusterRelease } from '../cluster/release';
-import { findMaster } from '../load';
-import { asking, field } from '../load/topology';
+import { findMaster } from '../support/load';
+import { asking, field } from '../support/load/topology';
 
 /** The dataset sizes of the published rolling updates. */
 export const GIGABYTES = [0, 0.5, 2];

@@ -1,5 +1,5 @@
 import { FAULTS } from '../cluster/faults';
-import { summarize } from '../load';
+import { summarize } from '../support/load';
 
 /** What was measured: a fault under load, or a pod at rest. */
 export interface Figures {

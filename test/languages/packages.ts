@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root, synthesize } from '../manifests/releases';
-import { notRun } from '../not-run';
+import { notRun } from '../support/not-run';
 
 // The library for users of other languages: the package that jsii makes is installed as usual, and programs write the same YAML. A file for each
 // language, so that one compiles while another one downloads.

@@ -8,13 +8,13 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { Redis as Client } from 'ioredis';
 import { BackupStore, type RedisProps } from '../../lib';
-import { type Ledger, type Load, openPlainWriter, readBack } from '../load';
 import { Authority } from '../servers/certificates';
 import { busybox, type InstalledEngine, installedEngine, programFolder } from '../servers/engines';
 import { runJob } from '../servers/job';
 import { type Pod, writeFiles } from '../servers/kubelet';
 import { until } from '../servers/poll';
 import { LocalRelease, PASSWORD } from '../servers/release';
+import { type Ledger, type Load, openPlainWriter, readBack } from '../support/load';
 import { type Case, CLAIM, DIMENSIONS, FIRST_BACKUP, type Synthesized, synthesize } from './cases';
 
 // The whole life of a release on real servers: start, writes, a planned stop, a crash, a stop of

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { BackupStore, MaxmemoryPolicy } from '../../lib';
-import { notRun } from '../not-run';
+import { notRun } from '../support/not-run';
 import { Authority } from './certificates';
 import { vanishingHashes } from './copied-data';
 import { programFolder } from './engines';

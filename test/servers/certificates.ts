@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import type { TlsOptions } from '../load';
+import type { TlsOptions } from '../support/load';
 
 /** The names and uses of a certificate. */
 export interface CertificateProps {

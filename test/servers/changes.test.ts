@@ -5,8 +5,8 @@
 import { usedMemoryIn } from '../../cli/commands/cluster';
 import { changesOf, type Plan, TABLE } from '../../cli/operations/diff';
 import type { RedisProps } from '../../lib';
-import { type Load, readBack } from '../load';
-import { now } from '../load/ledger';
+import { type Load, readBack } from '../support/load';
+import { now } from '../support/load/ledger';
 import { Authority } from './certificates';
 import {
   SCENARIOS,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { Tls } from '../../lib';
-import { describeReport } from '../load';
+import { describeReport } from '../support/load';
 import { Authority } from './certificates';
 import { until } from './poll';
 import { type LocalRelease, PASSWORD } from './release';

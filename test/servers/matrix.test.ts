@@ -1,6 +1,6 @@
 import { type Case, contains, SIMPLEST, titleOf } from '../matrix/cases';
 import { live, unplayable } from '../matrix/life';
-import { notRun } from '../not-run';
+import { notRun } from '../support/not-run';
 
 // A fixed sample of the matrix, in which every engine and every choice that synth accepts occurs.
 // `npm run matrix` plays every pair.

@@ -1,7 +1,13 @@
 import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
 import { ExternalRedis } from '../../lib';
-import { describeReport, type Load, type LoadOptions, openPlainWriter, type Writer } from '../load';
+import {
+  describeReport,
+  type Load,
+  type LoadOptions,
+  openPlainWriter,
+  type Writer,
+} from '../support/load';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 import {

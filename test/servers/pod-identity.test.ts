@@ -8,8 +8,8 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { BackupStore } from '../../lib';
-import { notRun } from '../not-run';
 import { type Json, render } from '../support';
+import { notRun } from '../support/not-run';
 import { programFolder } from './engines';
 
 // The real rclone, with the environment of the rendered container, against a stand-in for AWS.

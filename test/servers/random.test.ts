@@ -1,7 +1,7 @@
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Load } from '../load';
+import type { Load } from '../support/load';
 import { installedEngine } from './engines';
 import { until } from './poll';
 import { LocalRelease } from './release';

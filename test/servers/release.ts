@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { Redis as Client, type RedisOptions } from 'ioredis';
 import { Auth, Redis, type RedisProps } from '../../lib';
-import { type ConnectionOptions, Load, type LoadOptions, type TlsOptions } from '../load';
+import { type ConnectionOptions, Load, type LoadOptions, type TlsOptions } from '../support/load';
 import type { InstalledEngine } from './engines';
 import { type ContainerManifest, Pod, writeFiles } from './kubelet';
 import { Network } from './network';

@@ -1,7 +1,7 @@
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describeReport } from '../load';
+import { describeReport } from '../support/load';
 import { busybox } from './engines';
 import { until } from './poll';
 import type { LocalRelease } from './release';

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BackupStore } from '../../lib';
-import { notRun } from '../not-run';
+import { notRun } from '../support/not-run';
 import { installedEngine, programFolder } from './engines';
 import { type JobOptions, runJob } from './job';
 import { writeFiles } from './kubelet';

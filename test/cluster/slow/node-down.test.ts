@@ -1,6 +1,6 @@
-import { findMaster, type Load, readBack } from '../../load';
-import { notRun } from '../../not-run';
 import { until } from '../../servers/poll';
+import { findMaster, type Load, readBack } from '../../support/load';
+import { notRun } from '../../support/not-run';
 import { kubectl } from '../command';
 import { plug } from '../faults';
 import { story } from '../story';

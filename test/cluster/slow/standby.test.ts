@@ -1,5 +1,5 @@
-import { findMaster, type Load, openPlainWriter, readBack } from '../../load';
 import { until } from '../../servers/poll';
+import { findMaster, type Load, openPlainWriter, readBack } from '../../support/load';
 import { ENTER, inTerminal } from '../../unit/cli/terminal';
 import { story } from '../story';
 

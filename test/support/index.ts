@@ -1,7 +1,7 @@
 import { App, Chart, Testing } from 'cdk8s';
-import { Redis, type RedisProps } from '../lib';
-import type { ReleaseProps } from '../lib/server/release';
-import { Release } from '../lib/server/release';
+import { Redis, type RedisProps } from '../../lib';
+import type { ReleaseProps } from '../../lib/server/release';
+import { Release } from '../../lib/server/release';
 
 // biome-ignore lint/suspicious/noExplicitAny: tests read manifests by path; the manifest tier checks their schema
 export type Json = any;

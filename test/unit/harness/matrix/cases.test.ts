@@ -7,7 +7,7 @@ import {
   shrink,
   synthesize,
   titleOf,
-} from './cases';
+} from '../../../matrix/cases';
 
 // The synth side of the matrix. test/servers/matrix.test.ts and `npm run matrix` play the cases.
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Writer } from './connection';
-import { Load, type LoadOptions } from './load';
+import type { Writer } from '../../../support/load/connection';
+import { Load, type LoadOptions } from '../../../support/load/load';
 
 /** A server in this process: the acknowledged writes, the requested keys, and the current kind of answer. */
 class FakeServer {

@@ -1,4 +1,4 @@
-// `node test/run-typescript.js FILE OPTION...` runs a program of test/ without compiling it first.
+// Runs a TypeScript program of test/ without compiling it first. Arguments: FILE OPTION...
 
 const path = require('node:path');
 const { transformFileSync } = require('@swc/core');
@@ -10,6 +10,6 @@ const options = {
 require.extensions['.ts'] = (/** @type {any} */ module, file) =>
   module._compile(transformFileSync(file, /** @type {any} */ (options)).code, file);
 
-require('../tools/embed')();
+require('../../tools/embed')();
 const [program] = process.argv.splice(2, 1);
 require(path.resolve(program));

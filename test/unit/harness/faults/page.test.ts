@@ -1,4 +1,4 @@
-import { demandVersion, measurements, type Run, timelines } from './page';
+import { demandVersion, measurements, type Run, timelines } from '../../../faults/page';
 
 const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   version: 'abc',

@@ -1,4 +1,4 @@
-import { Ledger } from './ledger';
+import { Ledger } from '../../../support/load/ledger';
 
 /** A run of two writers that starts at 0; each pair is writer and time of an acknowledgement. */
 function ledgerOf(

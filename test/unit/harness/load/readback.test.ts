@@ -1,7 +1,7 @@
-import { Ledger } from './ledger';
-import { compare } from './readback';
-import { describeReport, summarize } from './report';
-import { field, replicasOf } from './topology';
+import { Ledger } from '../../../support/load/ledger';
+import { compare } from '../../../support/load/readback';
+import { describeReport, summarize } from '../../../support/load/report';
+import { field, replicasOf } from '../../../support/load/topology';
 
 function ledgerWith(writes: number): { ledger: Ledger; stored: Map<string, string> } {
   const ledger = new Ledger('load:t', 2, 0);
