@@ -2,52 +2,52 @@
 // structs. In TypeScript, those from cdk8s-plus and `cdk8s import` work too.
 export * as k8s from '../imports/k8s';
 export {
-  Backup,
   type BackupProps,
   BackupStore,
-  type CopyProps,
   type INamedClaim,
   RedisJob,
   type RedisJobProps,
-  Restore,
   type RestoreProps,
   type S3Props,
   type ScratchVolumeProps,
   type StoreClientProps,
-  type VerificationProps,
 } from './backup';
 export type { INamedSecret, SecretKeyReference } from './core';
 export {
   AlertFormat,
   type AlertsProps,
+  type CommonMetricsProps,
   type DashboardProps,
-  type MetricsProps,
   type MonitoringObjectProps,
   RelabelAction,
   type RelabelingProps,
   type ServiceMonitorProps,
 } from './metrics';
 export {
+  type CommonConnectProps,
+  type CommonEnvProps,
+  type CommonServicesProps,
   type ConnectionSecretKey,
-  type ConnectProps,
   type EgressRule,
-  type EnvProps,
-  EnvStyle,
-  type IConnection,
+  type ICommonConnection,
   type IConnectionSecret,
   IpFamily,
   IpFamilyPolicy,
-  type MasterServiceProps,
   Peer,
   type RedisNetworkPolicyProps,
   type RedisServiceProps,
   RedisServiceType,
   type SecretEnvOptions,
   type SecretEnvValue,
-  type ServicesProps,
   TrafficPolicy,
   type WaitForMasterProps,
 } from './network';
+export {
+  type ConnectProps,
+  type EnvProps,
+  EnvStyle,
+  type IConnection,
+} from './sentinel/connection';
 export type { IRedis, RedisAttributes } from './sentinel/existing-release';
 export {
   ExternalRedis,
@@ -57,9 +57,12 @@ export {
   type MigrationProps,
   type StandbyProps,
 } from './sentinel/external-source';
+export type { CopyProps, VerificationProps } from './sentinel/jobs';
+export type { MetricsProps } from './sentinel/monitoring';
 export { type ProxyProps, ProxyTls, RedisProxy } from './sentinel/proxy';
 export { Redis } from './sentinel/redis';
 export type { RedisProps } from './sentinel/redis-props';
+export type { MasterServiceProps, ServicesProps } from './sentinel/services-props';
 export type { FailoverProps, ReleaseProps } from './server';
 export {
   AccessMode,

@@ -12,8 +12,7 @@ export {
   refuse,
   textFile,
 } from './core';
-export { runbookOf } from './metrics';
-export { selects } from './network';
+export { runbookUrl } from './metrics';
 export { ORIGINATES_TLS_ANNOTATION } from './sentinel/proxy';
 export {
   engineWarning,

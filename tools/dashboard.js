@@ -1,4 +1,4 @@
-// Makes lib/metrics/dashboard.json, the dashboard of a release for Grafana, with the builders of grafana-foundation-sdk: types check the names of
+// Makes lib/sentinel/monitoring/dashboard.json, the dashboard of a release for Grafana, with the builders of grafana-foundation-sdk: types check the names of
 // all fields. `npm run generate` writes the file, and `node tools/docs.js --check` says whether it is outdated.
 
 const path = require('node:path');
@@ -8,9 +8,10 @@ const prometheus = require('@grafana/grafana-foundation-sdk/prometheus');
 const stat = require('@grafana/grafana-foundation-sdk/stat');
 const statetimeline = require('@grafana/grafana-foundation-sdk/statetimeline');
 const timeseries = require('@grafana/grafana-foundation-sdk/timeseries');
-const { REDIS_ENDPOINT, SENTINEL_ENDPOINT } = require('../build/lib/metrics/metrics-service');
+const { REDIS_ENDPOINT } = require('../build/lib/metrics');
+const { SENTINEL_ENDPOINT } = require('../build/lib/sentinel/monitoring/metrics');
 
-const file = path.join(path.dirname(__dirname), 'lib', 'metrics', 'dashboard.json');
+const file = path.join(path.dirname(__dirname), 'lib', 'sentinel', 'monitoring', 'dashboard.json');
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of Grafana
 const SOURCE = { type: 'prometheus', uid: '${datasource}' };

@@ -1,6 +1,5 @@
 import { cronSchedule, envFromField, refuse, wholeNumber } from '../core';
-import type { Release } from '../server';
-import { DATA_VOLUME } from '../server';
+import { DATA_VOLUME, type Release } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
 import { type BackupStore, checkUrl } from './store';
@@ -17,6 +16,7 @@ const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryL
 /**
  * Builds the backup CronJob.
  *
+ * @param isStandby whether the group replicates from another release, and so has no master
  * @throws if a prop is invalid
  */
 export function resolveBackup(
@@ -24,6 +24,7 @@ export function resolveBackup(
   inputs: JobSettings,
   props: BackupProps,
   dataset: Dataset,
+  isStandby: boolean,
 ): JobManifests {
   const { schedule: cron, to, retention = 14, pushgateway } = props;
   const schedule = cronSchedule(
@@ -38,7 +39,7 @@ export function resolveBackup(
     ...storeJob(release, 'backup', inputs, props, to, dataset),
     env: [
       { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
-      ...(release.follows === 'standby' ? [{ name: 'STANDBY', value: 'yes' }] : []),
+      ...(isStandby ? [{ name: 'STANDBY', value: 'yes' }] : []),
     ],
     schedule,
     files: ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'],
@@ -55,7 +56,7 @@ export function resolveBackup(
           ),
         },
         envFromField('NAMESPACE', 'metadata.namespace'),
-        { name: 'RELEASE', value: release.name },
+        { name: 'RELEASE', value: inputs.group.name },
         envFromField('POD_NAME', 'metadata.name'),
         ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
       ]),
@@ -63,9 +64,9 @@ export function resolveBackup(
   });
 }
 
-function checkNotOwnVolume({ name }: Release, { _settings: { volumes } }: BackupStore): void {
+function checkNotOwnVolume({ groups }: Release, { _settings: { volumes } }: BackupStore): void {
   const claim = volumes[0]?.persistentVolumeClaim?.claimName;
-  if (claim?.replace(/\d+$/, '') !== `${DATA_VOLUME}-${name}-`) return;
+  if (!groups.some(({ name }) => claim?.replace(/\d+$/, '') === `${DATA_VOLUME}-${name}-`)) return;
   refuse({
     prop: 'backup.to',
     reason: "this is a member's PVC, so the backups would be deleted with the data",

@@ -1,7 +1,14 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, objectName, refuse, type StringMap, textFile, UNCHANGED_BY_FLUX } from '../core';
-import { type JobReach, jobNetworkPolicy, type NetworkSettings } from '../network';
-import type { Release } from '../server';
+import {
+  k8s,
+  objectName,
+  type ReplicaGroup,
+  refuse,
+  type StringMap,
+  textFile,
+  UNCHANGED_BY_FLUX,
+} from '../core';
+import { type JobTraffic, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
   CONFIG_MOUNT,
   containerSecurityContext,
@@ -12,6 +19,7 @@ import {
   type PodSettings,
   passwordVolume,
   podSpec,
+  type Release,
   type ResourceDefaults,
   requirements,
   SCRIPTS_PATH,
@@ -19,19 +27,20 @@ import {
 } from '../server';
 import type { RedisJobProps } from './job-props';
 
-/** The Jobs that a release can have. Each is both a prop name and a label value. */
-export const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
-
 /** The manifests of one Job. */
 export interface JobManifests {
   readonly configMap: ApiObjectProps;
   readonly networkPolicy?: ApiObjectProps;
+  /** The Service of a Job that the members connect to. */
+  readonly service?: ApiObjectProps;
   /** The Job, or the CronJob if it has a schedule. */
   readonly job: ApiObjectProps;
 }
 
 /** What the Jobs share with the members. */
 export interface JobSettings {
+  /** The members that the Job works on. It is named after them. */
+  readonly group: ReplicaGroup;
   readonly pod: PodSettings;
   readonly placement: PlacementSettings;
   readonly network: NetworkSettings;
@@ -42,10 +51,13 @@ export interface JobSettings {
 
 /** What differs between the Jobs. */
 export interface JobTemplate {
-  readonly component: (typeof JOB_COMPONENTS)[number];
+  /** The name of its prop, which is also a label value. */
+  readonly component: string;
   /** What the user has set. */
   readonly props: RedisJobProps;
-  /** Its files in this folder. The first is the script that it runs. */
+  /** The folder in `lib/` that has its files. */
+  readonly folder: string;
+  /** Its files. The first is the script that it runs. */
   readonly files: string[];
   /**
    * The members' files that it needs, beyond those that every Job gets.
@@ -76,7 +88,7 @@ export interface JobTemplate {
   readonly volumes?: k8s.Volume[];
   readonly mounts?: k8s.VolumeMount[];
   /** What it connects to. */
-  readonly reach: JobReach;
+  readonly traffic: JobTraffic;
 }
 
 /**
@@ -89,8 +101,8 @@ export function jobManifests(
   inputs: JobSettings,
   plan: JobTemplate,
 ): JobManifests {
-  const name = jobName(release, plan);
-  const podLabels = release.componentLabels(plan.component);
+  const name = jobName(inputs.group, plan);
+  const podLabels = jobLabels(release, inputs.group, plan.component);
   const base = release.metadata(name);
   const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
   const shared = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
@@ -99,13 +111,20 @@ export function jobManifests(
   ]);
   const data = Object.fromEntries([
     ...shared,
-    ...[...plan.files, 'job.sh'].map((file) => [file, textFile('backup', file)]),
+    ...plan.files.map((file) => [file, textFile(plan.folder, file)]),
+    ['job.sh', textFile('backup', 'job.sh')],
   ]);
   const configMap = k8s.KubeConfigMap.manifest({
     metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
     data,
   });
-  const networkPolicy = jobNetworkPolicy(release, inputs.network, metadata, podLabels, plan.reach);
+  const networkPolicy = jobNetworkPolicy(
+    inputs.group,
+    inputs.network,
+    metadata,
+    podLabels,
+    plan.traffic,
+  );
   const template = {
     metadata: {
       labels: { ...metadata.labels, ...inputs.pod.labels },
@@ -128,6 +147,11 @@ export function jobManifests(
   return { configMap, networkPolicy, job: { ...job, kind: 'CronJob', spec } };
 }
 
+/** The labels that select a Job's pods. */
+export function jobLabels(release: Release, group: ReplicaGroup, component: string): StringMap {
+  return { ...group.selectorLabels, ...release.componentLabels(component) };
+}
+
 const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);
 
 const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
@@ -146,7 +170,7 @@ function jobPod(
     image: release.image,
     imagePullPolicy: inputs.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${plan.files[0]}`],
-    env: [...identityEnv(release), ...plan.env],
+    env: [...identityEnv(inputs.group), ...plan.env],
     resources: requirements(
       `${plan.component}.resources`,
       plan.resources,
@@ -198,7 +222,7 @@ function jobPod(
  * The Job's name. Kubernetes uses it as a label value, limited to 63 characters, and a CronJob
  * appends 11.
  */
-function jobName({ name }: Release, { component, schedule }: JobTemplate): string {
+function jobName({ name }: ReplicaGroup, { component, schedule }: JobTemplate): string {
   const maximum = (schedule === undefined ? 62 : 51) - component.length;
   if (name.length <= maximum) return `${name}-${component}`;
   return refuse({

@@ -1,15 +1,20 @@
-import type { ApiObjectProps } from 'cdk8s';
-import { envFromField, hasToken, k8s, type PodPart, refuse, textFile } from '../core';
+import {
+  envFromField,
+  hasToken,
+  k8s,
+  type PodPart,
+  type ReplicaGroup,
+  refuse,
+  textFile,
+} from '../core';
 import { egressTo } from '../network';
-import type { Release } from '../server';
-import { serviceAddress } from '../server';
-import { type JobManifests, type JobSettings, jobManifests } from './job';
+import { type Release, serviceAddress } from '../server';
+import { type JobManifests, type JobSettings, jobLabels, jobManifests } from './job';
 import type { RestoreProps } from './job-props';
 import { type Dataset, rclone, storeJob } from './store-job';
 
-/** The manifests of a restore, and what the members need for it. */
+/** The manifests of a restore, and what the members need to fetch the backup from it. */
 export interface RestoreSettings extends JobManifests {
-  readonly service: ApiObjectProps;
   readonly part: PodPart;
 }
 
@@ -19,7 +24,7 @@ export interface RestoreSettings extends JobManifests {
  *
  * @throws if a prop is invalid
  */
-export function resolveRestore(
+export function resolveRestoreJob(
   release: Release,
   inputs: JobSettings,
   props: RestoreProps,
@@ -39,38 +44,29 @@ export function resolveRestore(
     },
     before: [
       ...template.before,
-      rclone(release, inputs, 'restore', from, props, selection(release, props)),
+      rclone(release, inputs, 'restore', from, props, selection(inputs.group, props)),
     ],
   });
   const metadata = manifests.job.metadata as k8s.ObjectMeta;
-  const selector = release.componentLabels('restore');
+  const selector = jobLabels(release, inputs.group, 'restore');
   const spec = {
     selector,
     ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
   };
-  const job = `job/${metadata.name}`;
-  const readme = `RESTORE PENDING? While no member has data, Redis waits for a backup. If its Job has ended, run
-kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again
-${inputs.files.README}`;
-  const scripts = ['server.sh', 'init-from-backup.sh'].map((file) => [
-    file,
-    textFile('backup', file),
-  ]);
   return {
     ...manifests,
     service: k8s.KubeService.manifest({ metadata, spec }),
     part: {
-      scripts: { redis: 'init-from-backup.sh' },
-      files: { README: readme, ...Object.fromEntries(scripts) },
+      files: { 'server.sh': textFile('backup', 'server.sh') },
       redisEnv: [{ name: 'RESTORE', value: serviceAddress(metadata.name as string) }],
-      egress: egressTo(selector, [release.redisPort]),
+      egress: [egressTo({ labels: selector, ports: [release.redisPort] })],
     },
   };
 }
 
 /** The environment variables that tell download.sh which file to fetch. */
 function selection(
-  { name }: Release,
+  { name }: ReplicaGroup,
   { backup = 'latest', release, namespace }: RestoreProps,
 ): k8s.EnvVar[] {
   if (!/^\w[\w.:+=@-]*$/.test(backup) && !hasToken(backup))

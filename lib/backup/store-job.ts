@@ -9,8 +9,14 @@ import {
   refuse,
   sizeText,
 } from '../core';
-import type { Release } from '../server';
-import { CONFIG_MOUNT, containerSecurityContext, requirements, SCRIPTS_PATH } from '../server';
+import { groupDestination } from '../network';
+import {
+  CONFIG_MOUNT,
+  containerSecurityContext,
+  type Release,
+  requirements,
+  SCRIPTS_PATH,
+} from '../server';
 import type { JobSettings, JobTemplate } from './job';
 import type { StoreClientProps } from './job-props';
 import { moduleVolumes } from './modules';
@@ -43,7 +49,7 @@ export interface Dataset {
 export function storeJob(
   release: Release,
   component: Component,
-  { pod }: JobSettings,
+  { group, pod }: JobSettings,
   props: StoreClientProps & { readonly pushgateway?: string },
   { _settings: store }: BackupStore,
   { memoryLimit, modules, extras }: Dataset,
@@ -78,6 +84,7 @@ export function storeJob(
   const forModules = moduleVolumes(component, modules, extras);
   return {
     component,
+    folder: 'backup',
     before: forModules.initContainers,
     props,
     memberFiles: ['redis.conf'],
@@ -92,10 +99,10 @@ export function storeJob(
       ...forModules.volumes,
     ],
     mounts: [MOUNT, ...forModules.mounts],
-    reach: {
-      memberPorts: anywhere ? [] : release.ports,
+    traffic: {
+      destinations: anywhere ? [] : [groupDestination(group)],
       anywhere,
-      serves: component === 'restore',
+      ports: component === 'restore' ? [release.redisPort] : [],
     },
   };
 }

@@ -2,13 +2,9 @@ import { createHash } from 'node:crypto';
 import type { ApiObjectProps } from 'cdk8s';
 import { k8s } from '../core';
 import type { Release } from '../server';
-import generated from './dashboard.json'; // by tools/dashboard.js
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
-/**
- * A Grafana dashboard that shows the master over time, failovers, write stalls, Sentinel agreement
- * and replication lag.
- */
+/** A Grafana dashboard that shows the members' roles, failovers, write stalls and replication lag. */
 export interface DashboardProps extends MonitoringObjectProps {
   /**
    * The Grafana folder for the dashboard, set as the `grafana_folder` annotation.
@@ -23,12 +19,17 @@ interface Variable {
   readonly current?: { readonly text: string; readonly value: string };
 }
 
-interface Model {
+/** A Grafana dashboard in JSON form, with the variables `namespace` and `release`. */
+export interface DashboardModel {
   readonly templating: { readonly list: Variable[] };
 }
 
 /** Builds the `<name>-dashboard` ConfigMap, labeled for the Grafana dashboard sidecar. */
-export function dashboardConfigMap(release: Release, props: DashboardProps): ApiObjectProps {
+export function dashboardConfigMap(
+  release: Release,
+  props: DashboardProps,
+  model: DashboardModel,
+): ApiObjectProps {
   const metadata = monitoringMetadata(release, 'metrics.dashboard', props, '-dashboard', {
     grafana_dashboard: '1',
   });
@@ -38,7 +39,6 @@ export function dashboardConfigMap(release: Release, props: DashboardProps): Api
     namespace,
     release: name,
   };
-  const model: Model = generated;
   const list = model.templating.list.map((variable) => {
     const value = selected[variable.name];
     return value === undefined ? variable : { ...variable, current: { text: value, value } };

@@ -1,8 +1,12 @@
 import { envFromSecret, type k8s, type PodPart } from '../core';
-import type { Login, Release, SecuritySettings } from '../server';
-import { containerSecurityContext, exporterProbes } from '../server';
+import {
+  containerSecurityContext,
+  exporterProbes,
+  type Login,
+  type SecuritySettings,
+} from '../server';
 import type { MetricsSettings } from './metrics';
-import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
+import type { RelabelingProps } from './service-monitor';
 
 // CONFIG GET would reveal the replication password. INFO has the necessary settings too.
 const NO_CONFIG: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
@@ -32,39 +36,51 @@ const LESS_MEMORY: k8s.EnvVar[] = [
   { name: 'GOMAXPROCS', value: '1' },
 ];
 
-/** What differs between the Redis and Sentinel exporters. */
-interface Exporter {
+/** An exporter container in each member pod. */
+export interface Exporter {
+  /** The container name. */
   readonly name: string;
-  readonly port: number;
+  /** The name of its port, which Prometheus uses as the `endpoint` label. */
   readonly endpoint: string;
-  readonly memberPort: number;
+  readonly port: number;
+  /** The prop that sets `port`. */
+  readonly portProp: string;
+  /** The port of the server that it reads from. */
+  readonly serverPort: number;
+  readonly env?: k8s.EnvVar[];
+  readonly args?: string[];
+  readonly volumeMounts?: k8s.VolumeMount[];
+  /** The ServiceMonitor's rules for its samples, which run before the user's. */
+  readonly metricRelabelings?: RelabelingProps[];
 }
 
 /** Builds the exporter containers. */
 export function resolveExporters(
-  release: Release,
   metrics: MetricsSettings,
   { credentials, encryption }: SecuritySettings,
   resources: k8s.ResourceRequirements,
   imagePullPolicy?: string,
 ): PodPart {
-  if (!metrics.enabled) return {};
   const scheme = encryption.enabled ? 'rediss' : 'redis';
   const mounts = encryption.mount ? [encryption.mount] : [];
-  const container = (
-    { name, port, endpoint, memberPort }: Exporter,
-    env: k8s.EnvVar[] = [],
-    extraMounts: k8s.VolumeMount[] = [],
-  ) => ({
+  const container = ({
+    name,
+    port,
+    endpoint,
+    serverPort,
+    env = [],
+    args = [],
+    volumeMounts = [],
+  }: Exporter) => ({
     imagePullPolicy,
     resources,
     securityContext: containerSecurityContext(),
     name,
     image: metrics.image,
-    args: [NO_OTHER_TARGETS],
+    args: [NO_OTHER_TARGETS, ...args],
     ports: [{ name: endpoint, containerPort: port }],
     env: [
-      { name: 'REDIS_ADDR', value: `${scheme}://127.0.0.1:${memberPort}` },
+      { name: 'REDIS_ADDR', value: `${scheme}://127.0.0.1:${serverPort}` },
       { name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS', value: `:${port}` },
       ...LESS_MEMORY,
       ...login(credentials.exporter),
@@ -72,29 +88,11 @@ export function resolveExporters(
       ...(metrics.encrypted ? TO_PROMETHEUS : []),
       ...env,
     ],
-    volumeMounts: mounts.length + extraMounts.length > 0 ? [...mounts, ...extraMounts] : undefined,
+    volumeMounts:
+      mounts.length + volumeMounts.length > 0 ? [...mounts, ...volumeMounts] : undefined,
     ...exporterProbes(endpoint, metrics.encrypted ? 'HTTPS' : undefined),
   });
-  const ofRedis = {
-    name: 'exporter',
-    port: metrics.port,
-    endpoint: REDIS_ENDPOINT,
-    memberPort: release.redisPort,
-  };
-  const args = [NO_OTHER_TARGETS, ...metrics.args];
-  const containers: k8s.Container[] = [
-    { ...container(ofRedis, metrics.env, metrics.volumeMounts), args },
-  ];
-  if (metrics.sentinelPort !== undefined)
-    containers.push(
-      container({
-        name: 'sentinel-exporter',
-        port: metrics.sentinelPort,
-        endpoint: SENTINEL_ENDPOINT,
-        memberPort: release.sentinelPort,
-      }),
-    );
-  return { containers };
+  return { containers: metrics.exporters.map(container) };
 }
 
 function login(exporter: Login | undefined): k8s.EnvVar[] {

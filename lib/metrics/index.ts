@@ -1,10 +1,9 @@
-export { AlertFormat, type AlertSettings, type AlertsProps, runbookOf } from './alerts';
+export * from './alerts';
 export type { DashboardProps } from './dashboard';
-export { resolveExporters } from './exporter';
-export { type MonitoringManifests, resolveMonitoring } from './manifests';
-export { type MetricsSettings, resolveMetrics } from './metrics';
-export type { MetricsProps } from './metrics-props';
-export { metricsSpec, REDIS_ENDPOINT } from './metrics-service';
+export { type Exporter, resolveExporters } from './exporter';
+export { type MonitoringManifests, monitoringManifests } from './manifests';
+export { type MetricsSettings, resolveCommonMetrics } from './metrics';
+export type { CommonMetricsProps } from './metrics-props';
+export { metricsService, REDIS_ENDPOINT } from './metrics-service';
 export type { MonitoringObjectProps } from './monitoring-object';
-export type { RelabelingProps, ServiceMonitorProps } from './service-monitor';
-export { RelabelAction } from './service-monitor';
+export { RelabelAction, type RelabelingProps, type ServiceMonitorProps } from './service-monitor';

@@ -3,12 +3,8 @@ import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { ServiceMonitorProps } from './service-monitor';
 
-/**
- * Prometheus metrics, from a Redis exporter and an optional Sentinel exporter in every pod. With
- * authentication, the `redis_config_...` metrics are omitted because the configuration contains a
- * password. `redis_memory_max_bytes` and `redis_max_clients` are always available.
- */
-export interface MetricsProps {
+/** The metrics settings that every release has. */
+export interface CommonMetricsProps {
   /**
    * Whether to run the exporters and create the `<name>-metrics` Service.
    *
@@ -20,25 +16,9 @@ export interface MetricsProps {
    * The Redis exporter's port.
    *
    * @default 9121
-   * @constraint from 1024 to 65535, not 6379 or 26379
+   * @constraint from 1024 to 65535, not a port that the member listens on
    */
   readonly port?: number;
-
-  /**
-   * Whether to run a Sentinel exporter in every pod. Its metrics show which master each Sentinel
-   * reports and whether a failover is possible.
-   *
-   * @default - true with `alerts` or `dashboard`, which require it; otherwise false
-   */
-  readonly sentinel?: boolean;
-
-  /**
-   * The Sentinel exporter's port.
-   *
-   * @default 9122
-   * @constraint only with the Sentinel exporter; from 1024 to 65535, not 6379, 26379 or `port`
-   */
-  readonly sentinelPort?: number;
 
   /**
    * The exporter image: redis_exporter 1.83 or newer. Older versions expose key values to anyone

@@ -1,54 +1,34 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, type StringMap } from '../core';
-import { type ServiceSettings, service } from '../network';
+import type { k8s, StringMap } from '../core';
+import { clientPort, type ServiceSettings, service } from '../network';
 import { METRICS_LABEL, type Release } from '../server';
-import type { MetricsSettings } from './metrics';
 
-// The metrics port names, which Prometheus uses as the `endpoint` label.
-
-/** The Redis exporters and the proxies. */
+/** The name of the Redis exporter's port, which Prometheus uses as the `endpoint` label. */
 export const REDIS_ENDPOINT = 'http-metrics';
-/** The Sentinel exporters. */
-export const SENTINEL_ENDPOINT = 'http-sentinel';
 
-/** Builds the `<name>-metrics` Service. It includes unready members, whose metrics matter most. */
-export function metricsService(
-  release: Release,
-  { port, sentinelPort, encrypted }: MetricsSettings,
-  settings: ServiceSettings,
-): ApiObjectProps {
-  const metadata = release.metadata(release.metricsServiceName);
-  const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };
-  const ports = {
-    [REDIS_ENDPOINT]: port,
-    ...(sentinelPort === undefined ? {} : { [SENTINEL_ENDPOINT]: sentinelPort }),
-  };
-  return service(
-    { ...metadata, labels },
-    metricsSpec(release.selectorLabels, ports, encrypted),
-    settings,
-  );
+/** Pods that serve metrics. */
+export interface MetricsTarget {
+  readonly selector: StringMap;
+  readonly endpoints: { readonly endpoint: string; readonly port: number }[];
+  /** Whether they serve HTTPS. */
+  readonly encrypted: boolean;
 }
 
 /**
- * The spec of a metrics Service for members or proxies.
- *
- * @param ports the ports by their names
+ * Builds a Service that the release's ServiceMonitor selects. It includes unready pods, whose
+ * metrics matter most.
  */
-export function metricsSpec(
-  selector: StringMap,
-  ports: { readonly [name: string]: number },
-  encrypted: boolean,
-): k8s.ServiceSpec {
-  return {
-    selector,
-    publishNotReadyAddresses: true,
-    ports: Object.entries(ports).map(([name, port]) => ({
-      name,
-      port,
-      targetPort: k8s.IntOrString.fromString(name),
-      protocol: 'TCP',
-      appProtocol: encrypted ? 'https' : 'http',
-    })),
-  };
+export function metricsService(
+  release: Release,
+  metadata: k8s.ObjectMeta,
+  { selector, endpoints, encrypted }: MetricsTarget,
+  settings: ServiceSettings,
+): ApiObjectProps {
+  const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };
+  const ports = endpoints.map(({ endpoint, port }) => ({
+    ...clientPort(endpoint, port),
+    appProtocol: encrypted ? 'https' : 'http',
+  }));
+  const spec = { selector, publishNotReadyAddresses: true, ports };
+  return service({ ...metadata, labels }, spec, settings);
 }

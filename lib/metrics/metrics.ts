@@ -4,31 +4,32 @@ import {
   durationText,
   ifEnabled,
   imageReference,
-  type k8s,
   parseDuration,
   refuse,
   SECONDS,
   wholeNumber,
 } from '../core';
-import type { RedisContainerResources, Release } from '../server';
-import { checkPatterns, type EncryptionSettings } from '../server';
+import {
+  checkPatterns,
+  type EncryptionSettings,
+  type RedisContainerResources,
+  type Release,
+} from '../server';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
-import type { MetricsProps } from './metrics-props';
+import type { Exporter } from './exporter';
+import type { CommonMetricsProps } from './metrics-props';
+import { REDIS_ENDPOINT } from './metrics-service';
 import { type ServiceMonitorProps, scrapeInterval } from './service-monitor';
 
 /** The resolved `metrics` prop. */
 export interface MetricsSettings {
   readonly enabled: boolean;
-  readonly port: number;
-  /** The Sentinel exporter's port; undefined without that exporter. */
-  readonly sentinelPort?: number;
+  /** The exporters in each pod; empty if metrics are disabled. */
+  readonly exporters: Exporter[];
   readonly image: string;
   /** Whether exporters and proxies serve metrics over HTTPS. */
   readonly encrypted: boolean;
-  readonly env: k8s.EnvVar[];
-  readonly args: string[];
-  readonly volumeMounts: k8s.VolumeMount[];
   /** The keys that the exporter may read; undefined if there is no exporter. */
   readonly readableKeys?: string[];
   /** The exporters' ports; empty if metrics are disabled. */
@@ -68,16 +69,18 @@ const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
 );
 
 /**
- * Resolves the `metrics` prop.
+ * Resolves the part of the `metrics` prop that every release has.
  *
  * @param encryption whether the release has a certificate
+ * @param otherExporters the exporters that run beside the Redis exporter
  * @throws if a port is taken or out of range, the image is invalid, or a flag or environment
  * variable is reserved
  */
-export function resolveMetrics(
+export function resolveCommonMetrics(
   release: Release,
   encryption: EncryptionSettings,
-  props: MetricsProps = {},
+  props: CommonMetricsProps,
+  otherExporters: Exporter[],
   resources?: RedisContainerResources,
 ): MetricsSettings {
   const [serviceMonitor, alerts, dashboard] = [
@@ -85,11 +88,6 @@ export function resolveMetrics(
     ifEnabled(props.alerts),
     ifEnabled(props.dashboard),
   ];
-  const port = exporterPort(release, 'metrics.port', props.port ?? 9121, []);
-  const hasSentinel = props.sentinel ?? (alerts ?? dashboard) !== undefined;
-  const sentinelPort = hasSentinel
-    ? exporterPort(release, 'metrics.sentinelPort', props.sentinelPort ?? 9122, [port])
-    : undefined;
   const image = release.pulled(exporterImage(props.image ?? EXPORTER));
   const enabled = props.enabled ?? true;
   if (!enabled && resources !== undefined)
@@ -99,22 +97,6 @@ export function resolveMetrics(
       got: 'metrics.enabled: false',
       allowed: 'resources.exporter with metrics enabled',
       fix: 'enable metrics, or leave resources.exporter out',
-    });
-  if ((alerts ?? dashboard) !== undefined && !hasSentinel)
-    refuse({
-      prop: 'metrics.sentinel',
-      reason: 'alerts and the dashboard need Sentinel metrics',
-      got: false,
-      allowed: 'true with alerts or dashboard',
-      fix: 'leave it out',
-    });
-  if (props.sentinelPort !== undefined && !hasSentinel)
-    refuse({
-      prop: 'metrics.sentinelPort',
-      reason: 'there is no Sentinel exporter',
-      got: props.sentinelPort,
-      allowed: 'a port with metrics.sentinel: true, alerts or dashboard',
-      fix: 'set metrics.sentinel: true, or leave the port out',
     });
   if (props.tls && !encryption.enabled) {
     refuse({
@@ -126,26 +108,33 @@ export function resolveMetrics(
     });
   }
   const env = props.env ?? [];
-  const volumeMounts = props.volumeMounts ?? [];
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
   checkNoLogin(
     'metrics.env',
     env.map(({ name }) => name),
   );
   checkNoLogin('metrics.args', props.args ?? []);
-  return {
-    enabled,
-    port,
-    sentinelPort,
-    image,
-    encrypted: encryption.enabled && (props.tls ?? true),
+  const redisExporter: Exporter = {
+    name: 'exporter',
+    endpoint: REDIS_ENDPOINT,
+    port: props.port ?? 9121,
+    portProp: 'metrics.port',
+    serverPort: release.redisPort,
     env,
     args: checkOptions(props.args ?? []),
-    volumeMounts,
+    volumeMounts: props.volumeMounts,
+  };
+  const exporters = [redisExporter, ...otherExporters];
+  checkPorts(release, exporters);
+  return {
+    enabled,
+    exporters: enabled ? exporters : [],
+    image,
+    encrypted: encryption.enabled && (props.tls ?? true),
     readableKeys: enabled
       ? checkPatterns('metrics.readableKeys', props.readableKeys ?? [])
       : undefined,
-    ports: enabled ? [port, ...(sentinelPort === undefined ? [] : [sentinelPort])] : [],
+    ports: enabled ? exporters.map(({ port }) => port) : [],
     scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
     serviceMonitor,
     alerts,
@@ -169,22 +158,25 @@ function exporterImage(image: string): string {
   });
 }
 
-function exporterPort(release: Release, prop: string, given: number, others: number[]): number {
-  const port = wholeNumber(prop, given, {
-    minimum: 1024,
-    maximum: 65535,
-    below: 'an unprivileged process cannot listen on a port below 1024',
-    above: 'not a valid port',
-  });
-  const taken = [...release.ports, ...others];
-  if (!taken.includes(port)) return port;
-  return refuse({
-    prop,
-    reason: 'another container in the pod listens on this port',
-    got: port,
-    allowed: `any port except ${taken.join(', ')}`,
-    fix: 'leave it out, or use another port',
-  });
+function checkPorts({ groups }: Release, exporters: Exporter[]): void {
+  const taken = new Set(groups.flatMap(({ ports }) => Object.values(ports)));
+  for (const { port, portProp } of exporters) {
+    wholeNumber(portProp, port, {
+      minimum: 1024,
+      maximum: 65535,
+      below: 'an unprivileged process cannot listen on a port below 1024',
+      above: 'not a valid port',
+    });
+    if (taken.has(port))
+      refuse({
+        prop: portProp,
+        reason: 'another container in the pod listens on this port',
+        got: port,
+        allowed: `any port except ${[...taken].join(', ')}`,
+        fix: 'leave it out, or use another port',
+      });
+    taken.add(port);
+  }
 }
 
 function checkNoLogin(prop: string, options: string[]): void {

@@ -1,10 +1,8 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
 import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
-import type { EncryptionSettings } from '../server';
-import { METRICS_LABEL, type Release } from '../server';
+import { type EncryptionSettings, METRICS_LABEL, type Release } from '../server';
 import type { MetricsSettings } from './metrics';
-import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from './metrics-service';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
 /** A Prometheus relabeling rule. */
@@ -132,17 +130,9 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
   readonly metricRelabelings?: RelabelingProps[];
 }
 
-// The Sentinel exporter also reports the metrics of an empty Redis, which dashboards would count as
-// another server.
-const OF_SENTINEL: RelabelingProps = {
-  sourceLabels: ['__name__'],
-  regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
-  action: RelabelAction.KEEP,
-};
-
 /**
- * Builds the `<name>` ServiceMonitor. It selects the `<name>-metrics` and `<name>-proxy-metrics`
- * Services, whose names become the `job` label.
+ * Builds the `<name>` ServiceMonitor. It selects the release's metrics Services, whose names become
+ * the `job` label.
  *
  * @throws if a duration is invalid, the timeout is longer than the interval, a label is invalid or
  * the release sets it, or the namespace of the release is unknown and needed
@@ -150,8 +140,7 @@ const OF_SENTINEL: RelabelingProps = {
 export function serviceMonitor(
   release: Release,
   props: ServiceMonitorProps,
-  serverName: string,
-  { encrypted, sentinelPort }: MetricsSettings,
+  { encrypted, exporters }: MetricsSettings,
   { authority }: EncryptionSettings,
 ): ApiObjectProps {
   const interval = durationText(scrapeInterval(props));
@@ -175,6 +164,7 @@ export function serviceMonitor(
   }
   const metadata = monitoringMetadata(release, path, props);
   const { honorLabels, relabelings, metricRelabelings } = props;
+  const serverName = release.hostName(release.name);
   const endpoint = {
     interval,
     scrapeTimeout,
@@ -191,18 +181,11 @@ export function serviceMonitor(
       namespaceSelector:
         'namespace' in metadata ? { matchNames: [release.namespace as string] } : undefined,
       selector: { matchLabels: { [METRICS_LABEL]: release.name } },
-      endpoints: [
-        { port: REDIS_ENDPOINT, ...endpoint, metricRelabelings },
-        ...(sentinelPort === undefined
-          ? []
-          : [
-              {
-                port: SENTINEL_ENDPOINT,
-                ...endpoint,
-                metricRelabelings: [OF_SENTINEL, ...(metricRelabelings ?? [])],
-              },
-            ]),
-      ],
+      endpoints: exporters.map(({ endpoint: port, metricRelabelings: own }) => ({
+        port,
+        ...endpoint,
+        metricRelabelings: own ? [...own, ...(metricRelabelings ?? [])] : metricRelabelings,
+      })),
     },
   });
 }

@@ -1,41 +1,22 @@
-import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import type { k8s } from '../core';
-import { checkType, refusalText, refuse } from '../core';
-import type { Release, SecuritySettings } from '../server';
-import { type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
+import { refuse } from '../core';
+import type { Release } from '../server';
+import { isPlusIsolated, type PlusPeer, type PlusPods, toPlusPods } from './cdk8s-plus';
 import { type Clients, checkHasNamespace } from './clients';
-import { allowEgress } from './egress';
-import { type ConnectProps, EnvStyle, type IConnection } from './iconnection';
+import { allowEgress, COMPONENT_LABEL } from './egress';
+import type { Destination } from './network-policy';
 import type { Peer } from './peer';
-import { notAWorkload, objectOf, Workload } from './workload';
-
-const COMPONENT = 'app.kubernetes.io/component';
-
-/** A Secret key that holds a password or the CA of a release, for the members or a workload. */
-interface SecretUse {
-  readonly namespace?: string;
-  readonly name: string;
-  readonly key: string;
-  readonly release: Release;
-  readonly reader: IConstruct;
-}
-
-/** The uses in each app. */
-const secretUses = new WeakMap<IConstruct, SecretUse[]>();
-
-const usesIn = ({ node }: IConstruct) => secretUses.get(node.root) ?? [];
-
-function addUses(uses: SecretUse[]): void {
-  for (const use of uses) secretUses.set(use.reader.node.root, [...usesIn(use.reader), use]);
-}
+import { type Additions, notAWorkload, objectOf, Workload } from './workload';
 
 /** Gives applications access to a release, whether it is defined in this app or another. */
-export class Access {
-  /** @param clients the clients in its NetworkPolicy; undefined if this app renders none */
-  public constructor(
-    private readonly release: Release,
-    private readonly connection: IConnection,
+export abstract class Access<R extends Release> {
+  /**
+   * @param destinations the pods that clients may connect to
+   * @param clients the clients in its NetworkPolicy; undefined if this app renders none
+   */
+  protected constructor(
+    protected readonly release: R,
+    protected readonly destinations: Destination[],
     private readonly clients?: Clients,
   ) {}
 
@@ -51,17 +32,22 @@ export class Access {
     this.clients.allow(this.release, peers);
   }
 
-  public connect(construct: IConstruct, props: ConnectProps): void {
-    checkType('ConnectProps', 'connect', props);
-    const { certificate, containers, egress, ...envProps } = props;
-    const waiter = this.connection.waitForMaster({ user: props.user, certificate });
-    const env = this.connection.env(envProps);
+  /**
+   * Adds environment variables, an init container and network access to a workload.
+   *
+   * @param destinations the pods that the workload connects to
+   * @param egress whether its egress is restricted; undefined to ask the cdk8s-plus workload
+   */
+  protected connectWorkload(
+    construct: IConstruct,
+    additions: Additions,
+    destinations: Destination[],
+    egress = isPlusIsolated(construct),
+  ): void {
     this.checkClient(construct);
-    this.claimSecrets(objectOf('connect', construct), [...env, ...(waiter.env ?? [])]);
-
     const workload = new Workload('connect', construct);
-    workload.add({ env, containers, waiter });
-    allowEgress(workload, this.release, props.style === EnvStyle.PROXY, egress);
+    workload.add(additions);
+    if (egress) allowEgress(workload, this.release, destinations);
     this.clients?.allowWorkload(this.release, workload);
   }
 
@@ -71,19 +57,19 @@ export class Access {
     return toPlusPods({ matchLabels: { ...selectorLabels } }, namespace);
   }
 
-  /** The members and the proxies, for cdk8s-plus NetworkPolicies. */
+  /** All pods that serve clients, for cdk8s-plus NetworkPolicies. */
   public peer(): PlusPeer {
-    const { selectorLabels, proxyLabels, namespace } = this.release;
-    const { [COMPONENT]: member, ...matchLabels } = selectorLabels;
-    const values = [member, proxyLabels[COMPONENT]];
-    const matchExpressions = [{ key: COMPONENT, operator: 'In', values }];
+    const { selectorLabels, namespace } = this.release;
+    const { [COMPONENT_LABEL]: _, ...matchLabels } = selectorLabels;
+    const values = this.destinations.map(({ labels }) => labels[COMPONENT_LABEL]);
+    const matchExpressions = [{ key: COMPONENT_LABEL, operator: 'In', values }];
     return { podSelector: toPlusPods({ matchLabels, matchExpressions }, namespace) };
   }
 
   /** cdk8s-plus opens the ports of a peer's `containers`, and every port if it has none. */
   public exposePorts(peer: IConstruct): void {
-    const { ports, proxyReplicasPort } = this.release;
-    const value = [{ ports: [...ports, proxyReplicasPort].map((number) => ({ number })) }];
+    const ports = new Set(this.destinations.flatMap((destination) => destination.ports));
+    const value = [{ ports: [...ports].map((number) => ({ number })) }];
     Object.defineProperty(peer, 'containers', { value, writable: true, configurable: true });
   }
 
@@ -105,74 +91,24 @@ export class Access {
     });
   }
 
-  /** Keeps the clients of other releases from reading the members' Secrets in place of a copy. */
-  public claimOwnSecrets(reader: IConstruct, { credentials, encryption }: SecuritySettings): void {
-    const { release } = this;
-    if (release.follows !== undefined) return; // it may share its source's Secrets
-    const secrets = [...credentials.passwords.map(({ secret }) => secret), encryption.authority];
-    const { namespace } = release;
-    addUses(secrets.flatMap((each) => (each ? { ...each, namespace, release, reader } : [])));
-  }
-
-  /** A pod reads Secrets in its own namespace, where one name cannot stand for two of them. */
-  private claimSecrets(reader: ApiObject, env: k8s.EnvVar[]): void {
-    const { release } = this;
-    const { namespace } = reader.metadata;
-    const uses = env.flatMap(({ valueFrom }) => {
-      const { name, key } = valueFrom?.secretKeyRef ?? {};
-      return name && key ? { namespace, name, key, release, reader } : [];
-    });
-    addUses(uses);
-    // The app may define the other release later. A workload next to its release reads no copy.
-    if (namespace === release.namespace) return;
-    const validate = () => {
-      const other = usesIn(reader).find(
-        (each) =>
-          each.namespace === namespace &&
-          each.release.namespace !== release.namespace &&
-          uses.some(
-            ({ name, key }) => each.name === name && (each.key === key || each.reader === reader),
-          ),
-      );
-      if (other === undefined) return [];
-      const [first, second] = [other.release, release].map((each) =>
-        [each.namespace, each.name].filter(Boolean).join('/'),
-      );
-      return [
-        refusalText({
-          prop: 'connect',
-          reason: `the releases ${first} and ${second} each have a Secret ${other.name}, and the workload's namespace can hold only one of them`,
-          got: reader.node.path,
-          allowed: 'different Secret names for releases in different namespaces',
-          fix: `give each copy its own name with auth or tls: auth: Auth.fromSecret('${release.namespace}-${other.name}')`,
-        }),
-      ];
-    };
-    reader.node.addValidation({ validate });
-  }
-
   private checkClient(construct: IConstruct): void {
     const { kind, name, metadata, node } = objectOf('connect', construct);
     const { release } = this;
-    if (release.follows !== undefined)
-      refuse({
-        prop: 'connect',
-        reason:
-          'the release replicates from another server, so it has no master or client Services yet',
-        got: release.follows,
-        allowed: 'a release without migration or standby',
-        fix: `connect the application after you promote a member and remove ${release.follows}`,
-      });
-    if (kind === 'StatefulSet' && name === release.name && metadata.namespace === release.namespace)
+    const isGroup = release.groups.some((group) => group.name === name);
+    if (kind === 'StatefulSet' && isGroup && metadata.namespace === release.namespace)
       refuse(notAWorkload('connect', node.path, 'the members would wait forever for themselves'));
     if (this.clients) checkHasNamespace('connect', release, construct, metadata);
     if (release.namespace !== undefined || metadata.namespace === undefined) return;
     refuse({
       prop: 'connect',
-      reason: `the workload is in the namespace ${metadata.namespace} and the release has no namespace, so its host names may not resolve there`,
+      reason:
+        `the workload is in the namespace ${metadata.namespace} and the release has no ` +
+        'namespace, so its host names may not resolve there',
       got: node.path,
       allowed: 'a release with a namespace, or a workload without one',
-      fix: `set the namespace of the release's chart: new Chart(app, 'redis', { namespace: '${metadata.namespace}' })`,
+      fix:
+        "set the namespace of the release's chart: " +
+        `new Chart(app, 'redis', { namespace: '${metadata.namespace}' })`,
     });
   }
 }

@@ -15,7 +15,7 @@ export interface RedisNetworkPolicyProps {
   readonly enabled?: boolean;
 
   /**
-   * The clients that may connect to Redis and Sentinel. The construct's `allowFrom()` method adds
+   * The clients that may connect to the release. The construct's `allowFrom()` method adds
    * more. Once you set this prop or call that method, the default no longer applies. Workloads
    * passed to `connect()` are always allowed.
    *
@@ -39,7 +39,7 @@ export interface RedisNetworkPolicyProps {
    * Additional egress rules for all of the release's pods, for example for a log-shipping sidecar.
    * Adding any rule also allows DNS queries (ports 53 and 5353, to any address).
    *
-   * @default - members and proxies connect only to members
+   * @default - the release's pods connect only to members
    * @constraint only with the policy enabled
    */
   readonly allowTo?: EgressRule[];

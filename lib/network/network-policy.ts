@@ -1,6 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, lazy, refuse, type StringMap, wholeNumber } from '../core';
-import type { Release } from '../server';
+import { k8s, lazy, type ReplicaGroup, refuse, type StringMap, wholeNumber } from '../core';
 import { Clients } from './clients';
 import type { EgressRule, RedisNetworkPolicyProps } from './network-policy-props';
 import { Peer } from './peer';
@@ -43,7 +42,7 @@ export function resolveNetwork(
     enabled: props.enabled ?? true,
     clients: new Clients(props.allowFrom),
     scrapers: [...(props.allowMetricsFrom ?? [prometheus])],
-    jobs: jobs.flatMap(podsWith),
+    jobs: jobs.map(podsWith),
     egress: egress.length > 0 ? [...egress, egressAnywhere([])] : [],
   };
 }
@@ -71,97 +70,83 @@ function userEgress(rule: EgressRule, index: number): k8s.NetworkPolicyEgressRul
   return { to: rule.to.map((peer) => peer._toKube()), ports: ports.length > 0 ? ports : undefined };
 }
 
-/**
- * Builds the members' NetworkPolicy, unless it is disabled. It selects members by pod label,
- * because policies apply to pod IPs rather than Service IPs. It uses port numbers, because not
- * every CNI plugin supports named ports.
- *
- * @param egress the rules that other features of the release need
- */
-export function networkPolicy(
-  release: Release,
-  network: NetworkSettings,
-  metricsPorts: number[],
-  egress: k8s.NetworkPolicyEgressRule[],
-): ApiObjectProps | undefined {
-  const { selectorLabels, proxyLabels, ports, hasProxy } = release;
-  const callers = [selectorLabels, ...(hasProxy ? [proxyLabels] : [])].flatMap(podsWith);
-  return policy(network, release.metadata(release.policyName), selectorLabels, {
-    ingress: () => [...ingressFrom(callers, ports), ...clientIngress(network, ports, metricsPorts)],
-    egress: [...egressTo(selectorLabels, ports), ...egress],
-  });
+/** Pods of the release, and the ports on which they accept connections. */
+export interface Destination {
+  readonly labels: StringMap;
+  readonly ports: number[];
 }
 
-/** Builds the `<name>-proxy` NetworkPolicy: clients to proxies, and proxies to members. */
-export function proxyNetworkPolicy(
-  release: Release,
+/** The traffic of pods that serve clients, besides that from the clients. */
+export interface ServerTraffic {
+  /** The labels of the release's own pods that connect to them. */
+  readonly callers: StringMap[];
+  readonly metricsPorts: number[];
+  readonly egress: k8s.NetworkPolicyEgressRule[];
+}
+
+/**
+ * Builds the NetworkPolicy for pods that serve clients, unless policies are disabled. It selects
+ * pods by label, because policies apply to pod IPs rather than Service IPs. It uses port numbers,
+ * because not every CNI plugin supports named ports.
+ */
+export function serverNetworkPolicy(
   network: NetworkSettings,
-  clientPorts: number[],
-  metricsPorts: number[],
+  metadata: k8s.ObjectMeta,
+  { labels, ports }: Destination,
+  { callers, metricsPorts, egress }: ServerTraffic,
 ): ApiObjectProps | undefined {
-  return policy(network, release.proxyMetadata(release.proxyName), release.proxyLabels, {
-    ingress: () => clientIngress(network, clientPorts, metricsPorts),
-    egress: egressTo(release.selectorLabels, release.ports),
-  });
+  const ingress = () => [
+    ...ingressFrom(callers.map(podsWith), ports),
+    ...ingressFrom(network.clients.peers(), ports),
+    ...ingressFrom(network.scrapers, metricsPorts),
+    ...ingressFrom(network.jobs, [...ports, ...metricsPorts]),
+  ];
+  return policy(network, metadata, labels, { ingress, egress });
 }
 
 /** The network access that a Job needs. */
-export interface JobReach {
-  /** The member ports that it connects to. */
-  readonly memberPorts: number[];
-  /** The proxy ports that it connects to. */
-  readonly proxyPorts?: number[];
+export interface JobTraffic {
+  /** The release's pods that it connects to. */
+  readonly destinations: Destination[];
   /** Whether it also connects to arbitrary addresses, inside or outside the cluster. */
   readonly anywhere?: boolean;
-  /** Whether it runs a Redis server that the members, and only they, may connect to. */
-  readonly serves?: boolean;
+  /** The ports that the members, and only they, may connect to. */
+  readonly ports?: number[];
 }
 
 /**
- * Builds a Job's NetworkPolicy.
+ * Builds a Job's NetworkPolicy, unless policies are disabled.
  *
  * @param labels the labels of its pods
  */
 export function jobNetworkPolicy(
-  { selectorLabels, proxyLabels, redisPort }: Release,
+  group: ReplicaGroup,
   network: NetworkSettings,
   metadata: k8s.ObjectMeta,
   labels: StringMap,
-  { memberPorts, proxyPorts = [], anywhere, serves }: JobReach,
+  { destinations, anywhere, ports = [] }: JobTraffic,
 ): ApiObjectProps | undefined {
   return policy(network, metadata, labels, {
-    ingress: () => ingressFrom(podsWith(selectorLabels), serves ? [redisPort] : []),
-    egress: [
-      ...egressTo(selectorLabels, memberPorts),
-      ...egressTo(proxyLabels, proxyPorts),
-      // Allow all ports: policies match pod ports, and only the Service port is known. This also
-      // covers STS and the node's credential endpoints.
-      ...(anywhere ? [{ ports: [] }] : []),
-    ],
+    ingress: () => ingressFrom([podsWith(group.selectorLabels)], ports),
+    // Allow all ports: policies match pod ports, and only the Service port is known. This also
+    // covers STS and the node's credential endpoints.
+    egress: [...destinations.map(egressTo), ...(anywhere ? [{ ports: [] }] : [])],
   });
 }
 
-/** An egress rule to the pods with these labels. Omitted without ports, since empty means all. */
-export function egressTo(labels: StringMap, ports: number[]): k8s.NetworkPolicyEgressRule[] {
-  if (ports.length === 0) return [];
-  return [{ to: [{ podSelector: { matchLabels: labels } }], ports: portRules(ports) }];
+/** An egress rule to pods of the release. */
+export function egressTo({ labels, ports }: Destination): k8s.NetworkPolicyEgressRule {
+  return { to: [{ podSelector: { matchLabels: labels } }], ports: portRules(ports) };
+}
+
+/** A group's members, with all their ports. */
+export function groupDestination({ selectorLabels, ports }: ReplicaGroup): Destination {
+  return { labels: selectorLabels, ports: Object.values(ports) };
 }
 
 /** A rule for DNS and for these TCP ports, at any address. */
 export function egressAnywhere(ports: number[]): k8s.NetworkPolicyEgressRule {
   return { ports: [...portRules(ports), ...portRules([53, 5353], ['UDP', 'TCP'])] };
-}
-
-function clientIngress(
-  { clients, scrapers, jobs }: NetworkSettings,
-  clientPorts: number[],
-  metricsPorts: number[],
-): k8s.NetworkPolicyIngressRule[] {
-  return [
-    ...ingressFrom(clients.peers(), clientPorts),
-    ...ingressFrom(scrapers, metricsPorts),
-    ...ingressFrom(jobs, [...clientPorts, ...metricsPorts]),
-  ];
 }
 
 /** An ingress rule. Omitted without peers or ports, since an empty list means all. */
@@ -195,8 +180,8 @@ function policy(
   return { ...manifest, spec: { ...manifest.spec, ingress } };
 }
 
-function podsWith(matchLabels: StringMap): Peer[] {
-  return [Peer.of({ podSelector: { matchLabels } })];
+function podsWith(matchLabels: StringMap): Peer {
+  return Peer.of({ podSelector: { matchLabels } });
 }
 
 export function portRules(ports: number[], protocols: string[] = ['TCP']): k8s.NetworkPolicyPort[] {

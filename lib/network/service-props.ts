@@ -97,20 +97,8 @@ export interface RedisServiceProps {
   readonly externalTrafficPolicy?: TrafficPolicy;
 }
 
-/** Settings for the write Service. */
-export interface MasterServiceProps extends RedisServiceProps {
-  /**
-   * The Service name. Set it to keep the hostname of a standalone server that this release
-   * replaces.
-   *
-   * @default - `<name>-master`
-   * @constraint only with `members: 1`
-   */
-  readonly name?: string;
-}
-
-/** Settings for the release's Services. For other fields and Services, use a JSON patch. */
-export interface ServicesProps {
+/** Settings for the Services that every release has. */
+export interface CommonServicesProps {
   /**
    * The Services' IP families. Members connect to each other over the first family.
    *
@@ -130,23 +118,9 @@ export interface ServicesProps {
   readonly ipFamilyPolicy?: IpFamilyPolicy;
 
   /**
-   * The `<name>` Service, for Sentinel-aware clients.
+   * The `<name>` Service, through which clients discover the members.
    *
    * @default - a ClusterIP Service
    */
   readonly client?: RedisServiceProps;
-  /**
-   * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods.
-   * With `members: 1`, no proxy is needed, and setting this prop creates a Service that selects the
-   * member directly.
-   *
-   * @default - with a proxy, a ClusterIP Service; otherwise none
-   */
-  readonly master?: MasterServiceProps;
-  /**
-   * The proxy's `<name>-replicas` Service, for reads.
-   *
-   * @default - a ClusterIP Service
-   */
-  readonly replicas?: RedisServiceProps;
 }

@@ -1,5 +1,4 @@
 import {
-  dnsLabel,
   type k8s,
   refuse,
   type StringMap,
@@ -8,14 +7,13 @@ import {
   warn,
   wholeNumber,
 } from '../core';
-import type { Release } from '../server';
-import { ClientAuthentication, type SecuritySettings } from '../server';
+import { ClientAuthentication, type Release, type SecuritySettings } from '../server';
 import { checkCidr } from './peer';
 import {
+  type CommonServicesProps,
   IpFamilyPolicy,
   type RedisServiceProps,
   RedisServiceType,
-  type ServicesProps,
 } from './service-props';
 
 /** What the user adds to a Service. */
@@ -27,80 +25,42 @@ export interface ServiceSettings {
   readonly nodePort?: number;
 }
 
-type ServiceName = 'client' | 'master' | 'replicas' | 'headless' | 'members' | 'metrics';
-
-/** The release's Services, with the user's settings for each. Withheld Services are absent. */
-export interface ServicesSettings extends Readonly<Partial<Record<ServiceName, ServiceSettings>>> {
+/** The Services that every release has, with the user's settings. Withheld Services are absent. */
+export interface CommonServicesSettings {
+  readonly client?: ServiceSettings;
+  readonly headless?: ServiceSettings;
   readonly members: ServiceSettings;
+  readonly metrics?: ServiceSettings;
   readonly ipFamilies?: string[];
-  /** The name of `master`, if it selects the only member and not a proxy. */
-  readonly directMaster?: string;
 }
 
 /**
- * Resolves the `services` prop.
+ * Resolves the part of the `services` prop that every release has.
  *
- * @throws if a label, an annotation, a range or a port is invalid, a setting needs another type of
- * Service, or the release does not have the Service
+ * @param portCount the number of ports of the client Service
+ * @throws as `resolveClientService()` does
  */
-export function resolveServices(release: Release, props: ServicesProps = {}): ServicesSettings {
-  const reserved = release.reservedLabels;
-  const directMaster = directMasterName(release, props);
-  for (const name of ['master', 'replicas'] as const) {
-    if (props[name] === undefined || release.hasProxy) continue;
-    if (name === 'master' && directMaster !== undefined) continue;
-    refuse({
-      prop: `services.${name}`,
-      reason: 'the release has no such Service',
-      got: props[name],
-      allowed: `${name} with a proxy`,
-      fix: 'set proxy: {}, or leave it out',
-    });
-  }
+export function resolveCommonServices(
+  release: Release,
+  props: CommonServicesProps,
+  portCount: number,
+): CommonServicesSettings {
   const { oneFamily, families } = resolveFamilies(props);
   const internal = (spec: k8s.ServiceSpec) => ({ labels: {}, annotations: {}, spec });
-  const forClients = (name: 'client' | 'master' | 'replicas', ports: number) => {
-    const service = settings(name, reserved, ports, props[name] ?? {});
-    return { ...service, spec: { ...families, ...service.spec } };
-  };
   return {
     ipFamilies: families.ipFamilies,
-    client: forClients('client', 2),
+    client: resolveClientService(release, props, 'client', portCount, props.client),
     headless: internal(oneFamily),
     members: internal(oneFamily),
     metrics: internal(families),
-    master: forClients('master', 1),
-    replicas: forClients('replicas', 1),
-    directMaster,
   };
 }
 
-/** A single member is always the master, so a Service can select it without a proxy. */
-function directMasterName(release: Release, { master }: ServicesProps): string | undefined {
-  const prop = 'services.master.name';
-  if (master?.name === undefined)
-    return master && release.members === 1 ? release.masterServiceName : undefined;
-  const { name, memberNames, headlessServiceName, metricsServiceName } = release;
-  const taken = [name, ...memberNames, headlessServiceName, metricsServiceName];
-  if (release.members > 1 || taken.includes(master.name))
-    refuse({
-      prop,
-      reason:
-        release.members > 1
-          ? "the name of the proxy's Service is fixed"
-          : 'the release already has a Service with this name',
-      got: master.name,
-      allowed: `with members: 1, any name except ${taken.join(', ')}`,
-      fix: `leave it out, and connect to ${release.masterServiceName}`,
-    });
-  return dnsLabel(prop, master.name, 63, 'the name of a Service');
-}
-
 /**
- * The IP families for client and metrics Services, and the single family for member Services. Redis
- * and Sentinel identify a member by one address.
+ * The IP families for client and metrics Services, and the single family for member Services,
+ * because servers identify a member by one address.
  */
-function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
+function resolveFamilies({ ipFamilies, ipFamilyPolicy }: CommonServicesProps): {
   families: k8s.ServiceSpec;
   oneFamily: k8s.ServiceSpec;
 } {
@@ -115,19 +75,19 @@ function resolveFamilies({ ipFamilies, ipFamilyPolicy }: ServicesProps): {
   };
 }
 
-const OUTSIDE = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
+const EXTERNAL_TYPES = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANCER];
 
 /** Warns about Services that offer a release without authentication to any outside address. */
 export function warnOfOpenServices(
   release: Release,
-  services: ServicesSettings,
+  services: { readonly [name: string]: ServiceSettings | undefined },
   { credentials, encryption }: SecuritySettings,
 ): void {
   if (credentials.internal || encryption.clientAuthentication === ClientAuthentication.REQUIRED)
     return;
-  for (const name of ['client', 'master', 'replicas'] as const) {
-    const { type, loadBalancerSourceRanges } = services[name]?.spec ?? {};
-    if (!OUTSIDE.some((each) => each === type) || loadBalancerSourceRanges) continue;
+  for (const [name, service] of Object.entries(services)) {
+    const { type, loadBalancerSourceRanges } = service?.spec ?? {};
+    if (!EXTERNAL_TYPES.some((each) => each === type) || loadBalancerSourceRanges) continue;
     warn(
       release.name,
       `services.${name}: the release has no password, so anyone who reaches this ${type} ` +
@@ -137,18 +97,25 @@ export function warnOfOpenServices(
 }
 
 /** The types of Services that each setting needs. */
-const NEEDS = {
+const REQUIRED_TYPES = {
   loadBalancerClass: [RedisServiceType.LOAD_BALANCER],
   loadBalancerSourceRanges: [RedisServiceType.LOAD_BALANCER],
-  nodePort: OUTSIDE,
-  externalTrafficPolicy: OUTSIDE,
+  nodePort: EXTERNAL_TYPES,
+  externalTrafficPolicy: EXTERNAL_TYPES,
 };
 
-function settings(
+/**
+ * Resolves the prop `services.<name>` of a client-facing Service.
+ *
+ * @throws if a label, an annotation, a range or a port is invalid, or a setting needs another type
+ * of Service
+ */
+export function resolveClientService(
+  release: Release,
+  common: CommonServicesProps,
   name: string,
-  reserved: StringMap,
-  ports: number,
-  props: RedisServiceProps,
+  portCount: number,
+  props: RedisServiceProps = {},
 ): ServiceSettings {
   const path = `services.${name}`;
   const type = props.type ?? RedisServiceType.CLUSTER_IP;
@@ -161,8 +128,8 @@ function settings(
       fix: "list the clients' CIDR ranges, or write ['0.0.0.0/0'] to allow every IPv4 address",
     });
   }
-  for (const [field, types] of Object.entries(NEEDS) as [
-    keyof typeof NEEDS,
+  for (const [field, types] of Object.entries(REQUIRED_TYPES) as [
+    keyof typeof REQUIRED_TYPES,
     RedisServiceType[],
   ][]) {
     if (props[field] === undefined || types.includes(type)) continue;
@@ -174,18 +141,19 @@ function settings(
       fix: 'set the type, or leave the setting out',
     });
   }
-  if (props.nodePort !== undefined && ports > 1)
+  if (props.nodePort !== undefined && portCount > 1)
     refuse({
       prop: `${path}.nodePort`,
-      reason: `the Service has ${ports} ports, which cannot share one node port`,
+      reason: `the Service has ${portCount} ports, which cannot share one node port`,
       got: props.nodePort,
-      allowed: 'nodePort for a Service with one port: master, replicas',
+      allowed: 'nodePort for a Service with one port',
       fix: 'leave it out, or set the ports with a JSON patch',
     });
   return {
-    labels: userLabels(`${path}.labels`, props.labels ?? {}, reserved),
+    labels: userLabels(`${path}.labels`, props.labels ?? {}, release.reservedLabels),
     annotations: userAnnotations(`${path}.annotations`, props.annotations ?? {}, []),
     spec: {
+      ...resolveFamilies(common).families,
       type: props.type,
       loadBalancerClass: props.loadBalancerClass,
       loadBalancerSourceRanges: props.loadBalancerSourceRanges?.map((cidr, index) =>

@@ -1,72 +1,55 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, type StringMap } from '../core';
+import { k8s, type ReplicaGroup } from '../core';
 import type { Release } from '../server';
-import type { ServiceSettings, ServicesSettings } from './service-settings';
+import type { ServiceSettings } from './service-settings';
 
-/** Builds the `<name>-headless` Service, which gives the StatefulSet's pods their DNS names. */
-export function headlessService(release: Release, settings: ServiceSettings): ApiObjectProps {
-  const spec = { clusterIp: 'None', publishNotReadyAddresses: true };
-  return memberServiceOf(
-    release,
-    release.headlessServiceName,
-    release.selectorLabels,
-    spec,
-    settings,
-  );
+type NamedPorts = ReplicaGroup['ports'];
+
+/** Builds the `<name>-headless` Service, which gives the members their DNS names. */
+export function headlessService(
+  release: Release,
+  ports: NamedPorts,
+  settings: ServiceSettings,
+): ApiObjectProps {
+  const spec = {
+    clusterIp: 'None',
+    publishNotReadyAddresses: true,
+    selector: release.selectorLabels,
+    ports: clientPorts(ports),
+  };
+  return service(release.metadata(release.headlessServiceName), spec, settings);
 }
 
 /**
- * Builds a member's Service, named after its pod. Its cluster IP identifies the member for the
- * lifetime of the release, because Redis and Sentinel use only IP addresses and a pod's IP changes
- * when it is recreated. It publishes unready addresses, because members must connect to each other
- * to become ready.
+ * Builds a Service for each member of a group, named after its pod. The cluster IP identifies the
+ * member for the lifetime of the release, because the servers use only IP addresses and a pod's IP
+ * changes when it is recreated. It publishes unready addresses, because members must connect to
+ * each other to become ready.
  */
-export function memberService(
+export function memberServices(
   release: Release,
-  member: string,
+  group: ReplicaGroup,
+  settings: ServiceSettings,
+): ApiObjectProps[] {
+  return group.memberNames.map((member) => {
+    const selector = { ...group.selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
+    const spec = { publishNotReadyAddresses: true, selector, ports: clientPorts(group.ports) };
+    return service(release.metadata(member), spec, settings);
+  });
+}
+
+/** Builds the `<name>` client Service, which exposes these ports of every ready member. */
+export function clientService(
+  release: Release,
+  ports: NamedPorts,
   settings: ServiceSettings,
 ): ApiObjectProps {
-  return memberServiceOf(
-    release,
-    member,
-    memberSelector(release, member),
-    { publishNotReadyAddresses: true },
-    settings,
-  );
+  const spec = { selector: release.selectorLabels, ports: clientPorts(ports) };
+  return service(release.metadata(release.name), spec, settings);
 }
 
-/** The labels that select one member's pod. */
-export function memberSelector({ selectorLabels }: Release, member: string): StringMap {
-  return { ...selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
-}
-
-/** Builds the `<name>` client Service, which exposes Redis and Sentinel on every ready member. */
-export function clientService(release: Release, settings: ServiceSettings): ApiObjectProps {
-  return memberServiceOf(release, release.name, release.selectorLabels, {}, settings);
-}
-
-/** Builds the write Service of a single-member release, which needs no proxy. */
-export function directMasterService(
-  release: Release,
-  { directMaster: name, master }: ServicesSettings,
-): ApiObjectProps | undefined {
-  if (name === undefined || master === undefined) return undefined;
-  const ports = [clientPort('tcp-redis', release.redisPort)];
-  return service(release.metadata(name), { selector: release.selectorLabels, ports }, master);
-}
-
-function memberServiceOf(
-  release: Release,
-  name: string,
-  selector: StringMap,
-  spec: k8s.ServiceSpec,
-  settings: ServiceSettings,
-): ApiObjectProps {
-  const ports = [
-    clientPort('tcp-redis', release.redisPort),
-    clientPort('tcp-sentinel', release.sentinelPort),
-  ];
-  return service(release.metadata(name), { ...spec, selector, ports }, settings);
+function clientPorts(ports: NamedPorts): k8s.ServicePort[] {
+  return Object.entries(ports).map(([name, port]) => clientPort(name, port));
 }
 
 /** A Service with the labels, annotations and settings that the user adds. */

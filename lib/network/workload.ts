@@ -61,11 +61,6 @@ export class Workload {
     this.object.node.addValidation({ validate: () => this.validate() });
   }
 
-  /** The labels of the pods in the manifest. Call this at synth. */
-  public podLabels(): StringMap {
-    return this.template()?.metadata?.labels ?? {};
-  }
-
   /**
    * Adds environment variables to the pods, and prepends an init container.
    *

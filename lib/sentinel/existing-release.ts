@@ -1,7 +1,6 @@
 import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { checkType, ifEnabled, namespaceName } from '../core';
-import { Access, Connection, type ConnectProps, type IConnection } from '../network';
 import type { Engine } from '../server';
 import {
   Auth,
@@ -11,6 +10,7 @@ import {
   type SecurityContextProps,
   type Tls,
 } from '../server';
+import { Connection, type ConnectProps, type IConnection, SentinelAccess } from './connection';
 import { type ProxyProps, resolveProxy } from './proxy';
 
 /** A release that applications can connect to, defined in this cdk8s app or in another. */
@@ -40,8 +40,9 @@ export interface IRedis extends IConstruct {
 
   /**
    * Selects the members and proxies for cdk8s-plus: `web.connections.allowTo(redis)`. That call
-   * blocks all other egress, including DNS, unless you also call `connect()`. For a release from
-   * `fromReleaseAttributes()`, pass `{ isolation: PodConnectionsIsolation.POD }`.
+   * blocks all other egress, including DNS, unless you also call `connect()` with `egress: true`.
+   * For a release from `fromReleaseAttributes()`, pass
+   * `{ isolation: PodConnectionsIsolation.POD }`.
    */
   toNetworkPolicyPeerConfig(): any;
 
@@ -135,7 +136,7 @@ export interface RedisAttributes {
 export class ExistingRelease extends Construct implements IRedis {
   public readonly name: string;
   public readonly connection: IConnection;
-  private readonly access: Access;
+  private readonly access: SentinelAccess;
 
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
     checkType('RedisAttributes', '', attributes);
@@ -155,7 +156,7 @@ export class ExistingRelease extends Construct implements IRedis {
     super(scope, id);
     this.name = release.name;
     this.connection = new Connection(this, release, security, ids, proxy);
-    this.access = new Access(release, this.connection);
+    this.access = new SentinelAccess(release, this.connection);
     this.access.exposePorts(this);
   }
 

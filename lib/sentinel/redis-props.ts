@@ -1,7 +1,6 @@
 import type { Size } from 'cdk8s';
-import type { BackupProps, CopyProps, RestoreProps, VerificationProps } from '../backup';
-import type { MetricsProps } from '../metrics';
-import type { RedisNetworkPolicyProps, ServicesProps } from '../network';
+import type { BackupProps, RestoreProps } from '../backup';
+import type { RedisNetworkPolicyProps } from '../network';
 import type {
   Auth,
   MaxmemoryPolicy,
@@ -14,7 +13,10 @@ import type {
   Tls,
 } from '../server';
 import type { MigrationProps, StandbyProps } from './external-source';
+import type { CopyProps, VerificationProps } from './jobs';
+import type { MetricsProps } from './monitoring';
 import type { ProxyProps } from './proxy';
+import type { ServicesProps } from './services-props';
 
 /** The settings of a release. All are optional, and the defaults are suitable for production. */
 export interface RedisProps extends ReleaseProps {

@@ -1,24 +1,16 @@
 import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import { Backup, RedisJob, Restore } from '../backup';
+import { RedisJob } from '../backup';
 import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from '../core';
-import {
-  Access,
-  Connection,
-  type ConnectProps,
-  clientService,
-  directMasterService,
-  headlessService,
-  type IConnection,
-  memberService,
-  networkPolicy,
-  type Peer,
-} from '../network';
+import { clientService, headlessService, memberServices, type Peer } from '../network';
 import { memberDisruptionBudget, statefulSet } from '../server';
+import { Connection, type ConnectProps, type IConnection, SentinelAccess } from './connection';
 import { ExistingRelease, type IRedis, type RedisAttributes } from './existing-release';
+import { memberNetworkPolicy } from './network-policy';
 import { RedisProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { resolveProps } from './resolved-props';
+import { directMasterService } from './services';
 
 /**
  * A highly available Redis or Valkey release: one master and its replicas, each with a Sentinel.
@@ -84,9 +76,9 @@ export class Redis extends Construct implements IRedis {
   /** The proxy's objects. Undefined without the `proxy` prop. */
   public readonly proxy?: RedisProxy;
   /** The backup CronJob and related objects. Undefined without the `backup` prop. */
-  public readonly backup?: Backup;
+  public readonly backup?: RedisJob;
   /** The restore Job and related objects. Undefined without the `restore` prop. */
-  public readonly restore?: Restore;
+  public readonly restore?: RedisJob;
   /** The copy Job and related objects. Undefined without the `copy` prop. */
   public readonly copy?: RedisJob;
   /** The verification Job and related objects. Undefined without the `verification` prop. */
@@ -99,7 +91,7 @@ export class Redis extends Construct implements IRedis {
    */
   public readonly podDisruptionBudget?: ApiObject;
 
-  private readonly access: Access;
+  private readonly access: SentinelAccess;
 
   /**
    * References a release defined in another app, so that workloads can connect to it. Provides the
@@ -133,9 +125,8 @@ export class Redis extends Construct implements IRedis {
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new Connection(this, release, security, pod.ids, proxy);
     const clients = network.enabled ? network.clients : undefined;
-    this.access = new Access(release, this.connection, clients);
+    this.access = new SentinelAccess(release, this.connection, clients);
     this.access.exposePorts(this);
-    this.access.claimOwnSecrets(this, security);
 
     const metadata = release.metadata(release.configMapName);
     const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
@@ -144,13 +135,16 @@ export class Redis extends Construct implements IRedis {
     const { headless, client } = services;
     this.headlessService = object(
       'HeadlessService',
-      headless && headlessService(release, headless),
+      headless && headlessService(release, release.group.ports, headless),
     );
     const perMember = new Construct(this, 'MemberServices');
-    this.memberServices = release.memberNames.map((member, ordinal) =>
-      apiObject(perMember, String(ordinal), memberService(release, member, services.members)),
+    this.memberServices = memberServices(release, release.group, services.members).map(
+      (manifest, ordinal) => apiObject(perMember, String(ordinal), manifest),
     );
-    this.clientService = object('ClientService', client && clientService(release, client));
+    this.clientService = object(
+      'ClientService',
+      client && clientService(release, release.group.ports, client),
+    );
     this.masterService = object('MasterService', directMasterService(release, services));
 
     this.metricsService = object('MetricsService', monitoring.service);
@@ -158,18 +152,17 @@ export class Redis extends Construct implements IRedis {
     this.alerts = object('Alerts', monitoring.alerts);
     this.dashboard = object('Dashboard', monitoring.dashboard);
 
-    const egress = members.parts.flatMap((part) => part.egress ?? []);
     this.certificate = object('Certificate', security.encryption.certificate);
     this.networkPolicy = object(
       'NetworkPolicy',
-      networkPolicy(release, network, metrics.ports, egress),
+      memberNetworkPolicy(release, network, metrics.ports, members.parts),
     );
 
     // A container gets environment variables only for Services that already exist, so the restore
     // Service comes before the StatefulSet, and the other Jobs come last.
     this.proxy =
       proxy && RedisProxy._create(this, 'Proxy', proxy, { release, pod, network, services });
-    this.restore = restore && Restore._create(this, 'Restore', restore);
+    this.restore = restore && RedisJob._create(this, 'Restore', restore);
     this.podDisruptionBudget = object(
       'PodDisruptionBudget',
       release.members > 1 ? memberDisruptionBudget(release) : undefined,
@@ -181,7 +174,7 @@ export class Redis extends Construct implements IRedis {
     );
     this.verification = verification && RedisJob._create(this, 'Verification', verification);
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
-    this.backup = backup && Backup._create(this, 'Backup', backup);
+    this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     refuseConflicts(this);
     this.node.defaultChild = this.statefulSet;
@@ -193,7 +186,8 @@ export class Redis extends Construct implements IRedis {
    * keep that rule, also pass `Peer.pods()`. Workloads passed to `connect()` are always allowed.
    *
    * A workload that is not made with cdk8s-plus gets a pod label, which restarts its pods once.
-   * This allows ingress only. If the workload's own egress is restricted, use `connect()`.
+   * This allows ingress only. If the workload's own egress is restricted, use `connect()` with
+   * `egress: true`.
    *
    * @param peers any mix of `Peer` values, workloads as for `connect()`, other releases, and
    * cdk8s-plus peers such as `Pods`, `Namespace` or `NetworkPolicyIpBlock`
@@ -208,14 +202,14 @@ export class Redis extends Construct implements IRedis {
 
   /**
    * Connects a workload to the release. Adds the environment variables of `connection.env()`, an
-   * init container that waits for a master, and the NetworkPolicy rules for the connection.
+   * init container that waits for a master, and a rule in the release's NetworkPolicy. If a policy
+   * restricts the workload's own egress, pass `egress: true`.
    *
    * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
    * or as an `ApiObject`
    * @throws if the construct has no pods, only one of the workload and the release has a namespace,
    * the user does not exist, a required client certificate is missing, or the release has
-   * `migration` or `standby`; if the workload is part of a release; at synth, if the workload's
-   * namespace needs a Secret of the same name for a release in another namespace
+   * `migration` or `standby`; if the workload is part of a release
    * @example
    * redis.connect(deployment);
    */

@@ -1,12 +1,4 @@
-import {
-  JOB_COMPONENTS,
-  type JobManifests,
-  type RestoreSettings,
-  resolveBackup,
-  resolveCopy,
-  resolveRestore,
-  resolveVerification,
-} from '../backup';
+import { type JobManifests, type RestoreSettings, resolveBackup } from '../backup';
 import {
   checkFiles,
   checkNamespaces,
@@ -16,20 +8,8 @@ import {
   ifEnabled,
   type StringMap,
 } from '../core';
-import {
-  type MetricsSettings,
-  type MonitoringManifests,
-  resolveExporters,
-  resolveMetrics,
-  resolveMonitoring,
-} from '../metrics';
-import {
-  type NetworkSettings,
-  resolveNetwork,
-  resolveServices,
-  type ServicesSettings,
-  warnOfOpenServices,
-} from '../network';
+import { type MetricsSettings, type MonitoringManifests, resolveExporters } from '../metrics';
+import { type NetworkSettings, resolveNetwork, warnOfOpenServices } from '../network';
 import {
   checkCommands,
   checkContainerMounts,
@@ -53,9 +33,15 @@ import {
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkCanEnd, checkNotItself, resolveReplication } from './external-source';
+import { resolveCopy, resolveRestore, resolveVerification } from './jobs';
+import { resolveMetrics, resolveMonitoring } from './monitoring';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { memberFiles } from './scripts';
+import { resolveServices, type ServicesSettings } from './services';
+
+/** The Jobs that a release can have. Each is both a prop name and a label value. */
+const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
 
 /** A release's validated settings. Building objects from them raises no further errors. */
 export interface ResolvedProps {
@@ -156,7 +142,11 @@ export function resolveProps(
   const replication = resolveReplication(release, encryption, allServices, props);
   checkCanEnd(release, isDurable({ persistent, settings }));
   const services = replication?.services ?? allServices;
-  warnOfOpenServices(release, services, security);
+  warnOfOpenServices(
+    release,
+    { client: services.client, master: services.master, replicas: services.replicas },
+    security,
+  );
   for (const prop of ['migration', 'standby', 'copy'] as const) {
     const source = props[prop]?.from._settings;
     if (source) checkNotItself(`${prop}.from`, source, release, services);
@@ -169,9 +159,11 @@ export function resolveProps(
 
   // The Jobs.
   const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
-  const shared = { pod, placement, security, network, files };
+  const shared = { group: release.group, pod, placement, security, network, files };
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
-  const backup = props.backup && resolveBackup(release, shared, props.backup, dataset);
+  const backup =
+    props.backup &&
+    resolveBackup(release, shared, props.backup, dataset, props.standby !== undefined);
   const restore = props.restore && resolveRestore(release, shared, props.restore, dataset);
   const copy = props.copy && resolveCopy(release, shared, props.copy);
   const verification =
@@ -181,7 +173,7 @@ export function resolveProps(
   const parts = [
     credentials.part,
     encryption.part,
-    resolveExporters(release, metrics, security, resources.exporter, pod.imagePullPolicy),
+    resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
     replication?.part ?? {},
     restore?.part ?? {},

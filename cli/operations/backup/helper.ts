@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { RELEASE_LABEL, selects } from '../../../lib/internal';
+import { RELEASE_LABEL } from '../../../lib/internal';
 import { CommandError } from '../../command';
 import { type Json, unless } from '../../kube/kubectl';
 import type { InstalledRelease } from '../../release/discovery';
 import { waitFor } from '../../wait';
+import { selects } from './selector';
 
 /** A temporary pod with one idle container, `helper`, for `exec`. */
 export interface Helper {

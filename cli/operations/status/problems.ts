@@ -1,4 +1,4 @@
-import { runbookOf } from '../../../lib/internal';
+import { runbookUrl } from '../../../lib/internal';
 import type { MemberState, Problem, ReleaseState, Share } from './state';
 
 /** Two weeks, in ms. */
@@ -188,12 +188,12 @@ function ofFailover({ members, master, sentinels }: Facts, expected: number): Ch
     [
       master === undefined,
       'the Sentinels have no majority for any master',
-      runbookOf('RedisNoMaster'),
+      runbookUrl('RedisNoMaster'),
     ],
     [
       master !== undefined && !masters.includes(master),
       `the Sentinels report ${master}, which is not responding as master`,
-      runbookOf('RedisNoMaster'),
+      runbookUrl('RedisNoMaster'),
     ],
     [
       needed >= members.length,
@@ -201,21 +201,21 @@ function ofFailover({ members, master, sentinels }: Facts, expected: number): Ch
         'planned stop sets that briefly',
       `${ON_CALL}#clients-cannot-connect-or-write`,
     ],
-    [masters.length > 1, `${masters.join(' and ')} are masters`, runbookOf('RedisSeveralMasters')],
+    [masters.length > 1, `${masters.join(' and ')} are masters`, runbookUrl('RedisSeveralMasters')],
     [
       several && sentinels.canFailOver <= members.length / 2,
       'the Sentinels cannot fail over right now',
-      runbookOf('RedisQuorumUnreachable'),
+      runbookUrl('RedisQuorumUnreachable'),
     ],
     [
       several && masters.length > 0 && !members.some(({ promotable }) => promotable),
       'no replica can be promoted right now',
-      runbookOf('RedisReplicaDown'),
+      runbookUrl('RedisReplicaDown'),
     ],
     [
       several && master !== undefined && sentinels.agree < expected,
       `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
-      runbookOf('RedisSentinelMissing'),
+      runbookUrl('RedisSentinelMissing'),
     ],
   ];
 }
@@ -244,7 +244,7 @@ function ofMember(member: MemberState): Check[] {
     [
       pod !== 'Running',
       `${name} is not running: ${pod}`,
-      pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookOf('RedisDown'),
+      pod.startsWith('its node') ? `${ON_CALL}#a-node-is-lost` : runbookUrl('RedisDown'),
       lastWords,
     ],
     [
@@ -255,7 +255,7 @@ function ofMember(member: MemberState): Check[] {
     [
       pod === 'Running' && silent,
       `Redis in ${name} ${error ? `returns ${error}` : 'is not responding'}`,
-      runbookOf(error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'),
+      runbookUrl(error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'),
       lastWords,
     ],
     [
@@ -266,22 +266,22 @@ function ofMember(member: MemberState): Check[] {
     [
       connected === false,
       `${name} is not connected to the master`,
-      runbookOf('RedisReplicaDisconnected'),
+      runbookUrl('RedisReplicaDisconnected'),
     ],
     [
       persistenceFails === true,
       `${name} can't write its data to disk`,
-      runbookOf('RedisPersistenceFails'),
+      runbookUrl('RedisPersistenceFails'),
     ],
-    [full(volume, 0.85), `the volume of ${name} is nearly full`, runbookOf('RedisVolumeNearFull')],
+    [full(volume, 0.85), `the volume of ${name} is nearly full`, runbookUrl('RedisVolumeNearFull')],
     [
       !evicts && full(memory, 0.95),
       full(memory, 1)
         ? `the memory of ${name} is full${role === 'master' ? ': writes are rejected' : ''}`
         : `the memory of ${name} is nearly full`,
-      runbookOf('RedisMemoryNearLimit'),
+      runbookUrl('RedisMemoryNearLimit'),
     ],
-    [full(clients, 0.9), `${name} is close to maxclients`, runbookOf('RedisConnectionsRejected')],
+    [full(clients, 0.9), `${name} is close to maxclients`, runbookUrl('RedisConnectionsRejected')],
   ];
 }
 
@@ -291,12 +291,12 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts
     [
       !follows && proxies !== undefined && proxies.ready < proxies.wanted,
       `${proxies?.ready} of ${proxies?.wanted} proxies are ready`,
-      runbookOf('RedisProxyWithoutMaster'),
+      runbookUrl('RedisProxyWithoutMaster'),
     ],
     [
       certificateEnds !== undefined && Date.parse(certificateEnds) - Date.now() < SOON,
       `the certificate or its CA expires on ${certificateEnds?.slice(0, 10)}`,
-      runbookOf('RedisCertificateExpires'),
+      runbookUrl('RedisCertificateExpires'),
     ],
     [
       backups?.last !== undefined &&
@@ -313,13 +313,13 @@ function ofOthers({ members, follows, proxies, certificateEnds, backups }: Facts
     [
       backup?.state === 'failed',
       `the last backup failed: ${backup?.reason}`,
-      runbookOf('RedisBackupFails'),
+      runbookUrl('RedisBackupFails'),
     ],
     [
       backup?.state === 'under way' && backup.reason !== undefined,
       `the backup has not succeeded yet: ${backup?.reason}`,
-      runbookOf('RedisBackupFails'),
+      runbookUrl('RedisBackupFails'),
     ],
-    [backups?.suspended === true, 'the backups are suspended', runbookOf('RedisBackupTooOld')],
+    [backups?.suspended === true, 'the backups are suspended', runbookUrl('RedisBackupTooOld')],
   ];
 }

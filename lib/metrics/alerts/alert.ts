@@ -1,5 +1,5 @@
 import type { Release } from '../../server';
-import { REDIS_ENDPOINT, SENTINEL_ENDPOINT } from '../metrics-service';
+import { REDIS_ENDPOINT } from '../metrics-service';
 
 /** An alert of a release. */
 export interface Alert {
@@ -17,52 +17,30 @@ export interface Alert {
   readonly description: string;
 }
 
-/** What the alerts depend on. */
-export interface AlertSettings {
-  readonly release: Release;
-  /** The scrape interval. */
-  readonly scrapeSeconds: number;
-  /** The directive `maxmemory-policy`. */
-  readonly maxmemoryPolicy: string;
-  /** Whether the data is on PVCs, whose usage the kubelet reports. */
-  readonly hasClaims: boolean;
-  readonly hasPasswords: boolean;
-  /** The Secret with the certificate, and whether cert-manager renews it; undefined without TLS. */
-  readonly certificate?: { readonly secret: string; readonly managed: boolean };
+/** A release's alerts, by the name of their rule group. */
+export interface AlertGroups {
+  readonly [name: string]: Alert[];
 }
 
-/** Selects one release's series. The name alone would also match releases in other namespaces. */
-export class Series {
-  private readonly members: string;
-  private readonly proxies: string;
+/** Returns the PromQL selector for a metric. */
+export type Series = (metric: string, ...matchers: string[]) => string;
 
-  public constructor({ namespace, metricsServiceName, proxyMetricsServiceName }: Release) {
-    this.members = `namespace="${namespace}",job="${metricsServiceName}"`;
-    this.proxies = `namespace="${namespace}",job="${proxyMetricsServiceName}"`;
-  }
-
-  /** A Redis exporter metric. */
-  public redis(metric: string, ...matchers: string[]): string {
-    return `${metric}{${[this.members, `endpoint="${REDIS_ENDPOINT}"`, ...matchers].join(',')}}`;
-  }
-
-  /** A Sentinel exporter metric. */
-  public sentinel(metric: string, ...matchers: string[]): string {
-    return `${metric}{${[this.members, `endpoint="${SENTINEL_ENDPOINT}"`, ...matchers].join(',')}}`;
-  }
-
-  /** A metric from or about both exporters, such as `up`. */
-  public member(metric: string, ...matchers: string[]): string {
-    return `${metric}{${[this.members, ...matchers].join(',')}}`;
-  }
-
-  /** A proxy metric. */
-  public proxy(metric: string, ...matchers: string[]): string {
-    return `${metric}{${[this.proxies, ...matchers].join(',')}}`;
-  }
+/**
+ * Selects the series that are scraped through one of the release's Services. Its name alone would
+ * also match releases in other namespaces.
+ *
+ * @param endpoint the name of one of its ports; omit to select all
+ */
+export function serviceSeries({ namespace }: Release, service: string, endpoint?: string): Series {
+  const target = [
+    `namespace="${namespace}"`,
+    `job="${service}"`,
+    ...(endpoint ? [`endpoint="${endpoint}"`] : []),
+  ];
+  return (metric, ...matchers) => `${metric}{${[...target, ...matchers].join(',')}}`;
 }
 
-/** The time a failover takes, including one election retry. */
-export function electionSeconds({ failover }: Release): number {
-  return Math.ceil((failover.downAfterMilliseconds + 2 * failover.timeoutMilliseconds) / 1000);
+/** Selects the series of the Redis exporters. */
+export function redisSeries(release: Release): Series {
+  return serviceSeries(release, release.metricsServiceName, REDIS_ENDPOINT);
 }

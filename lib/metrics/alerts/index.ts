@@ -1,4 +1,5 @@
-export type { AlertSettings } from './alert';
+export * from './alert';
 export { AlertFormat, type AlertsProps } from './alerts-props';
-export { type AlertObjectSettings, alertsObject } from './object';
-export { runbookOf } from './runbooks';
+export { alertsObject } from './object';
+export { runbookUrl } from './runbooks';
+export * from './server';

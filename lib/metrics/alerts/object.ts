@@ -1,24 +1,11 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
-import {
-  PrometheusRule,
-  type PrometheusRuleSpecGroups,
-} from '../../../imports/monitoring.coreos.com';
+import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
 import { k8s, refuse, type StringMap } from '../../core';
-import type { Release, SecuritySettings } from '../../server';
+import type { Release } from '../../server';
 import { knownNamespace, monitoringMetadata } from '../monitoring-object';
-import type { Alert, AlertSettings } from './alert';
+import type { Alert, AlertGroups } from './alert';
 import { AlertFormat, type AlertsProps } from './alerts-props';
-import { failoverAlerts } from './failover';
-import { proxyAndExporterAlerts } from './reach';
-import { replicationAlerts } from './replication';
-import { runbookOf } from './runbooks';
-import { serverAlerts } from './server';
-
-/** The inputs of the alerts, besides the release. */
-export interface AlertObjectSettings
-  extends Pick<AlertSettings, 'scrapeSeconds' | 'maxmemoryPolicy' | 'hasClaims'> {
-  readonly security: SecuritySettings;
-}
+import { runbookUrl } from './runbooks';
 
 const REASON = 'the alerts would also fire for same-named releases in other namespaces';
 
@@ -30,49 +17,29 @@ const REASON = 'the alerts would also fire for same-named releases in other name
 export function alertsObject(
   release: Release,
   props: AlertsProps,
-  { security, ...others }: AlertObjectSettings,
+  alerts: AlertGroups,
 ): ApiObjectProps {
   const path = 'metrics.alerts';
   const releaseLabels = { namespace: knownNamespace(release, path, REASON), release: release.name };
-  const { credentials, encryption } = security;
-  const settings: AlertSettings = {
-    ...others,
-    release,
-    hasPasswords: credentials.internal !== undefined,
-    certificate: encryption.authority && {
-      secret: encryption.authority.name,
-      managed: encryption.certificate !== undefined,
-    },
-  };
   const labels = {
     ...alertLabels(`${path}.alertLabels`, props.alertLabels ?? {}),
     ...releaseLabels,
   };
   const subject = `${releaseLabels.namespace}/${releaseLabels.release}`;
-  const applies = ({ name }: Alert) =>
-    !(release.follows === 'standby' && ['RedisNoMaster', 'RedisProxyWithoutMaster'].includes(name));
-  const group = (name: string, alerts: Alert[]): PrometheusRuleSpecGroups => ({
-    name: `${subject} ${name}`,
-    rules: alerts
-      .filter(applies)
-      .map(({ name, severity, expression, seconds, summary, description }) => ({
-        alert: name,
-        expr: expression,
-        for: seconds === 0 ? undefined : `${seconds}s`,
-        labels: { severity, ...labels },
-        annotations: {
-          summary: `${subject}: ${summary}`,
-          description,
-          runbook_url: runbookOf(name, props.runbooks),
-        },
-      })),
+  const rule = ({ name, severity, expression, seconds, summary, description }: Alert) => ({
+    alert: name,
+    expr: expression,
+    for: seconds === 0 ? undefined : `${seconds}s`,
+    labels: { severity, ...labels },
+    annotations: {
+      summary: `${subject}: ${summary}`,
+      description,
+      runbook_url: runbookUrl(name, props.runbooks),
+    },
   });
-  const groups = [
-    group('failover', failoverAlerts(settings)),
-    group('replication', replicationAlerts(settings)),
-    group('servers', serverAlerts(settings)),
-    group('reach', proxyAndExporterAlerts(settings)),
-  ].filter(({ rules }) => rules.length > 0);
+  const groups = Object.entries(alerts)
+    .map(([name, group]) => ({ name: `${subject} ${name}`, rules: group.map(rule) }))
+    .filter(({ rules }) => rules.length > 0);
   if (props.format !== AlertFormat.CONFIG_MAP)
     return PrometheusRule.manifest({
       metadata: monitoringMetadata(release, path, props),
@@ -100,7 +67,9 @@ function alertLabels(path: string, labels: StringMap): StringMap {
       ? 'the release sets this label itself'
       : 'not a valid Prometheus label name',
     got: wrong,
-    allowed: `letters, digits and underscores, not beginning with a digit or __, and not ${taken.join(', ')}`,
+    allowed:
+      'letters, digits and underscores, not beginning with a digit or __, ' +
+      `and not ${taken.join(', ')}`,
     fix: "use another name, like 'team'",
   });
 }

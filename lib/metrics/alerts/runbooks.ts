@@ -13,7 +13,7 @@ interface Package {
  *
  * @param template a URL with an `{alert}` placeholder
  */
-export function runbookOf(
+export function runbookUrl(
   alert: string,
   template?: string,
   { version, repository }: Package = PACKAGE,

@@ -1,16 +1,30 @@
-import { type Alert, type AlertSettings, Series } from './alert';
+import type { ReplicaGroup } from '../../core';
+import type { Release, SecuritySettings } from '../../server';
+import { type Alert, redisSeries, type Series, serviceSeries } from './alert';
+
+/** What the per-server alerts depend on, besides the release. */
+export interface ServerAlertSettings {
+  /** The directive `maxmemory-policy`. */
+  readonly maxmemoryPolicy: string;
+  /** Whether the data is on PVCs, whose usage the kubelet reports. */
+  readonly hasClaims: boolean;
+  readonly security: SecuritySettings;
+}
 
 /** Per-server alerts: writes, disk, memory, clients and certificate. */
-export function serverAlerts(settings: AlertSettings): Alert[] {
-  const { release, scrapeSeconds } = settings;
-  const series = new Series(release);
+export function serverAlerts(
+  release: Release,
+  scrapeSeconds: number,
+  { maxmemoryPolicy, hasClaims, security }: ServerAlertSettings,
+): Alert[] {
+  const redis = redisSeries(release);
   // Four scrapes: a rate needs two samples, and a scrape may fail.
   const window = `${4 * scrapeSeconds}s`;
   return [
     {
       name: 'RedisWritesRefused',
       severity: 'critical',
-      expression: `sum by (err) (rate(${series.redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"')}[${window}])) > 0`,
+      expression: `sum by (err) (rate(${redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"')}[${window}])) > 0`,
       // Longer than the window, so that a single burst of errors does not fire.
       seconds: 5 * scrapeSeconds,
       summary: 'the master is rejecting writes with {{ $labels.err }}',
@@ -27,42 +41,56 @@ export function serverAlerts(settings: AlertSettings): Alert[] {
         'redis_aof_last_bgrewrite_status',
         'redis_rdb_last_bgsave_status',
       ]
-        .map((metric) => `${series.redis(metric)} == 0`)
+        .map((metric) => `${redis(metric)} == 0`)
         .join(' or '),
       seconds: 300,
       summary: '{{ $labels.pod }} cannot write its data to disk',
       description: 'If it crashes, it loses the unsaved writes. The usual cause is a full volume.',
     },
-    ...memoryAlerts(settings, series),
+    ...memoryAlerts(maxmemoryPolicy, redis),
     {
       name: 'RedisConnectionsRejected',
       severity: 'warning',
       // At maxclients the server rejects the exporter too, so the alert must fire earlier.
       expression: [
-        `sum by (pod) (increase(${series.redis('redis_rejected_connections_total')}[${window}])) > 0`,
-        `max by (pod) (${series.redis('redis_connected_clients')} / ${series.redis('redis_max_clients')}) > 0.9`,
+        `sum by (pod) (increase(${redis('redis_rejected_connections_total')}[${window}])) > 0`,
+        `max by (pod) (${redis('redis_connected_clients')} / ${redis('redis_max_clients')}) > 0.9`,
       ].join(' or '),
       seconds: 0,
       summary: '{{ $labels.pod }} is at or near maxclients',
       description:
         'At the limit, it rejects new connections. Check which application is leaking connections.',
     },
-    ...(settings.hasClaims ? [volumeAlert(settings)] : []),
-    ...(settings.hasPasswords ? [passwordAlert(series)] : []),
-    ...certificateAlerts(settings),
-    ...backupAlerts(settings),
+    ...(hasClaims ? [volumeAlert(release)] : []),
+    ...(security.credentials.internal ? [passwordAlert(release)] : []),
+    ...certificateAlerts(release, security),
+    ...release.groups.flatMap((group) => backupAlerts(release, group)),
   ];
+}
+
+/** The alert for a member that the other alerts cannot see. */
+export function exporterAlert(release: Release): Alert {
+  return {
+    name: 'RedisExporterDown',
+    severity: 'warning',
+    expression: `${serviceSeries(release, release.metricsServiceName)('up')} == 0`,
+    seconds: 600,
+    summary: 'Prometheus cannot scrape {{ $labels.pod }} at {{ $labels.instance }}',
+    description:
+      'The other alerts do not cover this member. If the pod is running, check its exporter ' +
+      'logs and the NetworkPolicy.',
+  };
 }
 
 /**
  * With `allkeys-...`, full memory is normal because the server evicts keys. With other policies,
  * writes can fail.
  */
-function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert[] {
+function memoryAlerts(maxmemoryPolicy: string, redis: Series): Alert[] {
   const full: Alert = {
     name: 'RedisMemoryNearLimit',
     severity: 'warning',
-    expression: `max(${series.redis('redis_memory_used_bytes')} / ${series.redis('redis_memory_max_bytes')}) > 0.9`,
+    expression: `max(${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')}) > 0.9`,
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:
@@ -72,7 +100,7 @@ function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert
   const evicts: Alert = {
     name: 'RedisEvictsKeys',
     severity: 'warning',
-    expression: `sum(increase(${series.redis('redis_evicted_keys_total')}[1h])) > max(sum by (pod) (${series.redis('redis_db_keys')}))`,
+    expression: `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > max(sum by (pod) (${redis('redis_db_keys')}))`,
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
     description:
@@ -84,8 +112,9 @@ function memoryAlerts({ maxmemoryPolicy }: AlertSettings, series: Series): Alert
   ];
 }
 
-function volumeAlert({ release }: AlertSettings): Alert {
-  const claims = `{namespace="${release.namespace}",persistentvolumeclaim=~"data-${release.name}-[0-9]+"}`;
+function volumeAlert({ namespace, groups }: Release): Alert {
+  const names = groups.map(({ name }) => `data-${name}-[0-9]+`).join('|');
+  const claims = `{namespace="${namespace}",persistentvolumeclaim=~"${names}"}`;
   return {
     name: 'RedisVolumeNearFull',
     severity: 'warning',
@@ -97,8 +126,8 @@ function volumeAlert({ release }: AlertSettings): Alert {
   };
 }
 
-/** Based on kube-state-metrics and the Pushgateway. These never fire for a release without backups. */
-function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] {
+/** Based on kube-state-metrics and the Pushgateway. These never fire without backups. */
+function backupAlerts({ namespace }: Release, { name }: ReplicaGroup): Alert[] {
   const cronJob = (metric: string) =>
     `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
   const jobs = `namespace="${namespace}",job_name=~"${name}-backup-[0-9]+"`;
@@ -136,11 +165,12 @@ function backupAlerts({ release: { namespace, name } }: AlertSettings): Alert[] 
 /**
  * Logins may fail for a few minutes during a rotation. With a wrong password, they keep failing.
  */
-function passwordAlert(series: Series): Alert {
+function passwordAlert(release: Release): Alert {
+  const exporters = serviceSeries(release, release.metricsServiceName);
   return {
     name: 'RedisPasswordsRefused',
     severity: 'warning',
-    expression: `sum(increase(${series.member('redis_acl_access_denied_auth_total')}[10m])) > 10`,
+    expression: `sum(increase(${exporters('redis_acl_access_denied_auth_total')}[10m])) > 10`,
     seconds: 900,
     summary: '{{ printf "%.0f" $value }} logins failed within ten minutes',
     description:
@@ -149,9 +179,10 @@ function passwordAlert(series: Series): Alert {
   };
 }
 
-function certificateAlerts({ release, certificate }: AlertSettings): Alert[] {
-  if (certificate === undefined) return [];
-  const { secret, managed } = certificate;
+function certificateAlerts({ namespace }: Release, { encryption }: SecuritySettings): Alert[] {
+  if (encryption.authority === undefined) return [];
+  const secret = encryption.authority.name;
+  const managed = encryption.certificate !== undefined;
   return [
     {
       name: 'RedisCertificateExpires',
@@ -159,8 +190,8 @@ function certificateAlerts({ release, certificate }: AlertSettings): Alert[] {
       // cert-manager reports the renewal time. For other Secrets, x509-certificate-exporter reports
       // the expiry.
       expression: managed
-        ? `time() - certmanager_certificate_renewal_timestamp_seconds{namespace="${release.namespace}",name="${secret}"} > 3600`
-        : `x509_cert_not_after{secret_namespace="${release.namespace}",secret_name="${secret}"} - time() < ${14 * 24 * 3600}`,
+        ? `time() - certmanager_certificate_renewal_timestamp_seconds{namespace="${namespace}",name="${secret}"} > 3600`
+        : `x509_cert_not_after{secret_namespace="${namespace}",secret_name="${secret}"} - time() < ${14 * 24 * 3600}`,
       seconds: 600,
       summary:
         `the certificate in the Secret ${secret} ` +

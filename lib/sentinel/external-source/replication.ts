@@ -1,9 +1,11 @@
 import type { PodPart } from '../../core';
 import { hasToken, refuse, textFile, warn } from '../../core';
-import type { MetricsProps } from '../../metrics';
-import { egressAnywhere, type ServicesProps, type ServicesSettings } from '../../network';
+import { egressAnywhere } from '../../network';
 import type { Release } from '../../server';
 import { ClientAuthentication, cliOptions, type EncryptionSettings } from '../../server';
+import type { MetricsProps } from '../monitoring';
+import type { ServicesSettings } from '../services';
+import type { ServicesProps } from '../services-props';
 import { migrationReadme, standbyReadme } from './readme';
 import type { MigrationProps, StandbyProps } from './replication-props';
 import type { SourceSettings } from './source';

@@ -7,8 +7,8 @@ import {
   type SecretKeyReference,
   wholeNumber,
 } from '../../core';
-import type { ServicesSettings } from '../../network';
 import type { Release, SecretReference } from '../../server';
+import type { ServicesSettings } from '../services';
 
 /** The credentials and TLS setting for a server outside this release. */
 export interface ExternalRedisProps {

@@ -1,11 +1,13 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { apiObject, optionalObject, VersionedConfigMap } from '../../core';
-import { type NetworkSettings, proxyNetworkPolicy, type ServicesSettings } from '../../network';
+import type { NetworkSettings } from '../../network';
 import type { Release } from '../../server';
 import { disruptionBudget, type PodSettings } from '../../server';
+import type { ServicesSettings } from '../services';
 import { proxyDeployment } from './deployment';
 import { haproxyCfg } from './haproxy-cfg';
+import { proxyNetworkPolicy } from './network-policy';
 import type { ProxySettings } from './proxy';
 import { proxyMetricsService, roleService } from './services';
 
@@ -50,12 +52,7 @@ export class RedisProxy extends Construct {
     const { master, replicas, metrics, ipFamilies } = shared.services;
     const metadata = release.proxyMetadata(release.proxyName);
     const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
-    const policy = proxyNetworkPolicy(
-      release,
-      network,
-      [proxy.masterPort, proxy.replicasPort],
-      [proxy.metricsPort],
-    );
+    const policy = proxyNetworkPolicy(release, network, proxy.metricsPort);
     // Proxies are stateless, so an unready one need not block a drain.
     const budget = disruptionBudget(metadata, release.proxyLabels, {
       unhealthyPodEvictionPolicy: 'AlwaysAllow',

@@ -1,7 +1,7 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { metricsSpec, REDIS_ENDPOINT } from '../../metrics';
+import { metricsService, REDIS_ENDPOINT } from '../../metrics';
 import { clientPort, type ServiceSettings, service } from '../../network';
-import { METRICS_LABEL, type Release } from '../../server';
+import type { Release } from '../../server';
 import type { ProxySettings } from './proxy';
 
 /** Builds the `<name>-master` or `<name>-replicas` Service, which selects every ready proxy. */
@@ -22,11 +22,10 @@ export function proxyMetricsService(
   settings: ServiceSettings,
 ): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyMetricsServiceName);
-  const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };
-  const spec = metricsSpec(
-    release.proxyLabels,
-    { [REDIS_ENDPOINT]: proxy.metricsPort },
-    proxy.metricsUseTls,
-  );
-  return service({ ...metadata, labels }, spec, settings);
+  const target = {
+    selector: release.proxyLabels,
+    endpoints: [{ endpoint: REDIS_ENDPOINT, port: proxy.metricsPort }],
+    encrypted: proxy.metricsUseTls,
+  };
+  return metricsService(release, metadata, target, settings);
 }

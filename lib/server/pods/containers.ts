@@ -1,4 +1,10 @@
-import { type Descriptor, envFromField, type k8s, type PodPart } from '../../core';
+import {
+  type Descriptor,
+  envFromField,
+  type k8s,
+  type PodPart,
+  type ReplicaGroup,
+} from '../../core';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
 import type { PlacementSettings } from './placement';
@@ -27,7 +33,7 @@ export function serviceAddress(service: string): string {
 }
 
 /** What the scripts need to know about the pod. */
-export function identityEnv({ memberNames }: Release): k8s.EnvVar[] {
+export function identityEnv({ memberNames }: ReplicaGroup): k8s.EnvVar[] {
   return [
     envFromField('POD_NAME', 'metadata.name'),
     { name: 'MEMBERS', value: memberNames.map(serviceAddress).join(' ') },
@@ -107,7 +113,7 @@ function preStop(...command: string[]): k8s.Lifecycle {
 }
 
 function memberEnv(release: Release, parts: readonly PodPart[]): k8s.EnvVar[] {
-  return [...identityEnv(release), ...parts.flatMap((part) => part.memberEnv ?? [])];
+  return [...identityEnv(release.group), ...parts.flatMap((part) => part.memberEnv ?? [])];
 }
 
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {

@@ -7,7 +7,7 @@ import {
   RedisStorage,
   Tls,
 } from '../../../../lib';
-import { runbookOf } from '../../../../lib/metrics/alerts/runbooks';
+import { runbookUrl } from '../../../../lib/metrics/alerts/runbooks';
 import type { RedisProps } from '../../../../lib/sentinel/redis-props';
 import { type Json, render } from '../../../support';
 
@@ -120,5 +120,5 @@ it('lead to the runbooks of the published version', () => {
   const repository = { url: 'git+https://git.example.com/team/project.git' };
   const address =
     'https://git.example.com/team/project/blob/v1.2.3/docs/runbooks/alerts.md#redisdown';
-  expect(runbookOf('RedisDown', undefined, { version: '1.2.3', repository })).toBe(address);
+  expect(runbookUrl('RedisDown', undefined, { version: '1.2.3', repository })).toBe(address);
 });

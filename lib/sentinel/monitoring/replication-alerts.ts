@@ -1,23 +1,26 @@
-import { type Alert, type AlertSettings, Series } from './alert';
+import { type Alert, redisSeries, serviceSeries } from '../../metrics';
+import type { Release } from '../../server';
+import { SENTINEL_ENDPOINT } from './metrics';
 
 /** The addresses that a standby's members announce; see init-from-source.sh. */
 const STANDBY = '".*standby.invalid"';
 
 /** Alerts for replication, and for the writes that depend on it. */
-export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
+export function replicationAlerts(release: Release, scrapeSeconds: number): Alert[] {
   if (release.members === 1) return [];
-  const series = new Series(release);
+  const redis = redisSeries(release);
+  const sentinel = serviceSeries(release, release.metricsServiceName, SENTINEL_ENDPOINT);
   const { members } = release;
   const { minReplicasToWrite, minReplicasMaxLagSeconds: lag } = release.failover;
   const lags = (...matchers: string[]) =>
-    series.redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
+    redis('redis_connected_slave_lag_seconds', `slave_ip!~${STANDBY}`, ...matchers);
   const blocked: Alert = {
     name: 'RedisWritesBlocked',
     severity: 'critical',
     // The exporter has no metric for this. `vector(0)` covers the case of no replicas.
     expression:
       `(count(${lags('slave_state="online"')} <= ${lag}) or vector(0)) < ${minReplicasToWrite}` +
-      ` and count(${series.redis('redis_instance_info', 'role="master"')})`,
+      ` and count(${redis('redis_instance_info', 'role="master"')})`,
     seconds: lag + 2 * scrapeSeconds,
     summary:
       `the master has {{ $value }} in-sync replicas, but needs ${minReplicasToWrite} to accept ` +
@@ -31,7 +34,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
     {
       name: 'RedisReplicaDown',
       severity: 'warning',
-      expression: `min(${series.sentinel('redis_sentinel_master_ok_slaves')}) < ${members - 1}`,
+      expression: `min(${sentinel('redis_sentinel_master_ok_slaves')}) < ${members - 1}`,
       seconds: 600,
       summary: `a Sentinel can reach only {{ $value }} of ${members - 1} replicas`,
       description: 'The release tolerates fewer failures. Check which pod is down, and why.',
@@ -39,7 +42,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
     {
       name: 'RedisReplicaDisconnected',
       severity: 'warning',
-      expression: `${series.redis('redis_master_link_up')} == 0`,
+      expression: `${redis('redis_master_link_up')} == 0`,
       seconds: 600,
       summary: '{{ $labels.pod }} is not connected to the master',
       description:
@@ -58,7 +61,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
     {
       name: 'RedisStandbyLags',
       severity: 'warning',
-      expression: `max(${series.redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < max(${series.redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
+      expression: `max(${redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < max(${redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
       seconds: 600,
       summary: 'the standby is more than a minute behind',
       description:
@@ -69,7 +72,7 @@ export function replicationAlerts({ release, scrapeSeconds }: AlertSettings): Al
       name: 'RedisFullSyncLoop',
       severity: 'warning',
       // A member without a persistent volume runs one full sync after each start.
-      expression: `sum(increase(${series.redis('redis_replica_resyncs_full')}[1h])) > ${3 * members}`,
+      expression: `sum(increase(${redis('redis_replica_resyncs_full')}[1h])) > ${3 * members}`,
       seconds: 0,
       summary: 'replicas needed {{ printf "%.0f" $value }} full syncs within an hour',
       description:

@@ -1,9 +1,8 @@
-import { type k8s, userAnnotations } from '../core';
-import type { MetricsSettings } from '../metrics';
-import type { ProxySettings } from '../sentinel/proxy';
-import type { Release } from '../server';
-import { serviceAddress } from '../server';
-import { type JobManifests, type JobSettings, jobManifests } from './job';
+import { type JobManifests, type JobSettings, jobManifests } from '../../backup';
+import { type k8s, userAnnotations } from '../../core';
+import type { MetricsSettings } from '../../metrics';
+import { type Release, serviceAddress } from '../../server';
+import type { ProxySettings } from '../proxy';
 import type { VerificationProps } from './job-props';
 
 /**
@@ -18,19 +17,22 @@ export function resolveVerification(
   metrics: MetricsSettings,
   proxy: ProxySettings | undefined,
 ): JobManifests {
+  const members = { labels: release.selectorLabels, ports: [...release.ports, ...metrics.ports] };
+  const proxies = proxy && {
+    labels: release.proxyLabels,
+    ports: [proxy.masterPort, proxy.replicasPort, proxy.metricsPort],
+  };
   return jobManifests(release, inputs, {
     component: 'verification',
     props,
+    folder: 'sentinel/jobs',
     files: ['verify.sh'],
     annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
     // A retry would hide the first failure.
     spec: { backoffLimit: 0 },
     env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],
     resources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
-    reach: {
-      memberPorts: [...release.ports, ...metrics.ports],
-      proxyPorts: proxy && [proxy.masterPort, proxy.replicasPort, proxy.metricsPort],
-    },
+    traffic: { destinations: proxies ? [members, proxies] : [members] },
   });
 }
 

@@ -1,10 +1,13 @@
-import { type Alert, type AlertSettings, electionSeconds, Series } from './alert';
+import { type Alert, redisSeries, serviceSeries } from '../../metrics';
+import type { Release } from '../../server';
+import { SENTINEL_ENDPOINT } from './metrics';
 
 /** Alerts for the master and the Sentinels. */
-export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert[] {
-  const series = new Series(release);
+export function failoverAlerts(release: Release, scrapeSeconds: number): Alert[] {
+  const redis = redisSeries(release);
+  const sentinel = serviceSeries(release, release.metricsServiceName, SENTINEL_ENDPOINT);
   const { members } = release;
-  const masters = `count(${series.redis('redis_instance_info', 'role="master"')})`;
+  const masters = `count(${redis('redis_instance_info', 'role="master"')})`;
   // A demoted member still shows as master until its next scrape.
   const twoScrapes = 2 * scrapeSeconds;
   const election = electionSeconds(release);
@@ -12,7 +15,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisDown',
       severity: 'critical',
-      expression: `absent(${series.redis('redis_up')} == 1)`,
+      expression: `absent(${redis('redis_up')} == 1)`,
       seconds: election + twoScrapes,
       summary: 'no Redis server is responding',
       description:
@@ -22,7 +25,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisNoMaster',
       severity: 'critical',
-      expression: `count(${series.redis('redis_up')} == 1) unless ${masters}`,
+      expression: `count(${redis('redis_up')} == 1) unless ${masters}`,
       seconds: election + twoScrapes,
       summary: 'no member is responding as master',
       description:
@@ -44,7 +47,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisSentinelsDisagree',
       severity: 'critical',
-      expression: `count(count by (master_address) (${series.sentinel('redis_sentinel_master_status')})) > 1`,
+      expression: `count(count by (master_address) (${sentinel('redis_sentinel_master_status')})) > 1`,
       seconds: 120,
       summary: 'the Sentinels report {{ $value }} different masters',
       description: 'Some clients are sent to a member that rejects writes.',
@@ -52,7 +55,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisQuorumUnreachable',
       severity: 'critical',
-      expression: `max(${series.sentinel('redis_sentinel_master_ckquorum_status')}) == 0`,
+      expression: `max(${sentinel('redis_sentinel_master_ckquorum_status')}) == 0`,
       seconds: twoScrapes,
       summary: 'no Sentinel can reach a majority',
       description: 'If the master fails now, there is no failover.',
@@ -60,7 +63,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisSentinelMissing',
       severity: 'warning',
-      expression: `min(${series.sentinel('redis_sentinel_master_ok_sentinels')}) < ${members}`,
+      expression: `min(${sentinel('redis_sentinel_master_ok_sentinels')}) < ${members}`,
       seconds: 600,
       summary: `a Sentinel sees only {{ $value }} of ${members} Sentinels`,
       description:
@@ -69,7 +72,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisGhostSentinel',
       severity: 'warning',
-      expression: `max(${series.sentinel('redis_sentinel_master_sentinels')}) > ${members}`,
+      expression: `max(${sentinel('redis_sentinel_master_sentinels')}) > ${members}`,
       seconds: 600,
       summary: `a Sentinel knows {{ $value }} Sentinels instead of ${members}`,
       description:
@@ -78,7 +81,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisGhostReplica',
       severity: 'warning',
-      expression: `max(${series.sentinel('redis_sentinel_master_slaves')}) > ${members - 1}`,
+      expression: `max(${sentinel('redis_sentinel_master_slaves')}) > ${members - 1}`,
       seconds: 600,
       summary: `a Sentinel knows {{ $value }} replicas instead of ${members - 1}`,
       description: 'A server outside the release is replicating, or a member was removed.',
@@ -87,7 +90,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
       name: 'RedisFailoversFlap',
       severity: 'warning',
       // A rolling update changes the master at most twice, so two updates don't trigger this.
-      expression: `changes(max(${series.sentinel('redis_sentinel_master_config_epoch')})[1h:${scrapeSeconds}s]) > 4`,
+      expression: `changes(max(${sentinel('redis_sentinel_master_config_epoch')})[1h:${scrapeSeconds}s]) > 4`,
       seconds: 0,
       summary: 'the master changed {{ $value }} times within an hour',
       description:
@@ -97,7 +100,7 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
     {
       name: 'RedisSentinelTilt',
       severity: 'warning',
-      expression: `max(${series.sentinel('redis_sentinel_tilt')}) == 1`,
+      expression: `max(${sentinel('redis_sentinel_tilt')}) == 1`,
       // Sentinel leaves TILT mode 30 seconds after the cause is gone.
       seconds: 60 + twoScrapes,
       summary: 'a Sentinel is in TILT mode',
@@ -105,4 +108,24 @@ export function failoverAlerts({ release, scrapeSeconds }: AlertSettings): Alert
         'It cannot take part in a failover. Its node is short of CPU, or its clock is jumping.',
     },
   ];
+}
+
+/** The alert for the proxies. */
+export function proxyAlert(release: Release, scrapeSeconds: number): Alert {
+  const proxy = serviceSeries(release, release.proxyMetricsServiceName);
+  return {
+    name: 'RedisProxyWithoutMaster',
+    severity: 'critical',
+    expression: `absent(${proxy('haproxy_backend_active_servers', 'proxy="master"')} > 0)`,
+    seconds: electionSeconds(release) + 2 * scrapeSeconds,
+    summary: 'no proxy can find a master that accepts writes',
+    description:
+      `Writes through the Service ${release.masterServiceName} fail. If the release has a ` +
+      'master, check the proxy logs.',
+  };
+}
+
+/** The time a failover takes, including one election retry. */
+function electionSeconds({ failover }: Release): number {
+  return Math.ceil((failover.downAfterMilliseconds + 2 * failover.timeoutMilliseconds) / 1000);
 }

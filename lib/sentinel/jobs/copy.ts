@@ -1,7 +1,8 @@
-import { isIP, type k8s, refuse, resolveSecretKey, warn } from '../core';
-import type { SourceSettings } from '../sentinel/external-source';
-import type { Release } from '../server';
-import { type JobManifests, type JobSettings, jobManifests } from './job';
+import { type JobManifests, type JobSettings, jobManifests } from '../../backup';
+import { isIP, type k8s, refuse, resolveSecretKey, warn } from '../../core';
+import { groupDestination } from '../../network';
+import type { Release } from '../../server';
+import type { SourceSettings } from '../external-source';
 import type { CopyProps } from './job-props';
 
 /** The source's password and CA certificate. */
@@ -40,6 +41,7 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
   return jobManifests(release, inputs, {
     component: 'copy',
     props,
+    folder: 'sentinel/jobs',
     files: ['copy.sh', 'copy.lua'],
     // After an error or a node failure, the next pod resumes. The script exits with code 3 if a
     // retry would not help.
@@ -59,7 +61,7 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
     volumes:
       secrets.length > 0 ? [{ name: MOUNT.name, projected: { defaultMode: 0o440, sources } }] : [],
     mounts: secrets.length > 0 ? [MOUNT] : [],
-    reach: { memberPorts: release.ports, anywhere: true },
+    traffic: { destinations: [groupDestination(release.group)], anywhere: true },
   });
 }
 

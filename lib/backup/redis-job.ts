@@ -1,0 +1,33 @@
+import type { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { apiObject, optionalObject } from '../core';
+import type { JobManifests } from './job';
+
+/**
+ * The Kubernetes objects created by a prop such as `backup` or `restore`. All are named after the
+ * prop: `<name>-backup`.
+ */
+export class RedisJob extends Construct {
+  /** @internal */
+  public static _create(scope: Construct, id: string, manifests: JobManifests): RedisJob {
+    return new RedisJob(scope, id, manifests);
+  }
+
+  /** The ConfigMap with the scripts. */
+  public readonly configMap: ApiObject;
+  /** The NetworkPolicy for the Job's pods. Undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The Service through which the first member replicates from a restore Job. */
+  public readonly service?: ApiObject;
+  /** The Job, or for `backup` the CronJob. It is the default child. */
+  public readonly job: ApiObject;
+
+  private constructor(scope: Construct, id: string, manifests: JobManifests) {
+    super(scope, id);
+    this.configMap = apiObject(this, 'ConfigMap', manifests.configMap);
+    this.networkPolicy = optionalObject(this, 'NetworkPolicy', manifests.networkPolicy);
+    this.service = optionalObject(this, 'Service', manifests.service);
+    this.job = apiObject(this, manifests.job.kind, manifests.job);
+    this.node.defaultChild = this.job;
+  }
+}

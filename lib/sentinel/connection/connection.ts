@@ -1,0 +1,122 @@
+import type { IConstruct } from 'constructs';
+import { checkType, envFromSecret, type k8s, refuse, textFile } from '../../core';
+import { CommonConnection, type WaitForMasterProps } from '../../network';
+import type { Release, SecuritySettings, UserIds } from '../../server';
+import type { ProxySettings } from '../proxy';
+import { type EnvProps, EnvStyle, type IConnection } from './iconnection';
+
+/** A release's connection, derived from its settings. */
+export class Connection extends CommonConnection implements IConnection {
+  public readonly sentinelPort: number;
+  public readonly sentinels: string[];
+  public readonly masterName: string;
+  public readonly masterAddress?: string;
+  public readonly replicasAddress?: string;
+
+  /** @param proxy the proxy of the release; undefined if it has none */
+  public constructor(
+    scope: IConstruct,
+    release: Release,
+    security: SecuritySettings,
+    ids: UserIds,
+    private readonly proxy?: ProxySettings,
+  ) {
+    super(scope, release, security, ids);
+    this.sentinelPort = release.sentinelPort;
+    this.sentinels = release.memberNames.map(
+      (member) => `${release.hostName(member)}:${this.sentinelPort}`,
+    );
+    this.masterName = release.masterName;
+    this.masterAddress = proxy && release.hostName(release.masterServiceName);
+    this.replicasAddress = proxy && release.hostName(release.replicasServiceName);
+  }
+
+  public env(props: EnvProps = {}): k8s.EnvVar[] {
+    checkType('EnvProps', 'env', props);
+    const { style = EnvStyle.SENTINEL, user, prefix = '' } = props;
+    if (style === EnvStyle.PROXY) return this.proxyEnv(prefix, user);
+    return style === EnvStyle.SPRING
+      ? this.springEnv(prefix, user)
+      : this.sentinelEnv(prefix, user);
+  }
+
+  public envVariables(props: EnvProps = {}): { [name: string]: k8s.EnvVar } {
+    return Object.fromEntries(this.env(props).map((variable) => [variable.name, variable]));
+  }
+
+  public waitForMaster(props: WaitForMasterProps = {}): k8s.Container {
+    checkType('WaitForMasterProps', 'waitForMaster', props);
+    const script = textFile('sentinel/connection', 'wait-for-master.sh');
+    return this.waitContainer(script, this.env({ user: props.user }), props.certificate);
+  }
+
+  private sentinelEnv(prefix: string, user?: string): k8s.EnvVar[] {
+    return [
+      { name: `${prefix}REDIS_SENTINELS`, value: this.sentinels.join(',') },
+      { name: `${prefix}REDIS_SENTINEL_MASTER`, value: this.masterName },
+      { name: `${prefix}REDIS_SENTINEL_HOST`, value: this.address },
+      { name: `${prefix}REDIS_SENTINEL_PORT`, value: String(this.sentinelPort) },
+      ...this.loginEnv(`${prefix}REDIS_`, user),
+      ...this.tlsEnv(prefix),
+    ];
+  }
+
+  private proxyEnv(prefix: string, user?: string): k8s.EnvVar[] {
+    if (this.proxy === undefined) {
+      refuse({
+        prop: 'env.style',
+        reason:
+          'the release has no proxy, so there is no address for clients without Sentinel support',
+        got: 'EnvStyle.PROXY',
+        allowed: 'EnvStyle.PROXY in a release with the proxy prop',
+        fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
+      });
+    }
+    const { username = '', secret } = this.account(user);
+    const login = secret ? `${username}:$(${prefix}REDIS_PASSWORD)@` : '';
+    const tls = this.proxy.originatesTls ? [] : this.tlsEnv(prefix);
+    return [
+      { name: `${prefix}REDIS_HOST`, value: this.masterAddress },
+      { name: `${prefix}REDIS_PORT`, value: String(this.port) },
+      { name: `${prefix}REDIS_REPLICAS_HOST`, value: this.replicasAddress },
+      { name: `${prefix}REDIS_REPLICAS_PORT`, value: String(this.port) },
+      ...this.accountEnv(`${prefix}REDIS_`, user),
+      ...tls,
+      // Kubernetes expands the password only if its variable is defined before this one.
+      {
+        name: `${prefix}REDIS_URL`,
+        value: `redis${tls.length > 0 ? 's' : ''}://${login}${this.masterAddress}:${this.port}`,
+      },
+    ];
+  }
+
+  private springEnv(prefix: string, user?: string): k8s.EnvVar[] {
+    const spring = `${prefix}SPRING_DATA_REDIS_`;
+    const { authority } = this.security.encryption;
+    return [
+      { name: `${spring}SENTINEL_MASTER`, value: this.masterName },
+      { name: `${spring}SENTINEL_NODES`, value: this.sentinels.join(',') },
+      ...this.loginEnv(spring, user),
+      ...(authority
+        ? [
+            { name: `${spring}SSL_ENABLED`, value: 'true' },
+            { name: `${spring}SSL_BUNDLE`, value: 'redis' },
+            envFromSecret(
+              `${prefix}SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE`,
+              authority.name,
+              authority.key,
+            ),
+          ]
+        : []),
+    ];
+  }
+
+  /** The variables with the login for Redis, and the same for Sentinel. */
+  private loginEnv(prefix: string, user?: string): k8s.EnvVar[] {
+    const { users, discovery } = this.security.credentials;
+    const forRedis = this.accountEnv(prefix, user);
+    // A Sentinel that requires no password rejects clients that send one.
+    if (users.length === 0 && discovery) return forRedis;
+    return [...forRedis, ...this.accountEnv(`${prefix}SENTINEL_`, user)];
+  }
+}

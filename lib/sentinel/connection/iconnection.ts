@@ -1,0 +1,105 @@
+import type { k8s } from '../../core';
+import type {
+  CommonConnectProps,
+  CommonEnvProps,
+  ICommonConnection,
+  WaitForMasterProps,
+} from '../../network';
+
+/** The set of environment variables that an application receives. */
+export enum EnvStyle {
+  /**
+   * Environment variables for a Sentinel-aware client.
+   *
+   * - `REDIS_SENTINELS` (`host:port,host:port`) and `REDIS_SENTINEL_MASTER`;
+   * - `REDIS_SENTINEL_HOST` and `REDIS_SENTINEL_PORT`, for clients that accept only one address;
+   * - with a password, `REDIS_PASSWORD` and `REDIS_SENTINEL_PASSWORD` from the Secret;
+   * - with ACL users, `REDIS_USERNAME` and `REDIS_SENTINEL_USERNAME`;
+   * - with TLS, `REDIS_TLS` (`true`), `REDIS_TLS_SERVERNAME` and `REDIS_TLS_CA` (the CA certificate
+   *   in PEM format).
+   */
+  SENTINEL = 'sentinel',
+  /**
+   * Environment variables for a client that connects through the proxy.
+   *
+   * - `REDIS_HOST` and `REDIS_PORT` for writes, `REDIS_REPLICAS_HOST` and `REDIS_REPLICAS_PORT` for
+   *   reads;
+   * - with a password, `REDIS_PASSWORD` from the Secret; with ACL users, `REDIS_USERNAME`;
+   * - with TLS passthrough, the `REDIS_TLS...` variables;
+   * - `REDIS_URL`, the connection URL for writes. It is valid only if the password consists of
+   *   letters, digits, `-`, `_`, `.` and `~`.
+   */
+  PROXY = 'proxy',
+  /**
+   * Environment variables for Spring Boot. Sets `SPRING_DATA_REDIS_SENTINEL_MASTER` and `..._NODES`
+   * and, where applicable, the Redis and Sentinel usernames and passwords and an SSL bundle named
+   * `redis` with the CA certificate.
+   */
+  SPRING = 'spring',
+}
+
+/** Options for an application's environment variables. */
+export interface EnvProps extends CommonEnvProps {
+  /**
+   * The set of environment variables to generate.
+   *
+   * @default EnvStyle.SENTINEL
+   */
+  readonly style?: EnvStyle;
+}
+
+/** Options for connecting a workload to a release. */
+export interface ConnectProps extends EnvProps, CommonConnectProps {}
+
+/**
+ * The addresses, environment variables and Secrets that an application needs to connect. Unit tests
+ * can supply their own implementation.
+ *
+ * If the chart has a namespace, the addresses include it and resolve from any namespace. An
+ * application in another namespace needs Secrets of the same names there. Copy only its own
+ * password and the CA certificate, because the other keys can grant full access. Releases in
+ * different namespaces need different Secret names if their copies share a namespace.
+ *
+ * Redis and Sentinel accept the same username, password and CA certificate.
+ */
+export interface IConnection extends ICommonConnection {
+  /** The Sentinel port, 26379. */
+  readonly sentinelPort: number;
+  /**
+   * All Sentinel addresses as `host:port`, in ordinal order, for example `redis-0.shop.svc:26379`.
+   */
+  readonly sentinels: string[];
+  /** The Sentinel master name. */
+  readonly masterName: string;
+  /**
+   * The hostname of the `<name>-master` Service, for writes without Sentinel. For example
+   * `redis-master.shop.svc`, listening on `port`. Undefined without a proxy.
+   */
+  readonly masterAddress?: string;
+  /**
+   * The hostname of the `<name>-replicas` Service, for reads without Sentinel. For example
+   * `redis-replicas.shop.svc`, listening on `port`. Undefined without a proxy.
+   */
+  readonly replicasAddress?: string;
+  /**
+   * Returns the environment variables, for containers that you configure without `redis.connect()`.
+   * For a cdk8s-plus container, use `envVariables()`.
+   *
+   * @throws if the user does not exist, or the style is PROXY and the release has no proxy
+   */
+  env(props?: EnvProps): k8s.EnvVar[];
+  /**
+   * Returns the result of `env()` keyed by name, for a cdk8s-plus container's `envVariables`.
+   *
+   * @throws if the user does not exist, or the style is PROXY and the release has no proxy
+   */
+  envVariables(props?: EnvProps): { [name: string]: k8s.EnvVar };
+  /**
+   * Returns a `wait-for-<name>` init container, for pods that you configure without
+   * `redis.connect()`. It exits once a Sentinel reports a master and that master responds. It uses
+   * the engine image and meets the `restricted` Pod Security Standard.
+   *
+   * @throws if the user does not exist, or a required client certificate is missing
+   */
+  waitForMaster(props?: WaitForMasterProps): k8s.Container;
+}

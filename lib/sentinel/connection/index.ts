@@ -1,0 +1,3 @@
+export { SentinelAccess } from './access';
+export { Connection } from './connection';
+export * from './iconnection';

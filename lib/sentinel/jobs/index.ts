@@ -1,0 +1,4 @@
+export { resolveCopy } from './copy';
+export * from './job-props';
+export { resolveRestore } from './restore';
+export { resolveVerification } from './verification';

@@ -1,0 +1,27 @@
+import type { RedisJobProps } from '../../backup';
+import type { SecretKeyReference } from '../../core';
+import type { ExternalRedis } from '../external-source';
+
+/** Settings for the smoke test Job. */
+export interface VerificationProps extends RedisJobProps {
+  /**
+   * Annotations for the Job, such as a deployment hook: `argocd.argoproj.io/hook: PostSync`.
+   *
+   * @default - only the release's annotations
+   */
+  readonly annotations?: { [key: string]: string };
+}
+
+/** Settings for the Job that copies another server's keys into the release. */
+export interface CopyProps extends RedisJobProps {
+  /** The source server. The Job only reads from it. */
+  readonly from: ExternalRedis;
+
+  /**
+   * The CA certificate for verifying a source that uses TLS. The Job accepts every certificate from
+   * this CA, whatever its hostnames, because redis-cli and valkey-cli cannot verify hostnames.
+   *
+   * @default - the CAs that the engine image trusts
+   */
+  readonly caSecret?: SecretKeyReference;
+}

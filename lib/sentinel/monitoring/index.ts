@@ -1,0 +1,3 @@
+export { resolveMonitoring } from './manifests';
+export { resolveMetrics } from './metrics';
+export type { MetricsProps } from './metrics-props';

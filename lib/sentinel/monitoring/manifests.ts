@@ -1,0 +1,42 @@
+import {
+  type Alert,
+  exporterAlert,
+  type MetricsSettings,
+  type MonitoringManifests,
+  monitoringManifests,
+  type ServerAlertSettings,
+  serverAlerts,
+} from '../../metrics';
+import type { ServiceSettings } from '../../network';
+import type { Release } from '../../server';
+import dashboard from './dashboard.json'; // by tools/dashboard.js
+import { failoverAlerts, proxyAlert } from './failover-alerts';
+import { replicationAlerts } from './replication-alerts';
+
+/**
+ * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
+ *
+ * @param service the metrics Service's settings; without them, there is no scraping or alerting
+ * @throws if one of their props is invalid
+ */
+export function resolveMonitoring(
+  release: Release,
+  metrics: MetricsSettings,
+  service: ServiceSettings | undefined,
+  servers: ServerAlertSettings,
+): MonitoringManifests {
+  const { scrapeSeconds } = metrics;
+  const hasMaster = release.follows !== 'standby';
+  const applies = ({ name }: Alert) => hasMaster || name !== 'RedisNoMaster';
+  const alerts = {
+    failover: failoverAlerts(release, scrapeSeconds).filter(applies),
+    replication: replicationAlerts(release, scrapeSeconds),
+    servers: serverAlerts(release, scrapeSeconds, servers),
+    reach: [
+      ...(release.hasProxy && hasMaster ? [proxyAlert(release, scrapeSeconds)] : []),
+      exporterAlert(release),
+    ],
+  };
+  const { encryption } = servers.security;
+  return monitoringManifests(release, metrics, encryption, service, { alerts, dashboard });
+}

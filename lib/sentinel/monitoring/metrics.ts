@@ -1,0 +1,61 @@
+import { ifEnabled, refuse } from '../../core';
+import {
+  type Exporter,
+  type MetricsSettings,
+  RelabelAction,
+  type RelabelingProps,
+  resolveCommonMetrics,
+} from '../../metrics';
+import type { EncryptionSettings, RedisContainerResources, Release } from '../../server';
+import type { MetricsProps } from './metrics-props';
+
+/** The name of the Sentinel exporter's port, which Prometheus uses as the `endpoint` label. */
+export const SENTINEL_ENDPOINT = 'http-sentinel';
+
+// The Sentinel exporter also reports the metrics of an empty Redis, which dashboards would count as
+// another server.
+const KEEP_SENTINEL_METRICS: RelabelingProps = {
+  sourceLabels: ['__name__'],
+  regex: 'redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)',
+  action: RelabelAction.KEEP,
+};
+
+/**
+ * Resolves the `metrics` prop.
+ *
+ * @throws if a setting is invalid, or needs the Sentinel exporter although it is disabled
+ */
+export function resolveMetrics(
+  release: Release,
+  encryption: EncryptionSettings,
+  props: MetricsProps = {},
+  resources?: RedisContainerResources,
+): MetricsSettings {
+  const needsSentinel = (ifEnabled(props.alerts) ?? ifEnabled(props.dashboard)) !== undefined;
+  const hasSentinel = props.sentinel ?? needsSentinel;
+  if (needsSentinel && !hasSentinel)
+    refuse({
+      prop: 'metrics.sentinel',
+      reason: 'alerts and the dashboard need Sentinel metrics',
+      got: false,
+      allowed: 'true with alerts or dashboard',
+      fix: 'leave it out',
+    });
+  if (props.sentinelPort !== undefined && !hasSentinel)
+    refuse({
+      prop: 'metrics.sentinelPort',
+      reason: 'there is no Sentinel exporter',
+      got: props.sentinelPort,
+      allowed: 'a port with metrics.sentinel: true, alerts or dashboard',
+      fix: 'set metrics.sentinel: true, or leave the port out',
+    });
+  const exporter: Exporter = {
+    name: 'sentinel-exporter',
+    endpoint: SENTINEL_ENDPOINT,
+    port: props.sentinelPort ?? 9122,
+    portProp: 'metrics.sentinelPort',
+    serverPort: release.sentinelPort,
+    metricRelabelings: [KEEP_SENTINEL_METRICS],
+  };
+  return resolveCommonMetrics(release, encryption, props, hasSentinel ? [exporter] : [], resources);
+}

@@ -1,0 +1,19 @@
+import type { ApiObjectProps } from 'cdk8s';
+import type { PodPart } from '../core';
+import { egressTo, groupDestination, type NetworkSettings, serverNetworkPolicy } from '../network';
+import type { Release } from '../server';
+
+/** Builds the members' NetworkPolicy, unless it is disabled. */
+export function memberNetworkPolicy(
+  release: Release,
+  network: NetworkSettings,
+  metricsPorts: number[],
+  parts: readonly PodPart[],
+): ApiObjectProps | undefined {
+  const members = groupDestination(release.group);
+  return serverNetworkPolicy(network, release.metadata(release.policyName), members, {
+    callers: [members.labels, ...(release.hasProxy ? [release.proxyLabels] : [])],
+    metricsPorts,
+    egress: [egressTo(members), ...parts.flatMap((part) => part.egress ?? [])],
+  });
+}

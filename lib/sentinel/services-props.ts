@@ -1,0 +1,31 @@
+import type { CommonServicesProps, RedisServiceProps } from '../network';
+
+/** Settings for the write Service. */
+export interface MasterServiceProps extends RedisServiceProps {
+  /**
+   * The Service name. Set it to keep the hostname of a standalone server that this release
+   * replaces.
+   *
+   * @default - `<name>-master`
+   * @constraint only with `members: 1`
+   */
+  readonly name?: string;
+}
+
+/** Settings for the release's Services. For other fields and Services, use a JSON patch. */
+export interface ServicesProps extends CommonServicesProps {
+  /**
+   * The `<name>-master` Service, for clients without Sentinel support. It selects the proxy pods.
+   * With `members: 1`, no proxy is needed, and setting this prop creates a Service that selects the
+   * member directly.
+   *
+   * @default - with a proxy, a ClusterIP Service; otherwise none
+   */
+  readonly master?: MasterServiceProps;
+  /**
+   * The proxy's `<name>-replicas` Service, for reads.
+   *
+   * @default - a ClusterIP Service
+   */
+  readonly replicas?: RedisServiceProps;
+}

@@ -1,0 +1,77 @@
+import type { ApiObjectProps } from 'cdk8s';
+import { dnsLabel, refuse } from '../core';
+import {
+  type CommonServicesSettings,
+  clientPort,
+  resolveClientService,
+  resolveCommonServices,
+  type ServiceSettings,
+  service,
+} from '../network';
+import type { Release } from '../server';
+import type { ServicesProps } from './services-props';
+
+/** The release's Services, with the user's settings for each. Withheld Services are absent. */
+export interface ServicesSettings extends CommonServicesSettings {
+  readonly master?: ServiceSettings;
+  readonly replicas?: ServiceSettings;
+  /** The name of `master`, if it selects the only member and not a proxy. */
+  readonly directMaster?: string;
+}
+
+/**
+ * Resolves the `services` prop.
+ *
+ * @throws if a setting is invalid, or the release does not have the Service
+ */
+export function resolveServices(release: Release, props: ServicesProps = {}): ServicesSettings {
+  const directMaster = directMasterName(release, props);
+  for (const name of ['master', 'replicas'] as const) {
+    if (props[name] === undefined || release.hasProxy) continue;
+    if (name === 'master' && directMaster !== undefined) continue;
+    refuse({
+      prop: `services.${name}`,
+      reason: 'the release has no such Service',
+      got: props[name],
+      allowed: `${name} with a proxy`,
+      fix: 'set proxy: {}, or leave it out',
+    });
+  }
+  return {
+    ...resolveCommonServices(release, props, release.ports.length),
+    master: resolveClientService(release, props, 'master', 1, props.master),
+    replicas: resolveClientService(release, props, 'replicas', 1, props.replicas),
+    directMaster,
+  };
+}
+
+/** A single member is always the master, so a Service can select it without a proxy. */
+function directMasterName(release: Release, { master }: ServicesProps): string | undefined {
+  const prop = 'services.master.name';
+  if (master?.name === undefined)
+    return master && release.members === 1 ? release.masterServiceName : undefined;
+  const { name, memberNames, headlessServiceName, metricsServiceName } = release;
+  const taken = [name, ...memberNames, headlessServiceName, metricsServiceName];
+  if (release.members > 1 || taken.includes(master.name))
+    refuse({
+      prop,
+      reason:
+        release.members > 1
+          ? "the name of the proxy's Service is fixed"
+          : 'the release already has a Service with this name',
+      got: master.name,
+      allowed: `with members: 1, any name except ${taken.join(', ')}`,
+      fix: `leave it out, and connect to ${release.masterServiceName}`,
+    });
+  return dnsLabel(prop, master.name, 63, 'the name of a Service');
+}
+
+/** Builds the write Service of a single-member release, which needs no proxy. */
+export function directMasterService(
+  release: Release,
+  { directMaster: name, master }: ServicesSettings,
+): ApiObjectProps | undefined {
+  if (name === undefined || master === undefined) return undefined;
+  const ports = [clientPort('tcp-redis', release.redisPort)];
+  return service(release.metadata(name), { selector: release.selectorLabels, ports }, master);
+}
