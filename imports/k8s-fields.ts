@@ -1,5 +1,5 @@
 // The fields of structs that users pass in: made by tools/kubernetes.js from the schema of Kubernetes 1.36.
-/** By struct, the type of each field: `[]` is a list, `{}` is a map, and `!` marks a required field. */
+/** By struct, the type of each field: `[]` is a list, `{}` is a map, `!` a required field. */
 export const K8S_FIELDS: { readonly [struct: string]: { readonly [field: string]: string } } = {
   Affinity: {"nodeAffinity":"NodeAffinity","podAffinity":"PodAffinity","podAntiAffinity":"PodAntiAffinity"},
   AppArmorProfile: {"localhostProfile":"string","type":"'Localhost' | 'RuntimeDefault' | 'Unconfined'!"},

@@ -13,10 +13,10 @@ export const base = `${process.env.SITE_BASE ?? ''}/`.replace(/\/+$/, '/');
 const PLAYGROUND = 'site/playground/README.md';
 
 /** Where a Markdown file is in the site. */
-export const pageOf = (file) =>
+export const pagePath = (file) =>
   file === PLAYGROUND ? 'playground.md' : file.replace(/(^|\/)README\.md$/, '$1index.md');
 
-export const linkTo = (file) => `/${pageOf(file)}`.replace(/\/index\.md$/, '/');
+const linkTo = (file) => `/${pagePath(file)}`.replace(/\/index\.md$/, '/');
 
 /**
  * Resolves a relative link in a Markdown file: to a `page` of the site, or else to a `source` file
@@ -33,7 +33,9 @@ export function resolve(file, href) {
 }
 
 /** Without a repository to link to, the site carries a plain-text copy. */
-export const copyOf = (source) => `source/${source.replaceAll(/(^|\/)\./g, '$1_')}.txt`;
+export const sourceCopyPath = (source) => `source/${source.replaceAll(/(^|\/)\./g, '$1_')}.txt`;
 
 export const sourceUrl = (source, hash) =>
-  repository ? `${repository}/blob/${GITHUB_SHA}/${source}${hash}` : `${base}${copyOf(source)}`;
+  repository
+    ? `${repository}/blob/${GITHUB_SHA}/${source}${hash}`
+    : `${base}${sourceCopyPath(source)}`;

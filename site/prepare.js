@@ -3,7 +3,7 @@
 
 import { cpSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { copyOf, pageOf, repository, resolve } from './links.js';
+import { pagePath, repository, resolve, sourceCopyPath } from './links.js';
 import { bundle } from './playground/bundle.js';
 import { pages, read, root } from './repository.js';
 
@@ -38,13 +38,13 @@ function copySource(source) {
   const path = join(root, source);
   const text = statSync(path).isDirectory() ? readdirSync(path).join('\n') : read(source);
   // The byte order mark tells browsers the encoding.
-  if (!repository) write(`public/${copyOf(source)}`, `\uFEFF${text}`);
+  if (!repository) write(`public/${sourceCopyPath(source)}`, `\uFEFF${text}`);
 }
 
 rmSync(folder, { recursive: true, force: true });
 for (const file of pages) {
   const text = read(file);
-  write(pageOf(file), file === 'README.md' ? frontPage(text) : text);
+  write(pagePath(file), file === 'README.md' ? frontPage(text) : text);
   for (const [, href] of text.matchAll(/(?:\]\(|^\[[^\]]+\]: )([^)\s]+)/gm)) {
     const { source } = resolve(file, href);
     if (source !== undefined) copySource(source);

@@ -1,4 +1,4 @@
-// The assembly of jsii, which a build writes: the types and the docstrings of the library.
+// The jsii assembly, which a build writes: the types and the docstrings of the library.
 
 const fs = require('node:fs');
 const path = require('node:path');
@@ -15,19 +15,33 @@ const { name: library, types } = JSON.parse(
 const inSourceOrder = (items = []) =>
   [...items].sort((one, other) => one.locationInModule.line - other.locationInModule.line);
 
-/** The props of a struct. Inherited props come first, because the base struct is more general. @param {Item} struct @returns {Item[]} */
-const propsOf = ({ interfaces = [], properties }) => [
-  ...interfaces.flatMap((/** @type {string} */ base) => propsOf(types[base])),
+/**
+ * The props of a struct. Inherited props come first, because the base struct is more general.
+ *
+ * @param {Item} struct
+ * @returns {Item[]}
+ */
+const allProps = ({ interfaces = [], properties }) => [
+  ...interfaces.flatMap((/** @type {string} */ base) => allProps(types[base])),
   ...inSourceOrder(properties),
 ];
 
 /** The factories of a class. @param {Item} type @returns {Item[]} */
-const factoriesOf = ({ methods }) => inSourceOrder(methods).filter((method) => method.static);
+const factoryMethods = ({ methods }) => inSourceOrder(methods).filter((method) => method.static);
 
-/** A type of this library, or one of Kubernetes, which are in a submodule. @param {string} name @returns {Item} */
+/**
+ * A type of this library, or one of Kubernetes, which are in a submodule.
+ *
+ * @param {string} name
+ * @returns {Item}
+ */
 const typeNamed = (name) => types[`${library}.${name}`] ?? types[`${library}.k8s.${name}`];
 
-/** The objects that a prop takes in place of a string, and the name of each such union. @type {Item} */
+/**
+ * The objects that a prop takes in place of a string, and the name of each such union.
+ *
+ * @type {Item}
+ */
 const TEXTS = {
   'cdk8s.Size': 'Size',
   'cdk8s.Duration': 'Duration',
@@ -61,13 +75,17 @@ function compactType({ primitive, union, collection, fqn }) {
   return name;
 }
 
+/** The name of a Kubernetes field in YAML. @param {Item} field @returns {string} */
+const yamlName = ({ docs }) => docs.custom.schema.replace(/.*#/, '');
+
 module.exports = {
   compactType,
-  factoriesOf,
+  factoryMethods,
   inSourceOrder,
   isText,
   library,
-  propsOf,
+  allProps,
   typeNamed,
   types,
+  yamlName,
 };

@@ -1,10 +1,7 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
-const path = require('node:path');
 const { STEPS, TABLE } = require('../build/cli/operations/diff');
 const { anchor, linked } = require('./links');
-
-const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'changes.md');
 
 const INTRODUCTION = `# Changes to an installed release
 
@@ -82,7 +79,7 @@ function section(row) {
   ].filter((paragraph) => paragraph !== '');
 }
 
-function page() {
+function generate() {
   const overview = TABLE.map(
     ({ title, verdict }) => `| [${title}](#${anchor(title)}) | ${VERDICTS[verdict]} |`,
   );
@@ -91,4 +88,4 @@ function page() {
   return `${[wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')), table, ...sections.map(withLinks).map(wrapped)].join('\n\n')}\n`;
 }
 
-module.exports = { file, page };
+module.exports = generate;

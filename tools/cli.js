@@ -1,22 +1,20 @@
-// docs/reference/cli.md: the help of every command, as the built command line prints it. Options that
-// several commands share are listed once.
+// docs/reference/cli.md: the help of every command, as the built command line prints it. Options
+// that several commands share are listed once.
 
 const { execFileSync } = require('node:child_process');
-const path = require('node:path');
 
-const root = path.dirname(__dirname);
-const program = path.join(root, 'build', 'cli', 'main.js');
+const program = require.resolve('../build/cli/main');
 
 const INTRODUCTION = `# Command line
 
 <!-- Generated from the help of the commands by \`npm run generate\`. -->
 
-Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global install. A *release*
-is one Redis installation, and a *member* is one of its pods. A *release file* holds a release's
-[settings](props.md) as YAML.
+Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global install.
+A *release* is one Redis installation, and a *member* is one of its pods. A *release file* holds a
+release's [settings](props.md) as YAML.
 
-Commands that talk to a cluster use your \`kubectl\` and your permissions. Before changing a release,
-a command asks for confirmation.`;
+Commands that talk to a cluster use your \`kubectl\` and your permissions. Before changing a
+release, a command asks for confirmation.`;
 
 /** Arguments and options that several commands have, by their line in the help. */
 const SHARED = [
@@ -60,7 +58,7 @@ const withoutShared = (help) =>
     .replace(/^ {2}-h, --help .*\n/m, '')
     .replaceAll(/^(Arguments|Options):\n\n/gm, '');
 
-function page() {
+function generate() {
   const [main, ...rest] = commands([]);
   const leaves = rest.filter(({ isGroup }) => !isGroup);
   const rows = SHARED.map(({ line, row }) => {
@@ -71,14 +69,12 @@ function page() {
     INTRODUCTION,
     block(main.help),
     '## Common options',
-    '`-n`, `--context`, `--kubeconfig` and `--help` work with every command. Several commands also take\nthe following options, which their sections do not repeat:',
+    '`-n`, `--context`, `--kubeconfig` and `--help` work with every command. Several commands ' +
+      'also take\nthe following options, which their sections do not repeat:',
     ['| Option | Meaning | Commands |', '|---|---|---|', ...rows].join('\n'),
     ...leaves.flatMap(({ words, help }) => [`## ${words.join(' ')}`, block(withoutShared(help))]),
   ];
   return `${parts.join('\n\n')}\n`;
 }
 
-module.exports = {
-  file: path.join(root, 'docs', 'reference', 'cli.md'),
-  page,
-};
+module.exports = generate;

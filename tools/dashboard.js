@@ -1,7 +1,7 @@
-// Makes lib/sentinel/monitoring/dashboard.json, the dashboard of a release for Grafana, with the builders of grafana-foundation-sdk: types check the names of
-// all fields. `npm run generate` writes the file, and `node tools/docs.js --check` says whether it is outdated.
+// Makes lib/sentinel/monitoring/dashboard.json, the dashboard of a release for Grafana, with the
+// builders of grafana-foundation-sdk: types check the names of all fields. `npm run generate`
+// writes the file, and `node tools/docs.js --check` says whether it is outdated.
 
-const path = require('node:path');
 const common = require('@grafana/grafana-foundation-sdk/common');
 const dashboard = require('@grafana/grafana-foundation-sdk/dashboard');
 const prometheus = require('@grafana/grafana-foundation-sdk/prometheus');
@@ -10,8 +10,6 @@ const statetimeline = require('@grafana/grafana-foundation-sdk/statetimeline');
 const timeseries = require('@grafana/grafana-foundation-sdk/timeseries');
 const { REDIS_ENDPOINT } = require('../build/lib/metrics');
 const { SENTINEL_ENDPOINT } = require('../build/lib/sentinel/monitoring/metrics');
-
-const file = path.join(path.dirname(__dirname), 'lib', 'sentinel', 'monitoring', 'dashboard.json');
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of Grafana
 const SOURCE = { type: 'prometheus', uid: '${datasource}' };
@@ -57,7 +55,11 @@ function lines(title, description, unit, queries) {
   return panel;
 }
 
-/** The same, as steps: for numbers that change at once. @param {Parameters<typeof lines>} parameters */
+/**
+ * The same, as steps: for numbers that change at once.
+ *
+ * @param {Parameters<typeof lines>} parameters
+ */
 const steps = (...parameters) =>
   lines(...parameters)
     .lineInterpolation(common.LineInterpolation.StepAfter)
@@ -357,8 +359,8 @@ function build() {
 }
 
 /** The text of the file. */
-function page() {
+function generate() {
   return `${JSON.stringify(build(), undefined, 1)}\n`;
 }
 
-module.exports = { file, page };
+module.exports = generate;

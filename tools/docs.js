@@ -1,23 +1,17 @@
-// Writes what is generated from the sources: props.md and engines.md in docs/reference/, the Grafana
-// dashboard, and what release files need to know of the props. `npm run generate` runs this.
+// Writes what is generated from the sources: props.md and engines.md in docs/reference/, the
+// Grafana dashboard, and what release files need to know of the props. `npm run generate` runs
+// this.
 //
-// The assembly contains the types and the docstrings of the library. Each prop of RedisProps is one row of a table. A
-// struct that a prop or a factory takes gets a separate table, a class with factories (RedisStorage, Engine) a list of its
-// factories, and an enum a list of its members. Inherited props are listed once, in the section of the base struct.
-// Tags: @default, @constraint, @see.
+// The assembly contains the types and the docstrings of the library. Each prop of RedisProps is one
+// row of a table. A struct that a prop or a factory takes gets a separate table, a class with
+// factories (RedisStorage, Engine) a list of its factories, and an enum a list of its members.
+// Inherited props are listed once, in the section of the base struct. Tags: @default, @constraint,
+// @see.
 
 const fs = require('node:fs');
 const path = require('node:path');
-const changes = require('./changes');
-const cli = require('./cli');
-const dashboard = require('./dashboard');
-const { inSourceOrder, library, propsOf, types } = require('./assembly');
-const engines = require('./engines');
+const { inSourceOrder, library, allProps, types } = require('./assembly');
 const { linked } = require('./links');
-const propsTypes = require('./props-types');
-const releaseSchema = require('./release-schema');
-
-const root = path.dirname(__dirname);
 
 /** @typedef {import('./assembly').Item} Item */
 
@@ -26,7 +20,10 @@ const MAIN = `${library}.RedisProps`;
 /** The types that get a section, in the order of their first use. */
 const sections = new Set([MAIN]);
 
-/** Enums that need no explanation, mostly those of Kubernetes. The row of the prop lists their members. */
+/**
+ * Enums that need no explanation, mostly those of Kubernetes. The row of the prop lists their
+ * members.
+ */
 const SELF_EXPLANATORY = new Set(
   [
     'AccessMode',
@@ -40,7 +37,10 @@ const SELF_EXPLANATORY = new Set(
   ].map((name) => `${library}.${name}`),
 );
 
-/** A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of props. */
+/**
+ * A Markdown table at the end of a docstring. It does not fit in a cell, so it follows the table of
+ * props.
+ */
 const TABLE = /^\|.*/ms;
 
 /**
@@ -82,7 +82,7 @@ const names = (items) => items.map(({ name }) => `\`${name}\``).join(', ');
 const linkTo = (text, fqn) => `[\`${text}\`](#${types[fqn].name.toLowerCase()})`;
 
 /** The default of a prop: a value, or a dash and a sentence. @param {Item} prop */
-function defaultOf({ optional, docs }) {
+function defaultText({ optional, docs }) {
   if (docs.default === undefined) return optional ? '' : 'required';
   return docs.default.startsWith('- ') ? cell(docs.default.slice(2)) : `\`${cell(docs.default)}\``;
 }
@@ -97,7 +97,9 @@ function propRow(prop, index, props) {
   const { fqn } = prop.type.collection?.elementtype ?? prop.type;
   const type = sections.has(fqn) ? linkTo(text, fqn) : `\`${text}\``;
   const values = SELF_EXPLANATORY.has(fqn) ? ` Values: ${names(types[fqn].members)}.` : '';
-  return `| \`${prop.name}\` | ${type} | ${defaultOf(prop)} | ${cell(custom?.constraint ?? '')} | ${description(prop)}${values}${link} |`;
+  const constraint = cell(custom?.constraint ?? '');
+  const about = description(prop) + values + link;
+  return `| \`${prop.name}\` | ${type} | ${defaultText(prop)} | ${constraint} | ${about} |`;
 }
 
 /** @param {Item} method */
@@ -124,7 +126,7 @@ function inherited({ interfaces = [] }) {
 /** @param {Item} struct */
 function structParts(struct) {
   const isMain = struct.fqn === MAIN;
-  const props = isMain ? propsOf(struct) : inSourceOrder(struct.properties);
+  const props = isMain ? allProps(struct) : inSourceOrder(struct.properties);
   const rows = [
     '| Prop | Type | Default | Constraint | Description |',
     '|---|---|---|---|---|',
@@ -163,31 +165,26 @@ function reference() {
   const parts = [
     '# Settings',
     '<!-- Generated from the docstrings in lib/ by `npm run generate`. -->',
-    'These are the props of the `Redis` construct, and the keys of a release file. The tables use TypeScript notation. For YAML, see [Release files](../how-to/write-a-release-file.md).',
-    'A *release* is one Redis installation, and a *member* is one of its pods. `<name>` stands for the release name.',
+    'These are the props of the `Redis` construct, and the keys of a release file. The tables ' +
+      'use TypeScript notation. For YAML, see ' +
+      '[Release files](../how-to/write-a-release-file.md).',
+    'A *release* is one Redis installation, and a *member* is one of its pods. `<name>` ' +
+      'stands for the release name.',
   ];
   // A section may add more types to the set during the iteration.
   for (const fqn of sections) parts.push(section(fqn));
   return `${parts.join('\n\n')}\n`;
 }
 
-/**
- * Writes a page that has changed.
- *
- * @param {string} file
- * @param {string} fresh
- */
-function settle(file, fresh) {
-  const name = path.relative(root, file);
-  if (fs.existsSync(file) && fs.readFileSync(file, 'utf8') === fresh) return;
-  fs.writeFileSync(file, fresh);
-  console.log(`${name} was written`);
-}
+const GENERATORS = {
+  'docs/reference/props.md': reference,
+  'docs/reference/engines.md': require('./engines'),
+  'docs/reference/cli.md': require('./cli'),
+  'docs/reference/changes.md': require('./changes'),
+  'lib/metrics/dashboard.json': require('./dashboard'),
+  'imports/props.ts': require('./props-types'),
+  'release.schema.json': require('./release-schema'),
+};
 
-settle(path.join(root, 'docs', 'reference', 'props.md'), reference());
-settle(dashboard.file, dashboard.page());
-settle(propsTypes.file, propsTypes.text());
-settle(releaseSchema.file, releaseSchema.text());
-settle(engines.file, engines.page());
-settle(cli.file, cli.page());
-settle(changes.file, changes.page());
+for (const [file, generate] of Object.entries(GENERATORS))
+  fs.writeFileSync(path.join(__dirname, '..', file), generate());

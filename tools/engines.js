@@ -1,14 +1,10 @@
-// Generates docs/reference/engines.md, the facts about each line of server versions, from the table that the library
-// uses.
+// Generates docs/reference/engines.md, a row for each release line, from the library's own table.
 
-const path = require('node:path');
 const { VULNERABILITIES, LINES } = require('../build/lib/server/engine/versions');
 const { Engine } = require('../build/lib');
 
-const file = path.join(path.dirname(__dirname), 'docs', 'reference', 'engines.md');
-
-/** @param {string} family */
-const titleOf = (family) => (family === 'redis' ? 'Redis' : 'Valkey');
+/** @type {{ [family: string]: string }} */
+const TITLES = { redis: 'Redis', valkey: 'Valkey' };
 
 const INTRODUCTION = `# Engine versions
 
@@ -33,7 +29,7 @@ reached its end of support. If TLS is enabled, the library
 execution vulnerabilities, unless you set \`acceptRemoteCodeExecution\`:
 
 ${Object.entries(VULNERABILITIES)
-  .map(([family, { name, problem }]) => `- ${titleOf(family)}, ${name}: ${problem}.`)
+  .map(([family, { name, problem }]) => `- ${TITLES[family]}, ${name}: ${problem}.`)
   .join('\n')}
 
 ## Support
@@ -43,7 +39,8 @@ the vendor announces a later date. For licenses, see
 [Redis or Valkey?](../explanation/choose-an-engine.md)`;
 
 /** @param {string} family @param {string} line */
-const engineOf = (family, line) => (family === 'redis' ? Engine.redis(line) : Engine.valkey(line));
+const createEngine = (family, line) =>
+  family === 'redis' ? Engine.redis(line) : Engine.valkey(line);
 
 /** The newest lines whose data an engine reads, of each family. @param {Engine} engine */
 function readBy(engine) {
@@ -52,8 +49,8 @@ function readBy(engine) {
       const lines = LINES.filter((line) => line.family === family).map(
         ({ major, minor }) => `${major}.${minor}`,
       );
-      const newest = lines.reverse().find((line) => engine.canRead(engineOf(family, line)));
-      return newest === undefined ? [] : [`${titleOf(family)} up to ${newest}`];
+      const newest = lines.reverse().find((line) => engine.canRead(createEngine(family, line)));
+      return newest === undefined ? [] : [`${TITLES[family]} up to ${newest}`];
     })
     .join(', ');
 }
@@ -63,15 +60,18 @@ function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }) 
   const line = `${major}.${minor}`;
   const fixed = fixedIn === undefined ? 'Not fixed' : `${line}.${fixedIn}`;
   const until = support === 'ended' ? 'Ended' : (support ?? 'No date published');
-  return `| ${titleOf(family)} ${line} | ${readBy(engineOf(family, line))} | ${fixed} | ${securePatch === undefined ? 'No longer patched' : `${line}.${securePatch}`} | ${until} |`;
+  const patch = securePatch === undefined ? 'No longer patched' : `${line}.${securePatch}`;
+  const reads = readBy(createEngine(family, line));
+  return `| ${TITLES[family]} ${line} | ${reads} | ${fixed} | ${patch} | ${until} |`;
 }
 
-function page() {
+function generate() {
   const head = [
-    '| Version | Reads data from | TLS vulnerability (see below) fixed in | Latest security patch | End of support |',
+    '| Version | Reads data from | TLS vulnerability (see below) fixed in | Latest security ' +
+      'patch | End of support |',
     '|---|---|---|---|---|',
   ];
   return `${[INTRODUCTION, [...head, ...LINES.map(row)].join('\n'), NOTES].join('\n\n')}\n`;
 }
 
-module.exports = { file, page };
+module.exports = generate;

@@ -1,12 +1,15 @@
 #!/usr/bin/env bash
-# image-engines.sh FOLDER IMAGE...: copies servers from official images and prints a value for TEST_ENGINES.
+# image-engines.sh FOLDER IMAGE...: copies servers from official images and prints a value for
+# TEST_ENGINES.
 #
-#   TEST_ENGINES=$(tools/image-engines.sh /tmp/engines redis:8.6 valkey/valkey:8.1) npm run test:servers
+#   export TEST_ENGINES=$(tools/image-engines.sh /tmp/engines redis:8.6 valkey/valkey:8.1)
 #
-# The image of HAProxy is copied too, for the tests of the proxy: TEST_HAPROXY=/tmp/engines/haproxy-3.2/bin/haproxy
+# The image of HAProxy is copied too, for the tests of the proxy:
+# TEST_HAPROXY=/tmp/engines/haproxy-3.2/bin/haproxy
 #
-# It needs docker. A server runs with the libraries and the dynamic loader of its image, so the C library of this machine does not matter. The
-# images are those on Debian: the scripts run in the shells of this machine.
+# It needs docker. A server runs with the libraries and the dynamic loader of its image, so the C
+# library of this machine does not matter. The images are those on Debian: the scripts run in the
+# shells of this machine.
 set -euo pipefail
 [ $# -ge 2 ] || { echo 'usage: image-engines.sh FOLDER IMAGE...' >&2 && exit 2; }
 mkdir -p "$1"
@@ -37,7 +40,8 @@ for image; do
   rm -rf "$at" && mkdir -p "$at/bin" "$at/programs" "$at/libraries"
   programs=("$family-server" "$family-cli")
   [ "$family" != haproxy ] || programs=(haproxy)
-  docker run --rm --user 0 --entrypoint sh --volume "$at:/out" "$image" -c "$copy" sh "${programs[@]}" >&2
+  docker run --rm --user 0 --entrypoint sh --volume "$at:/out" "$image" \
+    -c "$copy" sh "${programs[@]}" >&2
   for program in "${programs[@]}"; do wrapper "$at" "$program"; done
   "$at/bin/${programs[0]}" -v >&2
   [ "$family" = haproxy ] || engines="$engines,$name=$at/bin"

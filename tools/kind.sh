@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# kind.sh: a cluster for the cluster tier on this machine, of one control plane and three workers, made by kind.
+# kind.sh: a cluster for the cluster tier on this machine, of one control plane and three workers,
+# made by kind.
 #
-#   tools/kind.sh up                                 makes it, and pulls the images onto its nodes
-#   tools/kind.sh run npm run test:cluster           runs a command in the cluster's network, with KUBECONFIG
-#   tools/kind.sh cut NODE | tools/kind.sh join NODE unplugs the network of a node, and plugs it in again
+#   tools/kind.sh up           creates it, and pulls the images onto its nodes
+#   tools/kind.sh run COMMAND  runs a command in the cluster's network, with KUBECONFIG
+#   tools/kind.sh cut NODE     disconnects a node from the network
+#   tools/kind.sh join NODE    reconnects it
 #   tools/kind.sh down
 #
 # It needs Linux, docker, kind, kubectl, and root or sudo.
@@ -45,24 +47,29 @@ pull() {
   done
 }
 
-# The load client connects to addresses of Services, which only nodes reach. So it runs in the network of the control plane, and with the files of
-# this machine. Pods see the address of that node.
+# The load client connects to addresses of Services, which only nodes reach. So it runs in the
+# network of the control plane, and with the files of this machine. Pods see the address of that
+# node.
 run() {
   local config node status=0
   config=$(mktemp)
   node=$(docker inspect --format '{{.State.Pid}}' "$name-control-plane")
-  kind get kubeconfig --name "$name" --internal | sed 's|^\( *server:\) .*|\1 https://127.0.0.1:6443|' >"$config"
-  as_root nsenter --target "$node" --net env "KUBECONFIG=$config" "CLUSTER_CUT_NODE='$self' cut" "CLUSTER_JOIN_NODE='$self' join" \
+  kind get kubeconfig --name "$name" --internal |
+    sed 's|^\( *server:\) .*|\1 https://127.0.0.1:6443|' >"$config"
+  as_root nsenter --target "$node" --net env "KUBECONFIG=$config" \
+    "CLUSTER_CUT_NODE='$self' cut" "CLUSTER_JOIN_NODE='$self' join" \
     "KIND_MACHINE=/proc/$$/ns/net" "$@" || status=$?
   rm -f "$config"
   return "$status"
 }
 
-# The other end of a node's only link is on this machine. While that is down the node keeps its addresses and routes, as when a cable is pulled.
+# The other end of a node's only link is on this machine. While that is down the node keeps its
+# addresses and routes, as when a cable is pulled.
 link() {
   local index other
   index=$(docker exec "$1" cat /sys/class/net/eth0/iflink)
-  other=$(on_this_machine ip -o link | awk -F': ' -v index_="$index" '$1 == index_ { sub(/@.*/, "", $2); print $2 }')
+  other=$(on_this_machine ip -o link |
+    awk -F': ' -v index_="$index" '$1 == index_ { sub(/@.*/, "", $2); print $2 }')
   on_this_machine ip link set "$other" "$2"
 }
 

@@ -1,7 +1,7 @@
-// Generates imports/k8s.ts from the schema of a running Kubernetes: the kinds that this library renders, with all
-// structs in them. It uses the generator of `cdk8s import`, which itself would download the schema of a Kubernetes
-// version and import all kinds. And imports/k8s-fields.ts: the same structs as a table, by which the library checks
-// values of users at run time.
+// Generates imports/k8s.ts from the schema of a running Kubernetes: the kinds that this library
+// renders, with all structs in them. It uses the generator of `cdk8s import`, which itself would
+// download the schema of a Kubernetes version and import all kinds. And imports/k8s-fields.ts: the
+// same structs as a table, by which the library checks values of users at run time.
 //
 //   KUBECONFIG=... npm run import:kubernetes
 //
@@ -10,7 +10,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 const { TypeGenerator } = require('json2jsii');
-const { json } = require('./kubectl.js');
+const { getRaw } = require('./kubectl.js');
 
 const root = path.dirname(__dirname);
 // The modules of `cdk8s import k8s`, which the package does not export.
@@ -19,8 +19,8 @@ const { generateConstruct, getPropsTypeName, getTypeName } = require(path.join(c
 const { parseApiTypeName } = require(path.join(cli, 'k8s-util.js'));
 
 /**
- * The kinds that the library renders, claims, which are part of a StatefulSet, and the Deployment of an application
- * next to a release.
+ * The kinds that the library renders, claims, which are part of a StatefulSet, and the Deployment
+ * of an application next to a release.
  */
 const KINDS = [
   'ConfigMap',
@@ -33,7 +33,9 @@ const KINDS = [
   'StatefulSet',
 ];
 
-/** Values that are strings or numbers, although the specification of Kubernetes declares strings. */
+/**
+ * Values that are strings or numbers, although the specification of Kubernetes declares strings.
+ */
 const EITHER = {
   'io.k8s.apimachinery.pkg.api.resource.Quantity': 'number',
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'integer',
@@ -41,7 +43,7 @@ const EITHER = {
 
 /** @typedef {{ [key: string]: any }} Schema */
 
-const source = json('kubectl', 'get', '--raw', '/openapi/v2');
+const source = getRaw('/openapi/v2');
 /** @type {{ [name: string]: Schema }} */
 const definitions = source.definitions;
 for (const [name, other] of Object.entries(EITHER))
@@ -119,7 +121,8 @@ const structs = new Map(
     [...body.matchAll(/@schema (\S+)\n {3}\*\/\n {2}readonly (\w+)(\??): (.*);$/gm)].map(
       ([, origin, field, optional, type]) => [
         field,
-        `${narrower.get(origin) ?? type.replace(/^\{ \[key: string\]: (.*) \}$/, '$1{}')}${optional ? '' : '!'}`,
+        (narrower.get(origin) ?? type.replace(/^\{ \[key: string\]: (.*) \}$/, '$1{}')) +
+          (optional ? '' : '!'),
       ],
     ),
   ]),
@@ -141,7 +144,7 @@ const lines = Object.keys(table)
 write(
   'k8s-fields.ts',
   `// The fields of structs that users pass in: ${made}.
-/** By struct, the type of each field: \`[]\` is a list, \`{}\` is a map, and \`!\` marks a required field. */
+/** By struct, the type of each field: \`[]\` is a list, \`{}\` is a map, \`!\` a required field. */
 export const K8S_FIELDS: { readonly [struct: string]: { readonly [field: string]: string } } = {
 ${lines.join('\n')}
 };

@@ -10,8 +10,13 @@ const anchor = (title) =>
     .replaceAll(/[^\w -]/g, '')
     .replaceAll(' ', '-');
 
-/** The heading that has this anchor, or the title of the page. @param {string} page @param {string} [id] */
-function headingOf(page, id) {
+/**
+ * The heading that has this anchor, or the title of the page.
+ *
+ * @param {string} page
+ * @param {string} [id]
+ */
+function findHeading(page, id) {
   const text = fs.readFileSync(path.join(__dirname, '..', 'docs', page), 'utf8');
   const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading]) => heading);
   return headings.find((heading) => anchor(heading) === id) ?? headings[0];
@@ -21,7 +26,7 @@ function headingOf(page, id) {
 const linked = (text) =>
   text.replaceAll(
     /docs\/(([\w/-]+\.md)(?:#([\w-]+))?)/g,
-    (_, target, page, id) => `[${headingOf(page, id)}](../${target})`,
+    (_, target, page, id) => `[${findHeading(page, id)}](../${target})`,
   );
 
 module.exports = { anchor, linked };

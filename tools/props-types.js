@@ -1,30 +1,37 @@
-// Generates imports/props.ts: the types of the props, by which the library checks JavaScript and YAML, and the command line makes props from YAML.
-// The interfaces in lib/ are the only place where a prop is declared. `npm run generate` runs this.
+// Generates imports/props.ts: the types of the props, by which the library checks JavaScript and
+// YAML, and the command line makes props from YAML. The interfaces in lib/ are the only place where
+// a prop is declared. `npm run generate` runs this.
 
-const path = require('node:path');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
-const { compactType, factoriesOf, isText, propsOf, typeNamed } = require('./assembly');
+const {
+  compactType,
+  factoryMethods,
+  isText,
+  allProps,
+  typeNamed,
+  yamlName,
+} = require('./assembly');
 
 /** @typedef {import('./assembly').Item} Item */
-
-const file = path.join(path.dirname(__dirname), 'imports', 'props.ts');
 
 /** The structs that users pass to the library. The others are in them. */
 const STRUCTS = ['RedisProps', 'RedisAttributes', 'EnvProps', 'ConnectProps', 'WaitForMasterProps'];
 
 /** @param {Item[]} [items] props or parameters */
-const typesOf = (items = []) =>
+const typesByName = (items = []) =>
   Object.fromEntries(
     items.map((item) => [item.name, `${compactType(item.type)}${item.optional ? '' : '!'}`]),
   );
 
 /** @param {Item} type */
 const factoryTypes = (type) =>
-  Object.fromEntries(factoriesOf(type).map(({ name, parameters }) => [name, typesOf(parameters)]));
+  Object.fromEntries(
+    factoryMethods(type).map(({ name, parameters }) => [name, typesByName(parameters)]),
+  );
 
 /** The first call of a factory in the examples of a class. @param {Item} type */
-function callOf(type) {
-  const [{ name, docs }] = factoriesOf(type);
+function exampleCall(type) {
+  const [{ name, docs }] = factoryMethods(type);
   const text = docs.example
     .slice(docs.example.indexOf(`${type.name}.${name}(`))
     .replace(/\s+/g, ' ');
@@ -36,9 +43,6 @@ function callOf(type) {
   throw new Error(`${type.name}.${name} has no example`);
 }
 
-/** The name of a field in the YAML of Kubernetes. @param {Item} field @returns {string} */
-const writtenName = ({ docs }) => docs.custom.schema.replace(/.*#/, '');
-
 /** @param {{ [name: string]: unknown }} table */
 const lines = (table) =>
   Object.entries(table)
@@ -48,7 +52,7 @@ const lines = (table) =>
     )
     .join('\n');
 
-function text() {
+function generate() {
   /** @type {{ [name: string]: any }[]} */
   const [structs, classes, enums, examples] = [{}, {}, {}, {}];
   /** @type {{ [name: string]: any }} */
@@ -59,14 +63,14 @@ function text() {
     const type = typeNamed(name);
     if (type.kind === 'enum') enums[name] = compiled[name];
     if (type.kind === 'interface') {
-      structs[name] = typesOf(propsOf(type));
-      const needed = propsOf(type).filter(({ optional }) => !optional);
+      structs[name] = typesByName(allProps(type));
+      const needed = allProps(type).filter(({ optional }) => !optional);
       for (const { name: field, docs } of needed)
         if (docs?.example) examples[`${name}.${field}`] = docs.example;
     }
     if (type.kind === 'class') {
       classes[name] = factoryTypes(type);
-      examples[name] = callOf(type);
+      examples[name] = exampleCall(type);
     }
     const used =
       JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
@@ -75,30 +79,31 @@ function text() {
   }
   const fields = Object.keys(K8S_FIELDS).flatMap((name) => typeNamed(name).properties);
   const spellings = fields
-    .filter((field) => writtenName(field) !== field.name)
-    .map((field) => [writtenName(field), field.name]);
+    .filter((field) => yamlName(field) !== field.name)
+    .map((field) => [yamlName(field), field.name]);
   return `// The types of the props: made by tools/props-types.js from the interfaces in lib/.
+type Table<T> = { readonly [name: string]: T };
 /** By struct, the type of each field: \`[]\` is a list, \`{}\` is a map, \`!\` a required field. */
-export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: string } } = {
+export const STRUCTS: Table<Table<string>> = {
 ${lines(structs)}
 };
 /** By class, its factories, with the type of each parameter. */
-export const CLASSES: { readonly [name: string]: { readonly [factory: string]: { readonly [parameter: string]: string } } } = {
+export const CLASSES: Table<Table<Table<string>>> = {
 ${lines(classes)}
 };
 /** By enum, its members with their values. */
-export const ENUMS: { readonly [name: string]: { readonly [member: string]: string } } = {
+export const ENUMS: Table<Table<string>> = {
 ${lines(enums)}
 };
 /** Valid values, as a user writes them, by class or by the required field of a struct. */
-export const EXAMPLES: { readonly [name: string]: string } = {
+export const EXAMPLES: Table<string> = {
 ${lines(examples)}
 };
 /** The fields of Kubernetes that cdk8s spells otherwise, by their names in YAML. */
-export const K8S_SPELLINGS: { readonly [written: string]: string } = {
+export const K8S_SPELLINGS: Table<string> = {
 ${lines(Object.fromEntries(spellings))}
 };
 `;
 }
 
-module.exports = { file, text };
+module.exports = generate;

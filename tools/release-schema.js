@@ -1,20 +1,25 @@
-// Generates release.schema.json, by which editors complete and check release files: the types and the docstrings of the
-// props, from the assembly of jsii, and the fields of Kubernetes.
+// Generates release.schema.json, by which editors complete and check release files: the types and
+// the docstrings of the props, from the assembly of jsii, and the fields of Kubernetes.
 
-const path = require('node:path');
 const { parse } = require('yaml');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
 /** @type {{ [name: string]: any }} */
 const compiled = require('../build/lib');
 const { inYaml, spellings } = require('../build/cli/release/file/notation');
-const { compactType, factoriesOf, isText, library, propsOf, typeNamed } = require('./assembly');
-const { limitsOf, TYPES } = require('./schema-limits');
-const { rulesOf } = require('./schema-rules');
+const {
+  compactType,
+  factoryMethods,
+  isText,
+  library,
+  allProps,
+  typeNamed,
+  yamlName,
+} = require('./assembly');
+const { fieldLimits, TYPES } = require('./schema-limits');
+const { structRules } = require('./schema-rules');
 
 /** @typedef {import('./assembly').Item} Item */
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
-
-const file = path.join(path.dirname(__dirname), 'release.schema.json');
 
 /** The schemas of the types with a name. @type {{ [name: string]: Schema }} */
 const definitions = {};
@@ -43,7 +48,7 @@ function typeSchema(type) {
   if (type.kind === 'interface') return structSchema(type);
   if (type.kind === 'enum')
     return {
-      description: choicesOf(type),
+      description: enumDescription(type),
       enum: [
         ...new Set([
           ...spellings(type.name).values(),
@@ -57,20 +62,20 @@ function typeSchema(type) {
 
 /** @param {Item} struct @returns {Schema} */
 function structSchema(struct) {
-  const props = propsOf(struct);
+  const props = allProps(struct);
   const schema = objectSchema(
     sentences(struct),
     props.map((prop) => [
       prop.name,
       {
         ...valueSchema(compactType(prop.type)),
-        ...limitsOf(struct.name, prop.name),
+        ...fieldLimits(struct.name, prop.name),
         ...aboutProp(prop),
       },
     ]),
     props.filter(({ optional }) => !optional).map(({ name }) => name),
   );
-  const rules = rulesOf(struct.name, Object.keys(schema.properties));
+  const rules = structRules(struct.name, Object.keys(schema.properties));
   return rules.length > 0 ? { ...schema, allOf: rules } : schema;
 }
 
@@ -78,18 +83,22 @@ function structSchema(struct) {
 function k8sSchema(struct) {
   const types = K8S_FIELDS[struct.name];
   const fields = struct.properties.filter((/** @type {Item} */ { name }) => name in types);
-  const nameOf = (/** @type {Item} */ { docs }) => docs.custom.schema.replace(/.*#/, '');
   return objectSchema(
     struct.docs.summary,
     fields.map((/** @type {Item} */ field) => [
-      nameOf(field),
+      yamlName(field),
       { ...valueSchema(types[field.name].replace('!', '')), description: field.docs.summary },
     ]),
-    fields.filter((/** @type {Item} */ { name }) => types[name].endsWith('!')).map(nameOf),
+    fields.filter((/** @type {Item} */ { name }) => types[name].endsWith('!')).map(yamlName),
   );
 }
 
-/** @param {string} description @param {[string, Schema][]} properties @param {string[]} required @returns {Schema} */
+/**
+ * @param {string} description
+ * @param {[string, Schema][]} properties
+ * @param {string[]} required
+ * @returns {Schema}
+ */
 function objectSchema(description, properties, required) {
   return {
     description,
@@ -101,15 +110,15 @@ function objectSchema(description, properties, required) {
 }
 
 /**
- * An instance of a class: a map from the name of one factory to its arguments. With `maxProperties` instead of `oneOf`,
- * the YAML language server would suggest no factory.
+ * An instance of a class: a map from the name of one factory to its arguments. With `maxProperties`
+ * instead of `oneOf`, the YAML language server would suggest no factory.
  *
  * @param {Item} type
  * @returns {Schema}
  */
 function instanceSchema(type) {
   /** @type {[string, Schema][]} */
-  const factories = factoriesOf(type).map((factory) => [
+  const factories = factoryMethods(type).map((factory) => [
     factory.name,
     { description: sentences(factory), ...argumentsSchema(factory, type.name !== 'Peer') },
   ]);
@@ -119,11 +128,17 @@ function instanceSchema(type) {
   };
 }
 
-/** Every form of arguments that a release file may have: see cli/release/file/values.ts. @param {Item} factory @param {boolean} mayBeBlank @returns {Schema} */
+/**
+ * Every form of arguments that a release file may have: see cli/release/file/values.ts.
+ *
+ * @param {Item} factory
+ * @param {boolean} mayBeBlank
+ * @returns {Schema}
+ */
 function argumentsSchema({ name: factory, parameters = [] }, mayBeBlank) {
-  const schemaOf = (/** @type {Item} */ { name, type }) => ({
+  const parameterSchema = (/** @type {Item} */ { name, type }) => ({
     ...valueSchema(compactType(type)),
-    ...limitsOf(factory, name),
+    ...fieldLimits(factory, name),
   });
   const [first, ...others] = parameters;
   if (first === undefined) return { type: ['object', 'null'], maxProperties: 0 };
@@ -134,13 +149,13 @@ function argumentsSchema({ name: factory, parameters = [] }, mayBeBlank) {
   const byName = parameters.flatMap((/** @type {Item} */ each) =>
     each.name === 'props'
       ? Object.entries(structSchema(typeNamed(compactType(each.type))).properties)
-      : [[each.name, { ...schemaOf(each), description: sentences(each) }]],
+      : [[each.name, { ...parameterSchema(each), description: sentences(each) }]],
   );
   const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
   // An empty map is read as the names of parameters, and so lacks a required one.
   const size = type.endsWith('{}') && required.length > 0 ? { minProperties: 1 } : {};
   /** @type {Schema[]} */
-  const forms = [{ ...schemaOf(first), ...size }];
+  const forms = [{ ...parameterSchema(first), ...size }];
   if (!isStruct) forms.push(objectSchema('', byName, required));
   if (required.length === 0 && mayBeBlank) forms.push({ type: 'null' });
   return forms.length === 1 ? forms[0] : { anyOf: forms };
@@ -151,7 +166,7 @@ const sentences = ({ docs: { summary = '', remarks = '' } = {} }) =>
   inYaml(`${summary} ${remarks}`.replace(/\s+/g, ' ').trim());
 
 /** @param {Item} type an enum */
-const choicesOf = (type) =>
+const enumDescription = (type) =>
   [
     sentences(type),
     ...type.members.map(
@@ -160,7 +175,12 @@ const choicesOf = (type) =>
     ),
   ].join('\n');
 
-/** What an editor shows of a prop, and the value that it fills in. @param {Item} prop @returns {Schema} */
+/**
+ * What an editor shows of a prop, and the value that it fills in.
+ *
+ * @param {Item} prop
+ * @returns {Schema}
+ */
 function aboutProp(prop) {
   const { default: otherwise, custom, see } = prop.docs;
   const isValue = otherwise !== undefined && !otherwise.startsWith('- ');
@@ -179,9 +199,9 @@ function aboutProp(prop) {
 }
 
 /** The schema as text, a line for each prop and each type. */
-function text() {
+function generate() {
   const namespace = {
-    ...limitsOf('RedisProps', 'namespace'),
+    ...fieldLimits('RedisProps', 'namespace'),
     description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
   };
   const { properties, allOf, ...release } = structSchema(typeNamed('RedisProps'));
@@ -207,4 +227,4 @@ ${lines(definitions)}
 `;
 }
 
-module.exports = { file, text };
+module.exports = generate;

@@ -1,5 +1,5 @@
 // What release.schema.json knows of values beyond their types. It may be more lenient than synth,
-// never stricter: test/unit/cli/schema.test.ts holds each against the other.
+// never stricter: test/unit/cli/schema.test.ts compares the two.
 
 const {
   PER_MASTER_DIRECTIVES,
@@ -11,7 +11,12 @@ const { RESERVED_PATHS, RESERVED_VOLUMES } = require('../build/lib/server/pods/m
 /** @param {number} minimum @param {number} [maximum] */
 const whole = (minimum, maximum = 2 ** 31 - 1) => ({ type: 'integer', minimum, maximum });
 
-/** The YAML language server shows the message in place of the pattern. @param {RegExp} pattern @param {string} patternErrorMessage */
+/**
+ * The YAML language server shows the message in place of the pattern.
+ *
+ * @param {RegExp} pattern
+ * @param {string} patternErrorMessage
+ */
 const text = ({ source }, patternErrorMessage) => ({
   type: 'string',
   pattern: source,
@@ -67,7 +72,12 @@ const directivesExcept = (names) => ({
   propertyNames: except(names, 'The release sets this directive.'),
 });
 
-/** Adds limits to the Kubernetes structs in a list. @param {object} properties @param {string[]} required */
+/**
+ * Adds limits to the Kubernetes structs in a list.
+ *
+ * @param {object} properties
+ * @param {string[]} required
+ */
 const each = (properties, required = []) => ({
   allOf: [{ items: { type: 'object', properties, required } }],
 });
@@ -93,7 +103,11 @@ const TYPES = {
   Cron: text(/^(@.+|\s*(\S+\s+){4}\S+\s*)$/, "Write a cron schedule, like '0 2 * * *'."),
 };
 
-/** By struct or factory, and field; a field alone stands for all of them. @type {{ [field: string]: object }} */
+/**
+ * By struct or factory, and field; a field alone stands for all of them.
+ *
+ * @type {{ [field: string]: object }}
+ */
 const FIELDS = {
   'RedisProps.name': text(
     /^(?!kubernetes$)[a-z]([-a-z0-9]{0,50}[a-z0-9])?$/,
@@ -197,6 +211,6 @@ const FIELDS = {
 };
 
 /** @param {string} struct @param {string} field */
-const limitsOf = (struct, field) => FIELDS[`${struct}.${field}`] ?? FIELDS[field];
+const fieldLimits = (struct, field) => FIELDS[`${struct}.${field}`] ?? FIELDS[field];
 
-module.exports = { limitsOf, TYPES };
+module.exports = { fieldLimits, TYPES };

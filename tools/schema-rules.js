@@ -1,5 +1,5 @@
-// The rules of release.schema.json that relate fields to each other. As with the limits, they may be
-// more lenient than synth, never stricter: test/unit/cli/schema.test.ts compares the two.
+// The rules of release.schema.json that relate fields to each other. As with the limits, they may
+// be more lenient than synth, never stricter: test/unit/cli/schema.test.ts compares the two.
 
 const { ENUMS } = require('../build/imports/props');
 
@@ -34,7 +34,12 @@ const member = (type, ...names) => ({ enum: names.flatMap((name) => [name, ENUMS
 /** @param {Schema} condition @param {Schema[]} results */
 // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
 const when = (condition, ...results) => ({ if: condition, then: all(...results) });
-/** Editors underline these fields, and show the reason on hover. @param {string} description @param {string[]} paths */
+/**
+ * Editors underline these fields, and show the reason on hover.
+ *
+ * @param {string} description
+ * @param {string[]} paths
+ */
 const never = (description, ...paths) =>
   all(...paths.map((path) => limit(path, { description, not: {} })));
 
@@ -179,9 +184,9 @@ const DISABLED = when(is('enabled', false), {
 });
 
 /** @param {string} struct @param {string[]} fields */
-const rulesOf = (struct, fields) => [
+const structRules = (struct, fields) => [
   ...(RULES[struct] ?? []),
   ...(fields.includes('enabled') ? [DISABLED] : []),
 ];
 
-module.exports = { rulesOf };
+module.exports = { structRules };

@@ -1,14 +1,15 @@
-// Generates test/manifests/schema/kubernetes.json from a running Kubernetes: the schemas of the kinds that the
-// manifests tier checks, with all referenced schemas, without descriptions, and without unknown fields.
+// Generates test/manifests/schema/kubernetes.json from a running Kubernetes: the schemas of the
+// kinds that the manifests tier checks, with all referenced schemas, without descriptions, and
+// without unknown fields.
 //
-//   KUBECONFIG=... node tools/schema.js [kubectl]
+//   KUBECONFIG=... node tools/schema.js
 //
-// Run it by hand for a new kind or a newer Kubernetes. The file is committed, because no npm package contains these
-// schemas.
+// Run it by hand for a new kind or a newer Kubernetes. The file is committed, because no npm
+// package contains these schemas.
 
 const fs = require('node:fs');
 const path = require('node:path');
-const { json } = require('./kubectl.js');
+const { getRaw } = require('./kubectl.js');
 
 /** The kinds by their API. */
 const KINDS = {
@@ -19,30 +20,25 @@ const KINDS = {
   'apis/policy/v1': ['PodDisruptionBudget'],
 };
 
-/** The fields that only the cluster writes. A manifest must not contain them. */
-const SERVER_SIDE = {
-  ObjectMeta: [
-    'creationTimestamp',
-    'deletionTimestamp',
-    'generation',
-    'managedFields',
-    'resourceVersion',
-    'selfLink',
-    'uid',
-  ],
-};
+/** The fields of ObjectMeta that only the cluster writes. A manifest must not contain them. */
+const SERVER_SIDE = [
+  'creationTimestamp',
+  'deletionTimestamp',
+  'generation',
+  'managedFields',
+  'resourceVersion',
+  'selfLink',
+  'uid',
+];
 
 /** @typedef {{ [key: string]: any }} Schema */
-
-const kubectl = process.argv[2] ?? 'kubectl';
-const raw = (/** @type {string} */ address) => json(kubectl, 'get', '--raw', address);
 
 /** @type {Schema} */
 const source = {};
 /** @type {Schema} */
 const kinds = {};
 for (const [api, wanted] of Object.entries(KINDS)) {
-  const { schemas } = raw(`/openapi/v3/${api}`).components;
+  const { schemas } = getRaw(`/openapi/v3/${api}`).components;
   Object.assign(source, schemas);
   for (const kind of wanted) {
     const [name, schema] = /** @type {[string, Schema]} */ (
@@ -84,7 +80,7 @@ function strict(schema, kind = '') {
   if (schema.additionalProperties)
     return { type: 'object', additionalProperties: strict(schema.additionalProperties) };
   if (!schema.properties) return { type: 'object' };
-  const unwanted = new Set(['status', ...(SERVER_SIDE[/** @type {'ObjectMeta'} */ (kind)] ?? [])]);
+  const unwanted = new Set(['status', ...(kind === 'ObjectMeta' ? SERVER_SIDE : [])]);
   const properties = Object.entries(schema.properties).filter(([name]) => !unwanted.has(name));
   return {
     type: 'object',
@@ -101,12 +97,11 @@ function reference(ref) {
   return { $ref: `#/definitions/${name}` };
 }
 
-const version = json(kubectl, 'version', '-o', 'json').serverVersion.gitVersion;
+const version = getRaw('/version').gitVersion;
 const sorted = Object.fromEntries(
   Object.entries(definitions).sort(([one], [other]) => (one < other ? -1 : 1)),
 );
 const file = path.join(path.dirname(__dirname), 'test', 'manifests', 'schema', 'kubernetes.json');
-fs.mkdirSync(path.dirname(file), { recursive: true });
 const lines = Object.entries(sorted).map(
   ([name, definition]) => ` ${JSON.stringify(name)}: ${JSON.stringify(definition)}`,
 );
@@ -119,6 +114,3 @@ ${lines.join(',\n')}
 }
 `;
 fs.writeFileSync(file, text);
-console.log(
-  `${path.basename(file)}: Kubernetes ${version}, ${Object.keys(kinds).length} kinds, ${Object.keys(definitions).length} definitions`,
-);

@@ -1,22 +1,29 @@
-// `npm test`: builds, runs the tests that need only Node, then those with the redis and valkey servers of this machine. It lists what could not
-// run, and with CI=true that counts as failed. The last line is the sum: `N passed, N failed`.
+// `npm test`: builds, runs the tests that need only Node, then those with the redis and valkey
+// servers of this machine. It lists what could not run, and with CI=true that counts as failed. The
+// last line is the sum: `N passed, N failed`.
 //
 //   node tools/test.js --only TIER   quick, servers, cluster, clients or languages
 //   node tools/test.js --built       without building first
 //
-// TEST_ENGINES="redis-8.6=/dir,valkey-9.1=/dir" names folders with servers. Without it, the servers in PATH are used.
+// TEST_ENGINES="redis-8.6=/dir,valkey-9.1=/dir" names folders with servers. Without it, the servers
+// in PATH are used.
 
 const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
 const { parseArgs } = require('node:util');
+const docblock = require('jest-docblock');
 
 const root = path.dirname(__dirname);
 /** @type {{ passed: number, failed: number, missing: string[] }} */
 const sum = { passed: 0, failed: 0, missing: [] };
 
-/** Runs a command with the tools of this checkout, and shows its output. @param {string[]} command */
+/**
+ * Runs a command with the tools of this checkout, and shows its output.
+ *
+ * @param {string[]} command
+ */
 function run([program, ...words]) {
   const PATH = `${path.join(root, 'node_modules', '.bin')}${path.delimiter}${process.env.PATH}`;
   return (
@@ -32,10 +39,15 @@ function check(...command) {
   return good;
 }
 
-/** Whether a program is in PATH. @param {string} program @param {string[]} version */
-const has = (program, ...version) => spawnSync(program, version, { encoding: 'utf8' }).status === 0;
+/** Whether a program is in PATH. @param {string} program */
+const has = (program) => spawnSync(program, ['--version']).status === 0;
 
-/** Runs jest for some of its projects, and adds the results. @param {string[]} projects @param {string[]} options */
+/**
+ * Runs jest for some of its projects, and adds the results.
+ *
+ * @param {string[]} projects
+ * @param {string[]} options
+ */
 function jest(projects, ...options) {
   const file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'jest-')), 'result.json');
   const good = run([
@@ -63,70 +75,41 @@ function jest(projects, ...options) {
 
 function quick() {
   const projects = ['unit', 'manifests', 'package'];
-  if (has('promtool', '--version')) projects.push('alerts');
+  if (has('promtool')) projects.push('alerts');
   else
     sum.missing.push('the alerts: install promtool, which is in the package prometheus of Debian');
   jest(projects, `--maxWorkers=${os.availableParallelism()}`);
-  const scripts = ['lib', 'test', 'tools'].flatMap((folder) =>
-    fs
-      .readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
-      .map((file) => path.join(folder, file)),
-  );
-  const shell = scripts.filter((file) => file.endsWith('.sh'));
-  if (has('shellcheck', '--version')) check('shellcheck', ...shell);
+  const shell = fs.globSync('{lib,test,tools}/**/*.sh', { cwd: root });
+  if (has('shellcheck')) check('shellcheck', ...shell);
   else sum.missing.push('shellcheck of the scripts: install shellcheck');
   const shipped = shell.filter((file) => file.startsWith('lib'));
-  if (has('shfmt', '--version')) check('shfmt', '-i', '2', '-ci', '-sr', '-d', ...shipped);
+  if (has('shfmt')) check('shfmt', '-i', '2', '-ci', '-sr', '-d', ...shipped);
   else sum.missing.push('the format of the scripts: install shfmt');
 }
 
-/** Files of test/servers that `npm test` leaves to `--only servers`, which CI runs. */
-const SLOW = [
-  'backup',
-  'changes',
-  'configuration',
-  'credentials',
-  'elections',
-  'faults',
-  'hostile',
-  'jobs',
-  'migration',
-  'operations',
-  'random',
-  'recovery',
-  'restore',
-  'standby',
-  'storage',
-  'store',
-];
-
-function quickServers() {
-  servers(SLOW);
-  console.log(`\nnpm run test:servers also runs the slow tests: ${SLOW.join(', ')}`);
-}
-
-/** A file of tests names the engines that it needs: `redis-8.6`. @param {string[]} without */
-function servers(without = []) {
-  const folder = path.join(root, 'test', 'servers');
-  const files = fs.readdirSync(folder).filter((file) => {
-    if (!file.endsWith('.test.ts') || without.includes(path.basename(file, '.test.ts')))
-      return false;
-    const named = [
-      ...fs.readFileSync(path.join(folder, file), 'utf8').matchAll(/\b(redis|valkey)-\d+\.\d+\b/g),
-    ];
-    const absent = [...new Set(named.map(([name]) => name))].filter((name) => !hasEngine(name));
-    if (absent.length > 0)
-      sum.missing.push(
-        `test/servers/${file}: TEST_ENGINES="${absent[0]}=/folder" names the programs of ${absent.join(', ')}`,
-      );
+/**
+ * A file of test/servers declares in its docblock the engines that it needs
+ * (`@engines redis-8.2 valkey-9.1`), and whether `npm test` runs it too (`@quick`).
+ */
+function servers(onlyQuick = false) {
+  const files = fs.globSync('test/servers/*.test.ts', { cwd: root }).filter((file) => {
+    const { engines = '', quick } = docblock.parse(
+      docblock.extract(fs.readFileSync(path.join(root, file), 'utf8')),
+    );
+    if (onlyQuick && quick === undefined) return false;
+    const absent = String(engines)
+      .split(' ')
+      .filter((name) => name && !hasEngine(name));
+    if (absent.length > 0) sum.missing.push(`${file}: TEST_ENGINES lacks ${absent.join(', ')}`);
     return absent.length === 0;
   });
   // With six at a time, two cores are so busy that writes stall longer than the tests allow.
-  // The matrix plays several releases at once, and so runs alone.
-  const isMatrix = (/** @type {string} */ file) => file === 'matrix.test.ts';
+  // The matrix runs several releases at once, and so runs alone.
+  const isMatrix = (/** @type {string} */ file) => file.endsWith('/matrix.test.ts');
   for (const group of [files.filter((file) => !isMatrix(file)), files.filter(isMatrix)])
     if (group.length > 0)
-      jest(['servers'], '--maxWorkers=3', `--testPathPatterns=/servers/(${group.join('|')})`);
+      jest(['servers'], '--maxWorkers=3', `--testPathPatterns=${group.join('|')}`);
+  if (onlyQuick) console.log('\nnpm run test:servers also runs the slow tests');
 }
 
 /** @param {string} name for example `redis-8.6` */
@@ -155,7 +138,7 @@ const TIERS = {
 const { values } = parseArgs({ options: { only: { type: 'string' }, built: { type: 'boolean' } } });
 const tiers =
   values.only === undefined
-    ? [quick, quickServers]
+    ? [quick, () => servers(true)]
     : [TIERS[/** @type {keyof typeof TIERS} */ (values.only)]];
 if (tiers[0] === undefined)
   throw new Error(`--only takes ${Object.keys(TIERS).join(', ')}; got ${values.only}`);
@@ -165,7 +148,8 @@ if (values.built || check('npm', 'run', '--silent', build)) for (const tier of t
 if (sum.missing.length > 0) console.log(['\nNot run:', ...sum.missing].join('\n  - '));
 if (sum.missing.some((each) => each.startsWith('test/servers/')))
   console.log(
-    'To get the servers with Docker: export TEST_ENGINES=$(tools/image-engines.sh /tmp/engines redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1})',
+    'To get the servers with Docker: export TEST_ENGINES=$(tools/image-engines.sh ' +
+      '/tmp/engines redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1})',
   );
 if (process.env.CI === 'true') sum.failed += sum.missing.length;
 console.log(`\n${sum.passed} passed, ${sum.failed} failed`);

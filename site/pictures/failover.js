@@ -56,7 +56,8 @@ function panel({ fault, stall, points }, index, domains) {
   plot.querySelector('style').remove();
   return `<g transform="translate(${(index % 2) * WIDTH} ${HEADER + (index >> 1) * HEIGHT})">
 <text x="20" y="18" font-size="13" font-weight="bold">${escaped(TITLES[fault] ?? fault)}</text>
-<text x="${WIDTH - 20}" y="18" font-size="13" font-weight="bold" text-anchor="end" fill="${COLORS.red}">${(stall / 1000).toFixed(1)} s</text>
+<text x="${WIDTH - 20}" y="18" font-size="13" font-weight="bold" text-anchor="end"
+ fill="${COLORS.red}">${(stall / 1000).toFixed(1)} s</text>
 <g text-anchor="middle">${plot.innerHTML}</g></g>`;
 }
 
@@ -76,9 +77,11 @@ export function plotRuns(runs) {
   return themed(`<svg viewBox="0 0 ${2 * WIDTH} ${height}">
 <g font-family="${FONT}" font-size="11" color="${COLORS.text}" fill="${COLORS.text}">
 <text x="20" y="28" font-size="17" font-weight="bold">A failover as clients see it</text>
-<text x="20" y="48" font-size="13">Acknowledged writes per second on ${engine}, in the median run of each event. In red: the longest time without a write.</text>
+<text x="20" y="48" font-size="13">Acknowledged writes per second on ${engine}, in the median
+run of each event. In red: the longest time without a write.</text>
 ${shown.map((run, index) => panel(run, index, domains)).join('\n')}
-<text x="${WIDTH}" y="${height - 12}" font-size="13" text-anchor="middle">Seconds since writes stopped. Each curve ends with its run.</text>
+<text x="${WIDTH}" y="${height - 12}" font-size="13" text-anchor="middle">Seconds since writes
+stopped. Each curve ends with its run.</text>
 </g></svg>`);
 }
 

@@ -41,7 +41,8 @@ export function themed(svg) {
     content,
   );
   const size = `width="${width}" height="${height}"`;
-  return `<svg xmlns="http://www.w3.org/2000/svg"${id} ${size} viewBox="${x} ${y} ${width} ${height}">
+  return `<svg xmlns="http://www.w3.org/2000/svg"${id} ${size}
+ viewBox="${x} ${y} ${width} ${height}">
 <style>${scheme(0)}@media (prefers-color-scheme:dark){${scheme(1)}}</style>
 <rect x="${x}" y="${y}" ${size} rx="8" fill="var(--background)"/>
 ${drawing}</svg>

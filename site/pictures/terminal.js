@@ -13,7 +13,7 @@ const [BACKGROUND, TEXT] = ['#16181d', '#e6e9ee'];
 /** The eight ANSI colors. Their bright variants look the same. */
 const ANSI = ['#7d8696', '#f58b82', '#7fd49a', '#e9c46a', '#8fb0ff', '#d4a2f5', '#72d0dc', TEXT];
 
-function styleOf(cell) {
+function cellStyle(cell) {
   const color = cell.isFgPalette() && cell.getFgColor() < 16 && ANSI[cell.getFgColor() % 8];
   return [
     color ? ` fill="${color}"` : '',
@@ -23,11 +23,11 @@ function styleOf(cell) {
 }
 
 /** Each word has its own position and width, so columns line up in any monospace font. */
-function wordsOf(line) {
+function splitWords(line) {
   const words = [];
   for (let column = 0; column < line.length; column++) {
     const cell = line.getCell(column);
-    const [text, style, last] = [cell.getChars().trim(), styleOf(cell), words.at(-1)];
+    const [text, style, last] = [cell.getChars().trim(), cellStyle(cell), words.at(-1)];
     if (text === '') continue;
     const end = column + cell.getWidth();
     if (last?.end === column && last.style === style)
@@ -37,13 +37,13 @@ function wordsOf(line) {
   return words;
 }
 
-/** A terminal emulator plays the transcript, so spinners and prompts end as the user saw them. */
+/** A terminal emulator renders the transcript, so spinners and prompts end as the user saw them. */
 export async function screenshot(transcript, command, columns) {
   const terminal = new xterm.Terminal({ cols: columns, convertEol: true, allowProposedApi: true });
   const output = transcript.replaceAll(/^Script (started|done) on .*\n?/gm, '');
   await new Promise((done) => terminal.write(`\x1b[32m$\x1b[0m ${command}\n${output}`, done));
   const { active } = terminal.buffer;
-  const all = Array.from({ length: active.length }, (_, row) => wordsOf(active.getLine(row)));
+  const all = Array.from({ length: active.length }, (_, row) => splitWords(active.getLine(row)));
   const rows = all.slice(0, all.findLastIndex((words) => words.length > 0) + 1);
   const pixels = (cells) => Math.round(cells * CELL * 10) / 10;
   const width = pixels(Math.max(60, ...rows.flat().map(({ end }) => end))) + 2 * PADDING;
@@ -51,13 +51,17 @@ export async function screenshot(transcript, command, columns) {
   const texts = rows.flatMap((words, row) =>
     words.map(
       ({ text, style, column, end }) =>
-        `<text x="${pixels(column)}" y="${(row + 1) * LINE}" textLength="${pixels(end - column)}"${style}>${escaped(text)}</text>`,
+        `<text x="${pixels(column)}" y="${(row + 1) * LINE}" ` +
+        `textLength="${pixels(end - column)}"${style}>${escaped(text)}</text>`,
     ),
   );
-  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">
-<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8" fill="${BACKGROUND}" stroke="#454d5a"/>
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"
+ viewBox="0 0 ${width} ${height}">
+<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8"
+ fill="${BACKGROUND}" stroke="#454d5a"/>
 ${[22, 40, 58].map((x) => `<circle cx="${x}" cy="17" r="5" fill="#454d5a"/>`).join('')}
-<g transform="translate(${PADDING} ${TITLE_BAR})" fill="${TEXT}" font-size="14" font-family="Menlo, Consolas, 'DejaVu Sans Mono', monospace">
+<g transform="translate(${PADDING} ${TITLE_BAR})" fill="${TEXT}" font-size="14"
+ font-family="Menlo, Consolas, 'DejaVu Sans Mono', monospace">
 ${texts.join('\n')}
 </g></svg>
 `;

@@ -98,7 +98,7 @@ test('imported values get a namespace, and their release file can be edited', as
 });
 
 for (const name of examples)
-  test(`the example ${name} gives the same bytes as synth, and so does its TypeScript`, async () => {
+  test(`the example ${name} and its TypeScript give the same bytes as synth`, async () => {
     await click(name);
     const { stdout } = synth(read(`examples/${name}/release.yaml`));
     assert.equal(await copied('Manifests'), stdout);
@@ -131,7 +131,7 @@ test("an error has the CLI's text, is marked at its line, and leaves nothing to 
   assert.equal(await page.getByRole('button', { name: 'Download' }).count(), 0);
 });
 
-test('the playground loads only its own files, then makes no request and stores nothing', async () => {
+test('the playground loads only its own files, then requests and stores nothing', async () => {
   assert.ok(whileLoading.length > 0);
   assert.deepEqual(
     whileLoading.filter((url) => !url.startsWith(site)),

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { aligned, plotRuns } from '../pictures/failover.js';
 import { screenshot } from '../pictures/terminal.js';
 
-const textsOf = (svg) => [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]) => text);
+const svgTexts = (svg) => [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]) => text);
 
 test('a run is aligned at its longest gap, and counted per second', () => {
   const points = aligned([5, 0, 5, 0, 0, 7]);
@@ -14,11 +14,11 @@ test('a run is aligned at its longest gap, and counted per second', () => {
 test('the plot names the engine, the event and its stall', () => {
   const run = { engine: 'redis-8.2', fault: 'rollout', stall: 240, writesPer100Ms: [5, 0, 0, 5] };
   const svg = plotRuns([run]);
-  assert.match(textsOf(svg).join('|'), /Redis 8\.2.*Rolling update\|0\.2 s/);
+  assert.match(svgTexts(svg).join('|'), /Redis 8\.2.*Rolling update\|0\.2 s/);
   assert.doesNotMatch(svg, /NaN|undefined/);
 });
 
 test('a terminal picture shows what is left on the screen', async () => {
   const svg = await screenshot('Waiting...\r\x1b[2K\x1b[32mReady\x1b[0m <3>\n', 'apply', 80);
-  assert.deepEqual(textsOf(svg), ['$', 'apply', 'Ready', '&lt;3&gt;']);
+  assert.deepEqual(svgTexts(svg), ['$', 'apply', 'Ready', '&lt;3&gt;']);
 });

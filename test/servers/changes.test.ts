@@ -1,3 +1,5 @@
+/** @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-8.1 valkey-9.1 */
+
 // Runs the table of changes on releases with data, under writes, and compares each verdict of
 // `diff` with what happens. `npm run changes` runs all scenarios; otherwise a sample runs, on
 // redis-8.2.

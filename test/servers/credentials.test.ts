@@ -1,3 +1,5 @@
+/** @engines redis-8.2 valkey-9.1 */
+
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,5 @@
+/** @engines redis-8.2 valkey-9.1 */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from './poll';
 import { type LocalRelease, PASSWORD } from './release';

@@ -1,3 +1,5 @@
+/** @engines redis-7.0 redis-8.2 valkey-9.1 */
+
 import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';

@@ -1,3 +1,8 @@
+/**
+ * @engines redis-8.0 redis-8.2 valkey-8.1 valkey-9.1
+ * @quick
+ */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

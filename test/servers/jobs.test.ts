@@ -1,3 +1,5 @@
+/** @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-9.1 */
+
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';

@@ -1,3 +1,8 @@
+/**
+ * @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-8.1 valkey-9.1
+ * @quick
+ */
+
 import { type Case, contains, SIMPLEST, titleOf } from '../matrix/cases';
 import { live, unplayable } from '../matrix/life';
 import { notRun } from '../support/not-run';

@@ -1,3 +1,5 @@
+/** @engines redis-7.0 redis-8.2 valkey-9.1 */
+
 import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
 import { ExternalRedis } from '../../lib';

@@ -1,3 +1,5 @@
+/** @engines redis-8.2 valkey-9.1 */
+
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { helperJob } from '../../cli/operations/backup/helper';

@@ -1,3 +1,8 @@
+/**
+ * @engines redis-8.2 redis-8.6 valkey-9.1
+ * @quick
+ */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { request as plainRequest } from 'node:http';
 import { request as encryptedRequest } from 'node:https';

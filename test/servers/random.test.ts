@@ -1,3 +1,5 @@
+/** @engines valkey-9.1 */
+
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

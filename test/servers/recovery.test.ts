@@ -1,3 +1,5 @@
+/** @engines redis-8.2 valkey-9.1 */
+
 import { execSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
