@@ -15,7 +15,7 @@ const props = {
   metrics: { alerts: { format: 'ConfigMap' as never } },
 };
 
-function rulesOf(policy = 'noeviction'): string {
+function renderRules(policy = 'noeviction'): string {
   const rendered = render(
     { ...props, maxmemoryPolicy: policy as MaxmemoryPolicy },
     'redis',
@@ -24,8 +24,8 @@ function rulesOf(policy = 'noeviction'): string {
   return rendered.object('ConfigMap', 'redis-alerts').data['shop-redis.rules.yaml'];
 }
 
-const rules = rulesOf();
-const cache = rulesOf('allkeys-lru');
+const rules = renderRules();
+const cache = renderRules('allkeys-lru');
 
 const well: State = {};
 const of = (endpoint: string) =>

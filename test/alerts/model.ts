@@ -1,4 +1,5 @@
-// What Prometheus has about a release: the series of its exporters, the kubelets and cert-manager, at each scrape.
+// What Prometheus has about a release: the series of its exporters, the kubelets and cert-manager,
+// at each scrape.
 
 /** A state of a release between two events. What is not said is well. */
 export interface State {
@@ -12,7 +13,10 @@ export interface State {
   readonly unseen?: readonly number[];
   /** The config epoch of the sentinels. @default 1 */
   readonly epoch?: number;
-  /** Values of series that differ from those of a release that is well, by the beginning of the series or all of it. */
+  /**
+   * Values of series that differ from those of a release that is well, by the beginning of the
+   * series or all of it.
+   */
   readonly differ?: Readonly<Record<string, number>>;
 }
 
@@ -25,7 +29,10 @@ export interface Named {
   readonly members: number;
 }
 
-/** The samples of a scrape. Counters do not move but for `differ`, whose value is what a counter gains at each scrape. */
+/**
+ * The samples of a scrape. Counters do not move but for `differ`, whose value is what a counter
+ * gains at each scrape.
+ */
 export function scrape({ name, namespace, members }: Named, state: State, number: number): Samples {
   const { masters = [0], gone = [], silent = [], unseen = [], epoch = 1 } = state;
   const ordinals = Array.from({ length: members }, (_, ordinal) => ordinal);
@@ -148,7 +155,10 @@ export function scrape({ name, namespace, members }: Named, state: State, number
 /** Some scrapes in one state. */
 export type Stretch = readonly [scrapes: number, state: State];
 
-/** The values of all series over the time, as promtool reads them. A series that ends is marked, as Prometheus does. */
+/**
+ * The values of all series over the time, as promtool reads them. A series that ends is marked, as
+ * Prometheus does.
+ */
 export function timeline(
   release: Named,
   ...stretches: readonly Stretch[]

@@ -28,7 +28,7 @@ export interface Series {
   readonly values: string;
 }
 
-/** Plays series against rules, and expects exactly these alerts to fire at some moment. */
+/** Runs series against rules, and expects exactly these alerts to fire at some moment. */
 export function expectAlerts(
   rules: string,
   scrapeSeconds: number,

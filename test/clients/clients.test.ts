@@ -13,8 +13,9 @@ import { withRelease } from '../servers/with-release';
 import { notRun } from '../support/not-run';
 import { type ClientProgram, install, missingTools, PROGRAMS } from './programs';
 
-// The clients of common frameworks, each with a user of its own: all write to one release, whose master stops, crashes, and loses its node. The table in
-// docs/how-to/connect-an-app.md says what they need.
+// The clients of common frameworks, each with a user of its own: all write to one release, whose
+// master stops, crashes, and loses its node. The table in docs/how-to/connect-an-app.md says what
+// they need.
 
 const settings: RedisProps = {
   proxy: {},
@@ -74,7 +75,10 @@ class Running {
     this.wrote.push(Number(digits));
   }
 
-  /** Waits until it has written some more. If it does not, the test of this program fails later, and the others go on. */
+  /**
+   * Waits until it has written some more. If it does not, the test of this program fails later, and
+   * the others go on.
+   */
   async writes(seconds = 60): Promise<void> {
     const before = this.wrote.length;
     const more = async () => this.wrote.length > before + 20;
@@ -152,7 +156,7 @@ else {
   }
 
   /** Breaks something while all write, and notes the longest pause of each. */
-  async function play(what: Fault, fault: (master: number) => Promise<void>): Promise<void> {
+  async function injectFault(what: Fault, fault: (master: number) => Promise<void>): Promise<void> {
     await noteDenials();
     for (const each of running) each.longest = 0;
     await fault(await release.settled());
@@ -177,7 +181,7 @@ else {
     await release.settled();
     running = PROGRAMS.map((program) => new Running(program, environment(program)));
     await Promise.all(running.map((each) => each.writes()));
-    await play('stop', (master) => release.restart(master));
+    await injectFault('stop', (master) => release.restart(master));
   }, 600_000);
 
   afterAll(async () => {
@@ -262,13 +266,15 @@ else {
   });
 
   test('each writes again soon after a crash', async () => {
-    await play('crash', async (master) => release.pod(master).container('redis').signal('KILL'));
+    await injectFault('crash', async (master) =>
+      release.pod(master).container('redis').signal('KILL'),
+    );
     for (const { failure } of running) if (failure) throw failure;
     for (const { crash } of longest.values()) expect(crash).toBeLessThan(8000);
   }, 120_000);
 
   test('each writes again soon after the node of the master is lost', async () => {
-    await play('node', async (master) => {
+    await injectFault('node', async (master) => {
       const others = [0, 1, 2, 253].filter((other) => other !== master);
       release.network.cut(master, [...others, Number(release.proxyAddress.split('.')[3]) - 1]);
       await Promise.all(running.map((each) => each.writes()));

@@ -5,7 +5,10 @@ import type { AclUserProps } from '../../lib';
 import { run } from '../languages/packages';
 import { root } from '../manifests/releases';
 
-/** A program in examples/clients, which writes the numbers 1, 2, 3 ... and says `wrote 3` when redis has answered. */
+/**
+ * A program in examples/clients, which writes the numbers 1, 2, 3 ... and says `wrote 3` when redis
+ * has answered.
+ */
 export interface ClientProgram {
   readonly name: string;
   /** What the user of the release may do. */
@@ -57,7 +60,8 @@ export const PROGRAMS: readonly ClientProgram[] = [
       ],
     },
     write: [python, 'celery_app.py'],
-    // After a failover, a worker of Celery sometimes connects again and takes no jobs. They wait in redis.
+    // After a failover, a worker of Celery sometimes connects again and takes no jobs. They wait in
+    // redis.
     waiting: { list: 'celery:celery', hash: 'celery:unacked' },
     work: [python, '-m', 'celery', '--app', 'celery_app', 'worker', '--concurrency', '1'],
   },
@@ -121,7 +125,10 @@ export const PROGRAMS: readonly ClientProgram[] = [
   },
 ];
 
-/** Installs the programs of examples/clients, as their users do. Those of Ruby and PHP come with packages of Debian. */
+/**
+ * Installs the programs of examples/clients, as their users do. Those of Ruby and PHP come with
+ * packages of Debian.
+ */
 export function install(folder: string): void {
   cpSync(join(root, 'examples', 'clients'), folder, { recursive: true });
   run(folder, {}, 'npm', 'install', '--no-audit', '--no-fund');

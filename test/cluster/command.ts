@@ -22,7 +22,10 @@ export function run(program: string, words: readonly string[], input = ''): Prom
   });
 }
 
-/** Runs kubectl on the cluster that KUBECONFIG names. Objects are its input: `kubectl('apply -f -', ...objects)`. */
+/**
+ * Runs kubectl on the cluster that KUBECONFIG names. Objects are its input:
+ * `kubectl('apply -f -', ...objects)`.
+ */
 export function kubectl(words: string | readonly string[], ...objects: object[]): Promise<string> {
   const input =
     objects.length > 0 ? JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }) : '';

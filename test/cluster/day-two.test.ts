@@ -7,24 +7,24 @@ import { until } from '../servers/poll';
 import { findMaster, readBack } from '../support/load';
 import { asking, inSync } from '../support/load/topology';
 import { DOWN, ENTER, inTerminal } from '../unit/cli/terminal';
+import { cliSession } from './cli-session';
 import { run } from './command';
 import { FAULTS } from './faults';
 import { MEMBERS } from './release';
 import { s3Store } from './s3';
-import { story } from './story';
 import { everyVerb, serviceAccount } from './verbs';
 
 // The life of one release, with one command for each task.
 
-const life = story();
-const { release, folder, edit, command, step, attempt } = life;
+const session = cliSession();
+const { release, folder, edit, command, step, attempt } = session;
 
 const sized = (memoryLimit: string, size: string) => ({
   resources: { redis: { memoryLimit } },
   storage: { persistentVolumeClaim: { size } },
 });
 
-step('every command says that there is no release', () => everyVerb(life, 'no release'));
+step('every command says that there is no release', () => everyVerb(session, 'no release'));
 
 step('`apply` installs a release, with its Secret', async () => {
   const backup = { schedule: '0 2 29 2 *', to: await s3Store(release) };
@@ -70,14 +70,14 @@ step('`cli` finds the master that has moved, and fails with an error reply', asy
 
 step('every command names the permission that it lacks', async () => {
   const [nobody, viewer] = await Promise.all([
-    serviceAccount(life, 'nobody'),
-    serviceAccount(life, 'viewer', 'view'),
+    serviceAccount(session, 'nobody'),
+    serviceAccount(session, 'viewer', 'view'),
   ]);
   const report = await release.underLoad(
     'commands without permissions',
     async () => {
-      await everyVerb(life, 'no permissions', nobody);
-      await everyVerb(life, 'read-only', viewer);
+      await everyVerb(session, 'no permissions', nobody);
+      await everyVerb(session, 'read-only', viewer);
     },
     { writers: 2, pauseMilliseconds: 20 },
   );
@@ -87,7 +87,7 @@ step('every command names the permission that it lacks', async () => {
 // Changing the release.
 
 step('`apply` removes a field that a server-side apply has set', async () => {
-  const exposed = life.variant('exposed.yaml', { services: { client: { type: 'NodePort' } } });
+  const exposed = session.variant('exposed.yaml', { services: { client: { type: 'NodePort' } } });
   const objects = parseAllDocuments(await command('synth', exposed)).map((each) => each.toJS());
   const service = objects.find((each) => each.kind === 'Service' && each.spec.type === 'NodePort');
   await release.kubectl(

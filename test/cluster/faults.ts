@@ -7,7 +7,7 @@ import { type ClusterRelease, MEMBERS } from './release';
 export interface Fault {
   /** As the published table says it. */
   readonly event: string;
-  play(release: ClusterRelease, master: string): Promise<unknown>;
+  inject(release: ClusterRelease, master: string): Promise<unknown>;
   /** What the release promises: writes that each connection may lose. */
   readonly lost: 0 | 1;
   /** The longest time without writes that a test allows, in ms. It has room for slow machines. */
@@ -16,14 +16,14 @@ export interface Fault {
 
 const deleted: Fault = {
   event: "the master's pod is deleted",
-  play: (release, master) => release.deletePods([master]),
+  inject: (release, master) => release.deletePods([master]),
   lost: 0,
   limit: 3500, // Sentinel alone would need more than 4 s
 };
 
 const cutOff = (seconds: number): Fault => ({
   event: `the master's node is cut off for ${seconds} s`,
-  play: async (release, master) => {
+  inject: async (release, master) => {
     const node = await release.field(`pod/${master}`, '.spec.nodeName');
     await plug('CLUSTER_CUT_NODE', node);
     await sleep(seconds * 1000).finally(() => plug('CLUSTER_JOIN_NODE', node));
@@ -36,19 +36,19 @@ export const FAULTS = {
   deleted,
   killed: {
     event: "the master's Redis is killed",
-    play: (release, master) => release.signal(master, 'kill -KILL $pid'),
+    inject: (release, master) => release.signal(master, 'kill -KILL $pid'),
     lost: 1,
     limit: 3500,
   },
   forced: {
     event: "the master's pod is force-deleted",
-    play: (release, master) => release.deletePods([master], '--force'),
+    inject: (release, master) => release.deletePods([master], '--force'),
     lost: 0,
     limit: 3500,
   },
   rollout: {
     event: 'rolling update',
-    play: async (release) => {
+    inject: async (release) => {
       await release.kubectl('rollout restart statefulset/redis');
       await release.rolledOut();
     },
@@ -57,7 +57,7 @@ export const FAULTS = {
   },
   hangs: {
     event: 'the master hangs for 12 s',
-    play: (release, master) =>
+    inject: (release, master) =>
       release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
     lost: 1,
     limit: 10_000,
@@ -67,20 +67,23 @@ export const FAULTS = {
   blip: cutOff(5),
   all: {
     event: 'all pods are deleted at once',
-    play: (release) => release.deletePods(MEMBERS),
+    inject: (release) => release.deletePods(MEMBERS),
     lost: 0,
     limit: 40_000,
   },
   'all-forced': {
     event: 'all pods are force-deleted at once',
-    play: (release) => release.deletePods(MEMBERS, '--force'),
+    inject: (release) => release.deletePods(MEMBERS, '--force'),
     lost: 1,
     limit: 40_000,
   },
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
 } satisfies Record<string, Fault>;
 
-/** Kubernetes can't unplug a node. These variables have the commands that do it on this cluster; the name of the node follows. */
+/**
+ * Kubernetes can't unplug a node. These variables have the commands that do it on this cluster; the
+ * name of the node follows.
+ */
 export async function plug(variable: string, node: string): Promise<void> {
   const command = process.env[variable];
   if (command === undefined)

@@ -1,7 +1,10 @@
 import { createSocket } from 'node:dgram';
 import { kubectl } from './command';
 
-/** Pods in a namespace of their own, one on each node: strangers for the release, and root among the processes of their node. */
+/**
+ * Pods in a namespace of their own, one on each node: strangers for the release, and root among the
+ * processes of their node.
+ */
 export class Outside {
   constructor(readonly namespace: string) {}
 
@@ -37,7 +40,8 @@ export class Outside {
 }
 
 /**
- * The test is not a pod, so the policy of a release keeps it out. This one lets in the address of this machine, and nobody else: policies add up.
+ * The test is not a pod, so the policy of a release keeps it out. This one lets in the address of
+ * this machine, and nobody else: policies add up.
  */
 export async function admitThisMachine(namespace: string): Promise<void> {
   const service = await kubectl('get service kubernetes -n default -o jsonpath={.spec.clusterIP}');

@@ -8,12 +8,12 @@ import { notRun } from '../support/not-run';
 import { run } from './command';
 import { FAULTS, throughProxy } from './faults';
 import { backups } from './scenarios';
-import { stage } from './stage';
+import { installedSuite } from './suite';
 
 // The settings of the release, as they change from test to test.
 let settings = { proxy: {}, redisConfig: { 'slowlog-max-len': 128 } };
-const played = stage(Engine.redis('8.2.11'), settings);
-const { release, scenario, survives } = played;
+const suite = installedSuite(Engine.redis('8.2.11'), settings);
+const { release, scenario, survives } = suite;
 
 /** The setting that a member runs with. */
 const setting = async (pod: string) =>
@@ -51,10 +51,10 @@ else
 scenario(
   'a planned stop leads clients of the proxy to the new master, and loses nothing',
   async () => {
-    const { event, play, limit } = FAULTS.proxy;
+    const { event, inject, limit } = FAULTS.proxy;
     const report = await release.underLoad(
       event,
-      (master) => play(release, master),
+      (master) => inject(release, master),
       await throughProxy(release),
     );
     expect(report.lost).toBe(0);
@@ -149,4 +149,4 @@ scenario(
   },
 );
 
-backups(played);
+backups(suite);

@@ -15,7 +15,10 @@ import { admitThisMachine, Outside } from './outside';
 const PASSWORD = `p"a'ss \\$HOME #&%`;
 export const MEMBERS = ['redis-0', 'redis-1', 'redis-2'];
 
-/** A release on the cluster that KUBECONFIG names, in a namespace of its own: the YAML of the library, unchanged. */
+/**
+ * A release on the cluster that KUBECONFIG names, in a namespace of its own: the YAML of the
+ * library, unchanged.
+ */
 export class ClusterRelease {
   readonly namespace = `redis-test-${randomBytes(3).toString('hex')}`;
   readonly outside = new Outside(`${this.namespace}-outside`);
@@ -31,7 +34,9 @@ export class ClusterRelease {
 
   constructor(readonly engine: Engine) {}
 
-  /** Deletes what a test that was killed has left, makes the namespaces, and applies the release. */
+  /**
+   * Deletes what a test that was killed has left, makes the namespaces, and applies the release.
+   */
   async install(props: RedisProps = {}): Promise<void> {
     await kubectl(`delete namespaces -l redis-test=${this.engine.server} --wait=false`);
     const namespace = (name: string, level: string) => ({
@@ -131,7 +136,10 @@ export class ClusterRelease {
     await this.kubectl(['wait', '--for=condition=Ready', ...names, '--timeout=120s']);
   }
 
-  /** Sends a signal to the redis process of a pod, from outside of its container: from inside, its first process ignores SIGKILL. */
+  /**
+   * Sends a signal to the redis process of a pod, from outside of its container: from inside, its
+   * first process ignores SIGKILL.
+   */
   async signal(pod: string, ...signals: string[]): Promise<void> {
     const id = (
       await this.field(`pod/${pod}`, '.status.containerStatuses[?(@.name=="redis")].containerID')
@@ -168,7 +176,7 @@ export class ClusterRelease {
   }
 
   /** All that tells why something failed: the namespace is gone afterwards. */
-  async story(): Promise<string> {
+  async diagnostics(): Promise<string> {
     const pods = (await this.kubectl('get pods -o name')).trim().split('\n');
     const parts = await Promise.allSettled([
       kubectl('get nodes -o wide'),

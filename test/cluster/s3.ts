@@ -2,7 +2,8 @@ import { defaultImage } from '../../lib/core/images';
 import type { ClusterRelease } from './release';
 
 /**
- * Starts the pod `s3` next to a release. It serves /data/backups as a bucket, and checks signatures.
+ * Starts the pod `s3` next to a release. It serves /data/backups as a bucket, and checks
+ * signatures.
  *
  * @returns `backup.to` for a release file
  */

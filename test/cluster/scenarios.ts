@@ -9,12 +9,12 @@ import { findMaster, readBack } from '../support/load';
 import { asking } from '../support/load/topology';
 import { run } from './command';
 import type { ClusterRelease } from './release';
-import type { stage } from './stage';
+import type { installedSuite } from './suite';
 
 const command = ({ namespace }: ClusterRelease, ...words: string[]) =>
   run('node', [join(__dirname, '../../build/cli/main.js'), ...words, '--namespace', namespace]);
 
-export function scaledToZero({ release, scenario }: ReturnType<typeof stage>): void {
+export function scaledToZero({ release, scenario }: ReturnType<typeof installedSuite>): void {
   scenario(
     'a release that its code scales to nothing comes back with all data and the same master',
     async () => {
@@ -39,7 +39,7 @@ export function scaledToZero({ release, scenario }: ReturnType<typeof stage>): v
   );
 }
 
-export function backups({ release, scenario }: ReturnType<typeof stage>): void {
+export function backups({ release, scenario }: ReturnType<typeof installedSuite>): void {
   scenario('when a gigabyte is lost, a backup has every key with its expiry', async () => {
     const props = { resources: { redis: { memoryLimit: '2560Mi' } } };
     await release.remove(); // sooner than a rolling update
@@ -122,7 +122,10 @@ async function rewritten({ connection }: ClusterRelease): Promise<void> {
   }
 }
 
-/** 100,000 keys in database 1, each with 10,000 bytes that can't be compressed, and an expiry of its own. */
+/**
+ * 100,000 keys in database 1, each with 10,000 bytes that can't be compressed, and an expiry of its
+ * own.
+ */
 class Gigabyte {
   private readonly noise = randomBytes(110_000);
   private readonly soon = Math.round(Date.now() / 1000) + 3600;

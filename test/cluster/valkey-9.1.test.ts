@@ -1,8 +1,8 @@
 import { Engine } from '../../lib';
 import { scaledToZero } from './scenarios';
-import { stage } from './stage';
+import { installedSuite } from './suite';
 
-const release = stage(Engine.valkey('9.1'), {});
+const release = installedSuite(Engine.valkey('9.1'), {});
 
 release.survives('deleted');
 release.survives('killed');

@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { CliSession } from './cli-session';
 import { kubectl } from './command';
-import type { Story } from './story';
 
 // What each command does when something is in its way.
 
@@ -71,7 +71,7 @@ const VERBS: Record<string, Row> = {
   },
 };
 
-function outcomesOf(row: Row, condition: Condition): Outcome[] {
+function expectedOutcomes(row: Row, condition: Condition): Outcome[] {
   return {
     'no release': [row.noRelease ?? NO_RELEASE],
     'no permissions': [denied('(get|list)')],
@@ -82,7 +82,7 @@ function outcomesOf(row: Row, condition: Condition): Outcome[] {
 }
 
 /** Keeps the two commands that would rightly change everything from doing so. */
-function harmless(line: string, condition: Condition): string {
+function readOnlyVariant(line: string, condition: Condition): string {
   if (line.startsWith('apply') && condition === 'no release') return line.replace(' --yes', '');
   if (line.startsWith('uninstall') && condition.startsWith('node')) return `${line} --dry-run`;
   return line;
@@ -92,8 +92,8 @@ function harmless(line: string, condition: Condition): string {
  * Runs every command. Each must end in time with its message, a failure with one sentence, and none
  * may change the release.
  */
-export async function everyVerb(story: Story, condition: Condition, ...flags: string[]) {
-  const { release, folder, variant, command, attempt } = story;
+export async function everyVerb(session: CliSession, condition: Condition, ...flags: string[]) {
+  const { release, folder, variant, command, attempt } = session;
   const changed = variant('changed.yaml', { redisConfig: { 'slowlog-max-len': 256 } });
   writeFileSync(join(folder, 'changed.k8s.yaml'), await command('synth', changed));
   const objects = async () =>
@@ -111,7 +111,7 @@ export async function everyVerb(story: Story, condition: Condition, ...flags: st
   const waiting = Object.entries(VERBS);
   const work = async () => {
     for (let next = waiting.shift(); next; next = waiting.shift()) {
-      const line = harmless(next[0], condition);
+      const line = readOnlyVariant(next[0], condition);
       const began = Date.now();
       const { stdout, stderr, code } = await attempt(...flags, ...line.split(' '));
       const seconds = (Date.now() - began) / 1000;
@@ -121,9 +121,10 @@ export async function everyVerb(story: Story, condition: Condition, ...flags: st
       const isClean =
         !/^\s+at |internal error|undefined|\[object /m.test(stdout + stderr) &&
         (code === 1 ? /^.{1,200}\n$/ : /^(.{1,200}\n)?$/).test(message);
-      const told = `${line}: exit code ${code} after ${seconds} s\n${stdout}${stderr}`;
-      const outcomes = outcomesOf(next[1], condition);
-      if (!outcomes.some(isExpected) || !isClean || seconds > LIMITS[condition]) wrong.push(told);
+      const summary = `${line}: exit code ${code} after ${seconds} s\n${stdout}${stderr}`;
+      const outcomes = expectedOutcomes(next[1], condition);
+      if (!outcomes.some(isExpected) || !isClean || seconds > LIMITS[condition])
+        wrong.push(summary);
     }
   };
   // All at once where they must start before Kubernetes notices the failure.
@@ -140,7 +141,7 @@ export async function everyVerb(story: Story, condition: Condition, ...flags: st
 }
 
 /** Creates a ServiceAccount, with a ClusterRole in the namespace or none. Returns its flag. */
-export async function serviceAccount({ release, folder }: Story, name: string, role?: string) {
+export async function serviceAccount({ release, folder }: CliSession, name: string, role?: string) {
   const { namespace } = release;
   await release.kubectl(`create serviceaccount ${name}`);
   if (role)

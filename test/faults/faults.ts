@@ -109,7 +109,7 @@ async function main(): Promise<void> {
   writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.json'), timelines(results()));
 }
 
-/** Plays faults with one release, until none is missing. */
+/** Injects faults with one release, until none is missing. */
 async function measure(
   engine: string,
   faults: readonly string[],
@@ -128,7 +128,7 @@ async function measure(
       if (fault === 'rest') return atRest(release);
       if (fault === 'large')
         return [await rollingUpdate(release, GIGABYTES[GIGABYTES.length - missing(fault)])];
-      return [await play(release, fault as keyof typeof FAULTS)];
+      return [await measureFault(release, fault as keyof typeof FAULTS)];
     };
     for (const fault of faults) {
       if (fault.startsWith('all')) await fill(release);
@@ -137,23 +137,24 @@ async function measure(
         for (const figures of await runOnce(fault)) add({ engine, server, fault, ...figures });
     }
   } catch (error) {
-    process.stderr.write(`${await release.story()}\n`);
+    process.stderr.write(`${await release.diagnostics()}\n`);
     throw error;
   } finally {
     await release.delete();
   }
 }
 
-async function play(release: ClusterRelease, name: keyof typeof FAULTS) {
+async function measureFault(release: ClusterRelease, name: keyof typeof FAULTS) {
   const fault = FAULTS[name];
   const clients = name === 'proxy' ? await throughProxy(release) : {};
   let broken = '';
-  const play = async (master: string) => {
+  const inject = async (master: string) => {
     broken = master;
-    await fault.play(release, master);
+    await fault.inject(release, master);
   };
-  const report = await release.underLoad(fault.event, play, { pauseMilliseconds: 0, ...clients });
-  // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod begins anew.
+  const report = await release.underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients });
+  // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod
+  // begins anew.
   if (name === 'killed') await release.deletePods([broken]);
   return {
     stall: report.longestStallMs,

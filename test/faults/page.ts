@@ -49,7 +49,7 @@ export function measurements(runs: readonly Run[], conditions: string): string {
     ...engines.flatMap((engine) => downtimeCells(of(fault, engine))),
   ]);
   const updates = of('large').map(({ engine, gigabytes, seconds = 0, stall = 0, lost }) => [
-    nameOf(engine),
+    engineTitle(engine),
     `${gigabytes} GB`,
     `${Math.round(seconds)} s`,
     `${Math.round(stall)} ms`,
@@ -58,12 +58,12 @@ export function measurements(runs: readonly Run[], conditions: string): string {
   const idle = engines
     .filter((engine) => of('rest', engine).length > 0)
     .map((engine) => [
-      nameOf(engine),
+      engineTitle(engine),
       median(of('rest', engine).map((pod) => pod.millicores ?? 0)),
       median(of('rest', engine).map((pod) => pod.processes ?? 0)),
     ]);
   const servers = runs.flatMap(({ engine, server }) =>
-    server ? [nameOf(engine.replace(/[\d.]+$/, server))] : [],
+    server ? [engineTitle(engine.replace(/[\d.]+$/, server))] : [],
   );
   return `# Measurements
 
@@ -81,7 +81,7 @@ number in parentheses is the most that a single client lost in a single run.
 Cutting a node off for only 5 s still triggers a failover, so the downtime is similar to that of a
 longer outage.
 
-${table(['Event', ...engines.flatMap((engine) => [`${nameOf(engine)}: downtime in ms (min / median / max)`, `${nameOf(engine)}: runs`, `${nameOf(engine)}: lost`])], events)}
+${table(['Event', ...engines.flatMap((engine) => [`${engineTitle(engine)}: downtime in ms (min / median / max)`, `${engineTitle(engine)}: runs`, `${engineTitle(engine)}: lost`])], events)}
 
 ## Rolling updates with large datasets
 
@@ -130,12 +130,15 @@ function table(head: readonly string[], rows: readonly (readonly unknown[])[]): 
   return [head, alignment, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-/** The file `measurements.json`, for a plot: of each engine and fault, the run with the median stall. */
+/**
+ * The file `measurements.json`, for a plot: of each engine and fault, the run with the median
+ * stall.
+ */
 export function timelines(runs: readonly Run[]): string {
-  const played = runs.filter(({ timeline }) => timeline !== undefined);
+  const withTimeline = runs.filter(({ timeline }) => timeline !== undefined);
   const nameOfRun = ({ engine, fault }: Run) => `${engine} ${fault}`;
-  const lines = [...new Set(played.map(nameOfRun))].map((name) => {
-    const sorted = played
+  const lines = [...new Set(withTimeline.map(nameOfRun))].map((name) => {
+    const sorted = withTimeline
       .filter((run) => nameOfRun(run) === name)
       .sort((one, other) => (one.stall ?? 0) - (other.stall ?? 0));
     const { engine, fault, stall = 0, timeline } = sorted[sorted.length >> 1];
@@ -145,7 +148,7 @@ export function timelines(runs: readonly Run[]): string {
 }
 
 const capitalized = (text: string) => text[0].toUpperCase() + text.slice(1);
-const nameOf = (engine: string) => capitalized(engine.replace('-', ' '));
+const engineTitle = (engine: string) => capitalized(engine.replace('-', ' '));
 
 function median(figures: readonly number[]): string {
   return [...figures].sort((one, other) => one - other)[figures.length >> 1]?.toFixed(1);

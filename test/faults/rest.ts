@@ -9,7 +9,10 @@ interface Sample {
   readonly processes: number;
 }
 
-/** What each pod takes in a minute without clients: thousandths of a core, and processes started a second. */
+/**
+ * What each pod takes in a minute without clients: thousandths of a core, and processes started a
+ * second.
+ */
 export async function atRest(
   release: ClusterRelease,
 ): Promise<{ millicores: number; processes: number }[]> {

@@ -5,7 +5,8 @@ import { Yaml } from 'cdk8s';
 import { all } from '../manifests/releases';
 import { home, language, run, there } from './packages';
 
-// The newest Kubernetes is not run here. But its types in Go are at hand, with which its API server reads manifests.
+// The newest Kubernetes is not run here. But its types in Go are at hand, with which its API server
+// reads manifests.
 const go = { GOFLAGS: '-mod=mod', GOTOOLCHAIN: 'auto' };
 
 language('Kubernetes 1.38', there('go', 'version'), () => {

@@ -5,14 +5,16 @@ import { join } from 'node:path';
 import { root, synthesize } from '../manifests/releases';
 import { notRun } from '../support/not-run';
 
-// The library for users of other languages: the package that jsii makes is installed as usual, and programs write the same YAML. A file for each
-// language, so that one compiles while another one downloads.
+// The library for users of other languages: the package that jsii makes is installed as usual, and
+// programs write the same YAML. A file for each language, so that one compiles while another one
+// downloads.
 
 export const folder = mkdtempSync(join(tmpdir(), 'languages-'));
 export const packages = join(folder, 'packages');
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-// jsii-pacmak packs the library with npm, which would build it first, in the folder that the other files use.
+// jsii-pacmak packs the library with npm, which would build it first, in the folder that the other
+// files use.
 const settings = { npm_config_ignore_scripts: 'true' };
 
 /** Runs a program, and throws its output if it fails. */

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { root } from './releases';
 
 /**
- * What the compiler says of these files, each by its path in the checkout. They are written below node_modules, where they find the same packages, and
- * where nothing else looks at them.
+ * What the compiler says of these files, each by its path in the checkout. They are written below
+ * node_modules, where they find the same packages, and where nothing else looks at them.
  */
 export function complaints(files: ReadonlyMap<string, string>): string[] {
   const folder = mkdtempSync(join(root, 'node_modules', '.compiled-'));

@@ -5,8 +5,9 @@ import * as library from '../../lib';
 import { complaints } from './compiler';
 import { imported, markdown, root } from './releases';
 
-// The TypeScript of the documentation, of the docstrings and of imports compiles with the current types, each block as a separate file: a reader
-// may copy it. One program for all of them, because the types of Kubernetes take ten seconds.
+// The TypeScript of the documentation, of the docstrings and of imports compiles with the current
+// types, each block as a separate file: a reader may copy it. One program for all of them, because
+// the types of Kubernetes take ten seconds.
 
 interface Block {
   readonly page: string;
@@ -15,7 +16,7 @@ interface Block {
   readonly code: string;
 }
 
-function blocksOf(page: string): Block[] {
+function codeBlocks(page: string): Block[] {
   const text = readFileSync(join(root, page), 'utf8');
   return [...text.matchAll(/^( *)```ts\n(.*?)^ *```$/gms)].map(({ index, 2: code }) => ({
     page,
@@ -30,7 +31,7 @@ const sources = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf
   .map((file) => join('lib', file));
 
 /** The examples in the docstrings of a source. */
-function examplesOf(page: string): Block[] {
+function codeExamples(page: string): Block[] {
   const text = readFileSync(join(root, page), 'utf8');
   return [...text.matchAll(/^ *\* @example\n((?: *\* (?!@).*\n)+)/gm)].map(
     ({ index, 1: lines }) => ({
@@ -112,9 +113,9 @@ test('the class Redis and every factory have an example', () => {
 });
 
 test('the TypeScript in the documentation, in the docstrings and of imports compiles', () => {
-  const examples = sources.flatMap(examplesOf);
+  const examples = sources.flatMap(codeExamples);
   expect(examples.length).toBeGreaterThan(20);
-  const blocks = [...markdown.flatMap(blocksOf), ...examples];
+  const blocks = [...markdown.flatMap(codeBlocks), ...examples];
   expect(blocks.length).toBeGreaterThan(examples.length + 10);
   const files = blocks.map((block): [string, string] => [
     `${block.page}.${block.line}.ts`,

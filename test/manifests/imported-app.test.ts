@@ -8,7 +8,8 @@ import { readReleases } from '../../cli/release/file';
 import * as library from '../../lib';
 import { imported } from './releases';
 
-// `import --as typescript`: the app writes the same bytes as the release file. That it compiles, docs-code.test.ts proves.
+// `import --as typescript`: the app writes the same bytes as the release file. That it compiles,
+// docs-code.test.ts proves.
 
 /** The YAML that an app writes. */
 function run(app: string): string {

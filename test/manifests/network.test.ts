@@ -1,7 +1,8 @@
 import { type Place, reaches } from './reachability';
 import { all, type Manifest, type Synthesized } from './releases';
 
-// The possible connections, computed from the YAML of every example, are exactly those that its features need.
+// The possible connections, computed from the YAML of every example, are exactly those that its
+// features need.
 
 const apps = all();
 const HOME = 'where-it-is-applied';
@@ -29,7 +30,7 @@ function pods(workload: Manifest, prefix: string): Place[] {
 const isOwn = ({ metadata }: Manifest) => metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
 
 /** The parts of a synthesized app that decide about connections. */
-function scene(app: Synthesized) {
+function describeNetwork(app: Synthesized) {
   const ofKind = (kind: string) => app.objects.filter((object) => object.kind === kind);
   const [set] = ofKind('StatefulSet');
   const home = set.metadata.namespace ?? HOME;
@@ -123,7 +124,7 @@ const protocols = ['TCP', 'UDP'];
 
 /** Each possible connection from or to a pod of the release, as `FROM -> TO PROTOCOL/PORT`. */
 function connections(
-  { policies, members, proxies, jobs, servicePorts, metrics }: ReturnType<typeof scene>,
+  { policies, members, proxies, jobs, servicePorts, metrics }: ReturnType<typeof describeNetwork>,
   everybody: Place[],
 ): string[] {
   const ports = [53, 80, 443, 5353, 6380, 6443, 8080, 8405, 16379, ...servicePorts, ...metrics];
@@ -146,7 +147,10 @@ function connections(
 
 const sorted = (lines: string[]) => [...new Set(lines)].sort();
 
-/** The examples that name their clients, with these clients; in the others every pod of the namespace may connect. */
+/**
+ * The examples that name their clients, with these clients; in the others every pod of the
+ * namespace may connect.
+ */
 const named: Record<string, (places: Record<string, Place>, users: Place[]) => Place[]> = {
   'next-to-an-app': (_, users) => users,
   'through-a-proxy': (_, users) => users,
@@ -154,14 +158,14 @@ const named: Record<string, (places: Record<string, Place>, users: Place[]) => P
 };
 
 describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (name, app) => {
-  const stage = scene(app);
-  const { home, members, proxies, jobs, users, servicePorts, metrics, policies } = stage;
+  const network = describeNetwork(app);
+  const { home, members, proxies, jobs, users, servicePorts, metrics, policies } = network;
   const places = others(home, members[0]);
   const { neighbour, sibling, client, prometheus, user } = places;
   const clients = named[name]?.(places, users) ?? [neighbour, sibling, client, ...users];
 
   test('every release has its policy', () => {
-    const release = stage.set.metadata.name;
+    const release = network.set.metadata.name;
     const names = [
       release,
       ...(proxies.length > 0 ? [`${release}-proxy`] : []),
@@ -193,7 +197,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
     ];
     expect(
       sorted(
-        connections(stage, [...members, ...proxies, ...jobs, ...users, ...Object.values(places)]),
+        connections(network, [...members, ...proxies, ...jobs, ...users, ...Object.values(places)]),
       ),
     ).toEqual(sorted(needs));
   });
@@ -215,12 +219,12 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
 });
 
 test('the check itself fails when a policy is too narrow, or too wide', () => {
-  const stage = scene(apps[0]);
-  const [policy] = stage.policies;
+  const network = describeNetwork(apps[0]);
+  const [policy] = network.policies;
   const count = (spec: object) =>
     connections(
-      { ...stage, policies: [{ ...policy, spec: { ...policy.spec, ...spec } }] },
-      stage.members,
+      { ...network, policies: [{ ...policy, spec: { ...policy.spec, ...spec } }] },
+      network.members,
     ).length;
   const right = count({});
   expect(right).toBeGreaterThan(0);

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { all, type Manifest, titled } from './releases';
 
-// The fields of Kubernetes 1.27, the oldest that the YAML supports, from the code that cdk8s-plus-27 generated from the schema of 1.27: for each
-// struct the names of its fields, and the struct that a field holds.
+// The fields of Kubernetes 1.27, the oldest that the YAML supports, from the code that
+// cdk8s-plus-27 generated from the schema of 1.27: for each struct the names of its fields, and the
+// struct that a field holds.
 
 type Fields = ReadonlyMap<string, string | undefined>;
 
@@ -40,7 +41,8 @@ test.each(titled(all()).filter(([, object]) => ofKubernetes(object)))(
     const { apiVersion, kind, ...fields } = object;
     const struct = structs.get(`Kube${kind}Props`);
     expect(struct).toBeDefined();
-    // Every object and every claim template has these two fields, and the generated code writes them elsewhere.
+    // Every object and every claim template has these two fields, and the generated code writes
+    // them elsewhere.
     expect(
       unknown(fields, struct, kind).filter(
         (path) => !/\.volumeClaimTemplates\.(apiVersion|kind)$/.test(path),

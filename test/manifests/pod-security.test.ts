@@ -1,7 +1,8 @@
-import { containersOf, podOf, violations } from './pod-security';
+import { allContainers, findPodSpec, violations } from './pod-security';
 import { all, titled } from './releases';
 
-// Pod Security `restricted`, in every example, by the text of the standard; test/cluster/admission.ts asks a real API server.
+// Pod Security `restricted`, in every example, by the text of the standard;
+// test/cluster/admission.ts asks a real API server.
 
 // biome-ignore lint/suspicious/noExplicitAny: a pod of a manifest
 type Json = any;
@@ -10,14 +11,14 @@ const objects = titled(all());
 const isOwn = (object: Json) => object.metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
 const isApplication = (object: Json) => object.kind === 'Deployment' && !isOwn(object);
 const pods = objects.flatMap(([title, object]): [string, Json][] => {
-  const pod = podOf(object);
+  const pod = findPodSpec(object);
   return pod && isOwn(object) ? [[title, pod]] : [];
 });
 const applications = objects.flatMap(([title, object]): [string, Json][] =>
-  isApplication(object) ? [[title, podOf(object)]] : [],
+  isApplication(object) ? [[title, findPodSpec(object)]] : [],
 );
 const guests = objects.flatMap(([title, object]): [string, Json][] =>
-  containersOf(podOf(object) ?? {})
+  allContainers(findPodSpec(object) ?? {})
     .filter(({ name }) => /^wait-for-/.test(name))
     .map((container): [string, Json] => [`${title} / ${container.name}`, container]),
 );
@@ -28,7 +29,7 @@ describe('the pods of a release', () => {
   });
 
   test.each(pods)('%s: a read-only root file system, no token', (_, pod) => {
-    const writable = containersOf(pod).filter(
+    const writable = allContainers(pod).filter(
       ({ securityContext }) => securityContext?.readOnlyRootFilesystem !== true,
     );
     expect(writable.map(({ name }) => name)).toEqual([]);

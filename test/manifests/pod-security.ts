@@ -2,7 +2,7 @@
 type Json = any;
 
 /** The pod of a workload, or of a Pod itself; undefined for other kinds. */
-export function podOf({
+export function findPodSpec({
   kind,
   spec,
 }: {
@@ -25,7 +25,7 @@ export function podOf({
   }
 }
 
-export function containersOf(pod: Json): Json[] {
+export function allContainers(pod: Json): Json[] {
   return [
     ...(pod.initContainers ?? []),
     ...(pod.containers ?? []),
@@ -37,7 +37,7 @@ export function containersOf(pod: Json): Json[] {
 function contexts(pod: Json): [string, Json][] {
   return [
     ['pod', pod.securityContext ?? {}],
-    ...containersOf(pod).map(({ name, securityContext }): [string, Json] => [
+    ...allContainers(pod).map(({ name, securityContext }): [string, Json] => [
       name,
       securityContext ?? {},
     ]),
@@ -73,7 +73,7 @@ const names = (found: [string, Json][]) => found.map(([name]) => name);
 const within = (pod: Json, wrong: (context: Json) => boolean) =>
   names(contexts(pod).filter(([, context]) => wrong(context)));
 const containers = (pod: Json, wrong: (container: Json) => boolean) =>
-  containersOf(pod)
+  allContainers(pod)
     .filter(wrong)
     .map(({ name }: Json) => name);
 
@@ -83,7 +83,10 @@ function inherited(pod: Json, right: (context: Json) => boolean): string[] {
   return containers(pod, ({ securityContext: own = {} }) => !right(own) && !whole);
 }
 
-/** The controls of Pod Security `restricted`, including `baseline`: the parts of a pod that break each control. */
+/**
+ * The controls of Pod Security `restricted`, including `baseline`: the parts of a pod that break
+ * each control.
+ */
 const controls: Record<string, (pod: Json) => string[]> = {
   'host namespaces': (pod) => ['hostNetwork', 'hostPID', 'hostIPC'].filter((field) => pod[field]),
   'host process': (pod) => within(pod, (context) => context.windowsOptions?.hostProcess),
@@ -141,7 +144,10 @@ const controls: Record<string, (pod: Json) => string[]> = {
     ),
 };
 
-/** The violations of Pod Security `restricted` in a pod, as `CONTROL: CONTAINER`; empty if the pod is admitted. */
+/**
+ * The violations of Pod Security `restricted` in a pod, as `CONTROL: CONTAINER`; empty if the pod
+ * is admitted.
+ */
 export function violations(pod: Json): string[] {
   return Object.entries(controls).flatMap(([control, offenders]) =>
     [...new Set(offenders(pod))].map((who) => `${control}: ${who}`),

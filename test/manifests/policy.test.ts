@@ -1,6 +1,7 @@
 import { all, type Manifest, titled } from './releases';
 
-// Rules that every release must keep, in every example. They check the manifests, not the code that makes them.
+// Rules that every release must keep, in every example. They check the manifests, not the code that
+// makes them.
 
 const apps = all();
 const objects = titled(apps);
@@ -39,7 +40,8 @@ describe('the required settings of a container', () => {
     '%s: a liveness probe, and redis and haproxy a readiness probe for the whole pod',
     (_, container) => {
       expect(container.livenessProbe).toBeDefined();
-      // An exporter in trouble must not take a healthy redis out of its Services. That of redis asks Sentinel, too.
+      // An exporter in trouble must not take a healthy redis out of its Services. That of redis
+      // asks Sentinel, too.
       expect(container.readinessProbe === undefined).toBe(
         !['redis', 'haproxy'].includes(container.name),
       );

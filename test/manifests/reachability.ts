@@ -1,8 +1,9 @@
 import { BlockList, isIPv4 } from 'node:net';
 import type { Manifest } from './releases';
 
-// The possible connections, by the rules of Kubernetes' NetworkPolicy: a pod that no policy selects is open; a selected pod allows the connections
-// that any of its policies allows; a connection passes the sender's egress and the receiver's ingress; a pod always reaches itself.
+// The possible connections, by the rules of Kubernetes' NetworkPolicy: a pod that no policy selects
+// is open; a selected pod allows the connections that any of its policies allows; a connection
+// passes the sender's egress and the receiver's ingress; a pod always reaches itself.
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -66,7 +67,8 @@ export function reaches(
       return rules.some((rule) => {
         const peers = (direction === 'Ingress' ? rule.from : rule.to) ?? [];
         return (
-          (peers.length === 0 || peers.some((peer) => isPeer(peer, other, namespaceOf(policy)))) &&
+          (peers.length === 0 ||
+            peers.some((peer) => isPeer(peer, other, policyNamespace(policy)))) &&
           hasPort(rule.ports, to, port, protocol)
         );
       });
@@ -75,7 +77,7 @@ export function reaches(
   return passes(from, 'Egress', to) && passes(to, 'Ingress', from);
 }
 
-function namespaceOf(policy: Manifest): string {
+function policyNamespace(policy: Manifest): string {
   const { namespace, name } = policy.metadata;
   if (namespace === undefined) throw new Error(`the NetworkPolicy ${name} is in no namespace`);
   return namespace;
@@ -83,7 +85,8 @@ function namespaceOf(policy: Manifest): string {
 
 function selects(policy: Manifest, place: Place): boolean {
   return (
-    place.namespace === namespaceOf(policy) && matches(policy.spec.podSelector, place.labels ?? {})
+    place.namespace === policyNamespace(policy) &&
+    matches(policy.spec.podSelector, place.labels ?? {})
   );
 }
 

@@ -20,7 +20,8 @@ function faults(text: string) {
 
 const apps = new Map(all().map(({ name, files }) => [name, [...files.values()].join()]));
 
-// Each example is an app in TypeScript and a release file. An app may have more objects, of an application beside the release.
+// Each example is an app in TypeScript and a release file. An app may have more objects, of an
+// application beside the release.
 
 test.each(examples)('%s: the release file makes the bytes of the app', async (name) => {
   const { output: made = '' } = await run(['synth', join(root, 'examples', name, 'release.yaml')]);

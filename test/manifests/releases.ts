@@ -37,7 +37,8 @@ export function synthesize(name: string, main: string): Synthesized {
   return synthesizeAll([[name, main]])[0];
 }
 
-// One process for all apps, because it takes longer to load the library than to synthesize a release.
+// One process for all apps, because it takes longer to load the library than to synthesize a
+// release.
 const PROGRAM = `const { runMain } = require('node:module');
 for (const [at, main] of process.argv.slice(1).entries()) {
   process.env.CDK8S_OUTDIR = String(at);

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { containersOf, podOf } from './pod-security';
+import { allContainers, findPodSpec } from './pod-security';
 import { all, root, titled } from './releases';
 
-// The test puts a known password in every place from which a synth could read one, and searches everything that the synth writes.
+// The test puts a known password in every place from which a synth could read one, and searches
+// everything that the synth writes.
 
 const planted = 'planted-1f0a2b3c4d5e6f70';
 // in plain text, and as a Secret holds it
@@ -52,7 +53,7 @@ describe('no object has a password', () => {
   });
 
   const environments = objects.flatMap(([title, object]) =>
-    containersOf(podOf(object) ?? {}).map(
+    allContainers(findPodSpec(object) ?? {}).map(
       (container): [string, { name: string; value?: string }[]] => [
         `${title} / ${container.name}`,
         container.env ?? [],
@@ -80,7 +81,7 @@ describe('no object has a password', () => {
       const random = [...text.matchAll(/(?<![\w/+])[A-Za-z0-9+/]{40,}(?![\w/+])/g)]
         .map(([found]) => found)
         .filter((found) => /\d/.test(found));
-      const digests = containersOf(podOf(object) ?? {}).map(
+      const digests = allContainers(findPodSpec(object) ?? {}).map(
         ({ image }) => image.split('@sha256:')[1],
       );
       expect(random.filter((found) => !digests.includes(found))).toEqual([]);

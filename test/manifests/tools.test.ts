@@ -18,7 +18,7 @@ const folder = mkdtempSync(join(tmpdir(), 'tools-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const releases = join(__dirname, 'every-prop.yaml');
-const objectsOf = (text: string): Json[] =>
+const parseObjects = (text: string): Json[] =>
   parseAllDocuments(text, { version: '1.1' })
     .map((document) => document.toJS())
     .filter((object) => object !== null);
@@ -68,14 +68,14 @@ app.synth();`,
 }, 30_000);
 
 test('the releases of these tests set every prop', () => {
-  const keys = objectsOf(readFileSync(releases, 'utf8')).flatMap(Object.keys);
+  const keys = parseObjects(readFileSync(releases, 'utf8')).flatMap(Object.keys);
   expect(Object.keys(STRUCTS.RedisProps).filter((prop) => !keys.includes(prop))).toEqual([]);
   expect(plain).toContain('{{ $value');
 });
 
 withTool('helm', () => {
   const expectSameObjects = (chart: string) =>
-    expect(byName(objectsOf(run('helm', 'template', chart)))).toEqual(expected);
+    expect(byName(parseObjects(run('helm', 'template', chart)))).toEqual(expected);
 
   test('renders the same objects after cdk8s synth --format helm', () => {
     const cdk8s = join(root, 'node_modules', '.bin', 'cdk8s');
@@ -115,7 +115,7 @@ withTool('kustomize', () => {
   function build(kustomization: string, manifests: string): Json[] {
     write('base/kustomization.yaml', kustomization);
     write('base/dist/redis.k8s.yaml', manifests);
-    return objectsOf(run('kustomize', 'build', 'base'));
+    return parseObjects(run('kustomize', 'build', 'base'));
   }
 
   test('builds the same objects', () => {

@@ -230,12 +230,12 @@ export function coveringCases(seed: number, excluded: Partial<Case>[]): Case[] {
 /** A case with these choices. The others are the simplest ones, unless that is not allowed. */
 function completed(part: Partial<Case>, cases: Case[], isAllowed: (choices: Case) => boolean) {
   const allowed = [SIMPLEST, ...cases].map((base) => ({ ...base, ...part })).find(isAllowed);
-  if (allowed === undefined) throw new Error(`no case can be played with ${titleOf(part)}`);
+  if (allowed === undefined) throw new Error(`no case can run with ${caseTitle(part)}`);
   return allowed;
 }
 
 /** The choices in which a case differs from the simplest one: `members 5, tls on`. */
-export function titleOf(choices: Partial<Case>): string {
+export function caseTitle(choices: Partial<Case>): string {
   const special = NAMES.filter((name) => ![undefined, SIMPLEST[name]].includes(choices[name]));
   return special.map((name) => `${name} ${choices[name]}`).join(', ') || 'the simplest release';
 }

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import {
   type Case,
+  caseTitle,
   coveringCases,
   pairs,
   refusedPairs,
@@ -9,18 +10,17 @@ import {
   SIMPLEST,
   shrink,
   synthesize,
-  titleOf,
 } from './cases';
-import { live, unplayable } from './life';
+import { runLifecycle, unavailableChoices } from './lifecycle';
 
 const HELP = `npm run matrix -- [options]
 
-Plays every pair of options through the whole life of a release, on real servers. It needs what
+Runs every pair of options through the whole life of a release, on real servers. It needs what
 npm run test:servers needs, and haproxy, rclone and redis_exporter in PATH.
 
   --seed N       chooses the cases that cover the pairs (default: a random one)
   --pods N       pods at a time; one with TLS counts twice (default: 7 for each core)
-  --case TITLE   plays only this case, as in --case 'members 5, tls on'
+  --case TITLE   runs only this case, as in --case 'members 5, tls on'
   --no-shrink    does not search for the smallest release file that fails`;
 
 async function main(): Promise<void> {
@@ -40,45 +40,45 @@ async function main(): Promise<void> {
   const total = waiting.length;
   const failed: Case[] = [];
   const running = new Map<Case, Promise<void>>();
-  const load = () => [...running.keys()].reduce((sum, each) => sum + weightOf(each), 0);
+  const load = () => [...running.keys()].reduce((sum, each) => sum + caseWeight(each), 0);
   while (waiting.length > 0 || running.size > 0) {
     const fits = (each: Case) =>
-      running.size === 0 || load() + weightOf(each) <= Number(values.pods);
+      running.size === 0 || load() + caseWeight(each) <= Number(values.pods);
     const index = waiting.findIndex(fits);
     if (index === -1) await Promise.race(running.values());
     else {
       const [choices] = waiting.splice(index, 1);
-      const play = async () => {
+      const runCase = async () => {
         if (await fails(choices)) failed.push(choices);
         running.delete(choices);
       };
-      running.set(choices, play());
+      running.set(choices, runCase());
     }
   }
 
   if (failed.length > 0) {
     const smallest = values['no-shrink'] ? failed[0] : await shrink(failed[0], fails);
     console.log(`\nThe smallest release file found that fails:\n\n${releaseFile(smallest)}`);
-    console.log(`To play it: npm run matrix -- --case '${titleOf(smallest)}'`);
+    console.log(`To run it: npm run matrix -- --case '${caseTitle(smallest)}'`);
   }
   console.log(`\n${total - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;
 }
 
 /** The scripts start the CLI often, which costs twice the CPU with TLS. */
-const weightOf = ({ members, tls }: Case) => Number(members) * (tls === 'off' ? 1 : 2);
+const caseWeight = ({ members, tls }: Case) => Number(members) * (tls === 'off' ? 1 : 2);
 
 /** The cases of a seed. It prints what they leave out. */
 function plan(seed: number): Case[] {
   const refused = refusedPairs().map(({ pair }) => pair);
-  const lacking = unplayable();
+  const lacking = unavailableChoices();
   const excluded = [...refused, ...lacking.map(({ part }) => part)];
   const cases = coveringCases(seed, excluded);
 
   console.log(`seed ${seed}: ${cases.length} cases for ${pairs().length} pairs`);
   console.log(`synth refuses ${refused.length} pairs: see test/unit/harness/matrix/cases.test.ts`);
   for (const reason of new Set(lacking.map(({ reason }) => reason)))
-    console.log(`not played: ${reason}`);
+    console.log(`not run: ${reason}`);
   return cases;
 }
 
@@ -90,14 +90,14 @@ function parse(title: string): Case {
 async function fails(choices: Case): Promise<boolean> {
   const result = synthesize(choices);
   if (typeof result === 'string') {
-    console.log(`refused  ${titleOf(choices)}\n         ${result}`);
+    console.log(`refused  ${caseTitle(choices)}\n         ${result}`);
     return !/\(got .*, allowed: .+\); /s.test(result);
   }
   const begin = Date.now();
-  const error = await live(choices).catch((thrown: Error) => thrown);
+  const error = await runLifecycle(choices).catch((thrown: Error) => thrown);
   const seconds = Math.round((Date.now() - begin) / 1000);
   console.log(
-    `${error ? 'FAILED' : 'passed'} ${String(seconds).padStart(4)} s  ${titleOf(choices)}`,
+    `${error ? 'FAILED' : 'passed'} ${String(seconds).padStart(4)} s  ${caseTitle(choices)}`,
   );
   if (error) console.log(error.message.replaceAll(/^/gm, '    '));
   return error !== undefined;

@@ -83,7 +83,7 @@ function backups(): void {
   }
 
   async function withStore(
-    play: (release: LocalRelease) => Promise<void>,
+    body: (release: LocalRelease) => Promise<void>,
     redis: LocalReleaseProps['redis'] = {},
   ): Promise<void> {
     restores = false;
@@ -116,7 +116,7 @@ function backups(): void {
       { redis, jobs, secrets, client: { password: 'password' } },
       async (release) => {
         await startStore(release);
-        await play(release);
+        await body(release);
       },
     );
   }

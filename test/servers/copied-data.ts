@@ -42,7 +42,10 @@ export async function fill(client: Redis, hasFieldTimes: boolean): Promise<void>
   await client.select(0);
 }
 
-/** All keys of a server with their type, time of expiry and content, read by the commands that applications use. */
+/**
+ * All keys of a server with their type, time of expiry and content, read by the commands that
+ * applications use.
+ */
 export async function picture(client: Redis): Promise<Record<string, unknown>> {
   const result: Record<string, unknown> = {};
   for (const database of [0, 3]) {

@@ -34,7 +34,8 @@ test('a master that stops while no replica has all data loses nothing, even if i
       .exec(script("for i = 1, 80000 do redis.call('SET', 'key' .. i, i) end"));
     await release.settled();
     await copySlowly(release, master);
-    // Both replicas lose their connection before they get these writes, which are more than the master keeps for them.
+    // Both replicas lose their connection before they get these writes, which are more than the
+    // master keeps for them.
     await release.ask(master, (redis) => redis.config('SET', 'repl-backlog-size', '16kb'));
     await release.ask(master, (redis) =>
       redis

@@ -14,8 +14,8 @@ export interface InstalledEngine {
 }
 
 /**
- * The engine of that name: from `TEST_ENGINES="redis-7.0=/folder,valkey-8.1=/folder"`, or else the server in PATH if it has that
- * version. Undefined when the engine is not installed.
+ * The engine of that name: from `TEST_ENGINES="redis-7.0=/folder,valkey-8.1=/folder"`, or else the
+ * server in PATH if it has that version. Undefined when the engine is not installed.
  */
 export function installedEngine(name: string): InstalledEngine | undefined {
   const programs = namedFolders().get(name) ?? folderInPath(name);

@@ -10,7 +10,10 @@ import { installedEngine } from './engines';
 import { LocalRelease } from './release';
 import { withRelease } from './with-release';
 
-/** The promises of a release with the defaults, each under the load of four writers: nothing is lost, and there is one master. */
+/**
+ * The promises of a release with the defaults, each under the load of four writers: nothing is
+ * lost, and there is one master.
+ */
 describe.each(['redis-8.2', 'valkey-9.1'])('%s', (engineName) => {
   let release: LocalRelease;
   beforeAll(async () => {

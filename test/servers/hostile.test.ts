@@ -75,7 +75,9 @@ interface Attack {
   readonly rest?: [chunk: string, mebibytes: number];
 }
 
-/** Each of these asks for at least twice the free memory of the container. No client reads replies. */
+/**
+ * Each of these asks for at least twice the free memory of the container. No client reads replies.
+ */
 const attacks = (mebibytes: number): Record<string, Attack> => ({
   'one huge argument': {
     connections: 2,

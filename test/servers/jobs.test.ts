@@ -16,7 +16,8 @@ import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
 
-// The Jobs of a release, each with another engine, shell and login. The source of the copy is another server, which runs beside the release.
+// The Jobs of a release, each with another engine, shell and login. The source of the copy is
+// another server, which runs beside the release.
 
 jest.setTimeout(60_000);
 

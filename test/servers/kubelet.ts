@@ -40,7 +40,10 @@ export interface PodContext {
   readonly graceSeconds: number;
 }
 
-/** A pod of a manifest, unchanged, with real processes: containers restart, probes and hooks run, as a kubelet does it. */
+/**
+ * A pod of a manifest, unchanged, with real processes: containers restart, probes and hooks run, as
+ * a kubelet does it.
+ */
 export class Pod {
   private readonly containers: readonly Container[];
   private stopping = false;
@@ -110,7 +113,10 @@ export class Pod {
     this.context.network.end();
   }
 
-  /** Runs the startup probe every second until it succeeds, then the readiness probe every ten seconds. A restart begins again. */
+  /**
+   * Runs the startup probe every second until it succeeds, then the readiness probe every ten
+   * seconds. A restart begins again.
+   */
   private async runProbes(container: Container): Promise<void> {
     const { startupProbe, readinessProbe } = container.manifest;
     for (let second = 0; startupProbe?.exec !== undefined && !this.stopping; second++) {
@@ -123,7 +129,10 @@ export class Pod {
   }
 }
 
-/** The first line of the script that mounts the volumes, before it becomes the first process of the container. */
+/**
+ * The first line of the script that mounts the volumes, before it becomes the first process of the
+ * container.
+ */
 const MOUNTING = 'set -e # mounting';
 
 /** The first pause before a restart, and those that follow, as Kubernetes has them. */
@@ -250,13 +259,16 @@ export class Container {
     return ['env', `PATH=${this.context.path}`, ...words];
   }
 
-  /** The id of the main process, which `unshare` starts; undefined until the process has its mounts. */
+  /**
+   * The id of the main process, which `unshare` starts; undefined until the process has its mounts.
+   */
   private mainProcessId(): string | undefined {
     const outer = this.main?.pid;
     if (outer === undefined) return undefined;
     try {
       const inner = readFileSync(`/proc/${outer}/task/${outer}/children`, 'utf8').trim();
-      // The command is empty while the process changes to another program, and also when that is the script that mounts.
+      // The command is empty while the process changes to another program, and also when that is
+      // the script that mounts.
       const command = inner === '' ? '' : readFileSync(`/proc/${inner}/cmdline`, 'utf8');
       return command === '' || command.includes(MOUNTING) ? undefined : inner;
     } catch {
@@ -265,7 +277,10 @@ export class Container {
   }
 }
 
-/** The variables of a container. Texts like `$(REDIS_0_SERVICE_HOST)` become values, as Kubernetes does it. */
+/**
+ * The variables of a container. Texts like `$(REDIS_0_SERVICE_HOST)` become values, as Kubernetes
+ * does it.
+ */
 export function variables(
   pod: string,
   { env = [] }: Pick<ContainerManifest, 'env'>,

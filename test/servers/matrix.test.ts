@@ -3,12 +3,12 @@
  * @quick
  */
 
-import { type Case, contains, SIMPLEST, titleOf } from '../matrix/cases';
-import { live, unplayable } from '../matrix/life';
+import { type Case, caseTitle, contains, SIMPLEST } from '../matrix/cases';
+import { runLifecycle, unavailableChoices } from '../matrix/lifecycle';
 import { notRun } from '../support/not-run';
 
 // A fixed sample of the matrix, in which every engine and every choice that synth accepts occurs.
-// `npm run matrix` plays every pair.
+// `npm run matrix` runs every pair.
 
 const SAMPLE: Partial<Case>[] = [
   {
@@ -54,11 +54,16 @@ const SAMPLE: Partial<Case>[] = [
   { engine: 'valkey-9.1', tls: 'on', standby: 'on', backup: 'on' },
 ];
 
-const lacking = unplayable();
+const lacking = unavailableChoices();
 jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
 
 for (const choices of SAMPLE.map((part) => ({ ...SIMPLEST, ...part }))) {
   const reason = lacking.find(({ part }) => contains(choices, part))?.reason;
-  if (reason) notRun(`${titleOf(choices)}: ${reason}`);
-  else test.concurrent(`${titleOf(choices)}: lives a whole life`, () => live(choices), 300_000);
+  if (reason) notRun(`${caseTitle(choices)}: ${reason}`);
+  else
+    test.concurrent(
+      `${caseTitle(choices)}: passes its whole lifecycle`,
+      () => runLifecycle(choices),
+      300_000,
+    );
 }

@@ -2,8 +2,9 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
 /**
- * The network of a release on this machine: each pod has a network namespace of its own, and a router joins them. The
- * test itself runs in the namespace of the machine. A pod has the address of its Service, which a new pod takes over.
+ * The network of a release on this machine: each pod has a network namespace of its own, and a
+ * router joins them. The test itself runs in the namespace of the machine. A pod has the address of
+ * its Service, which a new pod takes over.
  */
 export class Network {
   private readonly router = namespace();
@@ -57,7 +58,10 @@ export class Network {
     return `${this.prefix}${number + 1}`;
   }
 
-  /** A new network namespace with this address. A pod that has the address loses it, as after a forced deletion. */
+  /**
+   * A new network namespace with this address. A pod that has the address loses it, as after a
+   * forced deletion.
+   */
   join(number: number): Namespace {
     const pod = namespace();
     const port = `pod${number}`;
@@ -76,7 +80,10 @@ export class Network {
     return pod;
   }
 
-  /** Until `heal`, no packet passes between the address and the others, as when a cable is pulled. 253 is the test itself. */
+  /**
+   * Until `heal`, no packet passes between the address and the others, as when a cable is pulled.
+   * 253 is the test itself.
+   */
   cut(number: number, others: readonly number[]): void {
     for (const other of others)
       for (const [from, to] of [

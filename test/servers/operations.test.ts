@@ -18,8 +18,8 @@ jest.setTimeout(120_000);
 let helperPod: Pod | undefined;
 
 /** The helper must end before the release, which deletes its folder. */
-const withHelper: typeof withRelease = (engine, props, play) =>
-  withRelease(engine, props, (release) => play(release).finally(() => helperPod?.crash()));
+const withHelper: typeof withRelease = (engine, props, body) =>
+  withRelease(engine, props, (release) => body(release).finally(() => helperPod?.crash()));
 
 /** Starts the helper pod of a restore, with a snapshot of a member in it. */
 async function helperWith(release: LocalRelease, ordinal: number) {

@@ -21,7 +21,9 @@ const TOKEN = 'token-of-the-pod';
 const Expiration = '2100-01-01T00:00:00Z';
 const KEYS = { AccessKeyId: 'TEMPORARY', SecretAccessKey: 'secret', Expiration };
 
-/** STS, the agent of EKS Pod Identity, and an S3 bucket that accepts only the keys that they issue. */
+/**
+ * STS, the agent of EKS Pod Identity, and an S3 bucket that accepts only the keys that they issue.
+ */
 const aws = createServer(async (request, response) => {
   const form = new URLSearchParams(await text(request));
   const { authorization = '' } = request.headers;

@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Repeats a query until it returns a value, and returns the value. Fails at the deadline with the last state. */
+/**
+ * Repeats a query until it returns a value, and returns the value. Fails at the deadline with the
+ * last state.
+ */
 export async function until<T>(
   what: string,
   seconds: number,

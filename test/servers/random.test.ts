@@ -8,7 +8,8 @@ import { installedEngine } from './engines';
 import { until } from './poll';
 import { LocalRelease } from './release';
 
-// Faults in a random order, several at once, under load. After each round one master is there, and nothing is lost that was promised.
+// Faults in a random order, several at once, under load. After each round one master is there, and
+// nothing is lost that was promised.
 //   RANDOM_MINUTES=30 RANDOM_ENGINE=valkey-9.1 RANDOM_SEED=7 npx jest --selectProjects=servers --testPathPatterns=random
 const minutes = Number(process.env.RANDOM_MINUTES ?? 0.5);
 const engineName = process.env.RANDOM_ENGINE ?? 'valkey-9.1';
@@ -48,7 +49,8 @@ const FAULTS: Record<
     fill(file);
     await sleep(random() * 5000);
     rmSync(file, { force: true });
-    // The file can have a gap now, as docs/runbooks/README.md and the README in the pod say, with what to do.
+    // The file can have a gap now, as docs/runbooks/README.md and the README in the pod say, with
+    // what to do.
     await release.pod(ordinal).container('redis').exec(['sh', '/etc/redis/cli.sh', 'BGREWRITEAOF']);
     await until('the file is written anew', 30, async () =>
       (await release.ask(ordinal, (redis) => redis.info('persistence'))).includes(
@@ -85,7 +87,10 @@ async function stopsUnderLag(
 const LAG = 'lags while the master stops';
 const AWAY = ['hangs', 'is cut off', 'is cut off until the failover'];
 
-/** The one fault of a round in which no other member may lose its processes: the others have the only copies. */
+/**
+ * The one fault of a round in which no other member may lose its processes: the others have the
+ * only copies.
+ */
 async function losesVolume(release: LocalRelease, ordinal: number): Promise<void> {
   await release.crash(ordinal);
   await release.loseVolume(ordinal);
@@ -102,7 +107,7 @@ test(
       );
     const random = randomNumbers(seed);
     const release = new LocalRelease({ engine, volumeMegabytes: 256 });
-    const story: string[] = [];
+    const history: string[] = [];
     try {
       release.start();
       await release.settled();
@@ -112,10 +117,10 @@ test(
         const load = await release.load();
         await load.steady();
         const plan = pick(random);
-        story.push(
+        history.push(
           `${new Date().toISOString()} round ${round}: ${plan.map(({ ordinal, name }) => `redis-${ordinal} ${name}`).join(', ')}`,
         );
-        process.stderr.write(`${story.at(-1)}\n`);
+        process.stderr.write(`${history.at(-1)}\n`);
         await Promise.all(
           plan.map(async ({ ordinal, name, delay }) => {
             await sleep(delay);
@@ -131,9 +136,10 @@ test(
         const master = await release.settled();
         expect(await release.masters()).toEqual([master]);
         const report = await load.finish();
-        // A crash may lose the write that a connection has under way, and each fault may end in one. Sentinel replaces a master that hangs, is cut off or
-        // has a full volume. If that one is back in this moment, it takes writes for up to five seconds, and loses them. The same happens if both
-        // others are away, and the master ends before they are back.
+        // A crash may lose the write that a connection has under way, and each fault may end in
+        // one. Sentinel replaces a master that hangs, is cut off or has a full volume. If that one
+        // is back in this moment, it takes writes for up to five seconds, and loses them. The same
+        // happens if both others are away, and the master ends before they are back.
         const comesBack = plan.some(
           ({ ordinal, name }) =>
             ordinal === before && [...AWAY, 'has a full volume'].includes(name),
@@ -141,8 +147,9 @@ test(
         const away = plan.filter(
           ({ ordinal, name }) => ordinal !== before && AWAY.includes(name),
         ).length;
-        // A replica that missed the failover follows the old master until Sentinel corrects it: a second to see that it is back, five of
-        // failover.timeout, and a second until the next look.
+        // A replica that missed the failover follows the old master until Sentinel corrects it: a
+        // second to see that it is back, five of failover.timeout, and a second until the next
+        // look.
         const seconds = comesBack && away > 0 ? 7 : comesBack || away === 2 ? 5 : 0;
         if (plan.every(({ name }) => name === LAG || name === 'is stopped'))
           expect(report.lost).toBe(0);
@@ -151,7 +158,7 @@ test(
       }
     } catch (error) {
       process.stderr.write(
-        `seed ${seed} failed: ${error}\n${story.slice(-3).join('\n')}\n${release.logs(200)}\n`,
+        `seed ${seed} failed: ${error}\n${history.slice(-3).join('\n')}\n${release.logs(200)}\n`,
       );
       throw error;
     } finally {
@@ -161,7 +168,10 @@ test(
   minutes * 60_000 + 300_000,
 );
 
-/** The most writes of a connection within so many seconds. An average would also count the time in which nobody could write. */
+/**
+ * The most writes of a connection within so many seconds. An average would also count the time in
+ * which nobody could write.
+ */
 function mostWritesWithin(seconds: number, { ledger }: Load, writer: number): number {
   const times = [...ledger.writes()].flatMap((write) =>
     write.writer === writer ? [write.time] : [],
@@ -193,7 +203,8 @@ function pick(random: () => number): Planned[] {
     name: names[Math.floor(random() * names.length)],
     delay: random() * 5000,
   }));
-  // Not promised: two members end together, and the third one, which was behind, is all that is left.
+  // Not promised: two members end together, and the third one, which was behind, is all that is
+  // left.
   const behind = plan.filter(({ name }) => AWAY.includes(name)).length;
   const ended = plan.filter(({ name }) =>
     ['is stopped', 'is deleted by force', 'is killed', 'loses its redis'].includes(name),

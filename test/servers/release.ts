@@ -29,7 +29,11 @@ export interface LocalReleaseProps {
   readonly namespace?: string;
   /** The program of the exporter's image. @default - the exporters do not run */
   readonly exporter?: string;
-  /** The Secrets of the namespace: their keys, by their names. @default - the Secret `redis` with the password */
+  /**
+   * The Secrets of the namespace: their keys, by their names.
+   *
+   * @default - the Secret `redis` with the password
+   */
   readonly secrets?: Record<string, Record<string, string>>;
   /** How clients of the test log in and encrypt. @default - with the password */
   readonly client?: { username?: string; password?: string; tls?: TlsOptions };
@@ -100,11 +104,14 @@ export class LocalRelease {
       if (this.pods[ordinal]) continue;
       const { spec } = this.statefulSet.spec.template;
       const name = `${this.name}-${ordinal}`;
-      this.pods[ordinal] = this.run(name, ordinal, spec, { data: this.dataOf(ordinal) });
+      this.pods[ordinal] = this.run(name, ordinal, spec, { data: this.dataDirectory(ordinal) });
     }
   }
 
-  /** Runs a pod with the containers that have a command here: the images of the others are not on this machine. */
+  /**
+   * Runs a pod with the containers that have a command here: the images of the others are not on
+   * this machine.
+   */
   run(name: string, address: number, spec: PodSpec, claims: Record<string, string> = {}): Pod {
     const folder = join(this.folder, `${name}.${this.number++}`);
     mkdirSync(folder);
@@ -172,8 +179,8 @@ export class LocalRelease {
   }
 
   async loseVolume(ordinal: number): Promise<void> {
-    this.unmount(this.dataOf(ordinal));
-    rmSync(this.dataOf(ordinal), { recursive: true, force: true });
+    this.unmount(this.dataDirectory(ordinal));
+    rmSync(this.dataDirectory(ordinal), { recursive: true, force: true });
   }
 
   private unmount(folder: string): void {
@@ -195,19 +202,19 @@ export class LocalRelease {
 
   /** Writes to the volume wait until `thaw`. Needs `volumeMegabytes`. */
   freeze(ordinal: number): void {
-    execFileSync('fsfreeze', ['--freeze', this.dataOf(ordinal)]);
+    execFileSync('fsfreeze', ['--freeze', this.dataDirectory(ordinal)]);
   }
 
   thaw(ordinal: number): void {
-    execFileSync('fsfreeze', ['--unfreeze', this.dataOf(ordinal)]);
+    execFileSync('fsfreeze', ['--unfreeze', this.dataDirectory(ordinal)]);
   }
 
   /** The file system finds an error, and takes no more writes. Needs `volumeMegabytes`. */
   breakVolume(ordinal: number): void {
-    execFileSync('mount', ['-o', 'remount,abort', this.dataOf(ordinal)]);
+    execFileSync('mount', ['-o', 'remount,abort', this.dataDirectory(ordinal)]);
   }
 
-  private dataOf(ordinal: number): string {
+  private dataDirectory(ordinal: number): string {
     return join(this.props.volumes ?? this.folder, `data-${ordinal}`);
   }
 
@@ -284,7 +291,7 @@ export class LocalRelease {
 
   /** The ordinal of the master that a sentinel names. */
   async named(ordinal: number): Promise<number> {
-    return this.ordinalOf(
+    return this.findOrdinal(
       (
         (await this.askSentinel(ordinal, 'GET-MASTER-ADDR-BY-NAME', this.masterName)) as string[]
       )[0],
@@ -307,7 +314,10 @@ export class LocalRelease {
     return roles.flatMap((role, ordinal) => (role?.[0] === 'master' ? [ordinal] : []));
   }
 
-  /** Waits until all running members are one healthy release that could lose its master now, and returns the master. */
+  /**
+   * Waits until all running members are one healthy release that could lose its master now, and
+   * returns the master.
+   */
   async settled(seconds = 60): Promise<number> {
     const up = this.pods.flatMap((pod, ordinal) => (pod ? [ordinal] : []));
     const seen: string[] = [];
@@ -325,7 +335,8 @@ export class LocalRelease {
           info.includes(`master_host:${this.network.address(master)}\r`) &&
           info.includes('master_link_status:up');
         const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]); // a server that the release has replaced is one more
-        // After a short cut, TCP sends the replicas' reports again only seconds later. Until they come, the master may still begin to refuse writes.
+        // After a short cut, TCP sends the replicas' reports again only seconds later. Until they
+        // come, the master may still begin to refuse writes.
         const reporting = !/,lag=([2-9]|\d\d)/.test(info);
         const fine =
           up[index] === master
@@ -343,7 +354,8 @@ export class LocalRelease {
         (list) =>
           (list as string[][]).filter(
             (fields) =>
-              fieldOf(fields, 'flags') === 'slave' && fieldOf(fields, 'slave-priority') === '100',
+              fieldValue(fields, 'flags') === 'slave' &&
+              fieldValue(fields, 'slave-priority') === '100',
           ).length,
       );
       seen.push(`the sentinels could promote ${ready}`);
@@ -354,7 +366,7 @@ export class LocalRelease {
       const isComplete = (list: unknown) => (list as unknown[]).length >= up.length - 1;
       const hasStaleVotes = up.length === this.members && String(peers).includes('master_down');
       seen.push(
-        `their peers are ${peers.map((list) => (list as string[][]).map((each) => fieldOf(each, 'flags')).join(' '))}`,
+        `their peers are ${peers.map((list) => (list as string[][]).map((each) => fieldValue(each, 'flags')).join(' '))}`,
       );
       if (hasStaleVotes || !peers.every(isComplete)) return undefined;
       return ready.every((count) => count === up.length - 1) ? { master } : undefined;
@@ -416,13 +428,16 @@ export class LocalRelease {
     return this.manifest('StatefulSet', this.name);
   }
 
-  private ordinalOf(address: string): number {
+  private findOrdinal(address: string): number {
     return Array.from({ length: this.members }, (_, ordinal) =>
       this.network.address(ordinal),
     ).indexOf(address);
   }
 
-  /** The variables that Kubernetes sets for the Services of the members, and values of Secrets under names that no program reads. */
+  /**
+   * The variables that Kubernetes sets for the Services of the members, and values of Secrets under
+   * names that no program reads.
+   */
   private services(): Record<string, string> {
     const variable = (suffix: string) =>
       `${this.name}${suffix}_SERVICE_HOST`.toUpperCase().replaceAll('-', '_');
@@ -468,7 +483,7 @@ export class LocalRelease {
 }
 
 /** The value of a field in an answer of Sentinel: names and values take turns. */
-function fieldOf(fields: string[], name: string): string {
+function fieldValue(fields: string[], name: string): string {
   return fields[fields.indexOf(name) + 1];
 }
 

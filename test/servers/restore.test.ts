@@ -15,7 +15,8 @@ import { until } from './poll';
 import { JOB, type LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
 import { withStartingRelease } from './with-release';
 
-// A new release starts with a backup. The file is in the folder of the Job already: backup.test.ts has the way there.
+// A new release starts with a backup. The file is in the folder of the Job already: backup.test.ts
+// has the way there.
 
 jest.setTimeout(90_000);
 
@@ -25,7 +26,7 @@ const busybox = mkdtempSync(join(folder, 'busybox-'));
 execFileSync('busybox', ['--install', '-s', busybox]);
 const authority = new Authority(folder);
 
-function engineOf(name: string) {
+function requireEngine(name: string) {
   const engine = installedEngine(name);
   if (engine === undefined)
     throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
@@ -33,11 +34,11 @@ function engineOf(name: string) {
 }
 
 /** A folder with the dump.rdb of a server, and the keys in it. */
-async function backupOf(
+async function createBackup(
   name: string,
   write: (client: Client) => Promise<unknown> = (client) => fill(client, false),
 ) {
-  const { engine, programs } = engineOf(name);
+  const { engine, programs } = requireEngine(name);
   const files = mkdtempSync(join(folder, 'backup-'));
   const server = spawn(join(programs, engine.server), ['--port', '0', '--unixsocket', 'socket'], {
     cwd: files,
@@ -57,12 +58,12 @@ async function backupOf(
 async function withNewRelease(
   name: string,
   props: Partial<LocalReleaseProps>,
-  play: (release: LocalRelease) => Promise<void>,
+  body: (release: LocalRelease) => Promise<void>,
 ) {
   const jobs: LocalReleaseProps['jobs'] = () => ({
     restore: { from: BackupStore.volume('backups') },
   });
-  await withStartingRelease(name, { jobs, ...props }, play);
+  await withStartingRelease(name, { jobs, ...props }, body);
 }
 
 /** Runs the Job until it ends, and returns its log. */
@@ -107,7 +108,7 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
     },
   ],
 ])('%s with %s starts with every key of the backup', async (engine, _, props) => {
-  const { files, keys } = await backupOf('redis-7.0');
+  const { files, keys } = await createBackup('redis-7.0');
   await withNewRelease(engine, props, async (release) => {
     expect(await restore(release, files)).toContain('ended with 0');
     await release.settled();
@@ -117,9 +118,9 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
 
 test('nothing starts with a file that is cut short or of another engine, and the next try brings the data', async () => {
   const [short, foreign, good] = await Promise.all([
-    backupOf('valkey-9.1'),
-    backupOf('redis-8.6'),
-    backupOf('valkey-9.1'),
+    createBackup('valkey-9.1'),
+    createBackup('redis-8.6'),
+    createBackup('valkey-9.1'),
   ]);
   const file = join(short.files, 'dump.rdb');
   truncateSync(file, statSync(file).size - 100);
@@ -136,7 +137,7 @@ test('nothing starts with a file that is cut short or of another engine, and the
 });
 
 test('a restore has functions and the types of modules, and never replaces newer data', async () => {
-  const { files } = await backupOf('redis-8.2', async (client) => {
+  const { files } = await createBackup('redis-8.2', async (client) => {
     await client.call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
     await client.call(
       'FUNCTION',
@@ -169,7 +170,7 @@ test('a restore has functions and the types of modules, and never replaces newer
 });
 
 test('a release that loses its volumes one after the other starts with the backup, and not empty', async () => {
-  const { files, keys } = await backupOf('redis-8.2');
+  const { files, keys } = await createBackup('redis-8.2');
   await withNewRelease('redis-8.2', {}, async (release) => {
     await restore(release, files);
     await release.settled();
@@ -197,7 +198,7 @@ test('a release that loses its volumes one after the other starts with the backu
 });
 
 test('a release that would evict part of the backup starts only when it has room', async () => {
-  const { files } = await backupOf('redis-8.2', async (client) => {
+  const { files } = await createBackup('redis-8.2', async (client) => {
     for (let key = 0; key < 20; key++) await client.set(`large:${key}`, 'x'.repeat(1_000_000));
   });
   const redis = { members: 1, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU };
@@ -219,7 +220,7 @@ test('a release that would evict part of the backup starts only when it has room
 });
 
 test('the Job serves the backup with the protections of a member, or not at all', async () => {
-  const { files } = await backupOf('redis-8.2', (client) => client.set('secret', 1));
+  const { files } = await createBackup('redis-8.2', (client) => client.set('secret', 1));
   const redis = { members: 1, redisConfig: { 'rename-command KEYS': '' } };
   const secrets = { redis: { 'redis-password': '\n' } }; // so no member starts, and the Job waits
   await withNewRelease('redis-8.2', { redis, secrets }, async (release) => {
@@ -246,7 +247,7 @@ test('the Job serves the backup with the protections of a member, or not at all'
 });
 
 test('without persistence, no file stays that a restart would load', async () => {
-  const { files } = await backupOf('redis-8.2', (client) => client.set('session', 1));
+  const { files } = await createBackup('redis-8.2', (client) => client.set('session', 1));
   const redis = { members: 1, redisConfig: { appendonly: false, save: "''" } };
   await withNewRelease('redis-8.2', { redis }, async (release) => {
     expect(await restore(release, files)).toContain('ended with 0');

@@ -13,7 +13,7 @@ import { withRelease } from './with-release';
 
 async function underLoad(
   name: string,
-  play: (release: LocalRelease, master: number) => Promise<void>,
+  body: (release: LocalRelease, master: number) => Promise<void>,
   { untilSettled = true } = {},
 ) {
   const result: { lost: number; stall: number } = { lost: 0, stall: 0 };
@@ -21,7 +21,7 @@ async function underLoad(
     const master = await release.settled();
     const load = await release.load();
     await load.steady();
-    await play(release, master);
+    await body(release, master);
     await load.steady({ deadlineMilliseconds: 60_000 });
     if (!untilSettled) await load.stop();
     await release.settled(60);

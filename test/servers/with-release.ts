@@ -2,21 +2,24 @@ import { installedEngine } from './engines';
 import { LocalRelease, type LocalReleaseProps } from './release';
 
 type Props = Omit<LocalReleaseProps, 'engine'>;
-type Play = (release: LocalRelease) => Promise<void>;
+type TestBody = (release: LocalRelease) => Promise<void>;
 
-/** Plays with a release that is well, and ends it. */
-export function withRelease(engineName: string, props: Props, play: Play): Promise<void> {
+/** Runs a test with a healthy release, and stops the release. */
+export function withRelease(engineName: string, props: Props, body: TestBody): Promise<void> {
   return withStartingRelease(engineName, props, async (release) => {
     await release.settled();
-    await play(release);
+    await body(release);
   });
 }
 
-/** Plays with a release whose pods have just started, and ends it. If something fails, it prints what the containers logged. */
+/**
+ * Runs a test with a release whose pods have just started, and stops the release. If something
+ * fails, it prints what the containers logged.
+ */
 export async function withStartingRelease(
   engineName: string,
   props: Props,
-  play: Play,
+  body: TestBody,
 ): Promise<void> {
   const engine = installedEngine(engineName);
   if (engine === undefined)
@@ -26,7 +29,7 @@ export async function withStartingRelease(
   const release = new LocalRelease({ engine, ...props });
   try {
     release.start();
-    await play(release);
+    await body(release);
   } catch (error) {
     process.stderr.write(
       `${expect.getState().currentTestName} failed: ${error}\n${release.logs()}\n`,

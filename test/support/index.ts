@@ -66,8 +66,8 @@ export function render(props: RedisProps = {}, id = 'redis', namespace?: string)
   return new Rendered(new Redis(chart, id, props));
 }
 
-/** The facts of a release that is called `redis`. */
-export function facts(props: ReleaseProps = {}): Release {
+/** The identity and settings of a release that is called `redis`. */
+export function createRelease(props: ReleaseProps = {}): Release {
   return new Release('redis', undefined, props);
 }
 
@@ -82,7 +82,7 @@ export function refusal(build: () => unknown): string {
 }
 
 /**
- * The form of a refusal: the prop, what is wrong, the value got, the values allowed, the fix; no final period.
- * The word after the prop begins in lower case.
+ * The form of a refusal: the prop, what is wrong, the value got, the values allowed, the fix; no
+ * final period. The word after the prop begins in lower case.
  */
 export const refusalForm = /^[a-zA-Z][^:]*: [^A-Z].* \(got .*, allowed: .+\); [^A-Z].*[^.]$/s;

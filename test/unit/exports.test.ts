@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
-const folderOf = (name: string) => dirname(require.resolve(`${name}/package.json`));
+const packageFolder = (name: string) => dirname(require.resolve(`${name}/package.json`));
 
 /** Types too, which do not exist at run time. */
 const exported = [
@@ -18,14 +18,14 @@ test('the package exports only types, as jsii requires', () => {
 });
 
 test('no name collides with one of cdk8s-plus', () => {
-  const { types } = JSON.parse(read(folderOf('cdk8s-plus-27'), '.jsii'));
+  const { types } = JSON.parse(read(packageFolder('cdk8s-plus-27'), '.jsii'));
   const has = (name: string) => `cdk8s-plus-27.${name}` in types;
   expect(['ServiceType', 'PodProps', 'ISecret'].every(has)).toBe(true);
   expect(exported.filter(has)).toEqual([]);
 });
 
 test('no name shadows a global of Node.js or of a browser', () => {
-  const browser = read(folderOf('typescript'), 'lib', 'lib.dom.d.ts');
+  const browser = read(packageFolder('typescript'), 'lib', 'lib.dom.d.ts');
   const isGlobal = (name: string) =>
     name in globalThis || new RegExp(`^(interface|type|declare var) ${name}\\b`, 'm').test(browser);
   expect(isGlobal('Storage')).toBe(true);

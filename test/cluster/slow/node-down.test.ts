@@ -1,9 +1,9 @@
 import { until } from '../../servers/poll';
 import { findMaster, type Load, readBack } from '../../support/load';
 import { notRun } from '../../support/not-run';
+import { cliSession } from '../cli-session';
 import { kubectl } from '../command';
 import { plug } from '../faults';
-import { story } from '../story';
 import { everyVerb } from '../verbs';
 
 // Every command while the node of the former master is cut off.
@@ -12,8 +12,8 @@ if (process.env.CLUSTER_CUT_NODE) withNodeDown();
 else notRun('a node down: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are not set');
 
 function withNodeDown(): void {
-  const life = story();
-  const { release, edit, command, attempt, step } = life;
+  const session = cliSession();
+  const { release, edit, command, attempt, step } = session;
   let node: string | undefined;
   let load: Load;
   const join = async () => node && plug('CLUSTER_JOIN_NODE', node);
@@ -41,7 +41,7 @@ function withNodeDown(): void {
     node = await nodeOfMaster();
   });
 
-  step('every command ends and does no harm before Kubernetes notices the failure', async () => {
+  step('every command ends and changes nothing before Kubernetes notices the failure', async () => {
     const old = await findMaster(release.connection);
     await plug('CLUSTER_CUT_NODE', node as string);
     await until(
@@ -50,12 +50,12 @@ function withNodeDown(): void {
       async () => (await findMaster(release.connection)).host !== old.host,
     );
     load = await release.load({ writers: 2, pauseMilliseconds: 20 });
-    await everyVerb(life, 'node just failed');
+    await everyVerb(session, 'node just failed');
   });
 
-  step('every command ends and does no harm once the node is reported as down', async () => {
+  step('every command ends and changes nothing once the node is reported as down', async () => {
     await kubectl(`wait --for=condition=Ready=Unknown node/${node} --timeout=90s`);
-    await everyVerb(life, 'node down');
+    await everyVerb(session, 'node down');
     await load.stop();
     expect(load.ledger.longestStall().milliseconds).toBeLessThan(3000);
     const master = await findMaster(release.connection);

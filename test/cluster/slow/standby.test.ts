@@ -1,12 +1,13 @@
 import { until } from '../../servers/poll';
 import { findMaster, type Load, openPlainWriter, readBack } from '../../support/load';
 import { ENTER, inTerminal } from '../../unit/cli/terminal';
-import { story } from '../story';
+import { cliSession } from '../cli-session';
 
 // The release `redis` is a standby of the release `east`, which is then lost.
 
-const { release, edit, variant, command, attempt, step } = story();
-const keysOf = async (...words: string[]) => Number(await command('cli', ...words, '--', 'DBSIZE'));
+const { release, edit, variant, command, attempt, step } = cliSession();
+const countKeys = async (...words: string[]) =>
+  Number(await command('cli', ...words, '--', 'DBSIZE'));
 let load: Load;
 
 step('`apply` installs a primary and its standby', async () => {
@@ -34,11 +35,11 @@ step('`promote` refuses while the primary has a master', async () => {
 
 step('`promote` proposes a copy once the primary is lost, and loses no write', async () => {
   await load.stop();
-  const keys = await keysOf('east');
+  const keys = await countKeys('east');
   await until(
     'the standby has caught up',
     30,
-    async () => (await keysOf('redis', '--replica')) === keys,
+    async () => (await countKeys('redis', '--replica')) === keys,
   );
   await release.kubectl('scale statefulset/east --replicas=0');
   await release.kubectl('wait --for=delete pod/east-0 --timeout=90s');

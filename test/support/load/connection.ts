@@ -11,7 +11,10 @@ export interface TlsOptions {
   /** The client's own certificate. */
   readonly cert?: string;
   readonly key?: string;
-  /** The name that every server's certificate must have. Sentinels return addresses, which no certificate has. */
+  /**
+   * The name that every server's certificate must have. Sentinels return addresses, which no
+   * certificate has.
+   */
   readonly servername?: string;
 }
 
@@ -36,7 +39,10 @@ export interface ConnectionOptions {
   readonly tls?: TlsOptions;
 }
 
-/** One connection that writes. A resolved promise is an acknowledged write; a rejected promise is not, for any reason. */
+/**
+ * One connection that writes. A resolved promise is an acknowledged write; a rejected promise is
+ * not, for any reason.
+ */
 export interface Writer {
   write(key: string, value: string): Promise<void>;
   close(): void;
@@ -44,25 +50,32 @@ export interface Writer {
 
 const retryAfter = (attempt: number) => Math.min(attempt * 20, 100);
 
-/** How long a client waits, and what it does when a connection ends: it never sends a write twice. */
+/**
+ * How long a client waits, and what it does when a connection ends: it never sends a write twice.
+ */
 const PATIENCE: RedisOptions = {
   connectTimeout: 500,
   socketTimeout: 2000,
   commandTimeout: 3000,
   retryStrategy: retryAfter,
-  // While a server loads its data, ioredis waits as long as that server guesses, up to ten seconds. Its first guess can be far too high.
+  // While a server loads its data, ioredis waits as long as that server guesses, up to ten seconds.
+  // Its first guess can be far too high.
   maxLoadingRetryTime: 100,
-  // A demoted master answers READONLY: look for the new one. 1 = reconnect, and do not send the command again.
+  // A demoted master answers READONLY: look for the new one. 1 = reconnect, and do not send the
+  // command again.
   reconnectOnError: (error) => (error.message.startsWith('READONLY') ? 1 : false),
   // A command whose connection ended fails at once and is never sent a second time.
   autoResendUnfulfilledCommands: false,
   maxRetriesPerRequest: 0,
 };
 
-/** A client that does not speak Sentinel: it connects to one address, and again when its connection ends. */
+/**
+ * A client that does not speak Sentinel: it connects to one address, and again when its connection
+ * ends.
+ */
 export function openPlainWriter(address: Address, options: ConnectionOptions): Writer {
   const { username, password, tls } = options;
-  return writerOf(new Redis({ ...address, username, password, tls, ...PATIENCE }));
+  return createWriter(new Redis({ ...address, username, password, tls, ...PATIENCE }));
 }
 
 /** A Sentinel client that finds the master by itself and follows it. */
@@ -84,10 +97,10 @@ export function openWriter(options: ConnectionOptions): Writer {
     sentinelRetryStrategy: retryAfter,
     ...PATIENCE,
   });
-  return writerOf(redis);
+  return createWriter(redis);
 }
 
-function writerOf(redis: Redis): Writer {
+function createWriter(redis: Redis): Writer {
   redis.on('error', () => undefined); // the promise of each command has its error
   return {
     write: async (key, value) => {
@@ -98,7 +111,10 @@ function writerOf(redis: Redis): Writer {
   };
 }
 
-/** A connection to one redis server or sentinel of any role, for queries, not for writes. Always `disconnect()` it. */
+/**
+ * A connection to one redis server or sentinel of any role, for queries, not for writes. Always
+ * `disconnect()` it.
+ */
 export function openMember(address: Address, credentials: Credentials): Redis {
   const redis = new Redis({
     host: address.host,

@@ -1,5 +1,6 @@
 /**
- * The load client: writers that count every acknowledged write, and a read-back that looks for each of them afterwards.
+ * The load client: writers that count every acknowledged write, and a read-back that looks for each
+ * of them afterwards.
  *
  *     const load = await Load.start({ sentinels, masterName: 'redis', password, sentinelPassword });
  *     ... break something ...
@@ -9,14 +10,16 @@
  *     console.log(describeReport('delete pod', report));
  *
  * These rules make the figures reliable:
- * - Every write has a different key. An error, a time-out or a closed connection means "not acknowledged", and the key
- *   is never written again: no write is retried, neither here nor inside ioredis.
- * - A stall is the time from the last acknowledgement before to the first acknowledgement after, over all connections; one
- *   that is still open when the load is stopped counts up to that moment.
- * - `lost` counts acknowledged keys that the final master does not hold with the value written; each replica has a separate count,
- *   taken after it has caught up with the master.
+ * - Every write has a different key. An error, a time-out or a closed connection means "not
+ *   acknowledged", and the key is never written again: no write is retried, neither here nor inside
+ *   ioredis.
+ * - A stall is the time from the last acknowledgement before to the first acknowledgement after,
+ *   over all connections; one that is still open when the load is stopped counts up to that moment.
+ * - `lost` counts acknowledged keys that the final master does not hold with the value written;
+ *   each replica has a separate count, taken after it has caught up with the master.
  *
- * Each writer is one ioredis Sentinel client with the settings of an application: no failoverDetector, a socket time-out, a command time-out.
+ * Each writer is one ioredis Sentinel client with the settings of an application: no
+ * failoverDetector, a socket time-out, a command time-out.
  */
 export {
   type Address,
@@ -33,4 +36,4 @@ export { Load, type LoadOptions } from './load';
 export { type CopyReport, readBack } from './readback';
 export { describeReport, type LoadReport, summarize } from './report';
 export { settled } from './settled';
-export { findMaster, inSync, type Replica, replicasOf } from './topology';
+export { findMaster, inSync, parseReplicas, type Replica } from './topology';

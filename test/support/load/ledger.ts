@@ -1,4 +1,7 @@
-/** A time without any acknowledged write. Times are milliseconds since the epoch, from a clock that is never set back. */
+/**
+ * A time without any acknowledged write. Times are milliseconds since the epoch, from a clock that
+ * is never set back.
+ */
 export interface Stall {
   readonly from: number;
   readonly to: number;
@@ -19,8 +22,9 @@ export function now(): number {
 }
 
 /**
- * The record of one run: the writes of each writer, and the times of their acknowledgements. It is independent of Redis; keys are made from writer
- * and sequence, so each of a million writes costs two numbers.
+ * The record of one run: the writes of each writer, and the times of their acknowledgements. It is
+ * independent of Redis; keys are made from writer and sequence, so each of a million writes costs
+ * two numbers.
  */
 export class Ledger {
   private readonly sequences: number[][];
@@ -47,7 +51,8 @@ export class Ledger {
   acknowledge(writer: number, sequence: number, time: number = now()): void {
     const sequences = this.sequences[writer];
     const last = sequences[sequences.length - 1];
-    // One connection acknowledges in order; anything else means that a key was counted twice or sent twice.
+    // One connection acknowledges in order; anything else means that a key was counted twice or
+    // sent twice.
     if (last !== undefined && sequence <= last)
       throw new Error(`write ${sequence} of writer ${writer} was acknowledged after write ${last}`);
     sequences.push(sequence);
@@ -56,7 +61,7 @@ export class Ledger {
 
   recordError(error: unknown): void {
     this.errorCount += 1;
-    const kind = kindOf(error);
+    const kind = errorKind(error);
     this.kindsOfErrors.set(kind, (this.kindsOfErrors.get(kind) ?? 0) + 1);
   }
 
@@ -118,8 +123,9 @@ export class Ledger {
   }
 
   /**
-   * Every stall of at least that length, in order of time. With a writer, only the stalls of that writer. Time counts from the first
-   * acknowledgement, or from the start of the run if there was none.
+   * Every stall of at least that length, in order of time. With a writer, only the stalls of that
+   * writer. Time counts from the first acknowledgement, or from the start of the run if there was
+   * none.
    */
   stalls(atLeastMilliseconds: number, writer?: number): Stall[] {
     const times = writer === undefined ? merged(this.times) : this.times[writer];
@@ -168,7 +174,7 @@ function firstNotBefore(times: readonly number[], time: number): number {
 }
 
 /** `READONLY`, `NOREPLICAS`, `ECONNREFUSED`, or the message of an error without such a code. */
-function kindOf(error: unknown): string {
+function errorKind(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (error.name === 'MaxRetriesPerRequestError') return 'disconnected';
   const code = (error as NodeJS.ErrnoException).code;

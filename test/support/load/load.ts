@@ -26,7 +26,10 @@ export interface FinishOptions {
 
 const errorPause = 5; // a writer whose writes are refused must not use the whole CPU
 
-/** Writers under way. Start one with `Load.start`, end it with `finish` or, without looking at the data, `stop`. */
+/**
+ * Writers under way. Start one with `Load.start`, end it with `finish` or, without looking at the
+ * data, `stop`.
+ */
 export class Load {
   static async start(options: LoadOptions): Promise<Load> {
     const load = new Load(options);
@@ -65,8 +68,8 @@ export class Load {
   }
 
   /**
-   * Waits until every connection has had `acknowledgements` after this call, without a gap of `quietMilliseconds` between them.
-   * Fails at the deadline.
+   * Waits until every connection has had `acknowledgements` after this call, without a gap of
+   * `quietMilliseconds` between them. Fails at the deadline.
    */
   async steady(
     options: {
@@ -107,7 +110,10 @@ export class Load {
     if (this.firstFailure !== undefined) throw this.firstFailure;
   }
 
-  /** Stops, then reads every acknowledged write back from the master and, once they are in sync, from the replicas. */
+  /**
+   * Stops, then reads every acknowledged write back from the master and, once they are in sync,
+   * from the replicas.
+   */
   async finish(options: FinishOptions = {}): Promise<LoadReport> {
     await this.stop();
     const deadline = options.deadlineMilliseconds ?? 60_000;

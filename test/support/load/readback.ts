@@ -18,7 +18,10 @@ export type ReadMany = (keys: readonly string[]) => Promise<readonly (string | n
 const batch = 500;
 const sampleSize = 20;
 
-/** Reads every acknowledged write, whose value is its key, and counts keys that are missing or hold another value. */
+/**
+ * Reads every acknowledged write, whose value is its key, and counts keys that are missing or hold
+ * another value.
+ */
 export async function compare(
   ledger: Ledger,
   read: ReadMany,

@@ -3,8 +3,8 @@ import type { Address, ConnectionOptions, Credentials } from './connection';
 import { asking, field, findMaster } from './topology';
 
 /**
- * Waits until a release could lose its master now: one master, all replicas in sync, and all sentinels know that they may promote them.
- * Returns the address of the master.
+ * Waits until a release could lose its master now: one master, all replicas in sync, and all
+ * sentinels know that they may promote them. Returns the address of the master.
  */
 export async function settled(
   options: ConnectionOptions,
@@ -47,7 +47,7 @@ async function look(options: ConnectionOptions): Promise<Address> {
     )) as string[][];
     const ready = known.filter(
       (fields) =>
-        fieldOf(fields, 'flags') === 'slave' && fieldOf(fields, 'slave-priority') === '100',
+        fieldValue(fields, 'flags') === 'slave' && fieldValue(fields, 'slave-priority') === '100',
     ).length;
     // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
     const peers = (await asking(sentinel, sentinelLogin(options), (redis) =>
@@ -72,6 +72,6 @@ function sentinelLogin({
 }
 
 /** The value of a field in an answer of Sentinel: names and values take turns. */
-function fieldOf(fields: string[], name: string): string {
+function fieldValue(fields: string[], name: string): string {
   return fields[fields.indexOf(name) + 1];
 }

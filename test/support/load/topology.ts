@@ -21,8 +21,9 @@ export async function asking<T>(
 }
 
 /**
- * The same when no fault is under way: a connection that is refused or breaks is opened anew for some seconds. After a pod was replaced, a node may
- * learn the new target of a Service later than the members.
+ * The same when no fault is under way: a connection that is refused or breaks is opened anew for
+ * some seconds. After a pod was replaced, a node may learn the new target of a Service later than
+ * the members.
  */
 export async function askingAgain<T>(
   address: Address,
@@ -45,7 +46,7 @@ export function field(info: string, name: string): string | undefined {
 }
 
 /** The replicas a master's `INFO replication` lists, under the addresses they announce. */
-export function replicasOf(info: string): Replica[] {
+export function parseReplicas(info: string): Replica[] {
   return [...info.matchAll(/^slave\d+:ip=([^,]+),port=(\d+),state=([^,]+)/gm)].map(
     ([, host, port, state]) => ({
       host,
@@ -55,7 +56,10 @@ export function replicasOf(info: string): Replica[] {
   );
 }
 
-/** The address that more than half of the sentinels name, once the server there reports that it is master. */
+/**
+ * The address that more than half of the sentinels name, once the server there reports that it is
+ * master.
+ */
 export async function findMaster(
   options: ConnectionOptions,
   deadlineMilliseconds = 30_000,
@@ -96,7 +100,10 @@ export async function findMaster(
   throw new Error(`no master within ${deadlineMilliseconds} ms; the sentinels say: ${seen}`);
 }
 
-/** Waits until so many replicas hold everything that the master had when this was called, and returns their addresses. */
+/**
+ * Waits until so many replicas hold everything that the master had when this was called, and
+ * returns their addresses.
+ */
 export async function inSync(
   options: ConnectionOptions,
   replicas: number,
@@ -115,7 +122,7 @@ export async function inSync(
   let seen = '';
   do {
     const info = await replication(master).catch(() => '');
-    const known = replicasOf(info);
+    const known = parseReplicas(info);
     const states = await Promise.all(
       known.map(async (replica) => {
         const own = await replication(replica).catch(() => '');

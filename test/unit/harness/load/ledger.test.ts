@@ -1,7 +1,7 @@
 import { Ledger } from '../../../support/load/ledger';
 
 /** A run of two writers that starts at 0; each pair is writer and time of an acknowledgement. */
-function ledgerOf(
+function createLedger(
   acknowledgements: readonly (readonly [number, number])[],
   stopped?: number,
 ): Ledger {
@@ -22,7 +22,7 @@ test('gives every write a different key', () => {
 });
 
 test('counts acknowledged writes and failures separately', () => {
-  const ledger = ledgerOf([
+  const ledger = createLedger([
     [0, 10],
     [1, 11],
     [0, 12],
@@ -60,7 +60,7 @@ test('fails when a writer acknowledges the same write twice', () => {
 });
 
 test('a stall runs from the last acknowledgement before to the first after, over all writers', () => {
-  const ledger = ledgerOf(
+  const ledger = createLedger(
     [
       [0, 100],
       [1, 150],
@@ -74,7 +74,7 @@ test('a stall runs from the last acknowledgement before to the first after, over
 });
 
 test('a writer that still gets acknowledgements hides the stall of another, which has a separate figure', () => {
-  const ledger = ledgerOf(
+  const ledger = createLedger(
     [
       [0, 100],
       [1, 110],
@@ -90,7 +90,7 @@ test('a writer that still gets acknowledgements hides the stall of another, whic
 });
 
 test('an open stall at the end counts up to the stop', () => {
-  const ledger = ledgerOf(
+  const ledger = createLedger(
     [
       [0, 100],
       [1, 200],
@@ -102,19 +102,19 @@ test('an open stall at the end counts up to the stop', () => {
 });
 
 test('a run without any acknowledgement is one open stall from its start', () => {
-  expect(ledgerOf([], 3000).stalls(200)).toEqual([
+  expect(createLedger([], 3000).stalls(200)).toEqual([
     { from: 0, to: 3000, milliseconds: 3000, open: true },
   ]);
 });
 
 test('an acknowledgement that arrives after the stop leaves no stall behind it', () => {
-  const ledger = ledgerOf([[0, 100]], 150);
+  const ledger = createLedger([[0, 100]], 150);
   ledger.acknowledge(0, 1, 180);
   expect(ledger.stalls(50)).toEqual([{ from: 100, to: 180, milliseconds: 80, open: false }]);
 });
 
 test('counts acknowledgements since a moment', () => {
-  const ledger = ledgerOf(
+  const ledger = createLedger(
     [
       [0, 10],
       [0, 990],

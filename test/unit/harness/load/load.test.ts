@@ -2,7 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Writer } from '../../../support/load/connection';
 import { Load, type LoadOptions } from '../../../support/load/load';
 
-/** A server in this process: the acknowledged writes, the requested keys, and the current kind of answer. */
+/**
+ * A server in this process: the acknowledged writes, the requested keys, and the current kind of
+ * answer.
+ */
 class FakeServer {
   readonly stored = new Map<string, string>();
   readonly asked: string[] = [];

@@ -1,7 +1,7 @@
 import { Ledger } from '../../../support/load/ledger';
 import { compare } from '../../../support/load/readback';
 import { describeReport, summarize } from '../../../support/load/report';
-import { field, replicasOf } from '../../../support/load/topology';
+import { field, parseReplicas } from '../../../support/load/topology';
 
 function ledgerWith(writes: number): { ledger: Ledger; stored: Map<string, string> } {
   const ledger = new Ledger('load:t', 2, 0);
@@ -63,7 +63,7 @@ const info = [
 ].join('\r\n');
 
 test('reads replicas and fields from INFO', () => {
-  expect(replicasOf(info)).toEqual([
+  expect(parseReplicas(info)).toEqual([
     { host: '10.96.1.2', port: 6379, online: true },
     { host: '10.96.1.3', port: 6379, online: false },
   ]);

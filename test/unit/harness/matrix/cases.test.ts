@@ -1,4 +1,5 @@
 import {
+  caseTitle,
   contains,
   coveringCases,
   pairs,
@@ -6,18 +7,17 @@ import {
   SIMPLEST,
   shrink,
   synthesize,
-  titleOf,
 } from '../../../matrix/cases';
 
-// The synth side of the matrix. test/servers/matrix.test.ts and `npm run matrix` play the cases.
+// The synth side of the matrix. test/servers/matrix.test.ts and `npm run matrix` run the cases.
 
 const refused = refusedPairs();
 
 test('synth refuses only these pairs of options, each with the fix', () => {
   for (const { message } of refused) expect(message).toMatch(/\(got .*, allowed: .+\); \S/s);
-  const alone = refused.map(({ pair }) => titleOf(pair)).filter((title) => !title.includes(', '));
+  const alone = refused.map(({ pair }) => caseTitle(pair)).filter((title) => !title.includes(', '));
   const together = refused
-    .map(({ pair }) => titleOf(pair))
+    .map(({ pair }) => caseTitle(pair))
     .filter((title) => !title.split(', ').some((choice) => alone.includes(choice)));
   expect([...new Set([...alone, ...together])]).toEqual([
     'renamed config',
@@ -27,13 +27,13 @@ test('synth refuses only these pairs of options, each with the fix', () => {
   ]);
 });
 
-test('the cases of a seed can be played, and contain every other pair', () => {
+test('the cases of a seed can run, and contain every other pair', () => {
   // As on a machine whose default engine is built without TLS.
-  const unplayable = { engine: 'redis-8.2', tls: 'on' } as const;
-  const excluded = [...refused.map(({ pair }) => pair), unplayable];
+  const unavailable = { engine: 'redis-8.2', tls: 'on' } as const;
+  const excluded = [...refused.map(({ pair }) => pair), unavailable];
   const cases = coveringCases(4, excluded);
   expect(cases.filter((choices) => typeof synthesize(choices) === 'string')).toEqual([]);
-  expect(cases.filter((choices) => contains(choices, unplayable))).toEqual([]);
+  expect(cases.filter((choices) => contains(choices, unavailable))).toEqual([]);
   const missing = pairs().filter(
     (pair) => ![...excluded, ...cases].some((each) => contains(each, pair)),
   );
@@ -47,5 +47,5 @@ test('a failing case shrinks to the choices that cause the failure', async () =>
     failing,
     async ({ tls, backup }) => tls === 'on' && backup === 'on',
   );
-  expect(titleOf(smallest)).toBe('tls on, backup on');
+  expect(caseTitle(smallest)).toBe('tls on, backup on');
 });

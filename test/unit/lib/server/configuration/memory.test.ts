@@ -137,7 +137,8 @@ describe('planMemory', () => {
     };
     const memory = planMemory(inputs);
     expect(memory).toMatchObject({ backlog: inputs.backlog, replicaBuffer: inputs.replicaBuffer });
-    // the server raises the buffer to the backlog, which counts as data: 1024 - 64 = 960 = 1.375 x 698.2
+    // the server raises the buffer to the backlog, which counts as data: 1024 - 64 = 960 = 1.375 x
+    // 698.2
     expect(Mi(memory.maxmemory)).toBe(698);
     expect(Mi(dataStored(memory))).toBe(596);
   });

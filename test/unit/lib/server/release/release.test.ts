@@ -2,11 +2,11 @@ import { Duration } from 'cdk8s';
 import { Engine, EngineFamily, type FailoverProps } from '../../../../../lib';
 import type { FailoverSettings } from '../../../../../lib/server/release';
 import { Release } from '../../../../../lib/server/release';
-import { facts, render } from '../../../../support';
+import { createRelease, render } from '../../../../support';
 
 describe('derived values', () => {
   it('for the defaults', () => {
-    expect(facts()).toMatchObject({
+    expect(createRelease()).toMatchObject({
       name: 'redis',
       members: 3,
       masterName: 'redis',
@@ -20,7 +20,7 @@ describe('derived values', () => {
       redisPort: 6379,
       sentinelPort: 26379,
     });
-    expect(facts().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.2.11' });
+    expect(createRelease().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.2.11' });
   });
 
   it.each([
@@ -30,13 +30,16 @@ describe('derived values', () => {
     [7, 4, 3],
     [9, 5, 4],
   ])('for %d members: quorum %d, %d replicas to write', (members, quorum, minReplicasToWrite) => {
-    expect(facts({ members })).toMatchObject({ members, failover: { quorum, minReplicasToWrite } });
+    expect(createRelease({ members })).toMatchObject({
+      members,
+      failover: { quorum, minReplicasToWrite },
+    });
   });
 
   it.each([3, 5, 7, 9])(
     'of %d members, a master and the replicas that it needs are always a majority',
     (members) => {
-      const { minReplicasToWrite, quorum } = facts({ members }).failover;
+      const { minReplicasToWrite, quorum } = createRelease({ members }).failover;
       expect(1 + minReplicasToWrite).toBe(quorum);
     },
   );
@@ -47,14 +50,16 @@ describe('derived values', () => {
     [10_000, 9],
   ])('for down-after %d: a lag of %d, always below it', (downAfterMilliseconds, lag) => {
     expect(
-      facts({ failover: { downAfter: `${downAfterMilliseconds}ms` } }).failover
+      createRelease({ failover: { downAfter: `${downAfterMilliseconds}ms` } }).failover
         .minReplicasMaxLagSeconds,
     ).toBe(lag);
     expect(lag * 1000).toBeLessThan(downAfterMilliseconds);
   });
 
   it('failover-timeout follows a long down-after', () => {
-    expect(facts({ failover: { downAfter: '200s' } }).failover.timeoutMilliseconds).toBe(200_000);
+    expect(createRelease({ failover: { downAfter: '200s' } }).failover.timeoutMilliseconds).toBe(
+      200_000,
+    );
   });
 
   it('names, from the name or else the id', () => {
@@ -74,19 +79,21 @@ describe('derived values', () => {
   });
 
   it('labels: selectors never have the version', () => {
-    const release = facts({ engine: Engine.valkey('8.1'), labels: { team: 'shop' } });
+    const release = createRelease({ engine: Engine.valkey('8.1'), labels: { team: 'shop' } });
     expect(release.labels).toEqual({
       ...release.selectorLabels,
       'app.kubernetes.io/version': '8.1',
       team: 'shop',
     });
-    expect(facts({ engine: Engine.redis('7.0') }).selectorLabels).toEqual(release.selectorLabels);
+    expect(createRelease({ engine: Engine.redis('7.0') }).selectorLabels).toEqual(
+      release.selectorLabels,
+    );
     expect(Object.keys(release.selectorLabels)).not.toContain('team');
   });
 
   it('metadata, without empty annotations', () => {
-    expect(facts().metadata('x').annotations).toBeUndefined();
-    expect(facts({ annotations: { note: 'a b' } }).metadata('x')).toMatchObject({
+    expect(createRelease().metadata('x').annotations).toBeUndefined();
+    expect(createRelease({ annotations: { note: 'a b' } }).metadata('x')).toMatchObject({
       name: 'x',
       annotations: { note: 'a b' },
     });
@@ -102,21 +109,21 @@ describe('explicit values replace derived ones', () => {
     [{ minReplicasToWrite: 2 }, { minReplicasToWrite: 2 }],
     [{ minReplicasMaxLag: '1s' }, { minReplicasMaxLagSeconds: 1 }],
   ])('%j', (failover, resolved) => {
-    expect(facts({ failover }).failover).toMatchObject(resolved);
+    expect(createRelease({ failover }).failover).toMatchObject(resolved);
   });
 });
 
 describe('allowMinorityWrites', () => {
   it('gets the same defaults', () => {
-    expect(facts({ members: 5, failover: { allowMinorityWrites: true } })).toEqual(
-      facts({ members: 5 }),
+    expect(createRelease({ members: 5, failover: { allowMinorityWrites: true } })).toEqual(
+      createRelease({ members: 5 }),
     );
   });
 
   it.each([0, 1, 4])('may ask for %d replicas of five members', (minReplicasToWrite) => {
     expect(
-      facts({ members: 5, failover: { allowMinorityWrites: true, minReplicasToWrite } }).failover
-        .minReplicasToWrite,
+      createRelease({ members: 5, failover: { allowMinorityWrites: true, minReplicasToWrite } })
+        .failover.minReplicasToWrite,
     ).toBe(minReplicasToWrite);
   });
 });

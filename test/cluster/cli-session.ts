@@ -10,14 +10,14 @@ import { ClusterRelease } from './release';
 
 const PROGRAM = join(__dirname, '../../build/cli/main.js');
 
-export type Story = ReturnType<typeof story>;
+export type CliSession = ReturnType<typeof cliSession>;
 
 /** One release in an empty namespace, which the steps of a file operate by the command line. */
-export function story() {
+export function cliSession() {
   /** For checks and for load. After an install or new credentials, call `release.locate()`. */
   const release = new ClusterRelease(Engine.valkey('9.1'));
   /** The working directory of the commands. */
-  const folder = mkdtempSync(join(tmpdir(), 'story-'));
+  const folder = mkdtempSync(join(tmpdir(), 'cli-session-'));
   let settings: object = { name: 'redis', engine: { valkey: '9.1' } };
   let hasFailed = false;
 
@@ -51,12 +51,12 @@ export function story() {
   }
 
   /** A test that builds on the ones before it. */
-  function step(title: string, play: () => Promise<void>): void {
+  function step(title: string, run: () => Promise<void>): void {
     test(title, async () => {
       if (hasFailed) throw new Error('an earlier step has failed');
-      await play().catch(async (error) => {
+      await run().catch(async (error) => {
         hasFailed = true;
-        process.stderr.write(`${error.stack}\n${await release.story()}\n`);
+        process.stderr.write(`${error.stack}\n${await release.diagnostics()}\n`);
         throw error;
       });
     }, 300_000);

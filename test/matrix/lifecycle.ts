@@ -27,7 +27,7 @@ const exporterFolder = programFolder('redis_exporter');
 const exporter = exporterFolder && join(exporterFolder, 'redis_exporter');
 
 /** The choices, alone or in pairs, for which this machine lacks a program, and what it lacks. */
-export function unplayable(): { part: Partial<Case>; reason: string }[] {
+export function unavailableChoices(): { part: Partial<Case>; reason: string }[] {
   const engines = Object.keys(DIMENSIONS.engine) as Case['engine'][];
   const lacking = (reason: string, ...parts: Partial<Case>[]) =>
     parts.map((part) => ({ part, reason }));
@@ -64,18 +64,20 @@ function hasTls({ programs: folder, engine }: InstalledEngine): boolean {
 }
 
 /**
- * Plays a case that synth accepts.
+ * Runs a case that synth accepts.
  *
  * @throws with the event at which it failed, and the logs of the pods
  */
-export async function live(choices: Case): Promise<void> {
-  const life = new Life(choices);
+export async function runLifecycle(choices: Case): Promise<void> {
+  const lifecycle = new Lifecycle(choices);
   try {
-    await life.play();
+    await lifecycle.run();
   } catch (error) {
-    throw new Error(`${life.event}: ${(error as Error).message}\n${life.logs()}`, { cause: error });
+    throw new Error(`${lifecycle.event}: ${(error as Error).message}\n${lifecycle.logs()}`, {
+      cause: error,
+    });
   } finally {
-    await life.close();
+    await lifecycle.close();
   }
 }
 
@@ -87,7 +89,7 @@ const INHERITED = 'load:inherited';
 
 const answer = <T>(question: () => Promise<T>) => until('an answer', 20, question);
 
-class Life {
+class Lifecycle {
   event = 'synth';
   private readonly folder = mkdtempSync(join(tmpdir(), 'matrix-'));
   private readonly claims = { [CLAIM]: join(this.folder, CLAIM) };
@@ -109,7 +111,7 @@ class Life {
     this.release = this.install(this.props);
   }
 
-  async play(): Promise<void> {
+  async run(): Promise<void> {
     const { choices } = this;
     const isAlone = choices.members === '1';
     const isPersistent = choices.storage === 'pvc' && choices.persistence !== 'none';
