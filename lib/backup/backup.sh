@@ -29,9 +29,9 @@ fail() {
   die "No backup: $*"
 }
 
-# offset_of HOST MASTER: prints "OFFSET HOST" for a replica that is connected to that master. A
+# print_offset HOST MASTER: prints "OFFSET HOST" for a replica that is connected to that master. A
 # replica of a master that was replaced has stale data. A standby has no master of its own.
-offset_of() {
+print_offset() {
   local info
   info=$(redis_info "$1")
   if is_linked "$info" && { has "$info" "master_host:$2" || [ "${STANDBY:-}" = yes ]; }; then
@@ -41,7 +41,7 @@ offset_of() {
 
 # Prints the replica with the most writes, which spares the master a fork, or else the master.
 choose_source() {
-  in_parallel "$MEMBERS" offset_of "$(current_master)" | sort -nr | awk 'NR == 1 { print $2 }' |
+  in_parallel "$MEMBERS" print_offset "$(current_master)" | sort -nr | awk 'NR == 1 { print $2 }' |
     grep . || running_master
 }
 

@@ -21,7 +21,7 @@ const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryL
  */
 export function resolveBackup(
   release: Release,
-  inputs: JobSettings,
+  shared: JobSettings,
   props: BackupProps,
   dataset: Dataset,
   isStandby: boolean,
@@ -35,8 +35,8 @@ export function resolveBackup(
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   checkNotOwnVolume(release, to);
   const deadline = deadlineSeconds(dataset.memoryLimit);
-  return jobManifests(release, inputs, {
-    ...storeJob(release, 'backup', inputs, props, to, dataset),
+  return jobManifests(release, shared, {
+    ...storeJob(release, 'backup', shared, props, to, dataset),
     env: [
       { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
       ...(isStandby ? [{ name: 'STANDBY', value: 'yes' }] : []),
@@ -45,7 +45,7 @@ export function resolveBackup(
     files: ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'],
     spec: { backoffLimit: TRIES - 1, activeDeadlineSeconds: deadline },
     after: [
-      rclone(release, inputs, 'backup', to, props, [
+      rclone(release, shared, 'backup', to, props, [
         {
           name: 'RETENTION',
           value: String(
@@ -56,7 +56,7 @@ export function resolveBackup(
           ),
         },
         envFromField('NAMESPACE', 'metadata.namespace'),
-        { name: 'RELEASE', value: inputs.group.name },
+        { name: 'RELEASE', value: shared.group.name },
         envFromField('POD_NAME', 'metadata.name'),
         ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
       ]),

@@ -1,5 +1,5 @@
 export { resolveBackup } from './backup';
-export { type JobManifests, type JobSettings, jobManifests } from './job';
+export { type JobManifests, type JobSettings, jobManifests, RETRY_UNLESS_FATAL } from './job';
 export * from './job-props';
 export { RedisJob } from './redis-job';
 export { type RestoreSettings, resolveRestoreJob } from './restore';

@@ -9,7 +9,7 @@ export interface RedisJobProps {
    *
    * | Job | Default CPU request | Default memory request | Default memory limit |
    * |---|---|---|---|
-   * | `backup`, `restore` | 100m | same as the default limit | same as the `redis` container's limit |
+   * | `backup`, `restore` | 100m | the default limit | the `redis` container's limit |
    * | `copy` | 100m | 64Mi | 512Mi |
    * | `verification` | 50m | 32Mi | 128Mi |
    *

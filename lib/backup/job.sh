@@ -19,7 +19,7 @@ give_up() {
   exit "$DO_NOT_RETRY"
 }
 
-# Prints the member that the Sentinels agree on. Fails unless it responds as master.
+# Prints the member that topology.sh names. Fails unless it responds as master.
 running_master() {
   local master
   master=$(current_master)

@@ -49,6 +49,13 @@ export interface JobSettings {
   readonly files: StringMap;
 }
 
+/** Retries a failed pod, unless its script exits with DO_NOT_RETRY (see job.sh). */
+export const RETRY_UNLESS_FATAL: JobTemplate['spec'] = {
+  podFailurePolicy: {
+    rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
+  },
+};
+
 /** What differs between the Jobs. */
 export interface JobTemplate {
   /** The name of its prop, which is also a label value. */
@@ -98,19 +105,19 @@ export interface JobTemplate {
  */
 export function jobManifests(
   release: Release,
-  inputs: JobSettings,
+  shared: JobSettings,
   plan: JobTemplate,
 ): JobManifests {
-  const name = jobName(inputs.group, plan);
-  const podLabels = jobLabels(release, inputs.group, plan.component);
+  const name = jobName(shared.group, plan);
+  const podLabels = jobLabels(release, shared.group, plan.component);
   const base = release.metadata(name);
   const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
-  const shared = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
+  const memberFiles = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
     file,
-    inputs.files[file],
+    shared.files[file],
   ]);
   const data = Object.fromEntries([
-    ...shared,
+    ...memberFiles,
     ...plan.files.map((file) => [file, textFile(plan.folder, file)]),
     ['job.sh', textFile('backup', 'job.sh')],
   ]);
@@ -119,20 +126,21 @@ export function jobManifests(
     data,
   });
   const networkPolicy = jobNetworkPolicy(
-    inputs.group,
-    inputs.network,
+    shared.group,
+    shared.network,
     metadata,
     podLabels,
     plan.traffic,
   );
+  const podAnnotations = { ...plan.podAnnotations, ...shared.pod.annotations };
   const template = {
     metadata: {
-      labels: { ...metadata.labels, ...inputs.pod.labels },
-      annotations: unlessEmpty({ ...plan.podAnnotations, ...inputs.pod.annotations }),
+      labels: { ...metadata.labels, ...shared.pod.labels },
+      annotations: Object.keys(podAnnotations).length > 0 ? podAnnotations : undefined,
     },
-    spec: jobPod(release, name, inputs, plan),
+    spec: jobPod(release, name, shared, plan),
   };
-  const annotations = unlessEmpty({ ...metadata.annotations, ...plan.annotations });
+  const annotations = { ...metadata.annotations, ...plan.annotations };
   const job = k8s.KubeJob.manifest({
     metadata: { ...metadata, annotations },
     spec: { ...plan.spec, template },
@@ -152,25 +160,23 @@ export function jobLabels(release: Release, group: ReplicaGroup, component: stri
   return { ...group.selectorLabels, ...release.componentLabels(component) };
 }
 
-const unlessEmpty = (map: StringMap) => (Object.keys(map).length > 0 ? map : undefined);
-
 const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
 
 function jobPod(
   release: Release,
   configMap: string,
-  inputs: JobSettings,
+  shared: JobSettings,
   plan: JobTemplate,
 ): k8s.PodSpec {
-  const { credentials, encryption } = inputs.security;
+  const { credentials, encryption } = shared.security;
   const password =
     credentials.internal && passwordVolume([{ user: 'default', secret: credentials.internal }]);
   const script: k8s.Container = {
     name: plan.component,
     image: release.image,
-    imagePullPolicy: inputs.pod.imagePullPolicy,
+    imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${plan.files[0]}`],
-    env: [...identityEnv(inputs.group), ...plan.env],
+    env: [...identityEnv(shared.group), ...plan.env],
     resources: requirements(
       `${plan.component}.resources`,
       plan.resources,
@@ -187,20 +193,20 @@ function jobPod(
   };
   const { before = [], after = [] } = plan;
   const account = plan.props.serviceAccountName;
-  const { nodeSelector, tolerations, priorityClassName } = inputs.placement;
+  const { nodeSelector, tolerations, priorityClassName } = shared.placement;
   // `status` reads the termination message to explain a failed container.
   const inOrder = [...before, script, ...after].map((each) => ({
     ...each,
     terminationMessagePolicy: 'FallbackToLogsOnError',
   }));
-  return podSpec(inputs.pod, {
+  return podSpec(shared.pod, {
     restartPolicy: 'Never',
     nodeSelector,
     tolerations,
     priorityClassName,
     serviceAccountName:
       account === undefined
-        ? inputs.pod.serviceAccountName
+        ? shared.pod.serviceAccountName
         : objectName(`${plan.component}.serviceAccountName`, account),
     // All but the last are init containers, so they run in sequence.
     initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,

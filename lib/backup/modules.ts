@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
-import type { k8s, PodPart } from '../core';
-import { refuse } from '../core';
+import { type k8s, type PodPart, refuse } from '../core';
 
 /** What a Job's own Redis needs to load the modules that the members get from `pod.volumes`. */
 export interface ModuleVolumes {
@@ -55,7 +54,9 @@ export function moduleVolumes(
         'have',
       got: missing,
       allowed: 'modules in the image, or on a volume from pod.volumes',
-      fix: 'put the module on a volume from pod.volumes, and mount only those in its init container',
+      fix:
+        'put the module on a volume from pod.volumes, ' +
+        'and mount only those in its init container',
     });
   const taken = [...volumes, ...initContainers].find(({ name }) => TAKEN.includes(name));
   if (taken !== undefined)

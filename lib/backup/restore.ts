@@ -1,7 +1,9 @@
 import {
+  dnsLabel,
   envFromField,
   hasToken,
   k8s,
+  namespaceName,
   type PodPart,
   type ReplicaGroup,
   refuse,
@@ -9,7 +11,13 @@ import {
 } from '../core';
 import { egressTo } from '../network';
 import { type Release, serviceAddress } from '../server';
-import { type JobManifests, type JobSettings, jobLabels, jobManifests } from './job';
+import {
+  type JobManifests,
+  type JobSettings,
+  jobLabels,
+  jobManifests,
+  RETRY_UNLESS_FATAL,
+} from './job';
 import type { RestoreProps } from './job-props';
 import { type Dataset, rclone, storeJob } from './store-job';
 
@@ -26,29 +34,24 @@ export interface RestoreSettings extends JobManifests {
  */
 export function resolveRestoreJob(
   release: Release,
-  inputs: JobSettings,
+  shared: JobSettings,
   props: RestoreProps,
   dataset: Dataset,
 ): RestoreSettings {
   const { from } = props;
-  const template = storeJob(release, 'restore', inputs, props, from, dataset);
-  const manifests = jobManifests(release, inputs, {
+  const template = storeJob(release, 'restore', shared, props, from, dataset);
+  const manifests = jobManifests(release, shared, {
     ...template,
     env: [],
     files: ['restore.sh', 'server.sh', 'download.sh', 'store.sh'],
-    // The scripts exit with code 3 if a retry would not help.
-    spec: {
-      podFailurePolicy: {
-        rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
-      },
-    },
+    spec: RETRY_UNLESS_FATAL,
     before: [
       ...template.before,
-      rclone(release, inputs, 'restore', from, props, selection(inputs.group, props)),
+      rclone(release, shared, 'restore', from, props, selection(shared.group, props)),
     ],
   });
   const metadata = manifests.job.metadata as k8s.ObjectMeta;
-  const selector = jobLabels(release, inputs.group, 'restore');
+  const selector = jobLabels(release, shared.group, 'restore');
   const spec = {
     selector,
     ports: [{ name: 'tcp-redis', port: release.redisPort, protocol: 'TCP', appProtocol: 'tcp' }],
@@ -78,8 +81,7 @@ function selection(
       fix: "copy the name from a backup's log; put any directory in the store's prefix",
     });
   for (const [field, value] of Object.entries({ release, namespace })) {
-    if (value === undefined) continue;
-    if (backup !== 'latest')
+    if (value !== undefined && backup !== 'latest')
       refuse({
         prop: `restore.${field}`,
         reason:
@@ -88,20 +90,14 @@ function selection(
         allowed: `restore.${field} or restore.backup`,
         fix: `remove restore.${field}`,
       });
-    if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(value) && !hasToken(value))
-      refuse({
-        prop: `restore.${field}`,
-        reason: `not a valid ${field} name`,
-        got: value,
-        allowed: 'up to 63 lowercase letters, digits and dashes',
-        fix: "take it from a backup's file name, which begins with NAMESPACE.RELEASE",
-      });
   }
+  if (release !== undefined && !hasToken(release))
+    dnsLabel('restore.release', release, 63, 'the name of a release');
   return [
     { name: 'BACKUP', value: backup },
     namespace === undefined
       ? envFromField('NAMESPACE', 'metadata.namespace')
-      : { name: 'NAMESPACE', value: namespace },
+      : { name: 'NAMESPACE', value: namespaceName('restore.namespace', namespace) },
     { name: 'RELEASE', value: release ?? name },
   ];
 }

@@ -1,6 +1,6 @@
 # Sourced by: backup.sh, restore.sh, init-from-backup.sh and load.sh, after library.sh.
 # Changes:    nothing by itself. These functions run a private Redis, one at a time, with its files
-#             in the current directory. It is not a member, and Sentinel never monitors it.
+#             in the current directory. It is not a member, and is never promoted.
 
 readonly PRIVATE_CONF=/run/redis/private.conf
 readonly PRIVATE_SOCKET=/run/redis/socket
@@ -14,8 +14,9 @@ readonly NO_MASTER='127.0.0.1 1'
 server_pid=''
 
 # The members' settings, so that it loads the same modules and understands the replication stream.
+# It announces an address in .invalid, so that nothing takes it for a member.
 print_inherited_config() {
-  sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf # Sentinel ignores an invalid address
+  sed 's/@SELF@/backup.invalid/' /etc/redis/redis.conf
 }
 
 print_private_config() {

@@ -126,7 +126,7 @@ function scratchVolume(
 /** The rclone container, the only one with access to the store. */
 export function rclone(
   release: Release,
-  inputs: JobSettings,
+  shared: JobSettings,
   component: Component,
   store: BackupStore,
   { image, rcloneResources = {} }: StoreClientProps,
@@ -137,7 +137,7 @@ export function rclone(
   return {
     name: script,
     image: release.pulled(imageReference(`${component}.image`, image ?? RCLONE, RCLONE)),
-    imagePullPolicy: inputs.pod.imagePullPolicy,
+    imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [
       { name: 'RCLONE_CONFIG', value: '/dev/null' }, // all settings are in variables

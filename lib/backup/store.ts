@@ -93,7 +93,7 @@ export class BackupStore {
    *
    * @throws if the bucket, the prefix, the endpoint, the Secret or the role is invalid
    * @example
-   * BackupStore.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' });
+   * BackupStore.s3({ bucket: 'backups', endpoint: 'https://s3.example.com', secret: 'store' });
    */
   public static s3(props: S3Props): BackupStore {
     checkType('S3Props', 'store', props);

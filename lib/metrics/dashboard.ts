@@ -4,7 +4,7 @@ import { k8s } from '../core';
 import type { Release } from '../server';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
-/** A Grafana dashboard that shows the members' roles, failovers, write stalls and replication lag. */
+/** A Grafana dashboard of the members' roles, failovers, write stalls and replication lag. */
 export interface DashboardProps extends MonitoringObjectProps {
   /**
    * The Grafana folder for the dashboard, set as the `grafana_folder` annotation.
@@ -46,16 +46,9 @@ export function dashboardConfigMap(
   // Grafana requires unique dashboard UIDs.
   const uid = createHash('sha256').update(`cdk8s-redis-ha ${subject}`).digest('hex').slice(0, 32);
   const dashboard = { ...model, uid, title: `Redis ${subject}`, templating: { list } };
+  const folder = props.folder && { grafana_folder: props.folder };
   return k8s.KubeConfigMap.manifest({
-    metadata: {
-      ...metadata,
-      annotations:
-        props.folder === undefined
-          ? metadata.annotations
-          : { ...metadata.annotations, grafana_folder: props.folder },
-    },
-    data: {
-      [`${namespace === undefined ? '' : `${namespace}-`}${name}.json`]: JSON.stringify(dashboard),
-    },
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...folder } },
+    data: { [`${subject.replace('/', '-')}.json`]: JSON.stringify(dashboard) },
   });
 }

@@ -2,17 +2,10 @@ import type { ApiObjectProps } from 'cdk8s';
 import type { k8s, StringMap } from '../core';
 import { clientPort, type ServiceSettings, service } from '../network';
 import { METRICS_LABEL, type Release } from '../server';
+import type { Exporter } from './exporter';
 
 /** The name of the Redis exporter's port, which Prometheus uses as the `endpoint` label. */
 export const REDIS_ENDPOINT = 'http-metrics';
-
-/** Pods that serve metrics. */
-export interface MetricsTarget {
-  readonly selector: StringMap;
-  readonly endpoints: { readonly endpoint: string; readonly port: number }[];
-  /** Whether they serve HTTPS. */
-  readonly encrypted: boolean;
-}
 
 /**
  * Builds a Service that the release's ServiceMonitor selects. It includes unready pods, whose
@@ -21,7 +14,9 @@ export interface MetricsTarget {
 export function metricsService(
   release: Release,
   metadata: k8s.ObjectMeta,
-  { selector, endpoints, encrypted }: MetricsTarget,
+  selector: StringMap,
+  endpoints: Pick<Exporter, 'endpoint' | 'port'>[],
+  encrypted: boolean,
   settings: ServiceSettings,
 ): ApiObjectProps {
   const labels = { ...metadata.labels, [METRICS_LABEL]: release.name };

@@ -5,6 +5,7 @@ import {
   ifEnabled,
   imageReference,
   parseDuration,
+  type Refusal,
   refuse,
   SECONDS,
   wholeNumber,
@@ -14,6 +15,7 @@ import {
   type EncryptionSettings,
   type RedisContainerResources,
   type Release,
+  type SecretReference,
 } from '../server';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
@@ -30,6 +32,8 @@ export interface MetricsSettings {
   readonly image: string;
   /** Whether exporters and proxies serve metrics over HTTPS. */
   readonly encrypted: boolean;
+  /** The CA of the release's certificate. */
+  readonly authority?: SecretReference;
   /** The keys that the exporter may read; undefined if there is no exporter. */
   readonly readableKeys?: string[];
   /** The exporters' ports; empty if metrics are disabled. */
@@ -58,8 +62,35 @@ const RESERVED_OPTIONS = [
   'web.listen-address',
 ];
 
-/** Exporter flags that require a login or a client certificate on every path, even `/health`. */
-const LOGIN_OPTION = /^(--?|REDIS_EXPORTER_)(basic.auth.|tls.server.ca.cert.file)/i;
+/** Exporter options that are refused, and why. */
+interface OptionRule extends Omit<Refusal, 'prop' | 'got'> {
+  readonly pattern: RegExp;
+}
+
+/** These require a login or a client certificate on every path, even `/health`. */
+const LOGIN_OPTIONS: OptionRule = {
+  pattern: /^(--?|REDIS_EXPORTER_)(basic.auth.|tls.server.ca.cert.file)/i,
+  reason: 'the exporter would also reject its liveness probe, so the pods would not stay ready',
+  allowed: 'options that require no password or certificate from a scraper',
+  fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
+};
+
+/** Kubernetes expands `$(NAME)` in arguments, which could spell any option. */
+const VARIABLE_OPTIONS: OptionRule = {
+  pattern: /^[^=]*\$\(/,
+  reason: 'a variable in an option name could override an option that the release sets',
+  allowed: 'variables in the value only',
+  fix: "write it like '--check-keys=$(KEYS)'",
+};
+
+/** The reserved flags in every form: `--name`, `-name` and `--name=value`. */
+const OWN_OPTIONS: OptionRule = {
+  pattern: new RegExp(`^--?(${RESERVED_OPTIONS.join('|').replaceAll('.', '\\.')})(=|$)`),
+  reason: 'the release sets this option itself',
+  allowed: `any option except ${RESERVED_OPTIONS.map((option) => `--${option}`).join(', ')}`,
+  fix: 'leave it out',
+  reserved: true,
+};
 
 /** `redis.addr` maps to REDIS_ADDR, and `config-command` to REDIS_EXPORTER_CONFIG_COMMAND. */
 const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
@@ -83,11 +114,8 @@ export function resolveCommonMetrics(
   otherExporters: Exporter[],
   resources?: RedisContainerResources,
 ): MetricsSettings {
-  const [serviceMonitor, alerts, dashboard] = [
-    ifEnabled(props.serviceMonitor),
-    ifEnabled(props.alerts),
-    ifEnabled(props.dashboard),
-  ];
+  const serviceMonitor = ifEnabled(props.serviceMonitor);
+  const alerts = ifEnabled(props.alerts);
   const image = release.pulled(exporterImage(props.image ?? EXPORTER));
   const enabled = props.enabled ?? true;
   if (!enabled && resources !== undefined)
@@ -109,11 +137,13 @@ export function resolveCommonMetrics(
   }
   const env = props.env ?? [];
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
-  checkNoLogin(
+  refuseOption(
     'metrics.env',
     env.map(({ name }) => name),
+    LOGIN_OPTIONS,
   );
-  checkNoLogin('metrics.args', props.args ?? []);
+  for (const rule of [LOGIN_OPTIONS, VARIABLE_OPTIONS, OWN_OPTIONS])
+    refuseOption('metrics.args', props.args ?? [], rule);
   const redisExporter: Exporter = {
     name: 'exporter',
     endpoint: REDIS_ENDPOINT,
@@ -121,7 +151,7 @@ export function resolveCommonMetrics(
     portProp: 'metrics.port',
     serverPort: release.redisPort,
     env,
-    args: checkOptions(props.args ?? []),
+    args: props.args,
     volumeMounts: props.volumeMounts,
   };
   const exporters = [redisExporter, ...otherExporters];
@@ -131,6 +161,7 @@ export function resolveCommonMetrics(
     exporters: enabled ? exporters : [],
     image,
     encrypted: encryption.enabled && (props.tls ?? true),
+    authority: encryption.authority,
     readableKeys: enabled
       ? checkPatterns('metrics.readableKeys', props.readableKeys ?? [])
       : undefined,
@@ -138,7 +169,7 @@ export function resolveCommonMetrics(
     scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
     serviceMonitor,
     alerts,
-    dashboard,
+    dashboard: ifEnabled(props.dashboard),
   };
 }
 
@@ -179,43 +210,9 @@ function checkPorts({ groups }: Release, exporters: Exporter[]): void {
   }
 }
 
-function checkNoLogin(prop: string, options: string[]): void {
-  const wrong = options.findIndex((option) => LOGIN_OPTION.test(option));
-  if (wrong < 0) return;
-  refuse({
-    prop: `${prop}[${wrong}]`,
-    reason: 'the exporter would also reject its liveness probe, so the pods would not stay ready',
-    got: options[wrong].replace(/=.*/s, ''),
-    allowed: 'options that require no password or certificate from a scraper',
-    fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
-  });
-}
-
-/** Rejects reserved flags in every form: `--name`, `-name` and `--name=value`. */
-function checkOptions(options: string[]): string[] {
-  // Kubernetes expands `$(NAME)` in arguments, which could spell any option.
-  const hidden = options.findIndex((option) => /^[^=]*\$\(/.test(option));
-  if (hidden >= 0) {
-    refuse({
-      prop: `metrics.args[${hidden}]`,
-      reason: 'a variable in an option name could override an option that the release sets',
-      got: options[hidden].replace(/=.*/s, ''),
-      allowed: 'variables in the value only',
-      fix: "write it like '--check-keys=$(KEYS)'",
-    });
-  }
-  const wrong = options.findIndex((option) =>
-    RESERVED_OPTIONS.includes(/^--?([^=]+)/.exec(option)?.[1] ?? ''),
-  );
-  if (wrong < 0) return options;
-  return refuse({
-    prop: `metrics.args[${wrong}]`,
-    reason: 'the release sets this option itself',
-    got: options[wrong].replace(/=.*/s, ''),
-    allowed: `any option except ${RESERVED_OPTIONS.map((option) => `--${option}`).join(', ')}`,
-    fix: 'leave it out',
-    reserved: true,
-  });
+function refuseOption(prop: string, options: string[], { pattern, ...why }: OptionRule): void {
+  const index = options.findIndex((option) => pattern.test(option));
+  if (index >= 0) refuse({ prop: `${prop}[${index}]`, got: options[index].split('=')[0], ...why });
 }
 
 /** The scrape interval that the alerts assume. */

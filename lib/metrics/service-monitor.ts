@@ -1,7 +1,7 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
 import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
-import { type EncryptionSettings, METRICS_LABEL, type Release } from '../server';
+import { METRICS_LABEL, type Release } from '../server';
 import type { MetricsSettings } from './metrics';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 
@@ -140,8 +140,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
 export function serviceMonitor(
   release: Release,
   props: ServiceMonitorProps,
-  { encrypted, exporters }: MetricsSettings,
-  { authority }: EncryptionSettings,
+  { encrypted, authority, exporters }: MetricsSettings,
 ): ApiObjectProps {
   const interval = durationText(scrapeInterval(props));
   const path = 'metrics.serviceMonitor';

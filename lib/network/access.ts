@@ -6,7 +6,7 @@ import { type Clients, checkHasNamespace } from './clients';
 import { allowEgress, COMPONENT_LABEL } from './egress';
 import type { Destination } from './network-policy';
 import type { Peer } from './peer';
-import { type Additions, notAWorkload, objectOf, Workload } from './workload';
+import { type Additions, notAWorkload, requireApiObject, Workload } from './workload';
 
 /** Gives applications access to a release, whether it is defined in this app or another. */
 export abstract class Access<R extends Release> {
@@ -92,7 +92,7 @@ export abstract class Access<R extends Release> {
   }
 
   private checkClient(construct: IConstruct): void {
-    const { kind, name, metadata, node } = objectOf('connect', construct);
+    const { kind, name, metadata, node } = requireApiObject('connect', construct);
     const { release } = this;
     const isGroup = release.groups.some((group) => group.name === name);
     if (kind === 'StatefulSet' && isGroup && metadata.namespace === release.namespace)

@@ -1,11 +1,10 @@
 import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import type { k8s } from '../core';
-import { checkType, refuse } from '../core';
+import { checkType, type k8s, refuse } from '../core';
 import type { Release } from '../server';
 import { hasPodCriteria, isInAllNamespaces, type PlusPeer, plusPeer } from './cdk8s-plus';
 import { inNamespace, Peer, refuseEmpty } from './peer';
-import { objectOf, Workload } from './workload';
+import { requireApiObject, Workload } from './workload';
 
 /** The peers that may connect as clients. The NetworkPolicies read them at synth time. */
 export class Clients {
@@ -24,7 +23,7 @@ export class Clients {
    */
   public allow(release: Release, peers: (Peer | IConstruct)[]): void {
     const all = peers.flatMap((peer, index) => {
-      if (Construct.isConstruct(peer)) return peersOf(release, peer);
+      if (Construct.isConstruct(peer)) return toPeers(release, peer);
       checkType('Peer', `allowFrom[${index}]`, peer);
       return [peer as Peer];
     });
@@ -34,7 +33,7 @@ export class Clients {
   /** Adds the pods of a workload passed to `connect()`, without replacing the default. */
   public allowWorkload(release: Release, workload: Workload): void {
     const isLocal = workload.object.metadata.namespace === release.namespace;
-    this.connected.push({ peer: peerOf(release, workload), isLocal });
+    this.connected.push({ peer: workloadPeer(release, workload), isLocal });
   }
 
   /** The default is the release's namespace, because any pod there can mount the Secret anyway. */
@@ -44,14 +43,19 @@ export class Clients {
   }
 }
 
-function peersOf(release: Release, construct: IConstruct): Peer[] {
+function toPeers(release: Release, construct: IConstruct): Peer[] {
   const config = plusPeer(construct);
   if (config !== undefined) return fromPlus(release, construct, config);
-  checkHasNamespace('allowFrom', release, construct, objectOf('allowFrom', construct).metadata);
-  return [peerOf(release, new Workload('allowFrom', construct))];
+  checkHasNamespace(
+    'allowFrom',
+    release,
+    construct,
+    requireApiObject('allowFrom', construct).metadata,
+  );
+  return [workloadPeer(release, new Workload('allowFrom', construct))];
 }
 
-function peerOf(release: Release, { object, selector }: Workload): Peer {
+function workloadPeer(release: Release, { object, selector }: Workload): Peer {
   return Peer.of({ ...inNamespace(object.metadata.namespace, release), podSelector: selector });
 }
 
@@ -90,9 +94,13 @@ export function checkHasNamespace(
   if (namespace !== undefined || release.namespace === undefined) return;
   refuse({
     prop: method,
-    reason: `the release is in the namespace ${release.namespace} and the client has no namespace, so the NetworkPolicy cannot select its pods`,
+    reason:
+      `the release is in the namespace ${release.namespace} and the client has no ` +
+      'namespace, so the NetworkPolicy cannot select its pods',
     got: client.node.path,
     allowed: 'a client with a namespace',
-    fix: `set the namespace of its chart: new Chart(app, 'app', { namespace: '${release.namespace}' })`,
+    fix:
+      'set the namespace of its chart: ' +
+      `new Chart(app, 'app', { namespace: '${release.namespace}' })`,
   });
 }

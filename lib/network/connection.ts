@@ -24,7 +24,7 @@ export abstract class CommonConnection implements ICommonConnection {
 
   protected constructor(
     { node }: IConstruct,
-    private readonly release: Release,
+    protected readonly release: Release,
     protected readonly security: SecuritySettings,
     private readonly ids: UserIds,
   ) {

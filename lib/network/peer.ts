@@ -235,7 +235,9 @@ function checkUnambiguous(prop: string, cidr: string): string {
   if (!isMapped && !bits.includes('1', networkPrefix(cidr).length)) return cidr;
   return refuse({
     prop,
-    reason: `${isMapped ? 'the address is IPv4-mapped' : 'the address has bits set beyond the prefix length'}, which Kubernetes 1.36 and later reject`,
+    reason:
+      `the address ${isMapped ? 'is IPv4-mapped' : 'has bits set beyond the prefix length'}, ` +
+      'which Kubernetes 1.36 and later reject',
     got: cidr,
     allowed: 'the first IPv4 or IPv6 address of a range, a slash, and the prefix length',
     fix: "write it like '192.0.2.0/24', or '192.0.2.7/32' for one address",

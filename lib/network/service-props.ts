@@ -56,7 +56,7 @@ export interface RedisServiceProps {
    * `Peer.addresses('192.0.2.0/24')` in `networkPolicy.allowFrom`.
    *
    * @default RedisServiceType.CLUSTER_IP
-   * @see https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
+   * @see https://kubernetes.io/docs/concepts/services-networking/service/
    */
   readonly type?: RedisServiceType;
 

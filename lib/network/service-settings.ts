@@ -18,8 +18,8 @@ import {
 
 /** What the user adds to a Service. */
 export interface ServiceSettings {
-  readonly labels: StringMap;
-  readonly annotations: StringMap;
+  readonly labels?: StringMap;
+  readonly annotations?: StringMap;
   readonly spec: k8s.ServiceSpec;
   /** The node port. */
   readonly nodePort?: number;
@@ -46,13 +46,12 @@ export function resolveCommonServices(
   portCount: number,
 ): CommonServicesSettings {
   const { oneFamily, families } = resolveFamilies(props);
-  const internal = (spec: k8s.ServiceSpec) => ({ labels: {}, annotations: {}, spec });
   return {
     ipFamilies: families.ipFamilies,
     client: resolveClientService(release, props, 'client', portCount, props.client),
-    headless: internal(oneFamily),
-    members: internal(oneFamily),
-    metrics: internal(families),
+    headless: { spec: oneFamily },
+    members: { spec: oneFamily },
+    metrics: { spec: families },
   };
 }
 

@@ -58,12 +58,11 @@ export function service(
   spec: k8s.ServiceSpec,
   settings: ServiceSettings,
 ): ApiObjectProps {
-  const annotations = { ...metadata.annotations, ...settings.annotations };
   return k8s.KubeService.manifest({
     metadata: {
       ...metadata,
       labels: { ...metadata.labels, ...settings.labels },
-      annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
+      annotations: { ...metadata.annotations, ...settings.annotations },
     },
     spec: {
       ...spec,

@@ -51,7 +51,7 @@ export class Workload {
     private readonly method: string,
     public readonly construct: IConstruct,
   ) {
-    this.object = objectOf(method, construct);
+    this.object = requireApiObject(method, construct);
     const paths: { [kind: string]: string[] } = {
       Pod: [],
       CronJob: ['spec', 'jobTemplate', 'spec', 'template'],
@@ -72,8 +72,8 @@ export class Workload {
     const variables = converts ? env : env.map((each) => k8s.toJson_EnvVar(each) as Named);
     const first = converts ? waiter : (k8s.toJson_Container(waiter) as Container);
     this.amend<PodSpec>([...this.templatePath, 'spec'], (spec) => {
-      const containers = listOf(spec.containers);
-      const initContainers = listOf(spec.initContainers);
+      const containers = resolveList(spec.containers);
+      const initContainers = resolveList(spec.initContainers);
       const existing = [...containers, ...initContainers].map(({ name }) => name);
       checkExist(names ?? [], existing);
       const isTask = ({ command, restartPolicy }: Container) =>
@@ -105,7 +105,9 @@ export class Workload {
         reason: `${this.object.node.path} has no volume with this name`,
         got: wanted,
         allowed: volumes.join(', ') || "one of the pod's volumes",
-        fix: "add a volume with the client certificate, and mount it in the application's container",
+        fix:
+          'add a volume with the client certificate, ' +
+          "and mount it in the application's container",
       }),
     ];
   }
@@ -118,8 +120,8 @@ export class Workload {
     if (kind === 'Pod') metadata.addLabel(CLIENT_LABEL, value);
     else {
       this.amend<PodTemplate>(this.templatePath, (template) => {
-        const own = settled(template.metadata);
-        const labels = { ...settled(own?.labels), [CLIENT_LABEL]: value };
+        const own = resolveLazy(template.metadata);
+        const labels = { ...resolveLazy(own?.labels), [CLIENT_LABEL]: value };
         return { ...template, metadata: { ...own, labels } };
       });
     }
@@ -168,17 +170,17 @@ export class Workload {
 }
 
 /** Resolves a possibly lazy value from the user's manifest. */
-function settled<T>(value: T): T {
+function resolveLazy<T>(value: T): T {
   const { produce, resolve } = Object(value);
   const compute = produce ?? resolve;
-  return typeof compute === 'function' ? settled(compute.call(value)) : value;
+  return typeof compute === 'function' ? resolveLazy(compute.call(value)) : value;
 }
 
-const listOf = <T>(list?: T[]): T[] => (settled(list) ?? []).map(settled);
+const resolveList = <T>(list?: T[]): T[] => (resolveLazy(list) ?? []).map(resolveLazy);
 
 /** Ours come first, so that the container's own variables can refer to them as `$(NAME)`. */
 function withEnv(container: Container, added: readonly Named[]): Container {
-  const own = listOf(container.env);
+  const own = resolveList(container.env);
   const taken = own.find((variable) => added.some(({ name }) => name === variable.name));
   if (taken === undefined) return { ...container, env: [...added, ...own] };
   return refuse({
@@ -209,7 +211,7 @@ function unusedName(name: string, taken: string[], count = 1): string {
 }
 
 /** @throws if the construct is not one object, or is part of a release */
-export function objectOf(method: string, construct: IConstruct): ApiObject {
+export function requireApiObject(method: string, construct: IConstruct): ApiObject {
   if (Construct.isConstruct(construct) && isOfRelease(construct))
     refuse(notAWorkload(method, construct.node.path, 'the construct is part of a release'));
   try {

@@ -20,12 +20,13 @@ export function alertsObject(
   alerts: AlertGroups,
 ): ApiObjectProps {
   const path = 'metrics.alerts';
-  const releaseLabels = { namespace: knownNamespace(release, path, REASON), release: release.name };
+  const namespace = knownNamespace(release, path, REASON);
   const labels = {
     ...alertLabels(`${path}.alertLabels`, props.alertLabels ?? {}),
-    ...releaseLabels,
+    namespace,
+    release: release.name,
   };
-  const subject = `${releaseLabels.namespace}/${releaseLabels.release}`;
+  const subject = `${namespace}/${release.name}`;
   const rule = ({ name, severity, expression, seconds, summary, description }: Alert) => ({
     alert: name,
     expr: expression,
@@ -48,7 +49,7 @@ export function alertsObject(
   return k8s.KubeConfigMap.manifest({
     metadata: monitoringMetadata(release, path, props, '-alerts'),
     data: {
-      [`${releaseLabels.namespace}-${releaseLabels.release}.rules.yaml`]: Yaml.stringify(
+      [`${namespace}-${release.name}.rules.yaml`]: Yaml.stringify(
         JSON.parse(JSON.stringify({ groups })),
       ),
     },

@@ -20,5 +20,6 @@ export function runbookUrl(
 ): string {
   if (template !== undefined) return template.replaceAll('{alert}', alert);
   const [, address] = /^git\+(https:\/\/.+)\.git$/.exec(repository.url) ?? [];
-  return `${address === undefined ? '' : `${address}/blob/v${version}/`}docs/runbooks/alerts.md#${alert.toLowerCase()}`;
+  const base = address === undefined ? '' : `${address}/blob/v${version}/`;
+  return `${base}docs/runbooks/alerts.md#${alert.toLowerCase()}`;
 }

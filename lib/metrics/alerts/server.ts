@@ -20,11 +20,12 @@ export function serverAlerts(
   const redis = redisSeries(release);
   // Four scrapes: a rate needs two samples, and a scrape may fail.
   const window = `${4 * scrapeSeconds}s`;
+  const errors = redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"');
   return [
     {
       name: 'RedisWritesRefused',
       severity: 'critical',
-      expression: `sum by (err) (rate(${redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"')}[${window}])) > 0`,
+      expression: `sum by (err) (rate(${errors}[${window}])) > 0`,
       // Longer than the window, so that a single burst of errors does not fire.
       seconds: 5 * scrapeSeconds,
       summary: 'the master is rejecting writes with {{ $labels.err }}',
@@ -90,7 +91,8 @@ function memoryAlerts(maxmemoryPolicy: string, redis: Series): Alert[] {
   const full: Alert = {
     name: 'RedisMemoryNearLimit',
     severity: 'warning',
-    expression: `max(${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')}) > 0.9`,
+    expression:
+      `max(${redis('redis_memory_used_bytes')} / ` + `${redis('redis_memory_max_bytes')}) > 0.9`,
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:
@@ -100,7 +102,9 @@ function memoryAlerts(maxmemoryPolicy: string, redis: Series): Alert[] {
   const evicts: Alert = {
     name: 'RedisEvictsKeys',
     severity: 'warning',
-    expression: `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > max(sum by (pod) (${redis('redis_db_keys')}))`,
+    expression:
+      `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > ` +
+      `max(sum by (pod) (${redis('redis_db_keys')}))`,
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
     description:
@@ -118,7 +122,9 @@ function volumeAlert({ namespace, groups }: Release): Alert {
   return {
     name: 'RedisVolumeNearFull',
     severity: 'warning',
-    expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.1`,
+    expression:
+      `kubelet_volume_stats_available_bytes${claims} / ` +
+      `kubelet_volume_stats_capacity_bytes${claims} < 0.1`,
     seconds: 900,
     summary:
       'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',
@@ -136,7 +142,9 @@ function backupAlerts({ namespace }: Release, { name }: ReplicaGroup): Alert[] {
     {
       name: 'RedisBackupFails',
       severity: 'warning',
-      expression: `max(kube_job_status_start_time{${jobs}} and on (job_name) kube_job_failed{${jobs},condition="true"} == 1) > ${success}`,
+      expression:
+        `max(kube_job_status_start_time{${jobs}} and on (job_name) ` +
+        `kube_job_failed{${jobs},condition="true"} == 1) > ${success}`,
       seconds: 0,
       summary: 'the backup started at {{ $value | humanizeTimestamp }} failed',
       description:
@@ -154,7 +162,9 @@ function backupAlerts({ namespace }: Release, { name }: ReplicaGroup): Alert[] {
     {
       name: 'RedisBackupTooOld',
       severity: 'warning',
-      expression: `${cronJob('status_last_schedule_time')} > ${success} or ${cronJob('next_schedule_time')} < time() or ${cronJob('spec_suspend')} == 1`,
+      expression:
+        `${cronJob('status_last_schedule_time')} > ${success} or ` +
+        `${cronJob('next_schedule_time')} < time() or ${cronJob('spec_suspend')} == 1`,
       seconds: 7200,
       summary: 'a backup is overdue',
       description: 'Its Job is failing, stuck or not starting, or the CronJob is suspended.',
@@ -190,8 +200,10 @@ function certificateAlerts({ namespace }: Release, { encryption }: SecuritySetti
       // cert-manager reports the renewal time. For other Secrets, x509-certificate-exporter reports
       // the expiry.
       expression: managed
-        ? `time() - certmanager_certificate_renewal_timestamp_seconds{namespace="${namespace}",name="${secret}"} > 3600`
-        : `x509_cert_not_after{secret_namespace="${namespace}",secret_name="${secret}"} - time() < ${14 * 24 * 3600}`,
+        ? 'time() - certmanager_certificate_renewal_timestamp_seconds' +
+          `{namespace="${namespace}",name="${secret}"} > 3600`
+        : `x509_cert_not_after{secret_namespace="${namespace}",secret_name="${secret}"} ` +
+          `- time() < ${14 * 24 * 3600}`,
       seconds: 600,
       summary:
         `the certificate in the Secret ${secret} ` +

@@ -8,7 +8,6 @@ import { type EnvProps, EnvStyle, type IConnection } from './iconnection';
 /** A release's connection, derived from its settings. */
 export class Connection extends CommonConnection implements IConnection {
   public readonly sentinelPort: number;
-  public readonly sentinels: string[];
   public readonly masterName: string;
   public readonly masterAddress?: string;
   public readonly replicasAddress?: string;
@@ -16,19 +15,21 @@ export class Connection extends CommonConnection implements IConnection {
   /** @param proxy the proxy of the release; undefined if it has none */
   public constructor(
     scope: IConstruct,
-    release: Release,
+    protected override readonly release: Release,
     security: SecuritySettings,
     ids: UserIds,
     private readonly proxy?: ProxySettings,
   ) {
     super(scope, release, security, ids);
     this.sentinelPort = release.sentinelPort;
-    this.sentinels = release.memberNames.map(
-      (member) => `${release.hostName(member)}:${this.sentinelPort}`,
-    );
     this.masterName = release.masterName;
     this.masterAddress = proxy && release.hostName(release.masterServiceName);
     this.replicasAddress = proxy && release.hostName(release.replicasServiceName);
+  }
+
+  public get sentinels(): string[] {
+    const { release } = this;
+    return release.memberNames.map((member) => `${release.hostName(member)}:${this.sentinelPort}`);
   }
 
   public env(props: EnvProps = {}): k8s.EnvVar[] {

@@ -1,4 +1,9 @@
-import { type JobManifests, type JobSettings, jobManifests } from '../../backup';
+import {
+  type JobManifests,
+  type JobSettings,
+  jobManifests,
+  RETRY_UNLESS_FATAL,
+} from '../../backup';
 import { isIP, type k8s, refuse, resolveSecretKey, warn } from '../../core';
 import { groupDestination } from '../../network';
 import type { Release } from '../../server';
@@ -13,7 +18,7 @@ const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source
  *
  * @throws if a prop is invalid
  */
-export function resolveCopy(release: Release, inputs: JobSettings, props: CopyProps): JobManifests {
+export function resolveCopy(release: Release, shared: JobSettings, props: CopyProps): JobManifests {
   const source = props.from._settings;
   const caSecret = props.caSecret && resolveSecretKey('copy.caSecret', props.caSecret);
   if (caSecret !== undefined && !source.tls)
@@ -38,18 +43,13 @@ export function resolveCopy(release: Release, inputs: JobSettings, props: CopyPr
   const sources = secrets.map(({ name, key, path }) => ({
     secret: { name, items: [{ key, path }] },
   }));
-  return jobManifests(release, inputs, {
+  return jobManifests(release, shared, {
     component: 'copy',
     props,
     folder: 'sentinel/jobs',
     files: ['copy.sh', 'copy.lua'],
-    // After an error or a node failure, the next pod resumes. The script exits with code 3 if a
-    // retry would not help.
-    spec: {
-      podFailurePolicy: {
-        rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
-      },
-    },
+    // After an error or a node failure, the next pod resumes.
+    spec: RETRY_UNLESS_FATAL,
     env: [
       { name: 'SOURCE_HOSTS', value: source.hosts.join(' ') },
       { name: 'SOURCE_PORT', value: String(source.port) },

@@ -15,17 +15,17 @@ import type { Release } from '../../server';
  */
 export function resolveRestore(
   release: Release,
-  inputs: JobSettings,
+  shared: JobSettings,
   props: RestoreProps,
   dataset: Dataset,
 ): RestoreSettings {
-  const { part, ...manifests } = resolveRestoreJob(release, inputs, props, dataset);
+  const { part, ...manifests } = resolveRestoreJob(release, shared, props, dataset);
   const job = `job/${manifests.job.metadata?.name}`;
   const readme =
     'RESTORE PENDING? While no member has data, Redis waits for a backup. ' +
     'If its Job has ended, run\n' +
     `kubectl logs ${job} --all-containers; kubectl delete ${job} # then apply again\n` +
-    inputs.files.README;
+    shared.files.README;
   const script = 'init-from-backup.sh';
   const files = { ...part.files, README: readme, [script]: textFile('sentinel/jobs', script) };
   return { ...manifests, part: { ...part, scripts: { redis: script }, files } };

@@ -2,7 +2,7 @@ import { type JobManifests, type JobSettings, jobManifests } from '../../backup'
 import { type k8s, userAnnotations } from '../../core';
 import type { MetricsSettings } from '../../metrics';
 import { type Release, serviceAddress } from '../../server';
-import type { ProxySettings } from '../proxy';
+import { PROXY_METRICS_PORT, type ProxySettings, proxyDestination } from '../proxy';
 import type { VerificationProps } from './job-props';
 
 /**
@@ -12,17 +12,15 @@ import type { VerificationProps } from './job-props';
  */
 export function resolveVerification(
   release: Release,
-  inputs: JobSettings,
+  shared: JobSettings,
   props: VerificationProps,
   metrics: MetricsSettings,
   proxy: ProxySettings | undefined,
 ): JobManifests {
   const members = { labels: release.selectorLabels, ports: [...release.ports, ...metrics.ports] };
-  const proxies = proxy && {
-    labels: release.proxyLabels,
-    ports: [proxy.masterPort, proxy.replicasPort, proxy.metricsPort],
-  };
-  return jobManifests(release, inputs, {
+  const { labels, ports } = proxyDestination(release);
+  const proxies = { labels, ports: [...ports, PROXY_METRICS_PORT] };
+  return jobManifests(release, shared, {
     component: 'verification',
     props,
     folder: 'sentinel/jobs',
@@ -32,7 +30,7 @@ export function resolveVerification(
     spec: { backoffLimit: 0 },
     env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],
     resources: { cpuRequest: '50m', memoryRequest: '32Mi', memoryLimit: '128Mi' },
-    traffic: { destinations: proxies ? [members, proxies] : [members] },
+    traffic: { destinations: proxy ? [members, proxies] : [members] },
   });
 }
 
@@ -47,7 +45,7 @@ function addresses(
 ): k8s.EnvVar[] {
   const metricsAddresses = [
     ...metrics.ports.map((port) => `${serviceAddress(release.metricsServiceName)}:${port}`),
-    ...(proxy ? [`${serviceAddress(release.proxyMetricsServiceName)}:${proxy.metricsPort}`] : []),
+    ...(proxy ? [`${serviceAddress(release.proxyMetricsServiceName)}:${PROXY_METRICS_PORT}`] : []),
   ];
   return [
     { name: 'CLIENT_SERVICE', value: serviceAddress(release.name) },

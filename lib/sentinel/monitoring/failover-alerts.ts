@@ -10,6 +10,7 @@ export function failoverAlerts(release: Release, scrapeSeconds: number): Alert[]
   const masters = `count(${redis('redis_instance_info', 'role="master"')})`;
   // A demoted member still shows as master until its next scrape.
   const twoScrapes = 2 * scrapeSeconds;
+  const status = sentinel('redis_sentinel_master_status');
   const election = electionSeconds(release);
   const forAnySize: Alert[] = [
     {
@@ -47,7 +48,7 @@ export function failoverAlerts(release: Release, scrapeSeconds: number): Alert[]
     {
       name: 'RedisSentinelsDisagree',
       severity: 'critical',
-      expression: `count(count by (master_address) (${sentinel('redis_sentinel_master_status')})) > 1`,
+      expression: `count(count by (master_address) (${status})) > 1`,
       seconds: 120,
       summary: 'the Sentinels report {{ $value }} different masters',
       description: 'Some clients are sent to a member that rejects writes.',
@@ -90,7 +91,9 @@ export function failoverAlerts(release: Release, scrapeSeconds: number): Alert[]
       name: 'RedisFailoversFlap',
       severity: 'warning',
       // A rolling update changes the master at most twice, so two updates don't trigger this.
-      expression: `changes(max(${sentinel('redis_sentinel_master_config_epoch')})[1h:${scrapeSeconds}s]) > 4`,
+      expression:
+        `changes(max(${sentinel('redis_sentinel_master_config_epoch')})` +
+        `[1h:${scrapeSeconds}s]) > 4`,
       seconds: 0,
       summary: 'the master changed {{ $value }} times within an hour',
       description:

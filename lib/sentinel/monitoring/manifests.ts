@@ -37,6 +37,5 @@ export function resolveMonitoring(
       exporterAlert(release),
     ],
   };
-  const { encryption } = servers.security;
-  return monitoringManifests(release, metrics, encryption, service, { alerts, dashboard });
+  return monitoringManifests(release, metrics, service, alerts, dashboard);
 }

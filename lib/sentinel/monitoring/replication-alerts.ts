@@ -61,7 +61,9 @@ export function replicationAlerts(release: Release, scrapeSeconds: number): Aler
     {
       name: 'RedisStandbyLags',
       severity: 'warning',
-      expression: `max(${redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < max(${redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
+      expression:
+        `max(${redis('redis_connected_slave_offset_bytes', `slave_ip=~${STANDBY}`)}) < ` +
+        `max(${redis('redis_master_repl_offset')} offset ${60 + scrapeSeconds}s)`,
       seconds: 600,
       summary: 'the standby is more than a minute behind',
       description:

@@ -8,7 +8,7 @@ import {
   type Release,
 } from '../../server';
 import { PROXY_PATH } from './haproxy-cfg';
-import type { ProxySettings } from './proxy';
+import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
 /**
  * How long an old proxy keeps running after it leaves the Services. That is enough for all new
@@ -64,7 +64,7 @@ export function proxyDeployment(
         spec: podSpec(pod, {
           ...proxy.placement,
           terminationGracePeriodSeconds: GRACE_SECONDS + 10,
-          containers: [haproxy(proxy, pod)],
+          containers: [haproxy(release, proxy, pod)],
           volumes: [
             { name: 'config', configMap: { name: configMapName } },
             ...(proxy.encryption.part.volumes ?? []),
@@ -75,10 +75,10 @@ export function proxyDeployment(
   });
 }
 
-function haproxy(proxy: ProxySettings, pod: PodSettings): k8s.Container {
+function haproxy(release: Release, proxy: ProxySettings, pod: PodSettings): k8s.Container {
   const { login, encryption } = proxy;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
-  const ask = (path: string) => ({
+  const probe = (path: string) => ({
     httpGet: { path, port: k8s.IntOrString.fromString('http-metrics'), scheme },
     timeoutSeconds: 5,
   });
@@ -89,17 +89,17 @@ function haproxy(proxy: ProxySettings, pod: PodSettings): k8s.Container {
     command: ['haproxy', '-f', `${PROXY_PATH}/haproxy.cfg`],
     env: login && [envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key)],
     ports: [
-      { name: 'tcp-master', containerPort: proxy.masterPort },
-      { name: 'tcp-replicas', containerPort: proxy.replicasPort },
-      { name: 'http-metrics', containerPort: proxy.metricsPort },
+      { name: 'tcp-master', containerPort: release.redisPort },
+      { name: 'tcp-replicas', containerPort: release.proxyReplicasPort },
+      { name: 'http-metrics', containerPort: PROXY_METRICS_PORT },
     ],
     resources: proxy.resources,
     securityContext: containerSecurityContext(),
     volumeMounts: [CONFIG_MOUNT, ...(encryption.mount ? [encryption.mount] : [])],
-    livenessProbe: { ...ask('/alive'), periodSeconds: 10, failureThreshold: 3 },
+    livenessProbe: { ...probe('/alive'), periodSeconds: 10, failureThreshold: 3 },
     // A failover takes less than 20 seconds. If this proxy sees no master for longer, another one
     // might.
-    readinessProbe: { ...ask('/ready'), periodSeconds: 2, failureThreshold: 10 },
+    readinessProbe: { ...probe('/ready'), periodSeconds: 2, failureThreshold: 10 },
     // Let new connections move to other proxies before this one closes its sessions.
     lifecycle: { preStop: { exec: { command: ['sleep', String(GRACE_SECONDS)] } } },
   };

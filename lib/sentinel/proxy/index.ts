@@ -1,5 +1,4 @@
 export { ORIGINATES_TLS_ANNOTATION } from './deployment';
-export { proxyDestination } from './network-policy';
 export * from './proxy';
 export { type ProxyProps, ProxyTls } from './proxy-props';
 export { RedisProxy } from './redis-proxy';

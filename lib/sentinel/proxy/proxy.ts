@@ -10,7 +10,7 @@ import {
   sizeText,
   wholeNumber,
 } from '../../core';
-import type { Release } from '../../server';
+import type { Destination } from '../../network';
 import {
   AntiAffinity,
   ClientAuthentication,
@@ -19,6 +19,7 @@ import {
   type Login,
   type PlacementSettings,
   placePods,
+  type Release,
   type ResourceDefaults,
   requirements,
   type SecuritySettings,
@@ -31,9 +32,6 @@ export interface ProxySettings {
   readonly image: string;
   /** The number of client connections per port that fit in memory. */
   readonly maxConnections: number;
-  readonly masterPort: number;
-  readonly replicasPort: number;
-  readonly metricsPort: number;
   /** Whether the metrics and probe port uses TLS. */
   readonly metricsUseTls: boolean;
   /** Whether the proxy originates TLS for plaintext clients. */
@@ -45,6 +43,9 @@ export interface ProxySettings {
   readonly resources: k8s.ResourceRequirements;
   readonly placement: PlacementSettings;
 }
+
+/** The port for metrics and probes. */
+export const PROXY_METRICS_PORT = 8405;
 
 const HAPROXY = defaultImage('haproxy');
 const RESOURCES: ResourceDefaults = {
@@ -75,10 +76,13 @@ export function resolveProxy(
       reason: 'with one member there is no failover, so the master never changes',
       got: 'members: 1',
       allowed: 'proxy with 3, 5, 7 or 9 members',
-      fix: `use members: 3, or leave proxy out: the Service ${release.name} points to the only member`,
+      fix:
+        'use members: 3, or leave proxy out: ' +
+        `the Service ${release.name} points to the only member`,
       minimum: { members: 3 },
     });
-  serviceName(release.name, release.proxyMetricsServiceName.slice(release.name.length)); // the longest name of the proxy's Services
+  // The longest name of the proxy's Services.
+  serviceName(release.name, release.proxyMetricsServiceName.slice(release.name.length));
   const originatesTls = props.tls === ProxyTls.ORIGINATE;
   if (originatesTls && !encryption.enabled)
     refuse({
@@ -118,14 +122,15 @@ export function resolveProxy(
   const maxConnections = Math.floor(
     (parseBytes('proxy.resources.memoryLimit', memoryLimit) - BASE_BYTES) / eachBytes,
   );
+  const minimum = formatBytes(BASE_BYTES + 10 * eachBytes);
   if (maxConnections < 10)
     refuse({
       prop: 'proxy.resources.memoryLimit',
       reason: 'too little memory for ten client connections',
       got: sizeText(memoryLimit),
-      allowed: `at least ${formatBytes(BASE_BYTES + 10 * eachBytes)}`,
+      allowed: `at least ${minimum}`,
       fix: `use ${RESOURCES.memoryLimit}`,
-      minimum: { 'proxy.resources.memoryLimit': formatBytes(BASE_BYTES + 10 * eachBytes) },
+      minimum: { 'proxy.resources.memoryLimit': minimum },
     });
   const replicas = wholeNumber('proxy.replicas', props.replicas ?? 2, { minimum: 1, maximum: 9 });
   if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)
@@ -149,9 +154,6 @@ export function resolveProxy(
     replicas,
     image: release.pulled(proxyImage(props.image ?? HAPROXY)),
     maxConnections,
-    masterPort: release.redisPort,
-    replicasPort: release.proxyReplicasPort,
-    metricsPort: 8405,
     metricsUseTls,
     originatesTls,
     login: credentials.proxy,
@@ -159,6 +161,11 @@ export function resolveProxy(
     resources: requirements('proxy.resources', RESOURCES, props.resources ?? {}),
     placement: placePods(group, props.placement ?? {}),
   };
+}
+
+/** The proxies, with their ports for writes and for reads. */
+export function proxyDestination(release: Release): Destination {
+  return { labels: release.proxyLabels, ports: [release.redisPort, release.proxyReplicasPort] };
 }
 
 /** Checks the image, and its version if it is a `haproxy` image with a version tag. */

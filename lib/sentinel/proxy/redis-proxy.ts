@@ -1,14 +1,17 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { apiObject, optionalObject, VersionedConfigMap } from '../../core';
-import type { NetworkSettings } from '../../network';
-import type { Release } from '../../server';
-import { disruptionBudget, type PodSettings } from '../../server';
+import {
+  egressTo,
+  groupDestination,
+  type NetworkSettings,
+  serverNetworkPolicy,
+} from '../../network';
+import { disruptionBudget, type PodSettings, type Release } from '../../server';
 import type { ServicesSettings } from '../services';
 import { proxyDeployment } from './deployment';
 import { haproxyCfg } from './haproxy-cfg';
-import { proxyNetworkPolicy } from './network-policy';
-import type { ProxySettings } from './proxy';
+import { PROXY_METRICS_PORT, type ProxySettings, proxyDestination } from './proxy';
 import { proxyMetricsService, roleService } from './services';
 
 /** What the proxy shares with the members. */
@@ -52,7 +55,11 @@ export class RedisProxy extends Construct {
     const { master, replicas, metrics, ipFamilies } = shared.services;
     const metadata = release.proxyMetadata(release.proxyName);
     const files = { 'haproxy.cfg': haproxyCfg(release, proxy, ipFamilies) };
-    const policy = proxyNetworkPolicy(release, network, proxy.metricsPort);
+    const policy = serverNetworkPolicy(network, metadata, proxyDestination(release), {
+      callers: [],
+      metricsPorts: [PROXY_METRICS_PORT],
+      egress: [egressTo(groupDestination(release.group))],
+    });
     // Proxies are stateless, so an unready one need not block a drain.
     const budget = disruptionBudget(metadata, release.proxyLabels, {
       unhealthyPodEvictionPolicy: 'AlwaysAllow',

@@ -2,7 +2,7 @@ import type { ApiObjectProps } from 'cdk8s';
 import { metricsService, REDIS_ENDPOINT } from '../../metrics';
 import { clientPort, type ServiceSettings, service } from '../../network';
 import type { Release } from '../../server';
-import type { ProxySettings } from './proxy';
+import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
 /** Builds the `<name>-master` or `<name>-replicas` Service, which selects every ready proxy. */
 export function roleService(
@@ -22,10 +22,13 @@ export function proxyMetricsService(
   settings: ServiceSettings,
 ): ApiObjectProps {
   const metadata = release.proxyMetadata(release.proxyMetricsServiceName);
-  const target = {
-    selector: release.proxyLabels,
-    endpoints: [{ endpoint: REDIS_ENDPOINT, port: proxy.metricsPort }],
-    encrypted: proxy.metricsUseTls,
-  };
-  return metricsService(release, metadata, target, settings);
+  const endpoints = [{ endpoint: REDIS_ENDPOINT, port: PROXY_METRICS_PORT }];
+  return metricsService(
+    release,
+    metadata,
+    release.proxyLabels,
+    endpoints,
+    proxy.metricsUseTls,
+    settings,
+  );
 }

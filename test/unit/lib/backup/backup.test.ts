@@ -1,6 +1,8 @@
 import { Chart, Testing } from 'cdk8s';
 import { readReleases } from '../../../../cli/release/file';
 import { BackupStore, type RedisProps } from '../../../../lib';
+import { resolveBackup } from '../../../../lib/backup';
+import { resolveProps } from '../../../../lib/sentinel/resolved-props';
 import { type Json, render } from '../../../support';
 
 const objects = (props: RedisProps): Json[] =>
@@ -22,7 +24,7 @@ const backup = () =>
 const restore = () =>
   find(objects({ restore: { from: to, release: 'old' } }), 'Job', 'redis-restore').spec;
 
-test('a backup is saved and loaded by a server with the memory of a member, and then stored', () => {
+test('a backup is test-restored with the memory of a member, and then uploaded', () => {
   const { schedule, concurrencyPolicy, jobTemplate } = backup();
   expect([schedule, concurrencyPolicy]).toEqual(['0 2 * * *', 'Forbid']);
   const { initContainers, containers } = jobTemplate.spec.template.spec;
@@ -57,7 +59,7 @@ test('a restore loads the file after it was fetched', () => {
   expect(initContainers[0].env).toContainEqual({ name: 'RELEASE', value: 'old' });
 });
 
-test('the members reach the Job of a restore, whose Service is older than their pods, and know nothing of the store', () => {
+test('members reach the restore Job by a Service that precedes them, and not the store', () => {
   const all = objects({ restore: { from: to } });
   const position = (kind: string, name: string) => all.indexOf(find(all, kind, name));
   expect(position('Service', 'redis-restore')).toBeLessThan(position('StatefulSet', 'redis'));
@@ -105,7 +107,8 @@ test('a volume is mounted only where the file is stored', () => {
 
 test('a release file can have both', () => {
   const text =
-    'backup: { schedule: 0 2 * * *, to: { s3: { bucket: backups, secret: store } } }\nrestore: { from: { volume: backups } }\n';
+    'backup: { schedule: 0 2 * * *, to: { s3: { bucket: backups, secret: store } } }\n' +
+    'restore: { from: { volume: backups } }\n';
   const [{ redis }] = readReleases(text, 'release.yaml');
   const names = Testing.synth(Chart.of(redis)).map(
     ({ kind, metadata }) => `${kind} ${metadata.name}`,
@@ -143,7 +146,7 @@ test("a restore takes its own namespace's backups, unless it is given another", 
   expect(variable('prod').value).toBe('prod');
 });
 
-test('the Jobs get the volume of a module and the init container that fills it, and no others', () => {
+test('the Jobs get only the volume of a module and the init container that fills it', () => {
   const mount = (name: string) => ({ name, mountPath: `/${name}` });
   const filler = (name: string) => ({ name, image: 'files:1', volumeMounts: [mount(name)] });
   const names = ['modules', 'mod'];
@@ -168,4 +171,34 @@ test('the Jobs get the volume of a module and the init container that fills it, 
       expect(users(list)).toEqual(['modules']);
     expect(spec.initContainers[0].name).toBe('modules');
   }
+});
+
+test('a backup takes its name, file names, members and ports from its replica group', () => {
+  const { release, members, security, network, files } = resolveProps('redis', 'shop', {});
+  const selectorLabels = { ...release.selectorLabels, group: 'a' };
+  const group = { name: 'redis-a', memberNames: ['redis-a-0'], selectorLabels, ports: { a: 6379 } };
+  const shared = {
+    group,
+    pod: members.pod,
+    placement: members.placement,
+    security,
+    network,
+    files,
+  };
+  const props = { schedule: '@daily', to: BackupStore.volume('backups') };
+  const dataset = { memoryLimit: 2 ** 30, modules: [], extras: {} };
+  const { job, networkPolicy } = resolveBackup(release, shared, props, dataset, false);
+  const { initContainers, containers } = job.spec.jobTemplate.spec.template.spec;
+  expect(job.metadata).toMatchObject({ name: 'redis-a-backup', labels: { group: 'a' } });
+  expect(containers[0].env).toContainEqual({ name: 'RELEASE', value: 'redis-a' });
+  expect(initContainers[0].env).toContainEqual({
+    name: 'MEMBERS',
+    value: '$(REDIS_A_0_SERVICE_HOST)',
+  });
+  expect(networkPolicy?.spec.egress).toEqual([
+    {
+      to: [{ podSelector: { matchLabels: selectorLabels } }],
+      ports: [{ port: 6379, protocol: 'TCP' }],
+    },
+  ]);
 });

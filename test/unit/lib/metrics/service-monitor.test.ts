@@ -27,7 +27,7 @@ it('scrapes the exporters of redis and Sentinel, and keeps what Sentinel alone c
   ).toEqual([true, true, false, false]);
 });
 
-it('selects the metrics Service and no other, also when Argo CD has written its Application into a label of every object', () => {
+it('selects only the metrics Service, even after Argo CD overwrites the instance label', () => {
   for (const tracked of [{}, { 'app.kubernetes.io/instance': 'shop-cache' }]) {
     const { objects } = render({ metrics: { serviceMonitor: {} }, labels: { team: 'shop' } });
     for (const { metadata } of objects) metadata.labels = { ...metadata.labels, ...tracked };

@@ -4,10 +4,10 @@ import type { Json } from '../../../support';
 
 const PORTS = [53, 443, 6379, 6380, 8405, 9121, 26379];
 
-const templateOf = (object: Json): Json =>
+const podTemplate = (object: Json): Json =>
   object.kind === 'Pod' ? object : (object.spec?.jobTemplate ?? object).spec?.template;
 
-export const podSpec = (object: Json): Json => templateOf(object).spec;
+export const podSpec = (object: Json): Json => podTemplate(object).spec;
 
 /** A synthesized app, and the connections that its NetworkPolicies allow. */
 export class Network {
@@ -20,7 +20,7 @@ export class Network {
   workload(name: string, namespace?: string): Json {
     return this.objects.find(
       (object) =>
-        templateOf(object) &&
+        podTemplate(object) &&
         object.metadata.name === name &&
         (namespace === undefined || object.metadata.namespace === namespace),
     );
@@ -28,7 +28,7 @@ export class Network {
 
   pod(name: string, namespace?: string): Place {
     const object = this.workload(name, namespace);
-    const labels = templateOf(object).metadata?.labels;
+    const labels = podTemplate(object).metadata?.labels;
     return { name, namespace: object.metadata.namespace, labels };
   }
 

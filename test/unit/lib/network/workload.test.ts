@@ -2,7 +2,7 @@ import { ApiObject, type App, Chart, Cron, JsonPatch, Lazy, Testing } from 'cdk8
 import * as kplus from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import type { IConstruct } from 'constructs';
-import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps, Tls } from '../../../../lib';
+import { Auth, EnvStyle, k8s, Peer, Redis, type RedisProps } from '../../../../lib';
 import { type Json, refusal } from '../../../support';
 import { Network, podSpec } from './network';
 
@@ -146,34 +146,36 @@ describe('the password', () => {
 describe('egress', () => {
   const dns = { name: 'dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
   const internet = { name: 'internet', address: '192.0.2.1' };
-  const deny = (chart: Chart, podSelector: k8s.LabelSelector, policyTypes = ['Egress']) =>
-    new k8s.KubeNetworkPolicy(chart, 'deny', { spec: { podSelector, policyTypes } });
-  const has = (operator: string, values?: string[]) => ({
-    matchExpressions: [{ key: 'app', operator, values }],
-  });
+  const deny = (chart: Chart) =>
+    new k8s.KubeNetworkPolicy(chart, 'deny', {
+      spec: { podSelector: {}, policyTypes: ['Egress'] },
+    });
 
-  test.each<[string, boolean, (chart: Chart, web: kplus.Deployment) => unknown]>([
-    ['connections.isolate()', true, (_, web) => web.connections.isolate()],
-    ['a default-deny policy', true, (chart) => deny(chart, {})],
-    ['a policy for its labels', true, (chart) => deny(chart, has('In', ['shared']))],
-    ['a policy for any app', true, (chart) => deny(chart, has('Exists'))],
-    ['a policy for other apps', false, (chart) => deny(chart, has('NotIn', ['shared']))],
-    ['a policy for other labels', false, (chart) => deny(chart, { matchLabels: { app: 'b' } })],
-    ['an ingress policy', false, (chart) => deny(chart, {}, ['Ingress'])],
-  ])('after %s (restricted: %s) reaches the release and DNS', (_, restricted, restrict) => {
+  test.each<[string, (chart: Chart, web: kplus.Deployment) => unknown]>([
+    ['connections.isolate()', (_, web) => web.connections.isolate()],
+    ['a default-deny policy', deny],
+  ])('egress: true reaches the release and DNS, and nothing else, after %s', (_, restrict) => {
     const { app, redis, chart } = setUp({ ...CLOSED, proxy: {} }, ['shop', 'billing']);
     const deployment = new kplus.Deployment(chart, 'web', plus('web'));
-    redis.connect(deployment, { style: EnvStyle.PROXY });
+    redis.connect(deployment, { style: EnvStyle.PROXY, egress: true });
     restrict(chart, deployment);
     const network = new Network(app);
     const web = network.pod('web');
     expect(network.ports(web, network.pod('redis'))).toEqual([6379, 26379]);
     expect(network.ports(web, network.pod('redis-proxy'))).toEqual([6379, 6380]);
     expect(network.ports(web, dns, 'UDP')).toContain(53);
-    expect(network.ports(web, internet).length === 0).toBe(restricted);
+    expect(network.ports(web, internet)).toEqual([]);
   });
 
-  test.each([true, false])('follows egress: %s, whatever the app has', (egress) => {
+  test('is not opened because of another policy in the app', () => {
+    const { app, redis, chart } = setUp(CLOSED, ['shop', 'billing']);
+    redis.connect(new kplus.Deployment(chart, 'web', plus('web')));
+    deny(chart);
+    const network = new Network(app);
+    expect(network.ports(network.pod('web'), network.pod('redis'))).toEqual([]);
+  });
+
+  test.each([true, false])('follows egress: %s, whatever isolate says', (egress) => {
     const { app, redis, chart } = setUp();
     const web = new kplus.Deployment(chart, 'web', { ...plus('web'), isolate: !egress });
     redis.connect(web, { egress });
@@ -255,12 +257,6 @@ test('the init container mounts the certificate from a volume of the pod', () =>
   expect(rendered(app).initContainers[0].volumeMounts).toEqual([certificate]);
 });
 
-test('changing the list of Sentinels does not change the connection', () => {
-  const { connection } = setUp().redis;
-  connection.sentinels.pop();
-  expect(connection.sentinels).toHaveLength(3);
-});
-
 test('a referenced release does not warn about users without keys', () => {
   const { chart } = setUp();
   const warn = jest.spyOn(console, 'warn').mockClear();
@@ -284,13 +280,6 @@ test.each([kplus, newest as unknown as typeof kplus])(
 
 describe('refuses', () => {
   const job = plain('Job', { template });
-  const tls = Tls.fromSecret('tls');
-  const connectBoth = (redis: Redis, chart: Chart, props: Pick<RedisProps, 'auth' | 'tls'>) => {
-    const web = job(chart, 'web');
-    const attributes = { name: 'redis', namespace: 'cache', ...props };
-    redis.connect(web);
-    Redis.fromReleaseAttributes(chart, 'cache', attributes).connect(web, { prefix: 'CACHE_' });
-  };
 
   test.each<[string, (redis: Redis, chart: Chart) => unknown, RegExp, Parameters<typeof setUp>?]>([
     [
@@ -321,33 +310,6 @@ describe('refuses', () => {
       'a certificate without its volume',
       (redis, chart) => redis.connect(job(chart, 'web'), { certificate }),
       /connect.certificate: app\/web has no volume with this name/,
-    ],
-    [
-      'one password Secret for releases in two namespaces',
-      (redis, chart) => connectBoth(redis, chart, {}),
-      /shop\/redis and cache\/redis each have a Secret redis,/,
-    ],
-    [
-      'one TLS Secret for releases in two namespaces',
-      (redis, chart) => connectBoth(redis, chart, { auth: Auth.fromSecret('cache'), tls }),
-      /each have a Secret tls,/,
-      [{ tls }],
-    ],
-    [
-      "the password of a release in the workload's namespace",
-      (redis, chart) => [redis.connect(job(chart, 'web')), new Redis(chart, 'redis')],
-      /billing\/redis and shop\/redis each have a Secret redis,/,
-      [{}, ['shop', 'billing']],
-    ],
-    [
-      'one password for the clients of two releases',
-      (redis, chart) => {
-        const attributes = { name: 'redis', namespace: 'cache' };
-        redis.connect(job(chart, 'web'));
-        Redis.fromReleaseAttributes(chart, 'cache', attributes).connect(job(chart, 'worker'));
-      },
-      /cache\/redis and shop\/redis each have a Secret redis,/,
-      [{}, ['shop', 'billing']],
     ],
     [
       'a password Secret in another namespace',

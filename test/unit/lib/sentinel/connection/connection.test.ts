@@ -1,8 +1,8 @@
-import { Auth, ClientAuthentication, Engine, EnvStyle, Tls } from '../../../../lib';
-import { textFile } from '../../../../lib/core/files';
-import { refusal, refusalForm, render } from '../../../support';
+import { Auth, ClientAuthentication, Engine, EnvStyle, Tls } from '../../../../../lib';
+import { textFile } from '../../../../../lib/core/files';
+import { refusal, refusalForm, render } from '../../../../support';
 
-const script = textFile('network', 'wait-for-master.sh');
+const script = textFile('sentinel/connection', 'wait-for-master.sh');
 const secret = (name: string) => ({
   name,
   valueFrom: { secretKeyRef: { name: 'redis', key: 'redis-password' } },
@@ -29,6 +29,12 @@ describe('connection', () => {
       sentinels: ['cache-0.shop.svc:26379'],
       masterName: 'orders',
     });
+  });
+
+  it('does not change with the list of Sentinels that it returns', () => {
+    const { connection } = render().redis;
+    connection.sentinels.pop();
+    expect(connection.sentinels).toHaveLength(3);
   });
 
   it('gives variables with the passwords by reference', () => {

@@ -6,10 +6,10 @@ import {
   MaxmemoryPolicy,
   RedisStorage,
   Tls,
-} from '../../../../lib';
-import { runbookUrl } from '../../../../lib/metrics/alerts/runbooks';
-import type { RedisProps } from '../../../../lib/sentinel/redis-props';
-import { type Json, render } from '../../../support';
+} from '../../../../../lib';
+import { runbookUrl } from '../../../../../lib/metrics/alerts/runbooks';
+import type { RedisProps } from '../../../../../lib/sentinel/redis-props';
+import { type Json, render } from '../../../../support';
 
 const rendered = (
   alerts: AlertsProps = {},
@@ -17,9 +17,9 @@ const rendered = (
   namespace: string | undefined = 'shop',
 ) => render({ ...props, metrics: { ...props.metrics, alerts } }, 'redis', namespace);
 
-const rulesOf = (rule: Json): Json[] => rule.spec.groups.flatMap(({ rules }: Json) => rules);
+const flattenRules = (rule: Json): Json[] => rule.spec.groups.flatMap(({ rules }: Json) => rules);
 const rules = (props: RedisProps = {}, alerts: AlertsProps = {}) =>
-  rulesOf(rendered(alerts, props).object('PrometheusRule'));
+  flattenRules(rendered(alerts, props).object('PrometheusRule'));
 const find = (all: Json[], name: string): Json => all.find(({ alert }) => alert === name);
 const names = (props: RedisProps) => rules(props).map(({ alert }) => alert);
 
@@ -105,7 +105,7 @@ it('render every prop', () => {
     namespace: 'monitoring',
     labels: { release: 'prometheus' },
   });
-  const noMaster = find(rulesOf(rule), 'RedisNoMaster');
+  const noMaster = find(flattenRules(rule), 'RedisNoMaster');
   expect(noMaster.labels).toEqual({
     severity: 'critical',
     team: 'shop',

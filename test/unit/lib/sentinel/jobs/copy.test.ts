@@ -1,7 +1,7 @@
 import { Chart, Testing } from 'cdk8s';
-import { readReleases } from '../../../../cli/release/file';
-import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../../../lib';
-import { type Json, refusal, refusalForm, render } from '../../../support';
+import { readReleases } from '../../../../../cli/release/file';
+import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../../../../lib';
+import { type Json, refusal, refusalForm, render } from '../../../../support';
 
 const passwordSecret = { secret: 'old', key: 'password' };
 const from = ExternalRedis.server({ host: 'redis-old' });

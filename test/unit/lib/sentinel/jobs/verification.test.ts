@@ -6,8 +6,8 @@ import {
   type RedisProps,
   Tls,
   type VerificationProps,
-} from '../../../../lib';
-import { type Json, refusal, refusalForm, render } from '../../../support';
+} from '../../../../../lib';
+import { type Json, refusal, refusalForm, render } from '../../../../support';
 
 /** The objects of a release with a verification. */
 function verified(props: RedisProps = {}, verification: VerificationProps = {}): Json[] {
@@ -52,7 +52,7 @@ test('the script gets the addresses of the Services that the release has', () =>
   });
 });
 
-test('the Job has the password of the release itself and its certificate, and no password of an application', () => {
+test('the Job has the internal password and the certificate, but no password of an app', () => {
   const tls = Tls.fromSecret('redis-tls', {
     clientAuthentication: ClientAuthentication.REQUIRED,
     acceptRemoteCodeExecution: true,
