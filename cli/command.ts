@@ -60,16 +60,6 @@ export interface CommandResult {
   readonly code?: number;
 }
 
-/** A command failure that the user can fix. */
-export class CommandError extends Error {
-  public constructor(
-    message: string,
-    public readonly exitCode = 1,
-  ) {
-    super(message);
-  }
-}
-
 /** The argument of every command that works on an installed release. */
 export const RELEASE_ARGUMENT = { '[name]': 'the release; optional if the namespace has only one' };
 

@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { CommandError } from './command';
+import { CommandError } from './errors';
 
 /** Reads a text file, or standard input for `-`. */
 export function readInput(file: string): string {

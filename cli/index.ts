@@ -3,7 +3,6 @@ import { Command as Commander, CommanderError, Option } from 'commander';
 import { PACKAGE } from '../imports/files';
 import {
   type Command,
-  CommandError,
   type CommandGroup,
   type CommandResult,
   type Options,
@@ -22,6 +21,7 @@ import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { uninstall } from './commands/uninstall';
+import { CommandError } from './errors';
 import { YamlFileError } from './release/file';
 import { Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';

@@ -1,4 +1,5 @@
-import { CommandError, type Options } from './command';
+import type { Options } from './command';
+import { CommandError } from './errors';
 import { Kubectl } from './kube/kubectl';
 import type { Terminal } from './terminal';
 

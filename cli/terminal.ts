@@ -1,6 +1,6 @@
 import type { Readable, Writable } from 'node:stream';
 import * as clack from '@clack/prompts';
-import { CommandError } from './command';
+import { CommandError } from './errors';
 
 interface Tty {
   readonly isTTY?: boolean;
@@ -12,6 +12,14 @@ export interface Streams {
   readonly stdout: Writable & Tty;
   readonly stderr: Writable & Tty;
 }
+
+export type Progress = (text: string) => void;
+
+/** Shows the steps of an operation. */
+export type Steps = Pick<Terminal, 'step'>;
+
+/** For an operation that is part of a step already. */
+export const SILENT: Steps = { step: (_title, work) => work(() => {}) };
 
 /** Prompts and progress, on standard error. Without a terminal: plain lines, and no prompts. */
 export class Terminal {
@@ -48,10 +56,7 @@ export class Terminal {
    *
    * @param work can report its progress as often as it likes; only changes are shown
    */
-  public async step<T>(
-    title: string,
-    work: (progress: (text: string) => void) => Promise<T>,
-  ): Promise<T> {
+  public async step<T>(title: string, work: (progress: Progress) => Promise<T>): Promise<T> {
     // A terminal without a size, as some CI systems have, would wrap the spinner at every character.
     if (!this.isInteractive || this.streams.stderr.columns === 0) {
       let last: string | undefined;

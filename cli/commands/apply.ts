@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { type Command, CommandError, JSON_OPTION, jsonOf, type Options } from '../command';
+import { type Command, JSON_OPTION, jsonOf, type Options } from '../command';
+import { CommandError } from '../errors';
 import type { Kubectl } from '../kube/kubectl';
 import {
   type ApplyPlan,
@@ -103,7 +104,9 @@ async function checkPolicies(kubectl: Kubectl, manifests: Manifest[], skipped: M
   for (const { name, namespace } of unprotected)
     for (const { kind, metadata } of skipped) {
       if (kind !== 'NetworkPolicy' || (metadata.namespace ?? namespace) !== namespace) continue;
-      const found = await kubectl.in(namespace).get('networkpolicy', metadata.name);
+      const found = await kubectl
+        .in(namespace)
+        .get('networkpolicies.networking.k8s.io', metadata.name);
       if (found && !isOfRelease(found)) continue;
       throw new CommandError(
         `${name} has no NetworkPolicy, and apply skips your NetworkPolicy ${metadata.name}; create it with kubectl first`,

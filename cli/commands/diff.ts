@@ -1,4 +1,5 @@
-import { type Command, CommandError } from '../command';
+import type { Command } from '../command';
+import { CommandError } from '../errors';
 import { readInput } from '../files';
 import { type Kubectl, KubectlError, unless } from '../kube/kubectl';
 import { changesFromRunning, type Installed, keptClaimsOf } from '../operations/apply';
@@ -13,9 +14,9 @@ import {
   textOf,
   without,
 } from '../operations/diff';
-import { findReleases, selectorOf, syncOf } from '../release/discovery';
+import { onCluster } from '../operations/diff/live-state';
+import { findStatefulSets, selectorOf, syncOf } from '../release/discovery';
 import { documentsOf, YamlFileError } from '../release/file';
-import { onCluster } from './cluster';
 
 /** Shows what an apply would do. */
 export const diff: Command = {
@@ -81,7 +82,7 @@ async function unsettled(kubectl: Kubectl, before: Manifest[], after: Manifest[]
     const release = new Facts(each, after);
     const objects = await kubectl
       .in(release.namespace)
-      .list('pods,persistentvolumeclaims', selectorOf(release.name));
+      .list(['pods', 'persistentvolumeclaims'], selectorOf(release.name));
     return [{ release, set, objects }];
   });
   return (await Promise.all(releases)).flat();
@@ -108,12 +109,10 @@ async function dropped(kubectl: Kubectl, before: Manifest[], after: Manifest[]) 
   if (synced.length === 0) return [];
   const namespaces = [...new Set(synced.map(({ metadata }) => metadata.namespace))];
   const all =
-    (await findReleases(kubectl.in(undefined), '--all-namespaces').catch(unless('forbidden'))) ??
-    (await Promise.all(namespaces.map((each) => findReleases(kubectl.in(each))))).flat();
-  return without(
-    all.map(({ statefulSet }) => statefulSet),
-    after,
-  )
+    (await findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(
+      unless('forbidden'),
+    )) ?? (await Promise.all(namespaces.map((each) => findStatefulSets(kubectl.in(each))))).flat();
+  return without(all, after)
     .filter((set) => synced.some((each) => syncOf(each) === syncOf(set)))
     .map(
       (set) =>
@@ -132,15 +131,10 @@ function reuse({ release, objects }: Installed): string[] {
 /** Nothing links a renamed release to its old name, so any release outside the file may be it. */
 async function renames(kubectl: Kubectl, fresh: readonly Installed[], after: Manifest[]) {
   if (fresh.length === 0) return [];
-  const all = await findReleases(kubectl.in(undefined), '--all-namespaces').catch(
+  const all = await findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(
     unless('forbidden'),
   );
-  const others =
-    all &&
-    without(
-      all.map(({ statefulSet }) => statefulSet),
-      after,
-    );
+  const others = all && without(all, after);
   if (others?.length === 0) return [];
   const names = others?.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).join(', ');
   return fresh.map(

@@ -1,7 +1,8 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { findRefusal } from '../../lib/internal';
-import { type Command, CommandError } from '../command';
+import type { Command } from '../command';
+import { CommandError } from '../errors';
 import { checkOutput, readInput, writeOutput } from '../files';
 import { CHARTS, importValues, printable, releaseFile, reportOf, typescriptApp } from '../import';
 

@@ -1,10 +1,9 @@
-import { type Command, CommandError, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
-import { KubectlError } from '../kube/kubectl';
-import { checkAsked } from '../operations/backup/dump';
-import { explain, withoutPrefix } from '../operations/backup/scripts';
-import { look, type ReleaseState } from '../operations/status';
-import { findRelease, type InstalledRelease } from '../release/discovery';
+import { type Command, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { CommandError } from '../errors';
+import { explain, KubectlError } from '../kube';
+import { checkProbed, findRelease, type InstalledRelease } from '../release';
 import type { Terminal } from '../terminal';
+import { readStatus, type SentinelStatus } from '../topology/sentinel/status';
 import { waitFor } from '../wait';
 
 /** What the release's scripts report about each member's data, and how to promote one. */
@@ -42,8 +41,8 @@ The command shows what data each member has, and asks you to choose a member. In
   run: async ([name], { to, twoMasters, output }, session) => {
     const { terminal } = session;
     const release = await findRelease(session.kubectl, name);
-    const state = await look(release);
-    checkAsked(state);
+    const state = await readStatus(release);
+    checkProbed(state);
     const wanted = to as string | undefined;
     const done = (master: string, text: string) => ({
       output: output ? jsonOf({ master }) : `${master} is the master${text}\n`,
@@ -51,14 +50,14 @@ The command shows what data each member has, and asks you to choose a member. In
 
     // After an aborted failover, a member can call itself master although no Sentinel names it.
     const current = state.members.find(
-      ({ name: pod, role }) => role === 'master' && (state.follows || pod === state.master),
+      ({ name: pod, role }) => role === 'master' && (state.replicatesFrom || pod === state.master),
     )?.name;
     if (current !== undefined && (wanted ?? current) === current)
       return done(current, ' already; nothing was changed.');
     if (current !== undefined)
       throw new CommandError(`${current} is the master; switchover moves it without data loss`);
 
-    const copies = await (state.follows
+    const copies = await (state.replicatesFrom
       ? standbyCopies(release, state, twoMasters === true)
       : survivingCopies(release, state));
     terminal.info(copies.report);
@@ -74,22 +73,22 @@ The command shows what data each member has, and asks you to choose a member. In
       await release.kubectl
         .exec(...copies.promotion(pod), { seconds: 300 })
         .catch(explain((reason) => reason));
-      if (!(await waitFor(AGREE_SECONDS, async () => (await look(release)).master === pod)))
+      if (!(await waitFor(AGREE_SECONDS, async () => (await readStatus(release)).master === pod)))
         throw new CommandError(
           `${pod} is promoted, but too few Sentinels report it; see status`,
           2,
         );
     });
     const next = '\nRemove "standby" from the release file and apply it: that adds the Services.';
-    return done(pod, ` now.${state.follows ? next : ''}`);
+    return done(pod, ` now.${state.replicatesFrom ? next : ''}`);
   },
 };
 
 /** The running members that have keys. Only a completely empty standby may promote an empty one. */
-function candidatesOf({ members, follows }: ReleaseState): string[] {
+function candidatesOf({ members, replicatesFrom }: SentinelStatus): string[] {
   const running = members.filter(({ role }) => role === 'replica' || role === 'master');
   const filled = running.filter(({ keys }) => keys);
-  return (follows && filled.length === 0 ? running : filled).map(({ name }) => name);
+  return (replicatesFrom && filled.length === 0 ? running : filled).map(({ name }) => name);
 }
 
 const choices = (pods: readonly string[]) =>
@@ -108,12 +107,12 @@ async function pick(
 }
 
 /** A member whose `redis` container keeps crashing was asked through its `sentinel` container. */
-const reachable = ({ members }: ReleaseState) =>
-  (members.find(({ role }) => role) ?? members.filter(({ asked }) => asked)[0]).name;
+const reachable = ({ members }: SentinelStatus) =>
+  (members.find(({ role }) => role) ?? members.filter(({ probed }) => probed)[0]).name;
 
 async function standbyCopies(
   { kubectl, name }: InstalledRelease,
-  state: ReleaseState,
+  state: SentinelStatus,
   twoMasters: boolean,
 ): Promise<Copies> {
   const pod = reachable(state);
@@ -125,7 +124,7 @@ async function standbyCopies(
     throw new CommandError(
       /No such file/.test(error.message)
         ? `${name} is a migration, not a standby; apply it without "migration" to take over`
-        : withoutPrefix(error.message),
+        : error.message,
     );
   });
   const [report, certain] = text.trim().split('\nWould promote ');
@@ -134,7 +133,7 @@ async function standbyCopies(
 
 async function survivingCopies(
   { kubectl, name }: InstalledRelease,
-  state: ReleaseState,
+  state: SentinelStatus,
 ): Promise<Copies> {
   if (state.members.length === 1)
     throw new CommandError(`${name} has one member, so there is no other copy; see status`);

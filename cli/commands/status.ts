@@ -1,14 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Command,
-  CommandError,
   type CommandResult,
   JSON_OPTION,
   jsonOf,
   RELEASE_ARGUMENT,
 } from '../command';
-import { isWell, look, overviewOf, textOf } from '../operations/status';
-import { findRelease, findReleases } from '../release/discovery';
+import { CommandError } from '../errors';
+import {
+  formatOverview,
+  formatStatus,
+  type StatusReading,
+  takeReading,
+} from '../operations/status';
+import { findRelease, findReleases, isWell } from '../release';
 
 /** Shows an installed release's state. */
 export const status: Command = {
@@ -27,37 +32,29 @@ export const status: Command = {
     'List the releases on another cluster': 'status -A --context production',
   },
   run: async ([name], { output, watch, allNamespaces }, { kubectl, terminal }) => {
-    const one = async (): Promise<CommandResult> => {
-      const [release, { context }] = await Promise.all([
-        findRelease(kubectl, name),
+    const show = async (): Promise<CommandResult> => {
+      const [{ context }, releases] = await Promise.all([
         kubectl.target(),
+        allNamespaces ? findReleases(kubectl, '--all-namespaces') : findRelease(kubectl, name),
       ]);
-      const state = await look(release);
-      return {
-        output: output ? jsonOf({ context, ...state }) : textOf(state, context, terminal.columns),
-        code: isWell(state) ? 0 : 2,
-      };
+      const readings: StatusReading[] = [];
+      for (const release of [releases].flat())
+        if (name === undefined || release.name === name) readings.push(await takeReading(release));
+      const code = readings.every(({ status }) => isWell(status)) ? 0 : 2;
+      const statuses = readings.map(({ status }) => ({ context, ...status }));
+      if (output) return { output: jsonOf(allNamespaces ? statuses : statuses[0]), code };
+      const text = allNamespaces
+        ? formatOverview(readings, context, terminal.columns)
+        : formatStatus(readings[0], context, terminal.columns);
+      return { output: text, code };
     };
-    const all = async (): Promise<CommandResult> => {
-      const { context } = await kubectl.target();
-      const states = [];
-      for (const release of await findReleases(kubectl, '--all-namespaces'))
-        if (name === undefined || release.name === name) states.push(await look(release));
-      return {
-        output: output
-          ? jsonOf(states.map((state) => ({ context, ...state })))
-          : overviewOf(states, context, terminal.columns),
-        code: states.every(isWell) ? 0 : 2,
-      };
-    };
-    const shown = allNamespaces ? all : one;
-    if (!watch) return shown();
+    if (!watch) return show();
     const { stdout } = terminal.streams;
     const clear = stdout.isTTY ? '\u001b[H\u001b[2J' : '';
     // Loop until Ctrl-C or a closed pipe, even while the release or cluster is unavailable.
     while (!stdout.errored) {
       try {
-        terminal.print(`${clear}${(await shown()).output}`);
+        terminal.print(`${clear}${(await show()).output}`);
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
         terminal.info(`${clear}${error.message}`);

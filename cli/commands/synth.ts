@@ -1,7 +1,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App } from 'cdk8s';
-import { type Command, CommandError } from '../command';
+import type { Command } from '../command';
+import { CommandError } from '../errors';
 import { readInput, writeOutput } from '../files';
 import { type Problem, readReleases, YamlFileError } from '../release/file';
 

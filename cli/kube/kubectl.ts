@@ -2,7 +2,9 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { CommandError } from '../command';
+import { CommandError } from '../errors';
+import type { KubeObject, Resource, Resources } from './objects';
+import { stripLogPrefix } from './pods';
 
 // biome-ignore lint/suspicious/noExplicitAny: Kubernetes objects, as kubectl prints them
 export type Json = any;
@@ -21,6 +23,11 @@ export interface RunOptions {
   readonly seconds?: number;
   /** Stops kubectl. */
   readonly signal?: AbortSignal;
+}
+
+export interface ExecOptions extends RunOptions {
+  /** @default redis */
+  readonly container?: string;
 }
 
 export type Failure =
@@ -44,6 +51,39 @@ export class KubectlError extends CommandError {
   ) {
     super(message, failure === 'invalid' ? 2 : 1);
   }
+
+  /** The exit code of the command that `exec` ran in the pod. */
+  public get podExitCode(): number | undefined {
+    return Number(POD_EXIT.exec(this.stderr)?.[1]) || undefined;
+  }
+}
+
+const POD_EXIT = /^command terminated with exit code (\d+)/m;
+
+/** Something that kubectl could not read. */
+export interface ReadError {
+  readonly subject: string;
+  readonly failure: Failure;
+  readonly message: string;
+  /** Whether the result is complete enough without it. */
+  readonly isOptional: boolean;
+}
+
+/** Collects the failures of reads that a command can do without. */
+export class ReadErrors {
+  public readonly list: ReadError[] = [];
+
+  public attempt<T>(subject: string, read: Promise<T>, isOptional = false): Promise<T | undefined> {
+    return read.catch((error) => {
+      if (!(error instanceof KubectlError)) throw error;
+      this.list.push({ subject, failure: error.failure, message: error.message, isOptional });
+      return undefined;
+    });
+  }
+}
+
+interface KubeConfig {
+  readonly contexts?: { name?: string; context?: { namespace?: string } }[];
 }
 
 const running = new Set<ChildProcess>();
@@ -71,33 +111,42 @@ export class Kubectl {
   /** The context and the namespace that commands target. */
   public async target(): Promise<{ readonly context: string; readonly namespace: string }> {
     // In a pod, kubectl uses the service account and has no context.
-    const config = await this.json(['config', 'view', '--minify']).catch(unless('other'));
+    const config = await this.json<KubeConfig>(['config', 'view', '--minify']).catch(
+      unless('other'),
+    );
     const [{ name = 'in-cluster', context = {} } = {}] = config?.contexts ?? [];
     return { context: name, namespace: this.flags.namespace ?? context.namespace ?? 'default' };
   }
 
-  /** The objects of one or more kinds, as in `list('pods,services', '--selector=app=shop')`. */
-  public async list(kinds: string, ...flags: string[]): Promise<Json[]> {
-    return itemsOf(await this.json(['get', kinds, ...flags]));
+  /** The objects of one or more kinds. */
+  public async list<R extends Resource>(kinds: R | readonly R[], ...flags: string[]) {
+    return listItems<Resources[R]>(await this.json(['get', String(kinds), ...flags]));
   }
 
   /** One object, or undefined if it does not exist. */
-  public get(kind: string, name: string): Promise<Json | undefined> {
-    return this.json(['get', kind, name, '--ignore-not-found']);
+  public get<R extends Resource>(kind: R, name: string, ...flags: string[]) {
+    return this.json<Resources[R]>(['get', kind, name, '--ignore-not-found', ...flags]);
+  }
+
+  /** The names of a Secret's keys. Its values never leave kubectl. */
+  public async secretKeys(name: string): Promise<string[] | undefined> {
+    const template = '--output=go-template=keys:{{range $key, $_ := .data}} {{$key}}{{end}}';
+    const [mark, ...keys] = (await this.run(['get', 'secret', name, template])).split(' ');
+    return mark === 'keys:' ? keys : undefined;
   }
 
   /** Applies objects, and returns them as the API server stored them. */
-  public apply(items: readonly object[], ...flags: string[]): Promise<Json[]> {
+  public apply(items: readonly object[], ...flags: string[]): Promise<KubeObject[]> {
     return this.send(items, 'apply', ...flags);
   }
 
   /** Passes objects to a command such as `replace`, and returns those that it prints. */
-  public async send(items: readonly object[], ...command: string[]): Promise<Json[]> {
+  public async send(items: readonly object[], ...command: string[]): Promise<KubeObject[]> {
     const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
     const text = await this.run([...command, '--filename=-', '--output=json'], { input });
     // `replace` prints one object after another, instead of a list.
     const documents = text.split(/(?<=^\})\n/m).filter((each) => each.trim() !== '');
-    return documents.flatMap((each) => itemsOf(JSON.parse(each)));
+    return documents.flatMap((each) => listItems<KubeObject>(JSON.parse(each)));
   }
 
   /** Deletes objects such as `pod/redis-0`, if they exist. Waits, unless `--wait=false`. */
@@ -106,21 +155,19 @@ export class Kubectl {
     await this.run(['delete', ...references, '--ignore-not-found', ...flags], { seconds: 600 });
   }
 
-  /**
-   * Deletes an object when this process exits, as on Ctrl-C. Returns a function that cancels it.
-   */
-  public deleteAtExit(reference: string): () => void {
-    const args = this.withFlags(['delete', reference, '--ignore-not-found', '--wait=false']);
-    const remove = () => spawnSync('kubectl', args, { stdio: 'ignore', timeout: 15_000 });
-    process.on('exit', remove);
-    return () => process.off('exit', remove);
+  /** Runs kubectl when this process exits, as on Ctrl-C. Returns a function that cancels it. */
+  public runAtExit(...args: string[]): () => void {
+    const run = () =>
+      spawnSync('kubectl', this.withFlags(args), { stdio: 'ignore', timeout: 15_000 });
+    process.on('exit', run);
+    return () => process.off('exit', run);
   }
 
   /** Runs a command in a container, by default `redis`, and returns its standard output. */
   public exec(
     pod: string,
     command: readonly string[],
-    { container = 'redis', ...options }: RunOptions & { readonly container?: string } = {},
+    { container = 'redis', ...options }: ExecOptions = {},
   ): Promise<string> {
     const stdin = options.input === undefined ? [] : ['--stdin'];
     return this.run(['exec', pod, `--container=${container}`, ...stdin, '--', ...command], options);
@@ -131,7 +178,7 @@ export class Kubectl {
   }
 
   /** What kubectl prints with `--output=json`; undefined if it prints nothing. */
-  public async json(args: readonly string[], options?: RunOptions): Promise<Json> {
+  public async json<T>(args: readonly string[], options?: RunOptions): Promise<T | undefined> {
     const text = await this.run([...args, '--output=json'], options);
     return text.trim() === '' ? undefined : JSON.parse(text);
   }
@@ -166,7 +213,7 @@ export class Kubectl {
     };
     const timer = Number.isFinite(seconds) ? setTimeout(expire, seconds * 1000) : undefined;
     signal?.addEventListener('abort', stop);
-    const code = await exitOf(child).finally(() => {
+    const code = await waitForExit(child).finally(() => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', stop);
     });
@@ -176,13 +223,13 @@ export class Kubectl {
     if (code === 0) return out;
     const [failure, message]: [Failure, string] = isLate
       ? ['timeout', `kubectl ${args[0]} got no answer within ${seconds} seconds`]
-      : explained(errors);
+      : classifyError(errors);
     throw new KubectlError(failure, message, errors, out);
   }
 
   /** Runs kubectl on the standard streams of this process, and returns its exit code. */
   public attach(args: readonly string[]): Promise<number> {
-    return exitOf(spawn('kubectl', this.withFlags(args), { stdio: 'inherit' }));
+    return waitForExit(spawn('kubectl', this.withFlags(args), { stdio: 'inherit' }));
   }
 
   private withFlags(args: readonly string[]): string[] {
@@ -200,9 +247,19 @@ export const unless =
     return undefined;
   };
 
-const itemsOf = (answer: Json): Json[] => (answer === undefined ? [] : (answer.items ?? [answer]));
+/** For `catch`: puts the message of a failed kubectl or script into a sentence. */
+export const explain =
+  (sentence: (reason: string) => string) =>
+  (error: unknown): never => {
+    if (!(error instanceof KubectlError)) throw error;
+    throw new CommandError(sentence(error.message));
+  };
 
-function exitOf(child: ChildProcess): Promise<number> {
+/** kubectl prints a list, a single object, or nothing. */
+const listItems = <T>(output: (T & { items?: T[] }) | undefined): T[] =>
+  output === undefined ? [] : (output.items ?? [output]);
+
+function waitForExit(child: ChildProcess): Promise<number> {
   running.add(child);
   return new Promise<number>((resolve, reject) => {
     child.on('close', (code) => resolve(code ?? 1));
@@ -213,12 +270,16 @@ function exitOf(child: ChildProcess): Promise<number> {
   }).finally(() => running.delete(child));
 }
 
-function explained(stderr: string): [Failure, string] {
+function classifyError(stderr: string): [Failure, string] {
   // kubectl logs each retry before it prints its conclusion.
   const lines = stderr.split('\n').filter((line) => line.trim() && !/^[EIW]\d{4} /.test(line));
   const last = (lines.at(-1) ?? 'it failed without a message').trim();
-  const exit = /^command terminated with exit code (\d+)/.exec(last);
-  if (exit) return ['command', lines.at(-2) ?? `the command in the pod exited with ${exit[1]}`];
+  const exit = POD_EXIT.exec(last);
+  if (exit)
+    return [
+      'command',
+      stripLogPrefix(lines.at(-2) ?? `the command in the pod exited with ${exit[1]}`),
+    ];
 
   // For rejected objects, kubectl prints the entire objects before the reason.
   const refused = [...stderr.matchAll(/\w+ "[^"]*" is invalid: .*/g)].map(([text]) => `  ${text}`);

@@ -1,14 +1,31 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-import { CommandError } from '../command';
-import type { Json, Kubectl } from '../kube/kubectl';
+import { CommandError } from '../errors';
+import {
+  isOfRelease,
+  type Kubectl,
+  type Manifest,
+  podNames,
+  releaseOf,
+  type StatefulSet,
+} from '../kube';
+import { type Descriptor, readDescriptor } from './descriptor';
+
+/** A master and its replicas. */
+export interface InstalledGroup {
+  /** As it was when the release was found. */
+  readonly statefulSet: StatefulSet;
+  /** The names of the member pods, in order. */
+  readonly pods: readonly string[];
+}
 
 /** A release on a cluster. */
 export interface InstalledRelease {
   readonly name: string;
   readonly namespace: string;
-  /** As it was when the release was found. */
-  readonly statefulSet: Json;
-  /** The names of the member pods, in order. */
+  /** That of its first group. */
+  readonly descriptor: Descriptor;
+  readonly groups: readonly InstalledGroup[];
+  /** The member pods of all groups. */
   readonly pods: readonly string[];
   /** The kubectl flag that selects its objects. */
   readonly selector: string;
@@ -30,10 +47,10 @@ const KINDS = [
   'servicemonitors.monitoring.coreos.com',
   'prometheusrules.monitoring.coreos.com',
   'certificates.cert-manager.io',
-];
+] as const;
 
 /** The release kinds that this cluster supports. */
-export async function kindsOn(kubectl: Kubectl): Promise<string[]> {
+export async function kindsOn(kubectl: Kubectl) {
   const known = await kubectl.run([
     'api-resources',
     '--verbs=list',
@@ -45,10 +62,14 @@ export async function kindsOn(kubectl: Kubectl): Promise<string[]> {
 
 export const selectorOf = (name: string) => `--selector=${RELEASE_LABEL}=${name}`;
 
+/** The StatefulSets of all releases, even of those whose descriptor is too new. */
+export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>
+  (await kubectl.list('statefulsets.apps', ...flags)).filter(isOfRelease);
+
 /** The releases in the namespace, or with `--all-namespaces` on the cluster. */
 export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
   const sets = await kubectl.list('statefulsets.apps', ...flags);
-  return sets.filter(isOurs).map((each) => releaseOf(kubectl, each));
+  return groupByRelease(sets).map((each) => installedRelease(kubectl, each));
 }
 
 /**
@@ -57,25 +78,24 @@ export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
  */
 export async function findRelease(kubectl: Kubectl, name?: string): Promise<InstalledRelease> {
   const sets = await kubectl.list('statefulsets.apps');
-  const ours = sets.filter(isOurs);
-  const found = ours.filter(({ metadata }) => name === undefined || metadata.name === name);
-  if (found.length === 1) return releaseOf(kubectl, found[0]);
+  const ours = groupByRelease(sets);
+  const found = ours.filter(([set]) => name === undefined || releaseOf(set) === name);
+  if (found.length === 1) return installedRelease(kubectl, found[0]);
 
   const { context, namespace } = await kubectl.target();
   const where = `the namespace ${namespace} of ${context}`;
-  const list = (all: Json[]) => all.map(({ metadata }) => metadata.name).join(', ');
+  const list = (all: StatefulSet[][]) => all.map(([set]) => releaseOf(set)).join(', ');
   if (found.length > 1)
     throw new CommandError(`${where} has several releases; specify one of ${list(found)}`);
-  const others = sets.filter(
-    (each) =>
-      !isOurs(each) && /\b(redis|valkey)/.test(JSON.stringify(each.spec.template.spec.containers)),
-  );
-  const hint =
-    ours.length > 0
-      ? `it has ${list(ours)}`
-      : others.length > 0
-        ? `${list(others)} was created by another tool; if it is a chart, import converts its values`
-        : 'status --all-namespaces lists all releases';
+  const others = sets
+    .filter(({ spec }) => /\b(redis|valkey)/.test(JSON.stringify(spec.template.spec?.containers)))
+    .map(({ metadata }) => metadata.name);
+  let hint = 'status --all-namespaces lists all releases';
+  if (ours.length > 0) hint = `it has ${list(ours)}`;
+  else if (others.length > 0)
+    hint =
+      `${others.join(', ')} was created by another tool; ` +
+      'if it is a chart, import converts its values';
   throw new CommandError(`no release${name === undefined ? '' : ` ${name}`} in ${where}; ${hint}`);
 }
 
@@ -86,17 +106,17 @@ const OWNERS = {
 };
 
 /** The tool that manages an object, which was read with `--show-managed-fields`. */
-export function ownerOf({ metadata }: Json): string | undefined {
+export function ownerOf({ metadata }: Pick<Manifest, 'metadata'>): string | undefined {
   const marks = [
     ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
-    ...(metadata.managedFields ?? []).map(({ manager }: Json) => manager),
+    ...(metadata.managedFields ?? []).map(({ manager = '' }) => manager),
   ];
   const [owner] = Object.entries(OWNERS).find(([, mark]) => marks.some((m) => mark.test(m))) ?? [];
   return owner;
 }
 
 /** The unit that an object is synced and pruned with, such as an Argo CD Application. */
-export function syncOf({ metadata }: Json): string | undefined {
+export function syncOf({ metadata }: Pick<Manifest, 'metadata'>): string | undefined {
   const marks = { ...metadata.labels, ...metadata.annotations };
   const named = (namespace: string, name: string) =>
     marks[name] && `${marks[namespace]}/${marks[name]}`;
@@ -116,15 +136,29 @@ export function syncOf({ metadata }: Json): string | undefined {
     ?.join(' ');
 }
 
-const isOurs = ({ metadata }: Json) => metadata.labels?.[RELEASE_LABEL] !== undefined;
+/** The StatefulSets of each release. */
+function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
+  const releases = new Map<string, StatefulSet[]>();
+  for (const set of sets.filter(isOfRelease)) {
+    const key = `${set.metadata.namespace}/${releaseOf(set)}`;
+    releases.set(key, [...(releases.get(key) ?? []), set]);
+  }
+  return [...releases.values()];
+}
 
-function releaseOf(kubectl: Kubectl, statefulSet: Json): InstalledRelease {
-  const { name, namespace } = statefulSet.metadata;
+function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): InstalledRelease {
+  const name = String(releaseOf(sets[0]));
+  const { namespace } = sets[0].metadata;
+  const groups = sets.map((statefulSet) => ({
+    statefulSet,
+    pods: podNames(statefulSet.metadata.name, 0, statefulSet.spec.replicas),
+  }));
   return {
     name,
     namespace,
-    statefulSet,
-    pods: Array.from({ length: statefulSet.spec.replicas }, (_, ordinal) => `${name}-${ordinal}`),
+    descriptor: sets.map(readDescriptor)[0],
+    groups,
+    pods: groups.flatMap(({ pods }) => pods),
     selector: selectorOf(name),
     kubectl: kubectl.in(namespace),
   };

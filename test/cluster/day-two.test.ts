@@ -46,7 +46,7 @@ step('`switchover` leads to the named member, and returns when `status` is conte
         master: 'redis-2',
         sentinels: { agree: 3, canFailOver: 3 },
         problems: [],
-        unseen: [],
+        readErrors: [],
       });
     },
     { writers: 2, pauseMilliseconds: 20 },

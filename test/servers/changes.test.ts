@@ -4,8 +4,8 @@
 // `diff` with what happens. `npm run changes` runs all scenarios; otherwise a sample runs, on
 // redis-8.2.
 
-import { usedMemoryIn } from '../../cli/commands/cluster';
 import { changesOf, type Plan, TABLE } from '../../cli/operations/diff';
+import { usedMemoryIn } from '../../cli/operations/diff/live-state';
 import type { RedisProps } from '../../lib';
 import { type Load, readBack } from '../support/load';
 import { now } from '../support/load/ledger';

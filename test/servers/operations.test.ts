@@ -3,7 +3,8 @@
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { helperJob } from '../../cli/operations/backup/helper';
-import { script } from '../../cli/operations/backup/scripts';
+import { loadCommand } from '../../cli/operations/backup/restore';
+import { dumpCommand, replaceCommand } from '../../cli/topology/sentinel/data';
 import { Auth, MaxmemoryPolicy, RedisStorage } from '../../lib';
 import { fill, picture } from './copied-data';
 import type { Pod } from './kubelet';
@@ -26,13 +27,14 @@ async function helperWith(release: LocalRelease, ordinal: number) {
   const member = release.pod(ordinal);
   const dump = await member
     .container('redis')
-    .exec(['sh', '-c', '"$@" > /data/taken.rdb', 'sh', ...script('dump')]);
+    .exec(['sh', '-c', '"$@" > /data/taken.rdb', 'sh', ...dumpCommand()]);
   expect(dump).toMatchObject({ code: 0 });
   const file = join(member.volume('data'), 'taken.rdb');
 
   const { template } = release.manifest('StatefulSet', 'redis').spec;
   const plan = { template, container: 'redis', scratch: 'data', serves: true };
-  const { spec } = helperJob(release, 'redis-helper', plan).spec.template;
+  const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'redis-helper', plan))).spec
+    .template;
   spec.containers[0].volumeMounts.push({ name: 'member', mountPath: '/run/member' });
   const volumes = { member: member.volume('data'), data: mkdtempSync(join(release.folder, 'h-')) };
   spec.volumes = spec.volumes.filter(({ name }: { name: string }) => name !== 'data');
@@ -41,25 +43,19 @@ async function helperWith(release: LocalRelease, ordinal: number) {
   container.shouldRestart = false;
   await until('the helper', 20, async () => (await container.exec(['true'])).code === 0);
   const load = (bytes = statSync(file).size) =>
-    container.exec([
-      'sh',
-      '-c',
-      '"$@" < /run/member/taken.rdb',
-      'sh',
-      ...script('load', `${bytes}`),
-    ]);
+    container.exec(['sh', '-c', '"$@" < /run/member/taken.rdb', 'sh', ...loadCommand(bytes)]);
   return { file, container, load };
 }
 
 /** Runs replace.sh with what a shell command prints as its input. */
-const replace = (release: LocalRelease, master: number, orders: string, patience = 20) =>
+const replace = (release: LocalRelease, master: number, orders: string, timeout = 20) =>
   release
     .pod(master)
     .container('redis')
     .exec([
       ...['sh', '-c', `{ ${orders}; } | "$@"`, 'sh'],
-      ...script('replace', release.network.address(JOB)).map((word) =>
-        word.replace('PATIENCE_SECONDS=20', `PATIENCE_SECONDS=${patience}`),
+      ...replaceCommand(release.network.address(JOB)).map((word) =>
+        word.replace('TIMEOUT_SECONDS=20', `TIMEOUT_SECONDS=${timeout}`),
       ),
     ]);
 

@@ -4,7 +4,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
-import { answersIn, QUESTIONS } from '../../cli/operations/status/answers';
+import { MemberProbe, probeCommand } from '../../cli/release';
+import { SENTINEL_SECTIONS } from '../../cli/topology/sentinel/status';
 import { BackupStore, type RedisProps } from '../../lib';
 import { runJob } from './job';
 import { writeFiles } from './kubelet';
@@ -200,7 +201,9 @@ describe('a standby whose primary is recreated', () => {
       );
   }
   const look = async (ordinal: number) =>
-    answersIn((await release.pod(ordinal).container('redis').exec(['sh', '-c', QUESTIONS])).output);
+    new MemberProbe(
+      (await release.pod(ordinal).container('redis').exec(probeCommand(SENTINEL_SECTIONS))).output,
+    );
 
   test('is not promoted while the primary is only slow', async () => {
     await write('old', 100);
@@ -229,7 +232,7 @@ describe('a standby whose primary is recreated', () => {
     await guarded();
     await servers.recreate();
     for (const ordinal of all)
-      await until('a pause', 10, async () => (await look(ordinal)).keepsCopy);
+      await until('a pause', 10, async () => (await look(ordinal)).section('copy') === 'keep');
     await write('new', 70);
     await release.restart(1);
     await release.crash(2);
@@ -324,7 +327,9 @@ describe.each([
       expect((await run('promote.sh', '--two-masters', '--dry-run')).includes('skipped')).toBe(
         hasGap,
       );
-      const { info } = answersIn((await container.exec(['sh', '-c', QUESTIONS])).output);
+      const { info } = new MemberProbe(
+        (await container.exec(probeCommand(SENTINEL_SECTIONS))).output,
+      );
       expect(info.get('unexpected_error_replies')).toBe(hasGap ? '1' : '0');
     }, 40_000);
   },

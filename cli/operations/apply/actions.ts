@@ -1,7 +1,7 @@
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
 import type { Action, Step } from '../diff';
 import { awaitWhole, hasMaster, makeMaster } from './members';
-import { stateOf } from './rollout';
+import { masterName, stateOf } from './rollout';
 import { type Context, EXEC, type Task } from './task';
 
 const TITLES: { readonly [id in Step['id']]?: string } = {
@@ -67,7 +67,7 @@ async function perform(context: Context, action: Action): Promise<unknown> {
     case 'switchover':
       // After an interrupted scale-down, the master is already in place, and the Sentinels report
       // missing members.
-      if ((await stateOf(kubectl, release.name)).master === action.to) return;
+      if (masterName(await stateOf(kubectl, release.name)) === action.to) return;
       await awaitWhole(context);
       return makeMaster(context, action.to);
     case 'exec':

@@ -1,12 +1,12 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
+import { findCondition } from '../../kube';
 import { type Json, type Kubectl, KubectlError, unless } from '../../kube/kubectl';
 import { kindsOn, ownerOf, selectorOf } from '../../release/discovery';
 import { counted } from '../../terminal';
 import { waitFor } from '../../wait';
 import { type Facts, type Manifest, type Plan, podNames, replacesPods, stopsAll } from '../diff';
-import { conditionOf } from '../status/objects';
 import { hasMaster } from './members';
 import { hasStarted, isMember, isReady, lostMember, revisionOf, stateOf } from './rollout';
 import type { Context, Task } from './task';
@@ -29,7 +29,7 @@ const OPERATORS = {
 export async function checkKinds(kubectl: Kubectl, manifests: readonly Manifest[]): Promise<void> {
   for (const [group, operator] of Object.entries(OPERATORS)) {
     const custom = manifests.filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`));
-    const known = custom.length > 0 ? await kindsOn(kubectl) : [];
+    const known: string[] = custom.length > 0 ? await kindsOn(kubectl) : [];
     const unknown = custom.find(({ kind }) => !known.includes(`${kind.toLowerCase()}s.${group}`));
     if (unknown)
       throw new CommandError(
@@ -65,7 +65,7 @@ function accepts(node: Json, { pod: { nodeSelector = {}, tolerations = [] } }: F
         (operator === 'Exists' || (value ?? '') === (taint.value ?? '')),
     );
   return (
-    conditionOf(node, 'Ready')?.status === 'True' &&
+    findCondition(node, 'Ready')?.status === 'True' &&
     (node.spec?.taints ?? []).every(isTolerated) &&
     Object.entries(nodeSelector).every(([key, value]) => node.metadata.labels?.[key] === value)
   );
@@ -126,8 +126,8 @@ export async function checkMembers({ kubectl, release }: Context, set: Json): Pr
   if (down) throw refusal(`${down} is not ready`);
   // A pod stays ready for almost a minute after its node has failed.
   const { members } = await checkedState();
-  const silent = members.find(({ ready, asked }) => ready && !asked);
-  if (silent && members.some(({ asked }) => asked))
+  const silent = members.find(({ ready, probed }) => ready && !probed);
+  if (silent && members.some(({ probed }) => probed))
     throw refusal(`${silent.name} is not responding`);
 }
 

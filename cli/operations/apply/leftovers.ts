@@ -44,7 +44,7 @@ export function leftoverTasks(
     run: () =>
       terminal.step('Deleting old ConfigMaps', async () => {
         // A running backup keeps its scripts until the next apply.
-        const users = await kubectl.list('pods,jobs.batch', selectorOf(release.name));
+        const users = await kubectl.list(['pods', 'jobs.batch'], selectorOf(release.name));
         const specs = JSON.stringify(
           users
             .filter((each) => !isFinished(each) && !each.metadata.deletionTimestamp)

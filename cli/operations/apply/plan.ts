@@ -1,7 +1,6 @@
-import { CommandError } from '../../command';
-import { checkCreator, installed, onCluster } from '../../commands/cluster';
-import { write } from '../../commands/write';
+import { CommandError } from '../../errors';
 import { type Json, unless } from '../../kube/kubectl';
+import { write } from '../../kube/write';
 import { selectorOf } from '../../release/discovery';
 import {
   bytes,
@@ -21,6 +20,7 @@ import {
   stepsOf,
   without,
 } from '../diff';
+import { checkCreator, installed, onCluster } from '../diff/live-state';
 import { taskOf } from './actions';
 import {
   checkCopies,
@@ -82,8 +82,8 @@ export async function planOf(
   const { name } = release;
   const [namespace, set, objects] = await Promise.all([
     namespaceTasks(context, createNamespace),
-    kubectl.json(['get', 'statefulset', name, '--ignore-not-found', '--show-managed-fields']),
-    kubectl.list('deployments.apps,pods,persistentvolumeclaims', selectorOf(name)),
+    kubectl.get('statefulsets.apps', name, '--show-managed-fields'),
+    kubectl.list(['deployments.apps', 'pods', 'persistentvolumeclaims'], selectorOf(name)),
     checkKinds(kubectl, manifests),
   ]);
   if (set) checkCreator(set);
@@ -206,7 +206,7 @@ async function namespaceTasks(context: Context, mayCreate: boolean): Promise<Tas
   const { kubectl, terminal } = context;
   const name = context.release.namespace as string;
   const isMissing = await kubectl
-    .get('namespace', name)
+    .get('namespaces', name)
     .then((found) => found === undefined, unless('forbidden'));
   if (!isMissing) return [];
   if (!mayCreate)

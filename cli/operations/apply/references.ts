@@ -1,11 +1,11 @@
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
 import { type Json, unless } from '../../kube/kubectl';
-import { podSpecOf, secretsOf } from '../../secrets';
+import { findPodSpec, secretUses } from '../../kube/secrets';
 import type { Manifest } from '../diff';
 import type { Context, Task } from './task';
 
 const claimsIn = (object: Manifest): string[] =>
-  (podSpecOf(object)?.volumes ?? []).flatMap(
+  (findPodSpec(object)?.volumes ?? []).flatMap(
     ({ persistentVolumeClaim }: Json) => persistentVolumeClaim?.claimName ?? [],
   );
 
@@ -17,7 +17,7 @@ const claimsIn = (object: Manifest): string[] =>
  */
 export async function referenceTasks(context: Context): Promise<Task[]> {
   const { kubectl, release, terminal, force } = context;
-  const missing = async (kind: string, names: readonly string[]) => {
+  const missing = async (kind: 'secrets' | 'persistentvolumeclaims', names: readonly string[]) => {
     const isMissing = (name: string) =>
       kubectl.get(kind, name).then((found) => found === undefined, unless('forbidden'));
     const unique = [...new Set(names)];
@@ -25,13 +25,13 @@ export async function referenceTasks(context: Context): Promise<Task[]> {
     return unique.filter((_, index) => answers[index]);
   };
   // The members' Secrets have their own tasks, and cert-manager creates the certificate.
-  const known = secretsOf(release.pod).map(({ name }) => name);
+  const known = secretUses(findPodSpec(release.statefulSet)).map(({ name }) => name);
   const [claims, [secret]] = await Promise.all([
-    missing('persistentvolumeclaim', release.objects.flatMap(claimsIn)),
+    missing('persistentvolumeclaims', release.objects.flatMap(claimsIn)),
     missing(
-      'secret',
+      'secrets',
       release.objects
-        .flatMap((each) => secretsOf(podSpecOf(each)))
+        .flatMap((each) => secretUses(findPodSpec(each)))
         .filter(({ name, optional }) => !optional && !known.includes(name))
         .map(({ name }) => name),
     ),

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
+import { containerStatuses, findCondition, isReady, podState } from '../../kube';
 import { type Json, type Kubectl, unless } from '../../kube/kubectl';
+import type { ReleaseStatus } from '../../release';
 import { findRelease, selectorOf } from '../../release/discovery';
 import type { Terminal } from '../../terminal';
+import { readStatus } from '../../topology';
 import { podNames } from '../diff';
-import { look, type ReleaseState } from '../status';
-import { conditionOf, podState } from '../status/objects';
 
 /** The default timeout for a wait without progress, in seconds. */
 export const PATIENCE = 900;
@@ -18,8 +19,7 @@ const EXAMINE = 20;
 
 export const revisionOf = (pod: Json): string => pod.metadata.labels['controller-revision-hash'];
 
-export const isReady = (pod: Json) =>
-  conditionOf(pod, 'Ready')?.status === 'True' && !pod.metadata.deletionTimestamp;
+export { isReady };
 
 export const isMember = (name: string) => (object: Json) =>
   object.kind === 'Pod' && object.metadata.name.replace(/-\d+$/, '') === name && revisionOf(object);
@@ -57,7 +57,10 @@ export async function watchRollout(
   const evicted = new Set<string>();
   let examined = Date.now();
   for (; ; await sleep(2000)) {
-    const objects = await kubectl.list('statefulsets.apps,deployments.apps,pods', selectorOf(name));
+    const objects = await kubectl.list(
+      ['statefulsets.apps', 'deployments.apps', 'pods'],
+      selectorOf(name),
+    );
     const { set, members, waiting, text } = rolloutOf(name, objects);
     if (text === undefined) return;
     progress(text);
@@ -84,7 +87,7 @@ export async function watchRollout(
     examined = Date.now();
     const lost = lostMember(state);
     if (lost) throw new StuckError(`the rollout is stuck at ${lost.name}: ${lost.pod}`);
-    if (state.takesBackup && state.restore?.state === 'failed')
+    if (state.waitsForBackup && state.restore?.state === 'failed')
       throw new StuckError(`the restore failed: ${state.restore.reason}`);
     const refusal = members.length < set.spec.replicas && (await refusalOf(kubectl, set));
     if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
@@ -102,16 +105,19 @@ export async function watchRollout(
 }
 
 export const stateOf = async (kubectl: Kubectl, name: string) =>
-  look(await findRelease(kubectl, name));
+  readStatus(await findRelease(kubectl, name));
 
-export const lostMember = ({ members }: ReleaseState) =>
-  members.find(({ pod }) => pod.startsWith('its node'));
+export const masterName = ({ members }: ReleaseStatus) =>
+  members.find(({ role }) => role === 'master')?.name;
+
+export const lostMember = ({ members }: ReleaseStatus) =>
+  members.find(({ state }) => state === 'node-lost');
 
 /** Whether a member has not started its server, although it has no pod or backup to wait for. */
-const refusesToStart = ({ members, takesBackup }: ReleaseState, member: string) =>
-  !takesBackup &&
-  members.every(({ pod }) => pod === 'Running') &&
-  members.some(({ name, asked, role }) => name === member && asked && role === undefined);
+const refusesToStart = ({ members, waitsForBackup }: ReleaseStatus, member: string) =>
+  !waitsForBackup &&
+  members.every(({ state }) => state === 'running') &&
+  members.some(({ name, probed, role }) => name === member && probed && role === undefined);
 
 export const isObserved = ({ metadata, status }: Json) =>
   status?.observedGeneration >= metadata.generation;
@@ -164,30 +170,25 @@ function activityOf(pod: Json): string {
   return pod.status.phase === 'Running' ? 'syncing' : 'starting';
 }
 
-const containersOf = ({ status }: Json): Json[] => [
-  ...(status.initContainerStatuses ?? []),
-  ...(status.containerStatuses ?? []),
-];
-
 const crashing = (pod: Json) =>
-  containersOf(pod).some(({ ready, restartCount, state }) => {
-    return !ready && restartCount >= 2 && !state.running;
+  containerStatuses(pod).some(({ ready, restartCount, state }) => {
+    return !ready && restartCount >= 2 && !state?.running;
   });
 
 function symptomOf(pod: Json): keyof typeof GRACE | undefined {
   if (crashing(pod)) return 'crash';
-  if (containersOf(pod).some(({ state }) => CANNOT_START.test(state.waiting?.reason ?? '')))
+  if (containerStatuses(pod).some(({ state }) => CANNOT_START.test(state?.waiting?.reason ?? '')))
     return 'start';
-  return conditionOf(pod, 'PodScheduled')?.status === 'False' ? 'schedule' : undefined;
+  return findCondition(pod, 'PodScheduled')?.status === 'False' ? 'schedule' : undefined;
 }
 
 /** Reports the cause as `status` does. */
-function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseState): StuckError {
+function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseStatus): StuckError {
   const { name } = pod.metadata;
-  const { lastWords = [] } = members.find((each) => each.name === name) ?? {};
-  const state = podState(pod) === 'Running' ? 'it is not becoming ready' : podState(pod);
+  const { logTail = [] } = members.find((each) => each.name === name) ?? {};
+  const state = podState(pod).state === 'running' ? 'it is not becoming ready' : podState(pod).pod;
   const cause = missingSecrets.length > 0 ? problems[0].what : state;
-  const lines = lastWords.map((line) => `  ${line}`);
+  const lines = logTail.map((line) => `  ${line}`);
   return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...lines].join('\n'));
 }
 

@@ -1,7 +1,7 @@
-import { liveChanges } from '../../commands/cluster';
 import type { Json, Kubectl } from '../../kube/kubectl';
 import { selectorOf } from '../../release/discovery';
 import { bytes, type Changes, type Facts, type Manifest, mergedPlan, pairsOf } from '../diff';
+import { liveChanges } from '../diff/live-state';
 import { isMember, isObserved, isReady, revisionOf } from './rollout';
 import { keptClaimsOf, sizeOf } from './volumes';
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
 import { type Json, unless } from '../../kube/kubectl';
 import { isSameKey, type SecretKey, type Step } from '../diff';
 import type { Context, Task } from './task';
@@ -23,7 +23,7 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
     .flatMap((each) => (each.kind === 'secret' && each.sameAs ? [[each.key, each.sameAs]] : []));
   const names = new Set([...release.secrets, ...copies.flat()].map(({ secret }) => secret));
   const reading = Promise.all(
-    [...names].map(async (name) => [name, await kubectl.get('secret', name)] as const),
+    [...names].map(async (name) => [name, await kubectl.get('secrets', name)] as const),
   );
   // Many deployers cannot read Secrets. A missing one then surfaces during the rollout.
   const found = await (copies.length > 0 ? reading : reading.catch(unless('forbidden')));

@@ -1,8 +1,8 @@
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
 import { type Json, KubectlError, unless } from '../../kube/kubectl';
 import { bytes, type Facts, isOfRelease, podNames } from '../diff';
 import { awaitWhole, makeMaster } from './members';
-import { watchRollout } from './rollout';
+import { masterName, watchRollout } from './rollout';
 import { type Context, EXEC, type Task } from './task';
 
 /** The requested size of a PVC or claim template. */
@@ -83,7 +83,8 @@ export async function volumeTasks(
 
 async function checkReplaceable({ kubectl, release }: Context, claim: Json): Promise<void> {
   const name = claim.spec.storageClassName;
-  const storageClass = name && (await kubectl.get('storageclass', name).catch(unless('forbidden')));
+  const storageClass =
+    name && (await kubectl.get('storageclasses', name).catch(unless('forbidden')));
   const obstacle =
     release.members === 1
       ? 'has the only copy of the data'
@@ -108,7 +109,7 @@ async function replaceVolumes(context: Context, claims: Map<string, Json>): Prom
   while (left.length > 0) {
     const title = `Replacing volume ${claims.size - left.length + 1} of ${claims.size}`;
     await terminal.step(title, async (progress) => {
-      const { master } = await awaitWhole(context);
+      const master = masterName(await awaitWhole(context));
       const pod = left.find((each) => isDoomed(each) || each !== master) ?? left[0];
       if (pod === master) {
         const next = members.find((each) => each !== master) as string;
@@ -117,7 +118,7 @@ async function replaceVolumes(context: Context, claims: Map<string, Json>): Prom
       }
       const { name, uid } = claims.get(pod).metadata;
       // The rollout may have finished what an interrupted run started.
-      if ((await kubectl.get('persistentvolumeclaim', name))?.metadata.uid === uid) {
+      if ((await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid) {
         progress(`deleting ${name}`);
         await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');
         await kubectl.delete([`pod/${pod}`]);

@@ -4,14 +4,12 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { CommandError } from '../../command';
+import { CommandError } from '../../errors';
 import { partialOf } from '../../files';
-import type { InstalledRelease } from '../../release/discovery';
-import { size } from '../../terminal';
-import type { MemberState, ReleaseState } from '../status';
-import { explain, script } from './scripts';
-
-type Progress = (text: string) => void;
+import { explain } from '../../kube';
+import type { InstalledRelease } from '../../release';
+import { type Progress, size } from '../../terminal';
+import type { BackupSource } from '../../topology';
 
 /** The length of the EOF marker that follows a diskless snapshot. */
 const MARK = 40;
@@ -65,7 +63,7 @@ export async function saveDump(
     const meter = metered(progress, total);
     await Promise.all([pipeline(meter, createWriteStream(partial, { flags: 'r+' })), read(meter)]);
     const { size: received } = await handle.stat();
-    const bytes = total ?? (await lengthOf(handle, received));
+    const bytes = total ?? (await snapshotLength(handle, received));
     if (bytes === undefined || (total !== undefined && received !== total))
       throw new CommandError('the transfer failed, so no file was written; try again');
     await handle.truncate(bytes);
@@ -81,7 +79,7 @@ export async function saveDump(
 }
 
 /** The snapshot's length within redis-cli's output; undefined if it is truncated. */
-async function lengthOf(handle: FileHandle, received: number): Promise<number | undefined> {
+async function snapshotLength(handle: FileHandle, received: number): Promise<number | undefined> {
   const tail = Buffer.alloc(Math.min(received, TRAILER + MARK));
   await handle.read(tail, 0, tail.length, received - tail.length);
   if (tail[0] === 0xff && /^[0-9a-f]{40}$/.test(tail.toString('latin1', TRAILER)))
@@ -92,35 +90,13 @@ async function lengthOf(handle: FileHandle, received: number): Promise<number | 
 /** Saves a member's current data. */
 export function saveMember(
   { kubectl }: InstalledRelease,
-  pod: string,
+  { pod, command }: BackupSource,
   file: string,
   progress: Progress,
 ): Promise<number> {
   const read = (output: Writable) =>
     kubectl
-      .exec(pod, script('dump'), { output, seconds: Infinity })
+      .exec(pod, command, { output, seconds: Infinity })
       .catch(explain((reason) => `${pod} did not send its data: ${reason}`));
   return saveDump(file, read, progress);
-}
-
-/** The member to snapshot: preferably an in-sync replica, which spares the master a fork. */
-export function sourceOf(state: ReleaseState): MemberState {
-  const { members, master, follows } = state;
-  const running = members.find(({ name, role }) => name === master && role === 'master');
-  const replicas = members
-    .filter(({ connected, lag }) => connected && (follows || (running && lag !== undefined)))
-    .sort((one, other) => (one.lag ?? 0) - (other.lag ?? 0));
-  const source = replicas[0] ?? running;
-  if (source !== undefined) return source;
-  checkAsked(state);
-  throw new CommandError('no member is the master or in sync with it; run status to see why');
-}
-
-/** @throws CommandError if no member could be queried, for example without exec permission */
-export function checkAsked({ name, members, unseen }: ReleaseState): void {
-  if (members.some(({ asked }) => asked)) return;
-  const reason = unseen.find((text) => members.some((each) => text.startsWith(`${each.name}: `)));
-  throw new CommandError(
-    reason?.replace(/^\S+ /, '') ?? `no pod of ${name} is running; run status to see why`,
-  );
 }

@@ -1,8 +1,20 @@
 import { randomBytes } from 'node:crypto';
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { CommandError } from '../../command';
-import { type Json, unless } from '../../kube/kubectl';
-import type { InstalledRelease } from '../../release/discovery';
+import { CommandError } from '../../errors';
+import {
+  COMPONENT_LABEL,
+  type Container,
+  type ContainerStatus,
+  type Job,
+  type Pod,
+  type PodTemplate,
+  type Resources,
+  silentNode,
+  unless,
+  waitingMessage,
+} from '../../kube';
+import type { InstalledRelease } from '../../release';
+import type { Progress } from '../../terminal';
 import { waitFor } from '../../wait';
 import { selects } from './selector';
 
@@ -16,7 +28,7 @@ export interface HelperPlan {
   /**
    * The release's pod template from which it inherits identity, placement and security settings.
    */
-  readonly template: Json;
+  readonly template: PodTemplate;
   /** The container from which it inherits its image, environment and mounts. */
   readonly container: string;
   /** The volume that becomes an emptyDir. */
@@ -25,7 +37,6 @@ export interface HelperPlan {
   readonly serves?: boolean;
 }
 
-const COMPONENT = 'app.kubernetes.io/component';
 const HELPER_LABEL = 'cdk8s-redis-ha/helper';
 const START_SECONDS = 300;
 /** A working kubelet acknowledges a pod at once, before it pulls images or mounts volumes. */
@@ -45,7 +56,7 @@ exit 1`;
 export class Helpers {
   private readonly stops = new Map<string, () => Promise<void>>();
 
-  public constructor(private readonly release: InstalledRelease) {}
+  public constructor(public readonly release: InstalledRelease) {}
 
   /** Runs the work, then deletes the helpers that it started. */
   public static async during<T>(
@@ -57,22 +68,22 @@ export class Helpers {
   }
 
   /** @throws CommandError if the pod does not start */
-  public async start(plan: HelperPlan, progress: (text: string) => void): Promise<Helper> {
+  public async start(plan: HelperPlan, progress: Progress): Promise<Helper> {
     const { release } = this;
     const { kubectl } = release;
     const name = `${release.name.slice(0, 40)}-helper-${randomBytes(3).toString('hex')}`;
     const create = (object: object) =>
-      kubectl.json(['create', '--filename=-'], { input: JSON.stringify(object) });
+      kubectl.json<Job>(['create', '--filename=-'], { input: JSON.stringify(object) });
 
     let renewal: NodeJS.Timeout | undefined;
-    const keep = kubectl.deleteAtExit(`job/${name}`);
+    const keep = kubectl.runAtExit('delete', `job/${name}`, '--ignore-not-found', '--wait=false');
     this.stops.set(name, async () => {
       clearInterval(renewal);
       await kubectl.delete([`job/${name}`], '--wait=false').catch(unless());
       keep();
     });
     const job = await create(helperJob(release, name, plan));
-    if (plan.serves) {
+    if (job && plan.serves) {
       const existing = await kubectl.list('networkpolicies.networking.k8s.io');
       await Promise.all(helperPolicies(release, job, existing).map(create));
     }
@@ -81,7 +92,7 @@ export class Helpers {
     const renew = () =>
       kubectl.exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' }).catch(unless());
     renewal = setInterval(renew, 60_000).unref();
-    return { pod: metadata.name, address: status.podIP };
+    return { pod: metadata.name, address: String(status.podIP) };
   }
 
   /** Deletes one helper early. Its pod is named after its Job. */
@@ -95,7 +106,7 @@ export class Helpers {
     await Promise.all([...this.stops.values()].map((stop) => stop()));
   }
 
-  private async running(job: string, progress: (text: string) => void): Promise<Json> {
+  private async running(job: string, progress: Progress): Promise<Pod> {
     const { kubectl } = this.release;
     let reason = 'waiting for the helper pod';
     let boundAt: number | undefined;
@@ -106,11 +117,11 @@ export class Helpers {
       const events = pod ? [] : await kubectl.list('events', selector).catch(unless('forbidden'));
       const failure = events?.[0]?.message ?? (pod?.status.phase === 'Failed' && 'it failed');
       if (failure) throw new CommandError(`the helper pod did not start: ${failure}`);
-      const node = silentNodeOf(pod);
+      const node = silentNode(pod);
       if (node) boundAt ??= Date.now();
       if (node && Date.now() - (boundAt as number) > KUBELET_SECONDS * 1000)
         throw new CommandError(`the helper pod's node ${node} is not responding; try again`);
-      reason = whyWaiting(pod) ?? reason;
+      reason = waitingMessage(pod) ?? reason;
       progress(reason);
       return undefined;
     });
@@ -119,48 +130,35 @@ export class Helpers {
   }
 }
 
-const isRunningHelper = ({ name, state }: Json) => name === 'helper' && state.running;
-
-/** A pod's node, until its kubelet acknowledges the pod. The node may have just failed. */
-export const silentNodeOf = (pod: Json): string | undefined =>
-  pod?.status.startTime ? undefined : pod?.spec?.nodeName;
-
-/** Why a pod is unscheduled or a container can't start. */
-export function whyWaiting(pod: Json): string | undefined {
-  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
-  return [
-    ...conditions.filter(({ type }: Json) => type === 'PodScheduled'),
-    ...[...initContainerStatuses, ...containerStatuses].map(({ state }: Json) => state.waiting),
-  ].find((each) => each?.message)?.message;
-}
+const isRunningHelper = ({ name, state }: ContainerStatus) => name === 'helper' && state?.running;
 
 /** A Job rather than a bare pod, because a Job can delete itself when it finishes. */
 export function helperJob(
   release: Pick<InstalledRelease, 'name'>,
   name: string,
   { template, container, scratch, serves }: HelperPlan,
-): Json {
+) {
   const { containers, initContainers = [], volumes = [], affinity, ...rest } = template.spec;
   const { topologySpreadConstraints: _, readinessGates: __, ...spec } = rest;
-  const model = containers.find((each: Json) => each.name === container);
+  const model = containers.find((each) => each.name === container) as Container;
   const { image, imagePullPolicy, env, envFrom, securityContext, resources = {} } = model;
-  const compute = ({ cpu, memory }: Json = {}) => ({ cpu, memory });
+  const compute = ({ cpu, memory }: { [resource: string]: string } = {}) => ({ cpu, memory });
   const helper = {
     ...{ name: 'helper', image, imagePullPolicy, env, envFrom, securityContext },
     command: ['sh', '-c', IDLE],
     resources: { requests: compute(resources.requests), limits: compute(resources.limits) },
-    volumeMounts: [...model.volumeMounts, LEASE],
+    volumeMounts: [...(model.volumeMounts ?? []), LEASE],
   };
   // Init containers may provide modules. Those with a restart policy are sidecars.
-  const before = serves ? initContainers.filter((each: Json) => !each.restartPolicy) : [];
-  const mounted = [helper, ...before].flatMap(({ volumeMounts = [] }: Json) => volumeMounts);
-  const volumeOf = (volume: string) =>
-    volumes.find((each: Json) => each.name === volume && volume !== scratch) ?? {
+  const before = serves ? initContainers.filter((each) => !each.restartPolicy) : [];
+  const mounted = [helper, ...before].flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const findVolume = (volume: string) =>
+    volumes.find((each) => each.name === volume && volume !== scratch) ?? {
       name: volume,
       emptyDir: {},
     };
   // With a member's component label, Services and the PodDisruptionBudget would count it as one.
-  const labels = { ...template.metadata.labels, ...(serves && { [COMPONENT]: 'helper' }) };
+  const labels = { ...template.metadata.labels, ...(serves && { [COMPONENT_LABEL]: 'helper' }) };
   const annotations = {
     ...template.metadata.annotations,
     'kubectl.kubernetes.io/default-container': 'helper',
@@ -169,7 +167,7 @@ export function helperJob(
     apiVersion: 'batch/v1',
     kind: 'Job',
     // Omit the instance label, or Argo CD would claim and prune the Job.
-    metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT]: 'helper' } },
+    metadata: { name, labels: { [RELEASE_LABEL]: release.name, [COMPONENT_LABEL]: 'helper' } },
     spec: {
       backoffLimit: 0,
       activeDeadlineSeconds: 86_400,
@@ -183,7 +181,7 @@ export function helperJob(
           terminationGracePeriodSeconds: 1,
           initContainers: before,
           containers: [helper],
-          volumes: [...new Set<string>(mounted.map((mount: Json) => mount.name))].map(volumeOf),
+          volumes: [...new Set(mounted.map((mount) => mount.name))].map(findVolume),
         },
       },
     },
@@ -195,10 +193,14 @@ export function helperJob(
  * the members. That policy may be the user's. Adding an egress policy to members that have none
  * would cut them off from each other. The Job owns the policies.
  */
-function helperPolicies({ statefulSet }: InstalledRelease, job: Json, existing: Json[]): Json[] {
+function helperPolicies(
+  { groups: [{ statefulSet }] }: InstalledRelease,
+  job: Job,
+  existing: readonly Resources['networkpolicies.networking.k8s.io'][],
+) {
   const restricted = existing
     .filter(({ spec }) =>
-      selects(spec.podSelector ?? {}, statefulSet.spec.template.metadata.labels),
+      selects(spec.podSelector ?? {}, statefulSet.spec.template.metadata.labels ?? {}),
     )
     .flatMap(({ spec }) => spec.policyTypes);
   const { name, uid, labels } = job.metadata;
@@ -206,22 +208,19 @@ function helperPolicies({ statefulSet }: InstalledRelease, job: Json, existing: 
   const members = statefulSet.spec.selector;
   const helper = { matchLabels: { [HELPER_LABEL]: name } };
   const ports = [{ port: 6379, protocol: 'TCP' }];
-  const policy = (suffix: string, spec: object) => ({
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata: { name: `${name}-${suffix}`, labels, ownerReferences },
-    spec,
-  });
+  const policy = (suffix: string, type: string, spec: object) => {
+    const metadata = { name: `${name}-${suffix}`, labels, ownerReferences };
+    const object = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata };
+    return restricted.includes(type) ? [{ ...object, spec: { ...spec, policyTypes: [type] } }] : [];
+  };
   return [
-    policy('in', {
+    ...policy('in', 'Ingress', {
       podSelector: helper,
-      policyTypes: ['Ingress'],
       ingress: [{ from: [{ podSelector: members }], ports }],
     }),
-    policy('out', {
+    ...policy('out', 'Egress', {
       podSelector: members,
-      policyTypes: ['Egress'],
       egress: [{ to: [{ podSelector: helper }], ports }],
     }),
-  ].filter(({ spec }: Json) => restricted.includes(spec.policyTypes[0]));
+  ];
 }

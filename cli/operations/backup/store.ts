@@ -1,10 +1,9 @@
 import type { Writable } from 'node:stream';
-import { CommandError } from '../../command';
-import type { Json } from '../../kube/kubectl';
-import type { InstalledRelease } from '../../release/discovery';
-import type { Terminal } from '../../terminal';
+import { CommandError } from '../../errors';
+import { explain } from '../../kube';
+import { CONFIG_DIR, type InstalledRelease, rcloneCause } from '../../release';
+import type { Steps } from '../../terminal';
 import type { Helper, Helpers } from './helper';
-import { explain } from './scripts';
 
 /** A file in the store, as `backup list --output json` prints it. */
 export interface StoredBackup {
@@ -27,22 +26,17 @@ export interface StoredBackup {
 /** See lib/backup/store.sh. */
 const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspect)?\.rdb$/;
 
-const LIST = `. /etc/redis/store.sh
+const LIST = `. ${CONFIG_DIR}/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
 rclone lsf --files-only --format sp --contimeout 10s --low-level-retries 2 "$STORE"`;
 
-/** The cause in an error line of rclone, without its timestamp and the SDK's chain of wrappers. */
-export const causeIn = (line: string) =>
-  line
-    .replace(/^[\d/]{10} [\d:]{8} [A-Z]+ ?: /, '')
-    .replace(/^.*StatusCode: (\d+),.*?(?:api error |HostID: [^,]*, )+/, 'HTTP $1 ')
-    .replace(/^.*(dial tcp|tls: )/, '$1');
+export const NO_BACKUPS = 'add "backup" to its release file, or save its data with backup download';
 
 /** Whether an argument looks like a backup name. No release name has this form. */
 export const isBackupName = (word: string) => word === 'latest' || /\.|\dT\d/.test(word);
 
 /** @throws CommandError if the release has no backups set up */
-export async function backupCronJob(release: InstalledRelease, hint: string): Promise<Json> {
+export async function backupCronJob(release: InstalledRelease, hint: string) {
   const cronJob = await release.kubectl.get('cronjobs.batch', `${release.name}-backup`);
   if (cronJob === undefined)
     throw new CommandError(`${release.name} has no backups set up; ${hint}`);
@@ -58,20 +52,18 @@ export class Store {
     public readonly backups: readonly StoredBackup[],
   ) {}
 
-  public static open(
-    release: InstalledRelease,
-    cronJob: Json,
-    helpers: Helpers,
-    terminal: Terminal,
-  ): Promise<Store> {
-    return terminal.step('Reading the store', async (progress) => {
+  /** @param hint what to do if the release has no backups */
+  public static async open(helpers: Helpers, hint: string, steps: Steps): Promise<Store> {
+    const { release } = helpers;
+    const cronJob = await backupCronJob(release, hint);
+    return steps.step('Reading the store', async (progress) => {
       const { template } = cronJob.spec.jobTemplate.spec;
       const plan = { template, container: 'upload', scratch: 'backup' };
       const helper = await helpers.start(plan, progress);
       const listing = await release.kubectl
         .exec(helper.pod, ['sh', '-c', LIST], { container: 'helper', seconds: 300 })
-        .catch(explain((reason) => `cannot list the store: ${causeIn(reason)}`));
-      return new Store(release, helper, backupsIn(listing));
+        .catch(explain((reason) => `cannot list the store: ${rcloneCause(reason)}`));
+      return new Store(release, helper, parseListing(listing));
     });
   }
 
@@ -79,12 +71,12 @@ export class Store {
     const command = ['sh', '-c', 'rclone cat "$STORE/$1"', 'sh', file];
     await this.release.kubectl
       .exec(this.helper.pod, command, { container: 'helper', output, signal, seconds: Infinity })
-      .catch(explain((reason) => `cannot read ${file} from the store: ${causeIn(reason)}`));
+      .catch(explain((reason) => `cannot read ${file} from the store: ${rcloneCause(reason)}`));
   }
 }
 
 /** Parses the output of LIST. */
-export function backupsIn(listing: string): StoredBackup[] {
+export function parseListing(listing: string): StoredBackup[] {
   const [series, ...lines] = listing.trim().split('\n');
   return lines
     .flatMap((line): StoredBackup[] => {
@@ -108,14 +100,16 @@ export function chooseBackup(backups: readonly StoredBackup[], wanted: string): 
   if (found === undefined)
     throw new CommandError(
       wanted === 'latest'
-        ? 'the store has no backup of this release from this cluster; backup list --all shows the others'
+        ? 'the store has no backup of this release from this cluster; ' +
+            'backup list --all shows the others'
         : `the store has no backup ${wanted}; see backup list`,
     );
   if (wanted === 'latest' && found.suspect) {
     const good = own.find(({ suspect }) => !suspect);
     const before = good ? `${good.id} (${good.keys} keys, before the loss) or ` : '';
     throw new CommandError(
-      `the latest backup has lost most keys; specify ${before}${found.id} (${found.keys} keys)`,
+      `the latest backup has lost most keys; ` +
+        `specify ${before}${found.id} (${found.keys} keys)`,
       2,
     );
   }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Manifest } from './manifest';
+import type { Manifest } from '../../kube/manifest';
 
 /** A value that differs. */
 export interface Difference {

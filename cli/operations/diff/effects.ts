@@ -1,7 +1,5 @@
 // What an apply does to each object, regardless of the verdict.
 
-import { changedFiles, describe, differences } from './differences';
-import { immutableChanges, withImmutableFields } from './immutable';
 import {
   isVersioned,
   type Manifest,
@@ -10,7 +8,9 @@ import {
   replicasOf,
   type Spec,
   titleOf,
-} from './manifest';
+} from '../../kube/manifest';
+import { changedFiles, describe, differences } from './differences';
+import { immutableChanges, withImmutableFields } from './immutable';
 
 /** A line of the output, and the lines below it. */
 export interface Effect {

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { RELEASE_LABEL } from '../../../lib/internal';
-import { type Manifest, type Spec, titleOf, without } from './manifest';
+import { type Manifest, type Spec, titleOf, without } from '../../kube/manifest';
 import type { Change, Facts } from './rendered-release';
 
 /** Whether the first release accepts clients that the second one rejects for lack of credentials. */

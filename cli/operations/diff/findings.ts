@@ -1,9 +1,9 @@
 // Facts about a change that both the table's rows and their steps need.
 
 import { isDeepStrictEqual } from 'node:util';
+import type { Manifest } from '../../kube/manifest';
 import { type Difference, differences } from './differences';
 import { immutableChanges } from './immutable';
-import type { Manifest } from './manifest';
 import { type Change, type Facts, isSameKey, type SecretKey } from './rendered-release';
 
 /** Whether a change modifies a setting. */

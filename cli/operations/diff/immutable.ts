@@ -1,5 +1,6 @@
+import { bytes } from '../../kube';
+import { lastApplied, type Manifest, type Pair, type Spec } from '../../kube/manifest';
 import { type Difference, differences } from './differences';
-import { lastApplied, type Manifest, type Pair, type Spec } from './manifest';
 
 /** The fields that Kubernetes updates in place, for kinds whose other fields are immutable. */
 const MUTABLE_FIELDS = new Map([
@@ -55,10 +56,4 @@ function asApplied(object: Manifest): Manifest {
   return json === undefined ? object : JSON.parse(json);
 }
 
-/** The value of a Kubernetes quantity, which the API server may return in another unit. */
-export function bytes(text: unknown): number {
-  const [, digits, prefix, binary] = /^([\d.]+)([mkKMGTP]?)(i?)$/.exec(String(text)) ?? [];
-  if (prefix === 'm') return Number(digits) / 1000;
-  const power = prefix ? 'KMGTP'.indexOf(prefix.toUpperCase()) + 1 : 0;
-  return Number(digits) * (binary ? 1024 : 1000) ** power;
-}
+export { bytes };

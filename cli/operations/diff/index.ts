@@ -1,11 +1,15 @@
+import {
+  declared,
+  isOfRelease,
+  type Manifest,
+  pairsOf,
+  referenceOf,
+  without,
+} from '../../kube/manifest';
 import { type Effect, objectEffects, podEffects } from './effects';
-import { declared, isOfRelease, type Manifest, pairsOf, referenceOf, without } from './manifest';
 import { type Plan, plansOf } from './plan';
 import type { Cluster } from './rendered-release';
 
-export { differences } from './differences';
-export { replacesPods } from './findings';
-export { bytes, withImmutableFields } from './immutable';
 export {
   declared,
   isOfRelease,
@@ -17,7 +21,10 @@ export {
   referenceOf,
   releaseOf,
   without,
-} from './manifest';
+} from '../../kube/manifest';
+export { differences } from './differences';
+export { replacesPods } from './findings';
+export { bytes, withImmutableFields } from './immutable';
 export { mergedPlan, type Plan } from './plan';
 export { type Cluster, Facts, isSameKey, type SecretKey } from './rendered-release';
 export { type Action, STEPS, type Step, stepsOf } from './steps';

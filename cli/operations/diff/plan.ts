@@ -1,4 +1,4 @@
-import { type Manifest, pairsOf, without } from './manifest';
+import { type Manifest, pairsOf, without } from '../../kube/manifest';
 import { type Change, type Cluster, Facts } from './rendered-release';
 import { STEPS, type Step, stepsOf } from './steps';
 import { type Row, TABLE } from './table';

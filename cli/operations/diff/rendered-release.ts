@@ -1,5 +1,4 @@
 import { Engine, EngineFamily } from '../../../lib';
-import { directivesIn } from './differences';
 import {
   inSameNamespace,
   type Manifest,
@@ -7,7 +6,8 @@ import {
   releaseOf,
   replicasOf,
   type Spec,
-} from './manifest';
+} from '../../kube/manifest';
+import { directivesIn } from './differences';
 
 /** A key of a Secret. Without `key`, the whole Secret. */
 export interface SecretKey {

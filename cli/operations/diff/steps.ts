@@ -1,5 +1,5 @@
+import { podNames, referenceOf, replicasOf } from '../../kube';
 import { changedJobs, missingSecrets, movedPasswords, reclassedServices } from './findings';
-import { podNames, referenceOf, replicasOf } from './manifest';
 import type { Change, SecretKey } from './rendered-release';
 
 /** One operation on a release. `diff` prints it as a command, and tests perform it. */

@@ -2,6 +2,7 @@
 // `diff`, `apply` and docs/reference/changes.md, and test/servers/changes.test.ts exercises its
 // rows.
 
+import { podNames, replicasOf } from '../../kube/manifest';
 import { exposures } from './exposure';
 import {
   changedJobs,
@@ -17,7 +18,6 @@ import {
   toggledCommands,
 } from './findings';
 import { bytes } from './immutable';
-import { podNames, replicasOf } from './manifest';
 import type { Change, Facts } from './rendered-release';
 import type { StepId } from './steps';
 

@@ -1,4 +1,4 @@
-import { isOfRelease, type Manifest, pairsOf, type Spec } from './manifest';
+import { isOfRelease, type Manifest, pairsOf, type Spec } from '../../kube/manifest';
 
 /** The fields that decide who reaches a Service, or which pods answer, with their defaults. */
 const DEFAULTS = {

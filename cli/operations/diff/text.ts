@@ -1,6 +1,6 @@
+import { type Manifest, referenceOf, titleOf } from '../../kube/manifest';
 import type { Changes } from '.';
 import type { Effect } from './effects';
-import { type Manifest, referenceOf, titleOf } from './manifest';
 import type { Plan } from './plan';
 import type { Facts, SecretKey } from './rendered-release';
 import type { Action } from './steps';

@@ -3,17 +3,17 @@ import { gzipSync } from 'node:zlib';
 const BLOCK = 512;
 
 /** Builds a .tar.gz of text files. Directories are limited to 155 bytes and filenames to 100. */
-export function archiveOf(files: ReadonlyMap<string, string>): Buffer {
+export function createArchive(files: ReadonlyMap<string, string>): Buffer {
   const entries = [...files].flatMap(([path, text]) => {
     const content = Buffer.from(text);
     const padding = Buffer.alloc((BLOCK - (content.length % BLOCK)) % BLOCK);
-    return [headerOf(path, content.length), content, padding];
+    return [tarHeader(path, content.length), content, padding];
   });
   return gzipSync(Buffer.concat([...entries, Buffer.alloc(2 * BLOCK)]));
 }
 
 /** A POSIX ustar header. */
-function headerOf(path: string, size: number): Buffer {
+function tarHeader(path: string, size: number): Buffer {
   const header = Buffer.alloc(BLOCK);
   const octal = (value: number, offset: number, digits: number) =>
     header.write(`${value.toString(8).padStart(digits, '0')}\0`, offset);

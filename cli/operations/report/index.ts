@@ -1,2 +1,3 @@
-export { archiveOf } from './archive';
-export { isOwnContainer, Redaction } from './redaction';
+export { createArchive } from './archive';
+export { collectReport } from './collect';
+export { isOwnContainer } from './redaction';

@@ -1,20 +1,21 @@
-import type { Json } from '../../kube/kubectl';
+import { COMPONENT_LABEL, type Container, type ContainerStatus, type Manifest } from '../../kube';
+import type { Topology } from '../../topology';
 
 // What must not leave the cluster: passwords, and the keys and values in the database.
 
 const MASK = '[redacted]';
 
-const MEMBER_CONTAINERS = /^(redis|sentinel|(sentinel-)?exporter)$/;
-const OTHER_CONTAINERS = /^(haproxy|verification|backup|upload|download|restore|copy)$/;
+const JOB_COMPONENTS = ['verification', 'backup', 'restore', 'copy'];
+const JOB_CONTAINERS = [...JOB_COMPONENTS, 'upload', 'download'];
 
 /**
  * Whether a container of a pod or workload is the library's. Any other is the user's, and its spec
  * and log may contain anything. A sidecar of a member may have the name of a Job's container.
  */
-export function isOwnContainer(name: string, { metadata }: Json): boolean {
-  const component = metadata?.labels?.['app.kubernetes.io/component'];
-  const isJobOrProxy = /^(proxy|verification|backup|restore|copy)$/.test(component);
-  return (isJobOrProxy ? OTHER_CONTAINERS : MEMBER_CONTAINERS).test(name);
+export function isOwnContainer(name: string, { metadata }: Partial<Manifest>, topology: Topology) {
+  const component = metadata?.labels?.[COMPONENT_LABEL] ?? '';
+  if (JOB_COMPONENTS.includes(component)) return JOB_CONTAINERS.includes(name);
+  return ['redis', 'exporter', ...(topology.containers[component] ?? [])].includes(name);
 }
 
 /** The parts of a crash report with commands, keys, memory or configuration. */
@@ -35,7 +36,10 @@ const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
 export class Redaction {
   private readonly forms: string[];
 
-  public constructor(secretValues: readonly string[]) {
+  public constructor(
+    secretValues: readonly string[],
+    private readonly topology: Topology,
+  ) {
     const lines = secretValues.flatMap((value) => value.split('\n')).map((line) => line.trim());
     this.forms = lines
       .filter((line) => line.length >= 4)
@@ -69,37 +73,39 @@ export class Redaction {
   }
 
   /** Returns a redacted copy of any JSON value. */
-  public value(value: Json): Json {
+  public value<T extends object>(value: T): T {
+    const isOwn = ({ name }: { name: string }) => isOwnContainer(name, value, this.topology);
     return JSON.parse(JSON.stringify(value), (key, each) => {
       if (key === 'managedFields') return undefined;
       if (key === 'annotations')
         return Object.fromEntries(Object.keys(each).map((name) => [name, MASK]));
       if (/^(initC|ephemeralC|c)ontainers$/.test(key))
-        return each.map((one: Json) => containerOf(one, value));
+        return each.map((one: Container) => redactContainer(one, isOwn(one)));
       if (/^(initC|c)ontainerStatuses$/.test(key))
-        return each.map((one: Json) => statusOf(one, value));
+        return each.map((one: ContainerStatus) => redactStatus(one, isOwn(one)));
       if (key === 'message' && typeof each === 'string') return this.log(each);
       return typeof each === 'string' ? this.text(each) : each;
     });
   }
 }
 
-function containerOf(container: Json, owner: Json): Json {
+function redactContainer(container: Container, isOwn: boolean): Container {
   const { name, image, resources, volumeMounts, env, args } = container;
-  if (!isOwnContainer(name, owner)) return { name, image, resources, volumeMounts };
+  if (!isOwn) return { name, image, resources, volumeMounts };
   // Users add variables to the library's containers too.
-  const isHarmless = ({ name, value }: Json) =>
+  const isHarmless = ({ name, value }: { name: string; value?: string }) =>
     value === undefined || /^(MEMBERS|RELEASE|NAMESPACE|BACKUP|RETENTION|\w+_SECONDS)$/.test(name);
   // The exporter's arguments are the user's, and may have passwords and keys.
-  const flagOf = (arg: string) => (arg.startsWith('-') ? arg.replace(/=.*/s, `=${MASK}`) : MASK);
+  const redactArgument = (arg: string) =>
+    arg.startsWith('-') ? arg.replace(/=.*/s, `=${MASK}`) : MASK;
   return {
     ...container,
-    args: name === 'exporter' ? args?.map(flagOf) : args,
-    env: env?.map((each: Json) => (isHarmless(each) ? each : { ...each, value: MASK })),
+    args: name === 'exporter' ? args?.map(redactArgument) : args,
+    env: env?.map((each) => (isHarmless(each) ? each : { ...each, value: MASK })),
   };
 }
 
-function statusOf(status: Json, owner: Json): Json {
+function redactStatus(status: ContainerStatus, isOwn: boolean) {
   const { name, ready, restartCount } = status;
-  return isOwnContainer(name, owner) ? status : { name, ready, restartCount };
+  return isOwn ? status : { name, ready, restartCount };
 }

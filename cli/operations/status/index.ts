@@ -1,4 +1,10 @@
-export { look } from './look';
-export { isWell } from './problems';
-export type { MemberState, ReleaseState } from './state';
-export { overviewOf, textOf } from './text';
+import type { InstalledRelease } from '../../release';
+import { selectTopology } from '../../topology';
+import type { StatusReading } from './text';
+
+export * from './text';
+
+export async function takeReading(release: InstalledRelease): Promise<StatusReading> {
+  const topology = selectTopology(release.descriptor);
+  return { topology, status: await topology.readStatus(release) };
+}

@@ -1,89 +1,77 @@
 import { styleText } from 'node:util';
+import { bytes } from '../../kube';
+import {
+  isWell,
+  type JobStatus,
+  type MemberStatus,
+  type ReleaseStatus,
+  type Usage,
+} from '../../release';
 import { counted, size, table, wrapped } from '../../terminal';
-import { bytes } from '../diff';
-import { isHidden, isWell } from './problems';
-import type { JobState, MemberState, ReleaseState, Share } from './state';
+import type { SummaryLine, Topology } from '../../topology';
 
-/** Formats a release's state for a terminal of this width. */
-export function textOf(state: ReleaseState, context: string | undefined, columns: number): string {
-  const {
-    name,
-    namespace,
-    engine,
-    follows,
-    sentinels,
-    members,
-    proxies,
-    certificateEnds,
-    backups,
-    problems,
-    unseen,
-    update,
-    warnings,
-  } = state;
-  const facts: [string, string | false | undefined][] = [
+/** A status, and the topology that has read it. */
+export interface StatusReading {
+  readonly status: ReleaseStatus;
+  readonly topology: Topology;
+}
+
+const COLUMNS: { readonly [title: string]: (member: MemberStatus) => string | number | undefined } =
+  {
+    MEMBER: ({ name }) => name,
+    ROLE: formatRole,
+    LAG: ({ lag }) => (lag === undefined ? '' : size(lag)),
+    KEYS: ({ keys }) => keys,
+    MEMORY: ({ memory }) => formatUsage(memory),
+    VOLUME: ({ volume }) => formatUsage(volume),
+    CLIENTS: ({ clients }) => clients?.used,
+    RESTARTS: ({ restarts }) => restarts,
+    NODE: ({ node }) => node,
+    ZONE: ({ zone }) => zone,
+  };
+
+/** Formats a release's status for a terminal of this width. */
+export function formatStatus(
+  { status, topology }: StatusReading,
+  context: string | undefined,
+  columns: number,
+): string {
+  const { engine, update, backups, restore, certificateEnds, warnings } = status;
+  const { roles, features } = topology.summarize(status);
+  const stuck = update?.stuckAt ? `, stuck at ${update.stuckAt}` : '';
+  const summary: SummaryLine[] = [
     ['cluster', context],
-    ['release', `${name} in ${namespace}${engine ? `, ${engine}` : ''}`],
-    [
-      'follows',
-      follows &&
-        `${follows.source}, ${follows.heard < 0 ? 'not connected' : `heard ${counted(follows.heard, 'second')} ago`}`,
-    ],
-    ['master', follows ? undefined : masterText(state)],
-    [
-      'failover',
-      leads(state) &&
-        `${sentinels.agree} of ${members.length} Sentinels agree, ${sentinels.canFailOver} can ` +
-          'fail over',
-    ],
-    [
-      'update',
-      update &&
-        `${update.updated} of ${update.total} pods${update.stuckAt ? `, stuck at ${update.stuckAt}` : ''}`,
-    ],
-    ['storage', storageText(state)],
-    ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
-    ['standby', standbyText(state.standbyLags)],
+    ['release', `${status.name} in ${status.namespace}${engine ? `, ${engine}` : ''}`],
+    ...roles,
+    ['update', update && `${update.updated} of ${update.total} pods${stuck}`],
+    ['storage', formatStorage(status)],
+    ...features,
     [
       'backup',
       backups &&
-        backupText(backups) +
+        formatBackup(backups) +
           (backups.job?.state === 'under way' ? '; a new one is under way' : ''),
     ],
-    ['restore', state.restore && restoreText(state.restore, state.takesBackup)],
+    ['restore', restore && formatRestore(restore, status.waitsForBackup)],
     ['certificate', certificateEnds && `expires on ${certificateEnds.slice(0, 10)}`],
   ];
+  const rows = status.members.map((member) =>
+    Object.values(COLUMNS).map((cell) => String(cell(member) ?? '')),
+  );
   const hanging = (title: string, text: string) =>
     title + wrapped(text, columns, ' '.repeat(title.length)).slice(title.length);
   const list = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', title, ...lines];
   const verdict = warnings.length === 0 ? 'All is well.' : 'No problems.';
   return [
-    ...facts.flatMap(([title, text]) => (text ? [hanging(title.padEnd(13), text)] : [])),
+    ...summary.flatMap(([title, text]) => (text ? [hanging(title.padEnd(13), text)] : [])),
     '',
-    ...tables(
-      [
-        [
-          'MEMBER',
-          'ROLE',
-          'LAG',
-          'KEYS',
-          'MEMORY',
-          'VOLUME',
-          'CLIENTS',
-          'RESTARTS',
-          'NODE',
-          'ZONE',
-        ],
-        ...members.map(rowOf),
-      ],
-      columns,
-    ),
+    ...tables([Object.keys(COLUMNS), ...rows], columns),
     ...list(
       'Problems:',
-      problems.flatMap(({ what, page, lastWords = [] }) => [
-        coloured('red', hanging('- ', what)),
-        ...lastWords.map((line) => wrapped(line, columns, '  | ')),
+      status.problems.flatMap(({ what, page, logTail = [] }) => [
+        colored('red', hanging('- ', what)),
+        ...logTail.map((line) => wrapped(line, columns, '  | ')),
         `  See ${page}`,
       ]),
     ),
@@ -93,36 +81,35 @@ export function textOf(state: ReleaseState, context: string | undefined, columns
     ),
     ...list(
       'Not seen:',
-      unseen.map((each) => hanging('- ', each)),
+      status.readErrors.map(({ subject, message }) => hanging('- ', `${subject}: ${message}`)),
     ),
+    ...(isWell(status) ? ['', colored('green', verdict)] : []),
     '',
-    isWell(state) ? `${coloured('green', verdict)}\n` : '',
-  ]
-    .join('\n')
-    .replace(/\n+$/, '\n');
+  ].join('\n');
 }
 
 /** One line for each release. */
-export function overviewOf(
-  states: readonly ReleaseState[],
+export function formatOverview(
+  readings: readonly StatusReading[],
   context: string,
   columns: number,
 ): string {
-  if (states.length === 0) return `No releases on ${context}.\n`;
-  const verdictOf = (state: ReleaseState) => {
-    if (state.problems.length > 0) return counted(state.problems.length, 'problem');
-    if (!isWell(state)) return state.update ? 'updating' : 'not seen';
-    return state.warnings.length > 0 ? counted(state.warnings.length, 'warning') : 'well';
-  };
-  const rows = states.map((state) => [
-    `${state.namespace}/${state.name}`,
-    verdictOf(state),
-    `${state.members.filter(({ ready }) => ready).length}/${state.members.length}`,
-    state.follows ? 'standby' : leads(state) ? `${state.master}` : 'none',
-    state.engine ?? '',
+  if (readings.length === 0) return `No releases on ${context}.\n`;
+  const rows = readings.map(({ status, topology }) => [
+    `${status.namespace}/${status.name}`,
+    formatVerdict(status),
+    `${status.members.filter(({ ready }) => ready).length}/${status.members.length}`,
+    topology.summarize(status).master,
+    status.engine ?? '',
   ]);
   const lines = tables([['RELEASE', 'STATUS', 'READY', 'MASTER', 'ENGINE'], ...rows], columns);
   return `cluster  ${context}\n\n${lines.join('\n')}\n`;
+}
+
+function formatVerdict(status: ReleaseStatus): string {
+  if (status.problems.length > 0) return counted(status.problems.length, 'problem');
+  if (!isWell(status)) return status.update ? 'updating' : 'not seen';
+  return status.warnings.length > 0 ? counted(status.warnings.length, 'warning') : 'well';
 }
 
 /** A table that is too wide continues below, with its first column repeated. */
@@ -143,103 +130,36 @@ function tables(rows: readonly string[][], columns: number): string[] {
   ];
 }
 
-/**
- * Whether the Sentinels report a master whose pod is running and not known to have another role.
- */
-const leads = ({ master, members }: ReleaseState) =>
-  members.some(
-    ({ name, pod, asked, role }) =>
-      name === master && pod === 'Running' && (!asked || role === 'master'),
-  );
-
-function masterText(state: ReleaseState): string {
-  const { master, masterFor = 0, takesBackup } = state;
-  if (leads(state)) return `${master}, for ${duration(masterFor)} or longer`;
-  if (master === undefined) return isHidden(state) ? 'not seen' : 'none';
-  return (
-    `none: ${master} ` +
-    `${takesBackup ? 'starts when it has the backup' : 'is expected, but is not responding as master'}`
-  );
-}
-
 /** Provisioners of local directories ignore the requested size, so `df` shows the node's disk. */
-function storageText({ volumeSize, members }: ReleaseState): string | undefined {
+function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefined {
   if (volumeSize === undefined) return undefined;
   const isLarger = members.some(({ volume }) => volume && volume.limit > 2 * bytes(volumeSize));
-  return `${volumeSize} per member${isLarger ? ' requested; VOLUME shows the larger disk behind it' : ''}`;
+  const note = isLarger ? ' requested; VOLUME shows the larger disk behind it' : '';
+  return `${volumeSize} per member${note}`;
 }
 
-function restoreText({ state, result }: JobState, takesBackup: boolean): string {
+function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): string {
   if (state !== 'complete') return state;
-  return takesBackup ? 'its Job finished earlier' : `complete${result ? `: ${result}` : ''}`;
+  return waitsForBackup ? 'its Job finished earlier' : `complete${result ? `: ${result}` : ''}`;
 }
 
-const standbyText = (lags: readonly number[]) =>
-  lags.length === 0
-    ? undefined
-    : `${lags.length} of its members connected, at most ${size(Math.max(...lags))} behind the master`;
-
-function backupText({ last, result }: NonNullable<ReleaseState['backups']>): string {
+function formatBackup({ last, result }: NonNullable<ReleaseStatus['backups']>): string {
   if (last === undefined) return 'none since its CronJob was created';
-  const facts = result
+  const details = result
     ? `: ${counted(result.keys, 'key')}, ${size(result.bytes)}, in ${result.seconds} s`
     : '';
-  return `verified and uploaded on ${last.slice(0, 16).replace('T', ' at ')} UTC${facts}`;
+  return `verified and uploaded on ${last.slice(0, 16).replace('T', ' at ')} UTC${details}`;
 }
 
-const coloured = (colour: 'green' | 'red', text: string) =>
-  process.stdout.isTTY ? styleText(colour, text) : text;
+const colored = (color: 'green' | 'red', text: string) =>
+  process.stdout.isTTY ? styleText(color, text) : text;
 
-function rowOf({
-  name,
-  pod,
-  role,
-  connected,
-  lag,
-  keys,
-  memory,
-  volume,
-  clients,
-  restarts,
-  node,
-  zone,
-}: MemberState): string[] {
-  const state =
-    role === undefined
-      ? pod === 'Running'
-        ? 'unknown'
-        : pod
-      : connected === false
-        ? `${role}, not connected`
-        : role;
-  const text = [
-    lag === undefined ? '' : size(lag),
-    String(keys ?? ''),
-    share(memory),
-    share(volume),
-    clients === undefined ? '' : String(clients.used),
-  ];
+function formatRole({ state, pod, role, connected }: MemberStatus): string {
+  if (role !== undefined) return connected === false ? `${role}, not connected` : role;
+  if (state === 'running') return 'unknown';
   // The reason can be a whole sentence, which is listed under the problems instead.
-  return [
-    name,
-    state.length > 30 ? 'not running' : state,
-    ...text,
-    String(restarts),
-    node ?? '',
-    zone ?? '',
-  ];
+  return pod.length > 30 ? 'not running' : pod;
 }
 
-const share = (value: Share | undefined) =>
-  value === undefined ? '' : `${size(value.used)} of ${size(value.limit)}`;
-
-function duration(seconds: number): string {
-  const units: [number, string][] = [
-    [86_400, 'days'],
-    [3600, 'hours'],
-    [60, 'minutes'],
-    [1, 'seconds'],
-  ];
-  const [length, unit] = units.find(([each]) => seconds >= 2 * each) ?? [];
-  return length === undefined ? 'a moment' : `${Math.floor(seconds / length)} ${unit}`;
-}
+const formatUsage = (usage: Usage | undefined) =>
+  usage && `${size(usage.used)} of ${size(usage.limit)}`;

@@ -1,21 +1,20 @@
 #!/bin/sh
-# Called by: `cdk8s-redis-ha restore`, in the master's pod.
+# Called by: `cdk8s-redis-ha restore`, in the master's pod, after library.sh.
 # Usage:     replace.sh SOURCE, the address of the Redis that load.sh has started
-# Changes:   stops writes and prints "frozen", so that the caller can save the data. On "r" from
-#            standard input, the master replicates from SOURCE, which REPLACES the data of all
-#            members. However the caller exits, the master resumes writes.
+# Changes:   stops writes and prints state=frozen, so that the caller can save the data. On "r"
+#            from standard input, the master replicates from SOURCE, which REPLACES the data of
+#            all members. However the caller exits, the master resumes writes.
 # Nothing here outlives the master's process, and reconcile.sh releases the replicas as usual.
-. /etc/redis/library.sh
 
 SOURCE="$1"
-PATIENCE_SECONDS=20
+TIMEOUT_SECONDS=20
 CATCH_UP_SECONDS=3600
 MAX_SYNCS=3
 # shellcheck disable=SC2034 # for `ask`: no failover is waiting for these replies
 REPLY_SECONDS=3
 
 insist() {
-  retry "$PATIENCE_SECONDS" "$@"
+  retry "$TIMEOUT_SECONDS" "$@"
 }
 
 # The source has only the default user.
@@ -45,14 +44,14 @@ replicas_have() {
   done
 }
 
-# number_of DIRECTIVE
-number_of() {
+# config_number DIRECTIVE
+config_number() {
   redis "$LOCALHOST" CONFIG GET "$1" | sed -n 2p | grep -xE '[0-9]+'
 }
 
 freeze() {
-  min_replicas=$(insist number_of min-replicas-to-write) || die 'the master does not answer'
-  maxmemory=$(insist number_of maxmemory) || die 'the master does not answer'
+  min_replicas=$(insist config_number min-replicas-to-write) || die 'the master does not answer'
+  maxmemory=$(insist config_number maxmemory) || die 'the master does not answer'
   trap thaw EXIT
   # Not CLIENT PAUSE, which would also block Sentinel's PUBLISH. No maxmemory, because the master
   # frees the old data in the background, and would evict new keys until that is done.
@@ -79,7 +78,7 @@ thaw() {
 wait_for_order() {
   local order=.
   while [ "$order" = . ]; do
-    order=$(timeout "$PATIENCE_SECONDS" dd bs=1 count=1 2> /dev/null)
+    order=$(timeout "$TIMEOUT_SECONDS" dd bs=1 count=1 2> /dev/null)
   done
   [ "$order" = r ]
 }
@@ -108,7 +107,7 @@ wait_for_sync() {
     fi
     syncs=$(field "$(ask_source INFO stats)" sync_full)
     [ "${syncs:-0}" -le "$MAX_SYNCS" ] || return 1
-    [ $(($(now) - active_at)) -lt "$PATIENCE_SECONDS" ] || return 1
+    [ $(($(now) - active_at)) -lt "$TIMEOUT_SECONDS" ] || return 1
     sleep "$RETRY_SECONDS"
   done
 }
@@ -132,7 +131,7 @@ replace() {
   insist hold_back_replicas || die 'a replica does not answer'
 
   # The replicas can't reconnect until the master has the new data, so they stay held back.
-  echo replacing
+  echo state=replacing
   printf '%s\n' MULTI "REPLICAOF $SOURCE 6379" 'CLIENT KILL TYPE replica' EXEC |
     redis "$LOCALHOST" > /dev/null
   insist hold_back_replicas
@@ -145,7 +144,7 @@ replace() {
 }
 
 # Every member has the data on its disk, and Sentinel could promote any replica.
-is_whole() {
+is_healthy() {
   local member
   for member in $MEMBERS; do
     info=$(redis_info "$member") || return 1
@@ -160,15 +159,15 @@ main() {
   insist is_source_up || die "the master can't reach the helper pod: $(ask_source PING)"
   insist is_the_master || die 'the master has changed'
   freeze
-  echo frozen
+  echo state=frozen
   wait_for_order || die 'the connection to the command line was lost'
   replace
   thaw
   flock -u 8
-  echo replaced
+  echo state=replaced
   # shellcheck disable=SC2034 # for `retry`: this wait may be long
   RETRY_SECONDS=$BUSY_SECONDS
-  retry "$CATCH_UP_SECONDS" is_whole || die 'a member has not caught up'
+  retry "$CATCH_UP_SECONDS" is_healthy || die 'a member has not caught up'
 }
 
 # In a separate process, which finishes even if the runtime kills this one with the connection.

@@ -22,14 +22,15 @@ jest.mock('node:timers/promises', () => ({
     cluster.tick();
   },
 }));
-jest.mock('../../../cli/operations/status/look', () => ({ look: async () => cluster.state }));
-jest.mock('../../../cli/commands/switchover', () => ({
-  switchover: {
-    ...jest.requireActual('../../../cli/commands/switchover').switchover,
-    run: async (_: string[], { to }: { to: string }) => {
-      cluster.master = to;
-      cluster.writes.push(`switchover ${to}`);
-    },
+jest.mock('../../../cli/topology/sentinel/status', () => ({
+  readStatus: async () => cluster.state,
+}));
+jest.mock('../../../cli/topology/sentinel/switchover', () => ({
+  planSwitchover: (_: unknown, to: string) => ({ to }),
+  switchOver: async (_: unknown, { to }: { to: string }) => {
+    cluster.master = to;
+    cluster.writes.push(`switchover ${to}`);
+    return {};
   },
 }));
 

@@ -7,6 +7,17 @@ export const labels = {
   'cdk8s-redis-ha/release': 'redis',
   'app.kubernetes.io/instance': 'redis',
 };
+/** A StatefulSet with no more than the command line needs to know it as a release. */
+export function statefulSet(namespace = 'shop', spec: Json = {}, descriptor: object = {}) {
+  const group = { name: 'redis', members: 3 };
+  const text = JSON.stringify({ version: 1, topology: 'sentinel', group, ...descriptor });
+  const metadata = { annotations: { 'cdk8s-redis-ha/descriptor': text } };
+  return {
+    metadata: { name: 'redis', namespace, labels },
+    spec: { replicas: 3, ...spec, template: { metadata, ...spec.template } },
+  };
+}
+
 const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 
 export interface Cluster {
@@ -70,11 +81,7 @@ export function cluster({
     name: 'job',
     labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' },
   };
-  const set = {
-    metadata: { name: 'redis', namespace: 'shop', labels },
-    spec: { replicas: 3, ...spec },
-    status,
-  };
+  const set = { ...statefulSet('shop', spec), status };
   const pod = (ordinal: number) => ({
     metadata: {
       name: `redis-${ordinal}`,

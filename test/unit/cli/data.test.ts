@@ -68,6 +68,7 @@ function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}):
     status: {
       phase: 'Running',
       podIP: '10.1.0.9',
+      conditions: [{ type: 'Ready', status: 'True' }],
       containerStatuses: [{ name: 'helper', restartCount: 0, state: { running: {} } }],
     },
   });
@@ -86,7 +87,7 @@ function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}):
     if (what === 'nodes') return [{ metadata: { name: 'n2', labels: {} }, status: { conditions } }];
     if (verb === 'get') return [];
     if (verb !== 'exec') return input;
-    if (args.includes('load.sh')) return '4001 500\n';
+    if (args.includes('load.sh')) return 'keys=4001\nused_memory=500\n';
     if (args.includes('dump.sh')) return STREAMED;
     if (line.includes('rclone lsf')) return LISTING;
     if (line.includes('rclone cat')) return RDB;
@@ -104,11 +105,11 @@ function replaceScript(): { savedAtOrder?: boolean } {
   jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {
     const [, command, options = {}] = args;
     if (!command.includes('replace.sh')) return exec.apply(this, args);
-    options.onLine?.('frozen');
+    options.onLine?.('state=frozen');
     for await (const chunk of options.input as AsyncIterable<Buffer>) {
       if (!chunk.includes('r')) continue;
       seen.savedAtOrder = existsSync(at('old.rdb'));
-      options.onLine?.('replaced');
+      options.onLine?.('state=replaced');
       await new Promise(setImmediate);
       break;
     }
@@ -149,7 +150,11 @@ describe('restore', () => {
   it.each<[string, Cluster, RegExp]>([
     ['the file is damaged', { instead: when('load.sh', exited(1, 'Short read')) }, /Short read/],
     ['it exceeds the limit', { instead: when('load.sh', exited(137)) }, /memory limit/],
-    ['it exceeds maxmemory', { instead: when('load.sh', '5 1001') }, /maxmemory is 1000 B/],
+    [
+      'it exceeds maxmemory',
+      { instead: when('load.sh', 'keys=5\nused_memory=1001') },
+      /maxmemory is 1000 B/,
+    ],
     ['the save fails', { instead: when('dump.sh', exited(1, 'I/O error')) }, /I\/O error/],
     ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /transfer failed/],
     ['a node is down', { isNodeDown: true }, /redis-2 is unavailable \(its node n2/],
@@ -173,9 +178,11 @@ describe('restore', () => {
     expect(code).toBe(2);
   });
 
-  it('creates nothing in a dry run', async () => {
+  it('prints its plan and creates nothing in a dry run', async () => {
     const calls = fakeKubectl(cluster());
-    expect((await run([...restore(), '--dry-run'])).code).toBeUndefined();
+    const { output = '', code } = await run([...restore(), '--dry-run', '-o', 'json']);
+    const plan = { backup: at('dump.rdb'), saved: at('old.rdb'), dryRun: true };
+    expect([JSON.parse(output), code]).toEqual([plan, undefined]);
     expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
   });
 
@@ -288,7 +295,7 @@ describe('backup', () => {
     };
     const calls = fakeKubectl(cluster({ instead }));
     expect((await run(['backup', 'create', '--yes'])).stderr).toMatch(
-      /no backup: cannot list the store \(HTTP 403 Forbidden: Forbidden\)\. Earlier.*\n$/,
+      /failed: No backup: cannot list the store\. Earlier.* \(HTTP 403 Forbidden: Forbidden\)\n$/,
     );
     expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
   });

@@ -3,8 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../cli';
+import { allContainers, findPodSpec } from '../../../cli/kube/secrets';
 import { isOwnContainer } from '../../../cli/operations/report';
-import { containersOf, podSpecOf } from '../../../cli/secrets';
+import { sentinel } from '../../../cli/topology/sentinel';
 import { BackupStore } from '../../../lib';
 import { render } from '../../support';
 import { cluster } from './cluster';
@@ -52,7 +53,7 @@ test('has status, objects, events and logs, no password and no data, and says wh
     '^api-resources': 'statefulsets.apps\nconfigmaps\n',
     '^version': { serverVersion: { gitVersion: 'v1.36.0' } },
     '^get configmaps': forbidden('list', 'configmaps'),
-    '^get secret redis --ignore': { data: { password: btoa(`${PASSWORD}\n`) } },
+    '^get secrets redis --ignore': { data: { password: btoa(`${PASSWORD}\n`) } },
     '^get events': [
       { involvedObject: { name: 'redis-0' }, message: `probe failed: ${PASSWORD}` },
       { involvedObject: { name: 'app' }, message: 'LEAK' },
@@ -100,7 +101,7 @@ test("knows the library's containers", () => {
     restore: { from: store },
   };
   const unknown = render(props).objects.flatMap((each) =>
-    containersOf(podSpecOf(each)).filter(({ name }) => !isOwnContainer(name, each)),
+    allContainers(findPodSpec(each)).filter(({ name }) => !isOwnContainer(name, each, sentinel)),
   );
   expect(unknown).toEqual([]);
 });

@@ -71,24 +71,25 @@ export class SimulatedCluster {
       const ready = isReady(this.find('Pod', name));
       const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
       const pod = name === this.lostPod ? 'its node b is not responding' : 'Running';
-      const asked = (ready || name === this.haltedPod) && name !== this.silentPod;
+      const probed = (ready || name === this.haltedPod) && name !== this.silentPod;
       const persistenceFails = name === this.fullPod;
       return {
         name,
         pod,
+        state: name === this.lostPod ? 'node-lost' : 'running',
         ready,
-        asked,
+        probed,
         role,
         connected: ready,
         promotable: ready,
         persistenceFails,
       };
     });
-    const canFailOver = members.filter(({ ready }) => ready).length;
+    const down = members.find(({ ready }) => !ready);
     return {
       master: this.master,
       members,
-      sentinels: { canFailOver },
+      unhealthy: down && `${down.name} is not ready`,
       problems: [],
       missingSecrets: [],
     };

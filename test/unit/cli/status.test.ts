@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../cli';
 import { Authority } from '../../servers/certificates';
-import { answer, type Cluster, cluster, labels } from './cluster';
+import { answer, type Cluster, cluster, statefulSet } from './cluster';
 import { failed, fakeKubectl, forbidden } from './kubectl';
 import { inTerminal } from './terminal';
 
@@ -148,11 +148,7 @@ test.each<[string, Cluster, RegExp]>([
     { nodeIsLost: true },
     /redis-0 is not running: its node node-0 is not responding/,
   ],
-  [
-    'a release without pods',
-    { statefulSets: [{ metadata: { name: 'redis', labels }, spec: { replicas: 0 } }] },
-    /is scaled to 0/,
-  ],
+  ['a release without pods', { spec: { replicas: 0 } }, /is scaled to 0/],
   [
     'a replica that lost its master',
     { answers: { 1: answer(1, { link: 'down' }) } },
@@ -264,8 +260,10 @@ test('tells the last backup, and that a release without keys has one', async () 
 
 test('says what the rights of the user do not show', async () => {
   kubectl({ nodes: failed('Error from server (Forbidden): nodes is forbidden') });
-  const { unseen, members } = JSON.parse((await run(['status', '--output', 'json'])).output ?? '');
-  expect(unseen).toEqual([expect.stringMatching(/^the node zones: .*forbidden/)]);
+  const { readErrors, members } = JSON.parse(
+    (await run(['status', '--output', 'json'])).output ?? '',
+  );
+  expect(readErrors).toMatchObject([{ subject: 'the node zones', failure: 'forbidden' }]);
   expect(members).toHaveLength(3);
   expect((await run(['status'])).code).toBe(0);
 });
@@ -306,6 +304,16 @@ test('fails for a release of a chart, and says where it can go', async () => {
     stderr: expect.stringMatching(/cache-node was created by another tool.*import/),
     code: 1,
   });
+});
+
+test.each([
+  [statefulSet('shop', {}, { version: 2 }), /descriptor of version 2.*upgrade cdk8s-redis-ha/],
+  [statefulSet('shop', {}, { topology: 'ring' }), /topology ring.*upgrade cdk8s-redis-ha/],
+  [statefulSet('shop', { template: { metadata: {} } }), /no valid annotation .*descriptor/],
+])('does not guess at a release whose descriptor it cannot read, case %#', async (set, message) => {
+  const calls = kubectl({ statefulSets: [set] });
+  expect(await run(['status'])).toEqual({ stderr: expect.stringMatching(message), code: 1 });
+  expect(calls.filter(({ args }) => args[0] === 'exec')).toEqual([]);
 });
 
 const notReady = (container: object) => ({
@@ -354,18 +362,17 @@ test.each<[string, Cluster, object]>([
     },
     {
       what: 'the update is stuck at redis-1: CrashLoopBackOff',
-      lastWords: ["Can't handle RDB\\u001b"],
+      logTail: ["Can't handle RDB\\u001b"],
     },
   ],
   [
     'a master that has lost its volume',
     {
       answers: [
-        answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, ''),
+        `${answer(0).replace(/# Server[\s\S]*(?==== sentinel)/, '')}=== disk\nempty 0\n`,
         ...[1, 2].map((at) => answer(at, { link: 'down\r\nslave_priority:0' })),
       ],
       pods: [notReady({ state: { running: {} } })],
-      first: { '^logs redis-0': 'init.sh: waiting: this disk is empty; another member has data\n' },
     },
     { what: expect.stringMatching(/promote command .* redis-1 or redis-2$/) },
   ],
@@ -427,11 +434,7 @@ test.each([
 });
 
 test('-A has a line for each release', async () => {
-  const set = (namespace: string) => ({
-    metadata: { name: 'redis', namespace, labels },
-    spec: { replicas: 3 },
-  });
-  const calls = kubectl({ statefulSets: [set('shop'), set('cart')] });
+  const calls = kubectl({ statefulSets: [statefulSet('shop'), statefulSet('cart')] });
   expect((await run(['status', '-A'])).output).toMatch(
     /^shop\/redis +well +3\/3 +redis-0 .*\ncart\/redis /m,
   );

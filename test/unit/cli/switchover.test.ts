@@ -1,30 +1,30 @@
 import { run } from '../../../cli';
 import { answer, type Cluster, cluster } from './cluster';
-import { type Call, fakeKubectl, forbidden, type Script } from './kubectl';
+import { type Call, failed, fakeKubectl, forbidden, type Script } from './kubectl';
 import { CTRL_C, inTerminal } from './terminal';
 
 const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
 
-/** Hands over to redis-2 when redis-0 is deleted, which is not ready at the first look after that. */
+/** Hands over to redis-2 when redis-0 is deleted, which is then unready for one read. */
 function handingOver(before: Cluster = {}): Script {
   const answers = [0, 1, 2].map((ordinal) => answer(ordinal, { master: 2 }));
   let deleted = () => {};
   const deletion = new Promise<void>((resolve) => (deleted = resolve));
-  let looks: number | undefined;
+  let reads: number | undefined;
   return async (call) => {
     if (call.line.includes('CONFIG SET')) return 'OK\n';
-    if (call.line.includes('echo measuring')) {
-      call.print('measuring\n');
+    if (call.line.includes('state=measuring')) {
+      call.print('state=measuring\n');
       await deletion;
-      return 'paused 120\n';
+      return 'pause_ms=120\n';
     }
     if (isChange(call)) {
-      looks = 0;
+      reads = 0;
       deleted();
     }
-    if (looks === undefined) return cluster(before)(call);
-    if (call.line.startsWith('get pods')) looks++;
-    return cluster({ answers, pods: looks < 2 ? [{ conditions: [] }] : [] })(call);
+    if (reads === undefined) return cluster(before)(call);
+    if (call.line.startsWith('get pods')) reads++;
+    return cluster({ answers, pods: reads < 2 ? [{ conditions: [] }] : [] })(call);
   };
 }
 
@@ -44,6 +44,16 @@ test('prefers the next master, deletes the old one, and returns when that is bac
   ]);
 });
 
+test('a switchover that fails gives the replica its priority back', async () => {
+  const answers = { 2: answer(2).replace('# Server', 'slave_priority:100') };
+  const refusal = failed('the master rejects writes\ncommand terminated with exit code 1\n');
+  const first = { 'CONFIG SET': 'OK\n', 'state=measuring': refusal };
+  const calls = fakeKubectl(cluster({ answers, first }));
+  const { stderr, code } = await run(['switchover', '--to', 'redis-2', '-y']);
+  expect([stderr, code]).toEqual([expect.stringContaining('the master rejects writes'), 1]);
+  expect(calls.at(-1)?.line).toMatch(/^exec redis-2 .*configure replica-priority .* 10 100$/s);
+});
+
 const stale = answer(0).replace('master_repl_offset:100', 'master_repl_offset:99999999');
 
 test.each<[string[], Cluster, string, number]>([
@@ -56,6 +66,12 @@ test.each<[string[], Cluster, string, number]>([
   ],
   [['-y'], { pods: { 1: { phase: 'Pending' } } }, 'redis-1 is not ready', 2],
   [['-y'], { answers: { 1: answer(1, { link: 'down' }) } }, 'redis-1 is not ready', 2],
+  [
+    ['-y'],
+    { answers: { 2: answer(2).replace('# Server', 'replica_announced:0') } },
+    'redis-2 is not in sync',
+    2,
+  ],
   [['-y'], { answers: [stale] }, 'redis-1 is 95 MiB behind', 2],
   [['-y'], { answers: [`${answer(0)}=== replicas\n2\n`] }, 'minReplicasToWrite', 2],
   [['-y'], { answers: [`${answer(0)}=== password\nchanged\n`] }, 'password', 2],

@@ -2,7 +2,7 @@
 # Called by: `cdk8s-redis-ha restore`, in its helper pod, after library.sh and server.sh.
 # Usage:     load.sh BYTES < FILE
 # Changes:   nothing in the release. A private Redis with the members' image, modules and settings
-#            loads the file, and keeps serving it for replace.sh. Prints its keys and its memory.
+#            loads the file, and keeps serving it. Prints keys=COUNT and used_memory=BYTES.
 
 main() {
   umask 077
@@ -12,7 +12,8 @@ main() {
 
   start_listening_server
   wait_for has_loaded || die "it is damaged, or this release can't read it: $(last_warnings)"
-  echo "$(private_key_count) $(private_used_memory)"
+  echo "keys=$(private_key_count)"
+  echo "used_memory=$(private_used_memory)"
 }
 
 main "$@"

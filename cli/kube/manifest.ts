@@ -1,22 +1,15 @@
-import { RELEASE_LABEL } from '../../../lib/internal';
+import type { ObjectMeta } from 'kubernetes-types/meta/v1';
+import { RELEASE_LABEL } from '../../lib/internal';
 
 /** A Kubernetes object, with the fields that a comparison reads. */
 export interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace?: string;
-    /** Only objects that come from a cluster have one. */
-    readonly uid?: string;
-    readonly labels?: { readonly [key: string]: string };
-    readonly annotations?: { readonly [key: string]: string };
-    readonly ownerReferences?: readonly unknown[];
-  };
+  readonly metadata: ObjectMeta & { readonly name: string };
   /** The content of a ConfigMap. */
   readonly data?: { readonly [key: string]: string };
   readonly spec?: Spec;
-  readonly status?: {
+  readonly status?: object & {
     readonly currentRevision?: string;
     readonly updateRevision?: string;
     readonly replicas?: number;

@@ -1,25 +1,12 @@
 #!/bin/sh
-# Called by: `cdk8s-redis-ha backup download` and `restore`, in a member.
+# Called by: `cdk8s-redis-ha backup download` and `restore`, in a member, after library.sh.
 # Changes:   prints a snapshot of this pod's Redis. Valkey writes it to DUMP first, where it stays
 #            only if the release keeps snapshots.
-. /etc/redis/library.sh
 
 DUMP=/data/dump.rdb
 START_SECONDS=600
 # shellcheck disable=SC2034 # for `ask` and `retry`: a fork can be slow
 REPLY_SECONDS=30 RETRY_SECONDS=$BUSY_SECONDS
-
-stream() {
-  local code
-  "$CLI" $CLI_OPTIONS --rdb -
-  code=$?
-  # Sentinel treats any client that syncs from its master as a replica, permanently. In a larger
-  # release the snapshot comes from a replica.
-  if [ "$MEMBER_COUNT" = 1 ]; then
-    ask 26379 "$LOCALHOST" SENTINEL RESET "$MASTER_NAME" > /dev/null
-  fi
-  return "$code"
-}
 
 # BGSAVE is refused while another child process runs.
 start_saving() {
@@ -45,5 +32,5 @@ if [ "$SERVER" = valkey-server ]; then
   save_and_print &
   wait $!
 else
-  stream
+  "$CLI" $CLI_OPTIONS --rdb -
 fi

@@ -1,18 +1,22 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-import type { Json, Kubectl } from '../kube/kubectl';
-import { isOfRelease, lastApplied, type Manifest, pairsOf } from '../operations/diff';
+import type { Kubectl } from './kubectl';
+import { isOfRelease, lastApplied, type Manifest, pairsOf } from './manifest';
 
 const APPLY = ['apply'];
+
+/** The fields that a manager owns. */
+type Fields = { readonly [field: string]: Fields | undefined };
 
 /**
  * The kubectl command that also removes the fields that an object's manifest no longer has. A
  * client-side apply removes only those that an earlier client-side apply has recorded.
  */
-function commandFor(live: Json): string[] {
+function commandFor(live: Manifest | undefined): string[] {
   if (live === undefined || !isOfRelease(live) || live.kind === 'Job') return APPLY;
   const installer = live.metadata.managedFields?.find(
-    ({ operation, fieldsV1 }: Json) =>
-      operation === 'Apply' && fieldsV1?.['f:metadata']?.['f:labels']?.[`f:${RELEASE_LABEL}`],
+    ({ operation, fieldsV1 }) =>
+      operation === 'Apply' &&
+      (fieldsV1 as Fields | undefined)?.['f:metadata']?.['f:labels']?.[`f:${RELEASE_LABEL}`],
   )?.manager;
   // For the manager `kubectl`, the API server keeps an existing record up to date.
   if (lastApplied(live) && (installer ?? 'kubectl') === 'kubectl') return APPLY;
@@ -30,18 +34,18 @@ function commandFor(live: Json): string[] {
  */
 export async function write(
   kubectl: Kubectl,
-  live: readonly Json[],
+  live: readonly Manifest[],
   manifests: readonly Manifest[],
   { isDryRun = false, replaced = [] as readonly Manifest[] } = {},
 ): Promise<Manifest[]> {
   // New objects go first, because a changed pod template may need them.
-  const groups = new Map<string, { command: string[]; items: Json[] }>([
+  const groups = new Map<string, { command: string[]; items: Manifest[] }>([
     [APPLY.join(), { command: APPLY, items: [] }],
   ]);
   for (const each of manifests) {
     // `pairsOf` alone would also match the ConfigMap of an earlier revision.
     const namesakes = live.filter(({ metadata }) => metadata.name === each.metadata.name);
-    const old: Json = pairsOf(namesakes, [each])[0]?.before;
+    const old = pairsOf(namesakes, [each])[0]?.before;
     const command = replaced.includes(old) ? ['replace'] : commandFor(old);
     const { items } = groups.get(command.join()) ?? { items: [] };
     // A load balancer's controller relies on its finalizer.

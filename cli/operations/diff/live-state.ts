@@ -1,6 +1,8 @@
-import { RELEASE_LABEL } from '../../lib/internal';
-import { CommandError } from '../command';
-import { type Kubectl, unless } from '../kube/kubectl';
+import { RELEASE_LABEL } from '../../../lib/internal';
+import { CommandError } from '../../errors';
+import { type Kubectl, unless } from '../../kube/kubectl';
+import { write } from '../../kube/write';
+import { kindsOn } from '../../release/discovery';
 import {
   bytes,
   type Changes,
@@ -14,9 +16,7 @@ import {
   releaseOf,
   withImmutableFields,
   without,
-} from '../operations/diff';
-import { kindsOn } from '../release/discovery';
-import { write } from './write';
+} from '.';
 
 /**
  * The installed releases before and after an apply. The new objects come from a server-side dry
@@ -78,7 +78,7 @@ export async function installed(
   kubectl: Kubectl,
   manifests: readonly Manifest[],
 ): Promise<Manifest[]> {
-  const kinds = (await kindsOn(kubectl)).join(',');
+  const kinds = await kindsOn(kubectl);
   // Outside a release's namespace, its label may belong to another release of the same name.
   const lists = manifests
     .filter(({ kind }) => kind === 'StatefulSet')
@@ -89,9 +89,12 @@ export async function installed(
   // Objects in other namespaces, and those of other owners, which kubectl finds by name.
   const items = without(manifests, ofReleases);
   const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-  const others = await kubectl.json(['get', '--ignore-not-found', '--filename=-', MANAGERS], {
-    input,
-  });
+  const others = await kubectl.json<Manifest & { items?: Manifest[] }>(
+    ['get', '--ignore-not-found', '--filename=-', MANAGERS],
+    {
+      input,
+    },
+  );
   return [...ofReleases, ...(others?.items ?? (others ? [others] : []))];
 }
 

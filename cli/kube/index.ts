@@ -1,0 +1,6 @@
+export * from './kubectl';
+export * from './manifest';
+export * from './objects';
+export * from './pods';
+export * from './secrets';
+export * from './write';

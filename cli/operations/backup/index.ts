@@ -1,0 +1,5 @@
+export { createBackup } from './create';
+export { downloadCurrent, downloadStored, listBackups } from './download';
+export { checkNew, timestamp } from './dump';
+export { restoreRelease } from './restore';
+export { isBackupName } from './store';

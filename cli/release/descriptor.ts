@@ -1,0 +1,30 @@
+import { DESCRIPTOR_ANNOTATION, DESCRIPTOR_VERSION, type Descriptor } from '../../lib/internal';
+import { PROGRAM } from '../command';
+import { CommandError } from '../errors';
+import type { Manifest } from '../kube';
+
+export type { Descriptor };
+
+/** The error for a release that a later version of the library has rendered. */
+export const tooNew = (what: string) =>
+  new CommandError(`${what}, which this command line does not know; upgrade ${PROGRAM}`);
+
+/**
+ * Reads the descriptor from a StatefulSet's pod template.
+ *
+ * @throws CommandError if it has none, or one in a newer format
+ */
+export function readDescriptor({ metadata, spec }: Pick<Manifest, 'metadata' | 'spec'>) {
+  let descriptor: Descriptor;
+  try {
+    descriptor = JSON.parse(spec?.template.metadata.annotations[DESCRIPTOR_ANNOTATION]);
+  } catch {
+    throw new CommandError(
+      `the pod template of ${metadata.name} has no valid annotation ${DESCRIPTOR_ANNOTATION}; ` +
+        'render the release again, and apply it with kubectl',
+    );
+  }
+  if (descriptor.version > DESCRIPTOR_VERSION)
+    throw tooNew(`${metadata.name} has a descriptor of version ${descriptor.version}`);
+  return descriptor;
+}

@@ -1,0 +1,10 @@
+export * from './descriptor';
+export * from './discovery';
+export * from './health';
+export * from './info';
+export * from './jobs';
+export * from './member';
+export * from './observation';
+export * from './probe';
+export * from './problems';
+export type * from './status';

@@ -1,0 +1,57 @@
+import { CommandError } from '../errors';
+import type { ExecOptions, Kubectl } from '../kube';
+import { Info } from './info';
+
+/** Where a release's pods mount its ConfigMap. */
+export const CONFIG_DIR = '/etc/redis';
+
+/** The command that runs a script from the ConfigMap. */
+export const scriptCommand = (name: string, ...args: readonly string[]) => [
+  'sh',
+  `${CONFIG_DIR}/${name}`,
+  ...args,
+];
+
+/** The command that runs redis-cli, logged in and with the release's TLS settings. */
+export const cliCommand = (...args: readonly string[]) => scriptCommand('cli.sh', ...args);
+
+/** The command that runs shell code, which can use the functions of the release's scripts. */
+export const shellCommand = (code: string, name = 'sh', ...args: readonly string[]) => [
+  'sh',
+  '-c',
+  `. ${CONFIG_DIR}/library.sh\n${code}`,
+  name,
+  ...args,
+];
+
+/** Parses the `key=value` lines that scripts print for the command line. */
+export const parseFields = (text: string): { readonly [key: string]: string | undefined } =>
+  Object.fromEntries([...text.matchAll(/^(\w+)=(.*)$/gm)].map(([, key, value]) => [key, value]));
+
+/** The client for one member. Every method throws a KubectlError if it can't reach the pod. */
+export class Member {
+  public constructor(
+    private readonly kubectl: Kubectl,
+    public readonly pod: string,
+    private readonly options: ExecOptions = {},
+  ) {}
+
+  /** Sends a command to the server, and returns the reply, which may be an error message. */
+  public async send(...command: readonly string[]): Promise<string> {
+    return (await this.kubectl.exec(this.pod, cliCommand(...command), this.options)).trim();
+  }
+
+  public async info(...sections: readonly string[]): Promise<Info> {
+    return new Info(await this.send('INFO', ...sections));
+  }
+
+  /**
+   * Changes a directive until the server restarts.
+   *
+   * @throws CommandError if the server rejects it
+   */
+  public async configure(directive: string, value: string | number): Promise<void> {
+    const reply = await this.send('CONFIG', 'SET', directive, String(value));
+    if (reply !== 'OK') throw new CommandError(`${this.pod} rejects ${directive}: ${reply}`);
+  }
+}

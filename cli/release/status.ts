@@ -1,0 +1,117 @@
+import type { PodState, ReadError } from '../kube';
+
+/** What every topology observes about a release. Sizes are in bytes, times in seconds. */
+export interface Observed<Member = MemberStatus> {
+  readonly name: string;
+  readonly namespace: string;
+  /** For example `redis 8.6.6`. */
+  readonly engine?: string;
+  readonly members: readonly Member[];
+  /** When the certificate or its CA expires, in ISO 8601. */
+  readonly certificateEnds?: string;
+  /** Undefined if backups are not configured. */
+  readonly backups?: {
+    /** The time of the last successful backup, in ISO 8601. */
+    readonly last?: string;
+    /** That backup's result, while its pod exists. */
+    readonly result?: BackupResult;
+    readonly suspended: boolean;
+    /** The newest Job. */
+    readonly job?: JobStatus;
+  };
+  /** The Job that restores a backup, if there is one. */
+  readonly restore?: JobStatus;
+  /** Whether a member is waiting for or loading a backup. Until then, the release has no master. */
+  readonly waitsForBackup: boolean;
+  /** An unfinished rolling update: how many pods are new and ready, and which is stuck. */
+  readonly update?: { readonly updated: number; readonly total: number; readonly stuckAt?: string };
+  /** The required Secrets that do not exist or lack these keys. */
+  readonly missingSecrets: readonly { secret: string; keys?: readonly string[] }[];
+  /** The storage that each member requests, as a Kubernetes quantity; absent with an emptyDir. */
+  readonly volumeSize?: string;
+  /** The PVCs that are smaller than that. */
+  readonly smallClaims: readonly { name: string; capacity: string; wanted: string }[];
+  /** Warnings about a working release, such as a vulnerable version. */
+  readonly warnings: readonly string[];
+  readonly readErrors: readonly ReadError[];
+}
+
+/** What a topology concludes from its observations. */
+export interface Diagnosis {
+  /** Worst first. */
+  readonly problems: readonly Problem[];
+  /** Why the release could not lose a member right now; undefined if it is healthy. */
+  readonly unhealthy?: string;
+}
+
+/** What `status --output json` prints. A topology adds fields of its own. */
+export type ReleaseStatus = Observed & Diagnosis;
+
+export interface MemberStatus extends PodState {
+  /** The name of its pod. */
+  readonly name: string;
+  /** Whether kubectl could query its servers. */
+  readonly probed: boolean;
+  /** Whether its Service is gone, or has a different address than a pod started with. */
+  readonly moved: boolean;
+  /** The error that its Redis returns. */
+  readonly error?: string;
+  /** Whether the pod is ready. */
+  readonly ready: boolean;
+  /** Whether it is not going to become ready by itself. */
+  readonly stuck: boolean;
+  /** For an unready pod: the end of its log, or its latest warning event. */
+  readonly logTail?: readonly string[];
+  /** Whether it and a pod that starts now would reject each other's internal password. */
+  readonly hasOldPassword?: boolean;
+  readonly node?: string;
+  readonly zone?: string;
+  readonly restarts: number;
+  /** Undefined if Redis does not respond. */
+  readonly role?: 'master' | 'replica';
+  /** Whether a replica is connected to its master. */
+  readonly connected?: boolean;
+  /** A replica's replication lag. */
+  readonly lag?: number;
+  /** How many replicas it needs to accept writes as master. */
+  readonly minReplicas?: number;
+  /** Whether it can evict any key, so that full memory is normal. */
+  readonly evicts?: boolean;
+  readonly keys?: number;
+  readonly memory?: Usage;
+  readonly volume?: Usage;
+  readonly clients?: Usage;
+  /** Whether the last AOF or RDB write failed. */
+  readonly persistenceFails?: boolean;
+}
+
+/** The termination message of upload.sh. */
+export interface BackupResult {
+  readonly file: string;
+  readonly keys: number;
+  readonly bytes: number;
+  readonly seconds: number;
+  /** Set if the backup is suspect: it has less than half the keys of this earlier one. */
+  readonly lastGood?: string;
+}
+
+export interface JobStatus {
+  readonly state: 'under way' | 'complete' | 'failed';
+  /** Why its last attempt failed or can't start. */
+  readonly reason?: string;
+  /** Its result on success, while its pod exists. */
+  readonly result?: string;
+}
+
+export interface Usage {
+  readonly used: number;
+  readonly limit: number;
+}
+
+export interface Problem {
+  readonly what: string;
+  /** The last log lines of the affected pod. */
+  readonly logTail?: readonly string[];
+  /** The relevant documentation page. */
+  readonly page: string;
+}

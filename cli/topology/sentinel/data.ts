@@ -1,0 +1,84 @@
+import { EventEmitter, once } from 'node:events';
+import { PassThrough } from 'node:stream';
+import { textFile } from '../../../lib/internal';
+import { CommandError } from '../../errors';
+import { checkProbed, type InstalledRelease, parseFields, shellCommand } from '../../release';
+import type { Steps } from '../../terminal';
+import type { Replacement } from '../topology';
+import { runningMaster, type SentinelStatus } from './status';
+
+const HEARTBEAT_MS = 3000;
+
+/**
+ * Sentinel treats any client that syncs from its master as a replica, permanently. In a larger
+ * release the snapshot comes from a replica.
+ */
+const FORGET_CLIENT = `forget_client() { sentinel RESET "$MASTER_NAME" > /dev/null; }
+[ "$MEMBER_COUNT" != 1 ] || trap forget_client EXIT`;
+
+// These scripts are not in the ConfigMap.
+export const dumpCommand = () =>
+  shellCommand(`${FORGET_CLIENT}\n${textFile('backup', 'dump.sh')}`, 'dump.sh');
+export const replaceCommand = (source: string) =>
+  shellCommand(textFile('sentinel/operations', 'replace.sh'), 'replace.sh', source);
+
+/** Prefers an in-sync replica, which spares the master a fork. */
+export function backupSource(status: SentinelStatus) {
+  const master = runningMaster(status);
+  const [source = master] = status.members
+    .filter(
+      ({ connected, lag }) => connected && (status.replicatesFrom || (master && lag !== undefined)),
+    )
+    .sort((one, other) => (one.lag ?? 0) - (other.lag ?? 0));
+  if (source !== undefined) return { pod: source.name, command: dumpCommand() };
+  checkProbed(status);
+  throw new CommandError('no member is the master or in sync with it; run status to see why');
+}
+
+export function checkRestorable({ name, replicatesFrom }: SentinelStatus): void {
+  if (replicatesFrom)
+    throw new CommandError(
+      `${name} replicates from ${replicatesFrom.source}, which would overwrite a restore`,
+    );
+}
+
+/** Stops writes and saves the current data, and only then has the master sync from the source. */
+export async function replaceData(
+  { kubectl }: InstalledRelease,
+  { master }: SentinelStatus,
+  { source, save, savedTo }: Replacement,
+  steps: Steps,
+): Promise<void> {
+  const input = new PassThrough();
+  const heartbeat = setInterval(() => input.write('.'), HEARTBEAT_MS);
+  const states = new EventEmitter();
+  const [frozen, replaced] = [once(states, 'frozen'), once(states, 'replaced')];
+  const ended = kubectl.exec(String(master), replaceCommand(source), {
+    input,
+    seconds: Infinity,
+    onLine: (line) => states.emit(parseFields(line).state ?? ''),
+  });
+  const lost = ended.then(() => Promise.reject(new CommandError('the connection was lost')));
+  lost.catch(() => {}); // it may fail while nothing awaits it
+
+  // What a failure means changes with each step.
+  const saved = `The previous data is in ${savedTo}`;
+  let explain = (reason: string) => `nothing was changed: ${reason}`;
+  try {
+    await steps.step('Stopping writes and saving the current data', async (progress) => {
+      await Promise.race([frozen, lost]);
+      await save(progress);
+    });
+    explain = (reason) => `the restore did not finish (${reason}); run it again. ${saved}`;
+    input.write('r');
+    clearInterval(heartbeat);
+    await steps.step('Replacing the data', () => Promise.race([replaced, lost]));
+    explain = (reason) => `the backup is restored, but ${reason}; see status. ${saved}`;
+    await steps.step('Waiting for all members to sync', () => ended);
+  } catch (error) {
+    throw error instanceof CommandError ? new CommandError(explain(error.message)) : error;
+  } finally {
+    clearInterval(heartbeat);
+    input.end();
+  }
+}

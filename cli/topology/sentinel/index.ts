@@ -1,0 +1,25 @@
+import { shellCommand } from '../../release';
+import type { Topology } from '../topology';
+import { backupSource, checkRestorable, replaceData } from './data';
+import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
+import { summarize } from './summary';
+import { planSwitchover, switchOver } from './switchover';
+
+/** Prints the master's 1-based position among the members, if the Sentinels agree on one. */
+const FIND_MASTER = `has_master() { master=$(current_master) && [ -n "$master" ]; }
+if retry 3 has_master; then list_members | grep -nxF "$master" | cut -d : -f 1; fi`;
+
+/** One master and its replicas, with a Sentinel beside each. */
+export const sentinel: Topology<SentinelStatus> = {
+  servers: { redis: 6379, sentinel: SENTINEL_PORT },
+  containers: { database: ['sentinel', 'sentinel-exporter'], proxy: ['haproxy'] },
+  readStatus,
+  summarize,
+  findMaster: async ({ kubectl, pods }, pod, options) =>
+    pods[Number(await kubectl.exec(pod, shellCommand(FIND_MASTER), options)) - 1],
+  planSwitchover,
+  switchOver,
+  backupSource,
+  checkRestorable,
+  replaceData,
+};

@@ -1,0 +1,57 @@
+import { isHidden } from '../../release';
+import { counted, size } from '../../terminal';
+import type { Topology } from '../topology';
+import type { SentinelStatus } from './status';
+
+export function summarize(status: SentinelStatus): ReturnType<Topology['summarize']> {
+  const { master, members, sentinels, replicatesFrom, proxies, standbyLags } = status;
+  // The Sentinels' word counts unless the pod is down, or known to have another role.
+  const leader = members.find(
+    ({ name, state, probed, role }) =>
+      name === master && state === 'running' && (!probed || role === 'master'),
+  );
+  const { source, heard = 0 } = replicatesFrom ?? {};
+  const contact = heard < 0 ? 'not connected' : `heard ${counted(heard, 'second')} ago`;
+  const since = `for ${duration(status.masterFor)} or longer`;
+  return {
+    master: source ? 'standby' : (leader?.name ?? 'none'),
+    roles: [
+      source
+        ? ['follows', `${source}, ${contact}`]
+        : ['master', leader ? `${master}, ${since}` : describeMissingMaster(status)],
+      [
+        'failover',
+        leader &&
+          `${sentinels.agree} of ${members.length} Sentinels agree, ` +
+            `${sentinels.canFailOver} can fail over`,
+      ],
+    ],
+    features: [
+      ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
+      [
+        'standby',
+        standbyLags.length > 0 &&
+          `${standbyLags.length} of its members connected, ` +
+            `at most ${size(Math.max(...standbyLags))} behind the master`,
+      ],
+    ],
+  };
+}
+
+function describeMissingMaster(status: SentinelStatus): string {
+  if (status.master === undefined) return isHidden(status) ? 'not seen' : 'none';
+  return status.waitsForBackup
+    ? `none: ${status.master} starts when it has the backup`
+    : `none: ${status.master} is expected, but is not responding as master`;
+}
+
+function duration(seconds: number): string {
+  const units: [number, string][] = [
+    [86_400, 'days'],
+    [3600, 'hours'],
+    [60, 'minutes'],
+    [1, 'seconds'],
+  ];
+  const [length, unit] = units.find(([each]) => seconds >= 2 * each) ?? [];
+  return length === undefined ? 'a moment' : `${Math.floor(seconds / length)} ${unit}`;
+}

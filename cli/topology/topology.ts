@@ -1,0 +1,84 @@
+import type { ExecOptions } from '../kube';
+import type { InstalledRelease, ReleaseStatus } from '../release';
+import type { Progress, Steps } from '../terminal';
+
+/** A line at the top of `status`. It is left out if it has no text. */
+export type SummaryLine = readonly [title: string, text: string | false | undefined];
+
+/** A move of the master role. If both pods are the same, there is nothing to move. */
+export interface SwitchoverPlan {
+  readonly from: string;
+  readonly to: string;
+  /** Accepts a longer write pause. */
+  readonly force: boolean;
+}
+
+export interface SwitchoverResult {
+  readonly master?: string;
+  /** Undefined if nothing had to move. */
+  readonly pauseMilliseconds?: number;
+  /** Why the release has not ended up as planned. */
+  readonly problem?: string;
+}
+
+/** The pod to take a snapshot from, and the command that prints one there. */
+export interface BackupSource {
+  readonly pod: string;
+  readonly command: readonly string[];
+}
+
+/** The data that a restore brings, and the way to keep the data that it replaces. */
+export interface Replacement {
+  /** The address of a server that has loaded the backup. */
+  readonly source: string;
+  /** Saves the current data to `savedTo`. Call it once writes have stopped. */
+  save(progress: Progress): Promise<unknown>;
+  readonly savedTo: string;
+}
+
+/**
+ * All that differs between topologies. A method that takes a status gets one from the same
+ * topology's `readStatus`. Each throws a CommandError for anything that the user can fix.
+ */
+export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
+  /** The port of each container in a member's pod that answers INFO. */
+  readonly servers: { readonly [container: string]: number | undefined };
+  /** The names of the containers that it adds, by the component label of their pods. */
+  readonly containers: { readonly [component: string]: readonly string[] | undefined };
+
+  /** Reads a release's status, as far as the user's permissions allow. */
+  readStatus(release: InstalledRelease): Promise<Status>;
+  summarize(status: Status): {
+    /** The MASTER column of `status --all-namespaces`. */
+    readonly master: string;
+    readonly roles: readonly SummaryLine[];
+    readonly features: readonly SummaryLine[];
+  };
+
+  /** Asks one member which pod is the master. Much faster than `readStatus`. */
+  findMaster(
+    release: InstalledRelease,
+    pod: string,
+    options: ExecOptions,
+  ): Promise<string | undefined>;
+
+  /** Chooses the next master, unless `to` names it. Changes nothing. */
+  planSwitchover(status: Status, to: string | undefined, force: boolean): SwitchoverPlan;
+  /** Hands over, and waits until the release is healthy again. */
+  switchOver(
+    release: InstalledRelease,
+    plan: SwitchoverPlan,
+    steps?: Steps,
+  ): Promise<SwitchoverResult>;
+
+  backupSource(status: Status): BackupSource;
+  /** Throws if the release can't be restored in place, however healthy it becomes. */
+  checkRestorable(status: Status): void;
+  /** Replaces all data of a healthy release. */
+  replaceData(
+    release: InstalledRelease,
+    status: Status,
+    replacement: Replacement,
+    steps: Steps,
+  ): Promise<void>;
+}
