@@ -93,7 +93,7 @@ describe('nothing fires in', () => {
     expectAlerts(cache, SCRAPE_SECONDS, timeline(redis, ...stretches), []);
   });
 
-  test('a release whose neighbours of another name, and of the same name in another namespace, are down', () => {
+  test('a release whose neighbors, in the same namespace or of the same name, are down', () => {
     const down: Stretch[] = always({ masters: [], gone: [0, 1, 2] });
     const series = [
       ...timeline(redis, [70 * MINUTE, well]),
@@ -153,7 +153,8 @@ const causes: [alerts: string[], what: string, state: State, rules?: string][] =
     'one replica is behind',
     {
       differ: {
-        [`redis_connected_slave_lag_seconds${of('metrics')},pod="redis-0",instance="10.1.0.0:9121",slave_ip="10.0.0.1"`]: 9,
+        [`redis_connected_slave_lag_seconds${of('metrics')},pod="redis-0",` +
+          'instance="10.1.0.0:9121",slave_ip="10.0.0.1"']: 9,
       },
     },
   ],

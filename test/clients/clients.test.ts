@@ -282,7 +282,8 @@ else {
     });
     for (const [name, { stop, crash, node }] of longest)
       process.stderr.write(
-        `figure: ${name}: no write for ${[stop, crash, node].map(Math.round)} ms after a planned stop, a crash, the loss of a node\n`,
+        `figure: ${name}: no write for ${[stop, crash, node].map(Math.round)} ms after a ` +
+          'planned stop, a crash, the loss of a node\n',
       );
     for (const { failure } of running) if (failure) throw failure;
     for (const { node } of longest.values()) expect(node).toBeLessThan(20_000);

@@ -114,7 +114,8 @@ export const PROGRAMS: readonly ClientProgram[] = [
     name: 'cable',
     proxy: true,
     user: { keys: [], channels: ['cable:*', '_action_cable_internal'] },
-    write: ['sh', '-c', 'for start in $(seq 100); do ruby action_cable.rb; done'], // as Kubernetes restarts a container
+    // As Kubernetes restarts a container.
+    write: ['sh', '-c', 'for start in $(seq 100); do ruby action_cable.rb; done'],
   },
   {
     name: 'laravel',

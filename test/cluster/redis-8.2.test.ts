@@ -45,7 +45,8 @@ survives('forced');
 if (process.env.CLUSTER_CUT_NODE) survives('unplugged');
 else
   notRun(
-    "a node that is cut off: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are the commands for it, which the node's name follows",
+    'a node that is cut off: CLUSTER_CUT_NODE and CLUSTER_JOIN_NODE are the commands for it, ' +
+      "which the node's name follows",
   );
 
 scenario(

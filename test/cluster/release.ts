@@ -144,7 +144,9 @@ export class ClusterRelease {
     const id = (
       await this.field(`pod/${pod}`, '.status.containerStatuses[?(@.name=="redis")].containerID')
     ).replace(/.*\//, '');
-    const find = `for process in $(grep -l ${id} /proc/[0-9]*/cgroup); do grep -q -e -server "\${process%cgroup}comm" && pid=\${process//[^0-9]/}; done`;
+    const find =
+      `for process in $(grep -l ${id} /proc/[0-9]*/cgroup); ` +
+      `do grep -q -e -server "\${process%cgroup}comm" && pid=\${process//[^0-9]/}; done`;
     await this.outside.run(
       [find, ...signals].join('\n'),
       await this.field(`pod/${pod}`, '.spec.nodeName'),
@@ -196,7 +198,8 @@ export class ClusterRelease {
   async delete(): Promise<void> {
     await Promise.all(this.loads.map((load) => load.stop().catch(() => undefined)));
     await kubectl(
-      `delete namespace ${this.namespace} ${this.outside.namespace} --wait=false --ignore-not-found`,
+      `delete namespace ${this.namespace} ${this.outside.namespace} --wait=false ` +
+        '--ignore-not-found',
     );
   }
 }

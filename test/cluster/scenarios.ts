@@ -71,7 +71,8 @@ export function backups({ release, scenario }: ReturnType<typeof installedSuite>
       await release.kubectl('wait --for=condition=Complete job/now --timeout=240s');
       const events = (await onMaster((redis) => redis.latency('LATEST'))) as unknown[][];
       process.stderr.write(
-        `figure: the master's own pauses: ${events.map(([name, , , longest]) => `${name} ${longest} ms`).join(', ')}\n`,
+        `figure: the master's own pauses: ` +
+          `${events.map(([name, , , longest]) => `${name} ${longest} ms`).join(', ')}\n`,
       );
     });
     for (const sentinel of release.connection.sentinels)
@@ -94,7 +95,8 @@ export function backups({ release, scenario }: ReturnType<typeof installedSuite>
     await release.rolledOut();
     const seconds = Math.round((Date.now() - began) / 1000);
     process.stderr.write(
-      `figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, new release and restore ${seconds} s\n`,
+      `figure: ${release.engine.image}: a gigabyte: backup ${result.seconds} s, ` +
+        `new release and restore ${seconds} s\n`,
     );
     expect(await onMaster(picture)).toMatchObject(before);
     const { restore } = JSON.parse(await command(release, 'status', '--output', 'json'));

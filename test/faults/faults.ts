@@ -17,9 +17,9 @@ const NAMES = ['rest', ...Object.keys(FAULTS), 'large'];
 const HELP = `npm run faults -- [options]
 
 Injects faults into a release on the cluster that KUBECONFIG names, while four clients write as fast
-as they can. Writes the figures to docs/explanation/measurements.md, and the writes over time of each
-median run to measurements.json. Run nothing else on the machine. Results are kept in faults-report/,
-so the same command resumes after an interruption.
+as they can. Writes the figures to docs/explanation/measurements.md, and the writes over time of
+each median run to measurements.json. Run nothing else on the machine. Results are kept in
+faults-report/, so the same command resumes after an interruption.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk.
@@ -174,7 +174,8 @@ async function binaryVersion(release: ClusterRelease): Promise<string | undefine
 
 /** Data besides that of the clients, to load and to copy. */
 async function fill(release: ClusterRelease): Promise<void> {
-  const script = `for key = 1, ${KEYS} do redis.call('SET', 'key:' .. key, string.rep('x', 100)) end`;
+  const write = "redis.call('SET', 'key:' .. key, string.rep('x', 100))";
+  const script = `for key = 1, ${KEYS} do ${write} end`;
   await asking(await findMaster(release.connection), release.connection, (redis) =>
     redis.eval(script, 0),
   );

@@ -35,7 +35,8 @@ export function demandVersion(runs: readonly Run[], version: string): void {
   const other = runs.find((run) => run.version !== version);
   if (other === undefined) return;
   throw new Error(
-    `faults-report/runs.jsonl is about lib/sentinel/scripts at ${other.version}, which is now at ${version}: delete the file to begin anew`,
+    `faults-report/runs.jsonl is about lib/sentinel/scripts at ${other.version}, ` +
+      `which is now at ${version}: delete the file to begin anew`,
   );
 }
 
@@ -65,6 +66,11 @@ export function measurements(runs: readonly Run[], conditions: string): string {
   const servers = runs.flatMap(({ engine, server }) =>
     server ? [engineTitle(engine.replace(/[\d.]+$/, server))] : [],
   );
+  const eventColumns = engines.flatMap((engine) =>
+    ['downtime in ms (min / median / max)', 'runs', 'lost'].map(
+      (column) => `${engineTitle(engine)}: ${column}`,
+    ),
+  );
   return `# Measurements
 
 This page shows how long writes stop during failures and maintenance, and how many acknowledged
@@ -81,7 +87,7 @@ number in parentheses is the most that a single client lost in a single run.
 Cutting a node off for only 5 s still triggers a failover, so the downtime is similar to that of a
 longer outage.
 
-${table(['Event', ...engines.flatMap((engine) => [`${engineTitle(engine)}: downtime in ms (min / median / max)`, `${engineTitle(engine)}: runs`, `${engineTitle(engine)}: lost`])], events)}
+${table(['Event', ...eventColumns], events)}
 
 ## Rolling updates with large datasets
 

@@ -37,9 +37,11 @@ language('Python', there('python3', '-m', 'venv', '--help'), () => {
 
   test('a refusal arrives with its whole text', () => {
     const program =
-      'from cdk8s import App, Chart; from cdk8s_redis_ha import Redis; Redis(Chart(App(), "redis"), "redis", members=2)';
+      'from cdk8s import App, Chart; from cdk8s_redis_ha import Redis; Redis(Chart(App(), ' +
+      '"redis"), "redis", members=2)';
     expect(() => run(cwd, {}, python, '-c', program)).toThrow(
-      'members: losing one of two members leaves no majority, so failover is impossible (got 2, allowed: 1 (development), 3, 5, 7 or 9); use 3, or 5 to tolerate two failures',
+      'members: losing one of two members leaves no majority, so failover is impossible (got ' +
+        '2, allowed: 1 (development), 3, 5, 7 or 9); use 3, or 5 to tolerate two failures',
     );
   });
 });

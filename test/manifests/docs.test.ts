@@ -89,7 +89,7 @@ test.each([...markdown, ...workflows])('%s: every npm script that it names exist
 });
 
 test.each(workflows)(
-  '%s: every file of the repository that it runs or reads exists, and every action is pinned by hash',
+  '%s: every file that it runs or reads exists, and every action is pinned by hash',
   (file) => {
     const workflow = text(file);
     const named = [...workflow.matchAll(/(?<![\w/])((?:tools|test|\.ci)\/[\w./-]+)/g)].map(

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { examples, read, root, synthesize } from './releases';
 
-test('dist/ is byte for byte the output of main.ts, so a change of output is a diff to review', () => {
+test('dist/ is byte for byte the output of main.ts', () => {
   const fresh = synthesize('main', 'main');
   const committed = read('main', join(root, 'dist'));
   expect([...fresh.files]).toEqual([...committed.files]);

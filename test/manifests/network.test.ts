@@ -228,7 +228,8 @@ test('the check itself fails when a policy is too narrow, or too wide', () => {
     ).length;
   const right = count({});
   expect(right).toBeGreaterThan(0);
-  expect(count({ ingress: policy.spec.ingress.slice(1) })).toBe(right); // pods of the namespace: members are among them
+  // Pods of the namespace: members are among them.
+  expect(count({ ingress: policy.spec.ingress.slice(1) })).toBe(right);
   expect(count({ ingress: [] })).toBe(0);
   expect(count({ egress: policy.spec.egress.slice(1) })).toBeLessThan(right);
   expect(count({ ingress: [{}], egress: [{}] })).toBeGreaterThan(right);

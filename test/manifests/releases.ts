@@ -16,7 +16,7 @@ export interface Manifest {
     readonly namespace?: string;
     readonly labels?: Record<string, string>;
   };
-  // biome-ignore lint/suspicious/noExplicitAny: a manifest of any kind; the schema test checks the fields
+  // biome-ignore lint/suspicious/noExplicitAny: the schema test checks the fields
   [field: string]: any;
 }
 

@@ -10,10 +10,10 @@ const planted = 'planted-1f0a2b3c4d5e6f70';
 const forms = [planted, Buffer.from(planted).toString('base64').replace(/=+$/, '')];
 
 /** The variables from which scripts, servers, exporter and clients would read a password. */
-const variables =
-  'REDISCLI_AUTH VALKEYCLI_AUTH REDIS_PASSWORD REDIS_SENTINEL_PASSWORD PASSWORD SPRING_DATA_REDIS_PASSWORD'.split(
-    ' ',
-  );
+const variables = (
+  'REDISCLI_AUTH VALKEYCLI_AUTH REDIS_PASSWORD REDIS_SENTINEL_PASSWORD PASSWORD ' +
+  'SPRING_DATA_REDIS_PASSWORD'
+).split(' ');
 
 test('a synth takes no value from its environment', () => {
   for (const { files } of all(Object.fromEntries(variables.map((name) => [name, planted]))))
@@ -27,10 +27,18 @@ test('only a Secret of the same app has its password', () => {
     const { Auth, Redis } = require('.');
     const app = new App();
     const chart = new Chart(app, 'shop', { namespace: 'shop' });
-    new ApiObject(chart, 'secret', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' }, stringData: { 'redis-password': process.argv[1] } });
+    new ApiObject(chart, 'secret', {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'redis' },
+      stringData: { 'redis-password': process.argv[1] },
+    });
     const redis = new Redis(chart, 'redis', { auth: Auth.fromSecret('redis') });
     new ApiObject(chart, 'pod', { apiVersion: 'v1', kind: 'Pod', spec: {
-      containers: [{ name: 'app', env: [...redis.connection.env(), ...redis.connection.springEnv()] }, redis.connection.waitForMaster()],
+      containers: [
+        { name: 'app', env: [...redis.connection.env(), ...redis.connection.springEnv()] },
+        redis.connection.waitForMaster(),
+      ],
     } });
     console.log(JSON.stringify(chart.toJson()));
   `;

@@ -154,7 +154,7 @@ function backups(): void {
     });
   }, 120_000);
 
-  test('a backup has the newest writes although a replica is stale, and reports its figures', async () => {
+  test('a backup has the newest writes despite a stale replica, and reports metrics', async () => {
     await withStore(async (release) => {
       const master = await release.settled();
       const call = (command: string, ...words: (string | number)[]) =>
@@ -174,7 +174,8 @@ function backups(): void {
       const bytes = statSync(join(bucket, file)).size;
       expect(JSON.parse(String(message))).toMatchObject({ keys: 1, file, bytes });
       expect(pushed).toContain(
-        `POST /metrics/job/redis-backup/namespace/shop\nredis_backup_keys 1\nredis_backup_size_bytes ${bytes}\n`,
+        'POST /metrics/job/redis-backup/namespace/shop\nredis_backup_keys 1\n' +
+          `redis_backup_size_bytes ${bytes}\n`,
       );
       expect(pushed).toContain('redis_backup_suspect 0\n');
 
@@ -223,7 +224,7 @@ function backups(): void {
     120_000,
   );
 
-  test('a backup of a cache evicts nothing, even if somebody has raised the limit of the members while they run', async () => {
+  test('a backup of a cache evicts nothing, even if maxmemory was raised at run time', async () => {
     await withStore(
       async (release) => {
         const master = await release.settled();

@@ -88,7 +88,7 @@ test('a renewed certificate reaches Redis and Sentinel, and clients do not notic
   });
 }, 120_000);
 
-test('an authority changes its key while clients write, in the three steps of the docs', async () => {
+test('a CA changes its key while clients write, in the three steps of the docs', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'authority-'));
   const [old, next] = ['old', 'next'].map((name) => ({
     ...new Authority(folder, name).sign({ name: 'redis.shop.svc', serial: 1 }),

@@ -17,14 +17,15 @@ test('a sentinel does not count its previous run as one more voter', async () =>
     await release.restart(1);
     await release.settled();
     // Its last message, which a cut of the network has held back
-    const hello = `${release.network.address(1)},26379,${id},0,redis,${release.network.address(0)},6379,0`;
+    const { network } = release;
+    const hello = `${network.address(1)},26379,${id},0,redis,${network.address(0)},6379,0`;
     await release.ask(0, (redis) => redis.publish('__sentinel__:hello', hello));
     await sleep(1000);
     expect(await release.askSentinel(1, 'SENTINELS', 'redis')).toHaveLength(2);
   });
 }, 60_000);
 
-test('a master that stops while no replica has all data loses nothing, even if it stalls meanwhile', async () => {
+test('a stopping master with lagging replicas loses nothing, even if it stalls', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const script = (text: string) => ['sh', '/etc/redis/cli.sh', 'EVAL', text, '0'];
@@ -58,7 +59,7 @@ test('a master that stops while no replica has all data loses nothing, even if i
   });
 }, 120_000);
 
-test('a master that stops is not replaced by a replica that has lost its connection, while an operator has pinned the other one', async () => {
+test('a disconnected replica never replaces a stopping master, despite a pinned peer', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const [behind, inSync] = [(master + 1) % 3, (master + 2) % 3];
@@ -87,7 +88,8 @@ test('a master that stops is not replaced by a replica that crashes in this seco
   await withRelease('redis-8.2', {}, async (release) => {
     const master = await release.settled();
     const crashes = (master + 1) % 3;
-    await release.ask(crashes, (redis) => redis.config('SET', 'replica-priority', 10)); // Sentinel prefers it
+    // Sentinel prefers it.
+    await release.ask(crashes, (redis) => redis.config('SET', 'replica-priority', 10));
     const load = await release.load();
     await load.steady();
     const restarted = release.restart(master);
@@ -100,7 +102,7 @@ test('a master that stops is not replaced by a replica that crashes in this seco
   });
 }, 120_000);
 
-test('the sentinels agree on the new master, if the old one wakes up while the failover is not over', async () => {
+test('the Sentinels agree on the new master if the old one wakes up mid-failover', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
     const old = await release.settled();
     // A replica that is gone for good, like that of a finished backup. It must not keep the
@@ -176,7 +178,7 @@ test.each(['redis-8.2', 'valkey-9.1'])(
   120_000,
 );
 
-test('a master that was replaced during a cut steps down at once, and is not promoted again', async () => {
+test('a master replaced in a partition steps down at once, and is not promoted again', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     const old = await release.settled();
     const others = [0, 1, 2].filter((ordinal) => ordinal !== old);

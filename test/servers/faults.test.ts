@@ -64,7 +64,7 @@ describe.each(['redis-8.2', 'valkey-9.1'])('%s', (engineName) => {
     expect(report.longestStallMs).toBeLessThan(4000);
   }, 120_000);
 
-  test('a master that is deleted by force loses nothing, and is replaced without a vote', async () => {
+  test('a force-deleted master loses nothing, and is replaced without a vote', async () => {
     const report = await underLoad('forced deletion', async (master) => {
       await release.forceStop(master);
       release.start(master);

@@ -43,7 +43,8 @@ afterAll(() => {
 const KEYS = '~app:* ~log:* %R~app:* %r~log:* %W~log:* %RW~app:* %W~* %R~* resetkeys';
 const CHANNELS = '&news &app:* resetchannels RESETCHANNELS';
 const COMMANDS =
-  '+GET +set +@read +@WRITE +@all allcommands nocommands -@all -@dangerous -SET -get +@pubsub -publish +config|get -flushall';
+  '+GET +set +@read +@WRITE +@all allcommands nocommands -@all -@dangerous -SET -get +@pubsub ' +
+  '-publish +config|get -flushall';
 const OTHERS = ['(+set ~other:*)', 'clearselectors', 'off', 'reset on', 'sanitize-payload'];
 const words = (text: string, maxLength: number) =>
   fc.array(fc.constantFrom(...text.split(' ')), { maxLength });

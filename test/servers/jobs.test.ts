@@ -85,16 +85,20 @@ function startSource(release: LocalRelease, { source, sourceTls }: Case): Pod {
     command: [
       'sh',
       '-c',
-      `printf %s "$CONF" > /run/conf; exec ${engine(source).programs}/redis-server /run/conf ${option}`,
+      `printf %s "$CONF" > /run/conf; exec ${engine(source).programs}/redis-server ` +
+        `/run/conf ${option}`,
     ],
     env: [{ name: 'CONF', value: `protected-mode no\ndir /run\n${conf}` }],
     volumeMounts: [{ name: 'tls', mountPath: '/run/tls' }],
   });
   const password = JSON.stringify(PASSWORD);
   const files =
-    'tls-cert-file /run/tls/tls.crt\ntls-key-file /run/tls/tls.key\ntls-ca-cert-file /run/tls/ca.crt\n';
+    'tls-cert-file /run/tls/tls.crt\ntls-key-file /run/tls/tls.key\n' +
+    'tls-ca-cert-file /run/tls/ca.crt\n';
   const port = sourceTls ? `port 0\ntls-port 6379\ntls-auth-clients no\n${files}` : '';
-  const monitor = `sentinel monitor mymaster ${release.network.address(SOURCE)} 6379 1\nsentinel auth-pass mymaster ${password}\n`;
+  const monitor =
+    `sentinel monitor mymaster ${release.network.address(SOURCE)} 6379 1\n` +
+    `sentinel auth-pass mymaster ${password}\n`;
   const items = ['tls.crt', 'tls.key', 'ca.crt'].map((key) => ({ key, path: key }));
   return release.run('source', SOURCE, {
     containers: [
@@ -257,8 +261,10 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
   test('fails to copy from a cluster that does not tell its size', async () => {
     await empty();
     const server = `${engine(each.source).programs}/redis-server`;
-    const user = `user default on "#${createHash('sha256').update(PASSWORD).digest('hex')}" ~* +@all`;
-    const conf = `dir /run\ncluster-enabled yes\ncluster-require-full-coverage no\n${user} -cluster|info`;
+    const hash = createHash('sha256').update(PASSWORD).digest('hex');
+    const user = `user default on "#${hash}" ~* +@all`;
+    const cluster = 'cluster-enabled yes\ncluster-require-full-coverage no';
+    const conf = `dir /run\n${cluster}\n${user} -cluster|info`;
     const command = ['sh', '-c', `printf %s "$0" > /run/conf; exec ${server} /run/conf`, conf];
     const shard = release.run('shard', SOURCE + 1, {
       containers: [{ name: 'redis', command }],

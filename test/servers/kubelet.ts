@@ -178,7 +178,8 @@ export class Container {
     const mounts = (this.manifest.volumeMounts ?? []).map(({ name, mountPath, subPath = '' }) => {
       const folder = join(this.context.volumes[name], subPath);
       mkdirSync(folder, { recursive: true });
-      if (!mountPath.startsWith('/run/')) mkdirSync(mountPath, { recursive: true }); // on this machine, where it stays empty
+      // On this machine, where it stays empty.
+      if (!mountPath.startsWith('/run/')) mkdirSync(mountPath, { recursive: true });
       return `mkdir -p ${mountPath} && mount --bind ${folder} ${mountPath}`;
     });
     const enter = ['--pdeathsig', 'KILL', 'nsenter', '--target', this.context.network.pid, '--net'];

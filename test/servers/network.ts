@@ -154,7 +154,8 @@ function namespace(): Namespace {
     { stdio: 'ignore' },
   );
   const pid = String(holder.pid);
-  while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep')); // `unshare` has done its part then
+  // `unshare` has done its part then.
+  while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep'));
   return { pid, end: () => void holder.kill('SIGKILL') };
 }
 

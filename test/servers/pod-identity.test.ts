@@ -31,7 +31,9 @@ const aws = createServer(async (request, response) => {
     const fields = Object.entries({ ...KEYS, SessionToken: 'session' }).map(
       ([name, value]) => `<${name}>${value}</${name}>`,
     );
-    const result = `<AssumeRoleWithWebIdentityResult><Credentials>${fields.join('')}</Credentials></AssumeRoleWithWebIdentityResult>`;
+    const result =
+      `<AssumeRoleWithWebIdentityResult><Credentials>${fields.join('')}` +
+      '</Credentials></AssumeRoleWithWebIdentityResult>';
     response.end(
       `<AssumeRoleWithWebIdentityResponse>${result}</AssumeRoleWithWebIdentityResponse>`,
     );

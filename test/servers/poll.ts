@@ -25,6 +25,7 @@ export async function until<T>(
   } while (Date.now() < end);
   const seen = describe === undefined ? '' : await describe();
   throw new Error(
-    `not within ${seconds} s: ${what}${failure === '' ? '' : `; last error: ${failure}`}${seen === '' ? '' : `\n${seen}`}`,
+    `not within ${seconds} s: ` +
+      `${what}${failure === '' ? '' : `; last error: ${failure}`}${seen === '' ? '' : `\n${seen}`}`,
   );
 }

@@ -82,7 +82,7 @@ if (programs === undefined)
   notRun('the proxy: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy');
 else {
   test.each(VARIANTS)(
-    'clients of the proxy lose nothing when the master stops, and wait no longer than others: $engine $name',
+    'proxy clients lose nothing when the master stops, and wait no longer: $engine $name',
     async ({ name, engine, tls: clientTls, ...props }) => {
       const release = new LocalRelease({ engine: installed(engine), programs, ...props });
       const proxy = release.runProxy();
@@ -114,14 +114,16 @@ else {
         });
         const [plain, sentinel] = [await loads[0].finish(), await loads[1].finish()];
         process.stderr.write(
-          `figure: ${engine}: ${describeReport(`the master stops, clients of the proxy ${name}`, plain)}\n`,
+          `figure: ${engine}: ` +
+            `${describeReport(`the master stops, clients of the proxy ${name}`, plain)}\n`,
         );
         expect(plain.lost).toBe(0);
         expect(plain.errorKinds).not.toHaveProperty('READONLY'); // no client was led to a replica
         expect(plain.longestStallMs).toBeLessThan(sentinel.longestStallMs + 1000);
       } catch (error) {
         process.stderr.write(
-          `${engine} ${name} failed: ${error}\n${proxy.container('haproxy').log}\n${release.logs()}\n`,
+          `${engine} ${name} failed: ${error}\n${proxy.container('haproxy').log}\n` +
+            `${release.logs()}\n`,
         );
         throw error;
       } finally {
@@ -187,7 +189,7 @@ else {
     }, 60_000);
   });
 
-  test('the liveness probe of the proxy fails before its certificate ends, so that it reads the next one', async () => {
+  test('the liveness probe restarts the proxy before its certificate expires', async () => {
     const secrets = {
       'redis-tls': { ...authority.sign({ name: serverName, serial: 2, days: 0 }) },
     };

@@ -10,7 +10,8 @@ import { LocalRelease } from './release';
 
 // Faults in a random order, several at once, under load. After each round one master is there, and
 // nothing is lost that was promised.
-//   RANDOM_MINUTES=30 RANDOM_ENGINE=valkey-9.1 RANDOM_SEED=7 npx jest --selectProjects=servers --testPathPatterns=random
+//   RANDOM_MINUTES=30 RANDOM_ENGINE=valkey-9.1 RANDOM_SEED=7 \
+//     npx jest --selectProjects=servers --testPathPatterns=random
 const minutes = Number(process.env.RANDOM_MINUTES ?? 0.5);
 const engineName = process.env.RANDOM_ENGINE ?? 'valkey-9.1';
 const seed = Number(process.env.RANDOM_SEED ?? Math.floor(Math.random() * 2 ** 31));
@@ -118,7 +119,8 @@ test(
         await load.steady();
         const plan = pick(random);
         history.push(
-          `${new Date().toISOString()} round ${round}: ${plan.map(({ ordinal, name }) => `redis-${ordinal} ${name}`).join(', ')}`,
+          `${new Date().toISOString()} round ${round}: ` +
+            `${plan.map(({ ordinal, name }) => `redis-${ordinal} ${name}`).join(', ')}`,
         );
         process.stderr.write(`${history.at(-1)}\n`);
         await Promise.all(

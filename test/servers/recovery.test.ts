@@ -36,7 +36,7 @@ test.each([
       ),
   ],
 ])(
-  'when the disk of the last master is %s, the release waits, and status.sh does not choose between equal copies',
+  'when the disk of the last master is %s, nobody starts, and status.sh reports a tie',
   async (state, lose) => {
     await withRelease('redis-8.2', {}, async (release) => {
       const master = await release.settled();
@@ -61,7 +61,7 @@ test.each([
   ['an append-only file', {}, undefined],
   ['snapshots and BusyBox', { appendonly: false, save: '3600 1' }, busybox()],
 ])(
-  'with %s, status.sh names a member that kept running, not one that restarted with more but older keys',
+  'with %s, status.sh prefers a running member to a restarted one with more but older keys',
   async (_, redisConfig, programs) => {
     await withRelease('redis-8.2', { redis: { redisConfig }, programs }, async (release) => {
       const master = await release.settled();
@@ -89,7 +89,7 @@ test.each([
   120_000,
 );
 
-test('with snapshots, restarting a member does not make its old copy look like the newest', async () => {
+test('with snapshots, a restart does not make an old copy look like the newest', async () => {
   const redisConfig = { appendonly: false, save: '3600 1' };
   await withRelease('redis-8.2', { redis: { redisConfig } }, async (release) => {
     await release.ask(0, (redis) => redis.set('greeting', 'old'));
@@ -108,7 +108,7 @@ test('with snapshots, restarting a member does not make its old copy look like t
   });
 }, 120_000);
 
-test('status.sh names the replica with the most writes, even if the other has the newer file', async () => {
+test('status.sh names the replica with the most writes, not with the newer file', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
     const master = await release.settled();
     const [ahead, behind] = [(master + 1) % 3, (master + 2) % 3];
@@ -151,7 +151,7 @@ test('a former master does not start on the vote of a Sentinel that lost its dis
   });
 }, 180_000);
 
-test('after a long outage, a restarted master does not overwrite a replica that kept running', async () => {
+test('after a long outage, a restarted master does not overwrite a running replica', async () => {
   const redisConfig = { appendonly: false, save: '3600 1' };
   await withRelease('redis-8.2', { redis: { redisConfig } }, async (release) => {
     const master = await release.settled();
@@ -177,7 +177,7 @@ test('after a long outage, a restarted master does not overwrite a replica that 
   });
 }, 240_000);
 
-test('a release that is deleted and applied again has its data, although its Services have new addresses', async () => {
+test('a recreated release has its data, although its Services have new addresses', async () => {
   await withRelease('valkey-9.1', {}, async (old) => {
     await old.restart(0); // the first member is no longer the master
     const master = await old.settled();
@@ -192,7 +192,7 @@ test('a release that is deleted and applied again has its data, although its Ser
   });
 }, 120_000);
 
-test('a release starts with the volumes of version 0.1, whose Sentinel has not noted the members', async () => {
+test('a release starts with the volumes of version 0.1, which list no members', async () => {
   await withRelease('redis-8.2', {}, async (old) => {
     await old.restart(0);
     await old.ask(await old.settled(), (redis) => redis.set('greeting', 'hello'));

@@ -334,7 +334,8 @@ export class LocalRelease {
         const follows =
           info.includes(`master_host:${this.network.address(master)}\r`) &&
           info.includes('master_link_status:up');
-        const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]); // a server that the release has replaced is one more
+        // A server that the release has replaced is one more.
+        const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]);
         // After a short cut, TCP sends the replicas' reports again only seconds later. Until they
         // come, the master may still begin to refuse writes.
         const reporting = !/,lag=([2-9]|\d\d)/.test(info);
@@ -366,7 +367,9 @@ export class LocalRelease {
       const isComplete = (list: unknown) => (list as unknown[]).length >= up.length - 1;
       const hasStaleVotes = up.length === this.members && String(peers).includes('master_down');
       seen.push(
-        `their peers are ${peers.map((list) => (list as string[][]).map((each) => fieldValue(each, 'flags')).join(' '))}`,
+        `their peers are ${peers.map((list) =>
+          (list as string[][]).map((each) => fieldValue(each, 'flags')).join(' '),
+        )}`,
       );
       if (hasStaleVotes || !peers.every(isComplete)) return undefined;
       return ready.every((count) => count === up.length - 1) ? { master } : undefined;
@@ -401,7 +404,8 @@ export class LocalRelease {
         pod
           ? ['redis', 'sentinel'].map(
               (name) =>
-                `--- ${pod.name} ${name}\n${pod.container(name).log.split('\n').slice(-lines).join('\n')}`,
+                `--- ${pod.name} ${name}\n` +
+                `${pod.container(name).log.split('\n').slice(-lines).join('\n')}`,
             )
           : [],
       )

@@ -116,7 +116,7 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
   });
 });
 
-test('nothing starts with a file that is cut short or of another engine, and the next try brings the data', async () => {
+test('nothing starts from a truncated or foreign file, and a retry restores the data', async () => {
   const [short, foreign, good] = await Promise.all([
     createBackup('valkey-9.1'),
     createBackup('redis-8.6'),
@@ -136,7 +136,7 @@ test('nothing starts with a file that is cut short or of another engine, and the
   });
 });
 
-test('a restore has functions and the types of modules, and never replaces newer data', async () => {
+test('a restore has functions and module types, and never replaces newer data', async () => {
   const { files } = await createBackup('redis-8.2', async (client) => {
     await client.call('VADD', 'vectors', 'VALUES', 2, 1, 2, 'one');
     await client.call(
@@ -169,7 +169,7 @@ test('a restore has functions and the types of modules, and never replaces newer
   });
 });
 
-test('a release that loses its volumes one after the other starts with the backup, and not empty', async () => {
+test('a release that loses its volumes one by one starts from the backup, not empty', async () => {
   const { files, keys } = await createBackup('redis-8.2');
   await withNewRelease('redis-8.2', {}, async (release) => {
     await restore(release, files);

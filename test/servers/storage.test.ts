@@ -55,14 +55,14 @@ test('a volume that hangs for ten seconds costs its member the lead, and no writ
 
 // Sentinels hang too, while they save their votes, and enter TILT mode. One that has won the
 // election replaces the healthy master 30 s later. The writes of that second are not promised.
-test('when all volumes hang for ten seconds, writes wait, and none from before or just after is lost', async () => {
+test('when all volumes hang for ten seconds, writes wait, and none is lost', async () => {
   const { lost } = await underLoad('all volumes hang', (release) => hangs(release, [0, 1, 2]), {
     untilSettled: false,
   });
   expect(lost).toBeLessThanOrEqual(1);
 }, 120_000);
 
-test('a volume that becomes read-only costs its member the lead, and a new volume brings the member back', async () => {
+test('a master with a read-only volume is replaced, and rejoins with a new volume', async () => {
   const { lost } = await underLoad('volume of the master is read-only', async (release, master) => {
     release.breakVolume(master);
     await until(
@@ -122,7 +122,9 @@ async function repair(release: LocalRelease): Promise<void> {
   const page = readFileSync(join(__dirname, '../../docs/runbooks/README.md'), 'utf8');
   const command = /-c sentinel -- sh -c '(.*check-aof.*)'/.exec(page)?.[1];
   // As in the images, the program is a link to the server.
-  const script = `ln -s "$(command -v redis-server)" /run/redis/redis-check-aof; PATH=$PATH:/run/redis; ${command}`;
+  const script =
+    'ln -s "$(command -v redis-server)" /run/redis/redis-check-aof; ' +
+    `PATH=$PATH:/run/redis; ${command}`;
   for (const ordinal of [0, 1, 2])
     expect(
       await release.pod(ordinal).container('sentinel').exec(['sh', '-c', script]),

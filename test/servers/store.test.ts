@@ -107,7 +107,7 @@ function stores(): void {
     expect(await restore(PROD, 'dump')).toMatch(/^refused/);
   });
 
-  test('after the loss of a cluster, the refusal names the file, and that file restores', async () => {
+  test('after the loss of a cluster, the refusal names a file that restores', async () => {
     await backUp(PROD, 100, 'old');
     await backUp(PROD, 100, 'new');
     const rebuilt = { ...PROD, cluster: 'rebuilt' };

@@ -3,7 +3,7 @@ import { Redis, type RedisProps } from '../../lib';
 import type { ReleaseProps } from '../../lib/server/release';
 import { Release } from '../../lib/server/release';
 
-// biome-ignore lint/suspicious/noExplicitAny: tests read manifests by path; the manifest tier checks their schema
+// biome-ignore lint/suspicious/noExplicitAny: the manifest tier checks the schema of manifests
 export type Json = any;
 
 /** A synthesized release, and functions to read its objects. */

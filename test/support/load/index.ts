@@ -2,10 +2,10 @@
  * The load client: writers that count every acknowledged write, and a read-back that looks for each
  * of them afterwards.
  *
- *     const load = await Load.start({ sentinels, masterName: 'redis', password, sentinelPassword });
+ *     const load = await Load.start({ sentinels, masterName: 'redis', password });
  *     ... break something ...
- *     await load.steady();                       // acknowledgements flow again on every connection
- *     const report = await load.finish();        // stops, reads back from the master and from each replica, closes
+ *     await load.steady();                // acknowledgements flow again on every connection
+ *     const report = await load.finish(); // stops, and reads back from every member
  *     expect(report.lost).toBe(0);
  *     console.log(describeReport('delete pod', report));
  *

@@ -40,7 +40,8 @@ export class Load {
     if (!begun) {
       await load.stop();
       throw new Error(
-        `the load did not start: ${load.writersSince(0)} of ${load.ledger.writers} writers had an acknowledgement; ${load.errorText()}`,
+        `the load did not start: ${load.writersSince(0)} of ${load.ledger.writers} writers ` +
+          `had an acknowledgement; ${load.errorText()}`,
       );
     }
     return load;
@@ -94,7 +95,9 @@ export class Load {
     }, deadlineMilliseconds);
     if (!calm) {
       throw new Error(
-        `no steady load within ${deadlineMilliseconds} ms: ${this.writersSince(since, acknowledgements)} of ${this.ledger.writers} connections write; ${this.errorText()}`,
+        `no steady load within ${deadlineMilliseconds} ms: ` +
+          `${this.writersSince(since, acknowledgements)} of ${this.ledger.writers} connections ` +
+          `write; ${this.errorText()}`,
       );
     }
   }

@@ -36,9 +36,12 @@ export function describeReport(name: string, report: LoadReport): string {
     .join(', ');
   return [
     `${name}: longest stall ${Math.round(report.longestStallMs)} ms`,
-    ` (all of 200 ms or more: ${stalls}; longest of one connection ${Math.round(report.longestWriterStallMs)}`,
-    `; the client's own pause ${Math.round(report.longestClientPauseMs)}), acknowledged ${report.acknowledged}, lost ${report.lost}`,
-    `, lost on the replicas ${onReplicas}, ${report.seconds.toFixed(1)} s${errors === '' ? '' : `, errors: ${errors}`}`,
+    ` (all of 200 ms or more: ${stalls}; longest of one connection ` +
+      `${Math.round(report.longestWriterStallMs)}`,
+    `; the client's own pause ${Math.round(report.longestClientPauseMs)}), ` +
+      `acknowledged ${report.acknowledged}, lost ${report.lost}`,
+    `, lost on the replicas ${onReplicas}, ${report.seconds.toFixed(1)} s` +
+      (errors === '' ? '' : `, errors: ${errors}`),
   ].join('');
 }
 

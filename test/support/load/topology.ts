@@ -141,6 +141,7 @@ export async function inSync(
     await sleep(200);
   } while (Date.now() < end);
   throw new Error(
-    `${replicas} replicas not in sync within ${deadlineMilliseconds} ms; offset ${wanted} wanted, seen: ${seen || 'none'}`,
+    `${replicas} replicas not in sync within ${deadlineMilliseconds} ms; ` +
+      `offset ${wanted} wanted, seen: ${seen || 'none'}`,
   );
 }

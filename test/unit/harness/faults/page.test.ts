@@ -25,7 +25,8 @@ test('the table has the stalls and the lost writes of each event, side by side',
   };
   const page = measurements([...runs, rest], 'a slow machine');
   expect(page).toContain(
-    "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / 1100 | 1 | 0 |",
+    "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / " +
+      '1100 | 1 | 0 |',
   );
   expect(page).toContain("| The master's pod is deleted | not measured |");
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');

@@ -59,7 +59,7 @@ test('fails when a writer acknowledges the same write twice', () => {
   );
 });
 
-test('a stall runs from the last acknowledgement before to the first after, over all writers', () => {
+test('a stall is the gap between two acknowledgements, over all writers', () => {
   const ledger = createLedger(
     [
       [0, 100],
@@ -73,7 +73,7 @@ test('a stall runs from the last acknowledgement before to the first after, over
   expect(ledger.longestStall().milliseconds).toBe(750);
 });
 
-test('a writer that still gets acknowledgements hides the stall of another, which has a separate figure', () => {
+test('an active writer hides the stall of another, which is reported separately', () => {
   const ledger = createLedger(
     [
       [0, 100],

@@ -42,7 +42,7 @@ test('four writers by default, each with a connection that is closed at the end'
   expect(new Set(server.asked.map((key) => key.split(':')[2])).size).toBe(4);
 });
 
-test('acknowledges exactly the writes that the server stored, and never writes a key twice', async () => {
+test('acknowledges exactly the stored writes, and never writes a key twice', async () => {
   const server = new FakeServer();
   const load = await Load.start(options(server));
   for (let round = 0; round < 5; round++) {
@@ -79,7 +79,7 @@ test('fails to start when a writer never gets an acknowledgement', async () => {
   expect(server.closed).toBe(4);
 });
 
-test('steady waits for acknowledgements on every connection, and fails at its deadline', async () => {
+test('steady waits for acknowledgements on every connection, until its deadline', async () => {
   const server = new FakeServer();
   const load = await Load.start(options(server));
   await load.steady({ acknowledgements: 5, quietMilliseconds: 30 });

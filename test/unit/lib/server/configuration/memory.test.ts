@@ -33,7 +33,7 @@ describe('planMemory', () => {
     },
   );
 
-  it('stores data with every plan that it accepts, within the limit, for any values of the user', () => {
+  it('accepts only plans that store data within the limit, for any input', () => {
     const size = (most: number) =>
       fc.option(fc.integer({ min: 1, max: most * MEBIBYTE }), { nil: undefined });
     const inputs = fc.record({
@@ -152,8 +152,9 @@ describe('planMemory', () => {
   it('fails for a limit that is too small, and says the least that works', () => {
     const text = refusal(() => plan(least - 1));
     expect(text).toMatch(
-      /^resources.redis.memoryLimit: the container would exceed its memory limit.*\(got "60Mi", allowed: a memory limit of at least 61Mi/,
+      /^resources.redis.memoryLimit: the container would exceed its memory limit/,
     );
+    expect(text).toMatch(/\(got "60Mi", allowed: a memory limit of at least 61Mi/);
     expect(text).toMatch(refusalForm);
     expect(() => plan(least)).not.toThrow();
   });
@@ -167,9 +168,11 @@ describe('planMemory', () => {
 
   it('fails for a maxmemory that does not fit, and says the limit it needs', () => {
     const text = refusal(() => planMemory({ limit: 128 * MEBIBYTE, maxmemory: '36Mi' }));
+    expect(text).toMatch(/^maxmemory:/);
     expect(text).toMatch(
-      /^maxmemory: .*\(got "36Mi", allowed: a memory limit of at least 129Mi \(it is 128Mi\)\); raise resources.redis.memoryLimit/,
+      /\(got "36Mi", allowed: a memory limit of at least 129Mi \(it is 128Mi\)\)/,
     );
+    expect(text).toMatch(/\); raise resources.redis.memoryLimit/);
     expect(() => planMemory({ limit: 129 * MEBIBYTE, maxmemory: '36Mi' })).not.toThrow();
   });
 
@@ -185,20 +188,21 @@ describe('planMemory', () => {
       /^maxmemory: .*at least 14Mi/,
     );
     const backlog = 100 * MEBIBYTE;
-    expect(
-      refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '111Mi', backlog })),
-    ).toMatch(
-      /^redisConfig\['repl-backlog-size'\]: leaves too little memory for data: .*100Mi of backlog.* \(got "100Mi", allowed: with this backlog, a maxmemory of at least 112Mi\)/,
+    const text = refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '111Mi', backlog }));
+    expect(text).toMatch(/^redisConfig\['repl-backlog-size'\]: leaves too little memory for data/);
+    expect(text).toContain('100Mi of backlog');
+    expect(text).toMatch(
+      /\(got "100Mi", allowed: with this backlog, a maxmemory of at least 112Mi\)/,
     );
   });
 
   it('fails for the limit, where it is too small also without the directives of the user', () => {
     const limit = 61 * MEBIBYTE - 1;
-    expect(
-      refusal(() => planMemory({ limit, backlog: 3 * MEBIBYTE, replicaBuffer: 30 * MEBIBYTE })),
-    ).toMatch(
-      /^resources.redis.memoryLimit: .*\(got "63963135 bytes", allowed: .* \(it is 63963135 bytes\)\)/,
+    const text = refusal(() =>
+      planMemory({ limit, backlog: 3 * MEBIBYTE, replicaBuffer: 30 * MEBIBYTE }),
     );
+    expect(text).toMatch(/^resources.redis.memoryLimit:/);
+    expect(text).toMatch(/\(got "63963135 bytes", allowed: .* \(it is 63963135 bytes\)\)/);
   });
 
   it('fails for a maxmemory that is invalid', () => {

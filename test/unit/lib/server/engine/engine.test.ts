@@ -55,13 +55,14 @@ describe('Engine', () => {
     const message = refusal(() => Engine[family](version));
     expect(message).toMatch(
       new RegExp(
-        `^engine.version: there is no ${family} \\d\\.\\d, so there is no image .*allowed: .*${allowed}$`,
+        `^engine.version: there is no ${family} \\d\\.\\d, so there is no image .*allowed: ` +
+          `.*${allowed}$`,
       ),
     );
     expect(message).toMatch(refusalForm);
   });
 
-  it('warns of a version that is newer than all known ones, and may be one of the other family', () => {
+  it('warns of an unknown newer version, which may be of the other family', () => {
     const warn = jest.spyOn(console, 'warn').mockImplementation();
     render({ engine: Engine.redis('9.1') });
     render({ engine: Engine.redis('8.12') });
