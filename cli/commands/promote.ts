@@ -1,7 +1,13 @@
 import { type Command, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
 import { explain, KubectlError } from '../kube';
-import { checkProbed, findRelease, type InstalledRelease } from '../release';
+import {
+  checkProbed,
+  findRelease,
+  type InstalledRelease,
+  parseFields,
+  scriptCommand,
+} from '../release';
 import type { Terminal } from '../terminal';
 import { readStatus, type SentinelStatus } from '../topology/sentinel/status';
 import { waitFor } from '../wait';
@@ -137,20 +143,14 @@ async function survivingCopies(
 ): Promise<Copies> {
   if (state.members.length === 1)
     throw new CommandError(`${name} has one member, so there is no other copy; see status`);
-  const text = await kubectl.exec(reachable(state), ['sh', '/etc/redis/status.sh']);
-  const objection = /^(.*): choose nothing now/m.exec(text)?.[1];
-  if (objection) throw new CommandError(`${objection}: nothing was changed; wait, then see status`);
-  // The script's commands are meant for kubectl users.
-  const [header, ...lines] = text.split('\n');
-  const rows = lines.filter((line) =>
-    state.members.some((each) => new RegExp(`^${each.name} +\\w+ +[-?\\d]`).test(line)),
-  );
-  const notes = lines
-    .filter((line) => /^(The last master|WARNING:|TIE:)/.test(line))
-    .map((line) => line.replace(/, run ONE of:$/, '.'));
+  const text = await kubectl.exec(reachable(state), scriptCommand('status.sh', '--fields'));
+  const { wait, newest } = parseFields(text);
+  if (wait) throw new CommandError(`${wait}: nothing was changed; wait, then see status`);
+  const tie = Number(newest) > 1 ? 'TIE: no copy is clearly newest. Compare KEYS.' : '';
   return {
-    report: [header, ...rows, ...notes].join('\n'),
-    stale: rows.flatMap((row) => /^(\S+) +stale /.exec(row)?.[1] ?? []),
+    report: (text.replaceAll(/^\w+=.*\n/gm, '') + tie).trimEnd(),
+    // The table's second column is the state of each copy.
+    stale: text.match(/^\S+(?= +stale )/gm) ?? [],
     promotion: (chosen) => [chosen, ['sh', '/etc/redis/choose-copy.sh']],
   };
 }

@@ -4,7 +4,9 @@ import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { helperJob } from '../../cli/operations/backup/helper';
 import { loadCommand } from '../../cli/operations/backup/restore';
+import { shellCommand } from '../../cli/release';
 import { dumpCommand, replaceCommand } from '../../cli/topology/sentinel/data';
+import { RESET_PRIORITY } from '../../cli/topology/sentinel/switchover';
 import { Auth, MaxmemoryPolicy, RedisStorage } from '../../lib';
 import { fill, picture } from './copied-data';
 import type { Pod } from './kubelet';
@@ -160,3 +162,16 @@ it('a full cache evicts none of the restored keys while it frees the old ones', 
     );
   });
 });
+
+it('a failed switchover resets its priority, but does not release a held-back replica', () =>
+  withRelease('redis-8.2', {}, async (release) => {
+    const replica = ((await release.settled()) + 1) % 3;
+    const reset = async (priority: string) => {
+      await release.ask(replica, (redis) => redis.config('SET', 'replica-priority', priority));
+      const command = shellCommand(RESET_PRIORITY, 'sh', '10', '100');
+      await release.pod(replica).container('redis').exec(command);
+      return release.ask(replica, (redis) => redis.config('GET', 'replica-priority'));
+    };
+    expect(await reset('10')).toEqual(['replica-priority', '100']);
+    expect(await reset('0')).toEqual(['replica-priority', '0']);
+  }));

@@ -1,3 +1,5 @@
+import { MemberProbe, probeCommand } from '../../cli/release';
+import { SENTINEL_SECTIONS } from '../../cli/topology/sentinel/status';
 /** @engines redis-8.2 valkey-9.1 */
 
 import { execSync } from 'node:child_process';
@@ -48,6 +50,14 @@ test.each([
       const table = new RegExp(`down .* ${state}\\n(.* replica +1 .*Z +complete\\n){2}(.*\\n)*TIE`);
       expect((await status(release, master, table)).sort()).toEqual([copy, other]);
       expect(await release.masters()).toEqual([]);
+      // The command line gets the same as fields.
+      expect((await release.script(master, 'status.sh', '--fields')).output).toMatch(/^newest=2$/m);
+      const container = release.pod(master).container('redis');
+      const probe = new MemberProbe((await container.exec(probeCommand(SENTINEL_SECTIONS))).output);
+      expect([probe.section('started'), probe.section('disk')]).toEqual([
+        'no',
+        expect.stringContaining(state),
+      ]);
       expect((await release.script(copy, 'choose-copy.sh')).code).toBe(0);
       expect(await release.settled()).toBe(copy);
       expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');

@@ -40,7 +40,7 @@ while in_time; do
 done`;
 
 /** Changes the priority from $1 back to $2, unless the member was promoted or held back since. */
-const RESET_PRIORITY =
+export const RESET_PRIORITY =
   '! has "$(local_info)" "slave_priority:$1" || configure replica-priority "$2"';
 
 export function planSwitchover(

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Called by: operators, in any pod. Shows every member's copy, and which to take without a master.
+# Usage:     status.sh [--fields]: for the command line, which gets key=value instead of commands
 # Changes:   nothing.
 . /etc/redis/library.sh
 
@@ -41,8 +42,8 @@ mark_stale() {
 # Reads the lines newest first, and skips those that are clearly older than the first candidate.
 # A candidate runs and has keys. It may call itself master, if a failover was aborted halfway.
 print_advice() {
-  awk -v master="$(pod_of "$(current_master)")" -v tie="$TIE_SECONDS" '
-    BEGIN { if (!master) stop = "Too few Sentinels agree" }
+  awk -v master="$(pod_of "$(current_master)")" -v tie="$TIE_SECONDS" -v fields="$*" '
+    !master { stop = "Too few Sentinels agree" }
     $2 == "loading" || $2 == "master" && $1 == master { stop = $1 " is " $2 }
     copies && $6 && $6 < newest - tie { next }
     $2 == "down" && $1 != master && $5 != "empty" { down = down " " $1 }
@@ -51,10 +52,11 @@ print_advice() {
       commands = commands "\n  kubectl exec " $1 " -- sh /etc/redis/choose-copy.sh"
     }
     END {
-      if (stop) { print stop ": choose nothing now."; exit }
+      if (stop) { print (fields ? "wait=" stop : stop ": choose nothing now."); exit }
       print "The last master was " master "."
       if (down) print "WARNING: down, and may be newer:" down ". Fix that first if you can."
-      if (!copies) print "No running copy to take. See the logs."
+      if (fields) print "newest=" copies
+      else if (!copies) print "No running copy. See the logs."
       else if (copies == 1) print "Take the newest running copy:" commands
       else print "TIE: no copy is clearly newest. Compare KEYS, run ONE of:" commands
     }'
@@ -62,4 +64,4 @@ print_advice() {
 
 members=$(in_parallel "$MEMBERS" describe | mark_stale | sort)
 printf '%-20s %-8s %10s  %-21s %s%.0s\n' POD REDIS KEYS 'LAST WRITE' 'COPY ON DISK' '' $members
-echo "$members" | sort -k 6,6nr | print_advice
+echo "$members" | sort -k 6,6nr | print_advice "$@"

@@ -34,8 +34,7 @@ const COPIES = `POD      REDIS    KEYS
 redis-0  down     ?
 redis-1  replica  7
 redis-2  replica  7
-TIE: no copy is clearly newest. Compare KEYS, run ONE of:
-  kubectl exec redis-1 -- sh /etc/redis/choose-copy.sh
+newest=2
 `;
 
 let folder: string;
@@ -91,7 +90,7 @@ function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}):
     if (args.includes('dump.sh')) return STREAMED;
     if (line.includes('rclone lsf')) return LISTING;
     if (line.includes('rclone cat')) return RDB;
-    if (line.endsWith('/status.sh')) return COPIES;
+    if (line.includes('/status.sh')) return COPIES;
     if (line.endsWith('/choose-copy.sh')) master = Number(what.at(-1));
     return `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(what.at(-1)))}
 === sentinel\nip\n${ADDRESSES[master]}\n=== quorum\nOK 3\n`;
@@ -318,19 +317,19 @@ describe('promote', () => {
   });
 
   it.each([
-    ['loading', 'redis-1 is loading: choose nothing now.', /redis-1 is loading/],
-    ['replica', 'Too few Sentinels agree: choose nothing now.', /Too few Sentinels agree/],
-    ['stale  ', '', /choose redis-2 with --to/],
-  ])('does not offer a copy that is %s, with the advice "%s"', async (role, advice, message) => {
-    const table = `${COPIES.replace('replica', role)}\n${advice}\n`;
-    const instead = ({ line }: Call) => (line.endsWith('/status.sh') ? table : undefined);
+    ['wait=redis-1 is loading', /redis-1 is loading/],
+    ['wait=Too few Sentinels agree', /Too few Sentinels agree/],
+    ['redis-1  stale    7', /choose redis-2 with --to/],
+  ])('does not offer a copy if status.sh prints %s', async (field, message) => {
+    const table = `${COPIES}${field}\n`;
+    const instead = ({ line }: Call) => (line.includes('/status.sh') ? table : undefined);
     fakeKubectl(cluster({ isMasterLost: true, instead }));
     expect((await run(['promote', '--yes'])).stderr).toMatch(message);
   });
 
   it('promotes a replica while the first member keeps crashing', async () => {
     const instead = ({ args }: Call) =>
-      args[1] === 'redis-0' && args.at(-1)?.endsWith('/status.sh')
+      args[1] === 'redis-0' && args.includes('--fields')
         ? failed('error: unable to upgrade connection: container not found ("redis")\n')
         : undefined;
     const calls = fakeKubectl(cluster({ isMasterLost: true, instead }));
