@@ -1,6 +1,4 @@
-// Makes lib/sentinel/monitoring/dashboard.json, the dashboard of a release for Grafana, with the
-// builders of grafana-foundation-sdk: types check the names of all fields. `npm run generate`
-// writes the file, and `node tools/docs.js --check` says whether it is outdated.
+// Generates the Grafana dashboard with grafana-foundation-sdk, whose types check every field name.
 
 const common = require('@grafana/grafana-foundation-sdk/common');
 const dashboard = require('@grafana/grafana-foundation-sdk/dashboard');
@@ -25,6 +23,8 @@ const ROLES = [
   `max by (pod) (redis_instance_info{${REDIS},role="slave"})`,
   `0 * max by (pod) (redis_up{${REDIS}})`,
 ].join(' or ');
+const rate = (/** @type {string} */ metric) => `rate(${metric}{${REDIS}}[$__rate_interval])`;
+const HITS = `sum(${rate('redis_keyspace_hits_total')})`;
 const RED = '#c4162a';
 const GREEN = '#37872d';
 const BLUE = '#3274d9';
@@ -102,7 +102,7 @@ const atMostZero = [
 ];
 const neutral = [{ value: null, color: BLUE }];
 
-function build() {
+function generate() {
   const roles = new statetimeline.PanelBuilder()
     .title('Member roles')
     .description(
@@ -122,7 +122,7 @@ function build() {
       },
     ])
     .withTarget(query(ROLES, '{{pod}}'));
-  return new dashboard.DashboardBuilder('Redis')
+  const json = new dashboard.DashboardBuilder('Redis')
     .description('A cdk8s-redis-ha release: the current master, client impact and replication lag.')
     .tags(['redis', 'valkey', 'sentinel'])
     .timezone('browser')
@@ -216,7 +216,7 @@ function build() {
         "The master's replication stream, which is continuous while clients write. A gap means " +
           'that all writes stalled.',
         'Bps',
-        [[`max(rate(redis_master_repl_offset{${REDIS}}[$__rate_interval]))`, 'written']],
+        [[`max(${rate('redis_master_repl_offset')})`, 'written']],
       ).span(12),
     )
     .withPanel(
@@ -224,7 +224,7 @@ function build() {
         'Refused commands',
         'Error replies to clients. NOREPLICAS, MISCONF and OOM: the master rejects writes.',
         'ops',
-        [[`sum by (err) (rate(redis_errors_total{${REDIS}}[$__rate_interval]))`, '{{err}}']],
+        [[`sum by (err) (${rate('redis_errors_total')})`, '{{err}}']],
       ).span(12),
     )
     .withRow(new dashboard.RowBuilder('Failover'))
@@ -278,7 +278,8 @@ function build() {
         'bytes',
         [
           [
-            `scalar(max(redis_master_repl_offset{${REDIS}})) - max by (slave_ip) (redis_connected_slave_offset_bytes{${REDIS}})`,
+            `scalar(max(redis_master_repl_offset{${REDIS}})) - ` +
+              `max by (slave_ip) (redis_connected_slave_offset_bytes{${REDIS}})`,
             '{{slave_ip}}',
           ],
         ],
@@ -295,17 +296,14 @@ function build() {
     .withRow(new dashboard.RowBuilder('Load'))
     .withPanel(
       lines('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
-        [
-          `sum by (pod) (rate(redis_commands_processed_total{${REDIS}}[$__rate_interval]))`,
-          '{{pod}}',
-        ],
+        [`sum by (pod) (${rate('redis_commands_processed_total')})`, '{{pod}}'],
       ]),
     )
     .withPanel(
       lines('Time per command', 'Mean server time per command, excluding the network.', 's', [
         [
-          `sum by (pod) (rate(redis_commands_duration_seconds_total{${REDIS}}[$__rate_interval]))` +
-            ` / sum by (pod) (rate(redis_commands_total{${REDIS}}[$__rate_interval]))`,
+          `sum by (pod) (${rate('redis_commands_duration_seconds_total')})` +
+            ` / sum by (pod) (${rate('redis_commands_total')})`,
           '{{pod}}',
         ],
       ]),
@@ -327,18 +325,14 @@ function build() {
         'Evicted: the memory was full. Expired: their TTL ran out.',
         'ops',
         [
-          [`sum(rate(redis_evicted_keys_total{${REDIS}}[$__rate_interval]))`, 'evicted'],
-          [`sum(rate(redis_expired_keys_total{${REDIS}}[$__rate_interval]))`, 'expired'],
+          [`sum(${rate('redis_evicted_keys_total')})`, 'evicted'],
+          [`sum(${rate('redis_expired_keys_total')})`, 'expired'],
         ],
       ),
     )
     .withPanel(
       lines('Hits', 'The share of reads that found a key.', 'percentunit', [
-        [
-          `sum(rate(redis_keyspace_hits_total{${REDIS}}[$__rate_interval])) / ` +
-            `(sum(rate(redis_keyspace_hits_total{${REDIS}}[$__rate_interval])) + sum(rate(redis_keyspace_misses_total{${REDIS}}[$__rate_interval])) > 0)`,
-          'hits',
-        ],
+        [`${HITS} / (${HITS} + sum(${rate('redis_keyspace_misses_total')}) > 0)`, 'hits'],
       ]),
     )
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
@@ -350,17 +344,14 @@ function build() {
     .withPanel(
       lines('Sessions', 'Client connections, by port.', 'none', [
         [
-          `sum by (proxy) (haproxy_frontend_current_sessions{${PROXY},proxy=~"master|replicas|sentinel"})`,
+          `sum by (proxy) (haproxy_frontend_current_sessions{${PROXY},` +
+            'proxy=~"master|replicas|sentinel"})',
           '{{proxy}}',
         ],
       ]),
     )
     .build();
-}
-
-/** The text of the file. */
-function generate() {
-  return `${JSON.stringify(build(), undefined, 1)}\n`;
+  return `${JSON.stringify(json, undefined, 1)}\n`;
 }
 
 module.exports = generate;

@@ -181,7 +181,7 @@ const GENERATORS = {
   'docs/reference/engines.md': require('./engines'),
   'docs/reference/cli.md': require('./cli'),
   'docs/reference/changes.md': require('./changes'),
-  'lib/metrics/dashboard.json': require('./dashboard'),
+  'lib/sentinel/monitoring/dashboard.json': require('./dashboard'),
   'imports/props.ts': require('./props-types'),
   'release.schema.json': require('./release-schema'),
 };

@@ -1,5 +1,5 @@
 import { refuse } from '../../core';
-import type { Engine } from '../engine';
+import { closestLines, type Engine } from '../engine';
 
 /**
  * The eviction policy that applies when memory usage reaches `maxmemory`. The `VOLATILE` policies
@@ -34,7 +34,9 @@ export enum MaxmemoryPolicy {
  * @throws if the engine does not have the policy
  */
 export function checkPolicy(engine: Engine, policy = MaxmemoryPolicy.NOEVICTION): MaxmemoryPolicy {
-  if (!policy.endsWith('-lrm') || engine._hasLrmEviction) return policy;
+  const { lines } = closestLines(engine);
+  if (lines.every((line) => line.directives.get('maxmemory-policy')?.includes(policy)))
+    return policy;
   return refuse({
     prop: 'maxmemoryPolicy',
     reason: `${engine.family} ${engine.version} does not have this policy, and would not start`,

@@ -1,6 +1,6 @@
 import { IMAGES } from '../../core';
 import { Engine } from './engine';
-import { LINES } from './versions';
+import { familyLines } from './versions';
 
 /** The default engine: the Redis line with extended support. */
 export function defaultEngine(): Engine {
@@ -8,14 +8,14 @@ export function defaultEngine(): Engine {
 }
 
 /** An engine's end-of-life date (or `ended` if undated); undefined while it is still supported. */
-export function endOfSupport(engine: Engine): string | undefined {
+function endOfSupport(engine: Engine): string | undefined {
   const support = engine._line?.support;
   const today = new Date().toISOString().slice(0, 10);
   return support === 'ended' || (support !== undefined && support < today) ? support : undefined;
 }
 
 /** The line's latest known security release, if the engine is older than that. */
-export function missingSecurityPatch(engine: Engine): string | undefined {
+function missingSecurityPatch(engine: Engine): string | undefined {
   const { _line: line, _patch: patch } = engine;
   const secure = line?.securePatch ?? line?.fixedIn;
   if (line === undefined || patch === undefined || secure === undefined || patch >= secure)
@@ -28,7 +28,7 @@ export function suggestUpgrade(engine: Engine): string {
   const family = engine.family === 'valkey' ? 'valkey' : 'redis';
   const patched = endOfSupport(engine) === undefined ? missingSecurityPatch(engine) : undefined;
   const preferred = IMAGES[family].tag;
-  const [newest] = LINES.filter((line) => line.family === family).slice(-1);
+  const [newest] = familyLines(family).slice(-1);
   const otherLine = Engine[family](preferred).canRead(engine)
     ? preferred
     : `${newest.major}.${newest.minor}.${newest.securePatch ?? newest.fixedIn}`;

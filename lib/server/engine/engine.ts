@@ -1,15 +1,15 @@
 import { checkType, imageReference, refuse } from '../../core';
 import { officialImage, PROPOSED } from './official-image';
 import {
-  CLIENT_SETINFO,
   DIRECTIVES,
   type EngineFeature,
   type EngineLine,
+  familyLines,
+  isOlder,
   type KnownVulnerability,
-  LINES,
   NEWEST_OF_REDIS_IN_VALKEY,
-  OLDEST,
   reads,
+  type Version,
   VULNERABILITIES,
 } from './versions';
 
@@ -140,9 +140,10 @@ export class Engine {
    * `REDIS0011`. It writes the last one.
    */
   private get readable(): string[] {
-    const { line, newer } = this.line;
-    if (this.family === 'redis') return [newer ? 'REDIS9999' : line.writes];
-    const written = newer ? 'VALKEY999' : line.writes;
+    const isUnknown = this._newestKnown !== undefined;
+    const { writes } = this.closestLine;
+    if (this.family === 'redis') return [isUnknown ? 'REDIS9999' : writes];
+    const written = isUnknown ? 'VALKEY999' : writes;
     return written.startsWith('REDIS') ? [written] : [NEWEST_OF_REDIS_IN_VALKEY, written];
   }
 
@@ -153,12 +154,9 @@ export class Engine {
    * @internal
    */
   public get _knownVulnerability(): KnownVulnerability | undefined {
-    const { line, newer } = this.line;
-    if (newer) return undefined;
-    const { family } = this;
-    const { major, minor, patch } = this.parsed;
-    const known = line.major === major && line.minor === minor;
-    const fixedIn = known ? line.fixedIn : undefined;
+    if (this._newestKnown !== undefined) return undefined;
+    const { family, _patch: patch } = this;
+    const fixedIn = this._line?.fixedIn;
     if (fixedIn !== undefined && (patch === undefined || patch >= fixedIn)) return undefined;
     return {
       ...VULNERABILITIES[family],
@@ -184,30 +182,12 @@ export class Engine {
   }
 
   /**
-   * Whether the server supports CLIENT SETINFO.
-   *
-   * @internal
-   */
-  public get _knowsClientSetInfo(): boolean {
-    return CLIENT_SETINFO.some((each) => this.has(each));
-  }
-
-  /**
    * Whether the official image has modules.
    *
    * @internal
    */
   public get _hasModules(): boolean {
-    return this.has({ family: 'redis', from: [8, 0] });
-  }
-
-  /**
-   * Whether the server has the eviction policies `allkeys-lrm` and `volatile-lrm`.
-   *
-   * @internal
-   */
-  public get _hasLrmEviction(): boolean {
-    return this.has({ family: 'redis', from: [8, 6] });
+    return this.has({ family: 'redis', from: { major: 8, minor: 0 } });
   }
 
   /**
@@ -216,8 +196,8 @@ export class Engine {
    * @internal
    */
   public get _newestKnown(): string | undefined {
-    const { line, newer } = this.line;
-    return newer ? `${line.major}.${line.minor}` : undefined;
+    const [newest] = familyLines(this.family).slice(-1);
+    return isOlder(newest, this.parsed) ? `${newest.major}.${newest.minor}` : undefined;
   }
 
   private has({ family, from, before }: EngineFeature): boolean {
@@ -228,41 +208,16 @@ export class Engine {
     );
   }
 
-  /**
-   * The newest known line that is not newer than this version, and whether this version belongs to
-   * a line that is newer than all known lines.
-   */
-  private get line(): { line: EngineLine; newer: boolean } {
-    const { major, minor } = this.parsed;
-    const lines = familyLines(this.family);
-    const newest = lines[lines.length - 1];
-    const line =
-      [...lines].reverse().find((each) => !isOlder(this.parsed, [each.major, each.minor])) ??
-      lines[0];
-    return { line, newer: line === newest && (newest.major !== major || newest.minor !== minor) };
+  /** The newest known line that is not newer than this version. */
+  private get closestLine(): EngineLine {
+    return familyLines(this.family)
+      .filter((line) => !isOlder(this.parsed, line))
+      .slice(-1)[0];
   }
 }
 
-/** A parsed version. `patch` is undefined if the version has no patch level. */
-interface Version {
-  readonly major: number;
-  readonly minor: number;
-  readonly patch?: number;
-}
-
-function familyLines(family: string): EngineLine[] {
-  return LINES.filter((each) => each.family === family);
-}
-
-function isOlder(
-  { major, minor }: Version,
-  [thanMajor, thanMinor]: readonly [number, number],
-): boolean {
-  return major < thanMajor || (major === thanMajor && minor < thanMinor);
-}
-
 function parseVersion(family: string, version: string): Version {
-  const [oldest] = OLDEST.filter((each) => each.family === family);
+  const [oldest] = familyLines(family);
   const match =
     /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$/.exec(
       version,
@@ -273,7 +228,7 @@ function parseVersion(family: string, version: string): Version {
     minor: Number(minor),
     patch: patch === undefined ? undefined : Number(patch),
   };
-  if (match && !isOlder(parsed, oldest.from)) return parsed;
+  if (match && !isOlder(parsed, oldest)) return parsed;
   return refuse({
     prop: 'engine.version',
     reason: match
@@ -281,8 +236,8 @@ function parseVersion(family: string, version: string): Version {
       : 'not a valid version, and the supported directives depend on it',
     got: version,
     allowed:
-      `${family} ${oldest.from.join('.')} or newer, as major.minor with an optional patch ` +
-      'level and suffix',
+      `${family} ${oldest.major}.${oldest.minor} or newer, as major.minor with an optional ` +
+      'patch level and suffix',
     fix: `use ${PROPOSED[family]}`,
   });
 }

@@ -1,5 +1,5 @@
 import { checkType, IMAGES, imageDigest, refuse } from '../../core';
-import { type EngineLine, LINES } from './versions';
+import { familyLines, isOlder } from './versions';
 
 /** The engine that errors and warnings suggest for each family. */
 export const PROPOSED: { readonly [family: string]: string } = {
@@ -37,16 +37,10 @@ export function officialImage(
 
 /** Rejects a version that was never released, often one from the other family. */
 function checkReleased(family: string, major: number, minor: number): void {
-  const lines = LINES.filter((line) => line.family === family);
-  const isNewer = (line: EngineLine) =>
-    line.major > major || (line.major === major && line.minor > minor);
+  const lines = familyLines(family);
+  const newer = lines.find((line) => !isOlder(line, { major, minor }));
   // The engine itself refuses a version that is older than all lines.
-  if (
-    isNewer(lines[0]) ||
-    !lines.some(isNewer) ||
-    lines.some((line) => line.major === major && line.minor === minor)
-  )
-    return;
+  if (!newer || newer === lines[0] || !isOlder({ major, minor }, newer)) return;
   refuse({
     prop: 'engine.version',
     reason: `there is no ${family} ${major}.${minor}, so there is no image`,

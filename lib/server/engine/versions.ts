@@ -20,6 +20,13 @@
  *   read it.
  */
 
+/** A parsed version. `patch` is undefined if the version has no patch level. */
+export interface Version {
+  readonly major: number;
+  readonly minor: number;
+  readonly patch?: number;
+}
+
 /** A release line, such as Redis 8.6. */
 export interface EngineLine {
   readonly family: string;
@@ -64,7 +71,10 @@ export interface KnownVulnerability {
 /** The newest Redis data format that Valkey reads. */
 export const NEWEST_OF_REDIS_IN_VALKEY = 'REDIS0011';
 
-/** The lines of each family, from the oldest to the newest. */
+/**
+ * The supported lines of each family, from the oldest to the newest. A master's graceful shutdown
+ * relies on shutdown-timeout, which Redis 7.0 added. Valkey's first version is 7.2.
+ */
 export const LINES: readonly EngineLine[] = [
   { family: 'redis', major: 7, minor: 0, writes: 'REDIS0010', support: 'ended' },
   { family: 'redis', major: 7, minor: 2, writes: 'REDIS0011', fixedIn: 16, support: '2029-12-01' },
@@ -103,8 +113,8 @@ export const LINES: readonly EngineLine[] = [
 /** A feature that a family has from version `from` up to, but excluding, `before`. */
 export interface EngineFeature {
   readonly family: string;
-  readonly from: readonly [number, number];
-  readonly before?: readonly [number, number];
+  readonly from: Version;
+  readonly before?: Version;
 }
 
 /**
@@ -118,27 +128,23 @@ export interface EngineFeature {
  * - Valkey: valkey#2338, fixed by valkey#2846 in 9.1.
  */
 export const DIRECTIVES: { readonly [directive: string]: EngineFeature } = {
-  'repl-rdb-channel': { family: 'redis', from: [8, 0] },
-  'dual-channel-replication-enabled': { family: 'valkey', from: [8, 0], before: [9, 1] },
+  'repl-rdb-channel': { family: 'redis', from: { major: 8, minor: 0 } },
+  'dual-channel-replication-enabled': {
+    family: 'valkey',
+    from: { major: 8, minor: 0 },
+    before: { major: 9, minor: 1 },
+  },
 };
 
-/**
- * Versions with CLIENT SETINFO, which newer clients use to send their name and version. A server
- * fails to start if an ACL rule names an unknown command.
- */
-export const CLIENT_SETINFO: readonly EngineFeature[] = [
-  { family: 'redis', from: [7, 2] },
-  { family: 'valkey', from: [7, 2] },
-];
+/** The lines of one family, from the oldest to the newest. */
+export function familyLines(family: string): EngineLine[] {
+  return LINES.filter((line) => line.family === family);
+}
 
-/**
- * The oldest supported versions. A master's graceful shutdown relies on shutdown-timeout (SIGTERM
- * waits for replicas), added in Redis 7.0. Valkey's first version is 7.2.
- */
-export const OLDEST: readonly EngineFeature[] = [
-  { family: 'redis', from: [7, 0] },
-  { family: 'valkey', from: [7, 2] },
-];
+/** Compares the lines of two versions, and ignores patch levels. */
+export function isOlder(one: Version, other: Version): boolean {
+  return one.major < other.major || (one.major === other.major && one.minor < other.minor);
+}
 
 /**
  * Whether a server can read a data format.

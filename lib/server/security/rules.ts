@@ -1,3 +1,4 @@
+import { closestLines } from '../engine';
 import type { Release } from '../release';
 import { decidingRule, XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
@@ -63,7 +64,11 @@ export function userRules(
   release: Release,
   { passwords, discovery, applications, exporterKeys, proxy }: OwnUsers,
 ): string {
-  const setInfo = release.engine._knowsClientSetInfo ? ['client|setinfo'] : [];
+  // Newer clients send their version with it. A rule with an unknown command stops the server.
+  const hasSetInfo = closestLines(release.engine).lines.every(({ commands }) =>
+    commands.has('client|setinfo'),
+  );
+  const setInfo = hasSetInfo ? ['client|setinfo'] : [];
   const itself = passwords ? EVERYTHING : `nopass ${EVERYTHING}`;
   const members = discovery ? `members ${EVERYTHING}` : undefined;
   const anybody = `default nopass &* ${allowed([...DISCOVER, ...setInfo])}`;
