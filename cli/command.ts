@@ -7,7 +7,7 @@ interface Described {
   readonly name: string;
   /** One line in the list of commands, at most 60 characters. */
   readonly summary: string;
-  /** The command's help text. Paragraphs are wrapped to the terminal width. */
+  /** The command's help text. Empty lines separate paragraphs, which are wrapped anew. */
   readonly description: string;
 }
 

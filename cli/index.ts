@@ -59,8 +59,8 @@ export async function run(args: readonly string[], streams?: Streams): Promise<C
       },
     });
   const terminal = new Terminal(streams ?? { stdout: into('output'), stderr: into('stderr') });
-  const result = await resultOf(args, terminal).catch((error) =>
-    failureOf(error, streams?.stderr.columns || Number.POSITIVE_INFINITY),
+  const result = await parseAndRun(args, terminal).catch((error) =>
+    formatFailure(error, streams?.stderr.columns || Number.POSITIVE_INFINITY),
   );
   return {
     ...result,
@@ -69,9 +69,9 @@ export async function run(args: readonly string[], streams?: Streams): Promise<C
   };
 }
 
-async function resultOf(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
+async function parseAndRun(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
   let result: CommandResult = {};
-  const program = programOf(terminal, async (command, operands, options) => {
+  const program = createProgram(terminal, async (command, operands, options) => {
     const passed =
       command.passesOn && args.includes('--') ? args.length - args.indexOf('--') - 1 : 0;
     const own = operands.slice(0, operands.length - passed);
@@ -84,9 +84,9 @@ async function resultOf(args: readonly string[], terminal: Terminal): Promise<Co
 
 type Action = (command: Command, operands: string[], options: Options) => Promise<void>;
 
-function programOf(terminal: Terminal, action: Action): Commander {
+function createProgram(terminal: Terminal, action: Action): Commander {
   const program = new Commander(PROGRAM)
-    .description('Install and operate Redis and Valkey with Sentinel on Kubernetes.')
+    .description('Install and operate highly available Redis and Valkey on Kubernetes.')
     .option('-n, --namespace <name>', 'the namespace of the release')
     .option('--context <name>', 'the kubeconfig context to use')
     .option('--kubeconfig <file>', 'the kubeconfig file to use')
@@ -116,12 +116,12 @@ function add(parent: Commander, command: Command | CommandGroup, action: Action)
   const added = parent
     .command(command.name)
     .summary(command.summary)
-    .description(command.description)
+    .description(command.description.replaceAll(/(?<!\n)\n(?!\n)/g, ' '))
     .helpOption('-h, --help', 'show this help');
   if ('commands' in command) {
     for (const each of command.commands) add(added, each, action);
     const firsts = command.commands.map(({ examples }) => Object.entries(examples)[0]);
-    return added.helpCommand(false).addHelpText('after', examplesOf(firsts));
+    return added.helpCommand(false).addHelpText('after', formatExamples(firsts));
   }
   for (const [notation, text] of Object.entries(command.arguments ?? {}))
     added.argument(notation, text);
@@ -142,18 +142,18 @@ function add(parent: Commander, command: Command | CommandGroup, action: Action)
   if (command.usage) added.usage(command.usage);
   return added
     .allowExcessArguments(command.passesOn === true)
-    .addHelpText('after', examplesOf(Object.entries(command.examples)))
+    .addHelpText('after', formatExamples(Object.entries(command.examples)))
     .action(() => action(command, added.args, added.optsWithGlobals()));
 }
 
-function examplesOf(examples: readonly [purpose: string, line: string][]): string {
+function formatExamples(examples: readonly [purpose: string, line: string][]): string {
   const paragraphs = examples.map(
     ([purpose, line]) => `${wrapped(purpose, HELP_WIDTH, '  # ')}\n  ${PROGRAM} ${line}`,
   );
   return `\nExamples:\n${paragraphs.join('\n\n')}`;
 }
 
-function failureOf(error: unknown, columns: number): CommandResult {
+function formatFailure(error: unknown, columns: number): CommandResult {
   // Commander has printed its help or its message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? {} : { code: 1 };
   if (error instanceof YamlFileError) return { stderr: `${error.message}\n`, code: 1 };
@@ -162,7 +162,7 @@ function failureOf(error: unknown, columns: number): CommandResult {
       stderr: `${wrapped(`${PROGRAM}: ${error.message}`, columns)}\n`,
       code: error.exitCode,
     };
-  return { stderr: `${PROGRAM}: ${messageOf(error as NodeJS.ErrnoException)}\n`, code: 1 };
+  return { stderr: `${PROGRAM}: ${describeError(error as NodeJS.ErrnoException)}\n`, code: 1 };
 }
 
 const FILE_ERRORS: { readonly [code: string]: string } = {
@@ -173,7 +173,7 @@ const FILE_ERRORS: { readonly [code: string]: string } = {
   EEXIST: 'already exists, and was not changed',
 };
 
-function messageOf({ code, path, message }: NodeJS.ErrnoException): string {
+function describeError({ code, path, message }: NodeJS.ErrnoException): string {
   // Node's errors for files that can't be read or written have a code.
   if (code === undefined) return `internal error, please report it: ${message}`;
   return path !== undefined && code in FILE_ERRORS ? `${path}: ${FILE_ERRORS[code]}` : message;

@@ -57,7 +57,7 @@ export class Terminal {
    * @param work can report its progress as often as it likes; only changes are shown
    */
   public async step<T>(title: string, work: (progress: Progress) => Promise<T>): Promise<T> {
-    // A terminal without a size, as some CI systems have, would wrap the spinner at every character.
+    // A terminal without a size, as in some CI systems, would wrap the spinner at every character.
     if (!this.isInteractive || this.streams.stderr.columns === 0) {
       let last: string | undefined;
       this.info(`${title}...`);

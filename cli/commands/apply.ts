@@ -12,10 +12,10 @@ import {
   StuckError,
 } from '../operations/apply';
 import { Facts, isOfRelease, type Manifest, releaseOf, summaryOf } from '../operations/diff';
+import { manifestsOf } from '../operations/synth';
 import type { Session } from '../session';
 import { counted, wrapped } from '../terminal';
 import { manifestsIn, objectsIn } from './diff';
-import { manifestsOf } from './synth';
 
 /** Installs or updates releases, including any steps that the change requires. */
 export const apply: Command = {

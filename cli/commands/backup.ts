@@ -20,12 +20,13 @@ import { counted, size, table } from '../terminal';
 const create: Command = {
   name: 'create',
   summary: 'Take a backup now',
-  description:
-    'Take a backup now, as the CronJob does: create it, test-restore it, upload it, and prune old backups. If a backup is already running, wait for it instead.',
+  description: `Take a backup now, as the CronJob does: create it, test-restore it, upload it, and
+prune old backups. If a backup is already running, wait for it instead.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '--accept-fewer-keys':
-      'confirm that a large drop in the number of keys was intended, so that pruning of old backups resumes',
+      'confirm that a large drop in the number of keys was intended, ' +
+      'so that pruning of old backups resumes',
     ...JSON_OPTION,
   },
   changes: true,
@@ -51,8 +52,8 @@ const create: Command = {
 const list: Command = {
   name: 'list',
   summary: 'List the stored backups',
-  description:
-    'List the backups of a release, newest first, named by UTC timestamp. A temporary pod reads the backup bucket or PVC, so you need no direct access to that storage.',
+  description: `List the backups of a release, newest first, named by UTC timestamp. A temporary
+pod reads the backup bucket or PVC, so you need no direct access to that storage.`,
   arguments: RELEASE_ARGUMENT,
   options: { '--all': 'include the files of other releases and clusters', ...JSON_OPTION },
   examples: { 'Find the backup to restore': 'backup list -n shop' },
@@ -77,8 +78,8 @@ const list: Command = {
 const download: Command = {
   name: 'download',
   summary: 'Save a backup, or the current data, as a local file',
-  description:
-    'Save a stored backup as an RDB file on this machine. If you name no backup, save the current data, even if backups are not configured. An existing file is never overwritten.',
+  description: `Save a stored backup as an RDB file on this machine. If you name no backup, save
+the current data, even if backups are not configured. An existing file is never overwritten.`,
   arguments: {
     '[backup]': 'a name from backup list, or "latest" (default: the current data)',
     ...RELEASE_ARGUMENT,

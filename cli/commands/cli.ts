@@ -7,9 +7,12 @@ import { cliCommand, findRelease } from '../release';
 export const cli: Command = {
   name: 'cli',
   summary: 'Run redis-cli on the current master',
-  description: `Run redis-cli or valkey-cli in the current master's pod. It uses the release's TLS settings and logs in as the user "default", which can run any command. Everything after -- goes to redis-cli.
+  description: `Run redis-cli or valkey-cli in the current master's pod. It uses the release's TLS
+settings and logs in as the user "default", which can run any command. Everything after -- goes to
+redis-cli.
 
-Without a command, it opens a prompt, or reads commands from standard input. In non-interactive use, it exits with code 1 on an error reply.`,
+Without a command, it opens a prompt, or reads commands from standard input. In non-interactive
+use, it exits with code 1 on an error reply.`,
   usage: '[options] [name] [-- command...]',
   arguments: RELEASE_ARGUMENT,
   options: { '--replica': 'connect to a ready replica instead of the master' },

@@ -8,9 +8,12 @@ import { counted } from '../terminal';
 export const report: Command = {
   name: 'report',
   summary: 'Write an archive for a bug report',
-  description: `Write an archive of a release's versions, status, objects, events, INFO output and logs. It changes nothing on the cluster.
+  description: `Write an archive of a release's versions, status, objects, events, INFO output and
+logs. It changes nothing on the cluster.
 
-The archive has no Secrets, no Redis data, and no logs from your own sidecars. The command reads Secrets only so that it can redact any password that appears in a log. The archive does contain names and addresses, so review it before you share it.`,
+The archive has no Secrets, no Redis data, and no logs from your own sidecars. The command reads
+Secrets only so that it can redact any password that appears in a log. The archive does contain
+names and addresses, so review it before you share it.`,
   arguments: RELEASE_ARGUMENT,
   options: { '-o, --output <file>': 'the archive (default: NAME-report-TIME.tar.gz)' },
   examples: { 'Write the archive to the current folder': 'report -n shop' },

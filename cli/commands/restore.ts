@@ -7,9 +7,12 @@ import { counted } from '../terminal';
 export const restore: Command = {
   name: 'restore',
   summary: 'Replace the data with a backup or a dump.rdb',
-  description: `Replace all data in a running release with one of its backups, or with a local RDB file. The release keeps its name, addresses and passwords, so applications need no changes.
+  description: `Replace all data in a running release with one of its backups, or with a local RDB
+file. The release keeps its name, addresses and passwords, so applications need no changes.
 
-Before anything is deleted, the command test-loads the file in a temporary pod, and downloads the current data to this machine. Writes fail from the start of that download until the new data is in place.`,
+Before anything is deleted, the command test-loads the file in a temporary pod, and downloads the
+current data to this machine. Writes fail from the start of that download until the new data is in
+place.`,
   arguments: {
     '<backup>': 'a name from backup list, "latest", or a local file',
     ...RELEASE_ARGUMENT,

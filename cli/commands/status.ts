@@ -19,8 +19,9 @@ import { findRelease, findReleases, isWell } from '../release';
 export const status: Command = {
   name: 'status',
   summary: 'Show the master, each member, and what is wrong',
-  description:
-    'Show a release on one screen: the master, each member, and the causes of any problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A warning about an outdated version does not change the exit code.',
+  description: `Show a release on one screen: the master, each member, and the causes of any
+problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A
+warning about an outdated version does not change the exit code.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '-A, --all-namespaces': 'show one line for each release on the cluster',

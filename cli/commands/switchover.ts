@@ -6,9 +6,12 @@ import { selectTopology } from '../topology';
 export const switchover: Command = {
   name: 'switchover',
   summary: 'Make another member the master',
-  description: `Make another member the master, for example before maintenance on its node. It deletes the master's pod, which hands over the master role and rejoins as a replica. The command then waits until all members are ready.
+  description: `Make another member the master, for example before maintenance on its node. It
+deletes the master's pod, which hands over the master role and rejoins as a replica. The command
+then waits until all members are ready.
 
-No write is lost, and writes pause for less than a second. The command refuses to run if the pause could be longer: during an update, or while a member is down or far behind.`,
+No write is lost, and writes pause for less than a second. The command refuses to run if the pause
+could be longer: during an update, or while a member is down or far behind.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '--to <pod>': 'the next master (default: any replica in sync)',

@@ -1,10 +1,8 @@
-import { readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { App } from 'cdk8s';
+import { dirname } from 'node:path';
 import type { Command } from '../command';
 import { CommandError } from '../errors';
-import { readInput, writeOutput } from '../files';
-import { type Problem, readReleases, YamlFileError } from '../release/file';
+import { writeOutput } from '../files';
+import { manifestsOf, releaseFiles } from '../operations/synth';
 
 /** Renders release files to manifests. */
 export const synth: Command = {
@@ -28,30 +26,3 @@ export const synth: Command = {
     return {};
   },
 };
-
-/** The file itself, or the release files in a folder. */
-export function releaseFiles(path: string): string[] {
-  if (path === '-' || !statSync(path).isDirectory()) return [path];
-  const files = readdirSync(path).filter(
-    (name) => /\.ya?ml$/.test(name) && !/\.k8s\.ya?ml$/.test(name),
-  );
-  if (files.length === 0)
-    throw new CommandError(`${path} has no release file (*.yaml, other than *.k8s.yaml)`);
-  return files.sort().map((name) => join(path, name));
-}
-
-/** @param outdir the output directory; manifests for a Helm chart's templates are escaped */
-export function manifestsOf(files: readonly string[], outdir: string): string {
-  const app = new App({ outdir });
-  const problems: Problem[] = [];
-  for (const file of files) {
-    try {
-      readReleases(readInput(file), file, app);
-    } catch (error) {
-      if (!(error instanceof YamlFileError)) throw error;
-      problems.push(...error.problems);
-    }
-  }
-  if (problems.length > 0) throw new YamlFileError(problems);
-  return app.synthYaml();
-}

@@ -22,6 +22,8 @@ import { selects } from './selector';
 export interface Helper {
   readonly pod: string;
   readonly address: string;
+  /** Deletes it before the command ends. */
+  stop(): Promise<void>;
 }
 
 export interface HelperPlan {
@@ -54,9 +56,9 @@ exit 1`;
 
 /** A command's helper pods. They are deleted however the command ends, even if its machine dies. */
 export class Helpers {
-  private readonly stops = new Map<string, () => Promise<void>>();
+  private readonly stops = new Set<Helper['stop']>();
 
-  public constructor(public readonly release: InstalledRelease) {}
+  private constructor(public readonly release: InstalledRelease) {}
 
   /** Runs the work, then deletes the helpers that it started. */
   public static async during<T>(
@@ -64,7 +66,7 @@ export class Helpers {
     work: (helpers: Helpers) => Promise<T>,
   ): Promise<T> {
     const helpers = new Helpers(release);
-    return work(helpers).finally(() => helpers.stopAll());
+    return work(helpers).finally(() => Promise.all([...helpers.stops].map((stop) => stop())));
   }
 
   /** @throws CommandError if the pod does not start */
@@ -77,36 +79,27 @@ export class Helpers {
 
     let renewal: NodeJS.Timeout | undefined;
     const keep = kubectl.runAtExit('delete', `job/${name}`, '--ignore-not-found', '--wait=false');
-    this.stops.set(name, async () => {
+    const stop = async () => {
+      this.stops.delete(stop);
       clearInterval(renewal);
       await kubectl.delete([`job/${name}`], '--wait=false').catch(unless());
       keep();
-    });
+    };
+    this.stops.add(stop);
     const job = await create(helperJob(release, name, plan));
     if (job && plan.serves) {
       const existing = await kubectl.list('networkpolicies.networking.k8s.io');
       await Promise.all(helperPolicies(release, job, existing).map(create));
     }
 
-    const { metadata, status } = await this.running(name, progress);
+    const { metadata, status } = await this.waitUntilRunning(name, progress);
     const renew = () =>
       kubectl.exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' }).catch(unless());
     renewal = setInterval(renew, 60_000).unref();
-    return { pod: metadata.name, address: String(status.podIP) };
+    return { pod: metadata.name, address: String(status.podIP), stop };
   }
 
-  /** Deletes one helper early. Its pod is named after its Job. */
-  public async stop({ pod }: Helper): Promise<void> {
-    const job = pod.replace(/-\w+$/, '');
-    await this.stops.get(job)?.();
-    this.stops.delete(job);
-  }
-
-  private async stopAll(): Promise<void> {
-    await Promise.all([...this.stops.values()].map((stop) => stop()));
-  }
-
-  private async running(job: string, progress: Progress): Promise<Pod> {
+  private async waitUntilRunning(job: string, progress: Progress): Promise<Pod> {
     const { kubectl } = this.release;
     let reason = 'waiting for the helper pod';
     let boundAt: number | undefined;

@@ -97,7 +97,7 @@ async function storedFile(wanted: string, helpers: Helpers, steps: Steps): Promi
   const backup = chooseBackup(store.backups, wanted);
   const read = async (output: Writable, signal: AbortSignal) => {
     await store.read(backup, output, signal);
-    await helpers.stop(store.helper); // a scheduled backup may need its volume
+    await store.helper.stop(); // a scheduled backup may need its volume
   };
   return { name: backup.id, bytes: backup.bytes, keys: backup.keys, read };
 }

@@ -19,12 +19,27 @@ export function isOwnContainer(name: string, { metadata }: Partial<Manifest>, to
 }
 
 /** The parts of a crash report with commands, keys, memory or configuration. */
-const CRASH_DATA =
-  /^------ (\w+ CLIENT INFO|REGISTERS|DUMPING CODE|CONFIG DEBUG)[\s\S]*?(?=^------ |^=== \w+ BUG REPORT END|$(?![\s\S]))/gm;
+const CRASH_DATA = new RegExp(
+  '^------ (\\w+ CLIENT INFO|REGISTERS|DUMPING CODE|CONFIG DEBUG)[^]*?' +
+    '(?=^------ |^=== \\w+ BUG REPORT END|$(?![^]))',
+  'gm',
+);
 
 /** Log lines in which a server quotes a command or a key. */
-const QUOTED_DATA =
-  /(argv\[\d+\]:|Query buffer during protocol error:|qbuf initial bytes:|Latest backlog is:|unknown command|after processing the command|\b(?:key|stream)(?= ['"])).*/gi;
+const QUOTING_PHRASES = [
+  'argv\\[\\d+\\]:',
+  'Query buffer during protocol error:',
+  'qbuf initial bytes:',
+  'Latest backlog is:',
+  'unknown command',
+  'after processing the command',
+  `\\b(?:key|stream)(?= ['"])`,
+];
+const QUOTED_DATA = new RegExp(`(${QUOTING_PHRASES.join('|')}).*`, 'gi');
+
+/** A directive with a credential, also as a server quotes it after a configuration error. */
+const SECRET_DIRECTIVE =
+  /^((?:>>> ')?(?:[\w.-]*(?:pass|password|auth|secret|token)|loadmodule \S+)) \S.*/gm;
 
 /** The exporter's debug lines, as text or JSON. They show its options, commands and replies. */
 const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
@@ -56,10 +71,7 @@ export class Redaction {
     return this.forms
       .reduce((each, form) => each.replaceAll(form, MASK), text)
       .replaceAll(/(?<=:\/\/)[^\s/@]+@/g, `${MASK}@`)
-      .replaceAll(
-        /^((?:>>> ')?(?:[\w.-]*(?:pass|password|auth|secret|token)|rename-command \S+|loadmodule \S+)) \S.*/gm,
-        `$1 ${MASK}`,
-      );
+      .replaceAll(SECRET_DIRECTIVE, `$1 ${MASK}`);
   }
 
   public log(text: string): string {

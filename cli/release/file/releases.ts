@@ -114,7 +114,7 @@ function build(app: App, fields: PlainMap, reader: Reader): FileRelease[] {
 /** The fields without the rejected directive; undefined if the refusal is not about a directive. */
 function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undefined {
   const [prop, key] = stepsOf(refusal?.prop ?? '');
-  const directives = /^(redis|sentinel)Config$/.test(prop) ? fields[prop] : undefined;
+  const directives = /^[a-z]+Config$/.test(prop) ? fields[prop] : undefined;
   if (!isMap(directives) || !Object.hasOwn(directives, key)) return undefined;
   const others = Object.entries(directives).filter(([other]) => other !== key);
   return { ...fields, [prop]: Object.fromEntries(others) };

@@ -36,7 +36,7 @@ export interface SentinelObserved extends Observed<SentinelMember> {
   readonly masterFor: number;
   /** How many reachable Sentinels report this master, and how many could fail over now. */
   readonly sentinels: { readonly agree: number; readonly canFailOver: number };
-  /** For a standby or a migration: its source, and the longest time since a member heard from it. */
+  /** A standby's or migration's source, and the longest time since a member heard from it. */
   readonly replicatesFrom?: { readonly source: string; readonly heard: number };
   /** For a primary: each standby member's lag behind the master. */
   readonly standbyLags: readonly number[];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
-import { manifestsOf } from '../../../cli/commands/synth';
+import { manifestsOf } from '../../../cli/operations/synth';
 import type { Json } from '../../support';
 import { failed, fakeKubectl, forbidden } from './kubectl';
 
