@@ -1,5 +1,5 @@
 // The rules of release.schema.json that relate fields to each other. As with the limits, they may
-// be more lenient than synth, never stricter: test/unit/cli/schema.test.ts compares the two.
+// be more lenient than synth, never stricter: schema.test.ts compares the two.
 
 const { ENUMS } = require('../build/imports/props');
 

@@ -26,7 +26,8 @@ export const failed = (stderr: string) => new Error(stderr);
 
 export const forbidden = (verb: string, resource: string) =>
   failed(
-    `Error from server (Forbidden): ${resource} is forbidden: User "jo" cannot ${verb} resource "${resource}" in API group "" in the namespace "shop"\n`,
+    `Error from server (Forbidden): ${resource} is forbidden: User "jo" ` +
+      `cannot ${verb} resource "${resource}" in API group "" in the namespace "shop"\n`,
   );
 
 /** Answers one call. The kubeconfig has the context `prod`, with the namespace `shop`. */
@@ -39,16 +40,16 @@ export async function answer(
   const start = words.findIndex((word) => !/^--(context|kubeconfig|namespace)=/.test(word));
   const flags = Object.fromEntries(words.slice(0, start).map((word) => word.slice(2).split('=')));
   const args = words.slice(start);
-  const said =
+  const reply =
     args[0] === 'config'
       ? { contexts: [{ name: flags.context ?? 'prod', context: { namespace: 'shop' } }] }
       : await (async () => script({ args, line: args.join(' '), flags, input, print }))().catch(
           (error) => error,
         );
-  if (said instanceof Error)
-    return { stdout: (said as { stdout?: string }).stdout ?? '', stderr: said.message, code: 1 };
-  const isText = said === undefined || typeof said === 'string' || Buffer.isBuffer(said);
-  const stdout = isText ? said : JSON.stringify(Array.isArray(said) ? { items: said } : said);
+  if (reply instanceof Error)
+    return { stdout: (reply as { stdout?: string }).stdout ?? '', stderr: reply.message, code: 1 };
+  const isText = reply === undefined || typeof reply === 'string' || Buffer.isBuffer(reply);
+  const stdout = isText ? reply : JSON.stringify(Array.isArray(reply) ? { items: reply } : reply);
   return { stdout: stdout ?? '', stderr: '', code: 0 };
 }
 

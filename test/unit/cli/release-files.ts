@@ -4,7 +4,7 @@ import { CLASSES, STRUCTS } from '../../../imports/props';
 // Release files for generated tests, made from the table of the props: a new prop is in them.
 
 /** The lines of the error of a file; none if it is accepted. Any other error is thrown. */
-export function problemsOf(file: string | object): string[] {
+export function findProblems(file: string | object): string[] {
   const { warn } = console;
   console.warn = () => {};
   try {
@@ -47,7 +47,7 @@ function valid(name: string, type: string): unknown {
   if (type in STRUCTS) return required(STRUCTS[type]);
   if (!(type in CLASSES)) return 'shop';
   const [[factory, parameters]] = Object.entries(CLASSES[type]);
-  return { [factory]: required(fieldsOf(parameters)) };
+  return { [factory]: required(readFields(parameters)) };
 }
 
 const required = (fields: Types) =>
@@ -57,7 +57,7 @@ const required = (fields: Types) =>
       .map(([name, type]) => [name, valid(name, type.slice(0, -1))]),
   );
 
-const fieldsOf = ({ props, ...leading }: Types): Types => ({
+const readFields = ({ props, ...leading }: Types): Types => ({
   ...leading,
   ...STRUCTS[props?.replace('!', '')],
 });
@@ -90,7 +90,7 @@ function below(place: Place): Place[] {
   const factories = Object.entries(CLASSES[type]).flatMap(([name, parameters]) => {
     const factory = child(`.${name}`, 'factory', (value) => ({ [name]: value }));
     // `Peer.of()` takes a struct of Kubernetes, without the name of its parameter.
-    return [factory, ...(name === 'of' ? [] : inFields(fieldsOf(parameters), factory))];
+    return [factory, ...(name === 'of' ? [] : inFields(readFields(parameters), factory))];
   });
   return [place, ...factories];
 }

@@ -1,9 +1,9 @@
-import { run } from '../../../cli';
-import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../lib';
-import { type Json, render } from '../../support';
-import { labels } from './cluster';
-import { failed, fakeKubectl, forbidden, type Script } from './kubectl';
-import { ENTER, inTerminal } from './terminal';
+import { run } from '../../../../cli';
+import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../../lib';
+import { type Json, render } from '../../../support';
+import { labels } from '../cluster';
+import { failed, fakeKubectl, forbidden, type Script } from '../kubectl';
+import { ENTER, inTerminal } from '../terminal';
 
 const object = (kind: string, name: string, more: Json = {}) => ({
   kind,
@@ -21,13 +21,13 @@ function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['se
     ...['redis', 'tls'].map((name) => object('Secret', name, { metadata: { labels: {} } })),
     ...others,
   ];
-  const nameOf = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
+  const reference = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
   const labeled = [...generated];
   const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
     if (verb === 'label') labeled.push(kinds);
     if (verb === 'api-resources' || verb === 'label') return '';
     if (kinds === 'secrets')
-      return labeled.filter((each) => objects.map(nameOf).includes(each)).join('\n');
+      return labeled.filter((each) => objects.map(reference).includes(each)).join('\n');
     if (kinds === 'pods') return [];
     if (verb === 'get')
       return objects.filter(
@@ -35,10 +35,10 @@ function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['se
       );
     const names = [kinds, ...rest].map((each) => each.replace(/\..*\//, '/'));
     if (!line.includes('--dry-run'))
-      objects = objects.filter((each) => !names.includes(nameOf(each)));
+      objects = objects.filter((each) => !names.includes(reference(each)));
     return '';
   };
-  return { script, left: () => objects.map(nameOf) };
+  return { script, left: () => objects.map(reference) };
 }
 
 const DATA = ['persistentvolumeclaim/data-redis-0', 'persistentvolumeclaim/data-redis-4'];
@@ -48,7 +48,7 @@ const FULL = {
   backup: { schedule: '0 2 * * *', to: BackupStore.volume('backups') },
 };
 
-test('leaves only the data and the Secrets, lists them, and can delete the data later', async () => {
+test('keeps and lists the data and the Secrets, and can delete them later', async () => {
   const { script, left } = namespace(FULL);
   fakeKubectl(script);
   const { output } = await run(['uninstall', '--yes']);

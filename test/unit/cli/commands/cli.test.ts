@@ -1,7 +1,7 @@
-import { run } from '../../../cli';
-import { type Cluster, cluster } from './cluster';
-import { fakeKubectl, forbidden } from './kubectl';
-import { inTerminal } from './terminal';
+import { run } from '../../../../cli';
+import { type Cluster, cluster } from '../cluster';
+import { fakeKubectl, forbidden } from '../kubectl';
+import { inTerminal } from '../terminal';
 
 const never = new Promise(() => {});
 

@@ -1,8 +1,8 @@
 import Ajv from 'ajv';
 import { parse } from 'yaml';
-import { ENUMS } from '../../../imports/props';
-import schema from '../../../release.schema.json';
-import { PLACES, problemsOf } from './release-files';
+import { ENUMS } from '../../../../../imports/props';
+import schema from '../../../../../release.schema.json';
+import { findProblems, PLACES } from '../../release-files';
 
 const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
   schema,
@@ -25,14 +25,16 @@ function valuesAt(type: string): readonly unknown[] {
 }
 
 /** Reasons that depend on one value alone, so that a schema can know them. */
-const KNOWABLE =
-  /unknown field|not one of the choices|: must be (a|an|true) |required field|takes no value|not a valid (size|duration|CPU quantity|Secret name)|without a suffix|at least one byte/;
+const KNOWABLE = new RegExp(
+  'unknown field|not one of the choices|: must be (a|an|true) |required field|takes no value|' +
+    'not a valid (size|duration|CPU quantity|Secret name)|without a suffix|at least one byte',
+);
 
 test.each(PLACES)('the schema and synth agree on $path', (place) => {
   const disagreements: string[] = [];
   for (const value of [...SHAPES, ...valuesAt(place.type)]) {
     const file = place.with(value);
-    const [problem] = problemsOf(file);
+    const [problem] = findProblems(file);
     const isUnderlined = !inSchema(file);
     const given = JSON.stringify(value);
     if (isUnderlined && problem === undefined) disagreements.push(`${given} works`);
@@ -47,7 +49,7 @@ test.each(PLACES)('the schema and synth agree on $path', (place) => {
 test('most places take one of the values, or the agreement would prove little', () => {
   const typed = PLACES.filter(({ type }) => type !== 'string' && (type in VALUES || type in ENUMS));
   const never = typed.filter((place) =>
-    valuesAt(place.type).every((value) => problemsOf(place.with(value)).length > 0),
+    valuesAt(place.type).every((value) => findProblems(place.with(value)).length > 0),
   );
   expect(never.length).toBeLessThan(typed.length / 5);
 });
@@ -62,33 +64,45 @@ test.each<object>([
   { auth: { none: {}, fromSecret: {} } },
   { pod: { sidecars: [{ name: 'a', ports: [{ hostIp: '10.0.0.1', containerPort: 80 }] }] } },
 ])('both refuse %j', (file) => {
-  expect([inSchema(file), problemsOf(file).length]).toEqual([false, 1]);
+  expect([inSchema(file), findProblems(file).length]).toEqual([false, 1]);
 });
 
 /** Files in which each `<a|b>` stands for both alternatives. */
 const COMBINATIONS = [
-  '<|members: 1,> <|proxy: {},|proxy: { enabled: false },> services: { <master: {}|master: { name: a }|replicas: {}> }',
-  '<|tls: { none: {} },|tls: { fromSecret: a },> <proxy: { tls: ORIGINATE }|metrics: { tls: true }>',
-  '<|tls: { fromSecret: a },> <migration|standby>: { from: { server: { host: a, <|tls: true|username: a> } } }',
+  '<|members: 1,> <|proxy: {},|proxy: { enabled: false },> services: { <master: ' +
+    '{}|master: { name: a }|replicas: {}> }',
+  '<|tls: { none: {} },|tls: { fromSecret: a },> <proxy: { tls: ORIGINATE }|metrics: ' +
+    '{ tls: true }>',
+  '<|tls: { fromSecret: a },> <migration|standby>: { from: { server: { host: a, ' +
+    '<|tls: true|username: a> } } }',
   'masterName: mymaster, <migration|standby>: { from: { sentinel: { hosts: [a] } } }',
-  '<migration|standby>: { from: { server: { host: a } } }, <verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
-  '<|members: 1,|members: 5,> failover: { <quorum|minReplicasToWrite>: <1|3>, <|allowMinorityWrites: true> }',
-  '<|proxy: {},> metrics: { enabled: false }, <resources: { exporter: {} }|networkPolicy: { allowMetricsFrom: [] }>',
-  '<|namespace: a,> metrics: { <|enabled: false,|sentinel: false,> <alerts: {}|alerts: { enabled: false }|sentinelPort: 9200> }',
+  '<migration|standby>: { from: { server: { host: a } } }, ' +
+    '<verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
+  '<|members: 1,|members: 5,> failover: { <quorum|minReplicasToWrite>: <1|3>, ' +
+    '<|allowMinorityWrites: true> }',
+  '<|proxy: {},> metrics: { enabled: false }, ' +
+    '<resources: { exporter: {} }|networkPolicy: { allowMetricsFrom: [] }>',
+  '<|namespace: a,> metrics: { <|enabled: false,|sentinel: false,> <alerts: ' +
+    '{}|alerts: { enabled: false }|sentinelPort: 9200> }',
   '<|auth: { acl: {} },> metrics: { readableKeys: <[]|[a]> }',
-  'auth: { acl: { users: [{ name: a, keys: [a], access: { <readOnly|unrestricted|discoveryOnly>: {} } }] } }',
+  'auth: { acl: { users: [{ name: a, keys: [a], ' +
+    'access: { <readOnly|unrestricted|discoveryOnly>: {} } }] } }',
   'engine: { <redis: "8.6"|valkey: "9.1"> }, <modules: [JSON]|maxmemoryPolicy: allkeys-lrm>',
-  'proxy: {}, services: { <client|master>: { <|type: NodePort,|type: LOAD_BALANCER,> <nodePort: 30000|loadBalancerClass: a> } }',
-  '<|pod: { serviceAccountName: a },> restore: { from: { s3: { bucket: abc, <|secret: a,> <|roleArn: "arn:aws:iam::1:role/a"> } } }',
+  'proxy: {}, services: { <client|master>: { <|type: NodePort,|type: LOAD_BALANCER,> ' +
+    '<nodePort: 30000|loadBalancerClass: a> } }',
+  '<|pod: { serviceAccountName: a },> restore: { from: { s3: { bucket: abc, ' +
+    '<|secret: a,> <|roleArn: "arn:aws:iam::1:role/a"> } } }',
   'restore: { from: { volume: a }, <|backup: latest,|backup: a.rdb,> release: a }',
   'copy: { from: { server: { host: a, tls: <true|false> } }, caSecret: { secret: a, key: a } }',
   'pod: { securityContext: { assignedByPlatform: <true|false>, runAsUser: 1 } }',
   'storage: { emptyDir: { medium: <Memory|DISK> } }',
   'placement: { <|antiAffinity: NONE,> affinity: { podAntiAffinity: {} } }',
-  `name: ${'a'.repeat(45)}<|a|aaaaa>, <proxy: {}|verification: {}|backup: { schedule: "@daily", to: { volume: a } }>`,
+  `name: ${'a'.repeat(45)}<|a|aaaaa>, ` +
+    '<proxy: {}|verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
   '<|members: 1,> failover: { minReplicasMaxLag: 2s }',
   'labels: { app.kubernetes.io/<name|version|part-of>: a }',
-  'networkPolicy: { allowFrom: [{ <pods|podsAnywhere>: <null|{}|{ app.kubernetes.io/name: a }> }] }',
+  'networkPolicy: { allowFrom: [{ <pods|podsAnywhere>: <null|{}|{ ' +
+    'app.kubernetes.io/name: a }> }] }',
   'pod: { volumeMounts: [{ name: run, mountPath: </|/data|/data/a|/data/../a|/database> }] }',
   '<redis|sentinel>Config: { <port|tls-port|maxclients>: 1000 }',
   'sentinelConfig: { <|sentinel ><parallel-syncs|myid>: 1 }',
@@ -102,7 +116,7 @@ function expanded(text: string): string[] {
 
 test.each(COMBINATIONS)('the schema underlines exactly what synth refuses in %s', (text) => {
   const files = expanded(`{ ${text} }`);
-  const refused = files.filter((file) => problemsOf(file).length > 0);
+  const refused = files.filter((file) => findProblems(file).length > 0);
   expect(files.filter((file) => !inSchema(parse(file)))).toEqual(refused);
   expect([0, files.length]).not.toContain(refused.length);
 });

@@ -1,17 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { stepsOf } from '../../../cli/release/file';
-import { CLASSES, ENUMS, STRUCTS } from '../../../imports/props';
-import { PLACES, problemsOf } from './release-files';
+import { stepsOf } from '../../../../../cli/release/file';
+import { CLASSES, ENUMS, STRUCTS } from '../../../../../imports/props';
+import { findProblems, PLACES } from '../../release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
 const TYPESCRIPT = new RegExp(
-  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s|\\w\\(\\)|\\bnew [A-Z]|\\b(the class|construct|undefined|props?|charts?)\\b|the result of|(be|got) an object\\b`,
+  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s|\\w\\(\\)|\\bnew [A-Z]|` +
+    '\\b(the class|construct|undefined|props?|charts?)\\b|the result of|(be|got) an object\\b',
 );
 
 /** What is wrong with the messages about a file. */
-function faultsOf(file: object): string[] {
-  return problemsOf(file).flatMap((message) => {
+function findFaults(file: object): string[] {
+  return findProblems(file).flatMap((message) => {
     const [, path, notSet] = /^(.*?)( \(not set\))?: /.exec(message) ?? [];
     const steps = stepsOf(path);
     const has = (count: number) =>
@@ -31,7 +32,7 @@ function faultsOf(file: object): string[] {
 const WRONG = [null, 0, '', 'Not Valid!', '1s', '1Mi', [], [7], {}, { unknown: 1 }];
 
 test.each(PLACES)('messages about $path speak YAML, and name a path of the file', (place) => {
-  expect(WRONG.flatMap((value) => faultsOf(place.with(value)))).toEqual([]);
+  expect(WRONG.flatMap((value) => findFaults(place.with(value)))).toEqual([]);
 });
 
 test('so do the messages about the props in refused.txt', () => {
@@ -54,7 +55,7 @@ test('so do the messages about the props in refused.txt', () => {
     ),
   ]);
   const notation = { ...ENUMS, ...Object.fromEntries(classes) };
-  const files = readFileSync(join(__dirname, '..', 'lib', 'refused.txt'), 'utf8')
+  const files = readFileSync(join(__dirname, '..', '..', '..', 'lib', 'refused.txt'), 'utf8')
     .split('\n')
     .filter(
       (line) => line.startsWith('{') && !/\b(new|k8s|kplus|Size|Duration|Cron|Cpu)\b/.test(line),
@@ -62,7 +63,7 @@ test('so do the messages about the props in refused.txt', () => {
     .map((line) => new Function(...Object.keys(notation), `return ${line}`))
     .map((make) => JSON.parse(JSON.stringify(make(...Object.values(notation)))));
   expect(files.length).toBeGreaterThan(150);
-  expect(files.flatMap(faultsOf)).toEqual([]);
+  expect(files.flatMap(findFaults)).toEqual([]);
 });
 
 test.each([
@@ -75,7 +76,7 @@ test.each([
   ['replicas: 3', /; write members\b/],
   ['maxmemoryPolicy: allkeys_lru', /; write allkeys-lru$/],
 ])('%s', (file, message) => {
-  expect(problemsOf(file)).toEqual([expect.stringMatching(message)]);
+  expect(findProblems(file)).toEqual([expect.stringMatching(message)]);
 });
 
 test('one run reports every unknown key', () => {
@@ -83,23 +84,23 @@ test('one run reports every unknown key', () => {
     memers: 3
     metrics: { enabeld: true, serviceMonitor: { intervall: 1s, lables: {} } }
     auth: { acl: { users: [{ name: a, keyss: [a] }, { name: b, chanels: [a] }] } }`;
-  expect(problemsOf(file).map((message) => message.replace(/.*; write /, ''))).toEqual(
+  expect(findProblems(file).map((message) => message.replace(/.*; write /, ''))).toEqual(
     'members enabled interval labels keys channels'.split(' '),
   );
 });
 
-test('one run reports every refused directive, and nothing that follows from leaving one out', () => {
+test('one run reports every refused directive, and no side effect of leaving one out', () => {
   const file = `
     redisConfig: { port: 1, hz: 20, bind: 0.0.0.0, timeout: 5m, daemonize: yes }
     sentinelConfig: { dir: /tmp }`;
-  expect(problemsOf(file).map((message) => stepsOf(message.split(':')[0])[1])).toEqual(
+  expect(findProblems(file).map((message) => stepsOf(message.split(':')[0])[1])).toEqual(
     'port bind timeout daemonize dir'.split(' '),
   );
 });
 
 describe('no message repeats a password', () => {
   const leaks = (file: string | object) =>
-    problemsOf(file).filter((message) => /hunter|31337/i.test(message));
+    findProblems(file).filter((message) => /hunter|31337/i.test(message));
 
   test.each([
     'https://key:Hunter2@host',
@@ -139,7 +140,7 @@ describe('no message repeats a password', () => {
     ),
     '%hunter2\n---\nname: redis',
   ])('%j', (file) => {
-    expect(problemsOf(file)).not.toEqual([]);
+    expect(findProblems(file)).not.toEqual([]);
     expect(leaks(file)).toEqual([]);
   });
 });

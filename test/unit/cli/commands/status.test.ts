@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { run } from '../../../cli';
-import { Authority } from '../../servers/certificates';
-import { answer, type Cluster, cluster, statefulSet } from './cluster';
-import { failed, fakeKubectl, forbidden } from './kubectl';
-import { inTerminal } from './terminal';
+import { run } from '../../../../cli';
+import { Authority } from '../../../servers/certificates';
+import { answer, type Cluster, cluster, statefulSet } from '../cluster';
+import { failed, fakeKubectl, forbidden } from '../kubectl';
+import { inTerminal } from '../terminal';
 
 const kubectl = (broken?: Cluster) => fakeKubectl(cluster(broken));
 
@@ -178,7 +178,8 @@ test('a standby says what it follows, and is well without a master', async () =>
       .replace(/(?<==== quorum\n)[^=]*/, '\n')
       .replace(
         'role:slave',
-        'role:slave\r\nmaster_host:redis.example.com\r\nmaster_port:6379\r\nmaster_last_io_seconds_ago:1\r\nslave_repl_offset:100',
+        'role:slave\r\nmaster_host:redis.example.com\r\nmaster_port:6379\r\n' +
+          'master_last_io_seconds_ago:1\r\nslave_repl_offset:100',
       )
       .concat('=== source\nmaster_repl_offset:170\r\n');
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
@@ -284,7 +285,7 @@ test('a full cache is well', async () => {
   expect((await run(['status'])).code).toBe(0);
 });
 
-test('an authority that ends before its certificate is a problem, and another authority is none', async () => {
+test('a CA that expires before its certificate is a problem, an unrelated one is not', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'authority-'));
   const files = new Authority(folder).sign({ name: 'redis', serial: 1, days: 365 });
   const other = new Authority(folder, 'other').certificate;

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { run } from '../../../cli';
+import { run } from '../../../../cli';
 
 const project = mkdtempSync(join(tmpdir(), 'init-'));
 const installed = join(project, 'node_modules', 'cdk8s-redis-ha');
@@ -9,7 +9,7 @@ mkdirSync(installed, { recursive: true });
 writeFileSync(join(installed, 'release.schema.json'), '{}');
 afterAll(() => rmSync(project, { recursive: true }));
 
-test('writes a file that is a release, and in which the lines after # are the defaults', async () => {
+test('writes a release file whose commented lines are the defaults', async () => {
   const file = join(project, 'release.yaml');
   expect((await run(['init', file])).stderr).toContain(`npx cdk8s-redis-ha apply ${file}`);
   const { output } = await run(['synth', file]);

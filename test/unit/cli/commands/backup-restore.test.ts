@@ -2,11 +2,11 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
-import { run } from '../../../cli';
-import { type Json, Kubectl } from '../../../cli/kube/kubectl';
-import { BackupStore, Redis } from '../../../lib';
-import { type Answer, type Call, failed, fakeKubectl, forbidden, type Script } from './kubectl';
-import { CTRL_C, DOWN, ENTER, inTerminal } from './terminal';
+import { run } from '../../../../cli';
+import { type Json, Kubectl } from '../../../../cli/kube/kubectl';
+import { BackupStore, Redis } from '../../../../lib';
+import { type Answer, type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
+import { CTRL_C, DOWN, ENTER, inTerminal } from '../terminal';
 
 // backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
 // scripts, and test/cluster the whole commands.
@@ -16,10 +16,10 @@ jest.setTimeout(90_000);
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
 const objects: Json[] = chart.toJson();
-const objectOf = (kind: string) => objects.find((each) => each.kind === kind);
+const findObject = (kind: string) => objects.find((each) => each.kind === kind);
 
 const UPDATING = {
-  ...objectOf('StatefulSet'),
+  ...findObject('StatefulSet'),
   status: { currentRevision: 'a', updateRevision: 'b' },
 };
 const RDB = Buffer.from('REDIS0012data\xff12345678', 'latin1');
@@ -79,9 +79,9 @@ function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}):
     if (given !== undefined) return given;
     const helper = /helper=(\S+)/.exec(line)?.[1];
     if (verb === 'get' && helper) return [pod(`${helper}-x7k2p`, 'n0')];
-    if (line.startsWith('get cronjobs.batch redis-backup')) return objectOf('CronJob');
-    if (what.startsWith('networkpolicies')) return policies ?? [objectOf('NetworkPolicy')];
-    if (what === 'statefulsets.apps') return [objectOf('StatefulSet')];
+    if (line.startsWith('get cronjobs.batch redis-backup')) return findObject('CronJob');
+    if (what.startsWith('networkpolicies')) return policies ?? [findObject('NetworkPolicy')];
+    if (what === 'statefulsets.apps') return [findObject('StatefulSet')];
     if (what === 'pods') return [0, 1, 2].map((each) => pod(`redis-${each}`, `n${each}`));
     if (what === 'nodes') return [{ metadata: { name: 'n2', labels: {} }, status: { conditions } }];
     if (verb === 'get') return [];
@@ -208,7 +208,7 @@ describe('restore', () => {
     await run([...restore(), '--yes']);
     expect(created(calls, 'NetworkPolicy').flatMap(({ spec }) => spec.policyTypes)).toEqual(added);
     const { metadata, spec } = created(calls, 'Job')[0].spec.template;
-    expect(metadata.labels).not.toMatchObject(objectOf('StatefulSet').spec.selector.matchLabels);
+    expect(metadata.labels).not.toMatchObject(findObject('StatefulSet').spec.selector.matchLabels);
     expect(JSON.stringify(spec)).not.toMatch(/persistentVolumeClaim|podAntiAffinity/);
   });
 
@@ -281,7 +281,9 @@ describe('backup', () => {
 
   it('waits for the backup that is running, and reports why it failed', async () => {
     const job = { metadata: { name: 'redis-backup-1' } };
-    const message = `2026/12/24 02:00:09 CRITICAL: Failed to create file system for "store:backups/redis": operation error S3: HeadObject, https response error StatusCode: 403, RequestID: , HostID: , api error Forbidden: Forbidden
+    const message = `2026/12/24 02:00:09 CRITICAL: Failed to create file system for \
+"store:backups/redis": operation error S3: HeadObject, https response error StatusCode: 403, \
+RequestID: , HostID: , api error Forbidden: Forbidden
 2026-12-24T02:00:09Z upload.sh: No backup: cannot list the store. Earlier backups are unchanged.
 `;
     const terminated = { exitCode: 1, message };

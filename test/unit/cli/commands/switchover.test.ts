@@ -1,7 +1,7 @@
-import { run } from '../../../cli';
-import { answer, type Cluster, cluster } from './cluster';
-import { type Call, failed, fakeKubectl, forbidden, type Script } from './kubectl';
-import { CTRL_C, inTerminal } from './terminal';
+import { run } from '../../../../cli';
+import { answer, type Cluster, cluster } from '../cluster';
+import { type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
+import { CTRL_C, inTerminal } from '../terminal';
 
 const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
 

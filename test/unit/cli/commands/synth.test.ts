@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { run } from '../../../cli';
-import { render } from '../../support';
+import { run } from '../../../../cli';
+import { render } from '../../../support';
 
 const folder = mkdtempSync(join(tmpdir(), 'command-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -30,7 +30,7 @@ test('writes the manifests of all releases of all files', async () => {
   expect(output).toContain('name: sessions-config');
 });
 
-test('takes the release files of a folder, in the order of their names, without manifests', async () => {
+test('takes the release files of a folder, sorted by name, without manifests', async () => {
   file('folder/b.yaml', 'name: b');
   file('folder/a.yml', 'name: a');
   file('folder/all.k8s.yaml', 'kind: Service');
@@ -68,7 +68,7 @@ test.each<[string, string[], RegExp]>([
   ['a missing file', ['nowhere.yaml'], /^cdk8s-redis-ha: nowhere.yaml: no such file/],
   [
     'a folder without a release file',
-    [join(__dirname, '..', '..', '..', 'dist')],
+    [join(__dirname, '..', '..', '..', '..', 'dist')],
     /dist has no release file \(\*\.yaml/,
   ],
   [

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { run } from '../../../cli';
-import { PLACES } from './release-files';
+import { run } from '../../../../../cli';
+import { PLACES } from '../../release-files';
 
 const folder = mkdtempSync(join(tmpdir(), 'any-input-'));
 const file = join(folder, 'input.yaml');
@@ -110,7 +110,9 @@ test.each(
     'refused directives': `redisConfig:\n${repeated(5000, (n) => `  key${n}: 1`)}`,
     aliases: `a: &a 1\nb:\n${repeated(20_000, () => '  - *a')}`,
     'documents with mistakes': repeated(10_000, () => '---\nmembers: 2'),
-    'wildcards in a channel': `auth: { acl: { users: [{ name: a, keys: [a], channels: ['${'*?'.repeat(18)}${'a'.repeat(3000)}'] }] } }`,
+    'wildcards in a channel':
+      'auth: { acl: { users: [{ name: a, keys: [a], ' +
+      `channels: ['${'*?'.repeat(18)}${'a'.repeat(3000)}'] }] } }`,
     'letters in a value': `masterName: ${'a:'.repeat(200_000)}!`,
   }),
 )(

@@ -1,10 +1,17 @@
 import Ajv from 'ajv';
 import { App } from 'cdk8s';
 import { parse } from 'yaml';
-import { readReleases, YamlFileError } from '../../../cli/release/file';
-import { AntiAffinity, Auth, Engine, Peer, type RedisProps, RedisStorage } from '../../../lib';
-import schema from '../../../release.schema.json';
-import { render } from '../../support';
+import { readReleases, YamlFileError } from '../../../../../cli/release/file';
+import {
+  AntiAffinity,
+  Auth,
+  Engine,
+  Peer,
+  type RedisProps,
+  RedisStorage,
+} from '../../../../../lib';
+import schema from '../../../../../release.schema.json';
+import { render } from '../../../../support';
 
 const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
   schema,
@@ -126,7 +133,8 @@ pod:
 
 test('anchors, merges, Windows line ends and a byte order mark work', () => {
   const text =
-    '\uFEFFresources:\r\n  redis: &one { memoryLimit: 2Gi }\r\n  sentinel: { <<: *one, memoryLimit: 128Mi }\r\n';
+    '\uFEFFresources:\r\n  redis: &one { memoryLimit: 2Gi }\r\n' +
+    '  sentinel: { <<: *one, memoryLimit: 128Mi }\r\n';
   expect(props(text)).toEqual({
     resources: { redis: { memoryLimit: '2Gi' }, sentinel: { memoryLimit: '128Mi' } },
   });
@@ -134,8 +142,10 @@ test('anchors, merges, Windows line ends and a byte order mark work', () => {
 
 test('fails with each wrong field, in every document, as TypeScript does', () => {
   expect(problems('members: "3"\nlabels:\n  team: 7\nmaxmemory: 512Mi\n---\nmembers: 2')).toEqual([
-    'release.yaml:1:1: members: must be a number (got "3", allowed: a number); write a number, without quotes',
-    "release.yaml:3:3: labels['team']: must be a string (got 7, allowed: a string); write it in quotes: '7'",
+    'release.yaml:1:1: members: must be a number (got "3", allowed: a number); ' +
+      'write a number, without quotes',
+    "release.yaml:3:3: labels['team']: must be a string (got 7, allowed: a string); " +
+      "write it in quotes: '7'",
     expect.stringMatching(/^release.yaml:6:1: members: losing one of two members /),
   ]);
 });

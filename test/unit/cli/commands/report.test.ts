@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { run } from '../../../cli';
-import { allContainers, findPodSpec } from '../../../cli/kube/secrets';
-import { isOwnContainer } from '../../../cli/operations/report';
-import { sentinel } from '../../../cli/topology/sentinel';
-import { BackupStore } from '../../../lib';
-import { render } from '../../support';
-import { cluster } from './cluster';
-import { fakeKubectl, forbidden } from './kubectl';
+import { run } from '../../../../cli';
+import { allContainers, findPodSpec } from '../../../../cli/kube/secrets';
+import { isOwnContainer } from '../../../../cli/operations/report';
+import { sentinel } from '../../../../cli/topology/sentinel';
+import { BackupStore } from '../../../../lib';
+import { render } from '../../../support';
+import { cluster } from '../cluster';
+import { fakeKubectl, forbidden } from '../kubectl';
 
 const folder = mkdtempSync(join(tmpdir(), 'report-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -21,7 +21,8 @@ pushing to https://jo:LEAK@example.com
 >>> 'tls-key-file-pass LEAK'
 Error running command for key 'LEAK'
 argv[1]: '"LEAK"'
-# == CRITICAL == This replica is sending an error to its master: 'unknown command 'hset', with args beginning with: 'LEAK' ' after processing the command '<unknown>'
+# == CRITICAL == This replica is sending an error to its master: 'unknown command 'hset', \
+with args beginning with: 'LEAK' ' after processing the command '<unknown>'
 * Latest backlog is: '"*3 set LEAK"'
 level=error msg="couldn't get info for stream 'LEAK', err: WRONGTYPE"
 time="2026-01-01T00:00:00Z" level=debug msg="c.Send() GET  args: [LEAK]"
@@ -36,7 +37,7 @@ the stack
 ------ REGISTERS ------
 LEAK`;
 
-test('has status, objects, events and logs, no password and no data, and says what is missing', async () => {
+test('collects the diagnostics without passwords or data, and says what is missing', async () => {
   const env = [{ name: 'TOKEN', value: 'LEAK' }];
   // The library's backup Job has a container of this name too.
   const sidecars = [{ name: 'backup', image: 'mine:1', args: ['LEAK'], env }];
