@@ -59,6 +59,7 @@ export {
 } from './sentinel/external-source';
 export type { CopyProps, VerificationProps } from './sentinel/jobs';
 export type { MetricsProps } from './sentinel/monitoring';
+export type { SentinelResourcesProps } from './sentinel/pods';
 export { type ProxyProps, ProxyTls, RedisProxy } from './sentinel/proxy';
 export { Redis } from './sentinel/redis';
 export type { RedisProps } from './sentinel/redis-props';

@@ -37,10 +37,10 @@ export interface Refusal {
 
 /** Directives whose value contains a password. It may be in the key too. */
 const SECRET_DIRECTIVE =
-  /^((?:redis|sentinel)Config\[' *(?:sentinel +)?(?:requirepass|(?:master|primary)auth|user|auth-pass|sentinel-pass|tls-[a-z-]*key-file-pass)\b).*/is;
+  /^(\w+Config\[' *(?:\w+ +)??(?:requirepass|(?:master|primary)auth|user|[a-z-]+-pass)\b).*/is;
 /** Props where users might mistakenly put a password, or text that contains one. */
 const SECRET_PROP =
-  /^auth(\.\w+)?(\.users)?(\[\d+\])?$|^(redis|sentinel)Config$|(secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
+  /^auth(\.\w+)?(\.users)?(\[\d+\])?$|^\w+Config$|(secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
 /** Passwords embedded in URLs, flags, directives and ACL rules. */
 const SECRET_PARTS = [
   /(:\/\/).*(@)/s,

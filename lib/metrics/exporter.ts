@@ -83,7 +83,7 @@ export function resolveExporters(
       { name: 'REDIS_ADDR', value: `${scheme}://127.0.0.1:${serverPort}` },
       { name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS', value: `:${port}` },
       ...LESS_MEMORY,
-      ...login(credentials.exporter),
+      ...login(credentials.logins.exporter),
       ...(encryption.enabled ? TO_MEMBER : []),
       ...(metrics.encrypted ? TO_PROMETHEUS : []),
       ...env,

@@ -109,6 +109,13 @@ export interface RedisAttributes {
   readonly auth?: Auth;
 
   /**
+   * Whether the release lets clients discover the master without a password.
+   *
+   * @default false
+   */
+  readonly passwordlessDiscovery?: boolean;
+
+  /**
    * The release's TLS settings.
    *
    * @default Tls.none()

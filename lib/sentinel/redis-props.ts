@@ -9,12 +9,12 @@ import type {
   RedisPodProps,
   RedisStorage,
   ReleaseProps,
-  ResourcesProps,
   Tls,
 } from '../server';
 import type { MigrationProps, StandbyProps } from './external-source';
 import type { CopyProps, VerificationProps } from './jobs';
 import type { MetricsProps } from './monitoring';
+import type { SentinelResourcesProps } from './pods';
 import type { ProxyProps } from './proxy';
 import type { ServicesProps } from './services-props';
 
@@ -41,10 +41,10 @@ export interface RedisProps extends ReleaseProps {
   /**
    * Resource requests and limits for the containers.
    *
-   * @default - 1Gi of memory for Redis; see `ResourcesProps` for each container
+   * @default - 1Gi of memory for Redis; see `SentinelResourcesProps` for each container
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
-  readonly resources?: ResourcesProps;
+  readonly resources?: SentinelResourcesProps;
 
   /**
    * The `maxmemory` directive, as a Kubernetes quantity: `512Mi`. About 90% to 95% of `maxmemory`
@@ -109,6 +109,17 @@ export interface RedisProps extends ReleaseProps {
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
    */
   readonly auth?: Auth;
+
+  /**
+   * Whether clients may discover the master through Sentinel without a password. Use this mode for
+   * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
+   * events, and Redis still requires the password. Without ACL users, Sentinel then rejects clients
+   * that send a password.
+   *
+   * @default false
+   * @constraint not with Auth.none()
+   */
+  readonly passwordlessDiscovery?: boolean;
 
   /**
    * TLS for all connections, and where the certificate comes from.

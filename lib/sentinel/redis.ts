@@ -165,13 +165,9 @@ export class Redis extends Construct implements IRedis {
     this.restore = restore && RedisJob._create(this, 'Restore', restore);
     this.podDisruptionBudget = object(
       'PodDisruptionBudget',
-      release.members > 1 ? memberDisruptionBudget(release) : undefined,
+      memberDisruptionBudget(release.metadata(release.policyName), release.group),
     );
-    this.statefulSet = apiObject(
-      this,
-      'StatefulSet',
-      statefulSet(release, members, configMap.reference),
-    );
+    this.statefulSet = apiObject(this, 'StatefulSet', statefulSet(members, configMap.reference));
     this.verification = verification && RedisJob._create(this, 'Verification', verification);
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && RedisJob._create(this, 'Backup', backup);

@@ -35,10 +35,12 @@ import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkCanEnd, checkNotItself, resolveReplication } from './external-source';
 import { resolveCopy, resolveRestore, resolveVerification } from './jobs';
 import { resolveMetrics, resolveMonitoring } from './monitoring';
+import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { memberFiles } from './scripts';
 import { resolveServices, type ServicesSettings } from './services';
+import { internalUsers, renderUsers } from './users';
 
 /** The Jobs that a release can have. Each is both a prop name and a label value. */
 const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
@@ -79,7 +81,7 @@ export function resolveProps(
   const proxyProps = ifEnabled(props.proxy);
 
   // The members.
-  const placement = resolvePlacement(release, props.placement, development);
+  const placement = resolvePlacement(release.group, props.placement, development);
   const pod = resolvePod(release, props.pod);
   const { master } = props.services ?? {};
   const serviceNames = proxyProps
@@ -87,10 +89,13 @@ export function resolveProps(
     : master && [master.name ?? release.masterServiceName];
   const encryption = resolveEncryption(release, props.tls, serviceNames);
   const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
-  const credentials = resolveCredentials(release, props.auth, {
-    exporterKeys: metrics.readableKeys,
-    proxy: release.hasProxy,
-  });
+  const credentials = resolveCredentials(
+    release,
+    props.auth,
+    internalUsers(release, metrics.enabled),
+    metrics.readableKeys,
+  );
+  const users = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
   checkKnownVulnerability(release, encryption);
   const settings = resolveSettings({
@@ -115,6 +120,7 @@ export function resolveProps(
   );
   const storage = resolveStorage(props.storage, settings.defaultVolume);
   const resources = resolveResources(props.resources, settings.memoryLimit, development);
+  const sentinelResources = resolveSentinelResources(props.resources?.sentinel);
   checkCommands(
     { release: release.name, engine: release.engine, modules: settings.modules },
     credentials.users,
@@ -125,7 +131,8 @@ export function resolveProps(
     security,
     persistent,
     sentinelDirectives,
-    sentinelMemoryLimit: resources.sentinelMemoryLimit,
+    sentinelMemoryLimit: sentinelResources.memoryLimit,
+    users,
   });
 
   // How they are reached.
@@ -158,7 +165,10 @@ export function resolveProps(
   });
 
   // The Jobs.
-  const extras = resolveExtras(props.pod, [...release.ports, ...metrics.ports]);
+  const extras = resolveExtras(props.pod, {
+    names: CONTAINER_NAMES,
+    ports: [...release.ports, ...metrics.ports],
+  });
   const shared = { group: release.group, pod, placement, security, network, files };
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   const backup =
@@ -183,12 +193,17 @@ export function resolveProps(
   checkContainerMounts(parts, props.pod);
 
   const external = (props.migration ?? props.standby)?.from._settings;
+  const inputs = { release, group: release.group, pod, parts };
+  const containers = memberContainers(inputs, encryption, {
+    redis: resources.redis,
+    sentinel: sentinelResources.container,
+  });
   const descriptor: Descriptor = {
     version: DESCRIPTOR_VERSION,
     topology: 'sentinel',
     group: { name: release.name, members: release.members },
     engine: { family: release.engine.family, version: release.engine.version },
-    auth: credentials.secret ? 'password' : credentials.internal ? 'users' : 'none',
+    auth: credentials.mode,
     tls: encryption.enabled,
     source: release.follows,
     sourceAddress: external && `${external.hosts}:${external.port}/${external.masterName ?? ''}`,
@@ -196,7 +211,7 @@ export function resolveProps(
 
   return {
     release,
-    members: { descriptor, pod, storage, resources, placement, encryption, parts },
+    members: { ...inputs, descriptor, storage, placement, containers },
     security,
     network,
     services,

@@ -44,7 +44,7 @@ export const DIMENSIONS = {
   auth: {
     password: {},
     users: { auth: { acl: { users: [{ name: 'shop', keys: ['load:*'] }] } } },
-    discovery: { auth: { fromSecret: { secret: 'redis', passwordlessDiscovery: true } } },
+    discovery: { passwordlessDiscovery: true },
     none: { auth: { none: {} } },
   },
   tls: { off: {}, on: tls({}), mutual: tls({ clientAuthentication: 'REQUIRED' }) },

@@ -243,9 +243,9 @@ export const SCENARIOS: readonly Scenario[] = [
       },
       {
         rows: ['discovery'],
-        to: { auth: Auth.fromSecret('other', { key: 'password', passwordlessDiscovery: true }) },
+        to: { passwordlessDiscovery: true },
       },
-      { rows: ['discovery'], to: { auth: Auth.fromSecret('other', { key: 'password' }) } },
+      { rows: ['discovery'], to: { passwordlessDiscovery: false } },
       { rows: ['password'], to: { auth: Auth.none() } },
     ],
   },

@@ -104,7 +104,7 @@ test.each<[string, string, Partial<LocalReleaseProps>]>([
     'valkey-8.1',
     'an open Sentinel',
     {
-      redis: { auth: Auth.fromSecret('redis', { passwordlessDiscovery: true }) },
+      redis: { passwordlessDiscovery: true },
     },
   ],
 ])('%s with %s starts with every key of the backup', async (engine, _, props) => {

@@ -115,8 +115,7 @@ function discovery(translation: Translation, hasOwnPassword: boolean): void {
     translation.addEntries(sentinel, { outcome: 'default' });
     return;
   }
-  const path = translation.get('auth.acl') === undefined ? 'auth.fromSecret' : 'auth.acl';
-  translation.set(`${path}.passwordlessDiscovery`, true, sentinel);
+  translation.set('passwordlessDiscovery', true, sentinel);
 }
 
 /** The users in the chart's ACL values. */

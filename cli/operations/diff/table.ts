@@ -224,7 +224,7 @@ export const TABLE: readonly Row[] = [
   {
     id: 'discovery',
     title: 'Turn passwordless discovery on or off',
-    props: ['auth.{fromSecret,acl}.passwordlessDiscovery'],
+    props: ['passwordlessDiscovery'],
     verdict: 'steps',
     steps: RESTART,
     why:

@@ -7,22 +7,19 @@ import type { StringMap } from './labels';
  */
 export interface PodPart {
   readonly initContainers?: k8s.Container[];
-  /** Containers besides `redis` and `sentinel`. */
+  /** Containers besides the topology's own. */
   readonly containers?: k8s.Container[];
   readonly volumes?: k8s.Volume[];
-  /** Mounts for both the `redis` and `sentinel` containers. */
+  /** Mounts for every container that runs the release's scripts. */
   readonly memberMounts?: k8s.VolumeMount[];
-  /** Environment variables for both the `redis` and `sentinel` containers. */
+  /** Environment variables for every container that runs the release's scripts. */
   readonly memberEnv?: k8s.EnvVar[];
   /** Environment variables for the `redis` container only. */
   readonly redisEnv?: k8s.EnvVar[];
   /** Mounts for the `redis` container only. */
   readonly redisMounts?: k8s.VolumeMount[];
-  /**
-   * Replacement startup scripts. A Sentinel script may delay Sentinel indefinitely, so that
-   * container then has no probes.
-   */
-  readonly scripts?: { readonly redis: string; readonly sentinel?: string };
+  /** Replacement startup scripts, by container name. */
+  readonly scripts?: { readonly [container: string]: string | undefined };
   /** Files for the members' ConfigMap. */
   readonly files?: StringMap;
   /** Egress rules for the members' NetworkPolicy. */

@@ -114,10 +114,10 @@ export class Connection extends CommonConnection implements IConnection {
 
   /** The variables with the login for Redis, and the same for Sentinel. */
   private loginEnv(prefix: string, user?: string): k8s.EnvVar[] {
-    const { users, discovery } = this.security.credentials;
+    const { users } = this.security.credentials;
     const forRedis = this.accountEnv(prefix, user);
     // A Sentinel that requires no password rejects clients that send one.
-    if (users.length === 0 && discovery) return forRedis;
+    if (users.length === 0 && this.release.passwordlessDiscovery) return forRedis;
     return [...forRedis, ...this.accountEnv(`${prefix}SENTINEL_`, user)];
   }
 }

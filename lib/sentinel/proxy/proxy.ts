@@ -156,7 +156,7 @@ export function resolveProxy(
     maxConnections,
     metricsUseTls,
     originatesTls,
-    login: credentials.proxy,
+    login: credentials.logins.proxy,
     encryption,
     resources: requirements('proxy.resources', RESOURCES, props.resources ?? {}),
     placement: placePods(group, props.placement ?? {}),

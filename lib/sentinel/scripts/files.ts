@@ -21,6 +21,8 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly sentinelMemoryLimit: number;
   /** What the user adds to sentinel.conf. */
   readonly sentinelDirectives: Directive[];
+  /** The file `users.acl`. */
+  readonly users: string;
 }
 
 const SCRIPTS = ['topology.sh', 'timing.sh', 'init.sh', 'reconcile.sh', 'ready.sh', 'sentinel.sh'];
@@ -51,7 +53,7 @@ export function memberFiles(release: Release, runtime: SentinelRuntimeSettings):
     }),
     'redis.conf': renderRedisConf(release, settings, encryption, replication),
     'sentinel.conf': renderSentinelConf(release, runtime),
-    'users.acl': credentials.usersFile,
+    'users.acl': runtime.users,
     'release.env': renderReleaseEnv(release, runtime),
     ...Object.fromEntries(verbatim.map((name) => [name, textFile('sentinel/scripts', name)])),
   };
@@ -70,13 +72,13 @@ function renderSentinelConf(
   release: Release,
   { sentinelDirectives, security, sentinelMemoryLimit }: SentinelRuntimeSettings,
 ): string {
-  const { credentials, encryption } = security;
+  const { encryption } = security;
   const values = {
     // Sentinel accounts for only a sixth of the memory used by a command with many tiny arguments.
     clients: formatSize(Math.max(4, Math.floor(sentinelMemoryLimit / 10 / MEBIBYTE)) * MEBIBYTE),
     'step-down': release.members > 1 ? '/etc/redis/step-down.sh' : undefined,
     listen: listenDirectives(release.sentinelPort, encryption),
-    'sentinel-user': credentials.discovery ? 'members' : undefined,
+    'sentinel-user': release.passwordlessDiscovery ? 'members' : undefined,
     'master-name': release.masterName,
     quorum: release.failover.quorum,
     'failover-timeout': release.failover.timeoutMilliseconds,
@@ -91,9 +93,9 @@ function renderSentinelConf(
 /** Renders `release.env`: the release's settings as shell variables. */
 function renderReleaseEnv(release: Release, runtime: SentinelRuntimeSettings): string {
   const { failover, members } = release;
-  const { credentials, encryption } = runtime.security;
+  const { encryption } = runtime.security;
   const options = [
-    ...(credentials.discovery ? ['--user', 'members'] : []),
+    ...(release.passwordlessDiscovery ? ['--user', 'members'] : []),
     ...cliOptions(encryption),
   ];
   return `${renderSharedEnv(release, runtime, options)}\

@@ -1,18 +1,8 @@
-import {
-  type Descriptor,
-  envFromField,
-  type k8s,
-  type PodPart,
-  type ReplicaGroup,
-} from '../../core';
+import { envFromField, type k8s, type PodPart, type ReplicaGroup } from '../../core';
 import type { Release } from '../release';
-import type { EncryptionSettings } from '../security';
-import type { PlacementSettings } from './placement';
 import type { PodSettings } from './pod';
-import { redisProbes, sentinelProbes } from './probes';
-import type { ResourceSettings } from './resources';
 import { containerSecurityContext } from './security-context';
-import { DATA_VOLUME, type StorageSettings } from './storage';
+import { DATA_VOLUME } from './storage';
 
 /** The mount path of the ConfigMap with the scripts and config files. */
 export const SCRIPTS_PATH = '/etc/redis';
@@ -24,7 +14,6 @@ export const CONFIG_MOUNT: k8s.VolumeMount = {
   readOnly: true,
 };
 
-/** The data volume, which also holds Sentinel's state. */
 const DATA_MOUNT: k8s.VolumeMount = { name: DATA_VOLUME, mountPath: '/data' };
 
 /** An environment variable reference that Kubernetes expands to a Service's cluster IP. */
@@ -40,80 +29,48 @@ export function identityEnv({ memberNames }: ReplicaGroup): k8s.EnvVar[] {
   ];
 }
 
-/** The settings of the member pods. */
-export interface MemberSettings {
-  readonly descriptor: Descriptor;
-  readonly storage: StorageSettings;
-  readonly placement: PlacementSettings;
-  readonly resources: ResourceSettings;
-  readonly encryption: EncryptionSettings;
+/** What the containers of a group's members are made from. */
+export interface ContainerInputs {
+  readonly release: Release;
+  readonly group: ReplicaGroup;
   readonly pod: PodSettings;
   /** The additions from other features, then the user's. */
   readonly parts: readonly PodPart[];
 }
 
-/** Builds the `redis` container. */
-export function redisContainer(
-  release: Release,
-  { parts, resources, encryption, pod }: MemberSettings,
-): k8s.Container {
+/** Builds the `redis` container, without the resources, probes and hooks that a topology adds. */
+export function redisContainer(inputs: ContainerInputs): k8s.Container {
+  const { release, parts } = inputs;
+  const { env = [], volumeMounts = [], ...base } = scriptContainer(inputs, 'redis', 'init.sh');
   return {
-    ...member(release, parts, pod, 'redis', scriptsOf(parts)?.redis ?? 'init.sh'),
+    ...base,
     ports: [{ name: 'tcp-redis', containerPort: release.redisPort }],
-    env: [...memberEnv(release, parts), ...parts.flatMap((part) => part.redisEnv ?? [])],
-    resources: resources.redis,
-    volumeMounts: [
-      ...memberMounts(parts, 'redis'),
-      ...parts.flatMap((part) => part.redisMounts ?? []),
-    ],
-    ...redisProbes(release, encryption),
-    lifecycle: release.members > 1 ? preStop('sh', `${SCRIPTS_PATH}/stop-redis.sh`) : undefined,
+    env: [...env, ...parts.flatMap((part) => part.redisEnv ?? [])],
+    volumeMounts: [...volumeMounts, ...parts.flatMap((part) => part.redisMounts ?? [])],
   };
 }
 
-/** Builds the `sentinel` container, which monitors the master and has one vote in elections. */
-export function sentinelContainer(
-  release: Release,
-  { parts, resources, encryption, pod }: MemberSettings,
-): k8s.Container {
-  return {
-    ...member(release, parts, pod, 'sentinel', scriptsOf(parts)?.sentinel ?? 'sentinel.sh'),
-    ports: [{ name: 'tcp-sentinel', containerPort: release.sentinelPort }],
-    resources: resources.sentinel,
-    // Waits until Redis has exited. In a forced deletion, that gives the failover one more second.
-    lifecycle: preStop('flock', '/data/lock', 'true'),
-    ...(scriptsOf(parts)?.sentinel ? {} : sentinelProbes(release, encryption)),
-  };
-}
-
-const scriptsOf = (parts: readonly PodPart[]) => parts.find((part) => part.scripts)?.scripts;
-
-// The command replaces the image's entrypoint. Redis 8's entrypoint adds modules to the command
-// line, and Sentinel then writes them into its config file (redis#14178).
-function member(
-  release: Release,
-  parts: readonly PodPart[],
-  { imagePullPolicy }: PodSettings,
+/**
+ * Builds a container that runs one of the release's scripts on the engine's image. The script
+ * replaces the image's entrypoint, which in Redis 8 adds modules to the command line (redis#14178).
+ *
+ * @param script the script to run, unless a part replaces it
+ */
+export function scriptContainer(
+  { release, group, pod, parts }: ContainerInputs,
   name: string,
   script: string,
 ): k8s.Container {
+  const replacement = parts.find((part) => part.scripts?.[name])?.scripts?.[name];
   return {
     name,
     image: release.image,
-    imagePullPolicy,
-    command: ['sh', `${SCRIPTS_PATH}/${script}`],
-    env: memberEnv(release, parts),
+    imagePullPolicy: pod.imagePullPolicy,
+    command: ['sh', `${SCRIPTS_PATH}/${replacement ?? script}`],
+    env: [...identityEnv(group), ...parts.flatMap((part) => part.memberEnv ?? [])],
     volumeMounts: memberMounts(parts, name),
     securityContext: containerSecurityContext(),
   };
-}
-
-function preStop(...command: string[]): k8s.Lifecycle {
-  return { preStop: { exec: { command } } };
-}
-
-function memberEnv(release: Release, parts: readonly PodPart[]): k8s.EnvVar[] {
-  return [...identityEnv(release.group), ...parts.flatMap((part) => part.memberEnv ?? [])];
 }
 
 function memberMounts(parts: readonly PodPart[], container: string): k8s.VolumeMount[] {

@@ -1,13 +1,15 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, type StringMap } from '../../core';
-import type { Release } from '../release';
+import { k8s, type ReplicaGroup, type StringMap } from '../../core';
 
 /**
- * Builds the members' PodDisruptionBudget, so that node drains and upgrades evict one member at a
- * time. A single-member release has none.
+ * Builds a group's PodDisruptionBudget, so that node drains and upgrades evict one member at a
+ * time. A single member has none.
  */
-export function memberDisruptionBudget(release: Release): ApiObjectProps {
-  return disruptionBudget(release.metadata(release.policyName), release.selectorLabels);
+export function memberDisruptionBudget(
+  metadata: k8s.ObjectMeta,
+  { memberNames, selectorLabels }: ReplicaGroup,
+): ApiObjectProps | undefined {
+  return memberNames.length > 1 ? disruptionBudget(metadata, selectorLabels) : undefined;
 }
 
 /** A PodDisruptionBudget that allows one unavailable pod. */

@@ -12,16 +12,18 @@ const RESERVED_ENV = ['MEMBERS', 'POD_NAME'];
 // Prefixes of the redis-cli and valkey-cli environment variables. For example, VALKEYCLI_AUTH would
 // override the REDISCLI_AUTH that the scripts set.
 const CLIENT_ENV = ['REDISCLI_', 'VALKEYCLI_'];
-const RESERVED_CONTAINERS = ['redis', 'sentinel', 'exporter', 'sentinel-exporter'];
 
 /**
  * Resolves the user's environment variables, volumes, mounts and containers. A container without a
  * security context gets one that meets the `restricted` Pod Security Standard.
  *
- * @param ports the ports of the release's own containers
+ * @param reserved the names and ports of the release's own containers
  * @throws if the release or another element of the list has the same name, path or port
  */
-export function resolveExtras(props: RedisPodProps = {}, ports: number[] = []): PodPart {
+export function resolveExtras(
+  props: RedisPodProps = {},
+  reserved: { readonly names: string[]; readonly ports: number[] },
+): PodPart {
   const mounts = props.volumeMounts ?? [];
   const volumes = props.volumes ?? [];
   const initContainers = (props.initContainers ?? []).map(secured);
@@ -30,12 +32,12 @@ export function resolveExtras(props: RedisPodProps = {}, ports: number[] = []): 
   checkClientEnv(props.env ?? []);
   checkNames('pod.volumes', 'volume', volumes, RESERVED_VOLUMES);
   checkSources(volumes);
-  checkNames('pod.initContainers', 'container', initContainers, RESERVED_CONTAINERS);
-  checkNames('pod.sidecars', 'container', containers, RESERVED_CONTAINERS);
+  checkNames('pod.initContainers', 'container', initContainers, reserved.names);
+  checkNames('pod.sidecars', 'container', containers, reserved.names);
   checkSidecarNames(containers, initContainers);
   const userContainers = { sidecars: containers, initContainers };
   checkPortNumbers(userContainers);
-  checkPorts(userContainers, ports);
+  checkPorts(userContainers, reserved.ports);
   checkImages(userContainers);
   return { redisEnv: props.env, redisMounts: mounts, volumes, initContainers, containers };
 }

@@ -2,12 +2,12 @@ import {
   firstRepeated,
   type k8s,
   objectName,
+  type ReplicaGroup,
   refuse,
   type StringMap,
   userLabels,
   wholeNumber,
 } from '../../core';
-import type { Release } from '../release';
 
 /** Whether members may share a node. */
 export enum AntiAffinity {
@@ -127,13 +127,13 @@ export interface PodGroup {
  * @throws if two constraints are the same, or a label or name is invalid
  */
 export function resolvePlacement(
-  release: Release,
+  { selectorLabels, memberNames }: ReplicaGroup,
   props: PlacementProps = {},
   development = false,
 ): PlacementSettings {
-  const { selectorLabels, members } = release;
+  const size = memberNames.length;
   const antiAffinity = development ? AntiAffinity.PREFERRED : AntiAffinity.REQUIRED;
-  return placePods({ path: 'placement', selectorLabels, size: members, antiAffinity }, props);
+  return placePods({ path: 'placement', selectorLabels, size, antiAffinity }, props);
 }
 
 /**

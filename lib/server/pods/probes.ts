@@ -13,44 +13,29 @@ export interface Probes {
 
 /**
  * The Redis probes. The startup probe succeeds once the member is the master, or a replica with its
- * data on disk. That can take hours with a large dataset, or while the Sentinels report no master.
- * After that, the member is ready while it is the master or in sync.
+ * data on disk. That can take hours with a large dataset, or while there is no master. After that,
+ * the member is ready while it is the master or in sync.
+ *
+ * @param downAfter the milliseconds after which a silent master is replaced
  */
-export function redisProbes(release: Release, encryption: EncryptionSettings): Probes {
+export function redisProbes(
+  release: Release,
+  encryption: EncryptionSettings,
+  downAfter: number,
+): Probes {
   return {
     startupProbe: probe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 1,
       failureThreshold: 86_400,
     }),
-    livenessProbe: ping(release, encryption, release.redisPort, {
+    livenessProbe: pingProbe(release, encryption, release.redisPort, {
       periodSeconds: 30,
-      failureThreshold: livenessFailures(release),
+      // A hung server is killed after a minute or more, and 30 seconds after it was replaced.
+      failureThreshold: Math.max(3, Math.ceil(downAfter / 30_000) + 2),
     }),
     readinessProbe: probe(['sh', '/etc/redis/ready.sh'], {
       periodSeconds: 20,
       failureThreshold: 2,
-    }),
-  };
-}
-
-/**
- * A hung server is killed after a minute or more, and at least 30 seconds after Sentinel has
- * replaced it.
- */
-function livenessFailures({ failover }: Release): number {
-  return Math.max(3, Math.ceil(failover.downAfterMilliseconds / 30_000) + 2);
-}
-
-/**
- * The Sentinel probe. The preStop hook would wait for Redis to exit, so a hung Sentinel gets only a
- * 5-second grace period.
- */
-export function sentinelProbes(release: Release, encryption: EncryptionSettings): Probes {
-  return {
-    livenessProbe: ping(release, encryption, release.sentinelPort, {
-      periodSeconds: 30,
-      failureThreshold: 3,
-      terminationGracePeriodSeconds: 5,
     }),
   };
 }
@@ -76,7 +61,7 @@ const TIMEOUT = 5;
  * A probe that succeeds on any reply, even an error. It accepts an expired certificate, which is no
  * reason to kill a server.
  */
-function ping(
+export function pingProbe(
   { engine }: Release,
   encryption: EncryptionSettings,
   port: number,

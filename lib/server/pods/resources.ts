@@ -19,8 +19,7 @@ export interface RedisContainerResources {
   readonly cpuRequest?: ICpuAmount | string;
 
   /**
-   * The CPU limit. Unset by default, because Sentinel can mistake a throttled server for a failed
-   * one.
+   * The CPU limit. Unset by default, because a throttled server can be mistaken for a failed one.
    *
    * @default - no limit
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
@@ -78,29 +77,19 @@ export interface ResourcesProps {
   readonly redis?: RedisContainerResources;
 
   /**
-   * Resources for the `sentinel` container.
-   *
-   * @default - a CPU request of 100m, a memory request of 32Mi, and a memory limit of 128Mi
-   */
-  readonly sentinel?: RedisContainerResources;
-
-  /**
-   * Resources for each of the `exporter` and `sentinel-exporter` containers.
+   * Resources for each exporter container.
    *
    * @default - a CPU request of 10m, a memory request of 16Mi, and a memory limit of 64Mi
    */
   readonly exporter?: RedisContainerResources;
 }
 
-/** The requests and limits of all containers, and the limits that the configuration depends on. */
+/** The requests and limits of the server and the exporters. */
 export interface ResourceSettings {
   readonly redis: k8s.ResourceRequirements;
-  readonly sentinel: k8s.ResourceRequirements;
   readonly exporter: k8s.ResourceRequirements;
   /** The `redis` container's memory limit, in bytes. */
   readonly memoryLimit: number;
-  /** The `sentinel` container's memory limit, in bytes. */
-  readonly sentinelMemoryLimit: number;
 }
 
 /** A container's default requests and limit. */
@@ -110,11 +99,6 @@ export interface ResourceDefaults {
   readonly memoryLimit: string;
 }
 
-const SENTINEL: ResourceDefaults = {
-  cpuRequest: '100m',
-  memoryRequest: '32Mi',
-  memoryLimit: '128Mi',
-};
 const EXPORTER: ResourceDefaults = {
   cpuRequest: '10m',
   memoryRequest: '16Mi',
@@ -133,20 +117,15 @@ export function resolveResources(
   memoryLimit: number,
   development = false,
 ): ResourceSettings {
-  const { redis = {}, sentinel = {}, exporter = {} } = props ?? {};
+  const { redis = {}, exporter = {} } = props ?? {};
   const defaults = {
     cpuRequest: development ? '50m' : '100m',
     memoryLimit: formatBytes(memoryLimit),
   };
   return {
     redis: requirements('resources.redis', defaults, redis),
-    sentinel: requirements('resources.sentinel', SENTINEL, sentinel),
     exporter: requirements('resources.exporter', EXPORTER, exporter),
     memoryLimit,
-    sentinelMemoryLimit: parseBytes(
-      'resources.sentinel.memoryLimit',
-      effectiveMemoryLimit('resources.sentinel', SENTINEL, sentinel),
-    ),
   };
 }
 

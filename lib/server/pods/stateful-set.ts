@@ -1,38 +1,42 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { DESCRIPTOR_ANNOTATION, k8s } from '../../core';
-import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
-import { type MemberSettings, redisContainer, sentinelContainer } from './containers';
+import { DESCRIPTOR_ANNOTATION, type Descriptor, k8s } from '../../core';
+import { DEFAULT_CONTAINER_ANNOTATION } from '../release';
+import type { ContainerInputs } from './containers';
+import type { PlacementSettings } from './placement';
 import { podSpec } from './pod';
+import type { StorageSettings } from './storage';
 
-/**
- * Builds the `<name>` StatefulSet. Each pod has the `redis` and `sentinel` containers, plus those
- * that the parts add.
- */
-export function statefulSet(
-  release: Release,
-  members: MemberSettings,
-  configMapName: string,
-): ApiObjectProps {
-  const { storage } = members;
+/** The settings of a replica group's pods. */
+export interface MemberSettings extends ContainerInputs {
+  readonly descriptor: Descriptor;
+  readonly storage: StorageSettings;
+  readonly placement: PlacementSettings;
+  /** The topology's containers, `redis` first. Those of the parts follow them. */
+  readonly containers: k8s.Container[];
+}
+
+/** Builds the StatefulSet of a replica group. */
+export function statefulSet(members: MemberSettings, configMapName: string): ApiObjectProps {
+  const { release, group, storage } = members;
   const manifest = k8s.KubeStatefulSet.manifest({
-    metadata: release.metadata(release.name),
+    metadata: release.metadata(group.name),
     spec: {
       // The fields down to the selector, and the claim templates, are immutable.
       serviceName: release.headlessServiceName,
       // Members elect the master together. With OrderedReady, the first would wait forever.
       podManagementPolicy: 'Parallel',
-      selector: { matchLabels: release.selectorLabels },
+      selector: { matchLabels: group.selectorLabels },
       persistentVolumeClaimRetentionPolicy: storage.retention,
-      replicas: release.members,
+      replicas: group.memberNames.length,
       // Without `partition`, an evicted pod can return at the old revision, whose ConfigMap GitOps
       // tools have pruned.
       updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
-      // Every Sentinel must have found the restarted member before the next one stops.
+      // Every other member must have found the restarted member before the next one stops.
       minReadySeconds: 10,
       revisionHistoryLimit: 3,
       template: {
         metadata: {
-          labels: { ...release.labels, ...members.pod.labels },
+          labels: { ...release.labels, ...members.pod.labels, ...group.selectorLabels },
           annotations: {
             ...release.annotations,
             ...members.pod.annotations,
@@ -40,7 +44,7 @@ export function statefulSet(
             [DESCRIPTOR_ANNOTATION]: JSON.stringify(members.descriptor),
           },
         },
-        spec: memberPod(release, members, configMapName),
+        spec: memberPod(members, configMapName),
       },
     },
   });
@@ -52,20 +56,16 @@ export function statefulSet(
   return { ...manifest, spec: { ...manifest.spec, volumeClaimTemplates: claims } };
 }
 
-function memberPod(release: Release, members: MemberSettings, configMapName: string): k8s.PodSpec {
+function memberPod(members: MemberSettings, configMapName: string): k8s.PodSpec {
   const { parts, pod } = members;
   const initContainers = parts.flatMap((part) => part.initContainers ?? []);
   return podSpec(pod, {
     ...members.placement,
     terminationGracePeriodSeconds: pod.terminationGracePeriodSeconds,
     initContainers: initContainers.length > 0 ? initContainers : undefined,
-    containers: [
-      redisContainer(release, members),
-      sentinelContainer(release, members),
-      ...parts.flatMap((part) => part.containers ?? []),
-    ],
+    containers: [...members.containers, ...parts.flatMap((part) => part.containers ?? [])],
     volumes: [
-      // Executable, because Sentinel runs step-down.sh itself.
+      // Executable, because a server may run a script as a hook.
       { name: 'config', configMap: { name: configMapName, defaultMode: 0o555 } },
       // In memory, because it holds the passwords.
       { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },

@@ -102,7 +102,7 @@ export interface EmptyDirProps {
 /** The data volume's name. It must never change, because PVC names contain it: `data-redis-0`. */
 export const DATA_VOLUME = 'data';
 
-/** The volume for a member's data and Sentinel state: a PVC or an emptyDir. */
+/** The volume for a member's data and failover state: a PVC or an emptyDir. */
 export class RedisStorage {
   /**
    * A PVC for each member. By default, the PVCs are retained when the release is deleted.

@@ -36,6 +36,7 @@ export const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
 /** The features that other features must know about. */
 interface Features {
   readonly proxy?: { readonly enabled?: boolean };
+  readonly passwordlessDiscovery?: boolean;
   readonly migration?: object;
   readonly standby?: object;
 }
@@ -70,6 +71,7 @@ export class Release {
   public readonly masterName: string;
   public readonly failover: FailoverSettings;
   public readonly hasProxy: boolean;
+  public readonly passwordlessDiscovery: boolean;
   /** The prop that makes the release replicate from another server, so that it has no master. */
   public readonly follows?: 'migration' | 'standby';
   /** The member pods' selector labels. Immutable after installation. */
@@ -107,6 +109,7 @@ export class Release {
     this.members = checkMembers(props.members ?? 3);
     this.masterName = checkMasterName(props.masterName ?? this.name);
     this.failover = resolveFailover(this.members, props.failover);
+    this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
     this.follows = props.standby ? 'standby' : props.migration && 'migration';
 

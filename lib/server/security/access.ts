@@ -42,7 +42,7 @@ export interface AclRights {
   readonly listed: string[];
   /** Whether the user may only read keys. */
   readonly readsOnly: boolean;
-  /** Whether the user exists in Redis too, and not only in Sentinel. */
+  /** Whether the user may log in to Redis, rather than only look up the master. */
   readonly onRedis: boolean;
   /** Whether the user may use all keys and all channels. */
   readonly unlimited: boolean;
@@ -136,7 +136,7 @@ export class AclAccess {
   }
 
   /**
-   * Allows only Sentinel queries, with no access to Redis. Intended for a monitor or a proxy.
+   * Allows only looking up the master, with no access to Redis. Intended for a monitor or a proxy.
    *
    * @example
    * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'monitor', access: AclAccess.discoveryOnly() }] }) });

@@ -28,21 +28,9 @@ export interface AclProps {
    * @constraint unique names; not `default`, `members`, `exporter` or `proxy`
    */
   readonly users?: AclUserProps[];
-
-  /**
-   * Whether clients may discover the master through Sentinel without a password. Use this mode for
-   * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
-   * events.
-   *
-   * @default false
-   */
-  readonly passwordlessDiscovery?: boolean;
 }
 
-/**
- * An application's ACL user. These permissions apply to Redis. In Sentinel, the user has the
- * permissions needed to discover the master.
- */
+/** An application's ACL user. Whatever its permissions, it may look up the master. */
 export interface AclUserProps {
   /**
    * The username.
@@ -99,14 +87,14 @@ export interface AclUserProps {
   readonly readableKeys?: string[];
 
   /**
-   * Glob patterns for the channels that the user may publish and subscribe to. To protect Sentinel's
-   * channel, `*` excludes channels that start with `__s`. If the application uses PSUBSCRIBE, also
-   * list each of its patterns exactly. For example, `PSUBSCRIBE orders.*` needs the entry
-   * `orders.*`.
+   * Glob patterns for the channels that the user may publish and subscribe to. `*` excludes the
+   * channels that failover depends on: in a `Redis` release, those that start with `__s`. If the
+   * application uses PSUBSCRIBE, also list each of its patterns exactly. For example,
+   * `PSUBSCRIBE orders.*` needs the entry `orders.*`.
    *
    * @default - none
-   * @constraint no whitespace or quotes, no prefix like `&`; patterns must not match
-   * `__sentinel__:hello`, but `*` is allowed; not with AclAccess.unrestricted() or
+   * @constraint no whitespace or quotes, no prefix like `&`; except for `*`, no pattern may match a
+   * channel that failover depends on; not with AclAccess.unrestricted() or
    * AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */

@@ -1,33 +1,31 @@
 import { firstRepeated, refuse, secretKey, secretName, warn } from '../../core';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
-import { globCovers, globMatches } from './glob';
+import { globCovers } from './glob';
 import type { SecretReference } from './secret-reference';
 
 /** A validated application user. */
 export interface ApplicationUser {
   readonly name: string;
   readonly secret: SecretReference;
-  /** Whether the user exists in Redis too, and not only in Sentinel. */
+  /** Whether the user may log in to Redis, rather than only look up the master. */
   readonly onRedis: boolean;
-  /** The key and channel rules, in ACL syntax. */
-  readonly reach: string[];
+  /** Whether the user may use all keys and channels, including the release's own. */
+  readonly unlimited: boolean;
+  /** The key rules, in ACL syntax. */
+  readonly keyRules: string[];
+  /** The channel patterns as the user listed them. */
+  readonly channels: string[];
   /** The rules for commands. */
   readonly commands: string[];
   /** The rules as the user listed them, with `AclAccess.commands()`. */
   readonly listed: string[];
 }
 
-/** Reserved usernames. The release uses `default`, and `members` with passwordless discovery. */
+/** The users that a release may define for itself. */
 const RESERVED_USERS = ['default', 'members', 'exporter', 'proxy'];
 
 const HELPER_KEYS = ['exporter-password', 'proxy-password'];
-
-/**
- * All channels except Sentinel's, which start with `__sentinel__`. Rails and .NET also use names
- * with underscores.
- */
-const CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
 /**
  * Resolves the application users.
@@ -53,7 +51,9 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
       },
       onRedis: rights.onRedis,
       listed: rights.listed,
-      reach: reach(path, user, rights),
+      unlimited: rights.unlimited,
+      keyRules: resolveKeyRules(path, user, rights),
+      channels: checkPatterns(`${path}.channels`, user.channels ?? []),
       commands: [
         ...rights.rules,
         ...(writesAllKeys(user) ? rights.rulesForAllKeys : rights.rulesForSomeKeys),
@@ -97,9 +97,9 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   const isIn = (taken: SecretReference, { name, key }: SecretReference) =>
     name === taken.name && key === taken.key;
   const other = ({ name, key }: SecretReference) => ({ name, key: `${key}-other` });
-  const ofHelpers = HELPER_KEYS.map((key) => ({ ...own, key }));
+  const helpers = HELPER_KEYS.map((key) => ({ ...own, key }));
   const shared = [own, ...users].findIndex((user) =>
-    ofHelpers.some((taken) => isIn(taken, user) || isIn(other(taken), user)),
+    helpers.some((taken) => isIn(taken, user) || isIn(other(taken), user)),
   );
   if (shared >= 0) {
     refuse({
@@ -180,23 +180,20 @@ function writesAllKeys({ keys = [] }: AclUserProps): boolean {
   return keys.some((pattern) => /^\*+$/.test(pattern));
 }
 
-function reach(path: string, user: AclUserProps, rights: AclRights): string[] {
+function resolveKeyRules(path: string, user: AclUserProps, rights: AclRights): string[] {
   if (rights.unlimited || !rights.onRedis) {
-    refuseReach(path, user, rights);
-    return rights.unlimited ? ['~*', '&*'] : [];
+    refusePatterns(path, user, rights);
+    return rights.unlimited ? ['~*'] : [];
   }
   const keys = checkPatterns(`${path}.keys`, user.keys ?? []);
   const readable = checkPatterns(`${path}.readableKeys`, user.readableKeys ?? []);
   if (!rights.readsOnly) checkNotWritable(`${path}.readableKeys`, readable, keys);
-  const given = checkPatterns(`${path}.channels`, user.channels ?? []);
-  given.forEach((channel, index) => void checkChannel(`${path}.channels[${index}]`, channel));
-  const channels = given.flatMap((channel) => (channel === '*' ? CHANNELS : [channel]));
-  const ofKeys = [
+  const rules = [
     ...keys.map((pattern) => (rights.readsOnly ? `%R~${pattern}` : `~${pattern}`)),
     ...readable.map((pattern) => `%R~${pattern}`),
   ];
   // `~*` covers every pattern, and the server fails to start if another follows it.
-  return [...(ofKeys.includes('~*') ? ['~*'] : ofKeys), ...channels.map((each) => `&${each}`)];
+  return rules.includes('~*') ? ['~*'] : rules;
 }
 
 /** ACL patterns only add permissions, so a read-only pattern is no exception to a writable one. */
@@ -219,8 +216,9 @@ function checkNotWritable(prop: string, readable: string[], keys: string[]): voi
  * with the wrong keys produces such a user.
  */
 export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
-  for (const { name, onRedis, reach } of users) {
-    if (!onRedis || reach.length > 0) continue; // channels alone are enough for pub/sub
+  for (const { name, onRedis, keyRules, channels } of users) {
+    // Channels alone are enough for pub/sub.
+    if (!onRedis || keyRules.length + channels.length > 0) continue;
     warn(
       release,
       `the user ${name} has no keys, so it cannot read or write anything; list them, or write ` +
@@ -232,7 +230,7 @@ export function warnOfIdleUsers(release: string, users: readonly ApplicationUser
 /**
  * Rejects key and channel props that would have no effect, because the user has full or no access.
  */
-function refuseReach(path: string, user: AclUserProps, { unlimited }: AclRights): void {
+function refusePatterns(path: string, user: AclUserProps, { unlimited }: AclRights): void {
   const given = (['keys', 'readableKeys', 'channels'] as const).find(
     (name) => user[name] !== undefined,
   );
@@ -290,18 +288,4 @@ export function checkPatterns(prop: string, patterns: string[]): string[] {
     }
   });
   return patterns;
-}
-
-/** The channel on which Sentinels announce the master to each other. */
-const HELLO = '__sentinel__:hello';
-
-function checkChannel(prop: string, pattern: string): void {
-  if (pattern === '*' || !globMatches(pattern, HELLO)) return;
-  refuse({
-    prop,
-    reason: `the pattern matches ${HELLO}, and a client that publishes there can make any address the master`,
-    got: pattern,
-    allowed: `patterns that do not match ${HELLO}`,
-    fix: "list the application's channels, like 'orders:*', or leave it out",
-  });
 }

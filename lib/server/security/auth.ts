@@ -1,5 +1,6 @@
 import {
   checkType,
+  type Descriptor,
   type INamedSecret,
   type k8s,
   type PodPart,
@@ -10,7 +11,6 @@ import {
 import type { Release } from '../release';
 import { type ApplicationUser, applicationUsers, warnOfIdleUsers } from './acl';
 import type { AclProps } from './acl-props';
-import { type OtherUsers, userRules } from './rules';
 import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
 import { type Password, passwordVolume } from './volume';
@@ -29,26 +29,13 @@ export interface AuthProps {
    * @default 'redis-password'
    */
   readonly key?: string;
-
-  /**
-   * Whether clients may discover the master through Sentinel without a password. Use this mode for
-   * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
-   * events, and Redis still requires the password. In this mode, Sentinel rejects clients that send
-   * a password.
-   *
-   * @default false
-   */
-  readonly passwordlessDiscovery?: boolean;
 }
 
-/**
- * Authentication for Redis and Sentinel: a single password, ACL users, or none. Passwords are read
- * from Secrets.
- */
+/** Authentication: a single password, ACL users, or none. Passwords are read from Secrets. */
 export class Auth {
   /**
-   * A single password for Redis and Sentinel, from a Secret in the release's namespace. The
-   * password grants access to all commands.
+   * A single password, from a Secret in the release's namespace. The password grants access to all
+   * commands.
    *
    * The manifests do not include the Secret, and pods wait until it exists. The CLI's `apply`
    * command creates the Secret. With kubectl or GitOps, create the Secret yourself. An optional
@@ -65,13 +52,13 @@ export class Auth {
     checkType('AuthProps', 'auth', props);
     const name = secret === undefined ? undefined : secretName('auth.secret', secret);
     const key = secretKey('auth.key', props.key ?? 'redis-password');
-    return new Auth(name, key, undefined, props.passwordlessDiscovery, { secret });
+    return new Auth(name, key, undefined, { secret });
   }
 
   /**
-   * A least-privilege ACL user for each application. Applications authenticate to Redis and
-   * Sentinel with a username and password. The `default` user is reserved for the release and has a
-   * separate, internal password.
+   * A least-privilege ACL user for each application. Applications authenticate with a username
+   * and password. The `default` user is reserved for the release and has a separate, internal
+   * password.
    *
    * @throws if a Secret name, key, username or pattern is invalid, or two users conflict
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
@@ -91,7 +78,7 @@ export class Auth {
     const key = secretKey('auth.internalKey', props.internalKey ?? 'internal-password');
     // The empty name stands in for the release name, which is not known yet.
     applicationUsers(props, { name: name ?? '', key });
-    return new Auth(name, key, props, props.passwordlessDiscovery, props);
+    return new Auth(name, key, props, props);
   }
 
   /**
@@ -108,7 +95,6 @@ export class Auth {
     private readonly name?: string,
     private readonly key?: string,
     private readonly acl?: AclProps,
-    private readonly discovery?: boolean,
     /** @internal */
     public readonly _given?: object,
   ) {}
@@ -116,43 +102,34 @@ export class Auth {
   /**
    * The passwords and users for a release.
    *
-   * @param others the other components that log in
    * @internal
    */
-  public _credentials(release: Release, others: OtherUsers = {}): CredentialSettings {
-    const discovery = this.discovery ?? false;
-    const rules = { ...others, discovery };
+  public _credentials(
+    release: Release,
+    { internalUser = 'default', components = [] }: InternalUsers = {},
+  ): CredentialSettings {
     if (this.key === undefined)
-      return {
-        users: [],
-        discovery: false,
-        passwords: [],
-        usersFile: userRules(release, { ...rules, passwords: false }),
-        part: {},
-      };
+      return { mode: 'none', users: [], passwords: [], logins: {}, part: {} };
     const secret = { name: this.name ?? release.name, key: this.key };
-    const applications = this.acl && applicationUsers(this.acl, secret);
-    const login = (user: string): Login =>
-      applications
-        ? { user, secret: { name: secret.name, key: `${user}-password` } }
-        : { user: discovery ? 'members' : 'default', secret };
-    const exporter = others.exporterKeys && login('exporter');
-    const proxy = others.proxy ? login('proxy') : undefined;
+    const users = this.acl && applicationUsers(this.acl, secret);
+    const ownLogin = (user: string): Login => ({
+      user,
+      secret: { name: secret.name, key: `${user}-password` },
+    });
     const passwords = [
-      { user: 'default', secret },
-      ...(discovery ? [{ user: 'members', secret }] : []),
-      ...[exporter, proxy].filter((each) => each !== undefined && applications !== undefined),
-      ...(applications ?? []).map(({ name, secret }) => ({ user: name, secret })),
-    ] as Password[];
+      ...[...new Set(['default', internalUser])].map((user) => ({ user, secret })),
+      ...(users ? components.map(ownLogin) : []),
+      ...(users ?? []).map(({ name, secret }) => ({ user: name, secret })),
+    ];
     return {
-      users: applications ?? [],
-      discovery,
-      secret: applications ? undefined : secret,
+      mode: users ? 'users' : 'password',
+      users: users ?? [],
+      secret: users ? undefined : secret,
       internal: secret,
       passwords,
-      exporter,
-      proxy,
-      usersFile: userRules(release, { ...rules, passwords: true, applications }),
+      logins: Object.fromEntries(
+        components.map((name) => [name, users ? ownLogin(name) : { user: internalUser, secret }]),
+      ),
       part: { volumes: [passwordVolume(passwords)], memberMounts: [PASSWORD_MOUNT] },
     };
   }
@@ -161,44 +138,53 @@ export class Auth {
 /** The credentials of one of the release's components. */
 export type Login = Password;
 
+/** Who logs in to a release, besides applications. */
+export interface InternalUsers {
+  /**
+   * The user that the members log in as. It has the password of the `default` user.
+   *
+   * @default 'default'
+   */
+  readonly internalUser?: string;
+  /** Components such as `exporter`. With ACL users, each has a user and a password of its own. */
+  readonly components?: string[];
+}
+
 /** The resolved `auth` prop. */
 export interface CredentialSettings {
+  readonly mode: Descriptor['auth'];
   /** The application users; empty without `Auth.acl()`. */
   readonly users: ApplicationUser[];
-  /** Whether clients may query Sentinel without a password. */
-  readonly discovery: boolean;
   /** The shared client password; undefined with `Auth.none()` or `Auth.acl()`. */
   readonly secret?: SecretReference;
   /** The `default` user's password, which the release itself uses; undefined with `Auth.none()`. */
   readonly internal?: SecretReference;
   /** All passwords; empty with `Auth.none()`. */
   readonly passwords: Password[];
-  /** How the exporter logs in; undefined without an exporter or without passwords. */
-  readonly exporter?: Login;
-  /** How the proxy logs in; undefined without a proxy or without passwords. */
-  readonly proxy?: Login;
-  /** The file `users.acl`. */
-  readonly usersFile: string;
-  /** The password volume, and its mount in both containers. */
+  /** How each component logs in; empty with `Auth.none()`. */
+  readonly logins: { readonly [component: string]: Login | undefined };
+  /** The password volume and its mount. */
   readonly part: PodPart;
 }
 
 /**
  * Resolves the `auth` prop.
  *
- * @param others the other components that log in
+ * @param exporterKeys the keys that the exporter may read
+ * @throws if the exporter is limited to some keys but has no user of its own
  */
 export function resolveCredentials(
   release: Release,
   auth: Auth = Auth.fromSecret(),
-  others: OtherUsers = {},
+  internal: InternalUsers = {},
+  exporterKeys: string[] = [],
 ): CredentialSettings {
-  const credentials = auth._credentials(release, others);
-  if (others.exporterKeys?.length && credentials.exporter?.user !== 'exporter') {
+  const credentials = auth._credentials(release, internal);
+  if (exporterKeys.length > 0 && credentials.mode !== 'users') {
     refuse({
       prop: 'metrics.readableKeys',
       reason: 'without ACL users the exporter can read all keys, so this would limit nothing',
-      got: others.exporterKeys,
+      got: exporterKeys,
       allowed: 'readableKeys with Auth.acl()',
       fix: 'leave it out, or use auth: Auth.acl()',
     });

@@ -84,8 +84,8 @@ export interface CertManagerProps extends TlsProps {
   readonly dnsNames?: string[];
 
   /**
-   * Additional IP addresses (SANs) for the certificate. If a client verifies the addresses that
-   * Sentinel returns, list the member Services' cluster IPs here. They are stable for the lifetime
+   * Additional IP addresses (SANs) for the certificate. If a client verifies the members'
+   * addresses, list the member Services' cluster IPs here. They are stable for the lifetime
    * of the release, but known only after Kubernetes assigns them.
    *
    * @default - only 127.0.0.1
@@ -210,7 +210,8 @@ export function certificate(
 
 /** The DNS names of the Services, of the pods behind the headless Service, and localhost. */
 function serviceDnsNames(release: Release, domain: string, others: string[]): string[] {
-  const { memberNames, headlessServiceName } = release;
+  const { groups, headlessServiceName } = release;
+  const memberNames = groups.flatMap((group) => group.memberNames);
   const services = [
     release.name,
     ...memberNames,

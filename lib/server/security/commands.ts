@@ -93,8 +93,8 @@ function matchesOption(rule: string): boolean {
 
 /** Warns about commands that get around a user's key patterns, unless its rules name them. */
 function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
-  const { name, reach, commands, listed } = user;
-  if (reach.some((rule) => /^~\*+$/.test(rule))) return;
+  const { name, keyRules, commands, listed } = user;
+  if (keyRules.some((rule) => /^~\*+$/.test(rule))) return;
   const implied = (table: { readonly [command: string]: string }) =>
     Object.keys(table).filter((command) => {
       const rule = decidingRule(commands, command, table[command]);
@@ -120,7 +120,8 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
     loads(module) ? implied(table) : [],
   );
   const readsSome =
-    reach.some((rule) => /^(%R)?~/.test(rule)) && !reach.some((rule) => /^%R~\*+$/.test(rule));
+    keyRules.some((rule) => /^(%R)?~/.test(rule)) &&
+    !keyRules.some((rule) => /^%R~\*+$/.test(rule));
   if (readers.length > 0 && readsSome)
     warn(
       release,
@@ -129,7 +130,7 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
         `${readers.map((command) => `'-${command}'`).join(', ')} after the categories, or allow ` +
         'these commands by name',
     );
-  const [misparsed, pattern] = [implied(MISPARSED), reach.find(matchesOption)];
+  const [misparsed, pattern] = [implied(MISPARSED), keyRules.find(matchesOption)];
   if (misparsed.length > 0 && pattern !== undefined)
     warn(
       release,

@@ -6,6 +6,7 @@ export type { CertManagerProps, IssuerReference } from './certificate';
 export { checkCommands } from './commands';
 export { globCovers, globMatches } from './glob';
 export { checkKnownVulnerability } from './known-vulnerability';
+export * from './rules';
 export type { SecretReference } from './secret-reference';
 export * from './tls';
 export { ClientAuthentication, type TlsProps } from './tls-props';

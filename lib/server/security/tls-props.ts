@@ -5,7 +5,7 @@ export enum ClientAuthentication {
   /** A client may present a certificate. An invalid certificate is rejected. */
   OPTIONAL = 'optional',
   /**
-   * Redis and Sentinel clients must present a certificate signed by the release's CA. Members
+   * Clients must present a certificate signed by the release's CA. Members
    * present the release's certificate. The metrics port needs no client certificate; the
    * NetworkPolicy protects it.
    */

@@ -39,8 +39,8 @@ export interface TlsFromSecretProps extends TlsProps {
 }
 
 /**
- * TLS for client, replication, Sentinel, probe and metrics traffic. With TLS enabled, Redis and
- * Sentinel accept no plaintext connections.
+ * TLS for client, replication, failover, probe and metrics traffic. With TLS enabled, members accept
+ * no plaintext connections.
  *
  * All members share one certificate. Members trust every certificate from their CA, whatever its
  * hostnames, so use a private CA rather than a public one.
@@ -48,8 +48,8 @@ export interface TlsFromSecretProps extends TlsProps {
 export class Tls {
   /**
    * Uses the certificate, private key and CA certificate from a Secret in the release's namespace.
-   * Pods wait until the Secret exists. Redis loads a renewed certificate without a restart;
-   * Sentinel restarts automatically to load it.
+   * Pods wait until the Secret exists. A renewed certificate is loaded automatically, without
+   * restarting Redis.
    *
    * @param secret the Secret or its name
    * @throws if the name or a key is invalid, or applications would receive the private key
@@ -155,7 +155,7 @@ export interface EncryptionSettings {
   readonly authority?: SecretReference;
   /** The manifest of the Certificate; undefined without cert-manager. */
   readonly certificate?: ApiObjectProps;
-  /** The volume with the certificate, and its mount in both containers. */
+  /** The volume with the certificate, and its mount. */
   readonly part: PodPart;
   /** The mount for another container; undefined without TLS. */
   readonly mount?: k8s.VolumeMount;

@@ -190,7 +190,7 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['tls', {}, issued('one')],
   ['new-secret', { auth: Auth.acl() }, { auth: Auth.acl(), proxy: {} }],
   ['password-source', { auth: Auth.acl() }, { auth: Auth.acl({ internalKey: 'other' }) }],
-  ['discovery', { auth: Auth.acl() }, { auth: Auth.acl({ passwordlessDiscovery: true }) }],
+  ['discovery', { auth: Auth.acl() }, { auth: Auth.acl(), passwordlessDiscovery: true }],
   ['memory-unknown', {}, { maxmemory: '100Mi' }],
   ['encodings', { redisConfig: { 'zset-max-ziplist-value': '1kb' } }, {}],
   ['encodings', { redisConfig: { 'list-compress-depth': 1 } }, {}],

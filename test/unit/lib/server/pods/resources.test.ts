@@ -1,7 +1,7 @@
-import type { RedisContainerResources, ResourcesProps } from '../../../../../lib';
+import type { RedisContainerResources, SentinelResourcesProps } from '../../../../../lib';
 import { render } from '../../../../support';
 
-const rendered = (resources: ResourcesProps, container: string) =>
+const rendered = (resources: SentinelResourcesProps, container: string) =>
   render({ resources }).container(container).resources;
 
 describe('defaults', () => {
@@ -35,7 +35,7 @@ describe('every prop is rendered', () => {
     ephemeralStorageLimit: '2Gi',
   };
 
-  it.each(['redis', 'sentinel', 'exporter'] as (keyof Required<ResourcesProps>)[])(
+  it.each(['redis', 'sentinel', 'exporter'] as (keyof Required<SentinelResourcesProps>)[])(
     'of %s',
     (container) => {
       expect(rendered({ [container]: allProps }, container)).toEqual({

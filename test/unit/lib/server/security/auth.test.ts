@@ -1,8 +1,8 @@
 import { Auth, EnvStyle } from '../../../../../lib';
 import { render } from '../../../../support';
 
-const discovery = { passwordlessDiscovery: true };
-const rules = (auth?: Auth) => render({ auth }).files['users.acl'].split('\n').slice(1);
+const rules = (auth: Auth, passwordlessDiscovery?: boolean) =>
+  render({ auth, passwordlessDiscovery }).files['users.acl'].split('\n').slice(1);
 
 it('a password is a file in the containers of the servers, and nowhere in the ConfigMap', () => {
   const { pod, files } = render({ auth: Auth.fromSecret('passwords', { key: 'REDIS' }) });
@@ -30,12 +30,12 @@ it('without a password there is no trace of one', () => {
 });
 
 it.each([
-  ['one password', Auth.fromSecret(undefined, discovery)],
-  ['users', Auth.acl({ users: [{ name: 'shop' }], ...discovery })],
+  ['one password', Auth.fromSecret()],
+  ['users', Auth.acl({ users: [{ name: 'shop' }] })],
 ])(
   'lets clients without a password ask Sentinel, and do nothing else, if it is told to: %s',
   (_, auth) => {
-    const open = rules(auth).filter((line) => line.includes('nopass'));
+    const open = rules(auth, true).filter((line) => line.includes('nopass'));
     expect(open).toEqual([
       'sentinel default nopass &* +ping +client|setname +subscribe +psubscribe +unsubscribe +punsubscribe +sentinel|get-master-addr-by-name ' +
         '+sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +client|setinfo',
@@ -44,14 +44,14 @@ it.each([
 );
 
 it('gives applications no password for a Sentinel that asks for none', () => {
-  const names = (auth: Auth) =>
+  const names = (auth: Auth, passwordlessDiscovery?: boolean) =>
     [
-      ...render({ auth }).redis.connection.env(),
-      ...render({ auth }).redis.connection.env({ style: EnvStyle.SPRING }),
+      ...render({ auth, passwordlessDiscovery }).redis.connection.env(),
+      ...render({ auth, passwordlessDiscovery }).redis.connection.env({ style: EnvStyle.SPRING }),
     ].map(({ name }) => name);
-  const open = names(Auth.fromSecret(undefined, discovery));
+  const open = names(Auth.fromSecret(), true);
   expect(open.filter((name) => /SENTINEL_(PASSWORD|USERNAME)/.test(name))).toEqual([]);
   expect(open).toContain('REDIS_PASSWORD');
   expect(names(Auth.fromSecret())).toContain('REDIS_SENTINEL_PASSWORD');
-  expect(names(Auth.acl(discovery))).toContain('REDIS_SENTINEL_PASSWORD');
+  expect(names(Auth.acl(), true)).toContain('REDIS_SENTINEL_PASSWORD');
 });
