@@ -42,29 +42,35 @@ export {
   TrafficPolicy,
   type WaitForMasterProps,
 } from './network';
+export type {
+  CopyProps,
+  FailoverProps,
+  IRedis,
+  MasterServiceProps,
+  MetricsProps,
+  RedisAttributes,
+  RedisProps,
+  SentinelResourcesProps,
+  ServicesProps,
+  VerificationProps,
+} from './sentinel';
 export {
   type ConnectProps,
   type EnvProps,
   EnvStyle,
-  type IConnection,
-} from './sentinel/connection';
-export type { IRedis, RedisAttributes } from './sentinel/existing-release';
-export {
   ExternalRedis,
   type ExternalRedisProps,
   type ExternalSentinelProps,
   type ExternalServerProps,
+  type IConnection,
   type MigrationProps,
+  type ProxyProps,
+  ProxyTls,
+  Redis,
+  RedisProxy,
   type StandbyProps,
-} from './sentinel/external-source';
-export type { CopyProps, VerificationProps } from './sentinel/jobs';
-export type { MetricsProps } from './sentinel/monitoring';
-export type { SentinelResourcesProps } from './sentinel/pods';
-export { type ProxyProps, ProxyTls, RedisProxy } from './sentinel/proxy';
-export { Redis } from './sentinel/redis';
-export type { RedisProps } from './sentinel/redis-props';
-export type { MasterServiceProps, ServicesProps } from './sentinel/services-props';
-export type { FailoverProps, ReleaseProps } from './server';
+} from './sentinel';
+export type { ReleaseProps } from './server';
 export {
   AccessMode,
   AclAccess,

@@ -7,9 +7,11 @@ export {
   type Descriptor,
   findRefusal,
   namespaceName,
+  RELEASE_LABEL,
   type Refusal,
   refusalParts,
   refuse,
+  TOPOLOGY_LABEL,
   textFile,
 } from './core';
 export { runbookUrl } from './metrics';
@@ -19,7 +21,5 @@ export {
   globCovers,
   maintainedVersion,
   newestVersion,
-  RELEASE_LABEL,
   RESERVED_VOLUMES,
-  TOPOLOGY_LABEL,
 } from './server';

@@ -1,6 +1,7 @@
 export * from './checks';
 export * from './descriptor';
 export * from './files';
+export * from './identity';
 export * from './images';
 export * from './ip';
 export * from './kubernetes';

@@ -1,7 +1,8 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { k8s, StringMap } from '../core';
+import { METRICS_LABEL } from '../core';
 import { clientPort, type ServiceSettings, service } from '../network';
-import { METRICS_LABEL, type Release } from '../server';
+import type { Release } from '../server';
 import type { Exporter } from './exporter';
 
 /** The name of the Redis exporter's port, which Prometheus uses as the `endpoint` label. */

@@ -1,7 +1,7 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
-import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
-import { METRICS_LABEL, type Release } from '../server';
+import { durationText, METRICS_LABEL, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
+import type { Release } from '../server';
 import type { MetricsSettings } from './metrics';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 

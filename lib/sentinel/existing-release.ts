@@ -4,7 +4,6 @@ import { checkType, ifEnabled, namespaceName } from '../core';
 import type { Engine } from '../server';
 import {
   Auth,
-  Release,
   resolveEncryption,
   resolveUserIds,
   type SecurityContextProps,
@@ -12,6 +11,7 @@ import {
 } from '../server';
 import { Connection, type ConnectProps, type IConnection, SentinelAccess } from './connection';
 import { type ProxyProps, resolveProxy } from './proxy';
+import { SentinelRelease } from './release';
 
 /** A release that applications can connect to, defined in this cdk8s app or in another. */
 export interface IRedis extends IConstruct {
@@ -151,7 +151,7 @@ export class ExistingRelease extends Construct implements IRedis {
       attributes.namespace === undefined
         ? Chart.of(scope).namespace
         : namespaceName('namespace', attributes.namespace);
-    const release = new Release(id, namespace, attributes);
+    const release = new SentinelRelease(id, namespace, attributes);
     const ids = resolveUserIds('securityContext', attributes.securityContext);
     const security = {
       // Not resolveCredentials(): its checks and warnings are for the owner of the release.

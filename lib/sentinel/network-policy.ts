@@ -1,11 +1,11 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { PodPart } from '../core';
 import { egressTo, groupDestination, type NetworkSettings, serverNetworkPolicy } from '../network';
-import type { Release } from '../server';
+import type { SentinelRelease } from './release';
 
 /** Builds the members' NetworkPolicy, unless it is disabled. */
 export function memberNetworkPolicy(
-  release: Release,
+  release: SentinelRelease,
   network: NetworkSettings,
   metricsPorts: number[],
   parts: readonly PodPart[],

@@ -13,6 +13,7 @@ import {
   SCRIPTS_PATH,
   scriptContainer,
 } from '../server';
+import type { SentinelRelease } from './release';
 
 /** Resource requests and limits for each container in a member pod of a `Redis` release. */
 export interface SentinelResourcesProps extends ResourcesProps {
@@ -49,7 +50,7 @@ export function resolveSentinelResources(given: RedisContainerResources = {}) {
 
 /** Builds the `redis` container and the `sentinel` container, which has one vote in elections. */
 export function memberContainers(
-  inputs: ContainerInputs,
+  inputs: ContainerInputs & { readonly release: SentinelRelease },
   encryption: EncryptionSettings,
   resources: Record<'redis' | 'sentinel', k8s.ResourceRequirements>,
 ): k8s.Container[] {

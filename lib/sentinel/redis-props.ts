@@ -12,6 +12,7 @@ import type {
   Tls,
 } from '../server';
 import type { MigrationProps, StandbyProps } from './external-source';
+import type { FailoverProps } from './failover-props';
 import type { CopyProps, VerificationProps } from './jobs';
 import type { MetricsProps } from './monitoring';
 import type { SentinelResourcesProps } from './pods';
@@ -20,6 +21,32 @@ import type { ServicesProps } from './services-props';
 
 /** The settings of a release. All are optional, and the defaults are suitable for production. */
 export interface RedisProps extends ReleaseProps {
+  /**
+   * The number of members. Each member is a pod with a Redis or Valkey server and a Sentinel.
+   *
+   * @default 3
+   * @constraint 1, 3, 5, 7 or 9
+   */
+  readonly members?: number;
+
+  /**
+   * The Sentinel master name, which clients use to discover the master. Keep it unique: the
+   * Sentinels of two releases with the same master name could mistake each other for peers. That is
+   * why the default is not the usual `mymaster`.
+   *
+   * @default - the release name
+   * @constraint letters, digits, dots, dashes and underscores
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
+   */
+  readonly masterName?: string;
+
+  /**
+   * Failover timing, and the conditions under which the master stops accepting writes.
+   *
+   * @default - failover starts after 4 seconds without a response
+   */
+  readonly failover?: FailoverProps;
+
   /**
    * Whether to use defaults for local development and tests. Members may share a node and request
    * less CPU, memory and disk. Props that you set explicitly still apply.

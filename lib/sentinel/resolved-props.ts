@@ -20,7 +20,6 @@ import {
   isDurable,
   type MemberSettings,
   moduleFiles,
-  Release,
   resolveCredentials,
   resolveEncryption,
   resolveExtras,
@@ -38,6 +37,7 @@ import { resolveMetrics, resolveMonitoring } from './monitoring';
 import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
+import { SentinelRelease } from './release';
 import { memberFiles } from './scripts';
 import { resolveServices, type ServicesSettings } from './services';
 import { internalUsers, renderUsers } from './users';
@@ -47,7 +47,7 @@ const JOB_COMPONENTS = ['verification', 'copy', 'backup', 'restore'] as const;
 
 /** A release's validated settings. Building objects from them raises no further errors. */
 export interface ResolvedProps {
-  readonly release: Release;
+  readonly release: SentinelRelease;
   readonly members: MemberSettings;
   readonly security: SecuritySettings;
   readonly network: NetworkSettings;
@@ -75,7 +75,7 @@ export function resolveProps(
   props: RedisProps,
 ): ResolvedProps {
   checkType('RedisProps', '', props);
-  const release = new Release(id, namespace, props);
+  const release = new SentinelRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
   const { development } = props;
   const proxyProps = ifEnabled(props.proxy);
@@ -205,7 +205,7 @@ export function resolveProps(
     engine: { family: release.engine.family, version: release.engine.version },
     auth: credentials.mode,
     tls: encryption.enabled,
-    source: release.follows,
+    source: release.replicatesFrom,
     sourceAddress: external && `${external.hosts}:${external.port}/${external.masterName ?? ''}`,
   };
 

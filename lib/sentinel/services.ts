@@ -8,7 +8,7 @@ import {
   type ServiceSettings,
   service,
 } from '../network';
-import type { Release } from '../server';
+import type { SentinelRelease } from './release';
 import type { ServicesProps } from './services-props';
 
 /** The release's Services, with the user's settings for each. Withheld Services are absent. */
@@ -24,7 +24,10 @@ export interface ServicesSettings extends CommonServicesSettings {
  *
  * @throws if a setting is invalid, or the release does not have the Service
  */
-export function resolveServices(release: Release, props: ServicesProps = {}): ServicesSettings {
+export function resolveServices(
+  release: SentinelRelease,
+  props: ServicesProps = {},
+): ServicesSettings {
   const directMaster = directMasterName(release, props);
   for (const name of ['master', 'replicas'] as const) {
     if (props[name] === undefined || release.hasProxy) continue;
@@ -46,7 +49,7 @@ export function resolveServices(release: Release, props: ServicesProps = {}): Se
 }
 
 /** A single member is always the master, so a Service can select it without a proxy. */
-function directMasterName(release: Release, { master }: ServicesProps): string | undefined {
+function directMasterName(release: SentinelRelease, { master }: ServicesProps): string | undefined {
   const prop = 'services.master.name';
   if (master?.name === undefined)
     return master && release.members === 1 ? release.masterServiceName : undefined;
@@ -68,7 +71,7 @@ function directMasterName(release: Release, { master }: ServicesProps): string |
 
 /** Builds the write Service of a single-member release, which needs no proxy. */
 export function directMasterService(
-  release: Release,
+  release: SentinelRelease,
   { directMaster: name, master }: ServicesSettings,
 ): ApiObjectProps | undefined {
   if (name === undefined || master === undefined) return undefined;

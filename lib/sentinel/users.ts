@@ -9,8 +9,8 @@ import {
   exporterRules,
   globMatches,
   type InternalUsers,
-  type Release,
 } from '../server';
+import type { SentinelRelease } from './release';
 
 const subcommands = (...names: string[]) => names.map((name) => `sentinel|${name}`);
 const SUBSCRIBE = ['subscribe', 'psubscribe', 'unsubscribe', 'punsubscribe'];
@@ -40,7 +40,7 @@ const HELLO_CHANNEL = '__sentinel__:hello';
 const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
 /** Who logs in besides applications. With passwordless discovery, `default` is Sentinel's guest. */
-export function internalUsers(release: Release, hasExporter: boolean): InternalUsers {
+export function internalUsers(release: SentinelRelease, hasExporter: boolean): InternalUsers {
   return {
     internalUser: release.passwordlessDiscovery ? 'members' : 'default',
     components: [...(hasExporter ? ['exporter'] : []), ...(release.hasProxy ? ['proxy'] : [])],
@@ -55,7 +55,7 @@ export function internalUsers(release: Release, hasExporter: boolean): InternalU
  * @throws if a user could publish on Sentinel's channel, or `passwordlessDiscovery` has no effect
  */
 export function renderUsers(
-  { engine, passwordlessDiscovery }: Release,
+  { engine, passwordlessDiscovery }: SentinelRelease,
   { mode, users, logins }: CredentialSettings,
   exporterKeys: string[] = [],
 ): string {

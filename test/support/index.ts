@@ -1,7 +1,7 @@
 import { App, Chart, Testing } from 'cdk8s';
 import { Redis, type RedisProps } from '../../lib';
-import type { ReleaseProps } from '../../lib/server/release';
-import { Release } from '../../lib/server/release';
+import type { SentinelReleaseProps } from '../../lib/sentinel/release';
+import { SentinelRelease } from '../../lib/sentinel/release';
 
 // biome-ignore lint/suspicious/noExplicitAny: the manifest tier checks the schema of manifests
 export type Json = any;
@@ -67,8 +67,8 @@ export function render(props: RedisProps = {}, id = 'redis', namespace?: string)
 }
 
 /** The identity and settings of a release that is called `redis`. */
-export function createRelease(props: ReleaseProps = {}): Release {
-  return new Release('redis', undefined, props);
+export function createRelease(props: SentinelReleaseProps = {}): SentinelRelease {
+  return new SentinelRelease('redis', undefined, props);
 }
 
 /** The message of a refusal. */

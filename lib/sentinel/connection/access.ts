@@ -1,15 +1,15 @@
 import type { IConstruct } from 'constructs';
 import { checkType, refuse } from '../../core';
 import { Access, type Clients, groupDestination } from '../../network';
-import type { Release } from '../../server';
 import { proxyDestination } from '../proxy';
+import type { SentinelRelease } from '../release';
 import { type ConnectProps, EnvStyle, type IConnection } from './iconnection';
 
 /** Gives applications access to the members and the proxies. */
-export class SentinelAccess extends Access<Release> {
+export class SentinelAccess extends Access<SentinelRelease> {
   /** @param clients the clients in its NetworkPolicy; undefined if this app renders none */
   public constructor(
-    release: Release,
+    release: SentinelRelease,
     private readonly connection: IConnection,
     clients?: Clients,
   ) {
@@ -22,14 +22,14 @@ export class SentinelAccess extends Access<Release> {
     const { certificate, containers, egress, ...envProps } = props;
     const waiter = this.connection.waitForMaster({ user: props.user, certificate });
     const env = this.connection.env(envProps);
-    if (release.follows !== undefined)
+    if (release.replicatesFrom !== undefined)
       refuse({
         prop: 'connect',
         reason:
           'the release replicates from another server, so it has no master or client Services yet',
-        got: release.follows,
+        got: release.replicatesFrom,
         allowed: 'a release without migration or standby',
-        fix: `connect the application after you promote a member and remove ${release.follows}`,
+        fix: `connect the application after you promote a member and remove ${release.replicatesFrom}`,
       });
     const destinations =
       props.style === EnvStyle.PROXY ? this.destinations : [groupDestination(release.group)];

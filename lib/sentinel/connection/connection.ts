@@ -1,8 +1,9 @@
 import type { IConstruct } from 'constructs';
 import { checkType, envFromSecret, type k8s, refuse, textFile } from '../../core';
 import { CommonConnection, type WaitForMasterProps } from '../../network';
-import type { Release, SecuritySettings, UserIds } from '../../server';
+import type { SecuritySettings, UserIds } from '../../server';
 import type { ProxySettings } from '../proxy';
+import type { SentinelRelease } from '../release';
 import { type EnvProps, EnvStyle, type IConnection } from './iconnection';
 
 /** A release's connection, derived from its settings. */
@@ -15,7 +16,7 @@ export class Connection extends CommonConnection implements IConnection {
   /** @param proxy the proxy of the release; undefined if it has none */
   public constructor(
     scope: IConstruct,
-    protected override readonly release: Release,
+    protected override readonly release: SentinelRelease,
     security: SecuritySettings,
     ids: UserIds,
     private readonly proxy?: ProxySettings,

@@ -1,5 +1,5 @@
 import { hasToken } from '../../core';
-import type { Release } from '../../server';
+import type { SentinelRelease } from '../release';
 import type { SourceSettings } from './source';
 
 // On-call READMEs for a release without its own master. They replace the usual README and have the
@@ -11,7 +11,7 @@ const FOOTER =
 /** A host that is known only at deploy time comes from an environment variable. */
 const firstHost = ({ hosts }: SourceSettings) => (hasToken(hosts) ? '$SOURCE_HOSTS' : hosts[0]);
 
-export function standbyReadme({ name }: Release, source: SourceSettings): string {
+export function standbyReadme({ name }: SentinelRelease, source: SourceSettings): string {
   const promote = `kubectl exec ${name}-0 -c redis -- sh /etc/redis/promote.sh`;
   return `PRIMARY SITE LOST? Add -n NAMESPACE to every command.
 1. Keep the primary from coming back, and suspend its GitOps. If it returns restored from a backup,
@@ -38,7 +38,7 @@ ${FOOTER}
 `;
 }
 
-export function migrationReadme({ name }: Release, source: SourceSettings): string {
+export function migrationReadme({ name }: SentinelRelease, source: SourceSettings): string {
   const run = (pod: string, script: string) =>
     `kubectl exec ${name}-${pod} -c redis -- sh /etc/redis/${script}`;
   const origin =

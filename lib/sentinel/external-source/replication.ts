@@ -1,9 +1,9 @@
 import type { PodPart } from '../../core';
 import { hasToken, refuse, textFile, warn } from '../../core';
 import { egressAnywhere } from '../../network';
-import type { Release } from '../../server';
 import { ClientAuthentication, cliOptions, type EncryptionSettings } from '../../server';
 import type { MetricsProps } from '../monitoring';
+import type { SentinelRelease } from '../release';
 import type { ServicesSettings } from '../services';
 import type { ServicesProps } from '../services-props';
 import { migrationReadme, standbyReadme } from './readme';
@@ -35,12 +35,12 @@ const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true
  * username or another master name
  */
 export function resolveReplication(
-  release: Release,
+  release: SentinelRelease,
   encryption: EncryptionSettings,
   { members, ipFamilies, headless, metrics }: ServicesSettings,
   props: ReplicationProps,
 ): ReplicationSettings | undefined {
-  const prop = release.follows;
+  const prop = release.replicatesFrom;
   if (prop === undefined) return undefined;
   const source = (props[prop] as MigrationProps | StandbyProps).from._settings;
   const standby = prop === 'standby';
@@ -186,11 +186,14 @@ STANDBY=${standby ? 'yes' : ''}
  * @param isDurable whether a member's data survives the replacement of its pod
  * @throws if the only member would lose its data
  */
-export function checkCanEnd({ follows, members }: Release, isDurable: boolean): void {
-  if (follows === undefined || members > 1 || isDurable) return;
+export function checkCanEnd(
+  { replicatesFrom, members }: SentinelRelease,
+  isDurable: boolean,
+): void {
+  if (replicatesFrom === undefined || members > 1 || isDurable) return;
   refuse({
-    prop: follows,
-    reason: `removing ${follows} replaces the only pod, which would lose all data`,
+    prop: replicatesFrom,
+    reason: `removing ${replicatesFrom} replaces the only pod, which would lose all data`,
     got: 'one member, with an emptyDir or without persistence',
     allowed: 'three or more members, or a PVC with an append-only file or snapshots',
     fix: 'set members: 3, use a PVC with persistence, or copy the data: docs/how-to/copy-data.md',

@@ -7,7 +7,8 @@ import {
   type SecretKeyReference,
   wholeNumber,
 } from '../../core';
-import type { Release, SecretReference } from '../../server';
+import type { SecretReference } from '../../server';
+import type { SentinelRelease } from '../release';
 import type { ServicesSettings } from '../services';
 
 /** The credentials and TLS setting for a server outside this release. */
@@ -157,7 +158,7 @@ export class ExternalRedis {
 export function checkNotItself(
   prop: string,
   { hosts }: SourceSettings,
-  release: Release,
+  release: SentinelRelease,
   services: ServicesSettings,
 ): void {
   const { namespace, memberNames, headlessServiceName } = release;

@@ -6,8 +6,8 @@ import {
 } from '../../backup';
 import { isIP, type k8s, refuse, resolveSecretKey, warn } from '../../core';
 import { groupDestination } from '../../network';
-import type { Release } from '../../server';
 import type { SourceSettings } from '../external-source';
+import type { SentinelRelease } from '../release';
 import type { CopyProps } from './job-props';
 
 /** The source's password and CA certificate. */
@@ -18,7 +18,11 @@ const MOUNT: k8s.VolumeMount = { name: 'source', mountPath: '/run/secrets/source
  *
  * @throws if a prop is invalid
  */
-export function resolveCopy(release: Release, shared: JobSettings, props: CopyProps): JobManifests {
+export function resolveCopy(
+  release: SentinelRelease,
+  shared: JobSettings,
+  props: CopyProps,
+): JobManifests {
   const source = props.from._settings;
   const caSecret = props.caSecret && resolveSecretKey('copy.caSecret', props.caSecret);
   if (caSecret !== undefined && !source.tls)

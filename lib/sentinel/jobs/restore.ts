@@ -6,7 +6,7 @@ import {
   resolveRestoreJob,
 } from '../../backup';
 import { textFile } from '../../core';
-import type { Release } from '../../server';
+import type { SentinelRelease } from '../release';
 
 /**
  * Builds the restore Job, and the script with which the first master fetches the backup from it.
@@ -14,7 +14,7 @@ import type { Release } from '../../server';
  * @throws if a prop is invalid
  */
 export function resolveRestore(
-  release: Release,
+  release: SentinelRelease,
   shared: JobSettings,
   props: RestoreProps,
   dataset: Dataset,

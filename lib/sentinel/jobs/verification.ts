@@ -1,8 +1,9 @@
 import { type JobManifests, type JobSettings, jobManifests } from '../../backup';
 import { type k8s, userAnnotations } from '../../core';
 import type { MetricsSettings } from '../../metrics';
-import { type Release, serviceAddress } from '../../server';
+import { serviceAddress } from '../../server';
 import { PROXY_METRICS_PORT, type ProxySettings, proxyDestination } from '../proxy';
+import type { SentinelRelease } from '../release';
 import type { VerificationProps } from './job-props';
 
 /**
@@ -11,7 +12,7 @@ import type { VerificationProps } from './job-props';
  * @throws if a prop is invalid
  */
 export function resolveVerification(
-  release: Release,
+  release: SentinelRelease,
   shared: JobSettings,
   props: VerificationProps,
   metrics: MetricsSettings,
@@ -39,7 +40,7 @@ export function resolveVerification(
  * client for them.
  */
 function addresses(
-  release: Release,
+  release: SentinelRelease,
   metrics: MetricsSettings,
   proxy: ProxySettings | undefined,
 ): k8s.EnvVar[] {

@@ -1,9 +1,9 @@
 import { type Alert, redisSeries, serviceSeries } from '../../metrics';
-import type { Release } from '../../server';
+import type { SentinelRelease } from '../release';
 import { SENTINEL_ENDPOINT } from './metrics';
 
 /** Alerts for the master and the Sentinels. */
-export function failoverAlerts(release: Release, scrapeSeconds: number): Alert[] {
+export function failoverAlerts(release: SentinelRelease, scrapeSeconds: number): Alert[] {
   const redis = redisSeries(release);
   const sentinel = serviceSeries(release, release.metricsServiceName, SENTINEL_ENDPOINT);
   const { members } = release;
@@ -114,7 +114,7 @@ export function failoverAlerts(release: Release, scrapeSeconds: number): Alert[]
 }
 
 /** The alert for the proxies. */
-export function proxyAlert(release: Release, scrapeSeconds: number): Alert {
+export function proxyAlert(release: SentinelRelease, scrapeSeconds: number): Alert {
   const proxy = serviceSeries(release, release.proxyMetricsServiceName);
   return {
     name: 'RedisProxyWithoutMaster',
@@ -129,6 +129,6 @@ export function proxyAlert(release: Release, scrapeSeconds: number): Alert {
 }
 
 /** The time a failover takes, including one election retry. */
-function electionSeconds({ failover }: Release): number {
+function electionSeconds({ failover }: SentinelRelease): number {
   return Math.ceil((failover.downAfterMilliseconds + 2 * failover.timeoutMilliseconds) / 1000);
 }

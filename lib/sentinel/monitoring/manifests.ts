@@ -8,7 +8,7 @@ import {
   serverAlerts,
 } from '../../metrics';
 import type { ServiceSettings } from '../../network';
-import type { Release } from '../../server';
+import type { SentinelRelease } from '../release';
 import dashboard from './dashboard.json'; // by tools/dashboard.js
 import { failoverAlerts, proxyAlert } from './failover-alerts';
 import { replicationAlerts } from './replication-alerts';
@@ -20,13 +20,13 @@ import { replicationAlerts } from './replication-alerts';
  * @throws if one of their props is invalid
  */
 export function resolveMonitoring(
-  release: Release,
+  release: SentinelRelease,
   metrics: MetricsSettings,
   service: ServiceSettings | undefined,
   servers: ServerAlertSettings,
 ): MonitoringManifests {
   const { scrapeSeconds } = metrics;
-  const hasMaster = release.follows !== 'standby';
+  const hasMaster = release.replicatesFrom !== 'standby';
   const applies = ({ name }: Alert) => hasMaster || name !== 'RedisNoMaster';
   const alerts = {
     failover: failoverAlerts(release, scrapeSeconds).filter(applies),

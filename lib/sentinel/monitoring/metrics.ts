@@ -6,7 +6,8 @@ import {
   type RelabelingProps,
   resolveCommonMetrics,
 } from '../../metrics';
-import type { EncryptionSettings, RedisContainerResources, Release } from '../../server';
+import type { EncryptionSettings, RedisContainerResources } from '../../server';
+import type { SentinelRelease } from '../release';
 import type { MetricsProps } from './metrics-props';
 
 /** The name of the Sentinel exporter's port, which Prometheus uses as the `endpoint` label. */
@@ -26,7 +27,7 @@ const KEEP_SENTINEL_METRICS: RelabelingProps = {
  * @throws if a setting is invalid, or needs the Sentinel exporter although it is disabled
  */
 export function resolveMetrics(
-  release: Release,
+  release: SentinelRelease,
   encryption: EncryptionSettings,
   props: MetricsProps = {},
   resources?: RedisContainerResources,

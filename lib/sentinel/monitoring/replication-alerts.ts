@@ -1,12 +1,12 @@
 import { type Alert, redisSeries, serviceSeries } from '../../metrics';
-import type { Release } from '../../server';
+import type { SentinelRelease } from '../release';
 import { SENTINEL_ENDPOINT } from './metrics';
 
 /** The addresses that a standby's members announce; see init-from-source.sh. */
 const STANDBY = '".*standby.invalid"';
 
 /** Alerts for replication, and for the writes that depend on it. */
-export function replicationAlerts(release: Release, scrapeSeconds: number): Alert[] {
+export function replicationAlerts(release: SentinelRelease, scrapeSeconds: number): Alert[] {
   if (release.members === 1) return [];
   const redis = redisSeries(release);
   const sentinel = serviceSeries(release, release.metricsServiceName, SENTINEL_ENDPOINT);

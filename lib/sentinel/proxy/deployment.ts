@@ -1,12 +1,7 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { envFromSecret, k8s } from '../../core';
-import {
-  containerSecurityContext,
-  DEFAULT_CONTAINER_ANNOTATION,
-  type PodSettings,
-  podSpec,
-  type Release,
-} from '../../server';
+import { DEFAULT_CONTAINER_ANNOTATION, envFromSecret, k8s } from '../../core';
+import { containerSecurityContext, type PodSettings, podSpec } from '../../server';
+import type { SentinelRelease } from '../release';
 import { PROXY_PATH } from './haproxy-cfg';
 import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
@@ -30,7 +25,7 @@ const CONFIG_MOUNT: k8s.VolumeMount = { name: 'config', mountPath: PROXY_PATH, r
  * most once.
  */
 export function proxyDeployment(
-  release: Release,
+  release: SentinelRelease,
   proxy: ProxySettings,
   pod: PodSettings,
   configMapName: string,
@@ -75,7 +70,7 @@ export function proxyDeployment(
   });
 }
 
-function haproxy(release: Release, proxy: ProxySettings, pod: PodSettings): k8s.Container {
+function haproxy(release: SentinelRelease, proxy: ProxySettings, pod: PodSettings): k8s.Container {
   const { login, encryption } = proxy;
   const scheme = proxy.metricsUseTls ? 'HTTPS' : undefined;
   const probe = (path: string) => ({

@@ -1,4 +1,5 @@
-import { ClientAuthentication, type Release } from '../../server';
+import { ClientAuthentication } from '../../server';
+import type { SentinelRelease } from '../release';
 import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
 /** The mount path of `haproxy.cfg`. */
@@ -14,7 +15,7 @@ export const PROXY_PATH = '/etc/haproxy';
  * is a full handshake, so all members are checked every 200 ms, which costs 0.03 cores.
  */
 export function haproxyCfg(
-  release: Release,
+  release: SentinelRelease,
   proxy: ProxySettings,
   ipFamilies: string[] = [],
 ): string {

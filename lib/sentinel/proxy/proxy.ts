@@ -19,11 +19,11 @@ import {
   type Login,
   type PlacementSettings,
   placePods,
-  type Release,
   type ResourceDefaults,
   requirements,
   type SecuritySettings,
 } from '../../server';
+import type { SentinelRelease } from '../release';
 import { type ProxyProps, ProxyTls } from './proxy-props';
 
 /** The resolved `proxy` prop. */
@@ -65,7 +65,7 @@ const CONNECTION_BYTES = 40 * 1024;
  * is too small for the connections, or the TLS settings cannot work with a proxy
  */
 export function resolveProxy(
-  release: Release,
+  release: SentinelRelease,
   { credentials, encryption }: SecuritySettings,
   props: ProxyProps,
   metricsUseTls = encryption.enabled,
@@ -164,7 +164,7 @@ export function resolveProxy(
 }
 
 /** The proxies, with their ports for writes and for reads. */
-export function proxyDestination(release: Release): Destination {
+export function proxyDestination(release: SentinelRelease): Destination {
   return { labels: release.proxyLabels, ports: [release.redisPort, release.proxyReplicasPort] };
 }
 

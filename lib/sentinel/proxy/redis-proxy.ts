@@ -7,7 +7,8 @@ import {
   type NetworkSettings,
   serverNetworkPolicy,
 } from '../../network';
-import { disruptionBudget, type PodSettings, type Release } from '../../server';
+import { disruptionBudget, type PodSettings } from '../../server';
+import type { SentinelRelease } from '../release';
 import type { ServicesSettings } from '../services';
 import { proxyDeployment } from './deployment';
 import { haproxyCfg } from './haproxy-cfg';
@@ -16,7 +17,7 @@ import { proxyMetricsService, roleService } from './services';
 
 /** What the proxy shares with the members. */
 interface SharedSettings {
-  readonly release: Release;
+  readonly release: SentinelRelease;
   readonly pod: PodSettings;
   readonly network: NetworkSettings;
   readonly services: ServicesSettings;

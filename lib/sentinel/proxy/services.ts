@@ -1,12 +1,12 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { metricsService, REDIS_ENDPOINT } from '../../metrics';
 import { clientPort, type ServiceSettings, service } from '../../network';
-import type { Release } from '../../server';
+import type { SentinelRelease } from '../release';
 import { PROXY_METRICS_PORT, type ProxySettings } from './proxy';
 
 /** Builds the `<name>-master` or `<name>-replicas` Service, which selects every ready proxy. */
 export function roleService(
-  release: Release,
+  release: SentinelRelease,
   role: 'master' | 'replicas',
   settings: ServiceSettings,
 ): ApiObjectProps {
@@ -17,7 +17,7 @@ export function roleService(
 
 /** Builds the `<name>-proxy-metrics` Service, which the release's ServiceMonitor also selects. */
 export function proxyMetricsService(
-  release: Release,
+  release: SentinelRelease,
   proxy: ProxySettings,
   settings: ServiceSettings,
 ): ApiObjectProps {

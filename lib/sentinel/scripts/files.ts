@@ -7,12 +7,12 @@ import {
   formatSize,
   isDurable,
   listenDirectives,
-  type Release,
   type RuntimeSettings,
   renderRedisConf,
   renderSharedEnv,
   sharedScripts,
 } from '../../server';
+import type { SentinelRelease } from '../release';
 import { renderReadme } from './readme';
 
 /** What the members' files depend on, besides the release. */
@@ -31,7 +31,7 @@ const SCRIPTS = ['topology.sh', 'timing.sh', 'init.sh', 'reconcile.sh', 'ready.s
 const FAILOVER_SCRIPTS = ['stop-redis.sh', 'step-down.sh', 'status.sh', 'choose-copy.sh'];
 
 /** The files of the members' ConfigMap. A release carries only the scripts that it uses. */
-export function memberFiles(release: Release, runtime: SentinelRuntimeSettings): StringMap {
+export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSettings): StringMap {
   const { settings, security } = runtime;
   const { credentials, encryption } = security;
   const replication = release.members > 1 ? release.failover : undefined;
@@ -60,7 +60,10 @@ export function memberFiles(release: Release, runtime: SentinelRuntimeSettings):
 }
 
 /** The helper scripts that run alongside Sentinel. */
-function helperScripts({ members, engine }: Release, encryption: EncryptionSettings): string[] {
+function helperScripts(
+  { members, engine }: SentinelRelease,
+  encryption: EncryptionSettings,
+): string[] {
   return [
     ...(members > 1 ? ['failover.sh', 'report-disk.sh'] : []),
     ...(members > 1 && engine.family === 'valkey' ? ['valkey.sh'] : []),
@@ -69,7 +72,7 @@ function helperScripts({ members, engine }: Release, encryption: EncryptionSetti
 }
 
 function renderSentinelConf(
-  release: Release,
+  release: SentinelRelease,
   { sentinelDirectives, security, sentinelMemoryLimit }: SentinelRuntimeSettings,
 ): string {
   const { encryption } = security;
@@ -91,7 +94,7 @@ function renderSentinelConf(
 }
 
 /** Renders `release.env`: the release's settings as shell variables. */
-function renderReleaseEnv(release: Release, runtime: SentinelRuntimeSettings): string {
+function renderReleaseEnv(release: SentinelRelease, runtime: SentinelRuntimeSettings): string {
   const { failover, members } = release;
   const { encryption } = runtime.security;
   const options = [

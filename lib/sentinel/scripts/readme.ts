@@ -1,5 +1,6 @@
 import { hasToken } from '../../core';
-import type { Release, SecretReference } from '../../server';
+import type { SecretReference } from '../../server';
+import type { SentinelRelease } from '../release';
 
 /** What the README of a release depends on, besides the release. */
 export interface ReadmeSettings {
@@ -19,7 +20,7 @@ export interface ReadmeSettings {
  * Renders the ConfigMap's README: an on-call card that starts with the emergency. It has at most 30
  * lines, and 100 columns unless names are long.
  */
-export function renderReadme(release: Release, settings: ReadmeSettings): string {
+export function renderReadme(release: SentinelRelease, settings: ReadmeSettings): string {
   const sections =
     release.members === 1
       ? [oneMember(release, settings)]
@@ -27,7 +28,10 @@ export function renderReadme(release: Release, settings: ReadmeSettings): string
   return `${[...sections, about(release, settings)].map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-function noMaster({ name, members, failover }: Release, { durable }: ReadmeSettings): string[] {
+function noMaster(
+  { name, members, failover }: SentinelRelease,
+  { durable }: ReadmeSettings,
+): string[] {
   const care = durable
     ? "Don't delete or roll back a PVC with data"
     : "Don't delete a pod that has keys";
@@ -41,7 +45,7 @@ function noMaster({ name, members, failover }: Release, { durable }: ReadmeSetti
   ];
 }
 
-function events({ failover }: Release, settings: ReadmeSettings): string[] {
+function events({ failover }: SentinelRelease, settings: ReadmeSettings): string[] {
   const { downAfterMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds } = failover;
   const detection = `~${Math.round(downAfterMilliseconds / 1000) + 3} s`;
   const unreplicated = 'those not on every replica';
@@ -75,7 +79,7 @@ function powerCut({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): str
   return /everysec/i.test(appendFsync) ? 'about the last 2 s' : 'the last 30 s or so';
 }
 
-function chores({ name, failover }: Release, { durable }: ReadmeSettings): string[] {
+function chores({ name, failover }: SentinelRelease, { durable }: ReadmeSettings): string[] {
   const promotionSeconds = 32 + Math.floor(failover.downAfterMilliseconds / 500); // timing.sh
   const needed = failover.minReplicasToWrite;
   const writes = needed > 0 ? `Writes need ${needed} of them. ` : '';
@@ -97,7 +101,7 @@ function chores({ name, failover }: Release, { durable }: ReadmeSettings): strin
   ];
 }
 
-function oneMember({ name }: Release, settings: ReadmeSettings): string[] {
+function oneMember({ name }: SentinelRelease, settings: ReadmeSettings): string[] {
   return [
     'REDIS IS DOWN? There is one member and no failover: Redis is down whenever its pod is.',
     `See what it waits for (add -n NAMESPACE):  kubectl logs ${name}-0`,
@@ -107,7 +111,7 @@ function oneMember({ name }: Release, settings: ReadmeSettings): string[] {
   ];
 }
 
-function about(release: Release, { password, sharedLogin }: ReadmeSettings): string[] {
+function about(release: SentinelRelease, { password, sharedLogin }: ReadmeSettings): string[] {
   const { name, masterName, sentinelPort, redisPort, members } = release;
   const sentinels =
     members > 1

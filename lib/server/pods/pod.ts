@@ -1,4 +1,5 @@
 import {
+  DEFAULT_CONTAINER_ANNOTATION,
   DESCRIPTOR_ANNOTATION,
   type k8s,
   objectName,
@@ -9,7 +10,7 @@ import {
   userAnnotations,
   userLabels,
 } from '../../core';
-import { DEFAULT_CONTAINER_ANNOTATION, type Release } from '../release';
+import type { Release } from '../release';
 import type { RedisPodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 

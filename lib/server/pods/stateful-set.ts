@@ -1,6 +1,10 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { DESCRIPTOR_ANNOTATION, type Descriptor, k8s } from '../../core';
-import { DEFAULT_CONTAINER_ANNOTATION } from '../release';
+import {
+  DEFAULT_CONTAINER_ANNOTATION,
+  DESCRIPTOR_ANNOTATION,
+  type Descriptor,
+  k8s,
+} from '../../core';
 import type { ContainerInputs } from './containers';
 import type { PlacementSettings } from './placement';
 import { podSpec } from './pod';

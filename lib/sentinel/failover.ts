@@ -1,4 +1,4 @@
-import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../../core';
+import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
 import type { FailoverProps } from './failover-props';
 
 /** The resolved `failover` prop. */

@@ -1,8 +1,8 @@
 import { Duration } from 'cdk8s';
-import { Engine, EngineFamily, type FailoverProps } from '../../../../../lib';
-import type { FailoverSettings } from '../../../../../lib/server/release';
-import { Release } from '../../../../../lib/server/release';
-import { createRelease, render } from '../../../../support';
+import { Engine, EngineFamily, type FailoverProps } from '../../../../lib';
+import type { FailoverSettings } from '../../../../lib/sentinel/failover';
+import { SentinelRelease } from '../../../../lib/sentinel/release';
+import { createRelease, render } from '../../../support';
 
 describe('derived values', () => {
   it('for the defaults', () => {
@@ -63,12 +63,12 @@ describe('derived values', () => {
   });
 
   it('names, from the name or else the id', () => {
-    expect(new Release('cache', undefined, {}).memberNames).toEqual([
+    expect(new SentinelRelease('cache', undefined, {}).memberNames).toEqual([
       'cache-0',
       'cache-1',
       'cache-2',
     ]);
-    const named = new Release('Any Id', undefined, { name: 'sessions', members: 1 });
+    const named = new SentinelRelease('Any Id', undefined, { name: 'sessions', members: 1 });
     expect([
       named.memberNames,
       named.configMapName,

@@ -1,0 +1,23 @@
+export {
+  type ConnectProps,
+  type EnvProps,
+  EnvStyle,
+  type IConnection,
+} from './connection';
+export type { IRedis, RedisAttributes } from './existing-release';
+export {
+  ExternalRedis,
+  type ExternalRedisProps,
+  type ExternalSentinelProps,
+  type ExternalServerProps,
+  type MigrationProps,
+  type StandbyProps,
+} from './external-source';
+export type { FailoverProps } from './failover-props';
+export type { CopyProps, VerificationProps } from './jobs';
+export type { MetricsProps } from './monitoring';
+export type { SentinelResourcesProps } from './pods';
+export { type ProxyProps, ProxyTls, RedisProxy } from './proxy';
+export { Redis } from './redis';
+export type { RedisProps } from './redis-props';
+export type { MasterServiceProps, ServicesProps } from './services-props';

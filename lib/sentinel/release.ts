@@ -1,0 +1,127 @@
+import { ifEnabled, type ObjectMetadata, type ReplicaGroup, refuse } from '../core';
+import { Release, type ReleaseProps } from '../server';
+import { type FailoverSettings, resolveFailover } from './failover';
+import type { FailoverProps } from './failover-props';
+
+/** The props of `Redis` that its features must know about. */
+export interface SentinelReleaseProps extends ReleaseProps {
+  readonly members?: number;
+  readonly masterName?: string;
+  readonly failover?: FailoverProps;
+  readonly passwordlessDiscovery?: boolean;
+  readonly proxy?: { readonly enabled?: boolean };
+  readonly migration?: object;
+  readonly standby?: object;
+}
+
+/** A release with one replica group, whose master the Sentinels elect. */
+export class SentinelRelease extends Release {
+  public readonly sentinelPort = 26379;
+  /** The proxy's read port. Its write port is the Redis port. */
+  public readonly proxyReplicasPort = 6380;
+  /** The ports to which members and clients connect. */
+  public readonly ports = [this.redisPort, this.sentinelPort];
+  /** The proxy pods' selector labels. */
+  public readonly proxyLabels = this.componentLabels('proxy');
+
+  public readonly members: number;
+  /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
+  public readonly memberNames: string[];
+  public readonly group: ReplicaGroup;
+  public readonly groups: readonly ReplicaGroup[];
+  public readonly masterName: string;
+  public readonly failover: FailoverSettings;
+  public readonly passwordlessDiscovery: boolean;
+  public readonly hasProxy: boolean;
+  /** The prop that makes the release replicate from another server, so that it has no master. */
+  public readonly replicatesFrom?: 'migration' | 'standby';
+
+  /** @throws if a name, a label, the number of members or a failover setting is invalid */
+  public constructor(id: string, namespace: string | undefined, props: SentinelReleaseProps) {
+    super('sentinel', id, namespace, props);
+    const { name, selectorLabels } = this;
+    this.members = checkMembers(props.members ?? 3);
+    this.memberNames = Array.from({ length: this.members }, (_, ordinal) => `${name}-${ordinal}`);
+    const ports = { 'tcp-redis': this.redisPort, 'tcp-sentinel': this.sentinelPort };
+    this.group = { name, memberNames: this.memberNames, selectorLabels, ports };
+    this.groups = [this.group];
+    this.masterName = checkMasterName(props.masterName ?? name);
+    this.failover = resolveFailover(this.members, props.failover);
+    this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
+    this.hasProxy = ifEnabled(props.proxy) !== undefined;
+    this.replicatesFrom = props.standby ? 'standby' : props.migration && 'migration';
+  }
+
+  /**
+   * The name of the members' NetworkPolicy and PodDisruptionBudget. The source of a migration may
+   * have its own under the release's name, and needs them for as long as it serves clients.
+   */
+  public get policyName(): string {
+    return this.replicatesFrom === 'migration' ? `${this.name}-migration` : this.name;
+  }
+
+  /** The name of the proxy's Deployment and ConfigMap. */
+  public get proxyName(): string {
+    return `${this.name}-proxy`;
+  }
+
+  public get proxyMetricsServiceName(): string {
+    return `${this.proxyName}-metrics`;
+  }
+
+  /** The name of the Service for writes. */
+  public get masterServiceName(): string {
+    return `${this.name}-master`;
+  }
+
+  /** The name of the Service for reads. */
+  public get replicasServiceName(): string {
+    return `${this.name}-replicas`;
+  }
+
+  /** The names of the proxy's Services. */
+  public get proxyServiceNames(): string[] {
+    return [this.masterServiceName, this.replicasServiceName, this.proxyMetricsServiceName];
+  }
+
+  /** The metadata for one of the proxy's objects. */
+  public proxyMetadata(name: string): ObjectMetadata {
+    return { ...this.metadata(name), labels: { ...this.labels, ...this.proxyLabels } };
+  }
+}
+
+function checkMembers(members: number): number {
+  if (Number.isInteger(members) && members >= 1 && members <= 9 && members % 2 === 1)
+    return members;
+  let reason = 'must be a whole number';
+  if (Number.isInteger(members)) {
+    if (members < 1) reason = 'a release has at least one member';
+    else if (members > 9) reason = 'more than nine Sentinels slow down elections and add no safety';
+    else if (members === 2)
+      reason = 'losing one of two members leaves no majority, so failover is impossible';
+    else
+      reason =
+        `${members} members tolerate no more failures than ${members - 1}: a majority is ` +
+        `${members / 2 + 1}`;
+  }
+  return refuse({
+    prop: 'members',
+    reason,
+    got: members,
+    allowed: '1 (development), 3, 5, 7 or 9',
+    fix: 'use 3, or 5 to tolerate two failures',
+  });
+}
+
+function checkMasterName(name: string): string {
+  // The characters that Sentinel accepts: sentinel.c, createSentinelRedisInstance. The length is a
+  // limit of this library, because every hello message contains the name.
+  if (/^[a-zA-Z0-9._-]{1,63}$/.test(name)) return name;
+  return refuse({
+    prop: 'masterName',
+    reason: 'not a valid Sentinel master name',
+    got: name,
+    allowed: '1 to 63 letters, digits, dots, dashes and underscores',
+    fix: "leave it out to use the release's name",
+  });
+}
