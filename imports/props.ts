@@ -1,13 +1,14 @@
 // The types of the props: made by tools/props-types.js from the interfaces in lib/.
+type Table<T> = { readonly [name: string]: T };
 /** By struct, the type of each field: `[]` is a list, `{}` is a map, `!` a required field. */
-export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: string } } = {
-  RedisProps: {"name":"string","members":"number","engine":"Engine","imageRegistry":"string","masterName":"string","failover":"FailoverProps","labels":"string{}","annotations":"string{}","development":"boolean","storage":"RedisStorage","resources":"ResourcesProps","maxmemory":"Size","maxmemoryPolicy":"MaxmemoryPolicy","redisConfig":"string | number | boolean{}","modules":"RedisModule[]","sentinelConfig":"string | number | boolean{}","auth":"Auth","tls":"Tls","placement":"PlacementProps","pod":"RedisPodProps","metrics":"MetricsProps","networkPolicy":"RedisNetworkPolicyProps","proxy":"ProxyProps","services":"ServicesProps","backup":"BackupProps","restore":"RestoreProps","copy":"CopyProps","verification":"VerificationProps","migration":"MigrationProps","standby":"StandbyProps"},
-  RedisAttributes: {"name":"string!","namespace":"string","members":"number","masterName":"string","engine":"Engine","imageRegistry":"string","auth":"Auth","tls":"Tls","proxy":"ProxyProps","securityContext":"SecurityContextProps"},
+export const STRUCTS: Table<Table<string>> = {
+  RedisProps: {"name":"string","engine":"Engine","imageRegistry":"string","labels":"string{}","annotations":"string{}","members":"number","masterName":"string","failover":"FailoverProps","development":"boolean","storage":"RedisStorage","resources":"SentinelResourcesProps","maxmemory":"Size","maxmemoryPolicy":"MaxmemoryPolicy","redisConfig":"string | number | boolean{}","modules":"RedisModule[]","sentinelConfig":"string | number | boolean{}","auth":"Auth","passwordlessDiscovery":"boolean","tls":"Tls","placement":"PlacementProps","pod":"RedisPodProps","metrics":"MetricsProps","networkPolicy":"RedisNetworkPolicyProps","proxy":"ProxyProps","services":"ServicesProps","backup":"BackupProps","restore":"RestoreProps","copy":"CopyProps","verification":"VerificationProps","migration":"MigrationProps","standby":"StandbyProps"},
+  RedisAttributes: {"name":"string!","namespace":"string","members":"number","masterName":"string","engine":"Engine","imageRegistry":"string","auth":"Auth","passwordlessDiscovery":"boolean","tls":"Tls","proxy":"ProxyProps","securityContext":"SecurityContextProps"},
   EnvProps: {"user":"string","prefix":"string","style":"EnvStyle"},
   ConnectProps: {"user":"string","prefix":"string","style":"EnvStyle","containers":"string[]","egress":"boolean","certificate":"VolumeMount"},
   WaitForMasterProps: {"user":"string","certificate":"VolumeMount"},
   FailoverProps: {"quorum":"number","downAfter":"Duration","timeout":"Duration","minReplicasToWrite":"number","minReplicasMaxLag":"Duration","allowMinorityWrites":"boolean"},
-  ResourcesProps: {"redis":"RedisContainerResources","sentinel":"RedisContainerResources","exporter":"RedisContainerResources"},
+  SentinelResourcesProps: {"redis":"RedisContainerResources","exporter":"RedisContainerResources","sentinel":"RedisContainerResources"},
   PlacementProps: {"antiAffinity":"AntiAffinity","zoneSpread":"ZoneSpread","topologySpreadConstraints":"TopologySpreadConstraint[]","nodeSelector":"string{}","tolerations":"Toleration[]","affinity":"Affinity","priorityClassName":"string"},
   RedisPodProps: {"labels":"string{}","annotations":"string{}","imagePullSecrets":"Secret[]","imagePullPolicy":"PullPolicy","serviceAccountName":"string","securityContext":"SecurityContextProps","terminationGracePeriod":"Duration","env":"EnvVar[]","volumes":"Volume[]","volumeMounts":"VolumeMount[]","initContainers":"Container[]","sidecars":"Container[]"},
   MetricsProps: {"enabled":"boolean","port":"number","image":"string","tls":"boolean","env":"EnvVar[]","args":"string[]","volumeMounts":"VolumeMount[]","readableKeys":"string[]","serviceMonitor":"ServiceMonitorProps","alerts":"AlertsProps","dashboard":"DashboardProps","sentinel":"boolean","sentinelPort":"number"},
@@ -25,8 +26,8 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   VolumeClaimProps: {"size":"Size!","storageClassName":"string","accessModes":"AccessMode[]","retentionWhenDeleted":"ClaimRetention","retentionWhenScaled":"ClaimRetention"},
   EmptyDirProps: {"sizeLimit":"Size","medium":"StorageMedium"},
   RedisContainerResources: {"cpuRequest":"Cpu","cpuLimit":"Cpu","memoryRequest":"Size","memoryLimit":"Size","ephemeralStorageRequest":"Size","ephemeralStorageLimit":"Size"},
-  AuthProps: {"key":"string","passwordlessDiscovery":"boolean"},
-  AclProps: {"secret":"Secret","internalKey":"string","users":"AclUserProps[]","passwordlessDiscovery":"boolean"},
+  AuthProps: {"key":"string"},
+  AclProps: {"secret":"Secret","internalKey":"string","users":"AclUserProps[]"},
   TlsFromSecretProps: {"clientAuthentication":"ClientAuthentication","acceptRemoteCodeExecution":"boolean","certificateKey":"string","privateKeyKey":"string","caKey":"string"},
   CertManagerProps: {"clientAuthentication":"ClientAuthentication","acceptRemoteCodeExecution":"boolean","issuerRef":"IssuerReference!","duration":"Duration","renewBefore":"Duration","clusterDomain":"string","dnsNames":"string[]","ipAddresses":"string[]"},
   ServiceMonitorProps: {"enabled":"boolean","namespace":"string","labels":"string{}","interval":"Duration","scrapeTimeout":"Duration","honorLabels":"boolean","relabelings":"RelabelingProps[]","metricRelabelings":"RelabelingProps[]"},
@@ -45,7 +46,7 @@ export const STRUCTS: { readonly [struct: string]: { readonly [field: string]: s
   ExternalSentinelProps: {"username":"string","passwordSecret":"SecretKeyReference","tls":"boolean","hosts":"string[]!","port":"number","masterName":"string"},
 };
 /** By class, its factories, with the type of each parameter. */
-export const CLASSES: { readonly [name: string]: { readonly [factory: string]: { readonly [parameter: string]: string } } } = {
+export const CLASSES: Table<Table<Table<string>>> = {
   Engine: {"redis":{"version":"string!","digest":"string"},"valkey":{"version":"string!","digest":"string"},"fromImage":{"props":"EngineProps!"}},
   RedisStorage: {"persistentVolumeClaim":{"props":"VolumeClaimProps!"},"emptyDir":{"props":"EmptyDirProps"}},
   Auth: {"fromSecret":{"secret":"Secret","props":"AuthProps"},"acl":{"props":"AclProps"},"none":{}},
@@ -56,7 +57,7 @@ export const CLASSES: { readonly [name: string]: { readonly [factory: string]: {
   AclAccess: {"readWrite":{},"readOnly":{},"commands":{"rules":"string[]!"},"discoveryOnly":{},"unrestricted":{}},
 };
 /** By enum, its members with their values. */
-export const ENUMS: { readonly [name: string]: { readonly [member: string]: string } } = {
+export const ENUMS: Table<Table<string>> = {
   MaxmemoryPolicy: {"NOEVICTION":"noeviction","ALLKEYS_LRU":"allkeys-lru","ALLKEYS_LFU":"allkeys-lfu","ALLKEYS_LRM":"allkeys-lrm","ALLKEYS_RANDOM":"allkeys-random","VOLATILE_LRU":"volatile-lru","VOLATILE_LFU":"volatile-lfu","VOLATILE_LRM":"volatile-lrm","VOLATILE_RANDOM":"volatile-random","VOLATILE_TTL":"volatile-ttl"},
   RedisModule: {"JSON":"rejson","SEARCH":"redisearch","BLOOM":"redisbloom","TIME_SERIES":"redistimeseries"},
   EnvStyle: {"SENTINEL":"sentinel","PROXY":"proxy","SPRING":"spring"},
@@ -77,7 +78,7 @@ export const ENUMS: { readonly [name: string]: { readonly [member: string]: stri
   RelabelAction: {"REPLACE":"replace","KEEP":"keep","DROP":"drop","KEEP_EQUAL":"keepequal","DROP_EQUAL":"dropequal","HASH_MOD":"hashmod","LABEL_MAP":"labelmap","LABEL_DROP":"labeldrop","LABEL_KEEP":"labelkeep","LOWERCASE":"lowercase","UPPERCASE":"uppercase"},
 };
 /** Valid values, as a user writes them, by class or by the required field of a struct. */
-export const EXAMPLES: { readonly [name: string]: string } = {
+export const EXAMPLES: Table<string> = {
   "RedisAttributes.name": "'redis'",
   Engine: "Engine.redis('8.2.11')",
   RedisStorage: "RedisStorage.persistentVolumeClaim({ size: '8Gi' })",
@@ -87,7 +88,7 @@ export const EXAMPLES: { readonly [name: string]: string } = {
   Peer: "Peer.pods({ app: 'shop' })",
   "EgressRule.to": "[Peer.podsIn('logging')]",
   "ScratchVolumeProps.size": "'8Gi'",
-  BackupStore: "BackupStore.s3({ bucket: 'backups', endpoint: 'https://minio.example.com', secret: 'backup-store' })",
+  BackupStore: "BackupStore.s3({ bucket: 'backups', endpoint: 'https://s3.example.com', secret: 'store' })",
   ExternalRedis: "ExternalRedis.server({ host: 'redis-master', passwordSecret: { secret: 'redis', key: 'redis-password' } })",
   "SecretKeyReference.secret": "'redis'",
   "SecretKeyReference.key": "'redis-password'",
@@ -98,7 +99,7 @@ export const EXAMPLES: { readonly [name: string]: string } = {
   AclAccess: "AclAccess.readWrite()",
 };
 /** The fields of Kubernetes that cdk8s spells otherwise, by their names in YAML. */
-export const K8S_SPELLINGS: { readonly [written: string]: string } = {
+export const K8S_SPELLINGS: Table<string> = {
   volumeID: "volumeId",
   diskURI: "diskUri",
   hostIP: "hostIp",
