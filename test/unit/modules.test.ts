@@ -1,66 +1,83 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 
-// Each folder of lib/ is a module, which others import by its index.ts, without cycles.
+// The layout that CONTRIBUTING.md describes: each folder is a module, without cycles, and only a
+// topology's own folder knows that topology.
 
 const root = join(__dirname, '..', '..');
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
-/** An import: the file that has it, and the path that it leads to, from the root of the repository. */
-interface Import {
-  readonly from: string;
-  readonly to: string;
+const files = ['lib', 'cli'].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.\w+$/.test(file))
+    .map((file) => `${folder}/${file}`),
+);
+
+/** Each relative import: the file that has it, and the file that it leads to. */
+const imports = files
+  .filter((file) => file.endsWith('.ts'))
+  .flatMap((from) =>
+    [...read(from).matchAll(/^(?:import|export|\}).* from '(\.[^']*)';/gm)].map(([, path]) => {
+      const target = normalize(join(dirname(from), path));
+      return { from, to: files.includes(`${target}.ts`) ? `${target}.ts` : `${target}/index.ts` };
+    }),
+  )
+  .filter(({ to }) => !to.startsWith('imports/'));
+
+/** The two siblings that an import connects, such as `lib/network` and `lib/server`. */
+function findSiblings({ from, to }: (typeof imports)[number]): [string, string] {
+  const [source, target] = [from.split('/'), to.split('/')];
+  const depth = source.findIndex((name, index) => name !== target[index]) + 1;
+  return [source.slice(0, depth).join('/'), target.slice(0, depth).join('/')];
 }
 
-function importsIn(folder: string): Import[] {
-  const files = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /(?<!\.d)\.ts$/.test(file),
-  );
-  return files.flatMap((file) => {
-    const from = `${folder}/${file}`;
-    const paths = [
-      ...readFileSync(join(root, from), 'utf8').matchAll(
-        /^(?:import|export|\}).* from '(\.[^']*)';/gm,
-      ),
-    ];
-    return paths.map(([, path]) => ({ from, to: normalize(join(dirname(from), path)) }));
+test('a folder is entered through its index.ts', () => {
+  const bypasses = imports.filter((each) => {
+    const [, target] = findSiblings(each);
+    const doors = [target, `${target}/index.ts`, 'lib/internal.ts'];
+    return files.includes(`${target}/index.ts`) && !doors.includes(each.to);
   });
-}
-
-/** `lib/pods` of `lib/pods/probes.ts`, and `lib/redis` of `lib/redis.ts`. */
-const moduleOf = (path: string) => path.replace(/\.ts$/, '').split('/').slice(0, 2).join('/');
-
-const inside = importsIn('lib').filter(({ to }) => to.startsWith('lib'));
-
-test('a module imports only the index of another one', () => {
-  const behind = inside.filter(
-    ({ from, to }) => moduleOf(from) !== moduleOf(to) && to.split('/').length > 2,
-  );
-  expect(behind).toEqual([]);
+  expect(bypasses).toEqual([]);
 });
 
-test('modules have no import cycles', () => {
-  const targets = (name: string) => [
-    ...new Set(inside.filter(({ from }) => moduleOf(from) === name).map(({ to }) => moduleOf(to))),
+test('no folder is part of an import cycle', () => {
+  const edges = imports.map(findSiblings);
+  const leadsBack = (start: string) => {
+    const reached = new Set(edges.filter(([from]) => from === start).map(([, to]) => to));
+    for (const each of reached) for (const [from, to] of edges) if (from === each) reached.add(to);
+    return reached.has(start);
+  };
+  const folders = new Set(edges.flat().filter((name) => !name.endsWith('.ts')));
+  expect([...folders].filter(leadsBack)).toEqual([]);
+});
+
+describe('a shared file', () => {
+  /** The topologies, the files that list them, and the importer, which reads other charts. */
+  const NOT_SHARED = [
+    /^(lib|cli\/topology)\/sentinel\//,
+    /^(lib\/index|lib\/internal|cli\/topology\/index)\.ts$/,
+    /^cli\/import\//,
   ];
-  const cycles = (path: string[]): string[] =>
-    targets(path[path.length - 1]).flatMap((next) => {
-      if (next === path[path.length - 1]) return [];
-      return path.includes(next) ? [[...path, next].join(' -> ')] : cycles([...path, next]);
-    });
-  expect(cycles(['lib/index'])).toEqual([]);
+  const shared = files.filter((file) => !NOT_SHARED.some((pattern) => pattern.test(file)));
+
+  it('does not name Sentinel, and so does not import it', () => {
+    expect(shared.length).toBeGreaterThan(100);
+    expect(shared.filter((file) => /sentinel|26379/i.test(read(file)))).toEqual([]);
+  });
+
+  it('does not ask which topology it serves', () => {
+    const asks = /\btopology(\.name)? [!=]== ['"`]|switch \([\w.]*\btopology\)/;
+    expect(shared.filter((file) => asks.test(read(file)))).toEqual([]);
+  });
 });
 
-test('the command line uses lib/index.ts, lib/internal.ts and the generated tables', () => {
-  const outside = importsIn('cli').filter(
-    ({ to }) =>
-      !to.startsWith('cli/') &&
-      !to.startsWith('imports/') &&
-      !['lib', 'lib/internal'].includes(to) &&
-      to !== 'cli',
+test('the library does not import the command line', () => {
+  expect(imports.filter(({ from, to }) => from.startsWith('lib') && to.startsWith('cli'))).toEqual(
+    [],
   );
-  expect(outside).toEqual([]);
 });
 
-test('lib/ does not know the command line', () => {
-  expect(importsIn('lib').filter(({ to }) => to.startsWith('cli'))).toEqual([]);
+test('only its command uses the importer', () => {
+  const users = imports.filter((each) => findSiblings(each)[1] === 'cli/import');
+  expect([...new Set(users.map(({ from }) => from))]).toEqual(['cli/commands/import.ts']);
 });

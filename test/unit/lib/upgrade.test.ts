@@ -29,6 +29,7 @@ it('the selector', () => {
         'app.kubernetes.io/instance': 'redis',
         'app.kubernetes.io/name': 'redis',
         'cdk8s-redis-ha/release': 'redis',
+        'cdk8s-redis-ha/topology': 'sentinel',
       },
     },
   );

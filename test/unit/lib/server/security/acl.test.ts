@@ -210,7 +210,7 @@ test.each<[RedisModule, string[], AclAccess, string | undefined]>([
 
 describe('the channel that sentinels trust', () => {
   const channels = (pattern: string) =>
-    Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] });
+    render({ auth: Auth.acl({ users: [{ name: 'shop', channels: [pattern] }] }) });
 
   it('is out of reach by any pattern', () => {
     fc.assert(
