@@ -73,7 +73,7 @@ it('take the directives of the user, also under an old spelling', () => {
       'client-output-buffer-limit slave 300mb 100mb 30',
     ]),
   );
-  expect(lines).toHaveLength(redis().length);
+  expect(lines.slice(0, -2)).toEqual(redis());
   expect(
     sentinel({
       sentinelConfig: { 'sentinel master-reboot-down-after-period': 1000, loglevel: 'verbose' },
