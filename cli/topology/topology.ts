@@ -21,6 +21,37 @@ export interface SwitchoverResult {
   readonly problem?: string;
 }
 
+/** What one member has of the data. */
+export interface Copy {
+  readonly pod: string;
+  readonly state: string;
+  readonly keys?: number;
+  /** The time of its last write, in ISO 8601. */
+  readonly asOf?: string;
+  /** Whether its volume is `empty`, `incomplete` or `complete`. */
+  readonly disk?: string;
+}
+
+export interface PromotionOptions {
+  /** The pod that the user has chosen. */
+  readonly to?: string;
+  /** Promotes a standby even if its primary is running. */
+  readonly twoMasters: boolean;
+}
+
+export type PromotionPlan =
+  | { readonly kind: 'has-master'; readonly master: string }
+  | {
+      readonly kind: 'promote';
+      readonly copies: readonly Copy[];
+      /** What the user should know before choosing. */
+      readonly notes: readonly string[];
+      /** The pods to offer: those with data, unless they provably lack writes that another has. */
+      readonly candidates: readonly string[];
+      /** The pod that the user has chosen, or whose copy provably contains all others. */
+      readonly next?: string;
+    };
+
 /** The pod to take a snapshot from, and the command that prints one there. */
 export interface BackupSource {
   readonly pod: string;
@@ -70,6 +101,20 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     plan: SwitchoverPlan,
     steps?: Steps,
   ): Promise<SwitchoverResult>;
+
+  /** Compares the members' data, for a release that has lost its master. Changes nothing. */
+  planPromotion(
+    release: InstalledRelease,
+    status: Status,
+    options: PromotionOptions,
+  ): Promise<PromotionPlan>;
+  /** Makes a member the master. Returns what the user must do next, if anything. */
+  promote(
+    release: InstalledRelease,
+    status: Status,
+    options: Required<PromotionOptions>,
+    steps: Steps,
+  ): Promise<string | undefined>;
 
   backupSource(status: Status): BackupSource;
   /** Throws if the release can't be restored in place, however healthy it becomes. */

@@ -698,7 +698,10 @@ export const TABLE: readonly Row[] = [
     props: ['{migration,standby}.from'],
     verdict: 'steps',
     steps: ['check-source', 'apply', 'wait'],
-    why: 'Each new pod replaces its data with the data of the new source server.',
+    why:
+      'Each new pod replaces its data with the data of the new source server. If that is not a ' +
+      'continuation of its data, each pod of a standby pauses until you resume it: ' +
+      'docs/how-to/keep-a-standby.md#resume-a-paused-standby.',
     when: (change) =>
       Boolean(change.before.follows && change.after.follows) &&
       differs(change, ({ files }) => files['source.env']),

@@ -1,6 +1,7 @@
 import { shellCommand } from '../../release';
 import type { Topology } from '../topology';
 import { backupSource, checkRestorable, replaceData } from './data';
+import { planPromotion, promote } from './promotion';
 import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
@@ -19,6 +20,8 @@ export const sentinel: Topology<SentinelStatus> = {
     pods[Number(await kubectl.exec(pod, shellCommand(FIND_MASTER), options)) - 1],
   planSwitchover,
   switchOver,
+  planPromotion,
+  promote,
   backupSource,
   checkRestorable,
   replaceData,

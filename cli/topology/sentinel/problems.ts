@@ -1,5 +1,12 @@
 import { runbookUrl } from '../../../lib/internal';
-import { type Check, findProblems, isHidden, ON_CALL, type Problem } from '../../release';
+import {
+  type Check,
+  findProblems,
+  isHidden,
+  ON_CALL,
+  type Problem,
+  scriptCommand,
+} from '../../release';
 import type { SentinelObserved } from './status';
 
 const STANDBY = 'docs/how-to/keep-a-standby.md';
@@ -42,8 +49,9 @@ function checkLostVolume({ master, members }: SentinelObserved): Check {
   ];
 }
 
-function checkSource({ members, replicatesFrom }: SentinelObserved): Check[] {
-  const keepsCopy = members.some((each) => each.keepsCopy);
+function checkSource({ members, namespace, replicatesFrom }: SentinelObserved): Check[] {
+  const paused = members.filter((each) => each.paused).map(({ name }) => name);
+  const resume = scriptCommand('resume.sh').join(' ');
   const skipping = members.find(({ skippedWrites }) => skippedWrites);
   // A full cache is at its limit by design. `checkMember` reports the memory of all others.
   const small = members.find(
@@ -51,17 +59,17 @@ function checkSource({ members, replicatesFrom }: SentinelObserved): Check[] {
   );
   return [
     [
-      keepsCopy,
-      `${replicatesFrom?.source} has lost most keys, so this standby has stopped replicating: ` +
-        'promote it, or discard its copy',
-      `${STANDBY}#fail-over-to-the-standby`,
+      paused.length > 0,
+      `replication is paused in ${paused.join(', ')}: the history of ${replicatesFrom?.source} ` +
+        'does not continue their data. To keep that data, run the promote command. To overwrite ' +
+        `it, run: kubectl -n ${namespace} exec ${paused[0]} -c redis -- ${resume}`,
+      `${STANDBY}#resume-a-paused-standby`,
     ],
     [
-      !keepsCopy &&
+      paused.length === 0 &&
         members.every(({ connected }) => !connected) &&
         members.some(({ keys }) => keys),
-      `no member is replicating from ${replicatesFrom?.source}. If its data is lost, do not ` +
-        'restore it yet: it would overwrite this copy',
+      `no member is replicating from ${replicatesFrom?.source}`,
       `${STANDBY}#fail-over-to-the-standby`,
     ],
     [

@@ -25,8 +25,8 @@ export interface SentinelMember extends MemberStatus {
   readonly disk?: string;
   /** How many replicated writes it could not run since it started. */
   readonly skippedWrites?: number;
-  /** Whether a standby's member has stopped replicating, because the primary lost most keys. */
-  readonly keepsCopy?: boolean;
+  /** Whether a standby's member refuses the primary's history, which is not its own. */
+  readonly paused?: boolean;
 }
 
 export interface SentinelObserved extends Observed<SentinelMember> {
@@ -53,7 +53,7 @@ export const SENTINEL_SECTIONS = {
   info: `query INFO; [ ! -e ${CONFIG_DIR}/guard.sh ] || grep -s . /data/skipped-writes`,
   source: `[ ! -e ${CONFIG_DIR}/source.sh ] ||
   (. ${CONFIG_DIR}/source.sh; address=$(live_source) && ask_source $address INFO)`,
-  copy: 'grep -sx keep /data/source-stream',
+  login: `[ ! -e ${CONFIG_DIR}/guard.sh ] || query CONFIG GET masteruser | tail -n 1`,
 };
 
 export async function readStatus(release: InstalledRelease): Promise<SentinelStatus> {
@@ -135,7 +135,7 @@ function replicationStatus(probe: MemberProbe, lag?: number): Partial<SentinelMe
     promotable: info.get('slave_priority') !== '0',
     heldBack: info.get('replica_announced') === '0',
     skippedWrites: info.number('unexpected_error_replies'),
-    keepsCopy: probe.section('copy') === 'keep',
+    paused: probe.section('login') === 'paused',
   };
 }
 

@@ -105,7 +105,7 @@ main() {
     in_parallel "$MEMBERS" restart_sentinel
     refuse "$reason"
   fi
-  sentinels=$(old_sentinels_of "$SELF 6379") # only now, when ours have disconnected
+  sentinels=$(list_old_sentinels "$SELF 6379") # only now, when ours have disconnected
   if ! reason=$(hand_over "$SELF 6379" "$source"); then
     in_parallel "$MEMBERS" restart_sentinel
     refuse "$reason"

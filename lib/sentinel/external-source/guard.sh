@@ -1,66 +1,88 @@
 #!/bin/sh
 # Called by: init-from-source.sh, in a standby. Runs beside Redis until the promotion.
 # Changes:   the login that this pod's Redis uses at the primary, the channels of its default user,
-#            SOURCE_STREAM and SKIPPED_WRITES.
-# Redis reconnects by itself and copies whatever it finds, even a primary that was recreated empty.
-# So it has an invalid login, except between a check of the primary and the next connection.
+#            POSITION and SKIPPED_WRITES.
+#
+# A standby takes only a history that continues its own. Redis would reconnect by itself and copy
+# whatever it finds, so its login is invalid except between a check of the primary and the next
+# connection. The username of the invalid login is the state that others can read:
+#
+#   blocked   nothing to do: Redis is connected, or loading
+#   waiting   for the primary, or for another member
+#   paused    the primary has another history; resume.sh changes this to "resumed"
 . /etc/redis/source.sh
 
 readonly CHECK_SECONDS=1
 
-# is_same_stream INFO SOURCE_INFO: the source continues the data that we have, perhaps after a
-# failover. One that restarts from an old snapshot also names our stream, but left it earlier.
-is_same_stream() {
-  grep -qxF -e "$(field "$2" master_replid)" "$SOURCE_STREAM" && return
-  [ "$(field "$2" master_replid2)" = "$(field "$1" master_replid)" ] &&
-    [ "$(field "$2" second_repl_offset)" -gt "$(field "$1" master_repl_offset)" ]
+# The replication ID and offset of this member's data. Redis forgets both when it loads an AOF.
+readonly POSITION=/data/source-position
+
+# record_position INFO: overwrites the file in place, so neither a crash nor a full disk empties it.
+record_position() {
+  is_linked "$1" || has "$1" "master_replid:$replid" || return 0
+  replid=$(field "$1" master_replid)
+  offset=$(field "$1" master_repl_offset)
+  printf '%s %-20s\n' "$replid" "$offset" 1<> "$POSITION"
 }
 
-is_keeping_copy() {
-  grep -qsx keep "$SOURCE_STREAM"
-}
-
-login_of() {
-  redis "$1" CONFIG GET masteruser
-}
-
-# reason_to_pause INFO: prints nothing if Redis may sync. A primary that restarts from its disks
-# also starts a new stream, so only its keys tell it from a recreated one.
-reason_to_pause() {
-  local source keys
-  keys=$(key_count "$1")
-  source=$(source_info "$(source_address)")
-  if [ -z "$(field "$source" role)" ]; then
-    echo "the primary is not available: ${source:-no answer}"
-  elif is_loading "$source" || ! { is_master "$source" || is_linked "$source"; }; then
-    echo 'the primary is loading its data, or has no master'
-  elif [ "$keys" = 0 ]; then
-    # If this pod became ready, a rolling update or a drain would go on to the remaining copies.
-    ! has "$(in_parallel "$OTHERS" login_of)" keeping-copy || echo 'another member keeps its copy'
-  elif [ ! -e "$SOURCE_STREAM" ] || is_same_stream "$1" "$source"; then
-    return
-  elif is_keeping_copy || [ $(($(key_count "$source") * 2)) -lt "$keys" ]; then
-    is_keeping_copy || echo keep >> "$SOURCE_STREAM" # even if clients fill the primary again
-    echo 'the primary has lost most keys, and would overwrite this copy; see /etc/redis/README'
+# continues_history PRIMARY_INFO: it has every write that we have. After a failover or a restart
+# from a snapshot, it names its previous ID, and the first offset that it did not get under that ID.
+continues_history() {
+  if has "$1" "master_replid:$replid"; then
+    [ "$(field "$1" master_repl_offset)" -ge "$offset" ]
+  else
+    has "$1" "master_replid2:$replid" && [ "$(field "$1" second_repl_offset)" -gt "$offset" ]
   fi
 }
 
-# set_channels RULE: replication relays the announcements of the primary's Sentinels, until this
-# member has caught up with the promoted one. Our Sentinels would count those Sentinels as voters.
-set_channels() {
-  redis_ok "$LOCALHOST" ACL SETUSER default "$1"
+# block_login STATE [REASON]
+block_login() {
+  [ "$*" != "$state" ] && configure $(invalid_login "$1") || return 0
+  state=$*
+  [ $# = 1 ] || log "$1 (Redis logs \"Unable to AUTH\"): $2"
 }
 
+# allow_login PRIMARY_INFO: from now on its ID is ours. Behind the primary's proxy, the next check
+# may reach a member that has restarted, and so does not name the previous ID.
 allow_login() {
-  set_channels resetchannels || return
-  source_password | redis_ok "$LOCALHOST" -x CONFIG SET masteruser '' masterauth
+  replid=$(field "$1" master_replid)
+  state=allowed
+  # Replication relays the announcements of the primary's Sentinels, until this member has caught
+  # up with the promoted one. Our Sentinels would count those Sentinels as voters.
+  redis_ok "$LOCALHOST" ACL SETUSER default resetchannels &&
+    source_password | redis_ok "$LOCALHOST" -x CONFIG SET masteruser '' masterauth
 }
 
-# The username tells the other members why.
-prevent_login() {
-  local user=paused
-  ! is_keeping_copy || user='keeping-copy'
-  configure $(invalid_login "$user")
+is_resumed() {
+  [ "${state%% *}" = paused ] && has_login "$LOCALHOST" resumed
+}
+
+# print_if_cut_off HOST: prints the host if it has data, and does not replicate.
+print_if_cut_off() {
+  local info
+  info=$(redis_info "$1")
+  is_linked "$info" || [ "$(key_count "$info")" = 0 ] || echo "$1"
+}
+
+# check_primary KEY_COUNT
+check_primary() {
+  local primary
+  primary=$(source_info "$(source_address)")
+  if [ -z "$(field "$primary" role)" ]; then
+    block_login waiting "the primary is not available: ${primary:-no answer}"
+  elif is_loading "$primary" || ! { is_master "$primary" || is_linked "$primary"; }; then
+    block_login waiting 'the primary is loading its data, or has no master'
+  elif [ "$1" = 0 ] && [ -n "$(in_parallel "$OTHERS" print_if_cut_off)" ]; then
+    # If this pod became ready, a rolling update or a drain would go on to the remaining copies.
+    block_login waiting 'another member has data and does not replicate'
+  elif [ "$1" = 0 ] || is_resumed; then
+    offset=0
+    allow_login "$primary"
+  elif continues_history "$primary"; then
+    allow_login "$primary"
+  else
+    block_login paused "the primary's history does not continue this copy; see /etc/redis/README"
+  fi
 }
 
 # remember_skipped_writes INFO: a restart resets the counter, but only a full sync closes the gap.
@@ -79,41 +101,41 @@ remember_skipped_writes() {
 
 # guard INFO
 guard() {
-  local reason
-  if is_linked "$1"; then
-    if [ "$state" != linked ]; then
-      field "$1" master_replid > "$SOURCE_STREAM"
-      prevent_login && state=linked
-    fi
-    return
-  fi
-  reason=$(reason_to_pause "$1")
-  if [ -z "$reason" ]; then
-    state=allowed
-    allow_login
-  elif [ "$state" != "$reason" ] && prevent_login; then
-    state=$reason
-    log "paused (Redis logs \"Unable to AUTH\"): $reason"
+  if is_linked "$1" || is_loading "$1" || has "$1" master_sync_in_progress:1; then
+    block_login blocked
+  else
+    check_primary "$(key_count "$1")"
   fi
 }
 
+# finish_promotion INFO: promote.sh may have been interrupted, or missed this pod.
+finish_promotion() {
+  leave_standby "$SELF" && { is_master "$1" || ! is_held_back "$1"; } &&
+    redis_ok "$LOCALHOST" ACL SETUSER default allchannels
+}
+
 main() {
-  local info state=''
+  local info
+  state='' replid='' offset=0
+  [ ! -e "$POSITION" ] || read -r replid offset < "$POSITION"
   while true; do
-    if ! info=$(local_info) || is_loading "$info"; then
-      true # Redis does not connect meanwhile, and its keys can't be counted
+    if ! info=$(local_info); then
+      true # Redis is starting, or busy
     elif is_master "$info" || follows_member "$info"; then
-      # promote.sh may have been interrupted, or missed this pod.
-      if leave_standby "$SELF" && { is_master "$info" || ! is_held_back "$info"; }; then
-        set_channels allchannels && break
-      fi
+      finish_promotion "$info" && break
     else
+      record_position "$info"
       remember_skipped_writes "$info"
       guard "$info"
     fi
-    sleep "$CHECK_SECONDS"
+    # While the login is valid, the check must stay too recent for the primary to have restarted.
+    if [ "$state" = allowed ]; then
+      sleep "$RETRY_SECONDS"
+    else
+      sleep "$CHECK_SECONDS"
+    fi
   done
-  rm -f "$SOURCE_STREAM" "$SKIPPED_WRITES"
+  rm -f "$POSITION" "$SKIPPED_WRITES"
 }
 
 main

@@ -49,8 +49,8 @@ ignore_interrupts() {
   trap '' HUP INT PIPE
 }
 
-# old_sentinels_of ADDRESS: the Sentinels that monitor it, found by their connection names.
-old_sentinels_of() {
+# list_old_sentinels ADDRESS: the Sentinels that monitor it, found by their connection names.
+list_old_sentinels() {
   ask_source $1 CLIENT LIST |
     sed -n 's/.* addr=\([^ ]*\):[0-9]* .* name=sentinel-[^ ]*-cmd .*/\1/p' | sort -u
 }

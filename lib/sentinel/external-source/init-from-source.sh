@@ -9,16 +9,12 @@ has_taken_over() {
 }
 
 # A standby must also run while the source is down: that is when it is needed.
-source_to_follow() {
+find_source() {
   if [ "$STANDBY" = yes ]; then
     source_address
   else
     live_source
   fi
-}
-
-describe_disk() {
-  echo "disk $(disk_state) $(last_write) $(grep -s . "$SKIPPED_WRITES")"
 }
 
 # print_config SOURCE
@@ -31,11 +27,12 @@ print_config() {
   echo 'replica-priority 0'
   echo 'replica-announced no'
   if [ "$STANDBY" = yes ]; then
-    # They see a standby when the replica that it follows is promoted, but ignore this address.
+    # They see a standby when its upstream replica is promoted, but ignore this address.
     echo "replica-announce-ip $POD_NAME.standby.invalid"
     # A harmless setting that promote.sh can read from any pod.
-    echo "proc-title-template \"{title} {listen-addr} $(describe_disk)\""
-    invalid_login paused # until guard.sh has checked the primary
+    print_setting proc-title-template \
+      "{title} {listen-addr} disk $(disk_state) $(last_write) $(grep -s . "$SKIPPED_WRITES")"
+    invalid_login blocked # until guard.sh has checked the primary
   else
     # Exit rather than skip a write that fails here. The source still has the data, unlike a
     # standby's primary when it matters. A crash report would contain some of that data.
@@ -44,8 +41,8 @@ print_config() {
   fi
 }
 
-# follow SOURCE
-follow() {
+# run_replica SOURCE
+run_replica() {
   log "starting Redis as a replica of $1"
   clean_up_after_last_run
   remember_last_write
@@ -61,8 +58,8 @@ main() {
   local source logged=''
   prepare_container /data
   until has_taken_over; do
-    if source=$(source_to_follow); then
-      follow "$source"
+    if source=$(find_source); then
+      run_replica "$source"
     fi
     [ "$source" = "$logged" ] || log "waiting: $source"
     logged=$source

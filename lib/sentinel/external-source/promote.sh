@@ -2,13 +2,15 @@
 # Called by: `cdk8s-redis-ha promote` or operators, in any pod of a standby whose primary is gone.
 # Usage:     promote.sh [--two-masters] [--dry-run] [POD]
 # Changes:   makes one member the master. Its data then OVERWRITES all other members.
-# Without POD it acts only if one copy provably contains all others: every member responds, all have
-# followed the same replication stream since they started, and there is no warning.
+# Prints:    pod= state= keys= as_of= for each member, warning=TEXT lines, and choice=POD.
+#            The state of a member that has not synced since it started is that of its disk.
+# Without POD it chooses only a copy that provably contains all others: every member responds, all
+# have replicated the same history since they started, and there is no warning.
 . /etc/redis/source.sh
 
-# describe HOST: prints pod, host, state, keys, replication stream, offset, and "data as of".
+# describe HOST: prints pod, host, state, keys, replication ID, offset, and the time of its data.
 describe() {
-  local info state stream=- offset=0 as_of=0
+  local info state replid=- offset=0 as_of=0
   if ! info=$(redis_info "$1"); then
     state=down
   elif is_loading "$info"; then
@@ -17,7 +19,7 @@ describe() {
     state=master
   elif is_linked "$info" || [ "$(field "$info" master_link_down_since_seconds)" -ge 0 ]; then
     state=synced
-    stream=$(field "$info" master_replid)
+    replid=$(field "$info" master_replid)
     offset=$(field "$info" slave_repl_offset)
     as_of=$(field "$info" master_link_down_since_seconds)
     as_of=$(($(now) - ${as_of:-0}))
@@ -27,23 +29,17 @@ describe() {
     state=${2:-unknown}
     as_of=${3:-0}
   fi
-  echo "$(pod_at "$1") $1 $state $(key_count "$info") $stream $offset $as_of"
+  echo "$(pod_at "$1") $1 $state $(key_count "$info") $replid $offset $as_of"
 }
 
-# print_table COPIES
-print_table() {
-  local format='%-20s %10s  %-20s %s\n' pod state keys as_of time
-  # shellcheck disable=SC2059
-  printf "$format" POD KEYS 'DATA AS OF (UTC)' COPY
+# print_copies COPIES
+print_copies() {
+  local pod state keys as_of time
   echo "$1" | while read -r pod _ state keys _ _ as_of; do
-    time='?'
-    [ "$as_of" = 0 ] || time=$(date -u -d "@$as_of" '+%F %T')
-    case $state in
-      down | loading) keys='?' ;;
-      complete | incomplete | empty) state="restarted, $state on disk" ;;
-    esac
-    # shellcheck disable=SC2059
-    printf "$format" "$pod" "$keys" "$time" "$state"
+    ! has 'down loading' "$state" || keys=-
+    time=-
+    [ "$as_of" = 0 ] || time=$(date -u -d "@$as_of" +%FT%TZ)
+    echo "pod=$pod state=$state keys=$keys as_of=$time"
   done
 }
 
@@ -55,13 +51,13 @@ print_warnings() {
   [ "$count" != 0 ] || # it may have restarted since
     count=$(skipped_writes "$(redis "$1" CONFIG GET proc-title-template | tr ' ' '\n')")
   [ "${count:-0}" = 0 ] ||
-    echo "WARNING: $(pod_at "$1") has skipped $count writes of the primary; see its log."
+    echo "warning=$(pod_at "$1") has skipped $count writes of the primary; see its log."
   reason=$(lack_of_room "$info")
   [ -z "$reason" ] ||
-    echo "WARNING: $(pod_at "$1") is too small: $reason." \
+    echo "warning=$(pod_at "$1") is too small: $reason." \
       'Raise the memory limit when you remove "standby", or it evicts keys or rejects writes.'
   [ -n "$OTHERS" ] || retry 2 is_on_disk ||
-    echo "WARNING: $POD_NAME is still writing its copy to disk. If you remove \"standby\" before" \
+    echo "warning=$POD_NAME is still writing its copy to disk. If you remove \"standby\" before" \
       'that is done, the pod restarts without its data.'
 }
 
@@ -71,11 +67,11 @@ keep_all_keys() {
     redis_ok "$1" CONFIG SET maxmemory-policy noeviction
 }
 
-# certain_choice COPIES: prints a pod, or nothing. Equal offsets in one stream are identical copies.
+# certain_choice COPIES: prints a pod, or nothing. Equal IDs and offsets mean identical copies.
 certain_choice() {
   echo "$1" | sort -k 6,6nr -k 1,1 | awk '
-    NR == 1 { pod = $1; keys = $4; stream = $5 }
-    $3 != "synced" || $5 != stream { doubt = 1 }
+    NR == 1 { pod = $1; keys = $4; replid = $5 }
+    $3 != "synced" || $5 != replid { doubt = 1 }
     END { if (!doubt && keys > 0) print pod }'
 }
 
@@ -117,47 +113,51 @@ print_if_elected() {
 }
 
 # A primary that rejects our password, after a rotation for example, is not gone.
-is_primary_running() {
-  local reason
-  reason=$(live_source) || echo "$reason" | grep -qE 'WRONGPASS|NOAUTH'
-}
-
-main() {
-  local argument pod='' allows_two_masters=no is_dry_run=no copies warnings reason
-  for argument in "$@"; do
-    case $argument in
-      --two-masters) allows_two_masters=yes ;;
-      --dry-run) is_dry_run=yes ;;
-      *) pod=$argument ;;
-    esac
-  done
-  ! is_monitored || refuse 'this release already has a master'
-  reason=$(in_parallel "$MEMBERS" print_if_elected | sort | paste -s -d ' ' -)
-  [ -z "$reason" ] ||
-    refuse "a Sentinel already knows a master, in: $reason. If such a pod has the volume of an" \
-      'earlier release, delete the pod and its PVC.'
-  if [ "$allows_two_masters" = no ] && is_primary_running; then
+require_lost_primary() {
+  local reply
+  if reply=$(live_source) || echo "$reply" | grep -qE 'WRONGPASS|NOAUTH'; then
     refuse 'the primary site is running, and its clients would keep writing. Stop it first,' \
       'or add --two-masters: each site then has its own data.'
   fi
+}
+
+require_no_master() {
+  local elected
+  ! is_monitored || refuse 'this release already has a master'
+  elected=$(in_parallel "$MEMBERS" print_if_elected | sort | paste -s -d ' ' -)
+  [ -z "$elected" ] ||
+    refuse "a Sentinel already knows a master, in: $elected. If such a pod has the volume of an" \
+      'earlier release, delete the pod and its PVC.'
+}
+
+main() {
+  local argument pod='' copies warnings reason
+  for argument in "$@"; do
+    case $argument in
+      --two-masters | --dry-run) ;;
+      *) pod=$argument ;;
+    esac
+  done
+  require_no_master
+  has "$*" --two-masters || require_lost_primary
 
   copies=$(in_parallel "$MEMBERS" describe | sort)
-  print_table "$copies"
+  print_copies "$copies"
   warnings=$(in_parallel "$MEMBERS" print_warnings | sort)
   if [ -n "$warnings" ]; then
     echo "$warnings"
-    [ -n "$pod" ] || refuse "to accept the warnings, name a pod: sh $0 ${*:+$* }POD"
+  else
+    pod=${pod:-$(certain_choice "$copies")}
   fi
-  pod=${pod:-$(certain_choice "$copies")}
+  if [ -n "$pod" ]; then
+    reason=$(objection "$copies" "$pod")
+    [ -z "$reason" ] || refuse "$reason"
+    echo "choice=$pod"
+  fi
+  has "$*" --dry-run && return
   [ -n "$pod" ] ||
-    refuse 'cannot tell which copy is best. Choose the newest complete one that has your keys;' \
-      "it OVERWRITES the others. Then run: sh $0 ${*:+$* }POD"
-  reason=$(objection "$copies" "$pod")
-  [ -z "$reason" ] || refuse "$reason"
-  if [ "$is_dry_run" = yes ]; then
-    echo "Would promote $pod"
-    return
-  fi
+    refuse 'no copy is safe to choose. Take the newest complete one that has your keys;' \
+      "it OVERWRITES the others. Run: sh $0 ${*:+$* }POD"
 
   promote "$(echo "$copies" | awk -v pod="$pod" '$1 == pod { print $2 }')"
   log "$pod is the master. Now apply the release without \"standby\"."

@@ -26,6 +26,8 @@ interface ReplicationProps
   readonly metrics?: MetricsProps;
 }
 
+const OR_COPY = 'or copy the data: docs/how-to/copy-data.md';
+
 const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 
 /**
@@ -93,9 +95,9 @@ export function resolveReplication(
         'other in turn, and clients keep their settings',
       got: tls,
       allowed: `${encryption.enabled}, as in the release`,
-      fix:
-        `${tls ? 'set the tls prop, with certificates from the same CA' : 'add TLS after the migration'}, ` +
-        'or copy the data: docs/how-to/copy-data.md',
+      fix: tls
+        ? `set the tls prop, with certificates from the same CA, ${OR_COPY}`
+        : `add TLS after the migration, ${OR_COPY}`,
     });
   if (username !== undefined)
     refuse({
@@ -105,7 +107,7 @@ export function resolveReplication(
         'become its replica',
       got: username,
       allowed: 'no username (the default user)',
-      fix: "use the default user's password, or copy the data: docs/how-to/copy-data.md",
+      fix: `use the default user's password, ${OR_COPY}`,
     });
   // Only a warning, so that removing this prop is the only edit needed after a promotion.
   const deferred = Object.entries({
@@ -150,7 +152,7 @@ export function resolveReplication(
           [
             ...SCRIPTS,
             ...(standby
-              ? ['guard.sh', 'promote.sh']
+              ? ['guard.sh', 'resume.sh', 'promote.sh']
               : ['handover.sh', 'take-over.sh', 'go-back.sh']),
           ].map((name) => [name, textFile('sentinel/external-source', name)]),
         ),
@@ -168,7 +170,7 @@ function sourceEnv(
   encryption: EncryptionSettings,
 ): string {
   const hosts = hasToken(source.hosts) ? '' : `SOURCE_HOSTS='${source.hosts.join(' ')}'\n`;
-  // Redis presents its certificate to the source, which may require one even if this release does not.
+  // The source may require a client certificate even if this release does not.
   const options = cliOptions({
     ...encryption,
     clientAuthentication: ClientAuthentication.REQUIRED,
@@ -196,6 +198,6 @@ export function checkCanEnd(
     reason: `removing ${replicatesFrom} replaces the only pod, which would lose all data`,
     got: 'one member, with an emptyDir or without persistence',
     allowed: 'three or more members, or a PVC with an append-only file or snapshots',
-    fix: 'set members: 3, use a PVC with persistence, or copy the data: docs/how-to/copy-data.md',
+    fix: `set members: 3, use a PVC with persistence, ${OR_COPY}`,
   });
 }

@@ -7,9 +7,6 @@
 
 readonly SENTINEL_FILE=/data/sentinel/sentinel.conf
 
-# The replication ID of a standby's data. See guard.sh.
-readonly SOURCE_STREAM=/data/source-stream
-
 # The counter of skipped_writes as a line of INFO, if a standby's data has a gap. See guard.sh.
 readonly SKIPPED_WRITES=/data/skipped-writes
 
@@ -105,6 +102,11 @@ set_epoch() {
 # long password without counting a failed login, which could raise an alert there.
 invalid_login() {
   printf 'masteruser %s\nmasterauth %017000d\n' "$1" 0
+}
+
+# has_login HOST USER: see guard.sh for the users.
+has_login() {
+  has "$(redis "$1" CONFIG GET masteruser)" "$2"
 }
 
 # leave_standby HOST: until now the member had a standby's login and address.

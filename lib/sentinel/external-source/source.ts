@@ -94,7 +94,10 @@ export class ExternalRedis {
    *
    * @throws if the host, the port, the username or the Secret is invalid
    * @example
-   * ExternalRedis.server({ host: 'redis-master', passwordSecret: { secret: 'redis', key: 'redis-password' } });
+   * ExternalRedis.server({
+   *   host: 'redis-master',
+   *   passwordSecret: { secret: 'redis', key: 'redis-password' },
+   * });
    */
   public static server(props: ExternalServerProps): ExternalRedis {
     checkType('ExternalServerProps', 'source', props);
@@ -111,7 +114,10 @@ export class ExternalRedis {
    *
    * @throws if a host, the port, the master name, the username or the Secret is invalid
    * @example
-   * ExternalRedis.sentinel({ hosts: ['redis.shop.svc'], passwordSecret: { secret: 'redis', key: 'redis-password' } });
+   * ExternalRedis.sentinel({
+   *   hosts: ['redis.shop.svc'],
+   *   passwordSecret: { secret: 'redis', key: 'redis-password' },
+   * });
    */
   public static sentinel(props: ExternalSentinelProps): ExternalRedis {
     checkType('ExternalSentinelProps', 'source', props);

@@ -63,7 +63,7 @@ main() {
   require_same_password
   require_room
   retry 2 is_on_disk || refuse "$POD_NAME is still writing its copy to disk. Try again later."
-  sentinels=$(old_sentinels_of "$source")
+  sentinels=$(list_old_sentinels "$source")
   in_parallel "$MEMBERS" set_epoch "$(now)"
 
   ignore_interrupts

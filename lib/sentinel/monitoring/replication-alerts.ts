@@ -7,8 +7,19 @@ const STANDBY = '".*standby.invalid"';
 
 /** Alerts for replication, and for the writes that depend on it. */
 export function replicationAlerts(release: SentinelRelease, scrapeSeconds: number): Alert[] {
-  if (release.members === 1) return [];
   const redis = redisSeries(release);
+  const isStandby = release.replicatesFrom === 'standby';
+  const disconnected: Alert = {
+    name: 'RedisReplicaDisconnected',
+    severity: 'warning',
+    expression: `${redis('redis_master_link_up')} == 0`,
+    seconds: 600,
+    summary: '{{ $labels.pod }} is not connected to the master',
+    description: isStandby
+      ? 'The standby is going stale. Run status: if it is paused, promote it or resume it.'
+      : "Its data is going stale, and it cannot become master. Its log shows the master's reply.",
+  };
+  if (release.members === 1) return isStandby ? [disconnected] : [];
   const sentinel = serviceSeries(release, release.metricsServiceName, SENTINEL_ENDPOINT);
   const { members } = release;
   const { minReplicasToWrite, minReplicasMaxLagSeconds: lag } = release.failover;
@@ -39,15 +50,7 @@ export function replicationAlerts(release: SentinelRelease, scrapeSeconds: numbe
       summary: `a Sentinel can reach only {{ $value }} of ${members - 1} replicas`,
       description: 'The release tolerates fewer failures. Check which pod is down, and why.',
     },
-    {
-      name: 'RedisReplicaDisconnected',
-      severity: 'warning',
-      expression: `${redis('redis_master_link_up')} == 0`,
-      seconds: 600,
-      summary: '{{ $labels.pod }} is not connected to the master',
-      description:
-        "Its data is going stale, and it cannot become master. Its log shows the master's reply.",
-    },
+    disconnected,
     {
       name: 'RedisReplicaLags',
       severity: 'warning',

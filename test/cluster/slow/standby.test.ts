@@ -49,7 +49,7 @@ step('`promote` proposes a copy once the primary is lost, and loses no write', a
     seconds: 180,
   });
   expect({ screen, code }).toEqual({ screen: expect.stringMatching(/is the master now/), code: 0 });
-  expect(screen.match(new RegExp(`^redis-\\d +${keys} .* synced$`, 'gm'))).toHaveLength(3);
+  expect(screen.match(new RegExp(`^redis-\\d +synced +${keys} +\\S+Z$`, 'gm'))).toHaveLength(3);
   await release.locate();
   await release.settled();
   const master = await findMaster(release.connection);

@@ -31,7 +31,7 @@ ${RDB.length};shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.4001-keys.rdb
 70;shop.redis.00000000.2026-12-26T02-00-09Z.7-keys.rdb
 `;
 const COPIES = `POD      REDIS    KEYS
-redis-0  down     ?
+redis-0  down     -
 redis-1  replica  7
 redis-2  replica  7
 newest=2
@@ -321,12 +321,46 @@ describe('promote', () => {
   it.each([
     ['wait=redis-1 is loading', /redis-1 is loading/],
     ['wait=Too few Sentinels agree', /Too few Sentinels agree/],
-    ['redis-1  stale    7', /choose redis-2 with --to/],
-  ])('does not offer a copy if status.sh prints %s', async (field, message) => {
-    const table = `${COPIES}${field}\n`;
+    ['stale', /choose redis-2 with --to/],
+  ])('does not offer a copy if status.sh prints %s', async (text, message) => {
+    const table = text === 'stale' ? COPIES.replace('replica', text) : `${COPIES}${text}\n`;
     const instead = ({ line }: Call) => (line.includes('/status.sh') ? table : undefined);
     fakeKubectl(cluster({ isMasterLost: true, instead }));
     expect((await run(['promote', '--yes'])).stderr).toMatch(message);
+  });
+
+  it('prints its plan with --dry-run -o json', async () => {
+    const calls = fakeKubectl(cluster({ isMasterLost: true }));
+    const { output = '' } = await run('promote --dry-run -o json --to redis-2'.split(' '));
+    expect(JSON.parse(output)).toMatchObject({
+      dryRun: true,
+      next: 'redis-2',
+      notes: [expect.stringContaining('TIE')],
+      candidates: ['redis-1', 'redis-2'],
+      copies: [{ pod: 'redis-0', state: 'down' }, { keys: 7 }, { keys: 7 }],
+    });
+    expect(chosen(calls)).toEqual([]);
+  });
+
+  it.each([
+    ['choice=redis-1', { next: 'redis-1', notes: [] }],
+    ['warning=too small', { notes: ['WARNING: too small'] }],
+  ])('plans for a standby whose script prints %s', async (last, plan) => {
+    const probe = `=== members\n${ADDRESSES.join(' ')}
+=== info\nrole:slave\nmaster_host:east.example.com\ndb0:keys=7\n`;
+    const instead = ({ args, line }: Call) => {
+      if (!line.endsWith('/promote.sh --two-masters --dry-run'))
+        return args[0] === 'exec' ? probe : undefined;
+      return `pod=redis-1 state=synced keys=7 as_of=-\n${last}\n`;
+    };
+    fakeKubectl(cluster({ instead }));
+    const { output = '' } = await run('promote --two-masters --dry-run -o json'.split(' '));
+    expect(JSON.parse(output)).toEqual({
+      ...plan,
+      dryRun: true,
+      candidates: ['redis-0', 'redis-1', 'redis-2'],
+      copies: [{ pod: 'redis-1', state: 'synced', keys: 7 }],
+    });
   });
 
   it('promotes a replica while the first member keeps crashing', async () => {

@@ -201,7 +201,9 @@ test('a standby says what it follows, and is well without a master', async () =>
   expect(await withInfo(`${cache}\r\nused_memory:101`)).toContain('All is well');
   expect(await withInfo(`${cache}\r\nused_memory:150`)).toMatch(/redis-1 .* would evict keys/);
   expect(await withInfo('unexpected_error_replies:4')).toContain('redis-1 has skipped 4 writes');
-  expect(await withInfo('', '=== copy\nkeep\n')).toContain('has lost most keys');
+  expect(await withInfo('', '=== login\npaused\n')).toMatch(
+    /paused in redis-1.* kubectl -n shop exec redis-1 -c redis -- sh .etc.redis.resume.sh/,
+  );
   const own = 'redis_version:8.2.11';
   expect(await withInfo(own, 'redis_version:8.10.0\r\n')).toContain('source runs redis 8.10');
   expect(await withInfo(own, 'redis_version:8.2.12\r\n')).not.toContain('source runs');
@@ -212,7 +214,7 @@ test('a standby says what it follows, and is well without a master', async () =>
     ),
   });
   expect(await run(['status'])).toEqual({
-    output: expect.stringMatching(/would overwrite this copy\n.*keep-a-standby/),
+    output: expect.stringMatching(/no member is replicating.*\n.*keep-a-standby/),
     code: 2,
   });
 });

@@ -3,6 +3,7 @@ import {
   AlertFormat,
   type AlertsProps,
   Auth,
+  ExternalRedis,
   MaxmemoryPolicy,
   RedisStorage,
   Tls,
@@ -57,6 +58,12 @@ it('follow the settings of the release', () => {
   // down-after, two elections, two scrapes
   expect(find(five, 'RedisNoMaster').for).toBe('150s');
   expect(find(rules(), 'RedisNoMaster').for).toBe('74s');
+});
+
+it.each([1, 3])('report a standby of %i that has paused', (members) => {
+  const standby = { from: ExternalRedis.server({ host: 'east.example.com' }) };
+  const alert = find(rules({ members, standby }), 'RedisReplicaDisconnected');
+  expect(alert.annotations.description).toContain('paused');
 });
 
 it('leave out what the release does not have', () => {
