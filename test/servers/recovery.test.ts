@@ -1,11 +1,11 @@
-import { MemberProbe, probeCommand } from '../../cli/release';
-import { SENTINEL_SECTIONS } from '../../cli/topology/sentinel/status';
 /** @engines redis-8.2 valkey-9.1 */
 
 import { execSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MemberProbe, probeCommand } from '../../cli/release';
+import { SENTINEL_SECTIONS } from '../../cli/topology/sentinel/status';
 import { busybox } from './engines';
 import { until } from './poll';
 import type { LocalRelease } from './release';
