@@ -142,6 +142,26 @@ test('status.sh names the replica with the most writes, not with the newer file'
   });
 }, 120_000);
 
+test('a stopping master does not wait for replicas that stopped before it', async () => {
+  await withRelease('redis-8.2', {}, async (release) => {
+    const master = await release.settled();
+    const replicas = [(master + 1) % 3, (master + 2) % 3];
+    const redis = release.pod(master).container('redis');
+    await release.ask(master, (client) => client.set('greeting', 'hello'));
+    // As their own hooks do when all pods are deleted, but in an order that load can't change.
+    for (const replica of replicas)
+      await release.ask(replica, (client) => client.config('SET', 'replica-priority', 0));
+    const stopped = release.stop(master);
+    await until('the master waits', 10, () => redis.log.includes('rejecting writes'));
+    for (const replica of replicas) await release.stop(replica);
+    await stopped;
+    expect(redis.log).not.toContain('holding back stale');
+    release.start();
+    expect(await release.settled()).toBe(master);
+    expect(await release.ask(master, (client) => client.get('greeting'))).toBe('hello');
+  });
+}, 120_000);
+
 test('a former master does not start on the vote of a Sentinel that lost its disk', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     await release.crash(0); // its Sentinel still names it

@@ -44,8 +44,7 @@ print_config() {
 # run_replica SOURCE
 run_replica() {
   log "starting Redis as a replica of $1"
-  clean_up_after_last_run
-  remember_last_write
+  recover_from_last_run
   print_config "$1" > "$REDIS_CONF"
   prepare_disk
   if [ "$STANDBY" = yes ]; then

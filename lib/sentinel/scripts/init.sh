@@ -70,8 +70,7 @@ write_config() {
 main() {
   master='' named_at=0 logged=''
   prepare_container /data
-  clean_up_after_last_run
-  remember_last_write
+  recover_from_last_run
   while true; do
     previous=$master
     master=$(current_master)

@@ -36,17 +36,13 @@ reconcile() {
   fi
 }
 
-main() {
-  previous=''
-  while true; do
-    if info=$(local_info) && reconcile "$info" "$previous"; then
-      previous=$info
-      sleep "$IDLE_SECONDS"
-    else
-      previous=''
-      sleep "$BUSY_SECONDS"
-    fi
-  done
-}
-
-main
+previous=''
+while true; do
+  if info=$(local_info) && reconcile "$info" "$previous"; then
+    previous=$info
+    sleep "$IDLE_SECONDS"
+  else
+    previous=''
+    sleep "$BUSY_SECONDS"
+  fi
+done

@@ -8,8 +8,8 @@
 #   $1 pod   $2 role   $3 keys   $4 last write   $5 disk_state
 #   $6 last write in seconds, 0 if unknown       $7 replication id   $8 replication offset
 
-# pod_of ADDRESS
-pod_of() {
+# pod_at ADDRESS
+pod_at() {
   list_members | awk -v host="$1" -v name="${POD_NAME%-*}" '$0 == host { print name "-" NR - 1 }'
 }
 
@@ -27,7 +27,7 @@ describe() {
   disk=${disk:-unknown 0}
   ! has "$disk" incomplete || disk='incomplete 0' # memory may be newer than the file
   [ "${disk#* }" = 0 ] || time=$(date -u -d "@${disk#* }" +%FT%TZ)
-  echo "$(pod_of "$1") $role $keys $time $disk $replication"
+  echo "$(pod_at "$1") $role $keys $time $disk $replication"
 }
 
 # Offsets are exact, but only comparable between replicas that lost the same master and have not
@@ -42,7 +42,7 @@ mark_stale() {
 # Reads the lines newest first, and skips those that are clearly older than the first candidate.
 # A candidate runs and has keys. It may call itself master, if a failover was aborted halfway.
 print_advice() {
-  awk -v master="$(pod_of "$(current_master)")" -v tie="$TIE_SECONDS" -v fields="$*" '
+  awk -v master="$(pod_at "$(current_master)")" -v tie="$TIE_SECONDS" -v fields="$*" '
     !master { stop = "Too few Sentinels agree" }
     $2 == "loading" || $2 == "master" && $1 == master { stop = $1 " is " $2 }
     copies && $6 && $6 < newest - tie { next }

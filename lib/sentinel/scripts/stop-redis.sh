@@ -6,13 +6,10 @@
 # hook short after a second; Redis then waits for its replicas by itself until it is killed.
 . /etc/redis/library.sh
 
-START=$(now)
-DEADLINE=$((START + STOP_SECONDS))
-
 # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
-insist() {
-  retry $((DEADLINE - $(now))) "$@"
-}
+START=$(now)
+# shellcheck disable=SC2034 # for `repeat`
+GIVE_UP_AT=$((START + STOP_SECONDS))
 
 refresh_sentinel() {
   tune_sentinel "$REFRESH_PERIOD_MS"
@@ -25,45 +22,56 @@ refresh_sentinel() {
 # replicas, and the flags of a healthy one are just "slave".
 is_good_moment() {
   local healthy
+  refresh_sentinel
   healthy=$(sentinel_info REPLICAS | grep -cx flags:slave)
   [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
 }
 
-# classify HOST OFFSET: prints "successor" for a replica that has all writes and may be promoted,
-# and "stale:HOST" for one that Sentinel might promote although it lacks writes or is silent.
+# classify HOST: prints "successor" for a replica that has all writes and may be promoted, and
+# "stale:HOST" for one that Sentinel might promote although it lacks writes or is silent. One that
+# was held back when it last answered has usually exited, as when all pods stop, and is not stale.
 classify() {
   local info
-  info=$(redis_info "$1")
-  if has_priority_zero "$info"; then
-    return
-  elif has "$info" "master_host:$SELF" && has_offset "$info" "$2"; then
+  if { ! info=$(redis_info "$1") && has "$replicas" "held:$1"; } || has_priority_zero "$info"; then
+    echo "held:$1"
+  elif has "$info" "master_host:$SELF" && has_offset "$info" "$offset"; then
     echo successor
   else
     echo "stale:$1"
   fi
 }
 
-has_connected_member() {
-  insist local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
+classify_replicas() {
+  replicas=$(in_parallel "$OTHERS" classify)
+  stale=$(field "$replicas" stale)
 }
 
-# catch_up OFFSET REPLICAS: the slow path. REPLICAS is the output of classify.
+has_successor() {
+  has "$replicas" successor
+}
+
+has_connected_member() {
+  repeat local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
+}
+
+is_wait_over() {
+  has_connected_member || return 0
+  classify_replicas
+  has_successor
+}
+
+# The slow path.
 catch_up() {
-  local replicas="$2" stale
   log 'rejecting writes until a replica can take over'
   # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
-  insist configure min-replicas-to-write 99 &&
-    insist redis_ok "$LOCALHOST" CLIENT UNPAUSE
-  while ! has "$replicas" successor && has_connected_member && [ "$(now)" -lt "$DEADLINE" ]; do
-    sleep "$RETRY_SECONDS"
-    replicas=$(in_parallel "$OTHERS" classify "$1")
-  done
+  repeat configure min-replicas-to-write 99 &&
+    repeat redis_ok "$LOCALHOST" CLIENT UNPAUSE
+  has_successor || repeat is_wait_over
 
   # Without a successor there is then no master until this pod is back with its data. If its data
   # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
   # stays promotable: waiting for it would delay every stop of all pods.
-  stale=$(field "$replicas" stale)
-  if [ -n "$stale" ] && { has "$replicas" successor || [ "$DURABLE" = yes ]; }; then
+  if [ -n "$stale" ] && { has_successor || [ "$DURABLE" = yes ]; }; then
     log 'holding back stale or silent replicas:' $stale
     in_parallel "$stale" hold_back
     sleep "$NOTICE_SECONDS"
@@ -73,23 +81,22 @@ catch_up() {
 }
 
 hand_over() {
-  local offset replicas
+  local offset stale replicas=''
+  configure hz 100 # notice SIGTERM within 10 ms, not 100
+
   # Speed: choose the moment. Clients are still served.
-  refresh_sentinel
   if ! is_good_moment; then
     log 'waiting for a replica that the next master needs'
     retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
-    refresh_sentinel
   fi
-  configure hz 100 # notice SIGTERM within 10 ms, not 100
   sleep "$HEAD_START_SECONDS"
 
   # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
-  insist redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
-  offset=$(field "$(insist local_info)" master_repl_offset)
-  replicas=$(in_parallel "$OTHERS" classify "$offset")
-  if ! has "$replicas" successor || [ -n "$(field "$replicas" stale)" ]; then
-    catch_up "$offset" "$replicas"
+  repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
+  offset=$(field "$(repeat local_info)" master_repl_offset)
+  classify_replicas
+  if ! has_successor || [ -n "$stale" ]; then
+    catch_up
   fi
   configure shutdown-timeout 0 # do not wait for the replicas again
 }
@@ -100,10 +107,10 @@ main() {
   [ -e "$REDIS_CONF" ] || return 0
 
   log 'holding back this member'
-  insist hold_back "$LOCALHOST"
+  repeat hold_back "$LOCALHOST"
   # Safety: until Sentinel has noticed that, it may still promote this replica.
-  is_master "$(insist local_info)" || sleep "$NOTICE_SECONDS"
-  if is_master "$(insist local_info)"; then
+  is_master "$(repeat local_info)" || sleep "$NOTICE_SECONDS"
+  if is_master "$(repeat local_info)"; then
     hand_over
   fi
 }

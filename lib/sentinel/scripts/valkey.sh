@@ -6,7 +6,10 @@
 . /etc/redis/library.sh
 
 has_stale_votes() {
-  sentinel_info SENTINELS | grep -q master_down
+  case $(sentinel SENTINELS "$MASTER_NAME") in
+    *master_down*) true ;;
+    *) false ;;
+  esac
 }
 
 # RESET forgets the replicas and learns them again from the master, so all members must be back.

@@ -7,10 +7,14 @@
 AOF_REWRITING=/data/appendonlydir/temp-appendonly.aof.incr
 AOF_STALLED=/data/aof-stalled
 
-# The newest part of the AOF, or nothing.
+# The newest part of the AOF, or a path that does not exist. It runs no program, because an idle
+# pod calls it every few seconds.
 data_file() {
-  # shellcheck disable=SC2012 # Redis chooses these names
-  ls -t /data/appendonlydir/*.incr.aof 2> /dev/null | head -n 1
+  local file newest
+  for file in /data/appendonlydir/*.incr.aof; do
+    [ "${newest-}" -nt "$file" ] || newest=$file
+  done
+  echo "$newest"
 }
 
 # Prints empty, incomplete (a full sync has not reached the disk, or there is only a dump.rdb), or
@@ -18,7 +22,7 @@ data_file() {
 disk_state() {
   if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
     echo incomplete
-  elif [ -n "$(data_file)" ]; then
+  elif [ -e "$(data_file)" ]; then
     echo complete
   elif [ -e /data/dump.rdb ]; then
     echo incomplete
@@ -29,8 +33,10 @@ disk_state() {
 
 # Prints the mtime of LAST_WRITE, or else of the AOF, in seconds since 1970, or 0.
 last_write() {
-  date -r "$LAST_WRITE" +%s || date -r "$(data_file)" +%s || echo 0
-} 2> /dev/null
+  local file="$LAST_WRITE"
+  [ -e "$file" ] || file=$(data_file)
+  date -r "$file" +%s 2> /dev/null || echo 0
+}
 
 # Runs just before Redis starts. Redis will load what the disk has, so the markers are obsolete.
 prepare_disk() {

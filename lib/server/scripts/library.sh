@@ -12,7 +12,7 @@ set -u
 REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
 STOPPING=/run/redis/stopping     # the preStop hook has begun: do not release this member
-LAST_WRITE=/data/last-write      # see remember_last_write in startup.sh
+LAST_WRITE=/data/last-write      # see recover_from_last_run in startup.sh
 SECRET=/run/secrets/redis
 PASSWORDS=/run/redis/passwords # the copy of SECRET that this pod started with
 LOCALHOST=127.0.0.1
@@ -62,14 +62,20 @@ now() {
   date +%s
 }
 
-# retry SECONDS COMMAND...: repeats the command until it succeeds. Fails when the time is up.
-retry() {
-  local deadline=$(($(now) + $1))
-  shift
+# repeat COMMAND...: until it succeeds. Fails after GIVE_UP_AT, which is a value of `now`. Unlike
+# `retry`, it reads the clock only after a failure.
+repeat() {
   until "$@"; do
-    [ "$(now)" -lt "$deadline" ] || return 1
+    [ "$(now)" -lt "$GIVE_UP_AT" ] || return 1
     sleep "$RETRY_SECONDS"
   done
+}
+
+# retry SECONDS COMMAND...: repeats the command for at most this long.
+retry() {
+  local GIVE_UP_AT=$(($(now) + $1))
+  shift
+  repeat "$@"
 }
 
 # --- Talking to servers. A reply may be an error message, or empty after a timeout.

@@ -39,16 +39,14 @@ lock_directory() {
   done
 }
 
-clean_up_after_last_run() {
+recover_from_last_run() {
   # Safety: after a crash, we could be promoted on what was read from the previous process.
   [ ! -e "$REDIS_CONF" ] || sleep "$NOTICE_SECONDS"
   rm -f "$REDIS_CONF" "$STOPPING"
   rm -fv $(printf '%s\n' temp-* | grep -xE 'temp-([0-9.]+rdb|rewriteaof-.*aof)') # Redis's own
-}
 
-# A repair changes the mtime of the data file, and old data would look new. LAST_WRITE
-# keeps the original mtime (0 on a new disk) until the disk has current data again.
-remember_last_write() {
+  # A repair changes the mtime of the data file, and old data would look new. LAST_WRITE keeps the
+  # original mtime (0 on a new disk) until the disk has current data again.
   touch -d "@$(last_write)" "$LAST_WRITE"
 }
 
@@ -56,7 +54,7 @@ remember_last_write() {
 print_template() {
   local master="$1"
   shift
-  sed -e "s/@SELF@/$SELF/" -e "s/@MASTER@/$master/" "$@"
+  sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
 }
 
 # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
