@@ -10,16 +10,24 @@ import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../support/load';
 import { asking, field } from '../support/load/topology';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
-import { demandVersion, type Figures, measurements, type Run, timelines } from './page';
+import {
+  demandVersion,
+  type Figures,
+  KEYS,
+  type Run,
+  renderJson,
+  renderPage,
+  updateResults,
+} from './page';
 import { atRest } from './rest';
 
 const NAMES = ['rest', ...Object.keys(FAULTS), 'large'];
 const HELP = `npm run faults -- [options]
 
 Injects faults into a release on the cluster that KUBECONFIG names, while four clients write as fast
-as they can. Writes the figures to docs/explanation/measurements.md, and the writes over time of
-each median run to measurements.json. Run nothing else on the machine. Results are kept in
-faults-report/, so the same command resumes after an interruption.
+as they can. Replaces the figures that it measured in docs/explanation/measurements.md and
+measurements.json. The others stay, and the page says which commit each is from. Run nothing else on
+the machine. Runs are kept in faults-report/, so the same command resumes after an interruption.
 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk.
@@ -33,12 +41,12 @@ engine; it needs 10 GiB of memory and 25 GiB of disk.
 
 const ROOT = join(__dirname, '..', '..');
 const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
-const KEYS = 100_000;
+const PUBLISHED = join(ROOT, 'docs', 'explanation', 'measurements');
 /**
- * These take longest, so all engines are measured at once, which keeps the whole call within an
- * hour. That can only make the figures worse, and the page says so.
+ * These need little CPU, or a timeout decides how long writes stop, so all engines are measured at
+ * once. Restarts are not among them: a second release's writers would slow them down.
  */
-const AT_ONCE = ['rest', 'rollout', 'hangs', 'all', 'all-forced'];
+const AT_ONCE = ['rest', 'hangs'];
 
 /** The last commit of what runs in the pods. */
 function runtimeVersion(): string {
@@ -84,8 +92,9 @@ async function main(): Promise<void> {
       );
     };
     const notes = [note, values.note].filter(Boolean).join('; ') || undefined;
+    const cluster = await describeCluster();
     const add = (run: Figures) =>
-      appendFileSync(RESULTS, `${JSON.stringify({ version, note: notes, ...run })}\n`);
+      appendFileSync(RESULTS, `${JSON.stringify({ ...run, version, cluster, note: notes })}\n`);
     const faults = names.filter((fault) => only.includes(fault) && missing(fault) > 0);
     if (faults.length > 0) await measure(engine, faults, missing, add);
   };
@@ -102,11 +111,9 @@ async function main(): Promise<void> {
     ),
   );
   for (const engine of engines.slice(0, 1)) await measureMissing(engine, ['large']);
-  writeFileSync(
-    join(ROOT, 'docs', 'explanation', 'measurements.md'),
-    measurements(results(), await conditions()),
-  );
-  writeFileSync(join(ROOT, 'docs', 'explanation', 'measurements.json'), timelines(results()));
+  const updated = updateResults(JSON.parse(readFileSync(`${PUBLISHED}.json`, 'utf8')), results());
+  writeFileSync(`${PUBLISHED}.md`, renderPage(updated));
+  writeFileSync(`${PUBLISHED}.json`, renderJson(updated));
 }
 
 /** Injects faults with one release, until none is missing. */
@@ -181,16 +188,13 @@ async function fill(release: ClusterRelease): Promise<void> {
   );
 }
 
-async function conditions(): Promise<string> {
+async function describeCluster(): Promise<string> {
   const { serverVersion } = JSON.parse(await kubectl('version -o json'));
   const nodes = (await kubectl('get nodes -l !node-role.kubernetes.io/control-plane -o name'))
     .trim()
     .split('\n').length;
   const machine = `${nodes} nodes that share ${cpus().length} cores (${cpus()[0].model.trim()})`;
-  return `- Kubernetes ${serverVersion.gitVersion}, ${machine}, default settings.
-- Four ioredis clients find the master through Sentinel and write as fast as they can. While there
-  is no master, they retry every 100 ms.
-- In the runs that delete all pods, Redis was first filled with ${KEYS.toLocaleString('en')} keys.`;
+  return `Kubernetes ${serverVersion.gitVersion}, ${machine}`;
 }
 
 main().catch((error) => {

@@ -1,6 +1,9 @@
 import { FAULTS } from '../cluster/faults';
 import { summarize } from '../support/load';
 
+/** The keys in Redis when all pods are deleted. */
+export const KEYS = 100_000;
+
 /** What was measured: a fault under load, or a pod at rest. */
 export interface Figures {
   /** As in `redis-8.2`. */
@@ -24,46 +27,93 @@ export interface Figures {
 }
 
 export interface Run extends Figures {
-  /** The commit of lib/sentinel/scripts. */
+  /** The last commit of the scripts in the pods. */
   readonly version: string;
+  /** The cluster and the machine. */
+  readonly cluster: string;
   /** What else the machine did meanwhile. */
   readonly note?: string;
 }
 
-/** Refuses runs of another version: a table of two versions says nothing about either. */
+/**
+ * An entry of `measurements.json`: all runs of one fault on one engine. `stall` and
+ * `writesPer100Ms`, which the plots show, are those of the run with the median stall.
+ */
+export interface Result extends Omit<Run, 'timeline'> {
+  readonly runs: number;
+  /** "min / median / max", in ms. */
+  readonly stalls?: string;
+  readonly writesPer100Ms?: readonly number[];
+}
+
+/** Refuses runs of another version: a median of two versions says nothing about either. */
 export function demandVersion(runs: readonly Run[], version: string): void {
   const other = runs.find((run) => run.version !== version);
   if (other === undefined) return;
   throw new Error(
-    `faults-report/runs.jsonl is about lib/sentinel/scripts at ${other.version}, ` +
-      `which is now at ${version}: delete the file to begin anew`,
+    `faults-report/runs.jsonl is about the scripts at ${other.version}, ` +
+      `which are now at ${version}: delete the file to begin anew`,
   );
 }
 
+/** Replaces the published results that these runs measured again, and keeps the others. */
+export function updateResults(published: readonly Result[], runs: readonly Run[]): Result[] {
+  const key = ({ engine, fault, gigabytes }: Figures) => `${engine} ${fault} ${gigabytes}`;
+  const results = new Map(published.map((result) => [key(result), result]));
+  for (const name of new Set(runs.map(key)))
+    results.set(name, summarizeRuns(runs.filter((run) => key(run) === name)));
+  return [...results.values()];
+}
+
+function summarizeRuns(runs: readonly Run[]): Result {
+  const values = (name: 'stall' | 'lost' | 'lostByOne' | 'millicores' | 'processes') =>
+    runs.map((run) => run[name] ?? 0);
+  const stall = median(values('stall'));
+  const { timeline, ...typical } = runs.find((run) => run.stall === stall) ?? runs[0];
+  const figures =
+    typical.fault === 'rest'
+      ? { millicores: median(values('millicores')), processes: median(values('processes')) }
+      : {
+          stall: Math.round(stall),
+          stalls: summarize(values('stall')),
+          lost: values('lost').reduce((sum, lost) => sum + lost),
+          lostByOne: Math.max(...values('lostByOne')),
+          writesPer100Ms: timeline,
+        };
+  return { ...typical, runs: runs.length, ...figures };
+}
+
 /** The page `docs/explanation/measurements.md`. */
-export function measurements(runs: readonly Run[], conditions: string): string {
-  const engines = [...new Set(runs.map(({ engine }) => engine))];
-  const of = (fault: string, engine?: string) =>
-    runs.filter((run) => run.fault === fault && run.engine === (engine ?? run.engine));
+export function renderPage(results: readonly Result[]): string {
+  const engines = [...new Set(results.map(({ engine }) => engine))];
+  const select = (fault: string) => results.filter((result) => result.fault === fault);
   const events = Object.entries(FAULTS).map(([fault, { event }]) => [
     capitalized(event),
-    ...engines.flatMap((engine) => downtimeCells(of(fault, engine))),
+    ...engines.flatMap((engine) =>
+      downtimeCells(select(fault).find((result) => result.engine === engine)),
+    ),
   ]);
-  const updates = of('large').map(({ engine, gigabytes, seconds = 0, stall = 0, lost }) => [
+  const updates = select('large').map(({ engine, gigabytes, seconds = 0, stall = 0, lost }) => [
     engineTitle(engine),
     `${gigabytes} GB`,
     `${Math.round(seconds)} s`,
     `${Math.round(stall)} ms`,
     lost,
   ]);
-  const idle = engines
-    .filter((engine) => of('rest', engine).length > 0)
-    .map((engine) => [
-      engineTitle(engine),
-      median(of('rest', engine).map((pod) => pod.millicores ?? 0)),
-      median(of('rest', engine).map((pod) => pod.processes ?? 0)),
-    ]);
-  const servers = runs.flatMap(({ engine, server }) =>
+  const idle = select('rest').map(({ engine, millicores = 0, processes = 0 }) => [
+    engineTitle(engine),
+    millicores.toFixed(1),
+    processes.toFixed(1),
+  ]);
+  const setups = listByCondition(
+    results,
+    ({ version, cluster }) => `With the failover scripts of commit ${version}, on ${cluster}:`,
+  );
+  const notes = listByCondition(
+    results,
+    ({ note }) => note && `In the following measurements, ${note}, competing for the CPU:`,
+  );
+  const servers = results.flatMap(({ engine, server }) =>
     server ? [engineTitle(engine.replace(/[\d.]+$/, server))] : [],
   );
   const eventColumns = engines.flatMap((engine) =>
@@ -106,28 +156,35 @@ ${table(['Engine', 'CPU, millicores', 'New processes per second'], idle)}
 
 ## Conditions
 
-- Failover scripts: as of commit ${runs[0]?.version} of this repository.
-- Server binaries: ${[...new Set(servers)].join(' and ')}.
-${[conditions, ...notes(runs)].join('\n')}
+- Server binaries: ${[...new Set(servers)].join(' and ')}, with the default settings of a release.
+- Four ioredis clients find the master through Sentinel and write as fast as they can. While there
+  is no master, they retry every 100 ms.
+- In the runs that delete all pods, Redis was first filled with ${KEYS.toLocaleString('en')} keys.
+${[...setups, ...notes].join('\n')}
 `;
 }
 
-function downtimeCells(runs: readonly Run[]): unknown[] {
-  if (runs.length === 0) return ['not measured', '', ''];
-  const total = runs.reduce((sum, { lost = 0 }) => sum + lost, 0);
-  const most = Math.max(...runs.map(({ lostByOne = 0 }) => lostByOne));
-  const stalls = runs.map(({ stall = 0 }) => stall);
-  return [summarize(stalls), runs.length, total === 0 ? 0 : `${total} (${most})`];
+function downtimeCells(result: Result | undefined): unknown[] {
+  if (result === undefined) return ['not measured', '', ''];
+  const { stalls, runs, lost, lostByOne } = result;
+  return [stalls, runs, lost === 0 ? 0 : `${lost} (${lostByOne})`];
 }
 
-/** Each note, with the events that it applies to. */
-function notes(runs: readonly Run[]): string[] {
+/** Each condition, with the events and engines that it applies to. */
+function listByCondition(
+  results: readonly Result[],
+  describe: (result: Result) => string | undefined,
+): string[] {
   const events = { ...FAULTS, rest: { event: 'an idle pod' }, large: { event: 'large datasets' } };
-  return [...new Set(runs.flatMap(({ note }) => note ?? []))].map((note) => {
-    const affected = Object.entries(events)
-      .filter(([fault]) => runs.some((run) => run.fault === fault && run.note === note))
-      .map(([, { event }]) => `\n  - ${capitalized(event)}`);
-    return `- In the following measurements, ${note}, competing for the CPU:${affected.join('')}`;
+  return [...new Set(results.flatMap((result) => describe(result) ?? []))].map((condition) => {
+    const affected = Object.entries(events).flatMap(([fault, { event }]) => {
+      const engines = results
+        .filter((result) => result.fault === fault && describe(result) === condition)
+        .map(({ engine }) => engineTitle(engine));
+      if (engines.length === 0) return [];
+      return `\n  - ${capitalized(event)}: ${[...new Set(engines)].sort().join(', ')}`;
+    });
+    return `- ${condition}${affected.join('')}`;
   });
 }
 
@@ -136,26 +193,14 @@ function table(head: readonly string[], rows: readonly (readonly unknown[])[]): 
   return [head, alignment, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-/**
- * The file `measurements.json`, for a plot: of each engine and fault, the run with the median
- * stall.
- */
-export function timelines(runs: readonly Run[]): string {
-  const withTimeline = runs.filter(({ timeline }) => timeline !== undefined);
-  const nameOfRun = ({ engine, fault }: Run) => `${engine} ${fault}`;
-  const lines = [...new Set(withTimeline.map(nameOfRun))].map((name) => {
-    const sorted = withTimeline
-      .filter((run) => nameOfRun(run) === name)
-      .sort((one, other) => (one.stall ?? 0) - (other.stall ?? 0));
-    const { engine, fault, stall = 0, timeline } = sorted[sorted.length >> 1];
-    return JSON.stringify({ engine, fault, stall: Math.round(stall), writesPer100Ms: timeline });
-  });
-  return `[\n  ${lines.join(',\n  ')}\n]\n`;
+/** The file `measurements.json`, with one result on each line. */
+export function renderJson(results: readonly Result[]): string {
+  return `[\n  ${results.map((result) => JSON.stringify(result)).join(',\n  ')}\n]\n`;
 }
 
 const capitalized = (text: string) => text[0].toUpperCase() + text.slice(1);
 const engineTitle = (engine: string) => capitalized(engine.replace('-', ' '));
 
-function median(figures: readonly number[]): string {
-  return [...figures].sort((one, other) => one - other)[figures.length >> 1]?.toFixed(1);
+function median(figures: readonly number[]): number {
+  return [...figures].sort((one, other) => one - other)[figures.length >> 1];
 }

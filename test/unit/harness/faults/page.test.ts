@@ -1,7 +1,8 @@
-import { demandVersion, measurements, type Run, timelines } from '../../../faults/page';
+import { demandVersion, type Run, renderPage, updateResults } from '../../../faults/page';
 
 const run = (engine: string, fault: string, stall: number, lost = 0): Run => ({
   version: 'abc',
+  cluster: 'a slow machine',
   engine,
   fault,
   stall,
@@ -18,12 +19,13 @@ test('the table has the stalls and the lost writes of each event, side by side',
   ];
   const rest = {
     version: 'abc',
+    cluster: 'a slow machine',
     engine: 'redis-8.6',
     fault: 'rest',
     millicores: 12.04,
     processes: 1.5,
   };
-  const page = measurements([...runs, rest], 'a slow machine');
+  const page = renderPage(updateResults([], [...runs, rest]));
   expect(page).toContain(
     "| The master's Redis is killed | 1200 / 1250 / 1300 | 3 | 4 (1) | 1100 / 1100 / " +
       '1100 | 1 | 0 |',
@@ -32,9 +34,9 @@ test('the table has the stalls and the lost writes of each event, side by side',
   expect(page).toContain('| Redis 8.6 | 12.0 | 1.5 |');
 });
 
-test('fails when the results are of another version of lib/sentinel/scripts', () => {
+test('fails when the results are of another version of the scripts', () => {
   expect(() => demandVersion([run('redis-8.6', 'killed', 1200)], 'def')).toThrow(
-    'at abc, which is now at def: delete the file',
+    'at abc, which are now at def: delete the file',
   );
 });
 
@@ -43,7 +45,20 @@ test('the plot gets the run with the median stall', () => {
     ...run('redis-8.2', 'deleted', stall),
     timeline: [stall],
   }));
-  expect(JSON.parse(timelines(runs))).toEqual([
+  expect(updateResults([], runs)).toMatchObject([
     { engine: 'redis-8.2', fault: 'deleted', stall: 700, writesPer100Ms: [700] },
   ]);
+});
+
+test('a call replaces only what it measured, and the page names the commit of each figure', () => {
+  const published = updateResults(
+    [],
+    [run('redis-8.2', 'deleted', 900), run('redis-8.2', 'killed', 800)],
+  );
+  const again = { ...run('redis-8.2', 'deleted', 600), version: 'def' };
+  const page = renderPage(updateResults(published, [again]));
+  expect(page).toContain('pod is deleted | 600 / 600 / 600 | 1 |');
+  expect(page).toContain('Redis is killed | 800 / 800 / 800 | 1 |');
+  expect(page).toMatch(/commit def, .*\n {2}- The master's pod is deleted: Redis 8.2\n-/);
+  expect(page).toMatch(/commit abc, .*\n {2}- The master's Redis is killed: Redis 8.2\n$/);
 });
