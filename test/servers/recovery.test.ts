@@ -19,11 +19,11 @@ const stopAll = (release: LocalRelease) =>
 /** Waits until status.sh prints a text, and returns the pods whose copies it offers. */
 async function status(release: LocalRelease, ordinal: number, expected: RegExp) {
   let output = '';
-  const look = async () => {
+  const printsExpected = async () => {
     ({ output } = await release.script(ordinal, 'status.sh'));
     return expected.test(output);
   };
-  await until(`status.sh prints ${expected}`, 30, look, () => output, 500);
+  await until(`status.sh prints ${expected}`, 30, printsExpected, () => output, 500);
   return [...output.matchAll(/exec redis-(\d) -- sh \S+choose-copy.sh/g)].map(([, n]) => Number(n));
 }
 

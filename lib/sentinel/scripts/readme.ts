@@ -23,29 +23,38 @@ export interface ReadmeSettings {
 export function renderReadme(release: SentinelRelease, settings: ReadmeSettings): string {
   const sections =
     release.members === 1
-      ? [oneMember(release, settings)]
-      : [noMaster(release, settings), [...events(release, settings), ...chores(release, settings)]];
-  return `${[...sections, about(release, settings)].map((lines) => lines.join('\n')).join('\n\n')}\n`;
+      ? [renderSingleMember(release, settings)]
+      : [
+          renderNoMasterSteps(release, settings),
+          [...renderEventTable(release, settings), ...renderOperatingNotes(release, settings)],
+        ];
+  const paragraphs = [...sections, renderFooter(release, settings)].map((lines) =>
+    lines.join('\n'),
+  );
+  return `${paragraphs.join('\n\n')}\n`;
 }
 
-function noMaster(
+function renderNoMasterSteps(
   { name, members, failover }: SentinelRelease,
   { durable }: ReadmeSettings,
 ): string[] {
   const care = durable
     ? "Don't delete or roll back a PVC with data"
     : "Don't delete a pod that has keys";
+  const snapshot = durable ? ' Snapshot volumes you may need first.' : '';
   return [
     'NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.',
     `1. Get ${failover.quorum} of the ${members} pods running, and read their logs. ${care}.`,
-    '2. Compare the copies, from any running pod N. This only reads, and prints the command for step 3:',
+    '2. Compare the copies, from any running pod N. This only reads, ' +
+      'and prints the command for step 3:',
     `     kubectl exec ${name}-N -- sh /etc/redis/status.sh`,
-    "3. If the last master can't come back with its data, run that command. The copy that you choose",
-    `   OVERWRITES all others, even a master that returns later.${durable ? ' Snapshot volumes you may need first.' : ''}`,
+    "3. If the last master can't come back with its data, run that command. " +
+      'The copy that you choose',
+    `   OVERWRITES all others, even a master that returns later.${snapshot}`,
   ];
 }
 
-function events({ failover }: SentinelRelease, settings: ReadmeSettings): string[] {
+function renderEventTable({ failover }: SentinelRelease, settings: ReadmeSettings): string[] {
   const { downAfterMilliseconds, minReplicasToWrite, minReplicasMaxLagSeconds } = failover;
   const detection = `~${Math.round(downAfterMilliseconds / 1000) + 3} s`;
   const unreplicated = 'those not on every replica';
@@ -66,20 +75,23 @@ function events({ failover }: SentinelRelease, settings: ReadmeSettings): string
     ...(settings.durable
       ? [
           ['all pods restart', restart, 'none'],
-          ['power cut on all nodes', restart, powerCut(settings)],
+          ['power cut on all nodes', restart, describePowerCutLoss(settings)],
         ]
       : [['all pods restart', 'until all pods are up', 'ALL: the data is not persisted']]),
   ];
   return rows.map(([event, stop, lost]) => `${event.padEnd(29)}${stop.padEnd(41)}${lost}`);
 }
 
-function powerCut({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): string {
+function describePowerCutLoss({ appendOnly, appendFsync = 'everysec' }: ReadmeSettings): string {
   if (!appendOnly) return 'all since the last snapshot';
   if (/always/i.test(appendFsync)) return 'none';
   return /everysec/i.test(appendFsync) ? 'about the last 2 s' : 'the last 30 s or so';
 }
 
-function chores({ name, failover }: SentinelRelease, { durable }: ReadmeSettings): string[] {
+function renderOperatingNotes(
+  { name, failover }: SentinelRelease,
+  { durable }: ReadmeSettings,
+): string[] {
   const promotionSeconds = 32 + Math.floor(failover.downAfterMilliseconds / 500); // timing.sh
   const needed = failover.minReplicasToWrite;
   const writes = needed > 0 ? `Writes need ${needed} of them. ` : '';
@@ -88,30 +100,37 @@ function chores({ name, failover }: SentinelRelease, { durable }: ReadmeSettings
     'may promote one that was unreachable or frozen, and all that it missed is lost.',
     ...(durable
       ? [
-          `After a full restart the master waits up to ${promotionSeconds} s for missing pods, or longer if its log says so.`,
+          `After a full restart the master waits up to ${promotionSeconds} s for missing pods, ` +
+            'or longer if its log says so.',
         ]
       : []),
-    "A dead node's pod stays down until the node returns, is deleted, or is tainted out-of-service.",
+    "A dead node's pod stays down until the node returns, is deleted, " +
+      'or is tainted out-of-service.',
     `MOVE THE MASTER by deleting its pod. SENTINEL FAILOVER by hand can lose writes.`,
     ...(durable
       ? [
-          `DISK GONE FOR GOOD? Give its pod a new one: kubectl delete pvc/data-${name}-N pod/${name}-N`,
+          'DISK GONE FOR GOOD? Give its pod a new one: ' +
+            `kubectl delete pvc/data-${name}-N pod/${name}-N`,
         ]
       : []),
   ];
 }
 
-function oneMember({ name }: SentinelRelease, settings: ReadmeSettings): string[] {
+function renderSingleMember({ name }: SentinelRelease, settings: ReadmeSettings): string[] {
+  const failure = settings.appendOnly ? 'power cut' : 'crash or power cut';
   return [
     'REDIS IS DOWN? There is one member and no failover: Redis is down whenever its pod is.',
     `See what it waits for (add -n NAMESPACE):  kubectl logs ${name}-0`,
     settings.durable
-      ? `A planned restart loses nothing. Lost in a ${settings.appendOnly ? '' : 'crash or '}power cut: ${powerCut(settings)}.`
+      ? `A planned restart loses nothing. Lost in a ${failure}: ${describePowerCutLoss(settings)}.`
       : 'The data is not persisted: a new pod starts empty.',
   ];
 }
 
-function about(release: SentinelRelease, { password, sharedLogin }: ReadmeSettings): string[] {
+function renderFooter(
+  release: SentinelRelease,
+  { password, sharedLogin }: ReadmeSettings,
+): string[] {
   const { name, masterName, sentinelPort, redisPort, members } = release;
   const sentinels =
     members > 1
@@ -119,18 +138,19 @@ function about(release: SentinelRelease, { password, sharedLogin }: ReadmeSettin
       : `Sentinel at ${name}:${sentinelPort}`;
   const anyMember = members > 1 ? ` ${name}:${redisPort} is often a replica.` : '';
   return [
-    ...(password === undefined ? [] : passwordChange(name, password, sharedLogin)),
+    ...(password === undefined ? [] : renderPasswordSteps(name, password, sharedLogin)),
     `CLIENTS ask ${sentinels} for "${masterName}".${anyMember}`,
     'Generated by cdk8s-redis-ha; see its runbooks. To review the scripts, start at topology.sh.',
   ];
 }
 
-function passwordChange(name: string, password: SecretReference, shared: boolean): string[] {
+function renderPasswordSteps(name: string, password: SecretReference, shared: boolean): string[] {
   // The ConfigMap cannot hold a value that is known only at deploy time.
   const secret = hasToken(password.name) ? 'NAME' : password.name;
   const key = hasToken(password.key) ? 'KEY' : password.key;
+  const rights = shared ? ' It grants all rights.' : '';
   return [
-    `PASSWORD: ${key} in the Secret "${secret}", which must exist.${shared ? ' It grants all rights.' : ''}`,
+    `PASSWORD: ${key} in the Secret "${secret}", which must exist.${rights}`,
     shared
       ? "It is also on each volume, in Sentinel's file. To change it, with all pods Ready:"
       : `The members' own is on each volume. To change ${key}, with all pods Ready:`,

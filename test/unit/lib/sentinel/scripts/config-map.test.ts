@@ -37,7 +37,7 @@ it('has another name after a JSON patch, too', () => {
   expect(nameIn(patched)).not.toBe(named());
 });
 
-it('is left alone by the variable substitution of Flux, with any annotations of the release', () => {
+it('is exempt from variable substitution by Flux, whatever the annotations', () => {
   const annotations = { note: 'x', 'kustomize.toolkit.fluxcd.io/substitute': 'enabled' };
   expect(render({ annotations }).configMap.metadata.annotations).toEqual({
     note: 'x',

@@ -27,7 +27,7 @@ it('have every directive once', () => {
   expect(new Set(names).size).toBe(names.length);
 });
 
-it('follow the facts of the release', () => {
+it('reflect the settings of the release', () => {
   expect(redis()).toEqual(
     expect.arrayContaining([
       'maxmemory 535mb',

@@ -2,7 +2,7 @@ import { FILES } from '../../../../../imports/files';
 import { Engine, type RedisProps, Tls } from '../../../../../lib';
 import { render } from '../../../../support';
 
-const scriptsOf = (props: RedisProps = {}) =>
+const renderScripts = (props: RedisProps = {}) =>
   Object.entries(render(props).files).filter(([name]) => name.endsWith('.sh'));
 
 /** A script without comments, indentation and blank lines. */
@@ -29,7 +29,7 @@ it('each script begins with who calls it and what it changes', () => {
 });
 
 it('the default release has at most 18,000 characters of shell code', () => {
-  const size = scriptsOf().reduce((sum, [, text]) => sum + code(text).length, 0);
+  const size = renderScripts().reduce((sum, [, text]) => sum + code(text).length, 0);
   expect(size).toBeLessThanOrEqual(18_000);
 });
 
@@ -38,8 +38,8 @@ it.each<[string, RedisProps]>([
   ['valkey.sh', { engine: Engine.valkey('9.1') }],
   ['snapshots.sh', { redisConfig: { appendonly: false, save: '60 1' } }],
 ])('only a release that needs %s carries it', (file, props) => {
-  const usual = new Set(scriptsOf().map(([name]) => name));
-  expect(scriptsOf(props).flatMap(([name]) => (usual.has(name) ? [] : [name]))).toEqual([file]);
+  const usual = new Set(renderScripts().map(([name]) => name));
+  expect(renderScripts(props).flatMap(([name]) => (usual.has(name) ? [] : [name]))).toEqual([file]);
 });
 
 it.each([1, 3])('a release of %i has every script that its pods refer to', (members) => {
