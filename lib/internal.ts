@@ -6,7 +6,6 @@ export {
   DESCRIPTOR_VERSION,
   type Descriptor,
   findRefusal,
-  namespaceName,
   RELEASE_LABEL,
   type Refusal,
   refusalParts,
@@ -19,7 +18,5 @@ export { ORIGINATES_TLS_ANNOTATION } from './sentinel/proxy';
 export {
   engineWarning,
   globCovers,
-  maintainedVersion,
   newestVersion,
-  RESERVED_VOLUMES,
 } from './server';

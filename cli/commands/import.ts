@@ -1,61 +1,72 @@
-import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { findRefusal } from '../../lib/internal';
-import type { Command } from '../command';
+import type { Command, Options } from '../command';
 import { CommandError } from '../errors';
 import { checkOutput, readInput, writeOutput } from '../files';
-import { CHARTS, importValues, printable, releaseFile, reportOf, typescriptApp } from '../import';
+import {
+  CHARTS,
+  formatReport,
+  formatTypescript,
+  type HelmRelease,
+  type ImportOptions,
+  importRelease,
+  needsDecision,
+  readFiles,
+} from '../import';
+import { type HelmFlags, readHelmRelease } from '../kube';
+import { printable } from '../printable';
 
-const FORMS: { readonly [form: string]: typeof releaseFile } = {
-  file: releaseFile,
-  typescript: typescriptApp,
-};
-
-/** Converts a chart's values into a release. */
+/** Converts a Helm release or a chart's values into a release file. */
 export const importCommand: Command = {
   name: 'import',
-  summary: 'Convert Helm chart values to a release file',
-  description: `Convert Helm chart values to a release file, and report on standard error how each key was handled. The report marks a key as dangerous if the conversion could lose data or widen access. The exit code is 2 until you confirm each such key with --accept.
-
-Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
-  usage: '[options] <values...>',
+  summary: 'Convert a Helm release or its values to a release file',
+  description:
+    'Convert an installed Helm release, or the values of a chart, to a release file. The report ' +
+    'on standard error lists what you must decide. The exit code is 2 if synth refuses a value, ' +
+    'or until you confirm each dangerous key with --accept.\n\n' +
+    `Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
+  usage: '[options] (--helm <release> | <values...>)',
   arguments: {
     '[values...]':
-      'values files (later files take precedence), a HelmRelease, an Application, or - for standard input',
+      'values files (later ones take precedence), a Flux HelmRelease, an Argo CD Application, ' +
+      'or - for standard input',
   },
   options: {
-    '--chart <name>':
-      'the chart, optionally with its version, as in bitnami/redis@18.4.0 (default: detected from the keys)',
+    '--helm <release>': 'ask helm for the chart, the names and the values of this release',
+    '--chart <name>': 'the chart and its version: bitnami/redis@20.1.0, or redis-20.1.0',
+    '--at <path>': "the subchart's section in the values of an umbrella chart, such as redis",
     '--names <which>': {
       description:
-        'keep the Service names, Secret names and Sentinel master name of the chart (the default), or use new names',
+        "keep the chart's Service, Secret and master names, or use new ones (default: keep; " +
+        'with --at, new)',
       choices: ['keep', 'new'],
     },
-    '--as <form>': { description: 'output format', choices: Object.keys(FORMS) },
+    '--as <form>': { description: 'output format', choices: ['file', 'typescript'] },
     '--accept <key>': { description: 'accept a dangerous key; repeatable', repeatable: true },
+    '--verbose': 'report what became of every key',
     '-o, --output <file>': 'write the release to this new file',
     '--report <file>': 'write the report to this file',
   },
   examples: {
-    'Convert the output of helm get values': 'import values.yaml --output release.yaml',
-    'Write a cdk8s app instead': 'import values.yaml --as typescript --output main.ts',
+    'Convert an installed Helm release': 'import --helm redis -n shop --output release.yaml',
+    'Convert a values file': 'import values.yaml --chart bitnami/redis@20.1.0',
+    "Convert a subchart's values to a cdk8s app":
+      'import values.yaml --at redis --chart redis-20.1.0 --as typescript',
   },
   run: async (files, options) => {
-    if (files.length === 0)
-      throw new CommandError('import needs a values file, such as from helm get values');
-    const accepted = (options.accept ?? []) as string[];
-    const imported = attempt(() =>
-      importValues(
-        files.map((file) => ({ name: basename(file), text: textOf(file) })),
-        {
-          chart: options.chart as string | undefined,
-          keepNames: options.names !== 'new',
-          namespace: options.namespace as string | undefined,
-          accepted,
-        },
-      ),
-    );
-    const [text, report] = [FORMS[String(options.as ?? 'file')](imported), reportOf(imported)];
+    const imported = await readSource(files, options)
+      .then((source) =>
+        importRelease(source, {
+          ...(options as ImportOptions),
+          keepNames: options.names === undefined ? undefined : options.names === 'keep',
+          accepted: options.accept as string[] | undefined,
+        }),
+      )
+      .catch((error) => {
+        throw findRefusal(error) ? new CommandError(printable(error.message)) : error;
+      });
+    const text = options.as === 'typescript' ? formatTypescript([imported.release]) : imported.file;
+    const report = formatReport(imported, options.verbose === true);
     const [releaseTo, reportTo] = [options.output, options.report] as (string | undefined)[];
     const asReport = {
       inputs: [...files, releaseTo ?? '-'],
@@ -68,24 +79,22 @@ Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
     return {
       output: options.output === undefined ? text : '',
       stderr: options.report === undefined ? report : '',
-      code: imported.entries.some(({ outcome }) => outcome === 'dangerous') ? 2 : 0,
+      code: needsDecision(imported) ? 2 : 0,
     };
   },
 };
 
-function textOf(file: string): string {
-  if (file !== '-' && statSync(file).isDirectory())
-    throw new CommandError(
-      `${file} is a folder: list its values files in the order that helm reads them`,
-    );
-  return readInput(file);
-}
-
-/** Reports a refusal as a user error. */
-function attempt<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    throw findRefusal(error) ? new CommandError(printable((error as Error).message)) : error;
+async function readSource(files: readonly string[], options: Options): Promise<HelmRelease> {
+  if (options.helm === undefined ? files.length === 0 : files.length > 0)
+    throw new CommandError('import needs either --helm RELEASE or values files');
+  if (options.helm !== undefined) {
+    // An umbrella chart's own values configure its subchart too.
+    const hasParentValues = options.at !== undefined;
+    const name = String(options.helm);
+    return {
+      ...(await readHelmRelease(name, options as HelmFlags, hasParentValues)),
+      hasParentValues,
+    };
   }
+  return readFiles(files.map((file) => ({ name: basename(file), text: readInput(file) })));
 }

@@ -44,7 +44,7 @@ name: redis
 # The pods, each on its own node: 3 survive the loss of one, 5 of two.
 # members: 3
 
-# The server: Redis or Valkey, as in { valkey: '9.1' }.
+# The server: Redis or Valkey, as in { valkey: '9.1.4' }.
 # engine: { redis: '8.2.11' }
 
 # The Secret with the key redis-password. apply offers to create it.

@@ -1,56 +1,49 @@
 import * as yaml from 'yaml';
 import { STRUCTS } from '../../imports/props';
-import { defaultComment } from './default-comments';
-import type { ImportedRelease } from './import';
-import { wrapped } from './terminal';
-import type { Path, Tree } from './tree';
+import type { Entry } from './conversion';
+import { wrap } from './text';
+import type { Tree } from './tree';
 
 /** The prop order of the reference documentation. */
 const ORDER = ['name', 'namespace', ...Object.keys(STRUCTS.RedisProps)];
 
+/** Why a user might remove a line that keeps a chart's default, by the start of the prop's path. */
+const ADVICE = Object.entries({
+  members: 'A single server has no failover. For that, set members: 3 and proxy: {}.',
+  'auth.none': 'Without this setting, clients need a password.',
+  'storage.emptyDir': 'The data is lost with its pod. Without this setting, it is on a PVC.',
+  'failover.downAfter': 'Without this setting, a failover starts after 4s.',
+  'resources.redis.memoryLimit': 'Without this setting, the limit is 1Gi.',
+  'redisConfig.appendonly':
+    'A crash may lose minutes of writes. Without appendonly and save, it loses one second.',
+  'placement.antiAffinity': 'Two members may share a node. Without this setting, they may not.',
+  proxy: 'Clients without Sentinel support find the master at <name>-master.',
+  networkPolicy: 'Any pod may connect. Without this setting, only pods in the namespace may.',
+});
+
 /** Sorts a release's props into reference order. */
-export function ordered(release: Tree): Tree {
+export function sortProps(release: Tree): Tree {
   return Object.fromEntries(
     Object.entries(release).sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other)),
   );
 }
 
-/** Renders the release file, with each chart default's comment shown once. */
-export function releaseFile({ chart, release, entries }: ImportedRelease): string {
-  const document = new yaml.Document(ordered(release));
-  document.commentBefore = commentText(
-    `Imported from ${chart.name} values. Settings with a comment are not in your values: ` +
-      "they preserve the chart's defaults.",
-    0,
-  );
-  const written = new Set<string>();
+/** Formats a release file, with a comment on each prop that keeps a default of the chart. */
+export function formatReleaseFile(
+  release: Tree,
+  entries: readonly Entry[],
+  origin: string,
+): string {
+  const document = new yaml.Document(sortProps(release));
+  document.commentBefore = ` Imported from ${origin}.`;
   for (const { isChartDefault, prop } of entries) {
-    if (!isChartDefault || prop === undefined || written.has(defaultComment(prop))) continue;
-    written.add(defaultComment(prop));
-    comment(document, prop, defaultComment(prop));
+    if (!isChartDefault || prop === undefined) continue;
+    const parent = document.getIn(prop.slice(0, -1), true);
+    const pair = yaml.isMap(parent) && parent.items.find(({ key }) => `${key}` === prop.at(-1));
+    const [, advice = ''] = ADVICE.find(([start]) => prop.join('.').startsWith(start)) ?? [];
+    const lines = wrap(`As in the chart. ${advice}`, 80 - 2 * prop.length);
+    if (pair && yaml.isScalar(pair.key)) pair.key.commentBefore = ` ${lines.join('\n ')}`;
   }
-  const text = document.toString({ lineWidth: 0 });
   // The YAML library omits the final newline after an empty map.
-  return text.endsWith('\n') ? text : `${text}\n`;
-}
-
-/** Writes a comment above the key at a path. */
-function comment(
-  document: { getIn(path: Path, keepScalar: boolean): unknown },
-  path: Path,
-  text: string,
-): void {
-  const parent = path.length === 1 ? document : document.getIn(path.slice(0, -1), true);
-  const contents = yaml.isDocument(parent) ? parent.contents : parent;
-  const pair = yaml.isMap(contents)
-    ? contents.items.find(({ key }) => String(key) === path[path.length - 1])
-    : undefined;
-  if (yaml.isScalar(pair?.key)) pair.key.commentBefore = commentText(text, path.length - 1);
-}
-
-/** Wraps a comment at 80 columns, for a key that is nested `depth` levels deep. */
-function commentText(text: string, depth: number): string {
-  return wrapped(text, 78 - 2 * depth)
-    .map((line) => ` ${line}`)
-    .join('\n');
+  return document.toString({ lineWidth: 0 }).replace(/\n?$/, '\n');
 }

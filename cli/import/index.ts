@@ -1,6 +1,6 @@
 export { CHARTS } from './charts';
-export { releaseFile } from './file';
-export { type ImportedRelease, type ImportOptions, importValues, type ValuesFile } from './import';
-export { reportOf } from './report';
-export { printable } from './terminal';
-export { typescriptApp, typescriptOfReleases } from './typescript';
+export { type ImportedRelease, type ImportOptions, importRelease } from './import';
+export { formatReport, needsDecision } from './report';
+export { type HelmRelease, readFiles } from './source';
+export type { Tree } from './tree';
+export { formatTypescript } from './typescript';

@@ -16,56 +16,62 @@ export function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The leaves of a value, in the order of the file. */
-export function leavesOf(value: unknown, path: Path = []): Leaf[] {
-  const keys = isTree(value) ? Object.keys(value) : [];
-  if (keys.length === 0) return [{ path, value }];
-  return keys.flatMap((key) => leavesOf((value as Tree)[key], [...path, key]));
+/** The maps in a list. */
+export function trees(list: unknown): Tree[] {
+  return Array.isArray(list) ? list.filter(isTree) : [];
+}
+
+/** The leaves of a map, in the order of the file. */
+export function leaves(tree: Tree, above: Path = []): Leaf[] {
+  return Object.entries(tree).flatMap(([key, value]) => {
+    const path = [...above, key];
+    return isTree(value) && Object.keys(value).length > 0 ? leaves(value, path) : { path, value };
+  });
+}
+
+export function toPath(path: Path | string): Path {
+  return typeof path === 'string' ? path.split('.') : path;
 }
 
 /** The value at a path; undefined if there is none. */
-export function valueAt(value: unknown, path: Path): unknown {
-  return path.reduce(
+export function valueAt(value: unknown, path: Path | string): unknown {
+  return toPath(path).reduce(
     (found, key) => (isTree(found) && Object.hasOwn(found, key) ? found[key] : undefined),
     value,
   );
 }
 
-/** Merges a later value over an earlier one as Helm does: maps by key, anything else replaced. */
-export function merged(earlier: unknown, later: unknown): unknown {
-  if (!isTree(earlier) || !isTree(later)) return later;
-  const keys = new Set([...Object.keys(earlier), ...Object.keys(later)]);
-  return Object.fromEntries(
-    [...keys].map((key) => [
-      key,
-      Object.hasOwn(later, key) ? merged(earlier[key], later[key]) : earlier[key],
-    ]),
-  );
+/** Merges values as Helm does: a later map key by key, and anything else replaces. */
+export function merge(...all: readonly unknown[]): Tree {
+  const result = new Map<string, unknown>();
+  for (const [key, value] of all.filter(isTree).flatMap(Object.entries)) {
+    if (value === undefined) continue;
+    const earlier = result.get(key);
+    result.set(key, isTree(earlier) && isTree(value) ? merge(earlier, value) : value);
+  }
+  return Object.fromEntries(result);
 }
 
-/** The values of several files: a later file overrides earlier ones. */
-export function allMerged(values: readonly unknown[]): Tree {
-  return values.filter(isTree).reduce<Tree>((earlier, later) => merged(earlier, later) as Tree, {});
+/** A map that has only this value. */
+export function nest(path: Path, value: unknown): unknown {
+  return path.reduceRight((below, key) => ({ [key]: below }), value);
 }
 
 /** Whether a value is null or an empty string, map or list, so that a chart uses its default. */
 export function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null || value === '') return true;
-  if (Array.isArray(value)) return value.length === 0;
-  return isTree(value) && Object.values(value).every(isEmpty);
+  return typeof value === 'object' && Object.keys(value).length === 0;
+}
+
+/** Whether a toggle is on. As in Helm, a placeholder such as `$AUTH` is. */
+export function isOn(value: unknown): boolean {
+  return !isEmpty(value) && !/^(false|no|off|0)$/i.test(String(value));
 }
 
 /** Sets the value at a path. Undefined removes it, along with any maps left empty. */
 export function put(tree: { [key: string]: unknown }, [key, ...below]: Path, value: unknown): void {
-  if (below.length === 0 && value === undefined) delete tree[key];
-  else if (below.length === 0) tree[key] = value;
-  else if (value === undefined) {
-    const child = tree[key];
-    if (!isTree(child) || Object.keys(child).length === 0) return;
-    put(child, below, undefined);
-    if (Object.keys(child).length === 0) delete tree[key];
-  } else {
-    if (!isTree(tree[key])) tree[key] = {};
-    put(tree[key] as { [key: string]: unknown }, below, value);
-  }
+  const child = isTree(tree[key]) ? { ...tree[key] } : {};
+  if (below.length > 0) put(child, below, value);
+  if (value === undefined && (below.length === 0 || isEmpty(child))) delete tree[key];
+  else tree[key] = below.length > 0 ? child : value;
 }

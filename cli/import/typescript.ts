@@ -1,29 +1,23 @@
 import { K8S_FIELDS } from '../../imports/k8s-fields';
 import { CLASSES, ENUMS, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
 import { hasParameterNames, positional } from '../release/file';
-import { ordered } from './file';
-import type { ImportedRelease } from './import';
+import { sortProps } from './file';
 import { isTree, type Tree } from './tree';
 
 /** The longest line that a formatter would not break. */
 const WIDTH = 100;
 
-/** Generates a TypeScript app for the release. */
-export function typescriptApp({ chart, release }: ImportedRelease): string {
-  return `// Imported from ${chart.name} values.\n${typescriptOfReleases([release])}`;
-}
-
-/** Generates a TypeScript app for the releases in a valid release file. */
-export function typescriptOfReleases(releases: readonly Tree[]): string {
+/** Generates a TypeScript app for the releases in a release file. */
+export function formatTypescript(releases: readonly Tree[]): string {
   const used = new Set(['Redis']);
   const statements = releases.map((release, index) => {
-    const { name = 'redis', namespace, ...props } = ordered(release);
+    const { name = 'redis', namespace, ...props } = sortProps(release);
     const suffix = index === 0 ? '' : index + 1;
-    const scope = namespace === undefined ? '' : `, { namespace: ${quoted(namespace)} }`;
+    const scope = namespace === undefined ? '' : `, { namespace: ${quote(namespace)} }`;
     // Releases in different namespaces can have the same name.
     const id = releases.length === 1 ? name : `${index + 1}-${name}`;
-    return `const chart${suffix} = new Chart(app, ${quoted(id)}${scope});
-new Redis(chart${suffix}, ${quoted(name)}, ${code('RedisProps', props, used)});`;
+    return `const chart${suffix} = new Chart(app, ${quote(id)}${scope});
+new Redis(chart${suffix}, ${quote(name)}, ${formatValue('RedisProps', props, used)});`;
   });
   return `import { App, Chart } from 'cdk8s';
 import { ${[...used].sort().join(', ')} } from 'cdk8s-redis-ha';
@@ -40,18 +34,18 @@ app.synth();
  * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`
  * @param used the names that the app imports
  */
-function code(type: string, value: unknown, used: Set<string>): string {
+function formatValue(type: string, value: unknown, used: Set<string>): string {
   if (Array.isArray(value))
-    return enclosed(
+    return enclose(
       '[',
-      value.map((each) => code(type.replace(/\[\]$/, ''), each, used)),
+      value.map((each) => formatValue(type.replace(/\[\]$/, ''), each, used)),
       ']',
     );
   if (type === 'Quantity' || type === 'IntOrString') {
     used.add('k8s');
-    return `k8s.${type}.from${typeof value === 'number' ? 'Number' : 'String'}(${quoted(value)})`;
+    return `k8s.${type}.from${typeof value === 'number' ? 'Number' : 'String'}(${quote(value)})`;
   }
-  if (isTree(value) && Object.hasOwn(CLASSES, type)) return instance(type, value, used);
+  if (isTree(value) && Object.hasOwn(CLASSES, type)) return formatFactory(type, value, used);
   if (isTree(value)) {
     const fields = STRUCTS[type] ?? K8S_FIELDS[type] ?? {};
     const entries = Object.entries(value).map(([written, fieldValue]) => {
@@ -59,20 +53,20 @@ function code(type: string, value: unknown, used: Set<string>): string {
       const below = type.endsWith('{}')
         ? type.slice(0, -2)
         : (fields[name] ?? 'any').replace('!', '');
-      return `${/^[a-zA-Z_]\w*$/.test(name) ? name : quoted(name)}: ${code(below, fieldValue, used)}`;
+      return `${/^[a-zA-Z_]\w*$/.test(name) ? name : quote(name)}: ${formatValue(below, fieldValue, used)}`;
     });
-    return enclosed('{', entries, '}');
+    return enclose('{', entries, '}');
   }
   if (Object.hasOwn(ENUMS, type)) {
     used.add(type);
-    const members = Object.entries(ENUMS[type]);
-    return `${type}.${members.find(([, spelled]) => spelled === value)?.[0] ?? value}`;
+    const member = Object.entries(ENUMS[type]).find((spellings) => spellings.includes(`${value}`));
+    if (member) return `${type}.${member[0]}`;
   }
-  return quoted(value);
+  return quote(value);
 }
 
 /** Formats a factory call. */
-function instance(type: string, value: Tree, used: Set<string>): string {
+function formatFactory(type: string, value: Tree, used: Set<string>): string {
   used.add(type);
   const [[factory, given]] = Object.entries(value);
   const parameters = Object.entries(CLASSES[type][factory]);
@@ -83,22 +77,22 @@ function instance(type: string, value: Tree, used: Set<string>): string {
       ? positional(CLASSES[type][factory], given).map((each, index) =>
           each === undefined
             ? 'undefined'
-            : code(parameters[index][1].replace('!', ''), each, used),
+            : formatValue(parameters[index][1].replace('!', ''), each, used),
         )
-      : [code(parameters[0][1].replace('!', ''), given, used)];
+      : [formatValue(parameters[0][1].replace('!', ''), given, used)];
   while (values[values.length - 1] === 'undefined') values.pop();
   return `${type}.${factory}(${values.join(', ')})`;
 }
 
 /** On one line if there is room, like a formatter. */
-function enclosed(open: string, elements: readonly string[], close: string): string {
+function enclose(open: string, elements: readonly string[], close: string): string {
   const blank = open === '{' && elements.length > 0 ? ' ' : '';
   const line = `${open}${blank}${elements.join(', ')}${blank}${close}`;
   if (line.length <= WIDTH && !line.includes('\n')) return line;
   return `${open}\n${elements.map((each) => `  ${each.replaceAll('\n', '\n  ')},\n`).join('')}${close}`;
 }
 
-function quoted(value: unknown): string {
+function quote(value: unknown): string {
   if (typeof value !== 'string') return String(value);
   return `'${JSON.stringify(value).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 }

@@ -1,3 +1,4 @@
+export * from './helm';
 export * from './kubectl';
 export * from './manifest';
 export * from './objects';

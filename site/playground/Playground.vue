@@ -6,10 +6,15 @@ import { inputEditor, outputViewer } from './editor.js';
 
 const KINDS = { values: 'Chart values', release: 'Release file' };
 const EXAMPLES = { values: 'Example values', release: 'Example releases' };
+const EXAMPLE_CHARTS = {
+  'bitnami-redis': ['bitnami/redis', '22.0.7'],
+  'redis-ha': ['redis-ha', '4.35.0'],
+};
 const APPLY = withBase('/docs/how-to/install-without-node.html#apply-the-manifests');
 const MIGRATE = withBase('/docs/how-to/move-from-a-chart.html#2-read-the-report');
 const TITLES = {
   'report.txt': 'Report',
+  'keys.txt': 'All keys',
   'release.yaml': 'Release file',
   'main.ts': 'TypeScript',
   'redis.k8s.yaml': 'Manifests',
@@ -19,6 +24,8 @@ const engine = shallowRef();
 const result = shallowRef({ files: {}, problems: [] });
 const kind = ref('values');
 const chart = ref('');
+const version = ref('');
+const section = ref('');
 const namespace = ref('');
 const chosen = ref();
 const status = ref('Loading the library...');
@@ -36,7 +43,8 @@ const text = computed(() => result.value.files[file.value]);
 function convert() {
   clearTimeout(timer);
   result.value = engine.value.convert(kind.value, input.text(), {
-    chart: chart.value || undefined,
+    chart: chart.value ? `${chart.value}@${version.value}` : undefined,
+    at: section.value || undefined,
     namespace: namespace.value || undefined,
   });
   input.mark(result.value.problems);
@@ -52,7 +60,8 @@ function convertSoon() {
 
 function loadExample(exampleKind, name) {
   kind.value = exampleKind;
-  chart.value = '';
+  [chart.value, version.value] = EXAMPLE_CHARTS[name] ?? ['', ''];
+  section.value = '';
   input.replace(engine.value.examples[exampleKind][name]);
   convert();
 }
@@ -95,7 +104,8 @@ onUnmounted(() => clearTimeout(timer));
   <main class="playground" :aria-busy="status !== ''">
     <h1>Playground</h1>
     <p>
-      Paste the values of your Helm chart, or a release file. The real library runs in your browser:
+      Paste a release file, or the values of your Helm chart with the chart and version that
+      <code>helm list</code> shows. The real library runs in your browser:
       <strong>nothing you enter is sent anywhere</strong> or stored.
       <br />
       <!-- In a new tab, because leaving this page discards the input. -->
@@ -121,18 +131,33 @@ onUnmounted(() => clearTimeout(timer));
             <input v-model="kind" type="radio" name="kind" :value="key" @change="convertSoon" />
             {{ title }}
           </label>
-          <select v-if="kind === 'values'" v-model="chart" aria-label="Chart" @change="convertSoon">
-            <option value="">Detect the chart</option>
-            <option v-for="name in engine?.charts" :key="name">{{ name }}</option>
-          </select>
-          <input
-            v-if="kind === 'values'"
-            v-model.trim="namespace"
-            type="text"
-            aria-label="Namespace"
-            placeholder="Namespace"
-            @input="convertSoon"
-          />
+          <template v-if="kind === 'values'">
+            <select v-model="chart" aria-label="Chart" @change="convertSoon">
+              <option value="">Chart from Flux or Argo CD</option>
+              <option v-for="name in engine?.charts" :key="name">{{ name }}</option>
+            </select>
+            <input
+              v-model.trim="version"
+              type="text"
+              aria-label="Chart version"
+              placeholder="Chart version"
+              @input="convertSoon"
+            />
+            <input
+              v-model.trim="section"
+              type="text"
+              aria-label="Subchart key"
+              placeholder="Subchart key (--at)"
+              @input="convertSoon"
+            />
+            <input
+              v-model.trim="namespace"
+              type="text"
+              aria-label="Namespace"
+              placeholder="Namespace"
+              @input="convertSoon"
+            />
+          </template>
         </fieldset>
         <div ref="inputElement" class="editor"></div>
         <ul class="problems" aria-live="polite">

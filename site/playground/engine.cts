@@ -3,14 +3,13 @@
 import { App } from 'cdk8s';
 import {
   CHARTS,
+  formatReport,
+  formatTypescript,
   type ImportOptions,
-  importValues,
-  releaseFile,
-  reportOf,
-  typescriptApp,
-  typescriptOfReleases,
+  importRelease,
+  readFiles,
+  type Tree,
 } from '../../cli/import';
-import type { Tree } from '../../cli/import/tree';
 import { documentsOf, readReleases, YamlFileError } from '../../cli/release/file';
 import { findRefusal } from '../../lib/internal';
 
@@ -41,53 +40,64 @@ export function convert(kind: 'values' | 'release', text: string, options: Impor
     const { files, problems } = kind === 'values' ? fromValues(text, options) : fromRelease(text);
     return { files, problems: [...problems, ...warnings] };
   } catch (error) {
-    return { files: {}, problems: problemsOf(error) };
+    return { files: {}, problems: listProblems(error) };
   } finally {
     console.warn = warn;
   }
 }
 
 function fromValues(text: string, options: ImportOptions): Result {
-  const imported = importValues([{ name: 'values.yaml', text }], options);
-  const release = releaseFile(imported);
+  const imported = importRelease(readFiles([{ name: 'values.yaml', text }]), options);
   const [document] = documentsOf(text);
+  const section = options.at === undefined ? '' : `${options.at}.`;
   return {
     files: {
-      'report.txt': reportOf(imported),
-      'release.yaml': release,
-      'main.ts': typescriptApp(imported),
-      'redis.k8s.yaml': manifestsOf(release),
+      'report.txt': formatReport(imported),
+      'keys.txt': formatReport(imported, true),
+      'release.yaml': imported.file,
+      'main.ts': formatTypescript([imported.release]),
+      ...(imported.refusals.length === 0 && { 'redis.k8s.yaml': renderManifests(imported.file) }),
     },
-    problems: imported.entries
-      .filter(({ outcome }) => outcome === 'dangerous')
-      .map(({ key, why, isChartDefault }) => ({
-        severity: 'warning',
-        text: `${key} is dangerous${why ? `: ${why}` : ''}`,
-        ...(isChartDefault ? {} : document.positionOf(key)),
-      })),
+    problems: [
+      ...imported.refusals.map(
+        (refusal): Problem => ({
+          severity: 'error',
+          text: `Select Release file and Edit to get the manifests. ${refusal}`,
+        }),
+      ),
+      ...imported.entries
+        .filter(({ outcome }) => outcome === 'dangerous')
+        .map(
+          ({ key, why, isChartDefault }): Problem => ({
+            severity: 'warning',
+            text: `${key} is dangerous: ${why}`,
+            ...(isChartDefault ? {} : document.positionOf(section + key)),
+          }),
+        ),
+    ],
   };
 }
 
 function fromRelease(text: string): Result {
-  const manifests = manifestsOf(text);
+  const manifests = renderManifests(text);
   const releases = documentsOf(text).map(({ content }) => content as Tree);
   return {
     files: {
       'redis.k8s.yaml': manifests,
-      'main.ts': typescriptOfReleases(releases),
+      'main.ts': formatTypescript(releases),
       'release.yaml': text,
     },
     problems: [],
   };
 }
 
-function manifestsOf(text: string): string {
+function renderManifests(text: string): string {
   const app = new App({ outdir: '.' });
   readReleases(text, 'release.yaml', app);
   return app.synthYaml();
 }
 
-function problemsOf(error: unknown): Problem[] {
+function listProblems(error: unknown): Problem[] {
   if (error instanceof YamlFileError)
     return error.problems.map((problem) => ({ severity: 'error', ...problem }));
   const text = findRefusal(error) ? (error as Error).message : `Please report this bug: ${error}`;

@@ -49,6 +49,15 @@ async function paste(kind, text) {
   await idle();
 }
 
+const CHART = ['--chart', 'bitnami/redis@20.1.0'];
+
+async function pasteValues(text) {
+  await paste('Chart values', text);
+  await page.getByRole('combobox', { name: 'Chart' }).selectOption('bitnami/redis');
+  await page.getByRole('textbox', { name: 'Chart version' }).fill('20.1.0');
+  await idle();
+}
+
 async function downloaded(tab) {
   await click(tab);
   const [download] = await Promise.all([page.waitForEvent('download'), click('Download')]);
@@ -74,27 +83,37 @@ function run(typescript) {
 
 test('pasted chart values give the same bytes as import and synth', async () => {
   const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
-  await paste('Chart values', values);
-  const { stdout, stderr } = cli('values.yaml', values, 'import');
+  await pasteValues(values);
+  const { stdout, stderr } = cli('values.yaml', values, 'import', ...CHART);
   assert.equal(await downloaded('Report'), stderr);
   assert.equal(await downloaded('Release file'), stdout);
   assert.equal(await downloaded('Manifests'), synth(stdout).stdout);
-  const app = cli('values.yaml', values, 'import', '--as', 'typescript');
+  const app = cli('values.yaml', values, 'import', ...CHART, '--as', 'typescript');
   assert.equal(await downloaded('TypeScript'), app.stdout);
 });
 
 test('imported values get a namespace, and their release file can be edited', async () => {
   const values = read('test/unit/cli/import/fixtures/bitnami-redis.yaml');
-  await paste('Chart values', values);
+  await pasteValues(values);
   await page.getByRole('textbox', { name: 'Namespace' }).fill('blog');
   await idle();
-  const { stdout } = cli('values.yaml', values, 'import', '--namespace', 'blog');
+  const { stdout } = cli('values.yaml', values, 'import', ...CHART, '--namespace', 'blog');
   await click('Release file');
   await click('Edit');
   await page.getByRole('textbox', { name: 'Input' }).press('ControlOrMeta+End');
   await page.keyboard.insertText('verification: {}\n');
   await idle();
   assert.equal(await copied('Manifests'), synth(`${stdout}verification: {}\n`).stdout);
+});
+
+test("a subchart's refused value has a release file, but no manifests", async () => {
+  await pasteValues('redis: { sentinel: { enabled: true }, replica: { replicaCount: 2 } }\n');
+  assert.match(await page.locator('.problems .error').innerText(), /add --at redis/);
+  await page.getByRole('textbox', { name: 'Subchart key' }).fill('redis');
+  await idle();
+  assert.match(await page.locator('.problems .error').innerText(), /members: /);
+  assert.match(await copied('Release file'), /members: 2/);
+  assert.equal(await page.getByRole('button', { name: 'Manifests' }).count(), 0);
 });
 
 for (const name of examples)

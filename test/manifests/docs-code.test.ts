@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { typescriptApp } from '../../cli/import';
+import { formatTypescript } from '../../cli/import';
 import * as library from '../../lib';
 import { complaints } from './compiler';
 import { imported, markdown, root } from './releases';
@@ -121,9 +121,9 @@ test('the TypeScript in the documentation, in the docstrings and of imports comp
     `${block.page}.${block.line}.ts`,
     `${preamble(block)}${'\n'.repeat(block.line - 1)}${block.code}`,
   ]);
-  const apps = imported().map(({ file, release }): [string, string] => [
+  const apps = imported().map(({ file, result }): [string, string] => [
     `${file}.0.ts`,
-    typescriptApp(release),
+    formatTypescript([result.release]),
   ]);
   expect(complaints(new Map([...files, ...apps]))).toEqual([]);
 }, 120_000);

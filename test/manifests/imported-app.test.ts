@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformSync } from '@swc/core';
 import { App } from 'cdk8s';
-import { releaseFile, typescriptApp } from '../../cli/import';
+import { formatTypescript } from '../../cli/import';
 import { readReleases } from '../../cli/release/file';
 import * as library from '../../lib';
 import { imported } from './releases';
@@ -37,11 +37,11 @@ function run(app: string): string {
 
 test.each(imported())(
   'the app from $file writes what its release file does',
-  ({ file, release }) => {
+  ({ file, result }) => {
     const app = new App();
-    readReleases(releaseFile(release), file, app);
+    readReleases(result.file, file, app);
     const yaml = app.synthYaml();
     expect(yaml).toContain('kind: StatefulSet');
-    expect(run(typescriptApp(release))).toBe(yaml);
+    expect(run(formatTypescript([result.release]))).toBe(yaml);
   },
 );

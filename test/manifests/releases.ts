@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { importValues } from '../../cli/import';
+import { importFixtures } from '../unit/cli/import/support';
 
 export const root = join(__dirname, '..', '..');
 
@@ -108,13 +108,5 @@ export const markdown = [
     .map((file) => join('docs', file)),
 );
 
-const fixtures = join(root, 'test', 'unit', 'cli', 'import', 'fixtures');
-
-/** The releases from the values of charts in the fixtures. */
-export const imported = () =>
-  readdirSync(fixtures)
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => ({
-      file,
-      release: importValues([{ name: file, text: readFileSync(join(fixtures, file), 'utf8') }]),
-    }));
+/** The releases that import makes of the fixtures, except those that synth refuses. */
+export const imported = () => importFixtures().filter(({ result }) => result.refusals.length === 0);

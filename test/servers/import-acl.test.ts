@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import Client from 'ioredis';
-import { imported, objectsOf } from '../unit/cli/import/support';
+import { imported, synthesize } from '../unit/cli/import/support';
 import { installedEngine } from './engines';
 
 // A real server judges both the ACL rules of the values and those of the imported release.
@@ -113,7 +113,9 @@ test('an imported user may do no more than before, and less only with a warning'
       // The chart's server would not start with these rules.
       fc.pre(before !== undefined);
       const found = imported(JSON.stringify(values), { chart });
-      const file = objectsOf(found).find(({ data }) => data?.['users.acl'])?.data['users.acl'];
+      // A release that synth refuses allows nothing.
+      fc.pre(found.refusals.length === 0);
+      const file = synthesize(found).find(({ data }) => data?.['users.acl'])?.data['users.acl'];
       const after = await allowed(/^redis +shop (.*)$/m.exec(file)?.[1].split(' '));
       expect(after.filter((probe) => !before?.includes(probe))).toEqual([]);
       if (!found.entries.some(({ outcome }) => outcome === 'dangerous'))

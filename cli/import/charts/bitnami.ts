@@ -1,198 +1,204 @@
-import { BEFORE_14, POD_BEFORE_14 } from './bitnami-before-14';
-import { POD } from './bitnami-pod';
-import { addKeysWithoutSentinel } from './bitnami-roles';
-import { SHARED_KEYS } from './bitnami-shared';
-import type { Chart } from './chart';
-import * as reasons from './reasons';
+import { isEmpty, isOn, type Tree, valueAt } from '../tree';
+import { BEFORE_14, POD, SINCE_14, WORKLOAD } from './bitnami-keys';
+import type { Chart, Mode, VersionRange } from './chart';
+import * as common from './common';
 import {
   dangerous,
-  impossible,
-  ineffective,
+  harmless,
   type Keys,
   sameRule,
-  stringMap,
-  text,
+  switches,
   underKey,
-  unneeded,
+  withoutSections,
 } from './rule';
 
-const ROLE = ineffective('with Sentinel, the chart configures all pods from the replica section');
+/** The names of the keys that differ between the charts and their versions. */
+interface Dialect {
+  readonly master: string;
+  readonly replica: string;
+  /** The key for the number of replicas. */
+  readonly count: string;
+  /** The key for a role's directives. */
+  readonly conf: string;
+}
 
-/** The keys under `replica` that the chart reads elsewhere, or not at all, when Sentinel is on. */
-const NOT_WITH_SENTINEL: Keys = {
-  ...sameRule(
-    'persistentVolumeClaimRetentionPolicy terminationGracePeriodSeconds extraPodSpec annotations kind enableServiceLinks',
-    ineffective('with Sentinel, the chart reads this key under sentinel'),
-  ),
-  service: ineffective(reasons.ONE_SERVICE),
+const REDIS: Dialect = {
+  master: 'master',
+  replica: 'replica',
+  count: 'replica.replicaCount',
+  conf: 'configuration',
 };
+const OLD_REDIS = { ...REDIS, replica: 'slave', count: 'cluster.slaveCount', conf: 'configmap' };
+const VALKEY = { ...REDIS, master: 'primary' };
 
-/** The keys since 14.0. */
-const SINCE_14: Keys = {
-  'global.storageClass': 'storageClass',
-  ...underKey('replica', { ...POD, ...NOT_WITH_SENTINEL, replicaCount: 'members' }),
-  ...SHARED_KEYS,
-  'global.compatibility.openshift.adaptSecurityContext': unneeded(
-    'on OpenShift, set pod.securityContext.assignedByPlatform: true',
-  ),
-  namespaceOverride: text('namespace'),
-  commonLabels: stringMap('labels'),
-  commonAnnotations: stringMap('annotations'),
-  secretAnnotations: impossible(
-    'the release does not create the Secret: add the annotations to your own Secret',
-  ),
-  extraDeploy: impossible(reasons.OTHER_OBJECTS),
-  ...sameRule(
-    'useHostnames nameResolutionThreshold nameResolutionTimeout',
-    unneeded(reasons.ADDRESSES),
-  ),
-  ...sameRule(
-    'configmapChecksumAnnotations secretChecksumAnnotations',
-    unneeded('the pods restart when their configuration changes'),
-  ),
-  diagnosticMode: unneeded(
-    'the release has no diagnostic mode, but its pods log what they are waiting for',
-  ),
-  architecture: 'architecture',
-  'auth.enabled': 'auth',
-  'auth.sentinel': 'sentinelAuth',
-  'auth.password': 'password',
-  'auth.existingSecret': text('auth.fromSecret.secret'),
-  'auth.existingSecretPasswordKey': text('auth.fromSecret.key'),
-  ...sameRule('auth.usePasswordFiles auth.usePasswordFileFromSecret', unneeded(reasons.FILES)),
-  'auth.acl.enabled': 'acl',
-  'auth.acl.users': 'aclUsers',
-  'auth.acl.userSecret': 'aclSecret',
-  'auth.acl.sentinel': unneeded("the release's users can always log in to Sentinel"),
-  commonConfiguration: 'redisConf',
-  existingConfigmap: dangerous(reasons.UNSEEN),
-  'global.defaultStorageClass': 'storageClass',
-  'pdb.create': 'budget',
-  pdb: unneeded(reasons.BUDGET),
-  serviceBindings: impossible('put the address and password in your own Secret'),
-  kubectl: unneeded(reasons.NO_HELPER),
-  'sysctl.image': unneeded(reasons.NO_HELPER),
-  sysctl: impossible(reasons.SYSCTL),
-  useExternalDNS: impossible(reasons.EXTERNAL),
-};
+const NO_FLUSH = ['FLUSHDB', 'FLUSHALL'];
+const RETENTION = 'persistentVolumeClaimRetentionPolicy';
 
-/** The defaults that all versions share. */
+/** With Sentinel, the replicas' section configures all pods. */
+function withSentinel(range: VersionRange, { master, replica, count, conf }: Dialect): Mode {
+  const isOld = replica === 'slave';
+  const unread = harmless(`with Sentinel, the chart reads this under sentinel or ${replica}`);
+  return {
+    ...range,
+    name: 'Sentinel',
+    keys: {
+      // The chart prefers this class to a role's, and the first key in the table wins.
+      'global.storageClass': 'storageClass',
+      ...underKey(replica, {
+        ...POD,
+        // The server reads the common configuration last.
+        [conf]: 'earlyConf',
+        ...sameRule(['service', ...Object.keys(WORKLOAD)].join(' '), unread),
+      }),
+      [count]: 'members',
+      [master]: unread,
+      ...(isOld && {
+        'master.disableCommands': 'disabledCommands',
+        'master.configmap': dangerous('move these directives to configmap, and import again'),
+      }),
+      ...range.keys,
+    },
+    defaults: {
+      ...range.defaults,
+      [`${replica}.disableCommands`]: NO_FLUSH,
+      [`${replica}.persistence.size`]: '8Gi',
+      [`sentinel.${RETENTION}.enabled`]: false,
+    },
+    renamed: { '-node-N': '-N', ...(master === 'primary' && { '-primary': '-master' }) },
+  };
+}
+
+/** The keys of a role that decide whether its data survives. */
+const DURABILITY =
+  /^(persistence\.(enabled|size|storageClass|accessModes|medium)|persistentVol|config|extraFlags)/;
+
+/**
+ * Without Sentinel, each role has its own section. Any member of a release can be the master, so
+ * the master's settings for data apply to all. The proxy's Services replace the chart's.
+ */
+function withoutSentinel(range: VersionRange, dialect: Dialect, values: Tree): Mode {
+  const { master, replica, count, conf } = dialect;
+  const at = (key: string) => valueAt(values, key);
+  const isStandalone = isSingle(values) || String(at(count)) === '0';
+  const role = (name: 'master' | 'replicas'): Keys => ({
+    ...POD,
+    ...WORKLOAD,
+    [conf]: 'memberConf',
+    ...common.service('service', name),
+  });
+  const roleDefaults: Tree = {
+    disableCommands: NO_FLUSH,
+    'persistence.enabled': true,
+    'persistence.size': '8Gi',
+    [`${RETENTION}.enabled`]: false,
+    resourcesPreset: range.defaults[`${replica}.resourcesPreset`],
+    // A synthetic key, because the chart always has this Service.
+    'service.enabled': true,
+  };
+  const replicaKeys = Object.entries(role('replicas')).map(([key, rule]) => {
+    if (!DURABILITY.test(key)) return [key, rule];
+    const [own, other] = [at(`${replica}.${key}`), at(`${master}.${key}`) ?? roleDefaults[key]];
+    const isSame = isEmpty(own) || own === 'Retain' || `${own}` === `${other}`;
+    const why = `any member can be the master, so all get the value under ${master}`;
+    return [key, isSame ? harmless(why) : { dangerous: why, ifOff: !isOn(own) }];
+  });
+  const keys: Keys = {
+    'global.storageClass': 'storageClass',
+    ...underKey(master, {
+      'service.enabled': isStandalone ? switches('services.master') : common.PROXY,
+      ...role('master'),
+      count: common.FIXED,
+    }),
+    ...underKey(replica, Object.fromEntries(replicaKeys)),
+    [count]: 'replicas',
+    ...range.keys,
+  };
+  const unread = `sentinel auth.sentinel${isStandalone ? ` ${replica} ${count}` : ''}`;
+  return {
+    ...range,
+    name: isStandalone ? 'standalone' : 'replication',
+    keys: withoutSections(keys, unread, 'the chart does not run these pods'),
+    defaults: {
+      ...range.defaults,
+      ...Object.fromEntries(
+        Object.entries(roleDefaults).map(([key, value]) => [`${master}.${key}`, value]),
+      ),
+      [`${replica}.resourcesPreset`]: undefined,
+    },
+    masterSuffix: isStandalone && master === 'primary' ? '-primary' : undefined,
+    renamed: {
+      [`-${master}-0`]: '-N',
+      ...(master === 'primary' && { '-primary': '-master' }),
+      ...(replica === 'slave' && !isStandalone && { '-slave': '-replicas' }),
+    },
+  };
+}
+
+function isSingle(values: Tree): boolean {
+  return values.architecture === 'standalone' || !isOn(valueAt(values, 'cluster.enabled') ?? true);
+}
+
+function selectMode(range: VersionRange, dialect: Dialect, values: Tree): Mode {
+  return isOn(valueAt(values, 'sentinel.enabled')) && !isSingle(values)
+    ? withSentinel(range, dialect)
+    : withoutSentinel(range, dialect, values);
+}
+
+const APPEND_ONLY = 'appendonly yes\nsave ""';
+
 const DEFAULTS = {
+  'sentinel.masterSet': 'mymaster',
   'sentinel.downAfterMilliseconds': 60000,
-  'networkPolicy.allowExternal': true,
+  'networkPolicy.enabled': false,
   'networkPolicy.metrics.allowExternal': true,
   'tls.authClients': true,
 };
-const NO_FLUSH = ['FLUSHDB', 'FLUSHALL'];
-
-const DEFAULTS_SINCE_14 = {
+const DEFAULTS_14 = {
   ...DEFAULTS,
-  'replica.disableCommands': NO_FLUSH,
+  commonConfiguration: APPEND_ONLY,
+  'auth.acl.enabled': false,
+  'networkPolicy.allowExternal': true,
   'replica.podAntiAffinityPreset': 'soft',
-  'replica.persistence.size': '8Gi',
 };
-
-/** The Services keep their names, except Valkey's primary Service; the pods get new ones. */
-const renamed = (master: string): Chart['renamed'] => [
-  ['-node-N', '-N'],
-  ...(master === '-master' ? [] : [[master, '-master', 'proxy'] as const]),
-];
-
-/** Keys that both Bitnami charts have and other charts lack. */
-const DISTINCTIVE_KEYS = [
-  'replica',
-  'commonConfiguration',
-  'sentinel.getMasterTimeout',
-  'sentinel.automateClusterRecovery',
-  'sentinel.externalAccess',
-  'sentinel.containerPorts',
-  'auth.acl.users',
-];
-
-const REDIS_SINCE_14: Keys = {
-  'global.redis.password': 'password',
-  ...SINCE_14,
-  master: ROLE,
-  'sentinel.masterSet': text('masterName'),
-};
+const DEFAULTS_18_11 = { ...DEFAULTS_14, 'networkPolicy.enabled': true };
+const DEFAULTS_19 = { ...DEFAULTS_18_11, 'replica.resourcesPreset': 'nano' };
 
 export const BITNAMI_REDIS: Chart = {
   name: 'bitnami/redis',
+  helmName: 'redis',
   origin: /bitnami/i,
+  uniqueSince: '10',
   family: 'redis',
-  chart: 'redis',
   secretKey: 'redis-password',
-  // Version 23 has Redis 8.2, and later the tag `latest`.
-  olderServerBefore: 23,
-  policy: { optionalBefore: { major: 18, minor: 11 } },
   hasCustomImages: true,
-  distinctiveKeys: [
-    ...DISTINCTIVE_KEYS,
-    'master',
-    'sentinel.masterSet',
-    'slave',
-    'cluster.slaveCount',
-  ],
   ranges: [
-    addKeysWithoutSentinel('master', 'replica', {
-      name: '19 or newer',
-      since: 19,
-      server: 7.2,
-      keys: REDIS_SINCE_14,
-      defaults: {
-        ...DEFAULTS_SINCE_14,
-        'sentinel.masterSet': 'mymaster',
-        'replica.resourcesPreset': 'nano',
-      },
-    }),
-    addKeysWithoutSentinel('master', 'replica', {
-      name: '14 to 18',
-      since: 14,
-      keys: REDIS_SINCE_14,
-      defaults: { ...DEFAULTS_SINCE_14, 'sentinel.masterSet': 'mymaster' },
-    }),
-    addKeysWithoutSentinel(
-      'master',
-      'slave',
-      {
-        name: 'older than 14',
-        since: 0,
-        keys: { ...BEFORE_14, 'sentinel.masterSet': text('masterName') },
-        defaults: {
-          ...DEFAULTS,
-          // The chart's values have this key only in a comment.
-          'networkPolicy.allowExternal': false,
-          'sentinel.masterSet': 'mymaster',
-          'slave.disableCommands': NO_FLUSH,
-          'slave.persistence.size': '8Gi',
-        },
-      },
-      POD_BEFORE_14,
-    ),
+    // Version 23 has Redis 8.2, and later the tag `latest`.
+    { since: '23', keys: SINCE_14, defaults: DEFAULTS_19 },
+    { since: '19', keys: SINCE_14, defaults: DEFAULTS_19, hasOlderServer: true },
+    { since: '18.11', keys: SINCE_14, defaults: DEFAULTS_18_11, hasOlderServer: true },
+    { since: '14', keys: SINCE_14, defaults: DEFAULTS_14, hasOlderServer: true },
+    {
+      since: '0',
+      keys: BEFORE_14,
+      // The chart's values have allowExternal only in a comment.
+      defaults: { ...DEFAULTS, configmap: APPEND_ONLY, 'networkPolicy.allowExternal': false },
+      hasOlderServer: true,
+    },
   ],
-  renamed: renamed('-master'),
+  selectMode: (range, values) => selectMode(range, range.since === '0' ? OLD_REDIS : REDIS, values),
 };
 
 export const BITNAMI_VALKEY: Chart = {
   name: 'bitnami/valkey',
+  helmName: 'valkey',
   origin: /bitnami/i,
   family: 'valkey',
-  chart: 'valkey',
   secretKey: 'valkey-password',
   hasCustomImages: true,
-  distinctiveKeys: [
-    ...DISTINCTIVE_KEYS,
-    'primary',
-    'sentinel.primarySet',
-    'sentinel.service.createPrimary',
-    'sentinel.primaryService',
-  ],
   ranges: [
-    addKeysWithoutSentinel('primary', 'replica', {
-      name: 'every version',
-      since: 0,
+    {
+      since: '0',
       keys: {
-        'global.valkey.password': 'password',
         ...SINCE_14,
         // This chart says "primary" where the Redis chart says "master".
         ...Object.fromEntries(
@@ -201,17 +207,15 @@ export const BITNAMI_VALKEY: Chart = {
             rule,
           ]),
         ),
-        primary: ROLE,
-        'sentinel.masterSet': ineffective('the chart reads sentinel.primarySet'),
-        'sentinel.primarySet': text('masterName'),
+        'global.valkey.password': 'password',
+        'sentinel.masterSet': harmless('the chart reads sentinel.primarySet'),
       },
       defaults: {
-        ...DEFAULTS_SINCE_14,
+        ...DEFAULTS_19,
         'sentinel.primarySet': 'myprimary',
         'auth.existingSecretPasswordKey': 'valkey-password',
-        'replica.resourcesPreset': 'nano',
       },
-    }),
+    },
   ],
-  renamed: renamed('-primary'),
+  selectMode: (range, values) => selectMode(range, VALKEY, values),
 };

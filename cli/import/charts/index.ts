@@ -4,8 +4,8 @@ import { CLOUDPIRATES_REDIS, CLOUDPIRATES_VALKEY } from './cloudpirates';
 import { REDIS_HA } from './redis-ha';
 import { VALKEY } from './valkey';
 
-export type { Chart, VersionRange } from './chart';
-export type { Copied, Directive, InputName, Keys, Omitted, Rule, Switch } from './rule';
+export type { Chart, Mode, VersionRange } from './chart';
+export type { Copied, InputName, Rule } from './rule';
 
 /** The charts that the importer supports. */
 export const CHARTS: readonly Chart[] = [

@@ -1,13 +1,10 @@
-import { ALERTS } from './bitnami-metrics';
-import { PROBES } from './bitnami-pod';
+import { valueAt } from '../tree';
 import type { Chart } from './chart';
-import * as reasons from './reasons';
+import * as common from './common';
+import { ALERTS, ENDPOINT, MONITOR, MONITOR_LABELS } from './metrics';
 import {
   dangerous,
-  enumValue,
-  enumValues,
-  flag,
-  impossible,
+  harmless,
   type Keys,
   list,
   number,
@@ -18,92 +15,60 @@ import {
   switches,
   text,
   underKey,
-  unneeded,
 } from './rule';
 
 const HAPROXY: Keys = {
-  enabled: switches('proxy', 'services.master', 'services.replicas'),
-  replicas: number('proxy.replicas'),
-  'readOnly.enabled': unneeded('the Service <name>-replicas serves reads'),
+  ...common.HAPROXY,
   ...sameRule('servicePort containerPort', 'port'),
-  'readOnly.port': unneeded('the Service <name>-replicas uses port 6379'),
-  ...underKey('resources', resources('proxy.resources')),
-  'service.type': enumValue('services.master.type'),
-  'service.annotations': stringMap('services.master.annotations'),
-  'service.labels': stringMap('services.master.labels'),
-  'service.loadBalancerSourceRanges': list('services.master.loadBalancerSourceRanges'),
-  'service.externalTrafficPolicy': enumValue('services.master.externalTrafficPolicy'),
-  'service.nodePort': number('services.master.nodePort'),
-  service: impossible(reasons.patch('proxy.masterService')),
-  priorityClassName: text('proxy.placement.priorityClassName'),
-  nodeSelector: stringMap('proxy.placement.nodeSelector'),
-  tolerations: list('proxy.placement.tolerations'),
-  hardAntiAffinity: unneeded(
-    'the proxies run on different nodes if possible: to require different nodes, set proxy.placement.antiAffinity',
-  ),
-  ...sameRule(
-    'affinity additionalAffinities',
-    impossible('put the rule in proxy.placement.affinity'),
-  ),
+  readOnly: harmless('the Service <name>-replicas serves reads, on port 6379'),
+  additionalAffinities: common.HAPROXY.affinity,
+  'networkPolicy.enabled': 'proxyPolicy',
   'networkPolicy.ingressRules': 'ingress',
-  'networkPolicy.enabled': unneeded("the release's NetworkPolicy covers the proxy too"),
-  networkPolicy: unneeded("the release's NetworkPolicy covers the proxy too"),
+  tls: dangerous('the proxy does not terminate TLS: set tls, which the proxy passes through'),
+  ...sameRule('customConfig extraConfig', dangerous('the release generates haproxy.cfg')),
   ...sameRule(
-    'image imagePullSecrets',
-    unneeded('the release has its own proxy image; for another registry, set proxy.image'),
+    `timeout checkInterval checkFall stickyBalancing lifecycle init tests emptyDir hardAntiAffinity
+     deploymentStrategy IPv6 labels annotations podAnnotations metrics networkPolicy`,
+    common.FIXED,
   ),
-  tls: dangerous(
-    'the proxy does not terminate TLS: set the tls prop, so that the proxy passes TLS through to the servers',
-  ),
-  ...sameRule(
-    'customConfig extraConfig',
-    impossible('the release generates haproxy.cfg, because the health checks depend on that file'),
-  ),
-  ...sameRule(
-    'timeout checkInterval checkFall stickyBalancing lifecycle init tests emptyDir deploymentStrategy podDisruptionBudget IPv6 labels annotations podAnnotations',
-    unneeded('the release manages this proxy setting'),
-  ),
-  ...sameRule('serviceAccount serviceAccountName', unneeded(reasons.NO_API)),
-  ...sameRule('securityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
-  metrics: unneeded('the proxy always serves metrics, at the Service <name>-proxy-metrics'),
+  ...sameRule('serviceAccount serviceAccountName', common.NO_API),
+};
+
+/** The keys that the server's section and Sentinel's both have. */
+const CONTAINER: Keys = {
+  port: 'port',
+  tlsReplication: harmless('with TLS, all connections are encrypted'),
+  ...sameRule('customCommand customArgs lifecycle', common.START),
+  ...common.PROBES,
 };
 
 const REDIS: Keys = {
-  port: 'port',
+  ...CONTAINER,
   tlsPort: 'tlsPort',
-  authClients: 'tlsClients',
-  tlsReplication: unneeded('with TLS, all connections are encrypted'),
+  authClients: 'tlsAuthClients',
   masterGroupName: text('masterName'),
-  config: 'redisConf',
-  customConfig: 'redisConf',
+  ...sameRule('config customConfig', 'redisConf'),
   disableCommands: 'disabledCommands',
-  ...underKey('resources', resources('resources.redis')),
+  ...resources('resources.redis'),
   podAnnotations: stringMap('pod.annotations'),
   terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
-  extraVolumeMounts: list('pod.volumeMounts'),
-  envFrom: dangerous(reasons.ENV_FROM),
-  lifecycle: unneeded(reasons.SCRIPTS),
-  ...sameRule('customCommand customArgs', impossible(reasons.START)),
-  ...PROBES,
-  ...sameRule('annotations updateStrategy', unneeded(reasons.FIXED)),
+  extraVolumeMounts: common.MOUNTS,
+  envFrom: common.ENV_FROM,
+  annotations: common.LABELS,
+  updateStrategy: common.FIXED,
 };
 
 const SENTINEL: Keys = {
-  port: 'port',
+  ...CONTAINER,
   tlsPort: 'sentinelTlsPort',
+  authClients: 'sentinelTlsAuthClients',
   quorum: number('failover.quorum'),
-  config: 'sentinelConf',
-  customConfig: 'sentinelConf',
+  ...sameRule('config customConfig', 'sentinelConf'),
   auth: 'sentinelPasswordEnabled',
-  ...sameRule('password existingSecret', 'sentinelPassword'),
-  authKey: unneeded('Sentinel uses the Redis password'),
-  ...underKey('resources', resources('resources.sentinel')),
-  authClients: 'tlsClients',
-  tlsReplication: unneeded('with TLS, all connections are encrypted'),
-  bind: unneeded('a member listens on every address of its pod'),
-  ...sameRule('customCommand customArgs lifecycle', impossible(reasons.START)),
-  ...PROBES,
-  extraVolumeMounts: impossible(reasons.patch('statefulSet')),
+  ...sameRule('password existingSecret authKey', 'sentinelPassword'),
+  ...resources('resources.sentinel'),
+  bind: dangerous('a member listens on every address of its pod: set networkPolicy'),
+  extraVolumeMounts: common.PATCH,
 };
 
 const EXPORTER: Keys = {
@@ -111,32 +76,18 @@ const EXPORTER: Keys = {
   image: 'exporterRepository',
   tag: 'exporterTag',
   port: number('metrics.port'),
-  ...underKey('resources', resources('resources.exporter')),
-  'serviceMonitor.enabled': switches('metrics.serviceMonitor'),
-  'serviceMonitor.interval': text('metrics.serviceMonitor.interval'),
-  'serviceMonitor.timeout': text('metrics.serviceMonitor.scrapeTimeout'),
-  'serviceMonitor.labels': stringMap('metrics.serviceMonitor.labels'),
-  'serviceMonitor.namespace': text('metrics.serviceMonitor.namespace'),
-  'serviceMonitor.telemetryPath': unneeded(reasons.MONITOR),
-  'serviceMonitor.endpointAdditionalProperties.honorLabels': flag(
-    'metrics.serviceMonitor.honorLabels',
-  ),
-  'serviceMonitor.endpointAdditionalProperties.relabelings': list(
-    'metrics.serviceMonitor.relabelings',
-  ),
-  'serviceMonitor.endpointAdditionalProperties.metricRelabelings': list(
-    'metrics.serviceMonitor.metricRelabelings',
-  ),
-  serviceMonitor: impossible(reasons.patch('serviceMonitor')),
+  ...resources('resources.exporter'),
+  ...underKey('serviceMonitor', {
+    ...MONITOR,
+    timeout: MONITOR.scrapeTimeout,
+    labels: MONITOR_LABELS,
+    telemetryPath: common.FIXED,
+    ...underKey('endpointAdditionalProperties', ENDPOINT),
+  }),
   extraArgs: 'exporterArguments',
-  script: impossible(
-    'put the script in a ConfigMap, mount it with metrics.volumeMounts, and name it in ' +
-      'metrics.args: --script=',
-  ),
-  ...sameRule(
-    'pullPolicy portName scrapePath address sslEnabled livenessProbe readinessProbe',
-    unneeded('the release manages this exporter setting'),
-  ),
+  script: dangerous('mount the script with metrics.volumeMounts, and name it in metrics.args'),
+  ...sameRule('pullPolicy portName scrapePath address sslEnabled', common.FIXED),
+  ...common.PROBES,
 };
 
 const KEYS: Keys = {
@@ -156,78 +107,56 @@ const KEYS: Keys = {
   redisPassword: 'password',
   existingSecret: text('auth.fromSecret.secret'),
   authKey: text('auth.fromSecret.key'),
-  'persistentVolume.enabled': 'persistence',
-  'persistentVolume.size': text('storage.persistentVolumeClaim.size'),
-  'persistentVolume.storageClass': 'storageClass',
-  'persistentVolume.accessModes': enumValues('storage.persistentVolumeClaim.accessModes'),
-  ...sameRule(
-    'persistentVolume.annotations persistentVolume.labels',
-    impossible(reasons.patch('statefulSet')),
-  ),
-  'emptyDir.medium': enumValue('storage.emptyDir.medium'),
-  'emptyDir.sizeLimit': text('storage.emptyDir.sizeLimit'),
-  'hostPath.path': dangerous(
-    'the release does not use hostPath volumes, so it starts without this data',
-  ),
-  'hostPath.chown': unneeded(reasons.NO_PERMISSIONS),
+  ...underKey('persistentVolume', common.VOLUME),
+  ...underKey('emptyDir', common.EMPTY_DIR),
+  'hostPath.path': common.OWN_VOLUMES,
   'tls.secretName': text('tls.fromSecret.secret'),
   'tls.certFile': text('tls.fromSecret.certificateKey'),
   'tls.keyFile': text('tls.fromSecret.privateKeyKey'),
   'tls.caCertFile': text('tls.fromSecret.caKey'),
-  'tls.dhParamsFile': unneeded(
-    'the servers use elliptic-curve key exchange, which needs no DH parameters',
-  ),
+  'tls.dhParamsFile': common.DH_PARAMS,
+  ...common.PLACEMENT,
   hardAntiAffinity: 'antiAffinity',
-  ...sameRule('affinity additionalAffinities', 'affinity'),
-  topologySpreadConstraints: 'spread',
-  nodeSelector: stringMap('placement.nodeSelector'),
-  tolerations: list('placement.tolerations'),
-  priorityClassName: text('placement.priorityClassName'),
-  schedulerName: impossible(reasons.patch('statefulSet')),
+  additionalAffinities: 'affinity',
+  ...sameRule('schedulerName securityContext.sysctls', common.PATCH),
   labels: stringMap('pod.labels'),
   extraLabels: stringMap('labels'),
-  ...sameRule('serviceLabels configmap.labels', impossible(reasons.LABELS)),
-  'securityContext.runAsUser': number('pod.securityContext.runAsUser'),
-  ...sameRule(
-    'securityContext.runAsGroup securityContext.fsGroup',
-    number('pod.securityContext.runAsGroup'),
-  ),
-  'securityContext.sysctls': impossible(reasons.patch('statefulSet')),
-  ...sameRule('securityContext containerSecurityContext', unneeded(reasons.RESTRICTED)),
+  ...sameRule('serviceLabels configmap.labels networkPolicy', common.LABELS),
+  'securityContext.runAsUser': common.RUN_AS_USER,
+  ...sameRule('securityContext.runAsGroup securityContext.fsGroup', common.RUN_AS_GROUP),
+  ...sameRule('securityContext containerSecurityContext', common.RESTRICTED),
   'networkPolicy.enabled': 'policy',
   'networkPolicy.ingressRules': 'ingress',
-  'networkPolicy.egressRules': unneeded(reasons.EGRESS),
-  networkPolicy: impossible('set `labels` and `annotations`, which apply to every object'),
-  podDisruptionBudget: unneeded(reasons.BUDGET),
-  podManagementPolicy: unneeded(reasons.FIXED),
-  ro_replicas: impossible('every member can become master'),
-  ...sameRule('serviceAccount rbac', unneeded(reasons.NO_API)),
-  sysctlImage: impossible(reasons.SYSCTL),
-  ...sameRule('configmapTest init splitBrainDetection', unneeded(reasons.NO_HELPER)),
+  'networkPolicy.egressRules': common.EGRESS,
+  podDisruptionBudget: common.BUDGET,
+  podManagementPolicy: common.FIXED,
+  ro_replicas: dangerous('every member can become master'),
+  ...sameRule('serviceAccount rbac', common.NO_API),
+  sysctlImage: common.SYSCTL,
+  ...sameRule('configmapTest init splitBrainDetection hostPath.chown restore', common.NO_HELPER),
   ...sameRule(
     'restore.s3.source restore.ssh.source restore.redis.source',
-    dangerous(
-      'import does not convert this restore, so the release starts empty: set the restore prop',
-    ),
+    dangerous('the release starts empty: set restore'),
   ),
-  restore: unneeded('import does not convert restore settings'),
-  ...underKey('prometheusRule', ALERTS),
+  ...ALERTS,
   extraInitContainers: list('pod.initContainers'),
   extraContainers: list('pod.sidecars'),
   extraVolumes: list('pod.volumes'),
 };
 
 /** The keys of 2.x, where Sentinels had their own pods. */
-const KEYS_2: Keys = {
+const BEFORE_3: Keys = {
   ...KEYS,
   'replicas.servers': 'members',
-  'replicas.sentinels': unneeded('every member has a Sentinel in its pod'),
-  ...underKey('resources.server', resources('resources.redis')),
-  ...underKey('resources.sentinel', resources('resources.sentinel')),
+  ...sameRule(
+    'replicas.sentinels podAntiAffinity.sentinel',
+    harmless('each member has a Sentinel'),
+  ),
+  ...resources('resources.redis', 'resources.server'),
+  ...resources('resources.sentinel', 'resources.sentinel'),
   'podAntiAffinity.server': 'antiAffinity',
-  'podAntiAffinity.sentinel': unneeded('every member has a Sentinel in its pod'),
   redis_image: 'imageRepository',
-  'servers.serviceType': enumValue('services.client.type', reasons.OUTSIDE_SENTINEL),
+  'servers.serviceType': common.EXTERNAL,
   'servers.annotations': stringMap('services.client.annotations'),
 };
 
@@ -236,12 +165,7 @@ const DEFAULTS = {
   'sentinel.auth': false,
   authKey: 'auth',
   'redis.masterGroupName': 'mymaster',
-  'redis.config': {
-    appendonly: 'no',
-    save: '900 1',
-    'maxmemory-policy': 'volatile-lru',
-    'min-replicas-max-lag': 5,
-  },
+  'redis.config': { save: '900 1', 'maxmemory-policy': 'volatile-lru', 'min-replicas-max-lag': 5 },
   'redis.disableCommands': ['FLUSHDB', 'FLUSHALL'],
   'sentinel.config': { 'down-after-milliseconds': 10000 },
   'persistentVolume.size': '10Gi',
@@ -256,28 +180,21 @@ const DEFAULTS = {
 
 export const REDIS_HA: Chart = {
   name: 'redis-ha',
-  origin: /redis-ha/i,
+  helmName: 'redis-ha',
+  origin: /dandydeveloper/i,
   family: 'redis',
-  chart: 'redis-ha',
   secretKey: 'auth',
-  hasCustomImages: false,
   policy: { hasDefaultPorts: true },
-  distinctiveKeys: [
-    'haproxy',
-    'persistentVolume',
-    'redis.config',
-    'redis.masterGroupName',
-    'exporter',
-    'authKey',
-    'hardAntiAffinity',
-    'sentinel.config',
-  ],
   ranges: [
-    { name: '3 or newer', since: 3, keys: KEYS, defaults: DEFAULTS },
-    { name: 'older than 3', since: 0, keys: KEYS_2, defaults: DEFAULTS },
+    { since: '3', keys: KEYS, defaults: DEFAULTS },
+    { since: '0', keys: BEFORE_3, defaults: DEFAULTS },
   ],
-  renamed: [
-    ['-announce-N', '-N'],
-    ['-haproxy', '-master', 'proxy'],
-  ],
+  selectMode: (range, values) => ({
+    ...range,
+    name: 'Sentinel',
+    keys: valueAt(values, 'redis.customConfig')
+      ? { ...range.keys, 'redis.config': harmless('redis.customConfig replaces it') }
+      : range.keys,
+    renamed: { '-announce-N': '-N', '-haproxy': '-master' },
+  }),
 };

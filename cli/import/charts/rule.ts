@@ -1,5 +1,5 @@
 /** How the importer handles a chart key. */
-export type Rule = Copied | Directive | Switch | InputName | Omitted;
+export type Rule = Copied | Directive | Switch | InputName | Harmless | Dangerous;
 
 /** The value is copied to a prop. */
 export interface Copied {
@@ -20,8 +20,8 @@ export interface Copied {
     | 'list'
     | 'enumValue'
     | 'enumValues';
-  /** An additional note for the report. */
-  readonly note?: string;
+  /** Why the key is dangerous although it is copied. */
+  readonly caution?: string;
 }
 
 /** The value is the argument of a redis.conf directive. */
@@ -29,108 +29,91 @@ export interface Directive {
   readonly directive: string;
 }
 
-/** The value enables or disables props, including everything under them. */
+/** The value enables a prop, and is false by default. */
 export interface Switch {
-  /**
-   * The paths of the props in a release file. The first prop may be an empty map; the others exist
-   * only together with it.
-   */
-  readonly switches: readonly [string, ...string[]];
+  readonly switches: string;
+}
+
+/** The key is not converted, and nothing is lost, for this reason. */
+export interface Harmless {
+  readonly harmless: string;
+}
+
+/** The key is not converted, so the user must decide. The text says what to do instead. */
+export interface Dangerous {
+  readonly dangerous: string;
+  /** Whether it is `false` that asks for something. */
+  readonly ifOff?: boolean;
 }
 
 /** A named input that `cli/import/props` combines with others to produce a prop. */
 export type InputName =
   | 'name'
   | 'nameOverride'
-  | 'architecture'
-  | 'sentinel'
   | 'members'
   | 'replicas'
-  | 'imageRegistry'
-  | 'imageRepository'
-  | 'imageTag'
-  | 'imageDigest'
+  | `image${'Registry' | 'Repository' | 'Tag' | 'Digest'}`
   | 'pullSecrets'
   | 'auth'
   | 'password'
-  | 'sentinelAuth'
-  | 'sentinelPassword'
-  | 'sentinelPasswordEnabled'
-  | 'acl'
-  | 'aclUserMap'
-  | 'aclFile'
-  | 'aclUsers'
-  | 'aclSecret'
-  | 'tlsGenerated'
-  | 'tlsClients'
-  | 'tlsPort'
-  | 'sentinelTlsPort'
+  | `sentinel${'Auth' | 'Password' | 'PasswordEnabled' | 'TlsPort' | 'TlsAuthClients' | 'Conf'}`
+  | `acl${'Users' | 'UserMap' | 'File' | 'Secret'}`
+  | `tls${'Generated' | 'Clients' | 'AuthClients' | 'Port'}`
   | 'persistence'
   | 'storageClass'
-  | 'retention'
   | 'preset'
+  // The server reads these in this order.
+  | 'earlyConf'
   | 'redisConf'
   | 'memberConf'
   | 'flags'
   | 'disabledCommands'
-  | 'sentinelConf'
   | 'affinity'
   | 'antiAffinity'
   | 'spread'
   | 'securityContext'
-  | 'budget'
   | 'env'
-  | 'sentinelEnv'
-  | 'exporterRegistry'
-  | 'exporterRepository'
-  | 'exporterTag'
-  | 'exporterEnv'
-  | 'exporterArguments'
+  | `exporter${'Registry' | 'Repository' | 'Tag' | 'Env' | 'Arguments'}`
   | 'policy'
+  | 'proxyPolicy'
   | 'openPolicy'
   | 'openMetrics'
-  | 'metricsNamespaces'
-  | 'metricsPods'
-  | 'clientNamespaces'
-  | 'clientPods'
+  | `${'client' | 'metrics'}${'Namespaces' | 'Pods'}`
   | 'ingress'
   | 'port';
 
-/** The value is not carried over to the release. */
-export interface Omitted {
-  readonly omitted: 'without effect' | 'not needed' | 'not possible' | 'dangerous';
-  /** The reason, and what to do instead. */
-  readonly why: string;
-}
-
-/** A chart's rules by key. A key also covers any keys under it that have no rule of their own. */
+/**
+ * A chart's rules by key. A key also covers any keys under it that have no rule of their own. If a
+ * key ends in `.enabled` and is false, the other keys of its section have no effect.
+ */
 export interface Keys {
   readonly [key: string]: Rule;
 }
 
-export const text = (prop: string, note?: string): Rule => ({ prop, type: 'text', note });
-export const number = (prop: string): Rule => ({ prop, type: 'number' });
+const copied =
+  (type: Copied['type']) =>
+  (prop: string, caution?: string): Rule => ({ prop, type, caution });
+
+export const text = copied('text');
+export const number = copied('number');
 /** A number of milliseconds, which becomes a duration. */
-export const milliseconds = (prop: string): Rule => ({ prop, type: 'milliseconds' });
+export const milliseconds = copied('milliseconds');
 /** A number of seconds, which becomes a duration. */
-export const seconds = (prop: string): Rule => ({ prop, type: 'seconds' });
-export const flag = (prop: string): Rule => ({ prop, type: 'flag' });
+export const seconds = copied('seconds');
+export const flag = copied('flag');
 /** A map of strings: labels, annotations. */
-export const stringMap = (prop: string): Rule => ({ prop, type: 'stringMap' });
-export const list = (prop: string): Rule => ({ prop, type: 'list' });
-export const enumValue = (prop: string, note?: string): Rule => ({ prop, type: 'enumValue', note });
-export const enumValues = (prop: string): Rule => ({ prop, type: 'enumValues' });
+export const stringMap = copied('stringMap');
+export const list = copied('list');
+export const enumValue = copied('enumValue');
+export const enumValues = copied('enumValues');
 export const directive = (name: string): Rule => ({ directive: name });
-export const switches = (...props: Switch['switches']): Rule => ({ switches: props });
+export const switches = (prop: string): Rule => ({ switches: prop });
+export const harmless = (why: string): Rule => ({ harmless: why });
+export const dangerous = (why: string): Rule => ({ dangerous: why });
 
-export const ineffective = (why: string): Rule => ({ omitted: 'without effect', why });
-export const unneeded = (why: string): Rule => ({ omitted: 'not needed', why });
-export const impossible = (why: string): Rule => ({ omitted: 'not possible', why });
-export const dangerous = (why: string): Rule => ({ omitted: 'dangerous', why });
-
-/** The same rule for several keys. */
+/** The same rule for several keys, which white space separates. */
 export function sameRule(keys: string, rule: Rule): Keys {
-  return Object.fromEntries(keys.split(' ').map((key) => [key, rule]));
+  return Object.fromEntries(keys.split(/\s+/).map((key) => [key, rule]));
 }
 
 /** Nests a table's keys under another key. */
@@ -138,12 +121,25 @@ export function underKey(key: string, keys: Keys): Keys {
   return Object.fromEntries(Object.entries(keys).map(([name, rule]) => [`${key}.${name}`, rule]));
 }
 
-/** A container's requests and limits. */
-export function resources(container: string): Keys {
+/** Replaces the rules of some sections, which the chart does not read. */
+export function withoutSections(keys: Keys, sections: string, why: string): Keys {
+  const names = sections.split(' ');
+  const isKept = (key: string) => !names.some((name) => key.startsWith(`${name}.`));
+  return {
+    ...Object.fromEntries(Object.entries(keys).filter(([key]) => isKept(key))),
+    ...sameRule(sections, harmless(why)),
+  };
+}
+
+/** The requests and limits under a `resources` key. */
+export function resources(container: string, key = 'resources'): Keys {
   const props = (suffix: string): Keys => ({
     cpu: text(`${container}.cpu${suffix}`),
     memory: text(`${container}.memory${suffix}`),
     'ephemeral-storage': text(`${container}.ephemeralStorage${suffix}`),
   });
-  return { ...underKey('requests', props('Request')), ...underKey('limits', props('Limit')) };
+  return {
+    ...underKey(`${key}.requests`, props('Request')),
+    ...underKey(`${key}.limits`, props('Limit')),
+  };
 }

@@ -1,193 +1,122 @@
-import { isOn } from '../switch';
-import { isEmpty, isTree, type Tree, valueAt } from '../tree';
-import { METRICS } from './bitnami-metrics';
-import { PROBES } from './bitnami-pod';
-import { ONLY_SERVICE, PROXY, roleService } from './bitnami-sentinel';
-import type { Chart, Variant, VersionRange } from './chart';
-import * as reasons from './reasons';
+// The official Valkey chart, valkey-io/valkey-helm. Its UPGRADE.md lists what 1.0 renamed.
+
+import { isEmpty, isOn, isTree, type Tree, valueAt } from '../tree';
+import type { Chart, Mode, VersionRange } from './chart';
+import * as common from './common';
+import { EXPORTER, METRICS, MONITOR_LABELS } from './metrics';
 import {
   dangerous,
   directive,
-  enumValue,
-  enumValues,
-  impossible,
-  ineffective,
+  harmless,
   type Keys,
   list,
-  milliseconds,
-  number,
-  resources,
   sameRule,
   seconds,
   stringMap,
-  switches,
   text,
   underKey,
-  unneeded,
+  withoutSections,
 } from './rule';
 
-// The official Valkey chart, valkey-io/valkey-helm. Its UPGRADE.md lists what 1.0 renamed.
-
 const SENTINEL: Keys = {
-  enabled: 'sentinel',
+  ...common.SENTINEL,
   masterSet: text('masterName'),
-  downAfterMilliseconds: milliseconds('failover.downAfter'),
-  failoverTimeout: milliseconds('failover.timeout'),
-  parallelSyncs: number('sentinelConfig.sentinel parallel-syncs'),
   extraConfig: 'sentinelConf',
   ...sameRule('password existingSecret', 'sentinelPassword'),
-  ...sameRule('port service.port', 'port'),
-  ...underKey('resources', resources('resources.sentinel')),
-  ...sameRule('passwordKey monitorUser', unneeded(reasons.OWN_USER)),
-  'service.enabled': unneeded('the client Service also has the Sentinel port'),
-  service: impossible(reasons.OUTSIDE_SENTINEL),
+  'service.port': 'port',
+  ...sameRule('passwordKey monitorUser service.enabled', common.FIXED),
+  service: common.EXTERNAL,
   ...sameRule(
-    'replicas quorum persistence persistentVolumeClaimRetentionPolicy podLabels podAnnotations nodeSelector tolerations affinity topologySpreadConstraints podDisruptionBudget securityContext',
-    unneeded("Sentinel runs in each member's pod, and the quorum is a majority of them"),
+    `replicas quorum persistence persistentVolumeClaimRetentionPolicy podLabels podAnnotations
+     nodeSelector tolerations affinity topologySpreadConstraints podDisruptionBudget
+     securityContext`,
+    harmless("Sentinel runs in each member's pod, and the quorum is a majority of them"),
   ),
   ...sameRule(
-    'preStopFailover preStopFailoverTimeoutSeconds startupTimeoutSeconds masterRecordRefreshSeconds initialTopologyWaitSeconds orphanCheckSeconds minReadySeconds restartFailoverWaitSeconds',
-    unneeded(reasons.SCRIPTS),
+    `preStopFailover preStopFailoverTimeoutSeconds startupTimeoutSeconds masterRecordRefreshSeconds
+     initialTopologyWaitSeconds orphanCheckSeconds minReadySeconds restartFailoverWaitSeconds`,
+    common.SCRIPTS,
   ),
-  ...PROBES,
 };
 
-const HAPROXY: Keys = {
-  'haproxy.enabled': PROXY,
-  'haproxy.replicas': number('proxy.replicas'),
-  ...underKey('haproxy.service', roleService('master')),
-  'haproxy.service': impossible(reasons.patch('proxy.masterService')),
-  ...underKey('haproxy.resources', resources('proxy.resources')),
-  'haproxy.nodeSelector': stringMap('proxy.placement.nodeSelector'),
-  'haproxy.tolerations': list('proxy.placement.tolerations'),
-  haproxy: unneeded('the release manages this proxy setting'),
-};
+const MOUNT_FILES = dangerous('mount the files with pod.volumes');
 
-const monitor = (key: string): Keys =>
-  underKey(key, {
-    ...sameRule('labels extraLabels', stringMap('metrics.serviceMonitor.labels')),
-    annotations: impossible(reasons.patch('serviceMonitor')),
-  });
-
-const EXPORTER: Keys = {
-  ...METRICS,
+const OWN_METRICS: Keys = {
   ...underKey('exporter', {
-    'image.registry': 'exporterRegistry',
-    'image.repository': 'exporterRepository',
-    'image.tag': 'exporterTag',
-    image: unneeded(reasons.EXPORTER),
-    port: number('metrics.port'),
+    ...EXPORTER,
     args: 'exporterArguments',
     ...sameRule('extraEnv extraEnvs', 'exporterEnv'),
-    extraVolumeMounts: list('metrics.volumeMounts'),
-    extraExporterSecrets: impossible('mount the Secret with pod.volumes and metrics.volumeMounts'),
-    command: impossible(reasons.patch('statefulSet')),
-    ...underKey('resources', resources('resources.exporter')),
-    ...sameRule(
-      'securityContext tlsServerName',
-      unneeded('the release manages this exporter setting'),
-    ),
+    extraExporterSecrets: MOUNT_FILES,
+    ...sameRule('securityContext tlsServerName', common.FIXED),
   }),
-  ...sameRule('service.labels service.extraLabels', impossible(reasons.LABELS)),
-  ...monitor('serviceMonitor'),
-  ...monitor('podMonitor'),
-  ...underKey('prometheusRule', {
-    ...sameRule('labels extraLabels', stringMap('metrics.alerts.labels')),
-    ...sameRule('annotations extraAnnotations', impossible(reasons.patch('alerts'))),
-  }),
+  ...sameRule(
+    'service.labels service.extraLabels prometheusRule.annotations prometheusRule.extraAnnotations',
+    common.LABELS,
+  ),
+  ...sameRule(
+    'serviceMonitor.labels serviceMonitor.extraLabels podMonitor.labels podMonitor.extraLabels',
+    MONITOR_LABELS,
+  ),
+  ...sameRule(
+    'prometheusRule.labels prometheusRule.extraLabels',
+    stringMap('metrics.alerts.labels'),
+  ),
 };
 
 /** The keys of all versions. */
 const SHARED: Keys = {
-  'global.imageRegistry': text('imageRegistry'),
-  ...sameRule('global.imagePullSecrets imagePullSecrets', 'pullSecrets'),
-  'image.registry': 'imageRegistry',
-  'image.repository': 'imageRepository',
-  'image.tag': 'imageTag',
-  'image.pullPolicy': text('pod.imagePullPolicy'),
-  nameOverride: 'nameOverride',
-  fullnameOverride: 'name',
-  clusterDomain: unneeded('the members connect to each other by IP address'),
-  commonLabels: stringMap('labels'),
-  commonAnnotations: stringMap('annotations'),
-  podLabels: stringMap('pod.labels'),
-  podAnnotations: stringMap('pod.annotations'),
-  ...sameRule('workloadAnnotations runtimeClassName', impossible(reasons.patch('statefulSet'))),
-  serviceAccount: unneeded(reasons.NO_API),
-  ...sameRule(
-    'securityContext.runAsUser podSecurityContext.runAsUser',
-    number('pod.securityContext.runAsUser'),
-  ),
-  ...sameRule(
-    'podSecurityContext.runAsGroup podSecurityContext.fsGroup',
-    number('pod.securityContext.runAsGroup'),
-  ),
-  ...sameRule('securityContext podSecurityContext', unneeded(reasons.RESTRICTED)),
-  priorityClassName: text('placement.priorityClassName'),
-  nodeSelector: stringMap('placement.nodeSelector'),
-  tolerations: list('placement.tolerations'),
-  affinity: 'affinity',
-  topologySpreadConstraints: 'spread',
-  ...underKey('resources', resources('resources.redis')),
-  initResources: unneeded(reasons.NO_HELPER),
-  ...PROBES,
+  ...common.RELEASE,
+  imagePullSecrets: 'pullSecrets',
+  ...common.POD,
+  ...sameRule('workloadAnnotations runtimeClassName', common.PATCH),
+  ...sameRule('securityContext.runAsUser podSecurityContext.runAsUser', common.RUN_AS_USER),
+  'podSecurityContext.runAsGroup': common.RUN_AS_GROUP,
+  securityContext: common.RESTRICTED,
+  initResources: common.NO_HELPER,
   extraInitContainers: list('pod.initContainers'),
   extraContainers: list('pod.sidecars'),
-  extraVolumes: list('pod.volumes'),
-  extraVolumeMounts: list('pod.volumeMounts'),
-  extraObjects: impossible(reasons.OTHER_OBJECTS),
+  extraObjects: common.OTHER_OBJECTS,
   ...sameRule(
     'terminationGracePeriodSeconds replica.terminationGracePeriodSeconds',
     seconds('pod.terminationGracePeriod'),
   ),
-  deploymentStrategy: unneeded(reasons.FIXED),
-  podDisruptionBudget: unneeded(reasons.BUDGET),
+  deploymentStrategy: common.FIXED,
+  podDisruptionBudget: common.BUDGET,
   valkeyLogLevel: directive('loglevel'),
   'auth.enabled': 'auth',
   'auth.aclUsers': 'aclUserMap',
   'auth.aclConfig': 'aclFile',
   'auth.usersExistingSecret': 'aclSecret',
-  'tls.enabled': switches('tls'),
-  'tls.existingSecret': text('tls.fromSecret.secret'),
-  'tls.serverPublicKey': text('tls.fromSecret.certificateKey'),
-  'tls.serverKey': text('tls.fromSecret.privateKeyKey'),
-  'tls.caPublicKey': text('tls.fromSecret.caKey'),
-  'tls.dhParamKey': unneeded(
-    'the servers use elliptic-curve key exchange, which needs no DH parameters',
-  ),
-  'tls.requireClientCertificate': 'tlsClients',
-  ...sameRule(
-    'networkPolicy.labels networkPolicy.annotations',
-    impossible('set `labels` and `annotations`, which apply to every object'),
-  ),
-  ...underKey('metrics', EXPORTER),
-  'service.port': 'port',
-  'service.type': enumValue('services.client.type', reasons.OUTSIDE_SENTINEL),
-  'service.annotations': stringMap('services.client.annotations'),
-  'service.loadBalancerClass': text('services.client.loadBalancerClass'),
-  'service.loadBalancerSourceRanges': list('services.client.loadBalancerSourceRanges'),
-  service: impossible(reasons.patch('clientService')),
-  'replica.enabled': 'architecture',
-  'replica.replicationUser': unneeded(reasons.OWN_USER),
-  'replica.disklessSync': unneeded(reasons.FIXED),
-  'replica.minReplicasToWrite': directive('min-replicas-to-write'),
-  'replica.minReplicasMaxLag': directive('min-replicas-max-lag'),
-  ...underKey('replica.persistentVolumeClaimRetentionPolicy', {
-    whenDeleted: enumValue('storage.persistentVolumeClaim.retentionWhenDeleted'),
-    whenScaled: enumValue('storage.persistentVolumeClaim.retentionWhenScaled'),
+  ...underKey('tls', {
+    enabled: common.TLS['tls.enabled'],
+    existingSecret: text('tls.fromSecret.secret'),
+    serverPublicKey: text('tls.fromSecret.certificateKey'),
+    serverKey: text('tls.fromSecret.privateKeyKey'),
+    caPublicKey: text('tls.fromSecret.caKey'),
+    dhParamKey: common.DH_PARAMS,
+    requireClientCertificate: 'tlsClients',
   }),
-  ...underKey('replica.service', roleService('replicas')),
-  'replica.service.enabled': unneeded('the proxy always has a Service for reads'),
-  'replica.service': impossible(reasons.patch('proxy.replicasService')),
+  ...sameRule('networkPolicy.labels networkPolicy.annotations', common.LABELS),
+  ...METRICS,
+  ...underKey('metrics', OWN_METRICS),
+  ...common.service('service', 'client'),
+  ...underKey('replica', {
+    ...sameRule('enabled service.enabled', common.MODE),
+    ...sameRule('replicationUser disklessSync', common.FIXED),
+    minReplicasToWrite: directive('min-replicas-to-write'),
+    minReplicasMaxLag: directive('min-replicas-max-lag'),
+    ...common.RETENTION,
+    ...common.service('service', 'replicas'),
+  }),
   ...underKey('sentinel', SENTINEL),
-  ...HAPROXY,
+  ...underKey('haproxy', common.HAPROXY),
+  // Synthetic keys for behavior that no value controls.
+  'implied.antiAffinity': 'antiAffinity',
+  'implied.policy': 'policy',
+  'implied.openMetrics': 'openMetrics',
 };
 
-const CLAIM = 'storage.persistentVolumeClaim';
-const HOST_PATH = dangerous(
-  'the release does not use hostPath volumes, so it starts without this data',
-);
-const KEPT = unneeded('the PVCs are retained when the release is deleted');
+const KEPT = harmless('the PVCs are retained when the release is deleted');
 
 const SINCE_1: Keys = {
   ...SHARED,
@@ -195,27 +124,12 @@ const SINCE_1: Keys = {
   extraConfig: 'redisConf',
   extraEnv: 'env',
   ...underKey('persistence', {
-    enabled: 'persistence',
-    size: text(`${CLAIM}.size`),
-    storageClass: 'storageClass',
-    accessModes: enumValues(`${CLAIM}.accessModes`),
-    subPath: unneeded(reasons.PLACE),
-    ...sameRule('labels annotations', impossible(reasons.patch('statefulSet'))),
-    existingClaim: dangerous(reasons.OWN_CLAIMS),
-    hostPath: HOST_PATH,
+    ...common.VOLUME,
+    hostPath: common.OWN_VOLUMES,
     keepOnUninstall: KEPT,
   }),
-  'tls.volume': dangerous(
-    'the release reads certificates from one Secret: set tls.fromSecret.secret',
-  ),
-  ...underKey('networkPolicy', {
-    enabled: 'policy',
-    allowExternal: 'openPolicy',
-    ingressNSMatchLabels: 'clientNamespaces',
-    ingressNSPodMatchLabels: 'clientPods',
-    extraIngress: 'ingress',
-    ...sameRule('allowExternalEgress extraEgress', unneeded(reasons.EGRESS)),
-  }),
+  'tls.volume': dangerous('the release reads certificates from a Secret: set tls.fromSecret'),
+  ...common.POLICY,
 };
 
 const BEFORE_1: Keys = {
@@ -224,37 +138,26 @@ const BEFORE_1: Keys = {
   ...underKey('replica.sentinel', SENTINEL),
   valkeyConfig: 'redisConf',
   env: 'env',
-  replicaCount: unneeded("without replica.enabled, the chart's pods share no data"),
+  replicaCount: harmless("without replica.enabled, the chart's pods share no data"),
   ...underKey('dataStorage', {
     enabled: 'persistence',
-    requestedSize: text(`${CLAIM}.size`),
+    requestedSize: common.SIZE,
     className: 'storageClass',
-    accessModes: enumValues(`${CLAIM}.accessModes`),
-    ...sameRule('subPath volumeName', unneeded(reasons.PLACE)),
-    ...sameRule('labels annotations', impossible(reasons.patch('statefulSet'))),
-    persistentVolumeClaimName: dangerous(reasons.OWN_CLAIMS),
-    hostPath: HOST_PATH,
+    accessModes: common.ACCESS_MODES,
+    ...sameRule('subPath volumeName', common.DATA_PATH),
+    ...sameRule('labels annotations', common.PATCH),
+    ...sameRule('persistentVolumeClaimName hostPath', common.OWN_VOLUMES),
     keepPvc: KEPT,
   }),
   ...underKey('replica.persistence', {
-    size: text(`${CLAIM}.size`),
+    size: common.SIZE,
     storageClass: 'storageClass',
-    accessModes: enumValues(`${CLAIM}.accessModes`),
+    accessModes: common.ACCESS_MODES,
   }),
-  ...sameRule(
-    'extraValkeySecrets extraValkeyConfigs extraStorage',
-    impossible('mount the files with pod.volumes and pod.volumeMounts'),
-  ),
-  extraSecretValkeyConfigs: dangerous(reasons.UNSEEN),
+  ...sameRule('extraValkeySecrets extraValkeyConfigs extraStorage', MOUNT_FILES),
+  extraSecretValkeyConfigs: common.UNSEEN,
   'networkPolicy.ingress': 'ingress',
-  'networkPolicy.egress': unneeded(reasons.EGRESS),
-};
-
-/** Synthetic keys for chart behavior that no value controls. */
-const IMPLIED: Keys = {
-  'implied.antiAffinity': 'antiAffinity',
-  'implied.policy': 'policy',
-  'implied.openMetrics': 'openMetrics',
+  'networkPolicy.egress': common.EGRESS,
 };
 
 const DEFAULTS = {
@@ -263,147 +166,95 @@ const DEFAULTS = {
   'tls.serverKey': 'server.key',
 };
 
-/** The chart's valkey.conf leaves persistence to the server. */
-const SNAPSHOTS = 'appendonly no\nsave 3600 1 300 100 60 10000';
-
-/** Marks these sections as having no effect, all for the same reason. */
-function without(keys: Keys, sections: string, why: string): Keys {
-  const names = sections.split(' ');
-  const isKept = (key: string) => !names.some((name) => `${key}.`.startsWith(`${name}.`));
-  return {
-    ...Object.fromEntries(Object.entries(keys).filter(([key]) => isKept(key))),
-    ...sameRule(sections, ineffective(why)),
-  };
-}
-
 /** Before 1.0, any key creates a NetworkPolicy. One without rules rejects every client. */
 function restrictsIngress(policy: unknown): boolean {
-  if (!isTree(policy) || Object.keys(policy).length === 0) return false;
-  return !isEmpty(policy.ingress) || isEmpty(policy.egress);
+  return isTree(policy) && !isEmpty(policy) && (!isEmpty(policy.ingress) || isEmpty(policy.egress));
 }
 
-/** What the chart reads depends on its mode: standalone, replication, or Sentinel. */
-function variantOf(range: VersionRange, values: Tree): Variant {
-  const at = (key: string) => valueAt(values, key.split('.'));
-  const isOld = range.since === 0;
-  const lag = ineffective('replica.minReplicasToWrite is 0');
-  const keys = {
-    ...range.keys,
-    ...IMPLIED,
-    ...(Number(at('replica.minReplicasToWrite')) > 0 ? {} : { 'replica.minReplicasMaxLag': lag }),
-  };
+function selectMode(range: VersionRange, values: Tree): Mode {
+  const isEnabled = (section: string) => isOn(valueAt(values, `${section}.enabled`));
+  const omit = (keys: Keys, sections: string) =>
+    withoutSections(keys, sections, 'the chart does not read this key in this mode');
+  const isOld = range.since === '0';
   const defaults = {
     ...range.defaults,
-    ...(isOld ? { 'implied.policy': restrictsIngress(at('networkPolicy')) } : {}),
+    ...(isOld && { 'implied.policy': restrictsIngress(values.networkPolicy) }),
   };
-  if (!isOn(at('replica.enabled')))
+  if (!isEnabled('replica'))
     return {
+      ...range,
       name: 'standalone',
-      isStandalone: true,
       keys: {
-        ...without(keys, 'replica sentinel haproxy', 'replica.enabled is not true'),
-        ...ONLY_SERVICE,
-        'replica.enabled': 'architecture',
+        ...omit(range.keys, 'replica sentinel haproxy'),
+        ...common.service('service', 'master'),
       },
-      defaults: { ...defaults, [isOld ? 'dataStorage.enabled' : 'persistence.enabled']: false },
-      renamed: [],
+      defaults: { ...defaults, 'dataStorage.enabled': false, 'persistence.enabled': false },
+      renamed: {},
     };
-  const replicated = isOld
-    ? without(keys, 'dataStorage', 'with replicas, the chart reads replica.persistence')
-    : keys;
-  const shared = { ...defaults, 'implied.antiAffinity': 'soft' };
-  const sentinel = isOld && isOn(at('replica.sentinel.enabled')) ? 'replica.sentinel' : 'sentinel';
-  if (isOn(at(`${sentinel}.enabled`)))
+  let { keys } = range;
+  if (isOld) keys = omit(keys, 'dataStorage');
+  if (!isOn(valueAt(values, 'replica.minReplicasToWrite')))
+    keys = omit(keys, 'replica.minReplicasMaxLag');
+  const shared = { ...range, hasSameStatefulSet: true };
+  const spread = { ...defaults, 'implied.antiAffinity': 'soft' };
+  const [sentinel, other] =
+    isOld && isEnabled('replica.sentinel')
+      ? ['replica.sentinel', 'sentinel']
+      : ['sentinel', 'replica.sentinel'];
+  if (isEnabled(sentinel))
     return {
-      name: 'with Sentinel',
-      keys: isOld
-        ? without(
-            replicated,
-            sentinel === 'sentinel' ? 'replica.sentinel' : 'sentinel',
-            `the chart reads ${sentinel}`,
-          )
-        : replicated,
+      ...shared,
+      name: 'Sentinel',
+      keys: isOld ? omit(keys, other) : keys,
       defaults: {
-        ...shared,
+        ...spread,
         [`${sentinel}.masterSet`]: 'mymaster',
         [`${sentinel}.downAfterMilliseconds`]: 5000,
         // Sentinel always has its own password, which may come from a Secret.
         [`${sentinel}.password`]: true,
       },
-      renamed: [
-        ['-sentinel', ''],
-        ['-haproxy', '-master', 'proxy'],
-        ['-read', '-replicas', 'proxy'],
-        ['-read', ''],
-      ],
+      renamed: {
+        '-sentinel': '',
+        '-haproxy': '-master',
+        '-read': isEnabled('haproxy') ? '-replicas' : '',
+      },
     };
   return {
-    name: 'without Sentinel',
+    ...shared,
+    name: 'replication',
     keys: {
-      ...without(replicated, 'replica.sentinel sentinel haproxy', 'Sentinel is not enabled'),
-      ...ONLY_SERVICE,
-      'implied.proxy': PROXY,
+      ...omit(keys, 'replica.sentinel sentinel haproxy'),
+      ...common.service('service', 'master'),
+      'implied.proxy': common.PROXY,
       'replica.enabled': dangerous(
-        'the Service <name> pointed to the master, and now points to all members: send writes ' +
-          'to <name>-master',
+        'the Service <name> now points to all members: send writes to <name>-master',
       ),
     },
-    defaults: { ...shared, 'implied.proxy': true },
-    renamed: [
-      ['', '-master'],
-      ['-read', '-replicas'],
-    ],
+    defaults: { ...spread, 'implied.proxy': true },
+    renamed: { '': '-master', '-read': '-replicas' },
   };
 }
 
 export const VALKEY: Chart = {
   name: 'valkey-io/valkey',
-  origin: /valkey[-.]io|valkey-helm|(^|\s)valkey\/valkey(\s|$)/i,
+  helmName: 'valkey',
+  origin: /valkey-helm|^valkey-io$/i,
   family: 'valkey',
-  chart: 'valkey',
   secretSuffix: '-auth',
   secretKey: 'default-password',
-  plainStatefulSet: 'replicated',
-  hasCustomImages: false,
   policy: { needsNamespaceLabels: true },
-  distinctiveKeys: ['sentinel.masterSet', 'replica', 'haproxy'],
-  exclusiveKeys: [
-    'dataStorage',
-    'valkeyConfig',
-    'valkeyLogLevel',
-    'extraValkeySecrets',
-    'extraValkeyConfigs',
-    'auth.aclUsers',
-    'auth.aclConfig',
-    'auth.usersExistingSecret',
-    'replica.enabled',
-    'metrics.exporter',
-    'persistence.keepOnUninstall',
-    'tls.serverPublicKey',
-    'tls.requireClientCertificate',
-  ],
   ranges: [
     {
-      name: '1 or newer',
-      since: 1,
-      server: 9,
+      since: '1',
       keys: SINCE_1,
       defaults: {
         ...DEFAULTS,
-        extraConfig: SNAPSHOTS,
         'networkPolicy.enabled': false,
         'networkPolicy.allowExternal': true,
         'implied.openMetrics': true,
       },
-      variant: variantOf,
     },
-    {
-      name: 'older than 1',
-      since: 0,
-      keys: BEFORE_1,
-      defaults: { ...DEFAULTS, valkeyConfig: SNAPSHOTS },
-      variant: variantOf,
-    },
+    { since: '0', keys: BEFORE_1, defaults: DEFAULTS },
   ],
-  renamed: [],
+  selectMode,
 };

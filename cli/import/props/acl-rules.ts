@@ -30,7 +30,7 @@ const NEUTRAL = /^([<!].*|(skip-)?sanitize-payload|alldbs)$/;
 const COMMAND = /^[+-](@[a-z]+|[a-z][\w.-]*(\|[a-z][\w.-]*)?)$/;
 
 /** Applies ACL rules from left to right, as the server does. A new user has no permissions. */
-export function permissionsOf(rules: string): Permissions {
+export function parseAclRules(rules: string): Permissions {
   let [isEnabled, isOpen, hasSelectors, hasUnknownRule] = [false, false, false, false];
   let commands: string[] = [];
   let channels: string[] = [];
@@ -54,8 +54,8 @@ export function permissionsOf(rules: string): Permissions {
   }
   // A command that reads and writes a key needs both permissions from the same pattern.
   const isReadable = (pattern: string) => read.has(pattern);
-  const keys = widest([...write].filter(isReadable));
-  const readableKeys = widest(
+  const keys = dropCovered([...write].filter(isReadable));
+  const readableKeys = dropCovered(
     [...read].filter((pattern) => !keys.some((each) => globCovers(each, pattern))),
   );
   const isUnrestricted =
@@ -63,7 +63,7 @@ export function permissionsOf(rules: string): Permissions {
     commands.every((rule) => rule.startsWith('+')) &&
     keys.includes('*') &&
     channels.includes('*');
-  const lists = Object.entries({ keys, readableKeys, channels: widest(channels) });
+  const lists = Object.entries({ keys, readableKeys, channels: dropCovered(channels) });
   return {
     isEnabled,
     isOpen,
@@ -86,6 +86,6 @@ export function permissionsOf(rules: string): Permissions {
 }
 
 /** The server rejects other patterns alongside `*`. */
-function widest(patterns: readonly string[]): string[] {
+function dropCovered(patterns: readonly string[]): string[] {
   return patterns.includes('*') ? ['*'] : [...new Set(patterns)];
 }

@@ -1,143 +1,101 @@
-import { RESERVED_VOLUMES } from '../../../lib/internal';
-import { BUDGET, LOCAL_METRICS, METRICS_TLS, OPEN_METRICS, patch } from '../charts/reasons';
-import { isOff, isOn } from '../switch';
-import type { ChartValue, Translation } from '../translation';
-import { isTree, type Tree } from '../tree';
-import { text } from './copied';
+import type { Conversion, Setting } from '../conversion';
+import { isOn, isTree, type Tree, trees } from '../tree';
+import { parseFlags, parseLines } from './lines';
+import { copyList, toNumber, toText } from './table';
 
-/** Converts user IDs, volume names, image pull Secrets and environment variables. */
-export function pods(translation: Translation): void {
-  securityContext(translation);
-  for (const name of RESERVED_VOLUMES) renameVolume(translation, name);
-  for (const each of translation.all('budget')) budget(translation, each);
-  const secrets = translation.all('pullSecrets');
-  const names = secrets
-    .flatMap(({ value }) => (Array.isArray(value) ? value : []))
-    .map((each) => (isTree(each) ? each.name : each));
-  if (secrets.length > 0) translation.set('pod.imagePullSecrets', [...new Set(names)], ...secrets);
-  env(translation, translation.all('env'), 'pod.env');
-  env(translation, translation.all('exporterEnv'), 'metrics.env');
-  env(translation, translation.all('sentinelEnv'));
-}
+/** The memory limits of Bitnami's presets: common, templates/_resources.tpl. */
+const PRESETS = new Map(
+  Object.entries({
+    nano: '192Mi',
+    micro: '384Mi',
+    small: '768Mi',
+    medium: '1536Mi',
+    large: '3Gi',
+    xlarge: '6Gi',
+    '2xlarge': '12Gi',
+  }),
+);
 
-/**
- * Renames a volume that has the name of one of the release's. If the volume were only omitted, its
- * containers would mount the release's data, passwords or private key instead.
- */
-function renameVolume(translation: Translation, name: string): void {
-  const volumes = [translation.get('pod.volumes')].flat().filter(isTree);
-  const isTaken = (wanted: string) => volumes.some((volume) => volume.name === wanted);
-  if (!isTaken(name)) return;
-  let free = name;
-  while (isTaken(free)) free = `extra-${free}`;
-  const renamed = (list: unknown): unknown =>
-    !Array.isArray(list)
-      ? list
-      : list.map((each) => (isTree(each) && each.name === name ? { ...each, name: free } : each));
-  const withMounts = (container: unknown) =>
-    isTree(container) && container.volumeMounts !== undefined
-      ? { ...container, volumeMounts: renamed(container.volumeMounts) }
-      : container;
-  for (const prop of [
-    'pod.volumeMounts',
-    'metrics.volumeMounts',
-    'pod.initContainers',
-    'pod.sidecars',
-  ]) {
-    const list = translation.get(prop);
-    if (Array.isArray(list))
-      translation.set(prop, prop.endsWith('Mounts') ? renamed(list) : list.map(withMounts));
+/** Converts the number of members, their volumes and their containers. */
+export function convertPods(conversion: Conversion): void {
+  const [members, replicas] = [conversion.one('members'), conversion.one('replicas')];
+  if (conversion.mode.name === 'standalone') conversion.setDefault('members', 1);
+  else if (members) conversion.set('members', toNumber(members.value), members);
+  else if (replicas) conversion.set('members', Number(replicas.value) + 1, replicas);
+
+  const preset = conversion.one('preset');
+  const limit = PRESETS.get(String(preset?.value));
+  if (conversion.get('resources.redis')) conversion.ignore(preset, 'resources take precedence');
+  else if (limit) conversion.set('resources.redis.memoryLimit', limit, preset);
+
+  // A chart without a security context leaves the IDs to the platform, as OpenShift requires.
+  const disabled = conversion.all('securityContext').filter(({ value }) => !isOn(value));
+  if (disabled.length > 0) {
+    conversion.drop('pod.securityContext', `${disabled[0].key} is not true`);
+    conversion.set('pod.securityContext.assignedByPlatform', true, ...disabled);
   }
-  const why = `the release has its own volume ${name}, so this volume is renamed to ${free}`;
-  translation.set('pod.volumes', renamed(translation.get('pod.volumes')));
-  translation.addPart('pod.volumes', { part: name, outcome: 'changed', why });
+  for (const setting of conversion.all('pullSecrets')) {
+    const names = [setting.value].flat().map((each) => (isTree(each) ? each.name : each));
+    conversion.append('pod.imagePullSecrets', names, setting);
+  }
+  for (const setting of conversion.all('env')) convertEnv(conversion, setting, 'pod.env');
+  convertStorage(conversion);
+  convertExporter(conversion);
 }
 
-/** A chart without a security context leaves the IDs to the platform, as OpenShift requires. */
-function securityContext(translation: Translation): void {
-  const chartValues = translation.all('securityContext');
-  const off = chartValues.filter(
-    ({ value }) => !isOn(value) && value !== 'auto' && value !== 'disabled',
-  );
-  for (const each of chartValues)
-    if (!off.includes(each)) translation.addEntries(each, { outcome: 'default' });
-  if (off.length === 0) return;
-  translation.drop('pod.securityContext', {
-    outcome: 'without effect',
-    why: `${off[0].key} is ${off[0].value}`,
-  });
-  translation.set('pod.securityContext.assignedByPlatform', true, ...off);
-}
-
-/** Users who disable the chart's PodDisruptionBudget often have their own. */
-function budget(translation: Translation, chartValue: ChartValue): void {
-  if (!isOff(chartValue.value))
-    translation.addEntries(chartValue, { outcome: 'not needed', why: BUDGET });
+function convertStorage(conversion: Conversion): void {
+  const claim = 'storage.persistentVolumeClaim';
+  const [enabled, storageClass] = [conversion.one('persistence'), conversion.one('storageClass')];
+  if (storageClass) {
+    // Charts use `-` for the empty storage class.
+    const name = String(storageClass.value).replace(/^-$/, '');
+    conversion.set(`${claim}.storageClassName`, name, storageClass);
+  }
+  if (isOn(enabled?.value ?? true)) conversion.drop('storage.emptyDir', 'the data is on PVCs');
   else {
-    const why =
-      `${BUDGET}: if you have your own PodDisruptionBudget for these pods, delete it, because ` +
-      'Kubernetes cannot evict a pod that matches two budgets';
-    translation.addEntries(chartValue, { outcome: 'not possible', why });
+    conversion.drop(claim, `${enabled?.key} is not true`);
+    conversion.set('storage.emptyDir', conversion.get('storage.emptyDir') ?? {}, enabled);
   }
 }
 
-/** The environment variables that an image turns into directives. */
-const SETTINGS =
-  /^(REDIS|VALKEY)_(SENTINEL_)?(PASSWORD(_FILE)?|ACLFILE|TLS_.*|EXTRA_FLAGS|ARGS|DISABLE_COMMANDS)$/;
+function convertExporter(conversion: Conversion): void {
+  const image = conversion.all('exporterRegistry', 'exporterRepository', 'exporterTag');
+  const reference = image
+    .map(({ rule, value }) => `${rule === 'exporterTag' ? ':' : '/'}${value}`)
+    .join('')
+    .slice(1);
+  // Before 1.83, the exporter serves key values to any scraper.
+  const [, minor] = /(?:^|\/)redis_exporter:v1\.(\d+)/.exec(reference) ?? [];
+  if (Number(minor) >= 83) conversion.set('metrics.image', reference, ...image);
+  else
+    for (const setting of image)
+      conversion.ignore(setting, 'the release has its own exporter: see metrics.image');
 
-/** The environment variables of a list, or of a map from names to values. */
-export function variablesOf({ value }: ChartValue): Tree[] {
-  if (Array.isArray(value)) return value.filter(isTree);
-  return Object.entries(isTree(value) ? value : {}).map(([name, given]) =>
-    isTree(given) ? { name, ...given } : { name, value: given ?? '' },
-  );
-}
-
-/** Whether a listen address is reachable only from inside the pod. */
-export function isLoopback(address: string): boolean {
-  return /localhost|127\.|\[::1\]/.test(address);
-}
-
-/** Converts environment variables, except those that only the chart's scripts read. */
-function env(translation: Translation, all: readonly ChartValue[], prop?: string): void {
-  for (const chartValue of all) {
-    const taken: Tree[] = [];
-    for (const each of variablesOf(chartValue)) {
-      const name = String(each.name);
-      // `configurationOf` has already turned these into directives.
-      if (prop !== 'metrics.env' && SETTINGS.test(name)) continue;
-      if (
-        /^(REDIS|VALKEY|BITNAMI|ALLOW_EMPTY)_/.test(name) &&
-        !name.startsWith('REDIS_EXPORTER_')
-      ) {
-        translation.addEntries(chartValue, {
-          part: name,
-          outcome: 'not needed',
-          why: "only the chart's images read this variable",
-        });
-      } else if (/BASIC_AUTH|^REDIS_EXPORTER_TLS_SERVER_CA_/.test(name)) {
-        translation.addEntries(chartValue, { part: name, outcome: 'dangerous', why: OPEN_METRICS });
-      } else if (/^REDIS_EXPORTER_TLS_SERVER_(CERT|KEY)_FILE$/.test(name)) {
-        translation.addEntries(chartValue, { part: name, outcome: 'dangerous', why: METRICS_TLS });
-      } else if (/WEB_LISTEN_ADDRESS/.test(name) && isLoopback(String(each.value))) {
-        translation.addEntries(chartValue, {
-          part: name,
-          outcome: 'dangerous',
-          why: LOCAL_METRICS,
-        });
-      } else if (prop === undefined) {
-        translation.addEntries(chartValue, {
-          part: name,
-          outcome: 'not possible',
-          why: patch('statefulSet'),
-        });
-      } else {
-        taken.push(each.value === undefined ? each : { ...each, value: text(each.value) });
-        translation.addEntries(chartValue, { part: name, outcome: 'taken over', prop });
-      }
+  for (const setting of conversion.all('exporterEnv'))
+    convertEnv(conversion, setting, 'metrics.env');
+  for (const setting of conversion.all('exporterArguments'))
+    for (const line of isTree(setting.value) ? parseLines(setting) : parseFlags(setting)) {
+      const { name, args } = line;
+      if (conversion.mayCopy(setting, name, args))
+        conversion.append('metrics.args', [args ? `--${name}=${args}` : `--${name}`], line);
     }
-    if (prop === undefined || taken.length === 0) continue;
-    const before = translation.get(prop);
-    translation.set(prop, [...(Array.isArray(before) ? before : []), ...taken]);
+}
+
+/** Converts a list of variables, or a map from names to values. */
+function convertEnv(conversion: Conversion, setting: Setting, prop: string): void {
+  const { key, value } = setting;
+  const variables: Tree[] = isTree(value)
+    ? Object.entries(value).map(([name, each]) =>
+        isTree(each) ? { name, ...each } : { name, value: each ?? '' },
+      )
+    : trees(value);
+  for (const variable of variables) {
+    const part = String(variable.name);
+    if (/^(REDIS(?!_EXPORTER)|VALKEY|BITNAMI|ALLOW_EMPTY)_/.test(part))
+      conversion.warn({ key, part }, "only the chart's image reads this: set auth or redisConfig");
+    else {
+      const text = 'value' in variable ? { value: toText(variable.value) } : {};
+      copyList(conversion, setting, prop, [{ ...variable, ...text }]);
+    }
   }
 }

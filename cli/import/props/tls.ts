@@ -1,85 +1,45 @@
-import { isNotOff, isOn } from '../switch';
-import type { ChartValue, Translation } from '../translation';
+import type { Conversion, Setting } from '../conversion';
+import { isOn, leaves } from '../tree';
 
-/** Converts the TLS settings. `copied` has already set the Secret's name and keys. */
-export function tls(translation: Translation, name: string): void {
-  const port = translation.one('tlsPort');
-  const hasSentinelTls = translation.chartValues.some(
-    ({ rule, value }) => rule === 'sentinelTlsPort' && Number(value) > 0,
+/** Converts TLS and ports. The table has already set the Secret's name and keys. */
+export function convertTls(conversion: Conversion, oldName: string): void {
+  const [port, sentinelPort] = [conversion.one('tlsPort'), conversion.one('sentinelTlsPort')];
+  const generated = conversion.one('tlsGenerated');
+  const clients = conversion.all('tlsClients', 'tlsAuthClients');
+  const sentinelClients = conversion.all('sentinelTlsAuthClients');
+  const hasSentinelTls = isOn(sentinelPort?.value);
+  if (port && !isOn(port.value)) conversion.drop('tls', `${port.key} is not set`);
+  for (const setting of [...conversion.all('port'), port, sentinelPort])
+    checkPorts(conversion, setting);
+  if (conversion.get('tls') === undefined) {
+    if (hasSentinelTls)
+      conversion.warn(sentinelPort, 'only Sentinel used TLS: set tls, which covers the server too');
+    return;
+  }
+  if (port && isOn(conversion.settings.find(({ key }) => key === 'redis.port')?.value ?? true))
+    conversion.warn(port, 'the chart also accepted clients without TLS, and the release does not');
+  // One prop covers both the server and Sentinel, so the stricter value wins.
+  const all = hasSentinelTls ? [...clients, ...sentinelClients] : clients;
+  if (all.length > 0) {
+    const level = all.some(requiresCertificate) ? 'REQUIRED' : 'NONE';
+    conversion.set('tls.fromSecret.clientAuthentication', level, ...all);
+  }
+  if (conversion.get('tls.fromSecret.secret') !== undefined) return;
+  conversion.set('tls.fromSecret.secret', `${oldName}-crt`);
+  conversion.warn(
+    { key: generated?.key ?? 'tls' },
+    "the release uses the chart's certificate, which helm uninstall deletes and nothing renews: " +
+      'set tls.certManager',
   );
-  const clients = translation
-    .all('tlsClients')
-    .filter(
-      ({ key, isChartDefault }) => hasSentinelTls || !isChartDefault || !/^sentinel/.test(key),
-    );
-  const generated = translation.one('tlsGenerated');
-  if (port && (!isNotOff(port.value) || port.value === '0'))
-    translation.drop('tls', { outcome: 'without effect', why: `${port.key} is not set` });
-  sentinelPort(translation);
-  if (translation.get('tls') === undefined) {
-    for (const each of [port, ...clients, generated])
-      translation.addEntries(each, { outcome: 'without effect', why: 'the chart has no TLS' });
-    return;
-  }
-  const isUsual = Number(port?.value) === 6379;
-  const why = isUsual
-    ? undefined
-    : `Redis listens on 6379 with TLS too: change ${port?.value} in the applications`;
-  translation.addEntries(port, { outcome: 'taken over', prop: 'tls', why });
-  const plaintext = translation.chartValues.find(({ key }) => key === 'redis.port');
-  if (String(plaintext?.value) !== '0')
-    translation.addEntries(port, {
-      outcome: 'dangerous',
-      why: 'the chart also accepted clients without TLS, and the release rejects those clients',
-    });
-  // One setting covers both the server and Sentinel, so the stricter value wins.
-  if (clients.length > 0)
-    translation.set(
-      'tls.fromSecret.clientAuthentication',
-      clients.some(requiresCertificate) ? 'REQUIRED' : 'NONE',
-      ...clients,
-    );
-  if (translation.get('tls.fromSecret.secret') !== undefined) {
-    translation.addEntries(
-      generated,
-      isOn(generated?.value)
-        ? { outcome: 'without effect', why: SECRET_FIRST }
-        : { outcome: 'default' },
-    );
-    return;
-  }
-  translation.set('tls.fromSecret.secret', `${name}-crt`);
-  translation.addEntries(generated, {
-    outcome: 'changed',
-    prop: 'tls',
-    why:
-      `the release uses the chart's Secret ${name}-crt, but helm uninstall deletes that Secret, ` +
-      'and nothing renews its certificate: set tls.certManager',
-  });
 }
 
 /** No chart has optional certificates. redis-ha requires them for anything but the string "no". */
-function requiresCertificate({ key, value }: ChartValue): boolean {
-  return key.startsWith('tls.') ? isNotOff(value) : value !== 'no';
+function requiresCertificate({ rule, value }: Setting): boolean {
+  return rule === 'tlsClients' ? isOn(value) : value !== 'no';
 }
 
-/** A release has TLS for both the server and Sentinel, or for neither. */
-function sentinelPort(translation: Translation): void {
-  const port = translation.one('sentinelTlsPort');
-  if (port === undefined) return;
-  const isOff = !isNotOff(port.value) || port.value === '0';
-  if (!isOff && translation.get('tls') === undefined)
-    translation.addEntries(port, {
-      outcome: 'dangerous',
-      why: 'only Sentinel used TLS, and the release uses no TLS: set the tls prop, which covers the server too',
-    });
-  else if (isOff || Number(port.value) === 26379)
-    translation.addEntries(port, { outcome: 'default' });
-  else
-    translation.addEntries(port, {
-      outcome: 'not possible',
-      why: `Sentinel listens on 26379 with TLS too: change ${port.value} in the applications`,
-    });
+function checkPorts(conversion: Conversion, setting?: Setting): void {
+  const ports = leaves({ ports: setting?.value }).map(({ value }) => Number(value));
+  if (ports.some((port) => port > 0 && port !== 6379 && port !== 26379))
+    conversion.warn(setting, 'Redis listens on 6379 and Sentinel on 26379: update the clients');
 }
-
-const SECRET_FIRST = 'the chart generates no certificate when the values name a TLS Secret';

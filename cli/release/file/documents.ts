@@ -50,8 +50,8 @@ const OTHERWISE =
 export interface FileWords {
   /** What the file is. */
   readonly kind: string;
-  /** The error message for an empty file. */
-  readonly empty: string;
+  /** The error message for an empty file; undefined if the file may be empty. */
+  readonly empty?: string;
   /** The maximum length in characters. */
   readonly limit?: number;
 }
@@ -64,7 +64,7 @@ const RELEASE_FILE: FileWords = {
 const template = ({ kind }: FileWords) =>
   `${kind} has no templates: replace {{ }} with values, or render the file first`;
 
-/** Parses a YAML file's documents. Empty ones are skipped, and an all-empty file is an error. */
+/** Parses a YAML file's documents. Empty ones are skipped. */
 export function documentsOf(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
   const { limit = MOST_CHARACTERS } = words;
   if (text.length > limit)
@@ -85,7 +85,7 @@ export function documentsOf(text: string, words: FileWords = RELEASE_FILE): Yaml
   const documents = parsed
     .map((each) => documentOf(each, lines, hasBraces, words))
     .filter(({ content }) => content !== null);
-  return documents.length > 0 ? documents : [withFault(words.empty)];
+  return documents.length > 0 || words.empty === undefined ? documents : [withFault(words.empty)];
 }
 
 /** A file that can't be read at all. */

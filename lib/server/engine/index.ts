@@ -2,5 +2,5 @@ export { defaultEngine, engineWarning, suggestUpgrade } from './advice';
 export { closestLines } from './capabilities';
 export { Engine, EngineFamily, type EngineProps } from './engine';
 export { checkKnown, type Server, warnUnverified } from './known-names';
-export { maintainedVersion, newestVersion } from './maintained-version';
 export { moduleFiles, RedisModule } from './modules';
+export { newestVersion } from './newest-version';

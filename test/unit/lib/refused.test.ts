@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
-import { importValues } from '../../../cli/import';
 import { readReleases } from '../../../cli/release/file';
 import * as library from '../../../lib';
 import { refusal } from '../../support';
+import { importFiles } from '../cli/import/support';
 
 const inputs = readFileSync(join(__dirname, 'refused.txt'), 'utf8')
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'));
 
 function synthesize(input: string, chart: Chart): void {
-  const names = { App, Chart, importValues, ...library, chart };
+  const names = { App, Chart, importFiles, ...library, chart };
   const code = input.startsWith('{') ? `new Redis(chart, 'redis', ${input})` : input;
   if (/^\w+: /.test(input))
     readReleases(input.replaceAll('\\n', '\n'), 'release.yaml', App.of(chart));

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
-import { type ImportedRelease, releaseFile, reportOf } from '../../../../cli/import';
-import { allMerged, type Tree, valueAt } from '../../../../cli/import/tree';
+import { formatReport, type ImportedRelease, needsDecision } from '../../../../cli/import';
+import { merge, type Tree, valueAt } from '../../../../cli/import/tree';
 import { refusal } from '../../../support';
-import { bitnami, imported, objectsOf } from './support';
+import { bitnami, dangerousKeys, imported, synthesize } from './support';
 
 // A release never allows more than its values did, unless the report calls a key dangerous. A real
 // server judges the ACL rules, in test/servers/import-acl.test.ts.
@@ -11,10 +11,8 @@ import { bitnami, imported, objectsOf } from './support';
 const at = (key: string, value: unknown) =>
   key.split('.').reduceRight((below, step) => ({ [step]: below }), value) as Tree;
 const of = (chart: string, ...values: Tree[]) =>
-  imported(JSON.stringify(allMerged(values)), { chart });
-const dangers = ({ entries }: ImportedRelease) =>
-  entries.filter(({ outcome }) => outcome === 'dangerous').map(({ key }) => key);
-const texts = (found: ImportedRelease) => releaseFile(found) + reportOf(found);
+  imported(JSON.stringify(merge(...values)), { chart });
+const texts = (found: ImportedRelease) => found.file + formatReport(found, true);
 
 const PASSWORD = 'Hunter2Marked';
 
@@ -70,34 +68,28 @@ const RESTRICTIONS: [name: string, args: string, isKept: RegExp | undefined][] =
   ['bind', '127.0.0.1', undefined],
 ];
 
-describe.each(PLACES)('$chart, $key as $form', ({ key, set }) => {
-  test('a password stays required, and is not copied', () => {
+describe.each(PLACES)('$chart, $key as $form', ({ key, form, set }) => {
+  test('a password is not copied, and stays required unless the key is dangerous', () => {
     const found = set('requirepass', PASSWORD);
-    expect(found.release).not.toHaveProperty('auth.none');
-    expect(found.steps.join()).toContain('kubectl create secret');
+    if (/list|variables|command/.test(form)) expect(dangerousKeys(found)).toContain(key);
+    else {
+      expect(found.release).not.toHaveProperty('auth.none');
+      expect(found.steps.join()).toContain('password in the Secret');
+    }
     expect(texts(found).toLowerCase()).not.toContain(PASSWORD.toLowerCase());
   });
 
-  test('another restriction is kept or dangerous', () => {
-    fc.assert(
-      fc.property(fc.constantFrom(...RESTRICTIONS), ([name, args, isKept]) => {
-        const found = set(name, args);
-        if (!isKept?.test(releaseFile(found))) expect(dangers(found).join()).toContain(key);
-        expect(texts(found)).not.toContain(PASSWORD);
-      }),
-      { numRuns: Number(process.env.ANY_RUNS ?? 2) },
-    );
+  test.each(RESTRICTIONS)('%s %s is kept, refused or dangerous', (name, args, isKept) => {
+    const found = set(name, args);
+    if (!isKept?.test(found.file) && !found.refusals.join().includes(name))
+      expect(dangerousKeys(found)).toContain(key);
+    expect(texts(found)).not.toContain(PASSWORD);
   });
 });
 
 const secretRef = { secretKeyRef: { name: 'shop', key: 'password' } };
 test.each<[string, string, Tree]>([
   ['a placeholder as the switch', 'bitnami/redis', at('auth.enabled', '$AUTH')],
-  [
-    'a variable from a Secret',
-    'bitnami/redis',
-    { ...noAuth, ...at('master.extraEnvVars', [{ name: 'REDIS_PASSWORD', valueFrom: secretRef }]) },
-  ],
   ['a password of Sentinel only', 'redis-ha', { sentinel: { auth: true, existingSecret: 'a' } }],
   ['Sentinel', 'valkey-io/valkey', { replica: { enabled: true }, sentinel: { enabled: true } }],
   ['an invalid Secret', 'redis-ha', { auth: true, existingSecret: '{{ .Release.Name }}' }],
@@ -109,96 +101,52 @@ test.each<[string, string, Tree]>([
 ])('the release has a password for %s', (_, chart, values) => {
   const found = of(chart, values);
   expect(found.release).not.toHaveProperty('auth.none');
-  expect(found.steps.join()).toContain('kubectl create secret');
   expect(texts(found)).not.toContain(PASSWORD);
 });
 
+const metrics = at('metrics.enabled', true);
 const balancer = at('master.service.type', 'LoadBalancer');
 test.each<[string, string, unknown, Tree?]>([
   ['bitnami/redis', 'master.extraEnvVarsSecret', 'shop'],
-  ['bitnami/redis', 'master.disableCommands', ['CONFIG']],
+  ['bitnami/redis', 'master.extraEnvVars', [{ name: 'REDIS_PASSWORD', valueFrom: secretRef }]],
+  ['bitnami/redis', 'auth.usePasswordFileFromSecret', false],
   ['bitnami/redis', 'auth.enabled', 'false'],
   ['bitnami/redis', 'extraDeploy', [{ kind: 'NetworkPolicy' }]],
-  ['bitnami/redis', 'master.service.loadBalancerSourceRanges', ['$OFFICE'], balancer],
   ['bitnami/redis', 'tls.existingSecret', '{{ .Release.Name }}', at('tls.enabled', true)],
-  ['bitnami/redis', 'metrics.extraArgs.tls-server-ca-cert-file', 'a', at('metrics.enabled', true)],
-  ['bitnami/redis', 'metrics.extraArgs.basic-auth-password', 'a', at('metrics.enabled', true)],
+  ['bitnami/redis', 'metrics.extraArgs', { 'basic-auth-password': 'a' }, metrics],
   ['bitnami/redis', 'sentinel.configuration', 'requirepass a', sentinel],
   ['redis-ha', 'password', 'a', { replicas: 3 }],
   ['redis-ha', 'sentinel.tlsPort', 26379],
   ['redis-ha', 'persistentVolume.enabled', 'false'],
-  ['redis-ha', 'haproxy.tls.enabled', true, at('haproxy.enabled', true)],
+  ['redis-ha', 'haproxy.tls', { enabled: true }, at('haproxy.enabled', true)],
   ['redis-ha', 'haproxy.networkPolicy.enabled', true, at('haproxy.enabled', true)],
-  ['valkey-io/valkey', 'tls.volume.projected', 'a', at('tls.enabled', true)],
-  ['valkey-io/valkey', 'auth.aclUsers.default.permissions', '~* +@read', at('auth.enabled', true)],
+  ['valkey-io/valkey', 'tls.volume', { projected: 'a' }, at('tls.enabled', true)],
+  ['valkey-io/valkey', 'auth.aclUsers', at('default.permissions', '~*'), at('auth.enabled', true)],
 ])('%s: %s is dangerous', (chart, key, value, base = {}) => {
   const found = of(chart, base, at(key, value));
-  expect(dangers(found)).toContain(key);
+  expect(dangerousKeys(found)).toContain(key);
   if (key.startsWith('tls')) expect(found.release).toHaveProperty('tls');
-  expect(JSON.stringify(objectsOf(found))).not.toContain('LoadBalancer');
 });
 
-test.each([
-  [
-    'helmCharts: [{ name: redis, valuesFile: a.yaml, valuesInline: $ }]',
-    'helmCharts[0].valuesFile',
-  ],
-  ['releases: [{ chart: bitnami/redis, values: [a.yaml, $] }]', 'releases[0].values'],
-  [
-    '{ kind: Application, spec: { sources: [{ helm: { valueFiles: [a], valuesObject: $ } }] } }',
-    'spec.sources[0].helm.valueFiles',
-  ],
-])('values in another file are dangerous: %s', (text, key) => {
-  expect(dangers(imported(text.replace('$', JSON.stringify(sentinel))))).toEqual([key]);
+test.each<[string, unknown, RegExp]>([
+  ['master.disableCommands', ['CONFIG'], /rename-command CONFIG/],
+  ['master.service.loadBalancerSourceRanges', ['$OFFICE'], /loadBalancerSourceRanges/],
+  ['metrics.extraArgs', { 'tls-server-ca-cert-file': 'a' }, /metrics\.args/],
+  ['metrics.extraArgs', ['--web.listen-address=localhost:9121'], /metrics\.args/],
+  ['metrics.extraEnvVars', [{ name: 'REDIS_EXPORTER_BASIC_AUTH_USERNAME', value: 'a' }], /env/],
+  ['metrics.extraEnvVars', [{ name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: 'a' }], /env/],
+])('synth refuses %s: %j, a restriction that a release cannot keep', (key, value, refused) => {
+  const base = { ...metrics, architecture: 'standalone' };
+  expect(of('bitnami/redis', base, balancer, at(key, value)).refusals.join()).toMatch(refused);
 });
 
 test.each<[string, unknown]>([
   ['master.service.annotations', 'example.com/internal: "true"'],
   ['commonAnnotations', 'example.com/internal: "true"'],
-  ['master.service.annotations.internal', '{{ .Values.internal }}'],
-  ['master.service.loadBalancerIP', '10.0.0.7'],
+  ['master.service.annotations', { internal: '{{ .Values.internal }}' }],
+  ['master.service', { loadBalancerIP: '10.0.0.7' }],
 ])('a load balancer that may have been internal is dangerous: %s', (key, value) => {
-  expect(dangers(of('bitnami/redis', balancer, at(key, value)))).toContain(key);
-  expect(dangers(of('bitnami/redis', at(key, value)))).toEqual([]);
-});
-
-const argo = (fields: Tree) => ({
-  kind: 'Application',
-  spec: { source: { helm: { valuesObject: sentinel, parameters: [fields] } } },
-});
-const helmfile = (fields: Tree) => ({
-  releases: [{ chart: 'bitnami/redis', values: [sentinel], ...fields }],
-});
-const RANGES = 'sentinel.service.loadBalancerSourceRanges';
-const k3s = { valuesContent: JSON.stringify(sentinel), set: { [`${RANGES}[0]`]: '10.0.0.0/8' } };
-
-test.each<[string, Tree]>([
-  ['spec.source.helm.parameters', argo({ name: `${RANGES}[0]`, value: '10.0.0.0/8' })],
-  ['spec.set', { kind: 'HelmChart', spec: k3s }],
-  ['releases[0].set', helmfile({ set: [{ name: RANGES, values: ['10.0.0.0/8'] }] })],
-  ['releases[0].setString', helmfile({ setString: [{ name: 'auth.enabled', value: 'true' }] })],
-])('parameters that import cannot read are dangerous: %s', (key, document) => {
-  expect(dangers(of('bitnami/redis', document))).toContain(key);
-});
-
-test('forceString makes false a string, which Helm treats as true', () => {
-  const document = argo({ name: 'auth.enabled', value: 'false', forceString: true });
-  expect(dangers(of('bitnami/redis', document)).join()).toContain('auth.enabled');
-});
-
-test('broken values in a string are refused, not skipped', () => {
-  const helm = { values: 'auth: a: b', valuesObject: sentinel };
-  const text = JSON.stringify({ kind: 'Application', spec: { source: { helm } } });
-  expect(refusal(() => imported(text))).toMatch(/^the embedded values:1:/);
-});
-
-test('values that Argo CD ignores do not remove the password', () => {
-  const helm = {
-    values: 'auth: { enabled: false }',
-    valuesObject: { sentinel: { enabled: true } },
-  };
-  const { release } = of('bitnami/redis', { kind: 'Application', spec: { source: { helm } } });
-  expect(release).not.toHaveProperty('auth.none');
+  expect(dangerousKeys(of('bitnami/redis', balancer, at(key, value)))).toContain(key);
 });
 
 test('a chart without Sentinel gets no Sentinel without a password', () => {
@@ -208,7 +156,7 @@ test('a chart without Sentinel gets no Sentinel without a password', () => {
 
 test('client certificates stay required if the server or Sentinel asked for them', () => {
   const { release } = imported(
-    'redis: { tlsPort: 6379, authClients: "no" }\nsentinel: { authClients: "yes" }',
+    'redis: { tlsPort: 6379, authClients: "no" }\nsentinel: { tlsPort: 26379, authClients: "yes" }',
     { chart: 'redis-ha' },
   );
   expect(release).toHaveProperty('tls.fromSecret.clientAuthentication', 'REQUIRED');
@@ -231,7 +179,11 @@ test('a NetworkPolicy admits a peer to the server or the metrics only if the rul
       }));
       const enabled = name === 'redis-ha' ? { enabled: true } : {};
       const found = of(name, base, { networkPolicy: { ...enabled, [key]: given } });
-      const { ingress } = objectsOf(found).find(({ kind }) => kind === 'NetworkPolicy').spec;
+      if (found.refusals.length > 0) {
+        expect(found.file).toContain('not valid');
+        return;
+      }
+      const { ingress } = synthesize(found).find(({ kind }) => kind === 'NetworkPolicy').spec;
       for (const port of [6379, 9121]) {
         const admitted = (ingress as { from: Tree[]; ports: Tree[] }[])
           .filter((each) => each.ports.some((one) => one.port === port))
@@ -244,7 +196,7 @@ test('a NetworkPolicy admits a peer to the server or the metrics only if the rul
           .filter((each) => (each.port ?? implied) === port)
           .map(({ app }) => app);
         expect(admitted.filter((app) => !expected.includes(app as string))).toEqual([]);
-        if (dangers(found).length === 0) expect(new Set(admitted)).toEqual(new Set(expected));
+        if (!needsDecision(found)) expect(new Set(admitted)).toEqual(new Set(expected));
       }
     }),
     { numRuns: Number(process.env.ANY_RUNS ?? 12) },
@@ -268,25 +220,17 @@ test('a label with an empty value still restricts a peer', () => {
   });
 });
 
-test('peers with templates are omitted, and the others stay', () => {
-  const peer = (app: string) => ({ podSelector: { matchLabels: { app } } });
-  const from = ['{{ .a }}', '{{ .b }}', '{{ .c }}', 'shop'].map(peer);
-  const found = of('valkey-io/valkey@0.9.0', { networkPolicy: { ingress: [{ from }] } });
-  expect(found.release).toHaveProperty('networkPolicy.allowFrom', [{ of: peer('shop') }]);
-  expect(dangers(found)).toContain('networkPolicy.ingress');
-});
-
 test('the report names each user that is left out or loses permissions', () => {
   const users = [
     { username: 'writer', password: 'a', keys: '%W~log:*' },
-    { username: 'Not_Valid', password: 'a' },
     { username: 'scoped', password: 'a', commands: '+@all db=1' },
     { username: 'retired', password: 'a', enabled: 'off' },
   ];
   const found = of('bitnami/redis', { auth: { acl: { enabled: true, users } } });
   expect(valueAt(found.release, ['auth', 'acl', 'users'])).toMatchObject([{ name: 'writer' }]);
-  expect(dangers(found)).toHaveLength(3);
-  for (const { username } of users) expect(reportOf(found)).toContain(`(user ${username})`);
+  expect(dangerousKeys(found)).toHaveLength(2);
+  for (const { username } of users)
+    expect(formatReport(found, true).replaceAll(/\s+/g, ' ')).toContain(`(user ${username})`);
 });
 
 test.each([
@@ -328,11 +272,12 @@ test('no credential reaches the release file or the report', () => {
   expect(texts(found)).not.toContain(PASSWORD);
   expect(found.release.pod).toMatchObject({
     env: [{ name: 'TZ' }],
-    sidecars: [{ env: [{ name: 'TZ' }] }],
     initContainers: [{ name: 'kept' }],
     annotations: { 'example.com/team': 'shop' },
   });
-  for (const name of ['DB_PWD', 'one', 'two']) expect(reportOf(found)).toContain(`(${name})`);
+  expect(found.release).not.toHaveProperty('pod.sidecars');
+  for (const name of ['DB_PWD', 'agent', 'one', 'two'])
+    expect(formatReport(found)).toContain(`(${name})`);
 });
 
 test.each(['*', '!', '|', '>', '&a *', '"\\q', '@', '`', '%'])(
@@ -351,11 +296,12 @@ test.each(["x$(echo PWNED >&2)'`echo PWNED >&2`", 'x\necho PWNED >&2', 'x\u001b[
       { fullnameOverride: name, namespaceOverride: name, [name]: 1 },
       { nameOverride: name, auth: { existingSecretPasswordKey: name } },
       { fullnameOverride: name, auth: { acl: { enabled: true, users } } },
+      { sentinel: { enabled: true, masterSet: name } },
     ]) {
       const found = of('bitnami/redis', values);
-      expect(reportOf(found).replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+      expect(formatReport(found).replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
       const commands = found.steps.flatMap((step) => step.split('\n').slice(1));
-      expect(commands.join()).toContain('kubectl');
+      if (!found.file.includes('acl:')) expect(commands.join()).toContain('kubectl');
       const script = ['exec 2>&1', 'kubectl() { :; }', ...commands].join('\n');
       expect(execFileSync('sh', ['-c', script], { input: '', encoding: 'utf8' })).toBe('');
     }
@@ -376,31 +322,5 @@ test.each([
     imported(bitnami + text);
     throw new Error('a release');
   };
-  expect(outcome).toThrow(/^(a release$|0\.yaml:\d+:\d+: )/);
-});
-
-test('a user that is omitted is reported as dangerous only, and the others as imported', () => {
-  const user = (passwordKey: string) => ({ permissions: '~* +get', passwordKey });
-  const aclUsers = {
-    default: { permissions: '~* &* +@all' },
-    first: user('shared'),
-    second: user('shared'),
-    third: user('default'),
-    fourth: user('own'),
-  };
-  const found = of('valkey-io/valkey', {
-    auth: { enabled: true, usersExistingSecret: 'users', aclUsers },
-  });
-  const outcomes = (name: string) => [
-    ...new Set(found.entries.filter(({ key }) => key.includes(`.${name}.`)).map((e) => e.outcome)),
-  ];
-  expect(found.release).toMatchObject({
-    auth: { acl: { users: [{ name: 'first' }, { name: 'fourth' }] } },
-  });
-  expect(['first', 'second', 'third', 'fourth'].map(outcomes)).toEqual([
-    ['taken over'],
-    ['dangerous'],
-    ['dangerous'],
-    ['taken over'],
-  ]);
+  expect(outcome).toThrow(/^(a release$|values: no chart has|0\.yaml:\d+:\d+: )/);
 });

@@ -1,11 +1,12 @@
 import fc from 'fast-check';
-import { CHARTS, releaseFile, reportOf } from '../../../../cli/import';
-import { readReleases } from '../../../../cli/release/file';
+import { CHARTS, formatReport, formatTypescript } from '../../../../cli/import';
+import { isEmpty, leaves, merge, nest } from '../../../../cli/import/tree';
 import { imported } from './support';
 
-// Values of any type under any keys of a chart, as users make mistakes. ANY_RUNS=200 plays more than the one set for each chart, in some minutes.
+// Values of any type under any keys of a chart, as users make mistakes. ANY_RUNS=200 plays more
+// sets for each chart.
 
-const runs = Number(process.env.ANY_RUNS ?? 1);
+const runs = Number(process.env.ANY_RUNS ?? 2);
 const scalar = fc.oneof(
   fc.constantFrom<unknown>(
     null,
@@ -59,27 +60,33 @@ const value = fc.oneof(
   },
 );
 
+const SENTINEL = { architecture: 'replication', sentinel: { enabled: true } };
+const MODES = [{}, { ...SENTINEL, replica: { enabled: true } }];
+
 test.each(
   CHARTS.flatMap((chart) =>
-    chart.ranges.map((range) => [`${chart.name} ${range.name}`, chart, range] as const),
+    chart.ranges.map((range) => {
+      const version = `${range.since}.0.0`.split('.').slice(0, 3).join('.');
+      return [`${chart.name}@${version}`, chart, range] as const;
+    }),
   ),
 )(
-  '%s: a release that works, and a report on every key',
-  (_, chart, range) => {
-    const keys = fc.array(fc.tuple(fc.constantFrom(...Object.keys(range.keys)), value), {
-      minLength: 1,
-      maxLength: 40,
-    });
+  '%s: a release file, and a report that accounts for the values',
+  (name, chart, range) => {
+    const keys = MODES.flatMap((mode) => Object.keys(chart.selectMode(range, mode).keys));
+    const settings = fc.array(fc.tuple(fc.constantFrom(...keys), value), { maxLength: 40 });
     fc.assert(
-      fc.property(keys, (given) => {
-        const texts = given.map(([key, own]) =>
-          JSON.stringify(key.split('.').reduceRight((below, step) => ({ [step]: below }), own)),
-        );
-        const found = imported(texts, { chart: chart.name });
-        expect(readReleases(releaseFile(found), 'release.yaml')).toHaveLength(1);
-        const report = reportOf(found);
-        for (const { key } of found.entries.filter(({ isChartDefault }) => !isChartDefault))
-          expect(report).toContain(key);
+      fc.property(fc.constantFrom(...MODES), settings, (mode, given) => {
+        const values = merge(mode, ...given.map(([key, own]) => nest(key.split('.'), own)));
+        const found = imported(JSON.stringify(values), { chart: name });
+        expect(formatTypescript([found.release])).toContain('new Redis(');
+        const report = formatReport(found, true);
+        const reported = found.entries.filter(({ isChartDefault }) => !isChartDefault);
+        for (const { path } of leaves(values).filter((leaf) => !isEmpty(leaf.value))) {
+          const isCovering = (key: string) =>
+            `${path.join('.')}.`.startsWith(`${key.replaceAll('\\', '')}.`);
+          expect(report).toContain(reported.find(({ key }) => isCovering(key))?.key);
+        }
       }),
       { numRuns: runs },
     );

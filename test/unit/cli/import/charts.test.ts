@@ -1,16 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reportOf } from '../../../../cli/import';
+import { formatReport } from '../../../../cli/import';
 import { Engine } from '../../../../lib';
 import { LINES } from '../../../../lib/server/engine/versions';
-import { refusal } from '../../../support';
-import { imported, objectsOf, outcomesOf } from './support';
+import { dangerousKeys, imported, outcomes, synthesize } from './support';
 
 describe('the official Valkey chart', () => {
   const old = readFileSync(join(__dirname, 'fixtures', 'valkey-0.yaml'), 'utf8');
 
   test('memory, storage, settings and users are taken over, and default keeps its password', () => {
-    expect(imported(old).release).toMatchObject({
+    expect(imported(old, { chart: 'valkey-io/valkey@0.9.0' }).release).toMatchObject({
       members: 1,
       resources: { redis: { memoryLimit: '1Gi' } },
       storage: { persistentVolumeClaim: { size: '4Gi' } },
@@ -25,38 +24,31 @@ describe('the official Valkey chart', () => {
     });
   });
 
-  test('its values are refused for another chart', () => {
-    expect(refusal(() => imported(old, { chart: 'bitnami/valkey' }))).toMatch(
-      /^chart: bitnami\/valkey does not have \d+ of .*--chart valkey-io\/valkey$/,
-    );
+  test('its keys are dangerous for another chart', () => {
+    expect(dangerousKeys(imported(old, { chart: 'bitnami/valkey' }))).toContain('dataStorage');
   });
 
   test.each([
-    ['0.x', 'replica: { enabled: true, replicas: 4, persistence: { size: 8Gi } }'],
-    ['1.x', 'replica: { enabled: true, replicas: 5 }\npersistence: { enabled: true, size: 8Gi }'],
-  ])('%s counts replicas in its way, and writing clients need another address', (_, text) => {
-    const found = imported(text);
+    ['0.9.0', 'replica: { enabled: true, replicas: 4, persistence: { size: 8Gi } }'],
+    ['1.0.0', 'replica: { enabled: true, replicas: 5 }\npersistence: { enabled: true, size: 8Gi }'],
+  ])('%s counts replicas in its way, and writing clients need another address', (version, text) => {
+    const found = imported(text, { chart: `valkey-io/valkey@${version}` });
     expect(found.release).toMatchObject({ members: 5, proxy: {} });
-    expect(outcomesOf(found, 'replica.enabled')).toEqual(['dangerous']);
-    expect(reportOf(found)).toContain('valkey -> valkey-master');
+    expect(outcomes(found, 'replica.enabled')).toEqual(['dangerous']);
+    expect(formatReport(found)).toContain('valkey -> valkey-master');
   });
 });
 
 test.each<[string, string, string]>([
   ['bitnami/redis', 'redis-master', 'architecture: standalone\nauth: { enabled: false }'],
   ['bitnami/redis', 'redis-master', 'replica: { replicaCount: 0 }'],
-  ['bitnami/redis', 'redis-master', 'cluster: { enabled: false }\nusePassword: false'],
-  [
-    'bitnami/valkey',
-    'valkey-primary',
-    'valkey: { architecture: standalone, primary: { persistence: { size: 4Gi } } }',
-  ],
+  ['bitnami/redis@12.0.0', 'redis-master', 'cluster: { enabled: false }\nusePassword: false'],
+  ['bitnami/valkey', 'valkey-primary', 'architecture: standalone'],
   ['valkey-io/valkey', 'valkey', 'valkeyLogLevel: warning'],
   ['cloudpirates/redis', 'redis', 'config: { content: appendonly yes }\nnameOverride: redis'],
 ])('a single server of %s becomes one member at %s:6379: %j', (chart, name, text) => {
-  const found = imported(text);
-  expect(found.chart.name).toBe(chart);
-  const objects = objectsOf(found);
+  const found = imported(text, { chart });
+  const objects = synthesize(found);
   const workloads = objects.filter(({ spec }) => spec?.template);
   expect(workloads.map(({ spec }) => spec.replicas)).toEqual([1]);
   const { metadata, spec } = workloads[0].spec.template;
@@ -66,7 +58,7 @@ test.each<[string, string, string]>([
   expect(spec.containers[0].ports).toContainEqual(
     expect.objectContaining({ name: targetPort, containerPort: 6379 }),
   );
-  expect(found.steps.join()).toContain('For failover, set `members: 3` and `proxy: {}`');
+  expect(found.file).toContain('A single server has no failover');
 });
 
 test.each([
@@ -76,32 +68,13 @@ test.each([
   'master: { persistence: { size: 8Gi } }\nsentinel: { image: { repository: a/redis-sentinel } }',
 ])('short Bitnami values keep the Service redis-master: %j', (text) => {
   const found = imported(text);
-  expect(found.chart.name).toBe('bitnami/redis');
-  expect(objectsOf(found).map(({ metadata }) => metadata.name)).toContain('redis-master');
+  expect(synthesize(found).map(({ metadata }) => metadata.name)).toContain('redis-master');
 });
 
 test('the load balancer of a single server does not expose Sentinel', () => {
-  const found = imported('valkeyLogLevel: notice\nservice: { type: LoadBalancer }');
-  const exposed = objectsOf(found).filter(({ spec }) => spec?.type === 'LoadBalancer');
+  const found = imported('service: { type: LoadBalancer }', { chart: 'valkey-io/valkey' });
+  const exposed = synthesize(found).filter(({ spec }) => spec?.type === 'LoadBalancer');
   expect(exposed.map(({ spec }) => spec.ports)).toMatchObject([[{ port: 6379 }]]);
-});
-
-test('values that mostly have unknown keys are refused', () => {
-  const text = 'auth: { enabled: true }\nstorage: { size: 8Gi, class: fast }';
-  expect(refusal(() => imported(text, { chart: 'bitnami/redis' }))).toMatch(
-    /^chart: bitnami\/redis does not have 2 of the 3 keys/,
-  );
-});
-
-test.each([
-  'apiVersion: databases.spotahome.com/v1\nkind: RedisFailover\nspec: { sentinel: { replicas: 3 } }',
-  'apiVersion: redis.redis.opstreelabs.in/v1beta2\nkind: RedisReplication',
-  'apiVersion: v1\nkind: Namespace\n---\napiVersion: hyperspike.io/v1\nkind: Valkey',
-  'redisReplication: { clusterSize: 3 }',
-])('operators are not supported: %j', (text) => {
-  expect(refusal(() => imported(text))).toMatch(
-    /^values: operator custom resources are not supported/,
-  );
 });
 
 describe("the engine reads the chart's data", () => {
@@ -111,12 +84,12 @@ describe("the engine reads the chart's data", () => {
     image: string,
     { family, major, minor }: (typeof LINES)[number],
   ) => {
-    const [{ spec }] = objectsOf(imported(`image: ${image}`, { chart })).filter(
+    const [{ spec }] = synthesize(imported(`image: ${image}`, { chart })).filter(
       ({ kind }) => kind === 'StatefulSet',
     );
     const [, name, tag] = /(redis|valkey):(.*)$/.exec(spec.template.spec.containers[0].image) ?? [];
-    const engineOf = (each: string) => (each === 'redis' ? Engine.redis : Engine.valkey);
-    return engineOf(name)(tag).canRead(engineOf(family)(`${major}.${minor}`));
+    const factory = (each: string) => (each === 'redis' ? Engine.redis : Engine.valkey);
+    return factory(name)(tag).canRead(factory(family)(`${major}.${minor}`));
   };
 
   test.each(LINES)('of $family $major.$minor', (line) => {
@@ -125,7 +98,6 @@ describe("the engine reads the chart's data", () => {
   });
 
   test.each([
-    ['bitnami/redis', '{}', 'redis'],
     ['bitnami/redis@23.1.0', '{}', 'redis'],
     ['bitnami/redis@20.0.0', '{ tag: latest }', 'redis'],
     ['bitnami/redis', `{ digest: 'sha256:${'0'.repeat(64)}' }`, 'redis'],
@@ -133,7 +105,7 @@ describe("the engine reads the chart's data", () => {
     ['cloudpirates/redis', '{ repository: mirror.example.com/redis }', 'redis'],
     ['redis-ha', '{ repository: valkey/valkey, tag: 9.2.0 }', 'valkey'],
     ['valkey-io/valkey', '{}', 'valkey'],
-    ['valkey-io/valkey', '{ registry: $REGISTRY, tag: 9.2.2 }', 'valkey'],
+    ['valkey-io/valkey', '{ registry: mirror.example.com, tag: 9.2.2 }', 'valkey'],
   ])('%s with the image %s may run the newest %s', (chart, image, family) => {
     expect(reads(chart, image, newest(family))).toBe(true);
   });
@@ -141,8 +113,20 @@ describe("the engine reads the chart's data", () => {
   test('an old version of the chart gets the default engine, and 8.10 is not 8.1', () => {
     expect(imported('auth: {}', { chart: 'bitnami/redis@20.0.0' }).release.engine).toBeUndefined();
     expect(imported('image: { tag: 8.10 }', { chart: 'redis-ha' }).release.engine).toEqual({
-      redis: '8.10',
+      redis: '8.10.2',
     });
+  });
+
+  test.each([
+    ['7.2.5-debian-12-r0', '7.2.5'],
+    ['"7.2"', '7.2.16'],
+    ['7-alpine', '7.4.11'],
+  ])('the tag %s is written in full, as %s', (tag, redis) => {
+    expect(imported(`image: { tag: ${tag} }`).release.engine).toEqual({ redis });
+  });
+
+  test("synth's warning about a version is a step", () => {
+    expect(imported('image: { tag: 7.2.5 }').steps[0]).toMatch(/vulnerabilities; upgrade to/);
   });
 });
 

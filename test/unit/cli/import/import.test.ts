@@ -1,6 +1,5 @@
-import { releaseFile, reportOf } from '../../../../cli/import';
-import { readReleases } from '../../../../cli/release/file';
-import { bitnami, imported, outcomesOf } from './support';
+import { formatReport, needsDecision } from '../../../../cli/import';
+import { bitnami, dangerousKeys, imported, outcomes } from './support';
 
 describe('what the values leave to the chart stays as the chart does', () => {
   test('bitnami/redis: the group, the time to a failover, the memory of the preset, an append-only file', () => {
@@ -18,7 +17,9 @@ describe('what the values leave to the chart stays as the chart does', () => {
   });
 
   test('redis-ha: no password, snapshots', () => {
-    const { release } = imported('persistentVolume: { size: 20Gi }\nhardAntiAffinity: true');
+    const { release } = imported('persistentVolume: { size: 20Gi }\nhardAntiAffinity: true', {
+      chart: 'redis-ha',
+    });
     expect(release).toMatchObject({
       auth: { none: {} },
       redisConfig: { appendonly: false, save: '900 1' },
@@ -40,7 +41,7 @@ describe('what the values leave to the chart stays as the chart does', () => {
       `${bitnami}replica: { resourcesPreset: small, resources: { requests: { cpu: 1 } } }`,
     );
     expect(own.release.resources).toEqual({ redis: { cpuRequest: '1' } });
-    expect(outcomesOf(own, 'replica.resourcesPreset')).toEqual(['without effect']);
+    expect(outcomes(own, 'replica.resourcesPreset')).toEqual(['harmless']);
   });
 });
 
@@ -50,76 +51,61 @@ test.each<[string, string, string, string, string]>([
     'redis-ha',
     'restore: { timeout: 600, s3: { source: false } }',
     'restore.s3.source',
-    'default',
+    'harmless',
   ],
   [
     'a label of an exporter that is off',
     'bitnami/redis',
     'metrics: { podLabels: { a: b } }',
-    'metrics.podLabels.a',
-    'without effect',
+    'metrics.podLabels',
+    'harmless',
   ],
-  ['a port of TLS that is off', 'cloudpirates/redis', 'tls: { port: 6380 }', 'tls.port', 'default'],
   [
-    'a mode that is a text',
+    'a port of TLS that is off',
     'cloudpirates/redis',
-    'persistence: { accessMode: ReadWriteOnce }',
-    'persistence.accessMode',
-    'default',
+    'tls: { port: 6380 }',
+    'tls.port',
+    'harmless',
   ],
   [
     'the policy that a Service has anyway',
     'bitnami/redis',
     'sentinel: { service: { externalTrafficPolicy: Cluster } }',
     'sentinel.service.externalTrafficPolicy',
-    'default',
+    'harmless',
   ],
 ])(
   'defaults that a user copied from the chart change nothing: %s',
   (_, chart, text, key, outcome) => {
     const on = chart === 'redis-ha' ? 'replicas: 3' : 'sentinel: { enabled: true }';
     const found = imported([text, on], { chart });
-    expect(outcomesOf(found, key)).toEqual([outcome]);
+    expect(outcomes(found, key)).toEqual([outcome]);
     expect(found.release).toEqual(imported(on, { chart }).release);
   },
 );
 
-describe('a value that the release refuses becomes the nearest that works', () => {
+describe('a value is written as given', () => {
+  test.each<[string, object, RegExp]>([
+    ['replica: { replicaCount: 2 }', { members: 2 }, /members: .*; use 3/],
+    ['sentinel: { quorum: 1 }', { failover: { quorum: 1 } }, /failover\.quorum: /],
+    ['sentinel: { downAfterMilliseconds: 1500 }', { failover: { downAfter: '1500ms' } }, /4s/],
+    ['image: { tag: 6.2.7-debian-11-r11 }', { engine: { redis: '6.2.7' } }, /too old/],
+    ['fullnameOverride: Shop_Cache', { name: 'Shop_Cache' }, /name: /],
+    ['commonConfiguration: dir /a', { redisConfig: { dir: '/a' } }, /use the storage/],
+    ['commonConfiguration: maxmemory 400mb', { maxmemory: '400Mi' }, /raise resources/],
+  ])("the report has synth's refusal of %s, with its fix", (text, expected, refused) => {
+    const found = imported([bitnami, text]);
+    expect(found.release).toMatchObject(expected);
+    expect(needsDecision(found)).toBe(true);
+    expect(formatReport(found).replaceAll(/\s+/g, ' ')).toMatch(refused);
+  });
+
   test.each<[string, string, object]>([
-    ['two pods', 'replica: { replicaCount: 2 }', { name: 'redis' }],
-    ['six pods', 'replica: { replicaCount: 6 }', { members: 5 }],
     ['a number in quotes', 'replica: { replicaCount: "5" }', { members: 5 }],
-    ['a long failover timeout', 'sentinel: { failoverTimeout: 900000 }', { name: 'redis' }],
-    ['a quorum of one', 'sentinel: { quorum: 1 }', { name: 'redis' }],
-    [
-      'a failover after 1.5 s',
-      'sentinel: { downAfterMilliseconds: 1500 }',
-      { failover: { downAfter: '4s' } },
-    ],
-    [
-      'maxmemory without room for copies',
-      'commonConfiguration: maxmemory 400mb\nreplica: { resources: { limits: { memory: 512Mi } } }',
-      { maxmemory: '400Mi', resources: { redis: { memoryLimit: '782Mi' } } },
-    ],
-    [
-      'a small volume',
-      'replica: { persistence: { size: 1Gi }, resources: { limits: { memory: 1Gi } } }',
-      { storage: { persistentVolumeClaim: { size: '4Gi' } } },
-    ],
-    [
-      'a request above the limit',
-      'replica: { resources: { requests: { memory: 2Gi }, limits: { memory: 1Gi } } }',
-      { resources: { redis: { memoryLimit: '2Gi' } } },
-    ],
     [
       'a tag of a foreign image',
       'image: { tag: 7.2.16-debian-12-r9 }',
       { engine: { redis: '7.2.16' } },
-    ],
-    [
-      'a server that is too old',
-      'image: { tag: 6.2.7-debian-11-r11 }',
-      { engine: { redis: '7.2' } },
     ],
     [
       'a maxmemory in quotes',
@@ -132,11 +118,6 @@ describe('a value that the release refuses becomes the nearest that works', () =
       { maxmemoryPolicy: 'allkeys-lru' },
     ],
     [
-      'a comment after a directive',
-      'commonConfiguration: "hz 15  # fast"',
-      { redisConfig: { hz: 15 } },
-    ],
-    [
       'save three times',
       'commonConfiguration: "appendonly no\\nsave 900 1\\nsave 300 10\\nsave 60 10000"',
       { redisConfig: { save: '900 1 300 10 60 10000' } },
@@ -146,41 +127,21 @@ describe('a value that the release refuses becomes the nearest that works', () =
       'replica: { extraFlags: [--maxmemory-policy allkeys-lru, --hz, "20"] }',
       { maxmemoryPolicy: 'allkeys-lru', redisConfig: { hz: 20 } },
     ],
-    ['a name that no Service can have', 'fullnameOverride: Shop_Cache', { name: 'shop-cache' }],
     [
       'the empty storage class',
       'replica: { persistence: { storageClass: "-" } }',
       { storage: { persistentVolumeClaim: { storageClassName: '' } } },
     ],
   ])('%s', (_, text, expected) => {
-    const found = imported(
-      `sentinel: { enabled: true }\n${text}`.replace(
-        /enabled: true }\nsentinel: {/,
-        'enabled: true,',
-      ),
-      {
-        chart: 'bitnami/redis',
-      },
-    );
+    const found = imported([bitnami, text]);
     expect(found.release).toMatchObject(expected);
-    expect(() => readReleases(releaseFile(found), 'release.yaml')).not.toThrow();
+    expect(found.refusals).toEqual([]);
   });
 
-  test('a label of the release itself goes, and the others stay', () => {
-    const found = imported(
-      `${bitnami}commonLabels: { app.kubernetes.io/instance: shop, team: shop }`,
-    );
-    expect(found.release.labels).toEqual({ team: 'shop' });
-    expect(outcomesOf(found, 'commonLabels.app.kubernetes.io/instance')).toEqual(['not possible']);
-    expect(outcomesOf(found, 'commonLabels.team')).toEqual(['taken over']);
-  });
-
-  test('shell in flags is reported, not written', () => {
-    const found = imported(
-      `${bitnami}replica: { extraFlags: ["--maxmemory $((MEMORY * 3 / 4))"] }`,
-    );
-    expect(found.release).not.toHaveProperty('maxmemory');
-    expect(outcomesOf(found, 'replica.extraFlags')).toEqual(['dangerous']);
+  test('shell in flags is refused or dangerous', () => {
+    const flags = (flag: string) => imported(`${bitnami}replica: { extraFlags: ["${flag}"] }`);
+    expect(flags('--maxmemory $((MEMORY * 3 / 4))').refusals.join()).toContain('maxmemory');
+    expect(outcomes(flags('--appendfsync $FSYNC'), 'replica.extraFlags')).toEqual(['dangerous']);
   });
 
   test('the rule against pods of the chart becomes the rule of the release', () => {
@@ -198,26 +159,26 @@ test.each<[string, string, object | undefined, string]>([
     'a Secret of the user',
     '{ enabled: true, autoGenerated: false, existingSecret: shop-tls }',
     { secret: 'shop-tls' },
-    'default',
+    'harmless',
   ],
   [
     'the certificate of the chart',
     '{ enabled: true, autoGenerated: true }',
     { secret: 'redis-crt' },
-    'changed',
+    'dangerous',
   ],
   [
     'no certificate',
     '{ enabled: false, autoGenerated: true, existingSecret: shop-tls }',
     undefined,
-    'without effect',
+    'harmless',
   ],
 ])('TLS has %s', (_, tls, secret, outcome) => {
   const found = imported(`${bitnami}tls: ${tls}`);
   expect(found.release.tls).toEqual(
     secret && { fromSecret: { ...secret, clientAuthentication: 'REQUIRED' } },
   );
-  expect(outcomesOf(found, 'tls.autoGenerated')).toEqual([outcome]);
+  expect(outcomes(found, 'tls.autoGenerated')).toEqual([outcome]);
 });
 
 describe('metrics', () => {
@@ -236,26 +197,19 @@ describe('metrics', () => {
       },
       alerts: { labels: { release: 'prometheus' } },
     });
-    expect(outcomesOf(found, 'metrics.prometheusRule.rules')).toEqual(['not possible']);
+    expect(outcomes(found, 'metrics.prometheusRule.rules')).toEqual(['dangerous']);
   });
 
-  test('an invalid namespace is refused', () => {
-    expect(() => metrics('', { namespace: 'My Shop' })).toThrow(/^namespace: .*My Shop/);
-  });
-
-  test('without a namespace there are no alerts, and the report says how to get them', () => {
+  test('synth refuses an invalid namespace, and alerts without one', () => {
+    expect(metrics('', { namespace: 'My Shop' }).refusals.join()).toMatch(/namespace: .*My Shop/);
     const found = metrics('prometheusRule: { enabled: true }', { namespace: undefined });
-    expect(found.release.metrics).toBeUndefined();
-    expect(reportOf(found)).toContain('import again with --namespace');
+    expect(found.refusals.join()).toContain('namespace');
   });
 
-  test('the options of the exporter are taken over, but for those of the release and passwords', () => {
-    const found = metrics(
-      'extraArgs: { redis.addr: shop, include-system-metrics: true, basic-auth-password: correct-horse }',
-    );
-    expect(found.release.metrics).toEqual({ args: ['--include-system-metrics=true'] });
-    expect(outcomesOf(found, 'metrics.extraArgs.redis.addr')).toEqual(['not needed']);
-    expect(outcomesOf(found, 'metrics.extraArgs.basic-auth-password')).toEqual(['dangerous']);
+  test('the options of the exporter are converted, from a map or a list', () => {
+    expect(metrics('extraArgs: { include-system-metrics: true }').release.metrics).toEqual({
+      args: ['--include-system-metrics=true'],
+    });
     expect(metrics('extraArgs: [--check-keys, "db0=a"]').release.metrics).toEqual({
       args: ['--check-keys=db0=a'],
     });
@@ -289,9 +243,9 @@ sentinel_password: battery-staple
 
   test('do not leave the file, and the report has the command that makes the Secret', () => {
     const found = imported(text);
-    const texts = releaseFile(found) + reportOf(found) + JSON.stringify(found);
+    const texts = formatReport(found, true) + JSON.stringify(found);
     for (const secret of secrets) expect(texts).not.toContain(secret);
-    expect(reportOf(found)).toMatch(
+    expect(formatReport(found)).toMatch(
       /"\$password" \| kubectl create secret generic redis --from-file=redis-password=/,
     );
   });
@@ -307,8 +261,8 @@ sentinel_password: battery-staple
         ],
       },
     });
-    expect(reportOf(found)).toContain('add shop-password\n');
-    expect(reportOf(found)).not.toContain('correct-horse');
+    expect(formatReport(found)).toContain('shop-password');
+    expect(formatReport(found)).not.toContain('correct-horse');
   });
 
   test('an existing Secret keeps its name and its key', () => {
@@ -322,37 +276,33 @@ sentinel_password: battery-staple
 
 describe('names', () => {
   const text =
-    'kind: HelmRelease\nmetadata: { name: shop }\nspec: { values: { sentinel: { masterSet: group } } }';
+    'kind: HelmRelease\nmetadata: { name: shop }\nspec: { values: { sentinel: { enabled: true, masterSet: group } } }';
 
   test('keep: those of the chart', () => {
     const found = imported(text);
     expect(found.release).toMatchObject({ name: 'shop-redis', masterName: 'group' });
-    expect(reportOf(found)).toContain('shop-redis-node-N -> shop-redis-N');
+    expect(formatReport(found)).toContain('shop-redis-node-N -> shop-redis-N');
   });
 
   test('new: those of the library, beside the chart in one namespace', () => {
     const found = imported(text, { keepNames: false });
     expect(found.release.name).toBe('shop-redis-ha');
     expect(found.release).not.toHaveProperty('masterName');
-    expect(reportOf(found)).toMatch(
-      /kubectl get secret shop-redis .*create secret generic shop-redis-ha /,
+    expect(found.steps.join()).toContain('master name group -> shop-redis-ha');
+    expect(formatReport(found)).toMatch(
+      /kubectl get secret shop-redis .*create secret generic shop-redis-ha /s,
     );
   });
 
   test('the Services for clients without Sentinel are those of the proxy', () => {
-    expect(
-      imported(
-        `${bitnami}sentinel: { masterSet: shop, masterService: { enabled: true } }`.replace(
-          bitnami,
-          '',
-        ),
-      ).release.proxy,
-    ).toEqual({});
+    const values = 'sentinel: { enabled: true, masterService: { enabled: true } }';
+    expect(imported(values).release.proxy).toEqual({});
     const haproxy = imported(
       'haproxy: { enabled: true, readOnly: { enabled: true } }\nhardAntiAffinity: true',
+      { chart: 'redis-ha' },
     );
     expect(haproxy.release.proxy).toEqual({});
-    expect(reportOf(haproxy)).toContain('redis-ha-haproxy -> redis-ha-master');
+    expect(haproxy.steps.join()).toContain('redis-ha-haproxy -> redis-ha-master');
   });
 });
 
@@ -361,16 +311,16 @@ test('the modules of the official image are taken over, and others are dangerous
     `${bitnami}commonConfiguration: "${files.map((file) => `loadmodule /modules/${file}.so`).join('\\n')}"`;
   const official = imported(load('rejson', 'redisearch'));
   expect(official.release.modules).toEqual(['JSON', 'SEARCH']);
-  expect(readReleases(releaseFile(official), 'release.yaml')).toHaveLength(1);
-  expect(outcomesOf(imported(load('graph')), 'commonConfiguration')).toContain('dangerous');
+  expect(official.refusals).toEqual([]);
+  expect(outcomes(imported(load('graph')), 'commonConfiguration')).toContain('dangerous');
 });
 
 test('a dangerous key is accepted by its name', () => {
   const text = `${bitnami}replica: { persistence: { existingClaim: shop } }`;
   const key = 'replica.persistence.existingClaim';
-  expect(outcomesOf(imported(text), key)).toEqual(['dangerous']);
-  expect(outcomesOf(imported(text, { accepted: [key] }), key)).toEqual(['accepted']);
-  expect(reportOf(imported(text))).toContain('--accept KEY');
+  expect(outcomes(imported(text), key)).toEqual(['dangerous']);
+  expect(outcomes(imported(text, { accepted: [key] }), key)).toEqual(['accepted']);
+  expect(formatReport(imported(text))).toContain('--accept KEY');
 });
 
 test.each([true, false])('keepNames %s decides about the warning of shared names', (keepNames) => {
@@ -379,14 +329,42 @@ test.each([true, false])('keepNames %s decides about the warning of shared names
 });
 
 test.each([
-  'replica: { persistence: { enabled: false } }',
-  'master: { persistence: { existingClaim: shop } }',
-])('assuming Sentinel is dangerous with %s', (text) => {
-  const outcomes = (sentinel: string) =>
-    outcomesOf(imported(sentinel + text, { chart: 'bitnami/redis' }), 'sentinel.enabled');
-  expect(outcomes('sentinel: { quorum: 2 }\n')).toEqual(['dangerous']);
-  expect(outcomes(bitnami)).toEqual(['default']);
-  expect(outcomes('')).toEqual([]);
+  ['tolerations', 'tolerations: [a]'],
+  ['replica.persistance', 'replica: { persistance: { size: 8Gi, enabled: true } }'],
+  ['auth', 'auth: none'],
+  ['networkPolicy.allowOthers', 'networkPolicy: { allowOthers: false }'],
+  ['configmap', 'configmap: maxmemory 300000000'],
+  ['replica.hostAliases', 'replica: { hostAliases: [{ ip: 10.0.0.1 }] }'],
+  ['replica.topologySpreadConstraints', 'replica: { topologySpreadConstraints: "- maxSkew: 1" }'],
+  ['networkPolicy.extraIngress', 'networkPolicy: { extraIngress: [{ ports: [{ port: 80 }] }] }'],
+])('%s is dangerous, because no table says that it is harmless', (key, text) => {
+  expect(dangerousKeys(imported(bitnami + text))).toEqual([key]);
+});
+
+test('the report lists harmless and converted keys only if it is verbose', () => {
+  const found = imported(`${bitnami}rbac: { create: true }`);
+  expect(needsDecision(found)).toBe(false);
+  expect(formatReport(found)).not.toMatch(/rbac|masterSet/);
+  expect(formatReport(found, true)).toMatch(/sentinel\.masterSet -> masterName.*rbac: /s);
+});
+
+test('without Sentinel, the chart has a master with keys and a Service of its own', () => {
+  const found = imported(
+    'master: { persistence: { size: 20Gi } }\n' +
+      'replica: { replicaCount: 4, persistence: { size: 10Gi } }',
+  );
+  expect(found.release).toMatchObject({
+    members: 5,
+    proxy: {},
+    storage: { persistentVolumeClaim: { size: '20Gi' } },
+  });
+  expect(found.release).not.toHaveProperty('failover');
+  expect(dangerousKeys(found)).toEqual(['replica.persistence.size']);
+});
+
+test('a placeholder does not turn persistence off', () => {
+  const { release } = imported('persistentVolume: { enabled: $PERSIST }', { chart: 'redis-ha' });
+  expect(release).toHaveProperty('storage.persistentVolumeClaim');
 });
 
 test("redis-ha's customConfig replaces config, and with it the eviction policy", () => {
@@ -394,5 +372,5 @@ test("redis-ha's customConfig replaces config, and with it the eviction policy",
   const found = imported(text, { chart: 'redis-ha' });
   expect(found.release).toHaveProperty('maxmemory', '100Mi');
   expect(found.release).not.toHaveProperty('maxmemoryPolicy');
-  expect(outcomesOf(found, 'redis.config.hz')).toEqual(['without effect']);
+  expect(outcomes(found, 'redis.config')).toEqual(['harmless']);
 });

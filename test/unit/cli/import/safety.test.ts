@@ -1,9 +1,11 @@
 import fc from 'fast-check';
-import { allMerged, type Tree } from '../../../../cli/import/tree';
-import { imported, objectsOf, outcomesOf } from './support';
+import { needsDecision } from '../../../../cli/import';
+import { merge, type Tree } from '../../../../cli/import/tree';
+import { dangerousKeys, imported, synthesize } from './support';
 
-// Unless the report calls a key dangerous, a release allows no more and keeps no less than the
-// chart did. Each chart is modeled from its templates, and the release is read from its manifests.
+// Unless synth refuses it or the report calls a key dangerous, a release allows no more and keeps
+// no less than the chart did. Each chart is modeled from its templates, and the release is read
+// from its manifests.
 // ANY_RUNS=300 plays more cases.
 
 const at = (key: string | undefined, value: unknown) =>
@@ -163,7 +165,7 @@ const cases: fc.Arbitrary<Case> = fc.record({
   ports: rarely([], [6379], [9121], [6379, 26379]),
 });
 
-function valuesOf(model: Model, given: Case): Tree {
+function buildValues(model: Model, given: Case): Tree {
   const [rules, peers] = model.rules;
   const from = [{ podSelector: { matchLabels: { app: 'shop' } } }];
   const written = (form: Place[1], all: readonly string[]) =>
@@ -173,7 +175,7 @@ function valuesOf(model: Model, given: Case): Tree {
       flags: all.map((line) => `--${line}`),
       map: Object.fromEntries(all.map((line) => line.split(/ (.*)/))),
     })[form];
-  return allMerged([
+  return merge(
     model.base,
     ...model.places.map(([key, form], index) => {
       const all = linesAt(model, given, index);
@@ -187,10 +189,10 @@ function valuesOf(model: Model, given: Case): Tree {
     at(model.service, given.service),
     given.ports ? model.policy : {},
     at(rules, given.ports && [{ [peers]: from, ports: given.ports.map((port) => ({ port })) }]),
-  ]);
+  );
 }
 
-/** The directives that a case puts in a place. `config.save` stands for the defaults under `config`. */
+/** The directives that a case puts in a place. `config.save` stands for the chart's defaults. */
 function linesAt({ places }: Model, { directives = [] }: Case, index: number) {
   return places[index][0] === 'config.save' ? undefined : directives[index];
 }
@@ -209,13 +211,13 @@ function chartLines(model: Model, given: Case): string[] {
 }
 
 /** What a server with these lines guarantees. For each number, more is safer. */
-function guaranteesOf(all: readonly string[]) {
-  const argumentsOf = (name: string) =>
+function computeGuarantees(all: readonly string[]) {
+  const listArguments = (name: string) =>
     all
       .filter((line) => line.startsWith(`${name} `))
       .map((line) => line.slice(name.length + 1).replaceAll('"', ''));
-  const last = (name: string, preset: string) => argumentsOf(name).pop() ?? preset;
-  const saves = argumentsOf('save');
+  const last = (name: string, preset: string) => listArguments(name).pop() ?? preset;
+  const saves = listArguments('save');
   const points = saves.length === 0 ? ['3600 1'] : saves.slice(saves.lastIndexOf('') + 1);
   const afterOneWrite = [...points.join(' ').matchAll(/(\d+) (\d+)/g)]
     .filter(([, , changes]) => changes === '1')
@@ -229,20 +231,20 @@ function guaranteesOf(all: readonly string[]) {
     replicas,
     lag: replicas > 0 ? -Number(last('min-replicas-max-lag', '10')) : -Infinity,
     keys: evicts && limit !== '0' ? Number.parseInt(limit, 10) : Infinity,
-    ...Object.fromEntries(argumentsOf('rename-command').map((args) => [args.trim(), 1])),
+    ...Object.fromEntries(listArguments('rename-command').map((args) => [args.trim(), 1])),
   };
 }
 
 /** The ways in which the release is weaker than the chart. */
 function weaknesses(model: Model, given: Case): string[] {
-  const found = imported(JSON.stringify(valuesOf(model, given)), { chart: model.name });
-  if (found.entries.some(({ outcome }) => outcome === 'dangerous')) return [];
-  const objects = objectsOf(found);
+  const found = imported(JSON.stringify(buildValues(model, given)), { chart: model.name });
+  if (needsDecision(found)) return [];
+  const objects = synthesize(found);
   const ofKind = (kind: string) => objects.filter((each) => each.kind === kind);
   const conf: string = ofKind('ConfigMap').find(({ data }) => data['redis.conf']).data[
     'redis.conf'
   ];
-  const now: { [name: string]: number } = guaranteesOf(conf.split('\n'));
+  const now: { [name: string]: number } = computeGuarantees(conf.split('\n'));
   const [claim] = ofKind('StatefulSet')[0].spec.volumeClaimTemplates ?? [];
   const gibibytes = (size: string) => Number.parseFloat(size) / (size.endsWith('Mi') ? 1024 : 1);
   const exposed = ofKind('Service').filter(({ spec }) => /LoadB|NodeP/.test(spec.type));
@@ -274,7 +276,7 @@ function weaknesses(model: Model, given: Case): string[] {
         compared.some((port) => admitted.includes(port) && opened?.includes(port) === false)),
   };
   return [
-    ...Object.entries(guaranteesOf(chartLines(model, given)))
+    ...Object.entries(computeGuarantees(chartLines(model, given)))
       // A single server has no replicas to wait for.
       .filter(([name]) => found.release.members !== 1 || !/replicas|lag/.test(name))
       .flatMap(([name, before]) => (now[name] >= before ? [] : [name])),
@@ -310,53 +312,14 @@ test.each(Object.entries(MODELS))(
     const examples = (EXAMPLES[title] ?? []).map((each): [Case] => [each]);
     fc.assert(
       fc.property(cases, (given) => expect(weaknesses(model, given)).toEqual([])),
-      { examples, numRuns: examples.length + Number(process.env.ANY_RUNS ?? 2) },
+      { examples, numRuns: examples.length + Number(process.env.ANY_RUNS ?? 4) },
     );
   },
   600_000,
 );
 
-const dangers = (chart: string, ...documents: Tree[]) =>
-  imported(documents.map((each) => JSON.stringify(each)).join('\n---\n'), { chart })
-    .entries.filter(({ outcome }) => outcome === 'dangerous')
-    .map(({ key }) => key);
-const patch = [{ path: 'patch.yaml' }];
-const flux = (spec: Tree) => ({
-  kind: 'HelmRelease',
-  metadata: { name: 'redis' },
-  spec: { values: sentinel, ...spec },
-});
-const argo = (source: Tree) => ({
-  kind: 'Application',
-  spec: { source: { helm: { valuesObject: sentinel }, ...source } },
-});
-const helmfile = (fields: Tree) => ({ releases: [{ values: [sentinel], ...fields }] });
-
-test.each<[string, Tree[]]>([
-  ['spec.postRenderers', [flux({ postRenderers: [{ kustomize: { patches: patch } }] })]],
-  ['spec.source.kustomize', [argo({ kustomize: { patches: patch } })]],
-  ['spec.source.plugin.env', [argo({ plugin: { env: [{ name: 'ARGS', value: '--set a=b' }] } })]],
-  ['releases[0].jsonPatches', [helmfile({ jsonPatches: patch })]],
-  ['helmDefaults.postRenderer', [{ ...helmfile({}), helmDefaults: { postRenderer: 'a' } }]],
-  ['patches', [{ helmCharts: [{ valuesInline: sentinel }], patches: patch }]],
-  ['kind', [flux({}), { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' }]],
-])("changes to the chart's manifests are dangerous: %s", (key, documents) => {
-  expect(dangers('bitnami/redis', ...documents)).toEqual([key]);
-});
-
-test('Flux prefixes the release name with the target namespace', () => {
-  const { oldName } = imported(JSON.stringify(flux({ targetNamespace: 'shop' })));
-  expect(oldName).toBe('shop-redis');
-});
-
-test('a Service that is exposed only if Sentinel is enabled is dangerous', () => {
-  const values = at('sentinel.service.type', 'LoadBalancer');
-  expect(dangers('bitnami/redis', values)).toEqual(['sentinel.enabled']);
-});
-
 const password = 'Hunter2Marked';
 test.each<[string, string, unknown, Tree?]>([
-  ['bitnami/redis', 'sentinel.configuration', 'rename-command SENTINEL ""', sentinel],
   [
     'bitnami/redis',
     'commonConfiguration',
@@ -364,10 +327,8 @@ test.each<[string, string, unknown, Tree?]>([
     { auth: { password } },
   ],
   ['bitnami/redis', 'disableCommands', ['KEYS'], sentinel],
-  ['bitnami/redis', 'commonConfiguration', 'replicaof redis.example.com 6379'],
   ['bitnami/redis', 'replica.configuration', 'requirepass a'],
-  ['bitnami/redis', 'master.persistence.dataSource.name', 'snapshot'],
-  ['bitnami/redis', 'metrics.extraArgs', ['--web.listen-address=localhost:9121'], metrics],
+  ['bitnami/redis', 'master.persistence.dataSource', { name: 'snapshot' }],
   ['bitnami/redis', 'usePassword', false],
   ['redis-ha', 'redis.tlsPort', 6380],
   [
@@ -378,7 +339,7 @@ test.each<[string, string, unknown, Tree?]>([
   ],
   ['redis-ha', 'sentinel.bind', '127.0.0.1'],
   ['valkey-io/valkey@0.9.0', 'networkPolicy.egress', [{ ports: [{ port: 53 }] }]],
-  ['cloudpirates/valkey', 'externalReplica.enabled', true],
+  ['cloudpirates/valkey', 'externalReplica', { enabled: true }],
   [
     'cloudpirates/redis',
     'auth.acl.existingSecret',
@@ -386,10 +347,25 @@ test.each<[string, string, unknown, Tree?]>([
     { auth: { enabled: false, acl: { enabled: true } } },
   ],
 ])('%s: %s is dangerous', (chart, key, value, base = {}) => {
-  expect(dangers(chart, allMerged([base, at(key, value)]))).toContain(key);
+  const found = imported(JSON.stringify(merge(base, at(key, value))), { chart });
+  expect(dangerousKeys(found)).toContain(key);
 });
 
-const closed = (fields: Tree) => allMerged([usual.policy, { networkPolicy: fields }]);
+test.each<[Tree, RegExp]>([
+  [at('sentinel.configuration', 'rename-command SENTINEL ""'), /rename-command/],
+  [{ commonConfiguration: 'replicaof redis.example.com 6379' }, /replicaof/],
+  [at('replica.extraVolumes', [{ name: 'auth', emptyDir: {} }]), /pod\.volumes/],
+  [
+    at('replica.sidecars', [
+      { name: 'mine', image: 'mine:1', volumeMounts: [{ name: 'redis-data', mountPath: '/a' }] },
+    ]),
+    /pod\.sidecars/,
+  ],
+])('synth refuses %j', (values, refused) => {
+  expect(imported(JSON.stringify(merge(sentinel, values))).refusals.join()).toMatch(refused);
+});
+
+const closed = (fields: Tree) => merge(usual.policy, { networkPolicy: fields });
 test.each<[string, Tree, string, unknown]>([
   [
     'valkey-io/valkey',
@@ -415,79 +391,14 @@ test.each<[string, Tree, string, unknown]>([
   expect(imported(JSON.stringify(values), { chart }).release).toHaveProperty(prop, value);
 });
 
-test.each(['data', 'auth', 'tls', 'config'])(
-  "a container that mounted the user's volume %s does not get the release's volume",
-  (name) => {
-    const volumeMounts = [{ name, mountPath: '/mine' }];
-    const container = (name: string) => [{ name, image: 'mine:1', volumeMounts }];
-    const extraVolumes = [
-      { name, secret: { secretName: 'mine' } },
-      { name: `extra-${name}`, emptyDir: {} },
-    ];
-    const values = {
-      ...sentinel,
-      metrics: { enabled: true, extraVolumeMounts: volumeMounts },
-      replica: {
-        extraVolumes,
-        extraVolumeMounts: volumeMounts,
-        initContainers: container('first'),
-        sidecars: container('beside'),
-      },
-    };
-    const found = imported(JSON.stringify(values), { chart: 'bitnami/redis' });
-    const { spec } = objectsOf(found).find(({ kind }) => kind === 'StatefulSet').spec.template;
-    const mounted = [...spec.initContainers, ...spec.containers]
-      .flatMap((each) => each.volumeMounts ?? [])
-      .filter(({ mountPath }) => mountPath === '/mine')
-      .map((mount) => spec.volumes.find((volume: Tree) => volume.name === mount.name)?.secret);
-    expect(mounted).toEqual(Array(4).fill({ secretName: 'mine' }));
-  },
-);
-
 test.each([
-  ['master.extraVolumes', { name: 'mine', persistentVolumeClaim: { claimName: 'old' } }, true],
-  ['master.extraVolumes', { name: 'mine', configMap: { name: 'old' } }, false],
-  ['master.extraVolumeMounts', { mountPath: '/opt/bitnami/redis/mounted-etc/master.conf' }, true],
-  ['master.extraVolumeMounts', { mountPath: '/usr/local/etc/redis' }, true],
-  ['master.extraVolumeMounts', { mountPath: '/etc/resolv.conf' }, false],
-  ['metrics.extraEnvVars', { name: 'REDIS_EXPORTER_TLS_SERVER_CERT_FILE', value: '/crt' }, true],
-])('%s with %j may hold data or a protection that the release lacks: %s', (key, element, may) => {
-  const values = allMerged([
-    { ...metrics, architecture: 'standalone', master: { persistence: { enabled: false } } },
-    at('master.extraVolumes', [{ name: 'mine', emptyDir: {} }]),
-    at(key, [{ name: 'mine', ...element }]),
-  ]);
-  const found = imported(JSON.stringify(values), { chart: 'bitnami/redis' });
-  expect(outcomesOf(found, key).includes('dangerous')).toBe(may);
-});
-
-test.each(['sidecars', 'initContainers'])(
-  "%s that mount the chart's volumes are omitted as dangerous, and the rest of the pod stays",
-  (key) => {
-    const containers = ['redis-data', 'empty-dir', 'redis-data', 'mine'].map((name, index) => ({
-      name: `helper-${index}`,
-      image: 'mine:1',
-      volumeMounts: [{ name, mountPath: '/data' }],
-    }));
-    const rest = { volumes: [{ name: 'mine', emptyDir: {} }], labels: { team: 'shop' } };
-    const master = { [key]: containers, extraVolumes: rest.volumes, podLabels: rest.labels };
-    const found = imported(JSON.stringify({ master }), { chart: 'bitnami/redis' });
-    expect(found.release.pod).toEqual({ ...rest, [key]: containers.slice(3) });
-    const dangers = found.entries.filter(({ outcome }) => outcome === 'dangerous');
-    expect(dangers.map(({ part }) => part)).toEqual(['helper-0', 'helper-1', 'helper-2']);
-  },
-);
-
-test.each([
-  [/own policies/, 'networkPolicy: { enabled: false }', 'networkPolicy: { enabled: true }'],
-  [/get values --all/, 'redis: { architecture: standalone }', 'architecture: standalone'],
-  [/parent chart/, 'redis: { architecture: standalone }', 'architecture: standalone'],
-  [/replace the chart's objects/, 'architecture: standalone', 'fullnameOverride: redis-ha'],
+  [/own NetworkPolicies/, 'networkPolicy: { enabled: false }', 'networkPolicy: { enabled: true }'],
+  [/set fullnameOverride/, 'architecture: standalone', 'fullnameOverride: redis-ha'],
 ])('with new names, a step mentions %s for %s, but not for %s', (step, risky, safe) => {
-  const stepsOf = (values: string) =>
+  const listSteps = (values: string) =>
     imported(values, { chart: 'bitnami/redis', keepNames: false }).steps.join('\n');
-  expect(stepsOf(risky)).toMatch(step);
-  expect(stepsOf(safe)).not.toMatch(step);
+  expect(listSteps(risky)).toMatch(step);
+  expect(listSteps(safe)).not.toMatch(step);
 });
 
 test.each([
@@ -499,19 +410,9 @@ test.each([
     imported(`architecture: standalone\n${text}`, { chart: 'bitnami/redis' }),
   );
   expect(dotted.release).toEqual(plain.release);
-  expect(outcomesOf(dotted, key)).toEqual(['dangerous']);
-});
-
-test.each([
-  ['redis', true],
-  ['oci://registry-1.docker.io/bitnamicharts/redis', true],
-  ['./charts/redis', false],
-  ['shop', false],
-])('values under a redis key, which the chart %s ignores, are dangerous: %s', (chart, is) => {
-  const values = { redis: { architecture: 'standalone', auth: { enabled: false } } };
-  const spec = { chart: { spec: { chart, sourceRef: { name: 'bitnami' } } }, values };
-  const found = imported(JSON.stringify({ kind: 'HelmRelease', spec }));
-  expect(outcomesOf(found, 'spec.values.redis').includes('dangerous')).toBe(is);
+  expect(dangerousKeys(dotted).map((each) => each.replaceAll('\\', ''))).toEqual([
+    key.replace('.type', ''),
+  ]);
 });
 
 test.each([
@@ -533,7 +434,6 @@ test.each([
   ['12.0.0', { enabled: true, allowExternal: true }, ANY_POD],
   ['17.0.0', {}, { enabled: false }],
   ['17.0.0', { enabled: true }, ANY_POD],
-  ['redis-17.3.0', {}, { enabled: false }],
   ['18.10.0', {}, { enabled: false }],
   ['18.10.0', { metrics: { allowExternal: false } }, { enabled: false }],
   ['18.11.0', {}, ANY_POD],
@@ -545,38 +445,6 @@ test.each([
   const values = JSON.stringify({ sentinel: { enabled: true }, networkPolicy });
   const found = imported(values, { chart: `bitnami/redis@${version}` });
   expect(found.release.networkPolicy).toMatchObject(expected);
-});
-
-test.each(['12', '17.x', 'latest', ''])('the chart version "%s" is refused', (version) => {
-  expect(() => imported('auth: { enabled: false }', { chart: `bitnami/redis@${version}` })).toThrow(
-    /chart version/,
-  );
-});
-
-test.each([
-  ['17.x.x', { enabled: false }],
-  ['^17.3.0', { enabled: false }],
-  ['~18.4.0', { enabled: false }],
-  ['^18.4.0', ANY_POD],
-  ['18.*', ANY_POD],
-  ['>=17.0.0', ANY_POD],
-])('an Application with the chart version %s gets the policy %j', (targetRevision, expected) => {
-  const helm = { valuesObject: { sentinel: { enabled: true } } };
-  const source = { repoURL: 'registry-1.docker.io/bitnamicharts', chart: 'redis', targetRevision };
-  const application = { kind: 'Application', spec: { source: { ...source, helm } } };
-  expect(imported(JSON.stringify(application)).release.networkPolicy).toMatchObject(expected);
-});
-
-test.each([
-  ['bitnami/redis', {}, true],
-  ['bitnami/redis', { enabled: true }, false],
-  ['bitnami/redis', { allowExternal: false }, false],
-  ['bitnami/redis@19.0.0', {}, false],
-])('%s with networkPolicy: %j warns of an assumed policy: %s', (chart, networkPolicy, does) => {
-  const { steps } = imported(JSON.stringify({ architecture: 'standalone', networkPolicy }), {
-    chart,
-  });
-  expect(steps.join().includes('kubectl get networkpolicy')).toBe(does);
 });
 
 test.each([
@@ -595,19 +463,12 @@ test.each([
   [{ podAnnotations: { 'backup.velero.io/backup-volumes': 'logs,data' } }, false],
   [{ lifecycleHooks: hook('redis-cli ACL SETUSER default -keys') }, true],
   [{ lifecycleHooks: hook('redis-cli CONFIG SET appendfsync always') }, true],
-  [{ lifecycleHooks: hook('sleep 1') }, false],
   [{ command: ['redis-server', '/custom/my.conf'] }, true],
-  [{ extraVolumes: [{ name: 'mine', hostPath: { path: '/mnt/redis' } }] }, true],
-  [{ extraVolumes: [{ name: 'mine', hostPath: { path: '/sys' } }] }, false],
+  [{ extraVolumeMounts: [{ name: 'mine', mountPath: '/opt/bitnami/redis/mounted-etc' }] }, true],
+  [{ extraVolumes: [{ name: 'mine', emptyDir: {} }] }, false],
 ])('a master with %j is dangerous: %s', (settings, is) => {
   const master = { persistence: { enabled: false }, ...settings };
   const values = JSON.stringify({ architecture: 'standalone', master });
   const { entries } = imported(values, { chart: 'bitnami/redis' });
   expect(entries.some(({ outcome }) => outcome === 'dangerous')).toBe(is);
-});
-
-test('embedded values with a second document are refused', () => {
-  const helm = { values: 'architecture: standalone\n---\ntls: { enabled: true }' };
-  const application = { kind: 'Application', spec: { source: { chart: 'redis', helm } } };
-  expect(() => imported(JSON.stringify(application))).toThrow(/several YAML documents/);
 });

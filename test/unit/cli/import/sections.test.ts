@@ -1,9 +1,8 @@
 import { CHARTS, type Rule } from '../../../../cli/import/charts';
-import { props } from '../../../../cli/import/props';
-import { withoutDisabledSections } from '../../../../cli/import/sections';
-import { Translation } from '../../../../cli/import/translation';
+import { Conversion } from '../../../../cli/import/conversion';
+import { convertProps } from '../../../../cli/import/props';
 import { put } from '../../../../cli/import/tree';
-import { imported, objectsOf, outcomesOf } from './support';
+import { imported, outcomes, synthesize } from './support';
 
 const MODES = [
   {},
@@ -29,11 +28,10 @@ test.each(CHARTS)('no setting below a disabled section of $name has an effect', 
         const values = {};
         for (const [key, value] of Object.entries({ ...mode, ...settings }))
           put(values, key.split('.'), value);
-        const whole = { ...base, ...base.variant?.(base, values) };
-        const range = withoutDisabledSections(whole, values);
-        const translation = new Translation(range, values, String, () => ({ outcome: 'default' }));
-        props(translation, chart, range, {}, true);
-        return { keys: whole.keys, release: JSON.stringify(translation.release) };
+        const selected = chart.selectMode(base, values);
+        const conversion = new Conversion(selected, values);
+        convertProps(conversion, chart, { keepNames: true });
+        return { keys: selected.keys, release: JSON.stringify(conversion.release) };
       };
       const { keys } = translate({});
       const toggles = Object.keys(keys).filter((key) => key.endsWith('.enabled'));
@@ -43,8 +41,8 @@ test.each(CHARTS)('no setting below a disabled section of $name has an effect', 
         const { release } = translate(off);
         for (const [key, rule] of Object.entries(keys)) {
           if (key === toggle || !key.startsWith(toggle.replace(/enabled$/, ''))) continue;
-          if ((typeof rule === 'object' && 'omitted' in rule) || EXEMPT.test(`${toggle} ${key}`))
-            continue;
+          const isOmitted = typeof rule === 'object' && ('harmless' in rule || 'dangerous' in rule);
+          if (isOmitted || EXEMPT.test(`${toggle} ${key}`)) continue;
           if (translate({ ...off, [key]: sample(rule) }).release !== release) leaks.add(key);
         }
       }
@@ -67,8 +65,10 @@ test.each([
   ['enabled: false, ', 0],
   ['', 1],
 ])("Valkey's replica.service { %stype: LoadBalancer } makes %d load balancers", (toggle, count) => {
-  const found = imported(`replica: { enabled: true, service: { ${toggle}type: LoadBalancer } }`);
-  expect(objectsOf(found).filter(({ spec }) => spec?.type === 'LoadBalancer')).toHaveLength(count);
+  const found = imported(`replica: { enabled: true, service: { ${toggle}type: LoadBalancer } }`, {
+    chart: 'valkey-io/valkey',
+  });
+  expect(synthesize(found).filter(({ spec }) => spec?.type === 'LoadBalancer')).toHaveLength(count);
 });
 
 test.each([
@@ -77,7 +77,7 @@ test.each([
 ])("with Bitnami's createMaster, masterService.enabled: %s makes the type %s", (enabled, type) => {
   const masterService = { enabled, type: 'LoadBalancer' };
   const sentinel = { enabled: true, service: { createMaster: true }, masterService };
-  const objects = objectsOf(imported(JSON.stringify({ sentinel }), { chart: 'bitnami/redis' }));
+  const objects = synthesize(imported(JSON.stringify({ sentinel }), { chart: 'bitnami/redis' }));
   expect(objects.find(({ metadata }) => metadata.name === 'redis-master').spec.type).toBe(type);
 });
 
@@ -96,8 +96,8 @@ test.each([
     imported(`architecture: replication\n${text}`, { chart: 'bitnami/redis' });
   const found = from(`replica: { ${setting} }`);
   expect(found.release).toEqual(from('').release);
-  expect(outcomesOf(found, `replica.${key}`)).toEqual(['not possible']);
+  expect(outcomes(found, `replica.${key}`)).toEqual(['dangerous']);
   const both = from(`master: { ${setting} }\nreplica: { ${setting} }`);
   expect(both.release).not.toEqual(found.release);
-  expect(outcomesOf(both, `replica.${key}`)).not.toContain('not possible');
+  expect(outcomes(both, `replica.${key}`)).not.toContain('dangerous');
 });

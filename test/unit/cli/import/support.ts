@@ -1,38 +1,73 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { App } from 'cdk8s';
 import {
   type ImportedRelease,
   type ImportOptions,
-  importValues,
-  releaseFile,
+  importRelease,
+  readFiles,
 } from '../../../../cli/import';
 import { readReleases } from '../../../../cli/release/file';
 
-/** The import of values in files that tell nothing about the chart by their names. */
-export function imported(
+/** The version for a test that names only the chart. */
+const VERSIONS: { readonly [chart: string]: string } = {
+  'bitnami/redis': '20.1.0',
+  'bitnami/valkey': '3.0.0',
+  'valkey-io/valkey': '1.0.0',
+  'redis-ha': '4.27.6',
+  'cloudpirates/redis': '0.20.0',
+  'cloudpirates/valkey': '0.10.0',
+};
+
+/** Imports files, with no options but the given ones. */
+export function importFiles(
   texts: string | readonly string[],
   options?: ImportOptions,
 ): ImportedRelease {
-  return importValues(
-    [texts].flat().map((text, index) => ({ name: `${index}.yaml`, text })),
-    options,
-  );
+  const files = [texts].flat().map((text, index) => ({ name: `${index}.yaml`, text }));
+  return importRelease(readFiles(files), options);
+}
+
+/** Imports values, by default of bitnami/redis. */
+export function imported(
+  texts: string | readonly string[],
+  { chart = 'bitnami/redis', ...options }: ImportOptions = {},
+): ImportedRelease {
+  const version = chart in VERSIONS ? `@${VERSIONS[chart]}` : '';
+  return importFiles(texts, { ...options, chart: chart + version });
+}
+
+/** Imports each fixture, with the options in its first line. */
+export function importFixtures(): { file: string; text: string; result: ImportedRelease }[] {
+  const folder = join(__dirname, 'fixtures');
+  return readdirSync(folder).map((file) => {
+    const text = readFileSync(join(folder, file), 'utf8');
+    const [, chart, at] = /^# import --chart (\S+)(?: --at (\S+))?/.exec(text) ?? [];
+    return { file, text, result: importFiles(text, { chart, at }) };
+  });
 }
 
 /** The outcomes of a key in the report. */
-export function outcomesOf({ entries }: ImportedRelease, key: string): string[] {
-  return entries
-    .filter((entry) => entry.key === key && !entry.isChartDefault)
-    .map(({ outcome }) => outcome);
+export function outcomes({ entries }: ImportedRelease, key: string): string[] {
+  const own = entries.filter((entry) => entry.key === key && !entry.isChartDefault);
+  return [...new Set(own.map(({ outcome }) => outcome))];
+}
+
+export function dangerousKeys({ entries }: ImportedRelease): string[] {
+  return entries.filter(({ outcome }) => outcome === 'dangerous').map(({ key }) => key);
 }
 
 /** The Kubernetes objects of an imported release. */
-export function objectsOf(found: ImportedRelease) {
+export function synthesize({ file }: ImportedRelease) {
   const warn = jest.spyOn(console, 'warn').mockImplementation();
   const app = new App();
-  readReleases(releaseFile(found), 'release.yaml', app);
-  warn.mockRestore();
+  try {
+    readReleases(file, 'release.yaml', app);
+  } finally {
+    warn.mockRestore();
+  }
   return app.charts.flatMap((chart) => chart.toJson());
 }
 
-/** Keys by which the import knows bitnami/redis. */
+/** The values that enable Sentinel in bitnami/redis. */
 export const bitnami = 'sentinel: { enabled: true, masterSet: shop }\n';

@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const COMMANDS = {
   synth: ['synth', file],
-  import: ['import', file, '--chart', 'bitnami/redis'],
+  import: ['import', file, '--chart', 'bitnami/redis@20.1.0'],
   diff: ['diff', file, file],
 };
 

@@ -1,0 +1,212 @@
+// The rules and sections that several charts have.
+
+import {
+  dangerous,
+  enumValue,
+  enumValues,
+  harmless,
+  type Keys,
+  list,
+  milliseconds,
+  number,
+  resources,
+  sameRule,
+  stringMap,
+  switches,
+  text,
+  underKey,
+} from './rule';
+
+export const MODE = harmless('this key selects what the chart reads');
+export const ADDRESSES = harmless('the members use IP addresses, which never change');
+export const NO_API = harmless("none of the release's pods uses the Kubernetes API");
+export const RESTRICTED = harmless('every container meets the restricted Pod Security Standard');
+export const NO_HELPER = harmless('the release has no such container');
+export const FIXED = harmless('the release manages this setting');
+export const SCRIPTS = harmless("the release's scripts do this themselves");
+export const FILES = harmless('passwords are always mounted as files');
+export const BUDGET = harmless('the release has a PodDisruptionBudget: delete any of your own');
+export const DH_PARAMS = harmless('elliptic-curve key exchange needs no DH parameters');
+export const NO_EGRESS = harmless('the members connect only to each other and to DNS');
+
+export const START = dangerous('the release starts and stops its servers with its own scripts');
+export const NO_COPY = dangerous('the release replicates another server only with `migration`');
+export const OWN_VOLUMES = dangerous('each member gets a new volume, without this data');
+export const UNSEEN = dangerous('import cannot read these settings: set redisConfig and auth');
+export const ENV_FROM = dangerous('import cannot read these variables: set pod.env and auth');
+export const EGRESS = dangerous('set networkPolicy.allowTo');
+export const LABELS = dangerous('set labels and annotations, which apply to every object');
+export const SYSCTL = dangerous('set the kernel parameters on the nodes');
+export const OTHER_OBJECTS = dangerous('keep these objects in a separate file');
+export const PATCH = dangerous('no prop has this: import --as typescript, and add a JSON patch');
+
+const USE_PROXY = 'for outside clients, set proxy and services.master.type';
+export const EXTERNAL = dangerous(USE_PROXY);
+
+export const PROXY = switches('proxy');
+export const MOUNTS = list(
+  'pod.volumeMounts',
+  "the release has other paths: check that no mount holds the server's settings or data",
+);
+export const RUN_AS_USER = number('pod.securityContext.runAsUser');
+export const RUN_AS_GROUP = number('pod.securityContext.runAsGroup');
+
+export const PROBES = sameRule(
+  `startupProbe livenessProbe readinessProbe
+   customStartupProbe customLivenessProbe customReadinessProbe`,
+  harmless('the release has its own probes'),
+);
+
+/** The keys for the whole release. */
+export const RELEASE: Keys = {
+  'global.imageRegistry': text('imageRegistry'),
+  ...sameRule('global.imagePullSecrets image.pullSecrets', 'pullSecrets'),
+  nameOverride: 'nameOverride',
+  fullnameOverride: 'name',
+  clusterDomain: ADDRESSES,
+  commonLabels: stringMap('labels'),
+  commonAnnotations: stringMap('annotations'),
+  'image.registry': 'imageRegistry',
+  'image.repository': 'imageRepository',
+  'image.tag': 'imageTag',
+  'image.pullPolicy': text('pod.imagePullPolicy'),
+  serviceAccount: NO_API,
+};
+
+export const PLACEMENT: Keys = {
+  priorityClassName: text('placement.priorityClassName'),
+  nodeSelector: stringMap('placement.nodeSelector'),
+  tolerations: list('placement.tolerations'),
+  affinity: 'affinity',
+  topologySpreadConstraints: 'spread',
+};
+
+/** The keys of the server's pod. */
+export const POD: Keys = {
+  ...resources('resources.redis'),
+  ...PLACEMENT,
+  ...PROBES,
+  podLabels: stringMap('pod.labels'),
+  podAnnotations: stringMap('pod.annotations'),
+  extraVolumes: list('pod.volumes'),
+  extraVolumeMounts: MOUNTS,
+  'podSecurityContext.fsGroup': RUN_AS_GROUP,
+  'podSecurityContext.sysctls': PATCH,
+  podSecurityContext: RESTRICTED,
+};
+
+export const CONTAINER_SECURITY: Keys = {
+  'containerSecurityContext.runAsUser': RUN_AS_USER,
+  'containerSecurityContext.runAsGroup': RUN_AS_GROUP,
+  containerSecurityContext: RESTRICTED,
+};
+
+export const SIZE = text('storage.persistentVolumeClaim.size');
+export const ACCESS_MODES = enumValues('storage.persistentVolumeClaim.accessModes');
+export const DATA_PATH = harmless("the data is at a fixed path on the member's volume");
+
+/** The keys of a section for the data volume. */
+export const VOLUME: Keys = {
+  enabled: 'persistence',
+  size: SIZE,
+  storageClass: 'storageClass',
+  accessModes: ACCESS_MODES,
+  subPath: DATA_PATH,
+  ...sameRule('labels annotations', PATCH),
+  existingClaim: OWN_VOLUMES,
+};
+
+export const EMPTY_DIR: Keys = {
+  medium: enumValue('storage.emptyDir.medium'),
+  sizeLimit: text('storage.emptyDir.sizeLimit'),
+};
+
+export const RETENTION = underKey('persistentVolumeClaimRetentionPolicy', {
+  enabled: MODE,
+  whenDeleted: enumValue('storage.persistentVolumeClaim.retentionWhenDeleted'),
+  whenScaled: enumValue('storage.persistentVolumeClaim.retentionWhenScaled'),
+});
+
+export const AUTH = underKey('auth', {
+  enabled: 'auth',
+  sentinel: 'sentinelAuth',
+  password: 'password',
+  existingSecret: text('auth.fromSecret.secret'),
+  existingSecretPasswordKey: text('auth.fromSecret.key'),
+  'acl.enabled': MODE,
+});
+
+export const TLS = underKey('tls', {
+  enabled: switches('tls'),
+  authClients: 'tlsClients',
+  existingSecret: text('tls.fromSecret.secret'),
+  certFilename: text('tls.fromSecret.certificateKey'),
+  certKeyFilename: text('tls.fromSecret.privateKeyKey'),
+  certCAFilename: text('tls.fromSecret.caKey'),
+});
+
+export const POLICY = underKey('networkPolicy', {
+  enabled: 'policy',
+  allowExternal: 'openPolicy',
+  ingressNSMatchLabels: 'clientNamespaces',
+  ingressNSPodMatchLabels: 'clientPods',
+  extraIngress: 'ingress',
+  allowExternalEgress: NO_EGRESS,
+  extraEgress: EGRESS,
+});
+
+/** The keys of a section for Sentinel. */
+export const SENTINEL: Keys = {
+  enabled: MODE,
+  image: harmless('Sentinel uses the server image'),
+  port: 'port',
+  quorum: number('failover.quorum'),
+  downAfterMilliseconds: milliseconds('failover.downAfter'),
+  failoverTimeout: milliseconds('failover.timeout'),
+  parallelSyncs: number('sentinelConfig.sentinel parallel-syncs'),
+  extraVolumeMounts: PATCH,
+  ...resources('resources.sentinel'),
+  ...PROBES,
+};
+
+/**
+ * The keys of one of the chart's Services. In a mode without Sentinel, use `master`, which has one
+ * port: on the client Service, a load balancer would also expose Sentinel.
+ */
+export function service(key: string, role: 'client' | 'master' | 'replicas'): Keys {
+  const prop = `services.${role}`;
+  const caution = `this also exposes Sentinel, whose addresses are internal: ${USE_PROXY}`;
+  return {
+    ...underKey(key, {
+      type: enumValue(`${prop}.type`, role === 'client' ? caution : undefined),
+      annotations: stringMap(`${prop}.annotations`),
+      labels: stringMap(`${prop}.labels`),
+      ...sameRule(
+        'nodePort nodePorts.redis nodePorts.valkey',
+        role === 'client' ? PATCH : number(`${prop}.nodePort`),
+      ),
+      loadBalancerClass: text(`${prop}.loadBalancerClass`),
+      loadBalancerSourceRanges: list(`${prop}.loadBalancerSourceRanges`),
+      externalTrafficPolicy: enumValue(`${prop}.externalTrafficPolicy`),
+      ...sameRule('port ports', 'port'),
+      portNames: FIXED,
+    }),
+    [key]: PATCH,
+  };
+}
+
+/** The keys of a section for HAProxy. */
+export const HAPROXY: Keys = {
+  enabled: PROXY,
+  replicas: number('proxy.replicas'),
+  ...resources('proxy.resources'),
+  ...service('service', 'master'),
+  priorityClassName: text('proxy.placement.priorityClassName'),
+  nodeSelector: stringMap('proxy.placement.nodeSelector'),
+  tolerations: list('proxy.placement.tolerations'),
+  affinity: dangerous('set proxy.placement.affinity'),
+  ...sameRule('image imagePullSecrets', harmless('the release has its own: see proxy.image')),
+  ...sameRule('securityContext podSecurityContext containerSecurityContext', RESTRICTED),
+  podDisruptionBudget: BUDGET,
+  ...PROBES,
+};

@@ -1,0 +1,70 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { CommandError } from '../errors';
+
+/** The options that select a cluster and a namespace, as kubectl names them. */
+export interface HelmFlags {
+  readonly context?: string;
+  readonly kubeconfig?: string;
+  readonly namespace?: string;
+}
+
+/** A release that Helm has installed. */
+export interface InstalledHelmRelease {
+  readonly name: string;
+  readonly namespace: string;
+  readonly chart: {
+    readonly name: string;
+    readonly version: string;
+    /** The chart's home page and source addresses. */
+    readonly origins: readonly string[];
+  };
+  readonly values: { readonly [key: string]: unknown };
+}
+
+/** `helm get metadata` lacks the addresses, which tell charts of the same name apart. */
+const METADATA = `{{.Release.Namespace}}
+{{with .Release.Chart.Metadata}}{{.Name}}
+{{.Version}}
+{{.Home}}{{range .Sources}}
+{{.}}{{end}}{{end}}`;
+
+/**
+ * Asks the user's helm about a release.
+ *
+ * @param withDefaults whether the values include the chart's own
+ * @throws CommandError if helm is missing or fails
+ */
+export async function readHelmRelease(
+  name: string,
+  { context, kubeconfig, namespace }: HelmFlags,
+  withDefaults: boolean,
+): Promise<InstalledHelmRelease> {
+  const flags = Object.entries({ 'kube-context': context, kubeconfig, namespace })
+    .filter(([, value]) => value !== undefined)
+    .map(([flag, value]) => `--${flag}=${value}`);
+  const get = (...args: string[]) => runHelm(['get', ...args, ...flags, '--', name]);
+  const metadata = await get('all', `--template=${METADATA}`);
+  const values = await get('values', '--output=json', `--all=${withDefaults}`);
+  const [actualNamespace, chart, version, ...origins] = metadata.split(/\r?\n/);
+  return {
+    name,
+    namespace: actualNamespace,
+    chart: { name: chart, version, origins },
+    // Helm prints null for a release without values.
+    values: JSON.parse(values) ?? {},
+  };
+}
+
+async function runHelm(args: readonly string[]): Promise<string> {
+  const options = { env: process.env, timeout: 60_000, maxBuffer: 2 ** 26 };
+  try {
+    return (await promisify(execFile)('helm', args, options)).stdout;
+  } catch (error) {
+    const { code, stderr } = error as { code?: string; stderr?: string };
+    if (code === 'ENOENT')
+      throw new CommandError('helm is not in the PATH: install it, or import a values file');
+    const reason = stderr?.trim().split('\n').pop() || 'no answer';
+    throw new CommandError(`helm: ${reason}; check the name, --namespace and --context`);
+  }
+}

@@ -1,0 +1,15 @@
+import { LINES } from './versions';
+
+/**
+ * The newest known version that a short image tag can mean, in full. It reads the data of all
+ * older versions of its family.
+ *
+ * @param tag for example `8` or `7.2`; empty for any version
+ * @returns the tag itself if no maintained version matches it
+ */
+export function newestVersion(family: string, tag: string): string {
+  const versions = LINES.filter((line) => line.family === family && line.fixedIn !== undefined).map(
+    (line) => `${line.major}.${line.minor}.${line.securePatch ?? line.fixedIn}`,
+  );
+  return versions.filter((version) => tag === '' || version.startsWith(`${tag}.`)).pop() ?? tag;
+}
