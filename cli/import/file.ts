@@ -18,7 +18,7 @@ const ADVICE = Object.entries({
     'A crash may lose minutes of writes. Without appendonly and save, it loses one second.',
   'placement.antiAffinity': 'Two members may share a node. Without this setting, they may not.',
   proxy: 'Clients without Sentinel support find the master at <name>-master.',
-  networkPolicy: 'Any pod may connect. Without this setting, only pods in the namespace may.',
+  networkPolicy: 'Without this setting, only pods in the namespace may connect.',
 });
 
 /** Sorts a release's props into reference order. */

@@ -53,7 +53,8 @@ function formatValue(type: string, value: unknown, used: Set<string>): string {
       const below = type.endsWith('{}')
         ? type.slice(0, -2)
         : (fields[name] ?? 'any').replace('!', '');
-      return `${/^[a-zA-Z_]\w*$/.test(name) ? name : quote(name)}: ${formatValue(below, fieldValue, used)}`;
+      const key = /^[a-zA-Z_]\w*$/.test(name) ? name : quote(name);
+      return `${key}: ${formatValue(below, fieldValue, used)}`;
     });
     return enclose('{', entries, '}');
   }
@@ -89,7 +90,8 @@ function enclose(open: string, elements: readonly string[], close: string): stri
   const blank = open === '{' && elements.length > 0 ? ' ' : '';
   const line = `${open}${blank}${elements.join(', ')}${blank}${close}`;
   if (line.length <= WIDTH && !line.includes('\n')) return line;
-  return `${open}\n${elements.map((each) => `  ${each.replaceAll('\n', '\n  ')},\n`).join('')}${close}`;
+  const lines = elements.map((each) => `  ${each.replaceAll('\n', '\n  ')},\n`);
+  return `${open}\n${lines.join('')}${close}`;
 }
 
 function quote(value: unknown): string {

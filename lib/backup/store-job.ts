@@ -70,7 +70,6 @@ export function storeJob(
         got: sizeText(size),
         allowed: `at least the Redis memory limit, ${formatBytes(memoryLimit)}`,
         fix: `use ${formatBytes(memoryLimit)}`,
-        minimum: { [prop]: formatBytes(memoryLimit) },
       });
   }
   if (store.usesPodIdentity && (props.serviceAccountName ?? pod.serviceAccountName) === undefined)

@@ -19,13 +19,6 @@ export interface Refusal {
   /** What to write instead. */
   readonly fix: string;
   /**
-   * The smallest values with which the release would work, by prop:
-   * `{ 'resources.redis.memoryLimit': '3Gi' }`.
-   *
-   * @default - none: the value is not too small
-   */
-  readonly minimum?: { readonly [prop: string]: string | number };
-  /**
    * Whether the release sets this value itself, so that the user can leave it out.
    *
    * @default false
@@ -65,7 +58,6 @@ const TOKEN = {
   reason: 'an AWS CDK token is resolved at deployment, but this value is needed at synth',
   allowed: 'a literal value',
   fix: 'write the value itself, or share a constant with the construct that produces the token',
-  minimum: undefined,
 };
 
 const refusals = new WeakMap<object, Refusal>();
@@ -174,7 +166,6 @@ export function wholeNumber(
         ? `a whole number of at least ${minimum}`
         : `a whole number from ${minimum} to ${maximum}`,
     fix: fix ?? 'leave it out to use the default',
-    minimum: value < minimum ? { [prop]: minimum } : undefined,
   });
 }
 

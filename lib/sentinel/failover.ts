@@ -136,6 +136,5 @@ function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
     got: durationText(props.minReplicasMaxLag === undefined ? downAfter : lag),
     allowed: `minReplicasMaxLag (${durationText(lag)}) below downAfter (${durationText(downAfter)})`,
     fix: `raise downAfter to ${minimum} or more, or lower minReplicasMaxLag`,
-    minimum: { 'failover.downAfter': minimum },
   });
 }

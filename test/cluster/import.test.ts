@@ -41,7 +41,8 @@ test('an installed release gives its chart, version, name, namespace and values'
   install('cache', 'charts/valkey', '--set=sentinel.enabled=true,replica.replicaCount=5');
   const { output, code } = await importHelm('cache');
   expect(output).toContain('from bitnami/valkey 3.0.0');
-  expect(output).toContain(`name: cache-valkey\nnamespace: ${namespace}\nmembers: 5\n`);
+  expect(output).toContain(`name: cache-valkey\nnamespace: ${namespace}\n`);
+  expect(output).toContain('members: 5\n');
   expect(code).toBe(0);
 }, 60_000);
 

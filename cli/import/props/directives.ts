@@ -133,7 +133,7 @@ function convertModule(conversion: Conversion, line: Line): void {
   else
     conversion.warn(
       line,
-      'the release does not load this module with these arguments: see modules and engine.fromImage',
+      'the release does not load this module as given: see modules and engine.fromImage',
     );
 }
 

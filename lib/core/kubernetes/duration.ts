@@ -36,7 +36,6 @@ export function parseDuration(
     got: typeof given === 'string' ? given : `${duration}ms`,
     allowed: `a whole number with ${units.slice(0, -1).join(', ')} or ${units[units.length - 1]}, at least ${minimum}`,
     fix: `write it like '${example}'`,
-    minimum: duration === undefined ? undefined : { [prop]: minimum },
   });
 }
 

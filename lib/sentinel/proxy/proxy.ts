@@ -79,7 +79,6 @@ export function resolveProxy(
       fix:
         'use members: 3, or leave proxy out: ' +
         `the Service ${release.name} points to the only member`,
-      minimum: { members: 3 },
     });
   // The longest name of the proxy's Services.
   serviceName(release.name, release.proxyMetricsServiceName.slice(release.name.length));
@@ -130,7 +129,6 @@ export function resolveProxy(
       got: sizeText(memoryLimit),
       allowed: `at least ${minimum}`,
       fix: `use ${RESOURCES.memoryLimit}`,
-      minimum: { 'proxy.resources.memoryLimit': minimum },
     });
   const replicas = wholeNumber('proxy.replicas', props.replicas ?? 2, { minimum: 1, maximum: 9 });
   if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)

@@ -104,7 +104,6 @@ function refuseMaxmemory(given: number, inputs: MemoryProps): never {
     fix: isBacklogTooLarge
       ? 'lower it, or raise maxmemory'
       : 'raise it, or leave it out to derive it from the memory limit',
-    minimum: { maxmemory: smallest },
   });
 }
 
@@ -130,7 +129,6 @@ function refuseLimit(
     ...propToBlame(inputs, given),
     reason: `the container would exceed its memory limit: ${needs.join(', ')}`,
     allowed: `a memory limit of at least ${needed} (it is ${exactBytes(limit)})`,
-    minimum: { 'resources.redis.memoryLimit': needed },
   });
 }
 

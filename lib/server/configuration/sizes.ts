@@ -115,6 +115,5 @@ function refuseVolume(
     got: exactBytes(size),
     allowed: `at least ${formatBytes(needed)}, for a maxmemory of ${formatBytes(maxmemory)}`,
     fix: `raise the size to ${larger}${alternative}`,
-    minimum: { [prop]: larger },
   });
 }

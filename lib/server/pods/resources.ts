@@ -161,7 +161,6 @@ export function requirements(
       got: memoryLimit,
       allowed: `at least ${SMALLEST_LIMIT}`,
       fix: `use ${defaults.memoryLimit}`,
-      minimum: { [limitPath]: SMALLEST_LIMIT },
     });
   }
   const memoryRequest = request(
@@ -232,6 +231,5 @@ function request<T extends Size | string>(
     got: sizeText(given),
     allowed: `at most the limit, ${sizeText(limit as T)}`,
     fix: 'lower the request or raise the limit',
-    minimum: { [`${path}Limit`]: sizeText(given) },
   });
 }

@@ -2,7 +2,7 @@ import { formatReport, needsDecision } from '../../../../cli/import';
 import { bitnami, dangerousKeys, imported, outcomes } from './support';
 
 describe('what the values leave to the chart stays as the chart does', () => {
-  test('bitnami/redis: the group, the time to a failover, the memory of the preset, an append-only file', () => {
+  test('bitnami/redis: master name, down-after, memory preset, append-only file', () => {
     const { release } = imported('sentinel: { enabled: true }\nreplica: { replicaCount: 3 }', {
       chart: 'bitnami/redis',
     });
@@ -27,7 +27,7 @@ describe('what the values leave to the chart stays as the chart does', () => {
     });
   });
 
-  test('a redis.conf of the user replaces that of the chart, and with it the append-only file', () => {
+  test("the user's redis.conf replaces the chart's, with its append-only file", () => {
     const { release } = imported(`${bitnami}commonConfiguration: maxclients 20000`);
     expect(release.redisConfig).toMatchObject({
       maxclients: 20000,
@@ -147,7 +147,8 @@ describe('a value is written as given', () => {
   test('the rule against pods of the chart becomes the rule of the release', () => {
     const term =
       '{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: other } } }';
-    const affinity = `{ nodeAffinity: { a: 1 }, podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [${term}] } }`;
+    const affinity = `{ nodeAffinity: { a: 1 },
+      podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [${term}] } }`;
     expect(imported(`${bitnami}replica: { affinity: ${affinity} }`).release).not.toHaveProperty(
       'placement.affinity.podAntiAffinity',
     );
@@ -186,9 +187,10 @@ describe('metrics', () => {
     imported(`${bitnami}metrics:\n  enabled: true\n  ${text}`, { namespace: 'shop', ...options });
 
   test('the ServiceMonitor and the alerts are where they were, with their labels', () => {
-    const found =
-      metrics(`serviceMonitor: { enabled: true, namespace: monitoring, honorLabels: true, relabelings: [{ targetLabel: a }] }
-  prometheusRule: { enabled: true, additionalLabels: { release: prometheus }, rules: [{ alert: Down }] }`);
+    const found = metrics(`serviceMonitor: { enabled: true, namespace: monitoring,
+    honorLabels: true, relabelings: [{ targetLabel: a }] }
+  prometheusRule: { enabled: true, additionalLabels: { release: prometheus },
+    rules: [{ alert: Down }] }`);
     expect(found.release.metrics).toEqual({
       serviceMonitor: {
         namespace: 'monitoring',
@@ -252,7 +254,8 @@ sentinel_password: battery-staple
 
   test('of users with rights have a key each', () => {
     const users =
-      '[{ username: shop, password: correct-horse, commands: +@read, keys: "~order:*", channels: "&*" }]';
+      '[{ username: shop, password: correct-horse, commands: +@read, ' +
+      'keys: "~order:*", channels: "&*" }]';
     const found = imported(`${bitnami}auth: { acl: { enabled: true, users: ${users} } }`);
     expect(found.release.auth).toEqual({
       acl: {
@@ -276,7 +279,8 @@ sentinel_password: battery-staple
 
 describe('names', () => {
   const text =
-    'kind: HelmRelease\nmetadata: { name: shop }\nspec: { values: { sentinel: { enabled: true, masterSet: group } } }';
+    'kind: HelmRelease\nmetadata: { name: shop }\n' +
+    'spec: { values: { sentinel: { enabled: true, masterSet: group } } }';
 
   test('keep: those of the chart', () => {
     const found = imported(text);
@@ -308,7 +312,7 @@ describe('names', () => {
 
 test('the modules of the official image are taken over, and others are dangerous', () => {
   const load = (...files: string[]) =>
-    `${bitnami}commonConfiguration: "${files.map((file) => `loadmodule /modules/${file}.so`).join('\\n')}"`;
+    `${bitnami}commonConfiguration: "${files.map((file) => `loadmodule ${file}.so\\n`).join('')}"`;
   const official = imported(load('rejson', 'redisearch'));
   expect(official.release.modules).toEqual(['JSON', 'SEARCH']);
   expect(official.refusals).toEqual([]);

@@ -56,7 +56,8 @@ test.each([
   ['enabled: true', 'enabled: true, ', true],
 ])('ingress rules of haproxy { %s, networkPolicy { %s} } apply: %s', (proxy, policy, applies) => {
   const rules = 'ingressRules: [{ selectors: [{ ipBlock: { cidr: 10.1.0.0/16 } }] }]';
-  const text = `networkPolicy: { enabled: true }\nhaproxy: { ${proxy}, networkPolicy: { ${policy}${rules} } }`;
+  const text = `networkPolicy: { enabled: true }
+haproxy: { ${proxy}, networkPolicy: { ${policy}${rules} } }`;
   const { release } = imported(text, { chart: 'redis-ha' });
   expect(JSON.stringify(release).includes('10.1.0.0/16')).toBe(applies);
 });
