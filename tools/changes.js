@@ -1,6 +1,13 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
-const { STEPS, TABLE } = require('../build/cli/operations/diff');
+const {
+  listRows,
+  listSteps,
+  ROLLOUT,
+  rowVerdict,
+  VERDICTS,
+} = require('../build/cli/operations/diff');
+const { sentinel } = require('../build/cli/topology/sentinel');
 const { anchor, linked } = require('./links');
 
 const INTRODUCTION = `# Changes to an installed release
@@ -8,8 +15,8 @@ const INTRODUCTION = `# Changes to an installed release
 A *release* is one Redis installation, and a *member* is one of its pods. Each change to a release's
 [settings](props.md) has one of three verdicts:
 
-- **Rolls:** \`kubectl apply\` performs a rolling update that loses no acknowledged write. Writes pause
-briefly for each failover. A release with one member is down while its pod is replaced.
+- **Rolls:** \`kubectl apply\` performs a rolling update that loses no acknowledged write.
+Writes pause briefly for each failover. A release with one member is down while its pod is replaced.
 
 - **Needs steps:** a rolling update is not enough.
 
@@ -22,11 +29,11 @@ tells you about any that you must do yourself, such as updating clients. With Ar
 
 In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
-<!-- Generated from cli/operations/diff/table.ts by \`npm run generate\`. -->`;
+<!-- Generated from the table of changes in cli/ by \`npm run generate\`. -->`;
 
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
-const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be done" };
+const TABLE = listRows(sentinel);
 
 const RESTART = 'Steps for a full restart';
 
@@ -48,23 +55,23 @@ function wrapped(text) {
   });
 }
 
-/** @typedef {import('../build/cli/operations/diff').Row} Row */
+/** @typedef {import('../build/cli/topology').Row} Row */
 
 /** @param {Row} row */
 const stepList = (row) =>
-  Object.entries(STEPS)
-    .filter(([id]) => row.verdict === 'steps' && row.steps.some((each) => each === id))
+  listSteps(sentinel)
+    .filter(([id]) => row.steps && [...row.steps, 'apply', 'wait'].includes(id))
     .map(([, { text }], index) => `${index + 1}. ${text}`)
     .join('\n');
 
 /** Several changes have these steps, so the page lists them once. */
 const [restartSteps] = TABLE.map(stepList).filter((list) =>
-  list.includes(STEPS['restart-all'].text),
+  list.includes(ROLLOUT['restart-all'].text),
 );
 
 /** @param {Row} row */
 function section(row) {
-  const verdict = VERDICTS[row.verdict];
+  const verdict = VERDICTS[rowVerdict(row)];
   const list = stepList(row);
   const steps =
     list === restartSteps
@@ -74,18 +81,19 @@ function section(row) {
   return [
     `## ${row.title}`,
     `**${verdict[0].toUpperCase()}${verdict.slice(1)}.** ${row.why}`,
-    row.verdict === 'impossible' ? row.instead : steps,
+    row.instead ?? steps,
     props.length > 0 ? `Settings: ${props.join(', ')}` : '',
   ].filter((paragraph) => paragraph !== '');
 }
 
 function generate() {
   const overview = TABLE.map(
-    ({ title, verdict }) => `| [${title}](#${anchor(title)}) | ${VERDICTS[verdict]} |`,
+    (row) => `| [${row.title}](#${anchor(row.title)}) | ${VERDICTS[rowVerdict(row)]} |`,
   );
   const table = ['| Change | Verdict |', '|---|---|', ...overview].join('\n');
   const sections = [...TABLE.flatMap(section), `## ${RESTART}`, restartSteps];
-  return `${[wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')), table, ...sections.map(withLinks).map(wrapped)].join('\n\n')}\n`;
+  const introduction = wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' '));
+  return `${[introduction, table, ...sections.map(withLinks).map(wrapped)].join('\n\n')}\n`;
 }
 
 module.exports = generate;

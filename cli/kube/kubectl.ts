@@ -6,9 +6,6 @@ import { CommandError } from '../errors';
 import type { KubeObject, Resource, Resources } from './objects';
 import { stripLogPrefix } from './pods';
 
-// biome-ignore lint/suspicious/noExplicitAny: Kubernetes objects, as kubectl prints them
-export type Json = any;
-
 export interface RunOptions {
   readonly input?: string | Buffer | Readable;
   /** Receives standard output, which is then not returned. Closed when the command ends. */

@@ -52,7 +52,7 @@ export interface Resources {
   'poddisruptionbudgets.policy': Other<'PodDisruptionBudget'>;
   'servicemonitors.monitoring.coreos.com': Other<'ServiceMonitor'>;
   'prometheusrules.monitoring.coreos.com': Other<'PrometheusRule'>;
-  'certificates.cert-manager.io': Other<'Certificate', { secretName: string }>;
+  'certificates.cert-manager.io': Other<'Certificate', { secretName: string; issuerRef: object }>;
 }
 
 export type Resource = keyof Resources;

@@ -1,8 +1,12 @@
 import { RELEASE_LABEL } from '../../lib/internal';
 import type { Kubectl } from './kubectl';
-import { isOfRelease, lastApplied, type Manifest, pairsOf } from './manifest';
+import { isOfRelease, lastApplied, pairObjects } from './manifest';
+import type { KubeObject } from './objects';
 
 const APPLY = ['apply'];
+
+/** The flags of an apply that takes fields from their other managers. */
+export const SERVER_SIDE = ['--server-side', '--force-conflicts'];
 
 /** The fields that a manager owns. */
 type Fields = { readonly [field: string]: Fields | undefined };
@@ -11,7 +15,7 @@ type Fields = { readonly [field: string]: Fields | undefined };
  * The kubectl command that also removes the fields that an object's manifest no longer has. A
  * client-side apply removes only those that an earlier client-side apply has recorded.
  */
-function commandFor(live: Manifest | undefined): string[] {
+function commandFor(live: KubeObject | undefined): string[] {
   if (live === undefined || !isOfRelease(live) || live.kind === 'Job') return APPLY;
   const installer = live.metadata.managedFields?.find(
     ({ operation, fieldsV1 }) =>
@@ -20,9 +24,7 @@ function commandFor(live: Manifest | undefined): string[] {
   )?.manager;
   // For the manager `kubectl`, the API server keeps an existing record up to date.
   if (lastApplied(live) && (installer ?? 'kubectl') === 'kubectl') return APPLY;
-  return installer
-    ? ['apply', '--server-side', '--force-conflicts', `--field-manager=${installer}`]
-    : ['replace'];
+  return installer ? ['apply', ...SERVER_SIDE, `--field-manager=${installer}`] : ['replace'];
 }
 
 /**
@@ -34,18 +36,18 @@ function commandFor(live: Manifest | undefined): string[] {
  */
 export async function write(
   kubectl: Kubectl,
-  live: readonly Manifest[],
-  manifests: readonly Manifest[],
-  { isDryRun = false, replaced = [] as readonly Manifest[] } = {},
-): Promise<Manifest[]> {
+  live: readonly KubeObject[],
+  manifests: readonly KubeObject[],
+  { isDryRun = false, replaced = [] as readonly KubeObject[] } = {},
+): Promise<KubeObject[]> {
   // New objects go first, because a changed pod template may need them.
-  const groups = new Map<string, { command: string[]; items: Manifest[] }>([
+  const groups = new Map<string, { command: string[]; items: KubeObject[] }>([
     [APPLY.join(), { command: APPLY, items: [] }],
   ]);
   for (const each of manifests) {
-    // `pairsOf` alone would also match the ConfigMap of an earlier revision.
+    // `pairObjects` alone would also match the ConfigMap of an earlier revision.
     const namesakes = live.filter(({ metadata }) => metadata.name === each.metadata.name);
-    const old = pairsOf(namesakes, [each])[0]?.before;
+    const old = pairObjects(namesakes, [each])[0]?.before;
     const command = replaced.includes(old) ? ['replace'] : commandFor(old);
     const { items } = groups.get(command.join()) ?? { items: [] };
     // A load balancer's controller relies on its finalizer.
@@ -53,7 +55,7 @@ export async function write(
     const item = finalizers ? { ...each, metadata: { finalizers, ...each.metadata } } : each;
     groups.set(command.join(), { command, items: [...items, item] });
   }
-  const stored: Manifest[] = [];
+  const stored: KubeObject[] = [];
   for (const { command, items } of groups.values()) {
     if (items.length === 0) continue;
     stored.push(...(await kubectl.send(items, ...command, ...(isDryRun ? DRY_RUN : []))));

@@ -1,7 +1,7 @@
 import { DESCRIPTOR_ANNOTATION, DESCRIPTOR_VERSION, type Descriptor } from '../../lib/internal';
 import { PROGRAM } from '../command';
 import { CommandError } from '../errors';
-import type { Manifest } from '../kube';
+import type { StatefulSet } from '../kube';
 
 export type { Descriptor };
 
@@ -14,10 +14,10 @@ export const tooNew = (what: string) =>
  *
  * @throws CommandError if it has none, or one in a newer format
  */
-export function readDescriptor({ metadata, spec }: Pick<Manifest, 'metadata' | 'spec'>) {
+export function readDescriptor({ metadata, spec }: StatefulSet) {
   let descriptor: Descriptor;
   try {
-    descriptor = JSON.parse(spec?.template.metadata.annotations[DESCRIPTOR_ANNOTATION]);
+    descriptor = JSON.parse(spec.template.metadata.annotations?.[DESCRIPTOR_ANNOTATION] ?? '');
   } catch {
     throw new CommandError(
       `the pod template of ${metadata.name} has no valid annotation ${DESCRIPTOR_ANNOTATION}; ` +

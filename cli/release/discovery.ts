@@ -3,9 +3,9 @@ import { CommandError } from '../errors';
 import {
   isOfRelease,
   type Kubectl,
-  type Manifest,
+  type KubeObject,
   podNames,
-  releaseOf,
+  releaseName,
   type StatefulSet,
 } from '../kube';
 import { type Descriptor, readDescriptor } from './descriptor';
@@ -79,12 +79,12 @@ export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
 export async function findRelease(kubectl: Kubectl, name?: string): Promise<InstalledRelease> {
   const sets = await kubectl.list('statefulsets.apps');
   const ours = groupByRelease(sets);
-  const found = ours.filter(([set]) => name === undefined || releaseOf(set) === name);
+  const found = ours.filter(([set]) => name === undefined || releaseName(set) === name);
   if (found.length === 1) return installedRelease(kubectl, found[0]);
 
   const { context, namespace } = await kubectl.target();
   const where = `the namespace ${namespace} of ${context}`;
-  const list = (all: StatefulSet[][]) => all.map(([set]) => releaseOf(set)).join(', ');
+  const list = (all: StatefulSet[][]) => all.map(([set]) => releaseName(set)).join(', ');
   if (found.length > 1)
     throw new CommandError(`${where} has several releases; specify one of ${list(found)}`);
   const others = sets
@@ -106,7 +106,7 @@ const OWNERS = {
 };
 
 /** The tool that manages an object, which was read with `--show-managed-fields`. */
-export function ownerOf({ metadata }: Pick<Manifest, 'metadata'>): string | undefined {
+export function ownerOf({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
   const marks = [
     ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
     ...(metadata.managedFields ?? []).map(({ manager = '' }) => manager),
@@ -116,7 +116,7 @@ export function ownerOf({ metadata }: Pick<Manifest, 'metadata'>): string | unde
 }
 
 /** The unit that an object is synced and pruned with, such as an Argo CD Application. */
-export function syncOf({ metadata }: Pick<Manifest, 'metadata'>): string | undefined {
+export function syncOf({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
   const marks = { ...metadata.labels, ...metadata.annotations };
   const named = (namespace: string, name: string) =>
     marks[name] && `${marks[namespace]}/${marks[name]}`;
@@ -140,14 +140,14 @@ export function syncOf({ metadata }: Pick<Manifest, 'metadata'>): string | undef
 function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
   const releases = new Map<string, StatefulSet[]>();
   for (const set of sets.filter(isOfRelease)) {
-    const key = `${set.metadata.namespace}/${releaseOf(set)}`;
+    const key = `${set.metadata.namespace}/${releaseName(set)}`;
     releases.set(key, [...(releases.get(key) ?? []), set]);
   }
   return [...releases.values()];
 }
 
 function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): InstalledRelease {
-  const name = String(releaseOf(sets[0]));
+  const name = String(releaseName(sets[0]));
   const { namespace } = sets[0].metadata;
   const groups = sets.map((statefulSet) => ({
     statefulSet,

@@ -1,3 +1,4 @@
+export * from './conf';
 export * from './descriptor';
 export * from './discovery';
 export * from './health';
@@ -7,4 +8,5 @@ export * from './member';
 export * from './observation';
 export * from './probe';
 export * from './problems';
+export * from './rendered-release';
 export type * from './status';

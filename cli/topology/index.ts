@@ -2,6 +2,7 @@ import { type Descriptor, type InstalledRelease, tooNew } from '../release';
 import { sentinel } from './sentinel';
 import type { Topology } from './topology';
 
+export * from './change';
 export type * from './topology';
 
 const TOPOLOGIES: { readonly [name: string]: Topology | undefined } = { sentinel };

@@ -1,6 +1,7 @@
 import type { ExecOptions } from '../kube';
-import type { InstalledRelease, ReleaseStatus } from '../release';
+import type { InstalledRelease, ReleaseStatus, RenderedRelease } from '../release';
 import type { Progress, Steps } from '../terminal';
+import type { Row, StepType } from './change';
 
 /** A line at the top of `status`. It is left out if it has no text. */
 export type SummaryLine = readonly [title: string, text: string | false | undefined];
@@ -86,6 +87,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     readonly features: readonly SummaryLine[];
   };
 
+  /** The master of a replica group, if the topology has agreed on one. */
+  electedMaster(status: Status, group: string): string | undefined;
   /** Asks one member which pod is the master. Much faster than `readStatus`. */
   findMaster(
     release: InstalledRelease,
@@ -126,4 +129,13 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     replacement: Replacement,
     steps: Steps,
   ): Promise<void>;
+
+  /** Its rows in the table of changes. */
+  readonly changeRows: readonly Row[];
+  /** The further steps that they need, in execution order. They run before any shared change. */
+  readonly changeSteps: { readonly [id: string]: StepType };
+  /** For each way in that the topology adds: whether it is as well protected as the members. */
+  accessRequirements(release: RenderedRelease): boolean[];
+  /** The settings that clients need, each as a title and a text. */
+  describeConnection(release: RenderedRelease): string[][];
 }

@@ -4,7 +4,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Step } from '../../cli/operations/diff';
 import {
   Auth,
   BackupStore,
@@ -50,7 +49,7 @@ export interface ScenarioChange {
   /** What happens between the apply and a restart of all pods. @default stopsAtFirstPod */
   readonly atFirstPod?: Hook;
   /** The steps that are up to a person. */
-  readonly manualSteps?: { readonly [id in Step['id']]?: Hook };
+  readonly manualSteps?: { readonly [id: string]: Hook | undefined };
   readonly check?: Hook;
   /** The longest pause of writes, in seconds. @default 3, or no limit if all pods are down */
   readonly pause?: number;
@@ -356,7 +355,7 @@ export const SCENARIOS: readonly Scenario[] = [
         rows: ['persistence-off'],
         to: { redisConfig: { appendonly: 'no' } },
         check: async ({ controller, call }) => {
-          await controller.perform({ kind: 'delete-pods' });
+          await controller.kubectl('delete', 'pods');
           expect(await call('DBSIZE')).toBe(0);
         },
       },
@@ -499,7 +498,7 @@ export const SCENARIOS: readonly Scenario[] = [
         rows: ['volatile'],
         to: { masterName: 'mymaster' },
         withoutSteps: async ({ controller, release, lostOn }) => {
-          await controller.perform({ kind: 'delete-pods' });
+          await controller.kubectl('delete', 'pods');
           expect(await lostOn(await release.settled())).toBeGreaterThan(0);
         },
       },

@@ -4,8 +4,8 @@
 // `diff` with what happens. `npm run changes` runs all scenarios; otherwise a sample runs, on
 // redis-8.2.
 
-import { changesOf, type Plan, TABLE } from '../../cli/operations/diff';
-import { usedMemoryIn } from '../../cli/operations/diff/live-state';
+import { compare, listRows, type Plan, planChange, rowVerdict } from '../../cli/operations/diff';
+import { Info } from '../../cli/release';
 import type { RedisProps } from '../../lib';
 import { type Load, readBack } from '../support/load';
 import { now } from '../support/load/ledger';
@@ -72,10 +72,10 @@ class ScenarioRun implements ScenarioContext {
     await change.prepare?.(this);
     const props = this.propsAfter(change.to);
     const engine = change.engine ? requireEngine(change.engine) : this.engine;
-    const plan = await this.planChange(change, props, engine);
-    const rows = TABLE.filter(({ id }) => change.rows.includes(id));
-    expect(rows.map(({ verdict }) => verdict)).toEqual(rows.map(() => plan.verdict));
-    expect(plan.rows.map(({ row }) => row.id)).toEqual(
+    const plan = await this.plan(change, props, engine);
+    const rows = listRows(plan.change.topology).filter(({ id }) => change.rows.includes(id));
+    expect(rows.map(rowVerdict)).toEqual(rows.map(() => plan.verdict));
+    expect(plan.rows.map(({ id }) => id)).toEqual(
       expect.arrayContaining(rows.filter(({ when }) => when).map(({ id }) => id)),
     );
 
@@ -104,12 +104,13 @@ class ScenarioRun implements ScenarioContext {
     await change.check?.(this);
     const pauses = load.ledger.stalls(200).filter(({ from }) => from > begin);
     const milliseconds = Math.max(0, ...pauses.map((pause) => pause.milliseconds));
-    const figures = pauses.map(
-      (pause) =>
-        `${Math.round(pause.milliseconds)} ms at ${new Date(pause.from).toISOString().slice(11, 19)}`,
-    );
+    const figures = pauses.map((pause) => {
+      const time = new Date(pause.from).toISOString().slice(11, 19);
+      return `${Math.round(pause.milliseconds)} ms at ${time}`;
+    });
     process.stderr.write(
-      `figure: ${this.scenario.name}, ${change.rows}: ${load.ledger.acknowledged} writes, pauses: ${figures.join(', ')}\n`,
+      `figure: ${this.scenario.name}, ${change.rows}: ${load.ledger.acknowledged} writes, ` +
+        `pauses: ${figures.join(', ')}\n`,
     );
     if (!reconnects && release.members > 1 && milliseconds >= (change.pause ?? 3) * 1000) {
       this.longPauses.push(`${change.rows}: ${Math.round(milliseconds)} ms`);
@@ -121,7 +122,7 @@ class ScenarioRun implements ScenarioContext {
     return { ...this.props, ...(typeof to === 'function' ? to(this.release) : to) };
   }
 
-  private async planChange(
+  private async plan(
     change: ScenarioChange,
     props: RedisProps,
     engine: InstalledEngine,
@@ -131,9 +132,9 @@ class ScenarioRun implements ScenarioContext {
     release.apply(props, engine);
     const after = release.manifests;
     release.apply(this.props, this.engine);
-    const info = change.live ? await this.controller.redis('redis-0', 'INFO') : '';
-    const cluster = { usedMemory: () => usedMemoryIn(info), hasSecret: () => undefined };
-    return changesOf(before, after, cluster).plans[0];
+    const info = change.live ? new Info(await this.controller.redis('redis-0', 'INFO')) : undefined;
+    const [plan] = compare(before, after).plans;
+    return planChange({ ...plan.change, live: { usedMemory: info?.usedMemory } });
   }
 
   /** "Roll back" in docs/how-to/operate.md, for a rollout that has replaced its first pod. */
@@ -148,10 +149,12 @@ class ScenarioRun implements ScenarioContext {
   /** Gives the clients the password and the TLS settings of the applied manifests. */
   private updateClients(): void {
     const { release } = this;
-    const { after } = changesOf(release.manifests, release.manifests).plans[0].change;
+    const { after } = compare(release.manifests, release.manifests).plans[0].change;
     const own = after.passwords.get('default');
     release.client.password = own && release.secrets[own.secret][own.key ?? ''].trimEnd();
-    release.client.tls = after.certificate && this.authority('first').client('redis.shop.svc');
+    release.client.tls = after.descriptor.tls
+      ? this.authority('first').client('redis.shop.svc')
+      : undefined;
   }
 
   /** Starts new writers, in place of the last ones. */

@@ -1,4 +1,4 @@
-import type { Action } from '../../cli/operations/diff';
+import type { Action } from '../../cli/topology';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 
@@ -61,23 +61,10 @@ export class Controller {
   async perform(action: Exclude<Action, { kind: 'apply' }>): Promise<void> {
     const { release } = this;
     switch (action.kind) {
-      case 'await-rollout':
-        return this.roll();
-      case 'delete-pods':
-        await this.scale(0);
-        return this.scale();
-      case 'scale':
-        return this.scale(action.replicas);
-      case 'delete':
-        for (const claim of action.objects.filter((each) => each.startsWith('pvc/')))
-          await release.loseVolume(parseOrdinal(claim));
-        return;
+      case 'kubectl':
+        return this.kubectl(...action.args);
       case 'switchover':
         return this.switchover(parseOrdinal(action.to));
-      case 'exec':
-        return void (await this.exec(action.pod, ...action.command));
-      case 'redis':
-        return expect(await this.redis(action.pod, ...action.command)).toMatch(/^OK/);
       case 'secret': {
         const { key, sameAs } = action;
         if (key.key === undefined) throw new Error(`the keys of ${key.secret} are not known`);
@@ -88,9 +75,22 @@ export class Controller {
         release.secrets[key.secret] = secret;
         return;
       }
-      default:
-        throw new Error(`only a cluster can ${action.kind}`);
     }
+  }
+
+  /** Does what kubectl would, for the commands of the steps. */
+  async kubectl(...args: readonly string[]): Promise<void> {
+    const [verb, target] = args;
+    if (verb === 'rollout') await this.roll();
+    else if (verb === 'scale') await this.scale(parseOrdinal(args[3]));
+    else if (verb === 'exec') await this.exec(target, ...args.slice(args.indexOf('--') + 1));
+    else if (verb === 'delete' && target === 'pods') {
+      await this.scale(0);
+      await this.scale();
+    } else if (verb === 'delete' && target !== 'statefulset') {
+      for (const claim of args.filter((each) => each.startsWith('pvc/')))
+        await this.release.loseVolume(parseOrdinal(claim));
+    } else throw new Error(`only a cluster can run kubectl ${args.join(' ')}`);
   }
 
   /** What the command `switchover` does. */

@@ -1,7 +1,5 @@
-export { connectionOf } from './connection';
-export { awaitWhole } from './members';
-export { type ApplyPlan, planOf } from './plan';
-export { awaitRollout, isMember, PATIENCE, StuckError } from './rollout';
-export { changesFromRunning, type Installed } from './running';
+export * from './manifests';
+export { canCheckHealth, waitUntilHealthy } from './members';
+export * from './plan';
+export { StuckError } from './rollout';
 export type { Context } from './task';
-export { keptClaimsOf } from './volumes';

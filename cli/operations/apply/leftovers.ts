@@ -1,11 +1,18 @@
-import type { Json } from '../../kube/kubectl';
-import { selectorOf } from '../../release/discovery';
-import { isVersioned, type Manifest, referenceOf } from '../diff';
+import {
+  findCondition,
+  isVersioned,
+  type Job,
+  type KubeObject,
+  objectReference,
+  type Pod,
+} from '../../kube';
+import { selectorOf } from '../../release';
 import type { Context, Task } from './task';
 
-const isFinished = ({ status }: Json) =>
-  ['Succeeded', 'Failed'].includes(status?.phase) ||
-  status?.conditions?.some(({ type }: Json) => type === 'Complete' || type === 'Failed');
+const isFinished = (object: Pod | Job) =>
+  object.kind === 'Pod'
+    ? object.status.phase === 'Succeeded' || object.status.phase === 'Failed'
+    : findCondition(object, 'Complete') || findCondition(object, 'Failed');
 
 /**
  * The tasks that prune objects no longer in the file, once the rollout has finished.
@@ -14,20 +21,19 @@ const isFinished = ({ status }: Json) =>
  * @param installed all objects of the release on the cluster
  */
 export function leftoverTasks(
-  context: Context,
-  left: readonly Manifest[],
-  installed: readonly Json[],
+  { kubectl, release }: Context,
+  left: readonly KubeObject[],
+  installed: readonly KubeObject[],
 ): Task[] {
-  const { kubectl, release, terminal } = context;
   // An object in another namespace may belong to another release of this name.
-  const isOurs = ({ metadata }: Manifest) =>
+  const isOurs = ({ metadata }: KubeObject) =>
     metadata.namespace === release.namespace && metadata.ownerReferences === undefined;
+  // PVCs are never among them: `retentionWhenScaled` governs those of removed members.
   const objects = left
     .filter((each) => isOurs(each) && !isVersioned(each))
     .filter((each) => each.kind !== 'Job' || isFinished(each));
-  // PVCs are never among them: `retentionWhenScaled` governs those of removed members.
-  const references = objects.map(referenceOf);
-  const configMaps: Manifest[] = installed
+  const references = objects.map(objectReference);
+  const configMaps = installed
     .filter((each) => isVersioned(each) && isOurs(each))
     .filter(
       ({ metadata }) => !release.objects.some((each) => each.metadata.name === metadata.name),
@@ -35,24 +41,25 @@ export function leftoverTasks(
 
   const deleteObjects: Task = {
     text: `Delete the objects no longer in use: ${references.join(', ')}.`,
-    needs: [...new Set(references.map((each) => `delete ${each.split('/')[0]}`))],
-    run: () => terminal.step('Deleting unused objects', () => kubectl.delete(references)),
+    title: 'Deleting unused objects',
+    needs: objects.map(({ kind }) => `delete ${kind.toLowerCase()}`),
+    run: () => kubectl.delete(references),
   };
   const deleteConfigMaps: Task = {
     text: 'Delete the ConfigMaps of earlier revisions.',
+    title: 'Deleting old ConfigMaps',
     needs: ['delete configmaps'],
-    run: () =>
-      terminal.step('Deleting old ConfigMaps', async () => {
-        // A running backup keeps its scripts until the next apply.
-        const users = await kubectl.list(['pods', 'jobs.batch'], selectorOf(release.name));
-        const specs = JSON.stringify(
-          users
-            .filter((each) => !isFinished(each) && !each.metadata.deletionTimestamp)
-            .map(({ spec }) => spec),
-        );
-        const unused = configMaps.filter(({ metadata }) => !specs.includes(`"${metadata.name}"`));
-        await kubectl.delete(unused.map(referenceOf));
-      }),
+    run: async () => {
+      // A running backup keeps its scripts until the next apply.
+      const users = await kubectl.list(['pods', 'jobs.batch'], selectorOf(release.name));
+      const specs = JSON.stringify(
+        users
+          .filter((each) => !isFinished(each) && !each.metadata.deletionTimestamp)
+          .map(({ spec }) => spec),
+      );
+      const unused = configMaps.filter(({ metadata }) => !specs.includes(`"${metadata.name}"`));
+      await kubectl.delete(unused.map(objectReference));
+    },
   };
   return [
     ...(references.length > 0 ? [deleteObjects] : []),

@@ -1,71 +1,87 @@
 import { CommandError } from '../../errors';
-import { type Json, podNames, unless } from '../../kube';
+import { isReady, type Pod, podRevision, type StatefulSet, unless } from '../../kube';
 import { findRelease, Member, pollHealth, type ReleaseStatus } from '../../release';
-import { selectTopology } from '../../topology';
-import { isReady, lostMember, revisionOf, stateOf } from './rollout';
-import { type Context, EXEC, type Task } from './task';
+import { EXEC, readStatus, selectTopology } from '../../topology';
+import type { Context, Task } from './task';
 
-/** How long the Sentinels may take to discover a ready member, in seconds. */
-const SETTLE = 60;
+/** How long a ready member may take to be eligible for a failover, in seconds. */
+const SETTLE_SECONDS = 60;
+
+export const currentStatus = async ({ kubectl, release }: Context) =>
+  readStatus(await findRelease(kubectl, release.name));
+
+export const findLostMember = ({ members }: ReleaseStatus) =>
+  members.find(({ state }) => state === 'node-lost');
+
+export const findMaster = ({ release }: Context, status: ReleaseStatus) =>
+  selectTopology(release.descriptor).electedMaster(status, release.name);
 
 /**
- * Waits until every member is in sync, and returns the release's state.
+ * Waits until the release is healthy, and returns its status.
  *
  * @throws CommandError if that does not happen soon
  */
-export async function awaitWhole({ kubectl, release }: Context): Promise<ReleaseStatus> {
-  const read = () => stateOf(kubectl, release.name);
-  const status = await pollHealth(SETTLE, read, (each) => lostMember(each) !== undefined);
-  const lost = lostMember(status);
-  if (lost) throw new CommandError(`${lost.name} is down: ${lost.pod}`);
-  if (status.unhealthy)
-    throw new CommandError(`cannot continue, because ${status.unhealthy}; run status to see why`);
-  return status;
+export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus> {
+  const status = await pollHealth(
+    SETTLE_SECONDS,
+    () => currentStatus(context),
+    (each) => findLostMember(each) !== undefined,
+  );
+  if (status.unhealthy === undefined) return status;
+  throw new CommandError(`cannot continue, because ${status.unhealthy}; run status to see why`);
 }
 
-/** Promotes a replica of a healthy release, and waits until the release is healthy again. */
+/** Whether a release can be healthy, and the user may check that. */
+export async function canCheckHealth({ kubectl, release }: Context): Promise<boolean> {
+  if (release.descriptor.source || release.replicas === 0) return false;
+  return kubectl.run(['auth', 'can-i', ...EXEC.split(' ')]).then(Boolean, () => false);
+}
+
+/** Makes a member the master unless it already is, and waits until the release is healthy again. */
 export async function makeMaster(context: Context, to: string): Promise<void> {
-  const installed = await findRelease(context.kubectl, context.release.name);
-  const topology = selectTopology(installed.descriptor);
-  const plan = topology.planSwitchover(await topology.readStatus(installed), to, context.force);
-  const { problem } = await topology.switchOver(installed, plan);
+  const { kubectl, release, force } = context;
+  const topology = selectTopology(release.descriptor);
+  // After an interrupted scale-down, the master is in place, but members seem to be missing.
+  if (findMaster(context, await currentStatus(context)) === to) return;
+  const plan = topology.planSwitchover(await waitUntilHealthy(context), to, force);
+  const { problem } = await topology.switchOver(await findRelease(kubectl, release.name), plan);
   if (problem) throw new CommandError(`${problem}; run this command again`);
 }
 
 const member = ({ kubectl }: Context, pod: string) => new Member(kubectl, pod, { seconds: 10 });
 
-/** Whether a member that stays is a master. Unlike `stateOf`, this needs no StatefulSet. */
+/** Whether a member that stays is a master. Unlike the status, this needs no StatefulSet. */
 export async function hasMaster(context: Context): Promise<boolean> {
-  const pods = podNames(context.release.name, 0, context.release.members);
-  const infos = await Promise.all(pods.map((pod) => member(context, pod).info().catch(unless())));
-  return infos.some((info) => info?.role === 'master');
+  const infos = context.release.memberNames.map((pod) =>
+    member(context, pod).info().catch(unless()),
+  );
+  return (await Promise.all(infos)).some((info) => info?.role === 'master');
 }
 
 /**
  * Restores `min-replicas-to-write` in pods that are not replaced. A scale-down lowers it first, so
  * after an abandoned one, a master that is cut off would keep accepting writes.
  */
-export async function minReplicasTasks(context: Context, pods: readonly Json[], set: Json) {
-  const { release, terminal } = context;
+export async function minReplicasTasks(context: Context, pods: readonly Pod[], set: StatefulSet) {
+  const { minReplicas, replicas } = context.release;
   const setting = 'min-replicas-to-write';
   const staying = pods
-    .filter((pod) => isReady(pod) && revisionOf(pod) === set.status?.updateRevision)
-    .map(({ metadata }): string => metadata.name);
-  const values = await Promise.all(
+    .filter((pod) => isReady(pod) && podRevision(pod) === set.status?.updateRevision)
+    .map(({ metadata }) => metadata.name);
+  const replies = await Promise.all(
     staying.map((pod) => member(context, pod).send('CONFIG', 'GET', setting).catch(unless())),
   );
   const lowered = staying.filter(
-    (_, index) => Number(/(\d+)\s*$/.exec(values[index] ?? '')?.[1]) < release.minReplicas,
+    (_, index) => Number(/\d+$/.exec(replies[index] ?? '')?.[0]) < minReplicas,
   );
   const task: Task = {
-    text: `Set ${setting} back to ${release.minReplicas} in ${lowered.join(', ')}.`,
+    text: `Set ${setting} back to ${minReplicas} in ${lowered.join(', ')}.`,
+    title: `Restoring ${setting}`,
     needs: [EXEC],
-    run: () =>
-      terminal.step(`Restoring ${setting}`, async () => {
-        await awaitWhole(context);
-        for (const pod of lowered)
-          await member(context, pod).configure(setting, release.minReplicas);
-      }),
+    run: async () => {
+      await waitUntilHealthy(context);
+      for (const pod of lowered) await member(context, pod).configure(setting, minReplicas);
+    },
   };
-  return lowered.length > 0 && release.statefulSet.spec?.replicas > 0 ? [task] : [];
+  return lowered.length > 0 && replicas > 0 ? [task] : [];
 }

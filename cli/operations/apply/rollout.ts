@@ -1,117 +1,93 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '../../errors';
-import { containerStatuses, findCondition, isReady, podState } from '../../kube';
-import { type Json, type Kubectl, unless } from '../../kube/kubectl';
-import type { ReleaseStatus } from '../../release';
-import { findRelease, selectorOf } from '../../release/discovery';
-import type { Terminal } from '../../terminal';
-import { readStatus } from '../../topology';
-import { podNames } from '../diff';
+import {
+  containerStatuses,
+  filterKind,
+  findCondition,
+  isReady,
+  type KubeObject,
+  type Pod,
+  podNames,
+  podRevision,
+  podState,
+  type StatefulSet,
+  unless,
+} from '../../kube';
+import { type ReleaseStatus, type RenderedRelease, selectorOf } from '../../release';
+import type { Progress } from '../../terminal';
+import { isObserved } from '../diff';
+import { currentStatus, findLostMember } from './members';
+import type { Context } from './task';
 
-/** The default timeout for a wait without progress, in seconds. */
-export const PATIENCE = 900;
-
-/** How long to tolerate each pod symptom, in seconds. Autoscalers and registries need some time. */
-const GRACE = { crash: 0, start: 15, schedule: 60, halted: 90 };
+/** How long to tolerate each pod symptom. Autoscalers and registries need some time. */
+const GRACE_SECONDS = { crash: 0, start: 15, schedule: 60, halted: 90 };
 const CANNOT_START = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer)/;
-/** How often to run the `status` checks on a stalled rollout, in seconds. */
-const EXAMINE = 20;
-
-export const revisionOf = (pod: Json): string => pod.metadata.labels['controller-revision-hash'];
-
-export { isReady };
-
-export const isMember = (name: string) => (object: Json) =>
-  object.kind === 'Pod' && object.metadata.name.replace(/-\d+$/, '') === name && revisionOf(object);
+/** How often to read the status of a stalled rollout. */
+const DIAGNOSE_SECONDS = 20;
 
 /** A rollout that will not finish by itself. */
 export class StuckError extends CommandError {}
 
 /**
- * Waits until all pods of a release are up to date and ready, and shows their progress.
+ * Waits until all pods of a release are up to date and ready.
  *
  * @throws StuckError with the cause
  */
-export function awaitRollout(
-  terminal: Terminal,
-  kubectl: Kubectl,
-  name: string,
-  { seconds = PATIENCE } = {},
-): Promise<void> {
-  return terminal.step('Waiting for the pods', (progress) =>
-    watchRollout(kubectl, name, seconds, progress),
-  );
-}
-
-export async function watchRollout(
-  kubectl: Kubectl,
-  name: string,
-  seconds: number,
-  progress: (text: string) => void,
-): Promise<void> {
+export async function watchRollout(context: Context, progress: Progress): Promise<void> {
+  const { kubectl, release, seconds } = context;
   const firstSeen = new Map<string, number>();
   const age = (event: string) => {
-    if (!firstSeen.has(event)) firstSeen.set(event, Date.now());
-    return (Date.now() - (firstSeen.get(event) as number)) / 1000;
+    const since = firstSeen.get(event) ?? Date.now();
+    firstSeen.set(event, since);
+    return (Date.now() - since) / 1000;
   };
   const evicted = new Set<string>();
-  let examined = Date.now();
   for (; ; await sleep(2000)) {
     const objects = await kubectl.list(
       ['statefulsets.apps', 'deployments.apps', 'pods'],
-      selectorOf(name),
+      selectorOf(release.name),
     );
-    const { set, members, waiting, text } = rolloutOf(name, objects);
+    const { set, members, waiting, text } = inspectRollout(release, objects);
     if (text === undefined) return;
     progress(text);
 
     for (const pod of waiting) {
-      const { name: podName, uid, deletionTimestamp } = pod.metadata;
+      const { name, uid, deletionTimestamp } = pod.metadata;
       if (deletionTimestamp || !isObserved(set)) continue;
-      if (members.includes(pod) && revisionOf(pod) !== set.status.updateRevision) {
+      if (members.includes(pod) && podRevision(pod) !== set.status?.updateRevision) {
         // Kubernetes can wait forever for a pod from an abandoned revision. It serves no traffic,
         // so delete it.
-        if (hasStarted(pod) || age(uid) < GRACE.start || evicted.has(podName)) continue;
-        evicted.add(podName);
-        await kubectl.delete([`pod/${podName}`], '--wait=false');
+        if (hasStarted(pod) || age(uid) < GRACE_SECONDS.start || evicted.has(name)) continue;
+        evicted.add(name);
+        await kubectl.delete([`pod/${name}`], '--wait=false');
         continue;
       }
-      const symptom = symptomOf(pod);
-      if (symptom && age(`${uid} ${symptom}`) >= GRACE[symptom])
-        throw stuckAt(pod, await stateOf(kubectl, name));
+      const symptom = findSymptom(pod);
+      if (symptom && age(`${uid} ${symptom}`) >= GRACE_SECONDS[symptom])
+        throw stuckAt(pod, await currentStatus(context));
     }
 
     const idle = age(members.map((pod) => `${pod.metadata.uid} ${isReady(pod)}`).join());
-    if (idle < seconds && (idle < EXAMINE || Date.now() - examined < EXAMINE * 1000)) continue;
-    const state = await stateOf(kubectl, name);
-    examined = Date.now();
-    const lost = lostMember(state);
+    if (idle < seconds && Math.min(idle, age('diagnosed')) < DIAGNOSE_SECONDS) continue;
+    const status = await currentStatus(context);
+    firstSeen.set('diagnosed', Date.now());
+    const lost = findLostMember(status);
     if (lost) throw new StuckError(`the rollout is stuck at ${lost.name}: ${lost.pod}`);
-    if (state.waitsForBackup && state.restore?.state === 'failed')
-      throw new StuckError(`the restore failed: ${state.restore.reason}`);
-    const refusal = members.length < set.spec.replicas && (await refusalOf(kubectl, set));
+    if (status.waitsForBackup && status.restore?.state === 'failed')
+      throw new StuckError(`the restore failed: ${status.restore.reason}`);
+    const refusal = members.length < set.spec.replicas && (await readCreateError(context, set));
     if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
-    if (waiting.length > 0 && state.missingSecrets.length > 0) throw stuckAt(waiting[0], state);
     for (const pod of waiting) {
+      if (idle >= seconds || status.missingSecrets.length > 0) throw stuckAt(pod, status);
       const event = `${pod.metadata.uid} halted`;
       // A server that is loading data can miss a single query.
-      if (!refusesToStart(state, pod.metadata.name)) firstSeen.delete(event);
-      else if (age(event) >= GRACE.halted) throw stuckAt(pod, state);
+      if (!refusesToStart(status, pod.metadata.name)) firstSeen.delete(event);
+      else if (age(event) >= GRACE_SECONDS.halted) throw stuckAt(pod, status);
     }
-    if (idle < seconds) continue;
-    if (waiting.length > 0) throw stuckAt(waiting[0], state);
-    throw new StuckError(`the rollout has made no progress for ${seconds} seconds: ${text}`);
+    if (idle >= seconds)
+      throw new StuckError(`the rollout has made no progress for ${seconds} seconds: ${text}`);
   }
 }
-
-export const stateOf = async (kubectl: Kubectl, name: string) =>
-  readStatus(await findRelease(kubectl, name));
-
-export const masterName = ({ members }: ReleaseStatus) =>
-  members.find(({ role }) => role === 'master')?.name;
-
-export const lostMember = ({ members }: ReleaseStatus) =>
-  members.find(({ state }) => state === 'node-lost');
 
 /** Whether a member has not started its server, although it has no pod or backup to wait for. */
 const refusesToStart = ({ members, waitsForBackup }: ReleaseStatus, member: string) =>
@@ -119,81 +95,77 @@ const refusesToStart = ({ members, waitsForBackup }: ReleaseStatus, member: stri
   members.every(({ state }) => state === 'running') &&
   members.some(({ name, probed, role }) => name === member && probed && role === undefined);
 
-export const isObserved = ({ metadata, status }: Json) =>
-  status?.observedGeneration >= metadata.generation;
-
-export const hasStarted = ({ status }: Json) =>
-  status.containerStatuses?.some(({ name, started }: Json) => name === 'redis' && started);
+export const hasStarted = (pod: Pod) =>
+  containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
 
 /** `text` says what the rollout waits for, and is undefined once it has finished. */
-export function rolloutOf(name: string, objects: readonly Json[]) {
-  const set = objects.find(({ kind }) => kind === 'StatefulSet');
-  if (set === undefined) throw new CommandError(`the StatefulSet ${name} was deleted`);
-  const members = objects.filter(isMember(name));
-  const names = podNames(name, 0, set.spec.replicas).reverse();
-  const podOf = (member: string) => members.find(({ metadata }) => metadata.name === member);
-  const isCurrent = (pod: Json) => isObserved(set) && revisionOf(pod) === set.status.updateRevision;
-  const done = names.map(podOf).filter((pod) => pod && isReady(pod) && isCurrent(pod));
-  const unready = names.filter((member) => !(podOf(member) && isReady(podOf(member))));
-  const activities = unready.map((member) => activityOf(podOf(member)));
-  // Pods in the same state are grouped, so that the line fits the terminal.
-  const busy = [...new Set(activities)].map((activity) => {
-    const alike = unready.filter((_, index) => activities[index] === activity);
-    return `${alike.length === 1 ? alike[0] : alike.length} ${activity}`;
-  });
+export function inspectRollout(release: RenderedRelease, objects: readonly KubeObject[]) {
+  const [set] = filterKind(objects, 'StatefulSet');
+  if (set === undefined) throw new CommandError(`the StatefulSet ${release.name} was deleted`);
+  const { currentRevision, updateRevision } = set.status ?? {};
+  const members = release.filterPods(objects);
+  const names = podNames(release.name, 0, set.spec.replicas).reverse();
+  const findPod = (member: string) => members.find(({ metadata }) => metadata.name === member);
+  const done = names
+    .map(findPod)
+    .filter((pod) => isReady(pod) && isObserved(set) && podRevision(pod) === updateRevision);
   const count = `${done.length} of ${names.length} done`;
   const isDone =
     isObserved(set) &&
-    set.status.currentRevision === set.status.updateRevision &&
+    currentRevision === updateRevision &&
     done.length === names.length &&
     members.length === done.length;
   if (!isDone) {
+    const unready = names.filter((member) => !isReady(findPod(member)));
+    const activities = unready.map(findPod).map(describeActivity);
+    // Pods in the same state are grouped, so that the line fits the terminal.
+    const busy = [...new Set(activities)].map((activity) => {
+      const alike = unready.filter((_, index) => activities[index] === activity);
+      return `${alike.length === 1 ? alike[0] : alike.length} ${activity}`;
+    });
     const waiting = members.filter((pod) => !isReady(pod));
     return { set, members, waiting, text: [count, ...busy].join(', ') };
   }
 
-  // Proxies are not ready without a master, which a migration or standby does not have.
-  const proxy = objects.find(({ kind }) => kind === 'Deployment');
-  const { replicas = 0, updatedReplicas = 0 } = proxy?.status ?? {};
-  const hasRolled = !proxy || (isObserved(proxy) && replicas === updatedReplicas);
-  const waiting = objects.filter(
-    (each) => each.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && !isReady(each),
+  // A Deployment's pods only have to start: they may not be ready until there is a master.
+  const hasRolled = filterKind(objects, 'Deployment').every(
+    (each) => isObserved(each) && each.status.replicas === each.status.updatedReplicas,
+  );
+  const waiting = filterKind(objects, 'Pod').filter(
+    (pod) => pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && !isReady(pod),
   );
   const isStarting = waiting.some(({ status }) => status.phase === 'Pending');
-  const text = hasRolled && !isStarting ? undefined : `${count}, waiting for the proxies`;
+  const text = hasRolled && !isStarting ? undefined : `${count}, waiting for the Deployment`;
   return { set, members, waiting, text };
 }
 
-function activityOf(pod: Json): string {
+function describeActivity(pod: Pod | undefined): string {
   if (pod?.metadata.deletionTimestamp) return 'stopping';
   if (!pod?.spec.nodeName) return 'pending';
   return pod.status.phase === 'Running' ? 'syncing' : 'starting';
 }
 
-const crashing = (pod: Json) =>
-  containerStatuses(pod).some(({ ready, restartCount, state }) => {
-    return !ready && restartCount >= 2 && !state?.running;
-  });
-
-function symptomOf(pod: Json): keyof typeof GRACE | undefined {
-  if (crashing(pod)) return 'crash';
-  if (containerStatuses(pod).some(({ state }) => CANNOT_START.test(state?.waiting?.reason ?? '')))
+function findSymptom(pod: Pod): keyof typeof GRACE_SECONDS | undefined {
+  const containers = containerStatuses(pod);
+  if (containers.some((each) => !each.ready && each.restartCount >= 2 && !each.state?.running))
+    return 'crash';
+  if (containers.some(({ state }) => CANNOT_START.test(state?.waiting?.reason ?? '')))
     return 'start';
   return findCondition(pod, 'PodScheduled')?.status === 'False' ? 'schedule' : undefined;
 }
 
 /** Reports the cause as `status` does. */
-function stuckAt(pod: Json, { members, missingSecrets, problems }: ReleaseStatus): StuckError {
+function stuckAt(pod: Pod, { members, missingSecrets, problems }: ReleaseStatus): StuckError {
   const { name } = pod.metadata;
   const { logTail = [] } = members.find((each) => each.name === name) ?? {};
-  const state = podState(pod).state === 'running' ? 'it is not becoming ready' : podState(pod).pod;
-  const cause = missingSecrets.length > 0 ? problems[0].what : state;
-  const lines = logTail.map((line) => `  ${line}`);
-  return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...lines].join('\n'));
+  const { state, pod: reason } = podState(pod);
+  const symptom = state === 'running' ? 'it is not becoming ready' : reason;
+  const cause = missingSecrets.length > 0 ? problems[0].what : symptom;
+  return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...logTail].join('\n  '));
 }
 
 /** Why the controller cannot create a pod, such as a quota or an admission policy. */
-async function refusalOf(kubectl: Kubectl, { metadata }: Json): Promise<string | undefined> {
+async function readCreateError({ kubectl }: Context, { metadata }: StatefulSet) {
   const selector = `--field-selector=involvedObject.uid=${metadata.uid},reason=FailedCreate`;
   const events = await kubectl.list('events', selector).catch(unless());
   return events?.at(-1)?.message;

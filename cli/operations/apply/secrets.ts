@@ -1,12 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { CommandError } from '../../errors';
-import { type Json, unless } from '../../kube/kubectl';
-import { isSameKey, type SecretKey, type Step } from '../diff';
+import { unless } from '../../kube';
+import { isSameKey, type SecretKey } from '../../release';
+import { formatKey, type Step } from '../diff';
 import type { Context, Task } from './task';
-
-const keyText = ({ secret, key }: SecretKey) =>
-  key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`;
 
 const randomPassword = () => btoa(randomBytes(24).toString('hex'));
 
@@ -28,15 +26,16 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
   // Many deployers cannot read Secrets. A missing one then surfaces during the rollout.
   const found = await (copies.length > 0 ? reading : reading.catch(unless('forbidden')));
   if (found === undefined) return [];
-  const secrets = new Map<string, Json>(found);
-  const stored = ({ secret, key = '' }: SecretKey): string | undefined =>
-    secrets.get(secret)?.data?.[key];
+  const secrets = new Map(found);
+  const stored = ({ secret, key = '' }: SecretKey) => secrets.get(secret)?.data?.[key];
 
   for (const [to, from] of copies) {
-    if (stored(from) === undefined) throw new CommandError(`${keyText(from)} does not exist`);
-    if (atob(stored(to) ?? stored(from) ?? '').trimEnd() !== atob(stored(from) ?? '').trimEnd())
+    const password = stored(from);
+    if (password === undefined) throw new CommandError(`${formatKey(from)} does not exist`);
+    if (atob(stored(to) ?? password).trimEnd() !== atob(password).trimEnd())
       throw new CommandError(
-        `${keyText(to)} differs from ${keyText(from)}, so old and new pods would reject each other; see docs/how-to/rotate-passwords.md`,
+        `${formatKey(to)} differs from ${formatKey(from)}, so old and new pods would reject ` +
+          'each other; see docs/how-to/rotate-passwords.md',
         2,
       );
   }
@@ -44,40 +43,39 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
   const missing = release.secrets.filter((each) =>
     each.key === undefined ? !secrets.get(each.secret) : stored(each) === undefined,
   );
-  const originOf = (key: SecretKey) => copies.find(([to]) => isSameKey(to, key))?.[1];
   // A migration must use its source's password.
-  const passwords = release.follows === 'migration' ? [] : [...release.passwords.values()];
+  const passwords =
+    release.descriptor.source === 'migration' ? [] : [...release.passwords.values()];
   const foreign = missing.find((key) => !passwords.some((each) => isSameKey(each, key)));
   if (foreign)
     throw new CommandError(
-      `${keyText(foreign)} does not exist in the namespace ${release.namespace}; create it first`,
+      `${formatKey(foreign)} does not exist in the namespace ${release.namespace}; create it first`,
     );
 
   return [...new Set(missing.map(({ secret }) => secret))].map((name) => {
-    const keys = missing.filter(({ secret }) => secret === name);
     const existing = secrets.get(name);
-    const described = keys.map((each) => {
-      const origin = originOf(each);
-      return `${each.key} (${origin ? `a copy of ${keyText(origin)}` : 'a random password'})`;
-    });
-    const added = keys.map((each) => {
-      const origin = originOf(each);
-      return [each.key, origin ? stored(origin) : randomPassword()];
-    });
+    const added = missing
+      .filter(({ secret }) => secret === name)
+      .map((each) => {
+        const origin = copies.find(([to]) => isSameKey(to, each))?.[1];
+        return {
+          entry: [each.key, origin ? stored(origin) : randomPassword()],
+          text: `${each.key} (${origin ? `a copy of ${formatKey(origin)}` : 'a random password'})`,
+        };
+      });
     // `uninstall --delete-data` deletes only Secrets with this label.
     const metadata = { name, labels: { [RELEASE_LABEL]: release.name } };
     const input = JSON.stringify({
       ...(existing ?? { apiVersion: 'v1', kind: 'Secret', metadata }),
-      data: { ...Object.fromEntries(added), ...existing?.data },
+      data: { ...Object.fromEntries(added.map(({ entry }) => entry)), ...existing?.data },
     });
+    const keys = added.map(({ text }) => text).join(', ');
     return {
-      text: `${existing ? 'Add to' : 'Create'} the Secret ${name}: ${described.join(', ')}.`,
+      text: `${existing ? 'Add to' : 'Create'} the Secret ${name}: ${keys}.`,
+      title: `Writing the Secret ${name}`,
       needs: [existing ? `update secrets/${name}` : 'create secrets'],
       // Both verbs fail if the Secret has been written since it was read.
-      run: () =>
-        context.terminal.step(`Writing the Secret ${name}`, () =>
-          kubectl.run([existing ? 'replace' : 'create', '--filename=-'], { input }),
-        ),
+      run: () => kubectl.run([existing ? 'replace' : 'create', '--filename=-'], { input }),
     };
   });
 }
@@ -96,7 +94,9 @@ function checkDistinct(
       const other = seen.get(password);
       if (other && other.user !== user)
         throw new CommandError(
-          `${keyText(key)} has the same password as ${keyText(other.key)}, so the users ${user} and ${other.user} can log in as each other; change one (docs/how-to/rotate-passwords.md), or use --force`,
+          `${formatKey(key)} has the same password as ${formatKey(other.key)}, so the users ` +
+            `${user} and ${other.user} can log in as each other; change one ` +
+            '(docs/how-to/rotate-passwords.md), or use --force',
         );
       if (password.trim() !== '') seen.set(password, { user, key });
     }

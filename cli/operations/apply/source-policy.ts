@@ -1,6 +1,5 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
-import type { Json } from '../../kube/kubectl';
-import { isOfRelease } from '../diff';
+import { filterKind, isOfRelease, type KubeObject } from '../../kube';
 import type { Context, Task } from './task';
 
 /**
@@ -9,10 +8,9 @@ import type { Context, Task } from './task';
  *
  * @param installed the objects on the cluster that the manifests replace
  */
-export function sourcePolicyTasks(context: Context, installed: readonly Json[]): Task[] {
-  const { kubectl, release, terminal } = context;
-  return installed
-    .filter((each) => each.kind === 'NetworkPolicy' && !isOfRelease(each))
+export function sourcePolicyTasks({ kubectl, release }: Context, installed: readonly KubeObject[]) {
+  return filterKind(installed, 'NetworkPolicy')
+    .filter((each) => !isOfRelease(each))
     .map(({ apiVersion, kind, metadata: { name, namespace }, spec }): Task => {
       const notOurs = { key: RELEASE_LABEL, operator: 'DoesNotExist' };
       const matchExpressions = [...(spec.podSelector?.matchExpressions ?? []), notOurs];
@@ -28,9 +26,12 @@ export function sourcePolicyTasks(context: Context, installed: readonly Json[]):
         spec: { ...spec, podSelector: { ...spec.podSelector, matchExpressions } },
       };
       return {
-        text: `Copy the NetworkPolicy ${name} to ${copy.metadata.name}, which protects the old pods until you remove them.`,
+        text:
+          `Copy the NetworkPolicy ${name} to ${name}-source, which protects the old pods until ` +
+          'you remove them.',
+        title: "Copying the source's NetworkPolicy",
         needs: ['create networkpolicies.networking.k8s.io'],
-        run: () => terminal.step("Copying the source's NetworkPolicy", () => kubectl.apply([copy])),
+        run: () => kubectl.apply([copy]),
       };
     });
 }

@@ -1,14 +1,13 @@
-import type { Kubectl } from '../../kube/kubectl';
-import type { Terminal } from '../../terminal';
-import type { Facts } from '../diff';
+import type { Kubectl } from '../../kube';
+import type { RenderedRelease } from '../../release';
+import type { Progress } from '../../terminal';
 
 /** The shared context of an apply. */
 export interface Context {
-  readonly terminal: Terminal;
   /** Scoped to the release's namespace. */
   readonly kubectl: Kubectl;
   /** The release as defined in the file. */
-  readonly release: Facts;
+  readonly release: RenderedRelease;
   /** The timeout for a wait without progress. */
   readonly seconds: number;
   /** Skips the node, StorageClass, password and member checks, and accepts a slow switchover. */
@@ -19,12 +18,14 @@ export interface Context {
 export interface Task {
   /** Its description in the plan. */
   readonly text: string;
+  /** Shown while it runs. */
+  readonly title?: string;
   /** The required permissions, as arguments for `kubectl auth can-i`. */
   readonly needs?: readonly string[];
   /** Absent for a manual step. */
-  readonly run?: () => Promise<unknown>;
+  readonly run?: (progress: Progress) => Promise<unknown>;
   /** Whether the user must have done it before anything changes. */
   readonly isPrerequisite?: boolean;
 }
 
-export const EXEC = 'create pods --subresource=exec';
+export const prerequisite = (text: string): Task => ({ text, isPrerequisite: true });

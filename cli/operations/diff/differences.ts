@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Manifest } from '../../kube/manifest';
+import { Conf, codeLines, settingName } from '../../release';
 
 /** A value that differs. */
 export interface Difference {
@@ -13,7 +13,7 @@ export interface Difference {
 export function differences(before: unknown, after: unknown, path = ''): Difference[] {
   // The API server returns null for some fields that are not set.
   if (isDeepStrictEqual(before ?? undefined, after ?? undefined)) return [];
-  const [fields, others] = [fieldsOf(before), fieldsOf(after)];
+  const [fields, others] = [before, after].map(namedParts);
   if (fields === undefined || others === undefined) return [{ path, before, after }];
   const names = new Set([...fields.keys(), ...others.keys()]);
   return [...names].flatMap((name) =>
@@ -22,19 +22,13 @@ export function differences(before: unknown, after: unknown, path = ''): Differe
 }
 
 /** The fields of an object, or the elements of a list by their names. */
-function fieldsOf(value: unknown): Map<string, unknown> | undefined {
+function namedParts(value: unknown): Map<string | undefined, unknown> | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if (!Array.isArray(value)) return new Map(Object.entries(value));
-  const named = new Map(value.map((element) => [nameOf(element), element]));
-  return named.has(undefined) || named.size < value.length
-    ? undefined
-    : (named as Map<string, unknown>);
-}
-
-function nameOf(
-  element: { mountPath?: string; name?: string; metadata?: { name?: string } } | null,
-): string | undefined {
-  return element?.mountPath ?? element?.name ?? element?.metadata?.name;
+  const named = new Map(
+    value.map((each) => [each?.mountPath ?? each?.name ?? each?.metadata?.name, each]),
+  );
+  return named.has(undefined) || named.size < value.length ? undefined : named;
 }
 
 /** The path prefix that only reflects how Kubernetes nests pods and containers. */
@@ -49,42 +43,36 @@ export function describe({ path, before, after }: Difference): string {
   return `${short}: ${before == null ? 'added' : after == null ? 'removed' : 'changed'}`;
 }
 
-/** The lines of a configuration file, without comments and indentation. */
-export function directivesIn(text = ''): string[] {
-  return text
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '' && !line.startsWith('#'));
-}
+type Files = { readonly [name: string]: string | undefined };
 
 /** Diffs two ConfigMaps: line by line for config files, and by name for other files. */
-export function changedFiles(before: Manifest['data'] = {}, after: Manifest['data'] = {}) {
+export function changedFiles(before: Files = {}, after: Files = {}): string[] {
   const files = differences(before, after).map(({ path }) => path);
-  const lines = files.map((file) =>
-    /\.(conf|cfg|env|acl)$/.test(file)
-      ? changedDirectives(directivesIn(before[file]), directivesIn(after[file]))
-      : [],
+  const isConfig = (file: string) => /\.(conf|cfg|env|acl)$/.test(file);
+  const lines = files.filter(isConfig).flatMap((file) => {
+    const [old, next] = [before[file], after[file]].map((text) =>
+      file.endsWith('.conf') ? new Conf(text).lines : codeLines(text),
+    );
+    return changedLines(old, next).map((line) => `${file}: ${line}`);
+  });
+  const others = files.filter(
+    (file) => file !== 'README' && !lines.some((line) => line.startsWith(`${file}:`)),
   );
-  const others = files.filter((file, index) => lines[index].length === 0 && file !== 'README');
-  return [
-    ...files.flatMap((file, index) => lines[index].map((line) => `${file}: ${line}`)),
-    ...(others.length > 0 ? [`files: ${others.join(', ')}`] : []),
-  ];
+  return others.length > 0 ? [...lines, `files: ${others.join(', ')}`] : lines;
 }
 
 /** `maxmemory 186mb -> 35mb` for a directive with a new value, else `- line` and `+ line`. */
-function changedDirectives(before: readonly string[], after: readonly string[]): string[] {
+function changedLines(before: readonly string[], after: readonly string[]): string[] {
   const removed = before.filter((line) => !after.includes(line));
   const added = after.filter((line) => !before.includes(line));
-  const name = (line: string) =>
-    /^(sentinel |client-output-buffer-limit )?[^ =]*[ =]?/.exec(line)?.[0] ?? '';
-  const like = (lines: string[], line: string) => lines.filter((each) => name(each) === name(line));
+  const like = (lines: string[], line: string) =>
+    lines.filter((each) => settingName(each) === settingName(line));
   const isReplaced = (line: string) =>
     like(removed, line).length === 1 && like(added, line).length === 1;
   return [
     ...removed.map((line) =>
       isReplaced(line)
-        ? `${line} -> ${like(added, line)[0].slice(name(line).length)}`
+        ? `${line} -> ${like(added, line)[0].slice(settingName(line).length)}`
         : `- ${line}`,
     ),
     ...added.filter((line) => !isReplaced(line)).map((line) => `+ ${line}`),

@@ -1,44 +1,43 @@
 // What an apply does to each object, regardless of the verdict.
 
-import {
-  isVersioned,
-  type Manifest,
-  type Pair,
-  podNames,
-  replicasOf,
-  type Spec,
-  titleOf,
-} from '../../kube/manifest';
+import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
+import { isVersioned, type KubeObject, objectTitle, type Pair, podNames } from '../../kube';
 import { changedFiles, describe, differences } from './differences';
-import { immutableChanges, withImmutableFields } from './immutable';
+import { immutableChanges, pickFields, withImmutableFields } from './immutable';
 
 /** A line of the output, and the lines below it. */
 export interface Effect {
   readonly what: string;
   readonly details?: readonly string[];
+  /** The members whose pods it replaces. */
+  readonly replaces?: readonly string[];
 }
 
-const hasPods = ({ kind }: Manifest) => kind === 'StatefulSet' || kind === 'Deployment';
+const hasPods = (object: KubeObject) =>
+  object.kind === 'StatefulSet' || object.kind === 'Deployment';
+
+const files = (object?: KubeObject) => (object?.kind === 'ConfigMap' ? object.data : undefined);
 
 /** The pods that an apply replaces, adds or removes. */
-export function podEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
-  const { before, after } = pair;
-  if (!hasPods(after)) return [];
-  const details = described(before.spec?.template, after.spec?.template, pairs);
-  const [from, to] = [replicasOf(before), replicasOf(after)];
-  const pods = (first: number, end: number, verb: string, lines?: string[]): Effect[] => {
-    const names = podNames(after.metadata.name, first, end).join(', ');
-    return names === '' ? [] : [{ what: `${verb}: ${names}`, details: lines }];
-  };
+export function podEffects({ before, after }: Pair, pairs: readonly Pair[]): Effect[] {
+  if (!hasPods(before) || !hasPods(after)) return [];
+  const isReplaced = differences(before.spec.template, after.spec.template).length > 0;
+  const details = describeAll(before.spec.template, after.spec.template, pairs);
+  const [from, to] = [before, after].map(({ spec }) => spec.replicas ?? 1);
+  const title = objectTitle(after);
   if (after.kind === 'Deployment')
     return [
-      ...(details.length > 0 ? [{ what: `replaced: the pods of ${titleOf(after)}`, details }] : []),
-      ...(from === to ? [] : [{ what: `scaled: ${titleOf(after)}, ${from} -> ${to}` }]),
+      ...(isReplaced ? [{ what: `replaced: the pods of ${title}`, details }] : []),
+      ...(from === to ? [] : [{ what: `scaled: ${title}, ${from} -> ${to}` }]),
     ];
+  const { name } = after.metadata;
+  const effects = (verb: string, pods: string[], rest?: Partial<Effect>) =>
+    pods.length === 0 ? [] : [{ what: `${verb}: ${pods.join(', ')}`, ...rest }];
+  const replaces = isReplaced ? podNames(name, 0, Math.min(from, to)) : [];
   return [
-    ...(details.length > 0 ? pods(0, Math.min(from, to), 'replaced', details) : []),
-    ...pods(from, to, 'added'),
-    ...pods(to, from, 'removed'),
+    ...effects('replaced', replaces, { details, replaces }),
+    ...effects('added', podNames(name, from, to)),
+    ...effects('removed', podNames(name, to, from)),
   ];
 }
 
@@ -47,53 +46,49 @@ export function objectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
   const { before, after } = pair;
   const details = [
     ...immutableChanges(pair).flatMap((each) =>
-      described(each.before, each.after, pairs, each.path),
+      describeAll(each.before, each.after, pairs, each.path),
     ),
-    ...described(remainder(before), remainder(withImmutableFields(after, before)), pairs),
+    ...describeAll(remainder(before), remainder(withImmutableFields(after, before)), pairs),
     // A versioned ConfigMap is reported with the pods that mount it.
-    ...(isVersioned(after) ? [] : changedFiles(before.data, after.data)),
+    ...(isVersioned(after) ? [] : changedFiles(files(before), files(after))),
   ];
-  return details.length === 0 ? [] : [{ what: titleOf(after), details }];
+  return details.length === 0 ? [] : [{ what: objectTitle(after), details }];
 }
 
+/** These repeat what the image, the files and other fields show. */
+const DERIVED = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATION];
+
 /** One line per difference. A ConfigMap's new name is replaced with the changes to its files. */
-function described(before: unknown, after: unknown, pairs: readonly Pair[], path = ''): string[] {
+function describeAll(before: unknown, after: unknown, pairs: readonly Pair[], path = ''): string[] {
   const lines = differences(before, after, path).flatMap((each) => {
-    // The image shows the version.
-    if (each.path.endsWith('labels.app.kubernetes.io/version')) return [];
+    if (DERIVED.some((field) => each.path.endsWith(field))) return [];
     const configMap = pairs.find(
       (pair) =>
         each.path.endsWith('.configMap.name') &&
         pair.before.metadata.name === each.before &&
         pair.after.metadata.name === each.after,
     );
-    const files = changedFiles(configMap?.before.data, configMap?.after.data);
-    return files.length > 0 ? files : [describe(each)];
+    const changed = changedFiles(files(configMap?.before), files(configMap?.after));
+    return changed.length > 0 ? changed : [describe(each)];
   });
   return [...new Set(lines)];
 }
 
 /** The labels and annotations that Kubernetes and deployment tools add to the manifests' own. */
-const OF_TOOLS =
-  /^((kubectl|deployment)\.kubernetes\.io|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io|meta\.helm\.sh)\/|\/managed-by$/;
+const TOOL_KEYS = [
+  /^((kubectl|deployment)\.kubernetes\.io|argocd\.argoproj\.io|meta\.helm\.sh)\//,
+  /^\w+\.toolkit\.fluxcd\.io\/|\/managed-by$/,
+];
 
 /** An object without its pod template, files and server-managed fields. */
-function remainder(object: Manifest): Spec {
-  const {
-    apiVersion: _,
-    kind: _kind,
-    metadata,
-    spec,
-    status: _status,
-    data: _data,
-    ...rest
-  } = object;
-  const entries = (fields: Spec | undefined, omitted: RegExp) =>
-    Object.fromEntries(Object.entries(fields ?? {}).filter(([name]) => !omitted.test(name)));
+function remainder(object: KubeObject): object {
+  const isOwn = (key: string) => !TOOL_KEYS.some((pattern) => pattern.test(key));
   return {
-    ...rest,
-    labels: entries(metadata.labels, OF_TOOLS),
-    annotations: entries(metadata.annotations, OF_TOOLS),
-    spec: hasPods(object) ? entries(spec, /^(template|replicas)$/) : spec,
+    ...pickFields(object, (name) => !/^(apiVersion|kind|metadata|status|data)$/.test(name)),
+    labels: pickFields(object.metadata.labels, isOwn),
+    annotations: pickFields(object.metadata.annotations, isOwn),
+    ...(hasPods(object) && {
+      spec: pickFields(object.spec, (name) => !/^(template|replicas)$/.test(name)),
+    }),
   };
 }

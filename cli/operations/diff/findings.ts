@@ -1,17 +1,17 @@
-// Facts about a change that both the table's rows and their steps need.
+// Properties of a change that both the table's rows and their steps need.
 
-import { isDeepStrictEqual } from 'node:util';
-import type { Manifest } from '../../kube/manifest';
-import { type Difference, differences } from './differences';
+import { filterKind, type KubeObject, pairObjects } from '../../kube';
+import { isSameKey, type RenderedRelease, type SecretKey } from '../../release';
+import type { Change } from '../../topology';
+import { differences } from './differences';
 import { immutableChanges } from './immutable';
-import { type Change, type Facts, isSameKey, type SecretKey } from './rendered-release';
 
-/** Whether a change modifies a setting. */
-export const differs = ({ before, after }: Change, setting: (release: Facts) => unknown) =>
-  !isDeepStrictEqual(setting(before), setting(after));
+/** The objects of one kind that a change keeps. */
+export const keptObjects = <Kind extends KubeObject['kind']>(change: Change, kind: Kind) =>
+  pairObjects(filterKind(change.before.objects, kind), filterKind(change.after.objects, kind));
 
 export const replacesPods = ({ before, after }: Change) =>
-  differences(before.statefulSet.spec?.template, after.statefulSet.spec?.template).length > 0;
+  differences(before.statefulSet.spec.template, after.statefulSet.spec.template).length > 0;
 
 /**
  * Whether a replaced replica resumes from its snapshot without a full sync. It then never receives
@@ -20,30 +20,32 @@ export const replacesPods = ({ before, after }: Change) =>
 export const resumes = ({ before, after }: Change) =>
   before.isDurable &&
   after.members > 1 &&
-  ![before, after].some(({ persistence }) => persistence === 'aof');
+  ![before, after].some(({ conf }) => conf.persistence === 'aof');
 
-/** The changes to objects of a kind that the API server rejects. */
-export const rejected = ({ pairs }: Change, kind: string): Difference[] =>
-  pairs.filter(({ after }) => after.kind === kind).flatMap(immutableChanges);
+/** The paths of the changes to objects of a kind that the API server rejects. */
+export const rejectedFields = (change: Change, kind: KubeObject['kind']) =>
+  keptObjects(change, kind)
+    .flatMap(immutableChanges)
+    .map(({ path }) => path);
 
-export const changedJobs = ({ pairs }: Change): Manifest[] =>
-  pairs
-    .filter((pair) => pair.after.kind === 'Job' && immutableChanges(pair).length > 0)
+export const changedJobs = (change: Change) =>
+  keptObjects(change, 'Job')
+    .filter((pair) => immutableChanges(pair).length > 0)
     .map(({ after }) => after);
 
 /** The load balancers whose class changes, which requires recreating the Service. */
-export const reclassedServices = ({ pairs }: Change): Manifest[] =>
-  pairs
+export const reclassedServices = (change: Change) =>
+  keptObjects(change, 'Service')
     .filter(
       ({ before, after }) =>
-        [before, after].every(({ spec }) => spec?.type === 'LoadBalancer') &&
-        before.spec?.loadBalancerClass !== after.spec?.loadBalancerClass,
+        [before, after].every(({ spec }) => spec.type === 'LoadBalancer') &&
+        before.spec.loadBalancerClass !== after.spec.loadBalancerClass,
     )
     .map(({ after }) => after);
 
 /** The existing users' passwords that move to another Secret or key. */
 export function movedPasswords({ before, after }: Change): { from: SecretKey; to: SecretKey }[] {
-  if (before.auth !== after.auth) return [];
+  if (before.descriptor.auth !== after.descriptor.auth) return [];
   return [...after.passwords].flatMap(([user, to]) => {
     const from = before.passwords.get(user);
     return from === undefined || user === 'members' || isSameKey(from, to) ? [] : [{ from, to }];
@@ -51,20 +53,17 @@ export function movedPasswords({ before, after }: Change): { from: SecretKey; to
 }
 
 /** The users that take over the old key of a user whose password moves, and so is copied. */
-export function reusedPasswords(change: Change): string[] {
-  const moved = movedPasswords(change);
-  return [...change.after.passwords]
-    .filter(([, key]) => moved.some(({ from }) => isSameKey(from, key)))
+export const reusedPasswords = (change: Change) =>
+  [...change.after.passwords]
+    .filter(([, key]) => movedPasswords(change).some(({ from }) => isSameKey(from, key)))
     .map(([user]) => user);
-}
 
 /** The keys that only the new pods need, unless the cluster is known to have them. */
 export function missingSecrets(change: Change): SecretKey[] {
-  const { before, after, cluster } = change;
-  const known = [...before.secrets, ...movedPasswords(change).map(({ to }) => to)];
-  return after.secrets.filter(
-    (key) => !known.some((each) => isSameKey(each, key)) && !cluster?.hasSecret(after, key),
-  );
+  const { before, after, live } = change;
+  const moved = movedPasswords(change).map(({ to }) => to);
+  const known = [...before.secrets, ...moved, ...(live.secrets ?? [])];
+  return after.secrets.filter((key) => !known.some((each) => isSameKey(each, key)));
 }
 
 /** The limits up to which a server stores a value compactly, with the default of all engines. */
@@ -80,31 +79,58 @@ const COMPACT_LIMITS = {
 
 /** The directives whose change makes the same data take more memory once a server reloads it. */
 export function loosenedEncodings({ before, after }: Change): string[] {
-  const limitOf = (release: Facts, name: string, preset: number) =>
-    [name, name.replace('listpack', 'ziplist')]
-      .map((each) => release.size(each))
-      .find(Number.isFinite) ?? preset;
-  const [old, next] = [before, after].map((each) => each.size('list-compress-depth') || Infinity);
-  return [
-    ...Object.entries(COMPACT_LIMITS)
-      .filter(([name, preset]) => limitOf(after, name, preset) < limitOf(before, name, preset))
-      .map(([name]) => name),
-    ...(next > old ? ['list-compress-depth'] : []),
-  ];
+  const lowered = Object.entries(COMPACT_LIMITS).flatMap(([name, preset]) => {
+    const [old, next] = [before, after].map(
+      ({ conf }) => conf.number(name, name.replace('listpack', 'ziplist')) ?? preset,
+    );
+    return next < old ? [name] : [];
+  });
+  const depth = 'list-compress-depth';
+  const [old, next] = [before, after].map(({ conf }) => conf.number(depth) || Infinity);
+  return next > old ? [...lowered, depth] : lowered;
 }
-
-/** Commands that are commonly disabled, and that a server neither logs nor replicates. */
-const NEVER_LOGGED = /^(keys|scan|debug|monitor|shutdown|save|bgsave|bgrewriteaof|module|acl)$/;
 
 /** The write commands that some members would accept, and that others could not replay. */
 export function toggledCommands(change: Change): string[] {
-  const [old, next] = [change.before, change.after].map((each) =>
-    each
-      .directives('rename-command')
-      .map((line) => /\w*/.exec(line.replace(/^["']/, ''))?.[0].toLowerCase() ?? ''),
+  return ['FLUSHALL', 'FLUSHDB'].filter((command) => {
+    const [wasDisabled, isDisabled] = [change.before, change.after].map(({ conf }) =>
+      conf.values('rename-command').some((value) => value.toUpperCase().startsWith(command)),
+    );
+    // No file holds a command that was disabled, but an old replica skips it.
+    return isDisabled ? !wasDisabled : wasDisabled && resumes(change);
+  });
+}
+
+/** The file names of the modules that only the first release loads. */
+export function modulesOnlyIn(release: RenderedRelease, other: RenderedRelease): string {
+  const [own, others] = [release, other].map(({ conf }) =>
+    conf.values('loadmodule').map((value) => value.split(' ')[0].replace(/.*\//, '')),
   );
-  const disabled = next.filter((name) => !old.includes(name));
-  // No file holds a command that was disabled, but an old replica skips it.
-  const enabled = old.filter((name) => !next.includes(name) && resumes(change));
-  return [...disabled, ...enabled].filter((name) => !NEVER_LOGGED.test(name));
+  return own.filter((file) => !others.includes(file)).join(', ');
+}
+
+const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
+
+/** A server allocates it only once it has a replica. */
+const backlog = ({ conf, members }: RenderedRelease) =>
+  members > 1 ? (conf.number('repl-backlog-size') ?? 0) : 0;
+
+const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
+
+/** A server needs headroom for client buffers and the replication backlog. */
+const HEADROOM = 1.1;
+
+/** Whether the data fits, if a change leaves it less room. Describes it for that outcome only. */
+export function checkMemory({ before, after, live }: Change, outcome: 'fits' | 'unknown' | 'full') {
+  // The backlog counts toward `maxmemory`, so a larger one displaces data as it fills.
+  const more = Math.max(backlog(after) - backlog(before), 0);
+  const room = maxmemory(after) - more;
+  if (room >= maxmemory(before)) return false;
+  const limit =
+    mebibytes(maxmemory(after)) + (more ? `, with ${mebibytes(more)} more backlog` : '');
+  const used = live.usedMemory;
+  if (used === undefined)
+    return outcome === 'unknown' && `maxmemory ${mebibytes(maxmemory(before))} -> ${limit}`;
+  const actual = used * HEADROOM <= room ? 'fits' : 'full';
+  return outcome === actual && `${mebibytes(used)} in use, maxmemory ${limit}`;
 }

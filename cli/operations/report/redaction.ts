@@ -1,4 +1,4 @@
-import { COMPONENT_LABEL, type Container, type ContainerStatus, type Manifest } from '../../kube';
+import { COMPONENT_LABEL, type Container, type ContainerStatus, type KubeObject } from '../../kube';
 import type { Topology } from '../../topology';
 
 // What must not leave the cluster: passwords, and the keys and values in the database.
@@ -12,7 +12,11 @@ const JOB_CONTAINERS = [...JOB_COMPONENTS, 'upload', 'download'];
  * Whether a container of a pod or workload is the library's. Any other is the user's, and its spec
  * and log may contain anything. A sidecar of a member may have the name of a Job's container.
  */
-export function isOwnContainer(name: string, { metadata }: Partial<Manifest>, topology: Topology) {
+export function isOwnContainer(
+  name: string,
+  { metadata }: Partial<KubeObject>,
+  topology: Topology,
+) {
   const component = metadata?.labels?.[COMPONENT_LABEL] ?? '';
   if (JOB_COMPONENTS.includes(component)) return JOB_CONTAINERS.includes(name);
   return ['redis', 'exporter', ...(topology.containers[component] ?? [])].includes(name);

@@ -6,19 +6,27 @@ import {
   type Kubectl,
   type KubeObject,
   type Pod,
+  type PodSpec,
   podNames,
   podRevision,
-  releaseOf,
+  releaseName,
   type StatefulSet,
   secretUses,
   unless,
 } from '../../kube';
-import { findRelease, kindsOn, ownerOf, readDescriptor, selectorOf } from '../../release';
+import {
+  Conf,
+  findConfigFiles,
+  findRelease,
+  kindsOn,
+  ownerOf,
+  readDescriptor,
+  selectorOf,
+} from '../../release';
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { waitFor } from '../../wait';
-import { Facts } from '../diff';
 
 /** Kinds that create pods or Secrets, and so are deleted first. */
 const PRODUCERS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
@@ -115,13 +123,13 @@ function qualifiedName({ apiVersion = '', kind, metadata }: KubeObject): string 
 async function findRemains(kubectl: Kubectl, given: string | undefined) {
   const kinds = [...(await kindsOn(kubectl)), 'pods', 'persistentvolumeclaims'] as const;
   const all = await kubectl.list(kinds, `--selector=${RELEASE_LABEL}`, '--show-managed-fields');
-  const names = [...new Set(all.map(releaseOf))].filter((each) => each === (given ?? each));
+  const names = [...new Set(all.map(releaseName))].filter((each) => each === (given ?? each));
   if (names.length > 1)
     throw new CommandError(
       `the namespace has objects of several releases; specify one of ${names.join(', ')}`,
     );
   const name = names[0] ?? (await findRelease(kubectl, given)).name;
-  return { name, objects: all.filter((each) => releaseOf(each) === name) };
+  return { name, objects: all.filter((each) => releaseName(each) === name) };
 }
 
 function checkKeepsData(name: string, sets: StatefulSet[], objects: readonly KubeObject[]): void {
@@ -131,10 +139,9 @@ function checkKeepsData(name: string, sets: StatefulSet[], objects: readonly Kub
   );
   const templates = [...sets.map(({ spec }) => spec.template), ...pods];
   if (templates.length === 0) return;
-  const isCache = (template: object) => {
-    const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name } };
-    const release = new Facts({ ...set, spec: { template } }, objects);
-    return release.files['redis.conf'] !== undefined && release.persistence === 'none';
+  const isCache = ({ spec }: { spec: PodSpec }) => {
+    const text = findConfigFiles(spec, objects)?.['redis.conf'];
+    return text !== undefined && new Conf(text).persistence === 'none';
   };
   const hasEmptyDir = templates
     .flatMap(({ spec }) => spec.volumes ?? [])
@@ -207,7 +214,7 @@ async function listSecrets(
     if (workloads === undefined) return 'you cannot list the workloads that could use it';
     const user = workloads.find(
       (each) =>
-        releaseOf(each) !== name &&
+        releaseName(each) !== name &&
         secretUses(findPodSpec(each)).some((use) => use.name === secret),
     );
     return user && `${qualifiedName(user)} uses it`;

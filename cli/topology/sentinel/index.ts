@@ -1,5 +1,6 @@
 import { shellCommand } from '../../release';
 import type { Topology } from '../topology';
+import { accessRequirements, changeRows, changeSteps, describeConnection } from './changes';
 import { backupSource, checkRestorable, replaceData } from './data';
 import { planPromotion, promote } from './promotion';
 import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
@@ -16,12 +17,17 @@ export const sentinel: Topology<SentinelStatus> = {
   containers: { database: ['sentinel', 'sentinel-exporter'], proxy: ['haproxy'] },
   readStatus,
   summarize,
+  electedMaster: ({ master }) => master,
   findMaster: async ({ kubectl, pods }, pod, options) =>
     pods[Number(await kubectl.exec(pod, shellCommand(FIND_MASTER), options)) - 1],
   planSwitchover,
   switchOver,
   planPromotion,
   promote,
+  changeRows,
+  changeSteps,
+  accessRequirements,
+  describeConnection,
   backupSource,
   checkRestorable,
   replaceData,

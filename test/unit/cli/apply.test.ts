@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
-import type { Json } from '../../../cli/kube/kubectl';
 import { Session } from '../../../cli/session';
+import type { Json } from '../../support';
+import { FakeCluster, managed } from './cluster';
 import { type Call, failed, fakeKubectl, forbidden } from './kubectl';
-import { managed, SimulatedCluster } from './simulated-cluster';
 import { CTRL_C, ENTER, inTerminal } from './terminal';
 
-let cluster: SimulatedCluster;
+let cluster: FakeCluster;
 let calls: Call[];
 let clock = 0;
 /** After this many writes, the command line is as good as killed. */
@@ -23,6 +23,7 @@ jest.mock('node:timers/promises', () => ({
   },
 }));
 jest.mock('../../../cli/topology/sentinel/status', () => ({
+  ...jest.requireActual('../../../cli/topology/sentinel/status'),
   readStatus: async () => cluster.state,
 }));
 jest.mock('../../../cli/topology/sentinel/switchover', () => ({
@@ -40,7 +41,7 @@ const folder = mkdtempSync(join(tmpdir(), 'apply-'));
 const file = join(folder, 'release.yaml');
 afterAll(() => rmSync(folder, { recursive: true }));
 beforeEach(() => {
-  cluster = new SimulatedCluster();
+  cluster = new FakeCluster();
   override = undefined;
   jest.spyOn(Date, 'now').mockImplementation(() => clock);
   jest.spyOn(console, 'warn').mockImplementation(() => {});
@@ -149,7 +150,7 @@ test('with several releases, a failure says which of them have changed', async (
   const others = [{ name: 'cart' }, { name: 'queue' }];
   const documents = [{ ...BASE, ...USERS }, ...others].map((each) => stringify(each));
   writeFileSync(file, documents.join('---\n'));
-  override = ({ line }) => /statefulset cart/.test(line) && forbidden('get', 'statefulsets');
+  override = ({ line }) => /release=cart/.test(line) && forbidden('get', 'statefulsets');
   const { stderr, code } = await run(['apply', file, '--yes']);
   expect(stderr).toMatch(/redis changed, cart failed, queue skipped\.\n$/);
   expect(code).toBe(1);
@@ -179,7 +180,7 @@ test.each([
   await succeed({}, ['--yes', '--checked']);
 });
 
-test("a migration leaves the chart's objects alone until it ends, and then removes its own", async () => {
+test("a migration leaves the chart's objects alone until it ends, then removes its own", async () => {
   const kinds = ['NetworkPolicy', 'PodDisruptionBudget'];
   for (const kind of [...kinds, 'Service']) addForeign(kind, 'redis');
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
@@ -342,7 +343,7 @@ test.each(Object.keys(CHANGES))(
         cluster.tick();
         expect([count, ticks, inventory()]).toEqual([count, ticks, expected]);
       }
-    expect(cluster.harm).toEqual([]);
+    expect(cluster.violations).toEqual([]);
   },
 );
 
@@ -411,7 +412,7 @@ describe('an interruption, and then another file:', () => {
     expect([...cluster.settings.values()]).toEqual(['2', '2', '2']);
   });
 
-  test('after kubectl rollout undo, a new member that became the master is not just removed', async () => {
+  test('after rollout undo, a new member that became the master is not just removed', async () => {
     await install({ members: 1 });
     const { template } = cluster.find('StatefulSet', 'redis').spec;
     const manifests = join(folder, 'single.k8s.yaml');
@@ -438,7 +439,7 @@ describe('an interruption, and then another file:', () => {
       const { code } = await apply({ ...settings, members: 1 }, []);
       expect(confirm).toHaveBeenCalled();
       confirm.mockRestore();
-      expect([code, cluster.writes, cluster.harm]).toEqual([2, [], []]);
+      expect([code, cluster.writes, cluster.violations]).toEqual([2, [], []]);
     },
   );
 

@@ -1,5 +1,6 @@
-import { changesOf, type Manifest, propsOf, TABLE } from '../../../cli/operations/diff';
-import { bytes } from '../../../cli/operations/diff/immutable';
+import { bytes } from '../../../cli/kube';
+import { compare, listRows, listSteps, planChange } from '../../../cli/operations/diff';
+import { sentinel } from '../../../cli/topology/sentinel';
 import { CLASSES, STRUCTS } from '../../../imports/props';
 import {
   AccessMode,
@@ -22,11 +23,19 @@ import {
 import { SCENARIOS } from '../../servers/change-scenarios';
 import { type Json, render } from '../../support';
 
-const objectsOf = (props: RedisProps): Manifest[] => render(props, 'redis', 'shop').objects;
-const planOf = (before: RedisProps, after: RedisProps) =>
-  changesOf(objectsOf(before), objectsOf(after)).plans[0];
-const idsOf = (before: RedisProps, after: RedisProps) =>
-  planOf(before, after).rows.map(({ row }) => row.id);
+const TABLE = listRows(sentinel);
+
+/** `a.{b,c}` is `a.b` and `a.c`. */
+function expandBraces(path: string): string[] {
+  const [, head, choices, tail] = /^(.*?)\{(.*?)\}(.*)$/.exec(path) ?? [];
+  return choices ? choices.split(',').flatMap((each) => expandBraces(head + each + tail)) : [path];
+}
+
+const renderObjects = (props: RedisProps): Json[] => render(props, 'redis', 'shop').objects;
+const plan = (before: RedisProps, after: RedisProps) =>
+  compare(renderObjects(before), renderObjects(after)).plans[0];
+const matchingRows = (before: RedisProps, after: RedisProps) =>
+  plan(before, after).rows.map(({ id }) => id);
 
 describe('the table and the props', () => {
   /** Values that change as a whole: an engine, a location, a reference. */
@@ -43,11 +52,11 @@ describe('the table and the props', () => {
   ];
 
   /** The paths of all settings, as a release file spells them. */
-  function pathsOf(path: string, type: string): string[] {
+  function listPaths(path: string, type: string): string[] {
     const name = type.replaceAll(/[^\w |]/g, '');
     const below = (fields: object) =>
       Object.entries(fields).flatMap(([field, each]) =>
-        pathsOf(field === 'props' ? path : `${path}.${field}`, each),
+        listPaths(field === 'props' ? path : `${path}.${field}`, each),
       );
     if (WHOLE.includes(name)) return [path];
     if (name in STRUCTS) return below(STRUCTS[name]);
@@ -58,8 +67,8 @@ describe('the table and the props', () => {
     });
   }
 
-  const paths = pathsOf('', 'RedisProps').map((path) => path.slice(1));
-  const named = TABLE.flatMap(propsOf);
+  const paths = listPaths('', 'RedisProps').map((path) => path.slice(1));
+  const named = TABLE.flatMap(({ props }) => props.flatMap(expandBraces));
 
   test('every prop has a row in cli/operations/diff/table.ts', () => {
     expect(paths).toContain('auth.acl.users.keys');
@@ -155,9 +164,9 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['exposure password new-secret', { ...open, ...clients(Peer.pods({ app: 'shop' })) }, {}],
   ['exposure tls', {}, { ...issued('one'), ...exposedProxy }],
   ['exposure password', exposedProxy, open],
-  ['exposure password new-secret', { ...mutual, ...open }, originating],
-  ['exposure password', originating, { ...mutual, ...open }],
-  ['exposure password proxy-tls', originating, { ...mutual, ...open, proxy: {} }],
+  ['proxy-exposure password new-secret', { ...mutual, ...open }, originating],
+  ['proxy-exposure password', originating, { ...mutual, ...open }],
+  ['proxy-exposure password proxy-tls', originating, { ...mutual, ...open, proxy: {} }],
   ['password new-secret', { ...mutual, ...open }, { ...mutual, proxy: {} }],
   ['exposure password', { ...anywhere, proxy: {} }, open],
   ['password', { proxy: {} }, open],
@@ -182,10 +191,11 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
     { members: 1, ...snapshots },
     { members: 1, redisConfig: { ...snapshots.redisConfig, appendonly: '"yes"' } },
   ],
-  ['fewer-followers fewer-members', { ...standby, members: 5 }, standby],
+  ['fewer-members-with-source fewer-members', { ...standby, members: 5 }, standby],
   ['add-source', {}, { migration: { from } }],
   ['add-source', {}, { standby: { from } }],
   ['other-source', { migration: { from } }, { standby: { from } }],
+  ['other-source', standby, { standby: { from: ExternalRedis.server({ host: 'new.shop.svc' }) } }],
   ['certificate-source', issued('one'), issued('other')],
   ['tls', {}, issued('one')],
   ['new-secret', { auth: Auth.acl() }, { auth: Auth.acl(), proxy: {} }],
@@ -215,17 +225,18 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
 ];
 
 test.each([...ON_MANIFESTS, ...SIBLINGS])('%s is found in manifests (%#)', (ids, before, after) => {
-  expect(idsOf(before, after).join(' ')).toBe(ids);
+  expect(matchingRows(before, after).join(' ')).toBe(ids);
 });
 
 test.each<[RedisProps, RedisProps]>([
   [{}, { networkPolicy: { allowFrom: [Peer.pods({ app: 'shop' })] } }],
+  [{}, { proxy: {} }],
   [{}, { services: { client: { annotations: { team: 'shop' } } } }],
   [{}, claim({ retentionWhenDeleted: ClaimRetention.DELETE })],
   [{}, { metrics: { sentinel: false, serviceMonitor: {} } }],
   [backup('0 2 * * *'), backup('0 3 * * *')],
 ])('objects: a change to other objects rolls, and replaces no member (%#)', (before, after) => {
-  const { plans, pods, objects, added } = changesOf(objectsOf(before), objectsOf(after));
+  const { plans, pods, objects, added } = compare(renderObjects(before), renderObjects(after));
   expect([plans[0].verdict, pods]).toEqual(['rolls', []]);
   expect(objects.length + added.length).toBeGreaterThan(0);
 });
@@ -236,32 +247,30 @@ test.each([
   ['StatefulSet', 'podManagementPolicy'],
   ['Deployment', 'selector'],
 ])("selector: a patch of a %s's %s can't be applied", (kind, field) => {
-  const objects = objectsOf({ proxy: {} });
+  const objects = renderObjects({ proxy: {} });
   const patched = objects.map((each) =>
     each.kind === kind ? { ...each, spec: { ...each.spec, [field]: 'other' } } : each,
   );
-  expect(changesOf(objects, patched).plans[0].rows).toMatchObject([{ row: { id: 'selector' } }]);
+  expect(compare(objects, patched).plans[0].rows).toMatchObject([{ id: 'selector' }]);
 });
 
 test('missing-members: patched replicas, or a file with only some of the objects', () => {
-  const objects = objectsOf({});
+  const objects = renderObjects({});
   const scaled = objects.map((each) =>
     each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 1 } } : each,
   );
   const some = objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'ConfigMap');
   for (const after of [scaled, some])
-    expect(changesOf(objects, after).plans[0].rows).toMatchObject([
-      { row: { id: 'missing-members' } },
-    ]);
+    expect(compare(objects, after).plans[0].rows).toMatchObject([{ id: 'missing-members' }]);
 });
 
 test.each<[string, RedisProps, RegExp, string]>([
   ['engine-unreadable', {}, /(?<=redis:)8\.2\.\d+/g, '7.2.4'],
   ['volatile', { storage: RedisStorage.emptyDir() }, /"partition":0/g, '"maxUnavailable":3'],
 ])('%s is found in patched manifests', (id, props, pattern, patch) => {
-  const json = JSON.stringify(objectsOf({ ...props, redisConfig: { hz: 20 } }));
+  const json = JSON.stringify(renderObjects({ ...props, redisConfig: { hz: 20 } }));
   const after = JSON.parse(json.replaceAll(pattern, patch));
-  expect(changesOf(objectsOf(props), after).plans[0].rows).toMatchObject([{ row: { id } }]);
+  expect(compare(renderObjects(props), after).plans[0].rows).toMatchObject([{ id }]);
 });
 
 test("password-reuse: the release's password does not become an application's", () => {
@@ -271,39 +280,36 @@ test("password-reuse: the release's password does not become an application's", 
   const reused = {
     auth: Auth.acl({ users: [...users, { name: 'app', key: 'redis-password', keys: ['app:*'] }] }),
   };
-  expect(planOf(before, reused)).toMatchObject({ verdict: 'impossible', steps: [] });
-  expect([planOf(before, moved).verdict, planOf(moved, reused).verdict]).toEqual([
-    'steps',
-    'steps',
-  ]);
+  expect(plan(before, reused)).toMatchObject({ verdict: 'impossible', steps: [] });
+  expect([plan(before, moved).verdict, plan(moved, reused).verdict]).toEqual(['steps', 'steps']);
 });
 
 test.each([
   [ClaimRetention.DELETE, 'impossible'],
   [ClaimRetention.RETAIN, 'rolls'],
 ])('stop-deletes-volumes: with %s, scaling to zero is %s', (retentionWhenScaled, verdict) => {
-  const objects = objectsOf(claim({ retentionWhenScaled }));
+  const objects = renderObjects(claim({ retentionWhenScaled }));
   const stopped = objects.map((each) =>
     each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
   );
-  expect(changesOf(objects, stopped).plans[0].verdict).toBe(verdict);
+  expect(compare(objects, stopped).plans[0].verdict).toBe(verdict);
 });
 
 test("the engine is that of the pods: kubectl rollout undo leaves the StatefulSet's labels", () => {
-  const older = objectsOf({ engine: Engine.redis('8.0.6') });
-  const { metadata } = older.find(({ kind }) => kind === 'StatefulSet') as Manifest;
-  const undone = objectsOf({}).map((each) =>
+  const older = renderObjects({ engine: Engine.redis('8.0.6') });
+  const { metadata } = older.find(({ kind }) => kind === 'StatefulSet') as Json;
+  const undone = renderObjects({}).map((each) =>
     each.kind === 'StatefulSet' ? { ...each, metadata } : each,
   );
-  expect(changesOf(undone, older).plans[0].verdict).toBe('steps');
+  expect(compare(undone, older).plans[0].verdict).toBe('steps');
 });
 
 test('persistence cannot change while the release is stopped', () => {
-  const stopped = objectsOf({}).map((each) =>
+  const stopped = renderObjects({}).map((each) =>
     each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
   );
-  expect(changesOf(objectsOf(cache), stopped).plans[0].verdict).toBe('impossible');
-  expect(changesOf(stopped, objectsOf(snapshots)).plans[0].verdict).toBe('impossible');
+  expect(compare(renderObjects(cache), stopped).plans[0].verdict).toBe('impossible');
+  expect(compare(stopped, renderObjects(snapshots)).plans[0].verdict).toBe('impossible');
 });
 
 test.each<[number | undefined, string]>([
@@ -313,29 +319,35 @@ test.each<[number | undefined, string]>([
 ])('a larger backlog takes its room from the data (%s MiB in use)', (used, id) => {
   const before = { maxmemory: '500Mi' };
   const after = { ...before, redisConfig: { 'repl-backlog-size': '256mb' } };
-  const usedMemory = () => (used === undefined ? undefined : used * 2 ** 20);
-  const cluster = { usedMemory, hasSecret: () => undefined };
-  const [{ rows }] = changesOf(objectsOf(before), objectsOf(after), cluster).plans;
-  expect(rows.map(({ row }) => row.id)).toEqual([id]);
+  const live = { usedMemory: used && used * 2 ** 20 };
+  const { rows } = planChange({ ...plan(before, after).change, live });
+  expect(rows.map(({ id }) => id)).toEqual([id]);
 });
 
 test('every row runs on servers, or checked here', () => {
   const run = SCENARIOS.flatMap(({ changes }) => changes.flatMap(({ rows }) => rows));
   const own = [
     'objects',
+    'proxy',
+    'proxy-exposure',
     'selector',
     'missing-members',
     'combined',
     'password-reuse',
     'stop-deletes-volumes',
-    'fewer-followers',
+    'fewer-members-with-source',
   ];
   const checked = [...own, ...ON_MANIFESTS.flatMap(([ids]) => ids.split(' '))];
   expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...run, ...checked])].sort());
 });
 
+test('every step that a row names exists', () => {
+  const known = listSteps(sentinel).map(([id]) => id);
+  expect(TABLE.flatMap(({ steps = [] }) => steps).filter((id) => !known.includes(id))).toEqual([]);
+});
+
 test('the steps of several rows run in one order, with one apply', () => {
-  const { steps } = planOf(
+  const { steps } = plan(
     { verification: {} },
     { verification: {}, auth: Auth.acl(), ...claim({ size: '20Gi' }) },
   );
@@ -349,7 +361,10 @@ test('the steps of several rows run in one order, with one apply', () => {
     'update-clients',
     'wait',
   ]);
-  expect(steps[1].actions).toContainEqual({ kind: 'expand', claim: 'data-redis-2', size: '20Gi' });
+  expect(steps[1].actions).toContainEqual({
+    kind: 'kubectl',
+    args: ['patch', 'pvc', 'data-redis-2', expect.stringContaining('"20Gi"')],
+  });
 });
 
 test.each<[RedisProps, RedisProps, string]>([
@@ -365,7 +380,7 @@ test.each<[RedisProps, RedisProps, string]>([
   [{}, { redisConfig: { 'set-max-intset-entries': 0 } }, 'check-growth'],
   [{ members: 1 }, { members: 1, ...snapshots }, 'write-new-file'],
 ])('a rare change has only manual steps (%#)', (before, after, manual) => {
-  const { verdict, steps } = planOf(before, after);
+  const { verdict, steps } = plan(before, after);
   expect(verdict).toBe('steps');
   expect(steps.map(({ id }) => id).join(' ')).toBe(`${manual} apply wait`);
   expect(steps.slice(0, -2).flatMap(({ actions }) => actions)).toEqual([]);
@@ -375,15 +390,15 @@ test.each([
   ['Redis 8.2 to 8.0', Engine.redis('8.2'), Engine.redis('8.0')],
   ['Valkey 8.1 to Redis 8.2', Engine.valkey('8.1'), Engine.redis('8.2')],
 ])('%s: the same keys need more memory, so you must check that they fit', (_, from, to) => {
-  const { steps } = planOf({ engine: from }, { engine: to });
+  const { steps } = plan({ engine: from }, { engine: to });
   expect(steps.map(({ id }) => id)).toContain('check-growth');
 });
 
 test('each release of a file has its own verdict', () => {
   const other = (props: RedisProps) => render(props, 'redis', 'staging').objects;
-  const { plans } = changesOf(
-    [...objectsOf({}), ...other({})],
-    [...objectsOf({}), ...other({ masterName: 'other' })],
+  const { plans } = compare(
+    [...renderObjects({}), ...other({})],
+    [...renderObjects({}), ...other({ masterName: 'other' })],
   );
   expect(plans.map(({ verdict }) => verdict)).toEqual(['rolls', 'steps']);
 });
@@ -393,11 +408,11 @@ describe('what the API server adds to objects is no change', () => {
 
   test('the ConfigMaps of earlier revisions', () => {
     const earlier = render({ redisConfig: { hz: 20 } }, 'redis', 'shop').configMap;
-    expect(changesOf([earlier, ...objectsOf({})], objectsOf({}))).toMatchObject(NONE);
+    expect(compare([earlier, ...renderObjects({})], renderObjects({}))).toMatchObject(NONE);
   });
 
   test('the Jobs of the backup CronJob', () => {
-    const objects: Json[] = objectsOf(backup('0 2 * * *'));
+    const objects: Json[] = renderObjects(backup('0 2 * * *'));
     const { metadata, spec } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate;
     const job = {
       apiVersion: 'batch/v1',
@@ -405,11 +420,11 @@ describe('what the API server adds to objects is no change', () => {
       metadata: { ...metadata, name: 'now' },
       spec,
     };
-    expect(changesOf([job, ...objects], objects)).toMatchObject(NONE);
+    expect(compare([job, ...objects], objects)).toMatchObject(NONE);
   });
 
   test('the defaults of a Job and of a PVC template', () => {
-    const objects = objectsOf({ verification: {} });
+    const objects = renderObjects({ verification: {} });
     const live: Json[] = JSON.parse(JSON.stringify(objects));
     const [job, set] = ['Job', 'StatefulSet'].map((kind) =>
       live.find((each) => each.kind === kind),
@@ -422,6 +437,6 @@ describe('what the API server adds to objects is no change', () => {
     job.spec.template.spec.dnsPolicy = 'ClusterFirst';
     set.spec.volumeClaimTemplates[0].status = { phase: 'Pending' };
     set.spec.volumeClaimTemplates[0].metadata.creationTimestamp = null;
-    expect(changesOf(live, objects)).toMatchObject(NONE);
+    expect(compare(live, objects)).toMatchObject(NONE);
   });
 });

@@ -36,7 +36,7 @@ function written(text: string): string {
   return file;
 }
 
-const objectsIn = (file: string): Json[] =>
+const readObjects = (file: string): Json[] =>
   parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS());
 
 const isSet = ({ kind }: Json) => kind === 'StatefulSet';
@@ -58,25 +58,69 @@ The change to redis in shop rolls.
   });
 });
 
+test('compares the values that take effect, if a file has a directive twice', async () => {
+  const { output } = await diff('', "redisConfig: { tcp-keepalive: 30, save: '300 1' }");
+  expect(output.match(/redis\.conf: .*(keepalive|save).*/g)?.sort()).toEqual([
+    'redis.conf: save "" -> 300 1',
+    'redis.conf: tcp-keepalive 60 -> 30',
+  ]);
+  expect((await diff('', 'redisConfig: { tcp-keepalive: 60 }')).output).not.toContain('keepalive');
+});
+
+test.each(['', 'imageRegistry: mirror.example.com\n'])(
+  "a release's name says nothing about its engine (%j)",
+  async (registry) => {
+    const release = (engine: string) => `name: valkey-server\n${registry}engine: { ${engine} }`;
+    const { output, code } = await diff(release("redis: '8.2.11'"), release("valkey: '9.1.4'"));
+    expect(output).toContain("can't be done");
+    expect(output.replace(/\s+/g, ' ')).toContain('(redis 8.2.11 -> valkey 9.1.4)');
+    expect(output).not.toContain('descriptor');
+    expect(code).toBe(2);
+  },
+);
+
+test.each([
+  ['"version":1', '"version":2', /descriptor of version 2, .*upgrade cdk8s-redis-ha\n$/],
+  ['"topology":"sentinel"', '"topology":"ring"', /the topology ring, .*upgrade cdk8s-redis-ha\n$/],
+])('says so if a descriptor is too new: %s', async (known, newer, message) => {
+  const file = written(readFileSync(plain, 'utf8').replace(known, newer));
+  for (const files of [
+    [plain, file],
+    [file, file],
+  ])
+    expect(await run(['diff', ...files])).toEqual({
+      stderr: expect.stringMatching(message),
+      code: 1,
+    });
+});
+
+test('a new descriptor alone still replaces the pods', async () => {
+  const file = written(readFileSync(plain, 'utf8').replace('"version":1', '"more":1,"version":1'));
+  expect((await run(['diff', plain, file])).output).toMatch(/^Pods:\n {2}replaced: .*\n\n/);
+});
+
 test('says so when nothing changes', async () => {
   expect(await diff('', '')).toEqual({ output: 'No change for any release.\n', code: 0 });
 });
 
 test('a namespace that only one file sets may move the release', async () => {
   const files = [manifests('anywhere', 'members: 3'), plain];
-  const codeOf = async (...words: string[]) => (await run(['diff', ...words])).code;
-  expect(await codeOf(...files)).toBe(2);
-  expect(await codeOf(files[1], files[0])).toBe(2);
-  expect(await codeOf(...files, '--namespace', 'other')).toBe(2);
-  expect(await codeOf(...files, '--namespace', 'shop')).toBe(0);
-  expect(await codeOf(files[0], files[0])).toBe(0);
+  const exitCode = async (...words: string[]) => (await run(['diff', ...words])).code;
+  expect(await exitCode(...files)).toBe(2);
+  expect(await exitCode(files[1], files[0])).toBe(2);
+  expect(await exitCode(...files, '--namespace', 'other')).toBe(2);
+  expect(await exitCode(...files, '--namespace', 'shop')).toBe(0);
+  expect(await exitCode(files[0], files[0])).toBe(0);
 });
 
 test('a first password ends with 2, and with the commands in their order', async () => {
   const { output, code } = await diff('auth: { none: {} }', '');
-  expect(output).toMatch(
-    /# Secret redis, key redis-password\n.*kubectl -n shop apply -f new.yaml\n.*kubectl -n shop delete pods -l \S*component=database,\S*release=redis\n.*rollout status/s,
-  );
+  expect(output.match(/(?<=^ {7})\S.*/gm)).toEqual([
+    '# the key redis-password of the Secret redis',
+    'kubectl -n shop apply -f new.yaml',
+    expect.stringMatching(/^kubectl -n shop delete pods --selector=.*=database,.*release=redis/),
+    expect.stringContaining('rollout status'),
+  ]);
   expect(code).toBe(2);
 });
 
@@ -151,12 +195,13 @@ describe('with the cluster', () => {
   }
 
   test('the defaults of the API server are no change', async () => {
-    cluster(objectsIn(plain));
+    cluster(readObjects(plain));
     expect(await run(['diff', plain])).toEqual({ output: 'No change for any release.\n', code: 0 });
   });
 
   const info = (mebibytes: number, loading = 0) =>
-    `loading:${loading}\r\nrole:master\r\nused_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;
+    `loading:${loading}\r\nrole:master\r\n` +
+    `used_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;
 
   test.each([
     [info(50), 'rolls', 0],
@@ -165,7 +210,7 @@ describe('with the cluster', () => {
     [failed('Forbidden'), 'needs steps', 2],
   ])('a lower maxmemory is compared with the memory in use (%#)', async (answer, verdict, code) => {
     const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
-    cluster(objectsIn(plain), { '^exec redis-1 ': answer });
+    cluster(readObjects(plain), { '^exec redis-1 ': answer });
     expect(await run(['diff', smaller])).toEqual({
       output: expect.stringContaining(`shop ${verdict}.`),
       code,
@@ -173,13 +218,13 @@ describe('with the cluster', () => {
   });
 
   test.each([
-    ['internal-password proxy-password ', 0],
-    ['internal-password ', 2],
+    ['keys: internal-password proxy-password', 0],
+    ['keys: internal-password', 2],
   ])('a new Secret key is looked up (%s)', async (keys, code) => {
     const [before, after] = ['', 'proxy: {}'].map((text, index) =>
       manifests(`acl-${index}`, `auth: { acl: {} }\n${text}`),
     );
-    cluster(objectsIn(before), { '^get secret redis ': keys });
+    cluster(readObjects(before), { '^get secret redis ': keys });
     expect((await run(['diff', after])).code).toBe(code);
   });
 
@@ -188,7 +233,7 @@ describe('with the cluster', () => {
     ['namespace: other', 'redis is not installed in other'],
   ])('a release that is not installed may be a renamed one: %j', async (text, message) => {
     const renamed = manifests('renamed', text);
-    cluster([], { 'all-namespaces': JSON.stringify({ items: objectsIn(plain).filter(isSet) }) });
+    cluster([], { 'all-namespaces': JSON.stringify({ items: readObjects(plain).filter(isSet) }) });
     expect(await run(['diff', renamed])).toEqual({
       output: expect.stringContaining(message),
       code: 2,
@@ -215,7 +260,7 @@ describe('with the cluster', () => {
     ['team', 'a', 'a', 0],
   ])('finds a release that the file has dropped (%s: %s, %s)', async (key, own, other, code) => {
     const marked = (file: string, value: string) =>
-      objectsIn(file).map((each) => ({
+      readObjects(file).map((each) => ({
         ...each,
         metadata: { ...each.metadata, annotations: { ...each.metadata.annotations, [key]: value } },
       }));
@@ -246,7 +291,7 @@ describe('with the cluster', () => {
   test("a cluster's first release is new, unless it finds PVCs", async () => {
     cluster([]);
     expect((await run(['diff', plain])).code).toBe(0);
-    const [claim] = objectsIn(plain).find(isSet).spec.volumeClaimTemplates;
+    const [claim] = readObjects(plain).find(isSet).spec.volumeClaimTemplates;
     const items = [{ ...claim, metadata: { name: 'data-redis-0' } }];
     cluster([], { '^get pods,': JSON.stringify({ items }) });
     expect((await run(['diff', plain])).code).toBe(2);
@@ -254,7 +299,7 @@ describe('with the cluster', () => {
 
   test('an unfinished rollout is named', async () => {
     const status = { currentRevision: 'a', updateRevision: 'b' };
-    cluster(objectsIn(plain).map((each) => ({ ...each, status })));
+    cluster(readObjects(plain).map((each) => ({ ...each, status })));
     expect((await run(['diff', plain])).output).toMatch(/^A rollout of redis has not finished/);
   });
 
@@ -315,7 +360,7 @@ test.each<[string, () => string[], RegExp]>([
 });
 
 test('no value in any field gives a stack trace', async () => {
-  const objects = objectsIn(plain).map(({ data: _, ...rest }) => rest);
+  const objects = readObjects(plain).map(({ data: _, ...rest }) => rest);
   const items = JSON.stringify({ kind: 'List', items: objects });
   const before = written(items);
   const values = fc.constantFrom<unknown>(null, 1e12, 'constructor', [null], {}, { toString: 1 });

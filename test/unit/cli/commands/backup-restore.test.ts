@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { run } from '../../../../cli';
-import { type Json, Kubectl } from '../../../../cli/kube/kubectl';
+import { Kubectl } from '../../../../cli/kube';
 import { BackupStore, Redis } from '../../../../lib';
+import type { Json } from '../../../support';
 import { type Answer, type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
 import { CTRL_C, DOWN, ENTER, inTerminal } from '../terminal';
 

@@ -1,5 +1,5 @@
 import { run } from '../../../../cli';
-import { type Cluster, cluster } from '../cluster';
+import { cluster, type Faults } from '../cluster';
 import { fakeKubectl, forbidden } from '../kubectl';
 import { inTerminal } from '../terminal';
 
@@ -27,7 +27,7 @@ test.each([
   expect(await run(['cli'])).toEqual({ output, code });
 });
 
-test.each<[string[], Cluster, string]>([
+test.each<[string[], Faults, string]>([
   [['GET', 'a'], {}, 'put -- before the command'],
   [[], { first: { has_master: '' } }, 'redis has no ready master'],
   [

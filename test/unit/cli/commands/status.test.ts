@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
 import { Authority } from '../../../servers/certificates';
-import { answer, type Cluster, cluster, statefulSet } from '../cluster';
+import { answer, cluster, type Faults, statefulSet } from '../cluster';
 import { failed, fakeKubectl, forbidden } from '../kubectl';
 import { inTerminal } from '../terminal';
 
-const kubectl = (broken?: Cluster) => fakeKubectl(cluster(broken));
+const kubectl = (broken?: Faults) => fakeKubectl(cluster(broken));
 
 const ended = (exitCode: number, message: string) => [
   { state: { terminated: { exitCode, message } } },
@@ -54,7 +54,7 @@ test('a restore says what it has brought, and there is no master before', async 
   );
 });
 
-test.each<[string, Cluster, RegExp]>([
+test.each<[string, Faults, RegExp]>([
   [
     'a master that needs more replicas than there are',
     { answers: [`${answer(0)}=== replicas\n99\n`] },
@@ -339,7 +339,7 @@ const creating = {
   ...notReady({ state: { waiting: { reason: 'ContainerCreating' } } }),
 };
 
-test.each<[string, Cluster, object]>([
+test.each<[string, Faults, object]>([
   [
     'a missing Secret',
     {

@@ -1,12 +1,12 @@
 import { run } from '../../../../cli';
-import { answer, type Cluster, cluster } from '../cluster';
+import { answer, cluster, type Faults } from '../cluster';
 import { type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
 import { CTRL_C, inTerminal } from '../terminal';
 
 const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
 
 /** Hands over to redis-2 when redis-0 is deleted, which is then unready for one read. */
-function handingOver(before: Cluster = {}): Script {
+function handingOver(before: Faults = {}): Script {
   const answers = [0, 1, 2].map((ordinal) => answer(ordinal, { master: 2 }));
   let deleted = () => {};
   const deletion = new Promise<void>((resolve) => (deleted = resolve));
@@ -56,7 +56,7 @@ test('a switchover that fails gives the replica its priority back', async () => 
 
 const stale = answer(0).replace('master_repl_offset:100', 'master_repl_offset:99999999');
 
-test.each<[string[], Cluster, string, number]>([
+test.each<[string[], Faults, string, number]>([
   [['-y'], { status: { currentRevision: 'a', updateRevision: 'b' } }, 'an update is under way', 2],
   [
     ['-y'],

@@ -1,0 +1,124 @@
+// The two comparisons of `diff`, with the risks that no verdict covers.
+
+import {
+  filterKind,
+  type Kubectl,
+  type KubeObject,
+  objectNames,
+  pairObjects,
+  unless,
+  without,
+} from '../../kube';
+import { findStatefulSets, RenderedRelease, selectorOf, syncOf } from '../../release';
+import { dryRun, readInstalled } from './cluster';
+import { type Changes, compare } from './plan';
+import { compareWithRunning, type Installed } from './running';
+import { keptServiceFields } from './takeover';
+
+export function diffFiles(old: readonly KubeObject[], next: readonly KubeObject[]) {
+  const changes = compare(old, next);
+  return { changes, risks: [...removedReleases(changes), ...possibleMoves(changes)] };
+}
+
+/** @param allowsNew whether the user has confirmed that a release that is not installed is new */
+export async function diffCluster(
+  kubectl: Kubectl,
+  manifests: readonly KubeObject[],
+  allowsNew: boolean,
+) {
+  const before = await readInstalled(kubectl, manifests);
+  const after = await dryRun(kubectl, before, manifests);
+  const installed = await readUnsettled(kubectl, before, after);
+  const changes = await compareWithRunning(kubectl, installed, before, after);
+  const fresh = installed.filter(({ release }) => changes.added.includes(release.statefulSet));
+  const risks = [
+    ...removedReleases(changes),
+    ...(await droppedReleases(kubectl, before, after)),
+    ...keptServiceFields(before, manifests),
+    ...fresh.flatMap(reusedClaims),
+    ...(allowsNew ? [] : await possibleRenames(kubectl, fresh, after)),
+  ];
+  return { changes, risks };
+}
+
+/** The releases whose StatefulSet does not show what is running: it is missing, or rolling out. */
+async function readUnsettled(kubectl: Kubectl, before: KubeObject[], after: KubeObject[]) {
+  const releases = filterKind(after, 'StatefulSet').map(async (each): Promise<Installed[]> => {
+    const set = pairObjects(filterKind(before, 'StatefulSet'), [each]).at(0)?.before;
+    // After a rollback, both revisions are the old one while newer pods still run.
+    const { currentRevision, updateRevision, replicas, updatedReplicas } = set?.status ?? {};
+    if (set && currentRevision === updateRevision && replicas === updatedReplicas) return [];
+    const release = new RenderedRelease(each, after);
+    const objects = await kubectl
+      .in(release.namespace)
+      .list(['pods', 'persistentvolumeclaims'], selectorOf(release.name));
+    return [{ release, set, objects }];
+  });
+  return (await Promise.all(releases)).flat();
+}
+
+const removedReleases = ({ left, plans }: Changes) =>
+  filterKind(left, 'StatefulSet')
+    .filter((set) => !plans.some(({ change }) => change.before.statefulSet === set))
+    .map(
+      ({ metadata }) => `The release ${metadata.name} is removed. A sync with pruning deletes it.`,
+    );
+
+/** Manifests without a namespace may be installed in any, so the files can't rule out a move. */
+const possibleMoves = ({ plans }: Changes) =>
+  plans.flatMap(({ change: { before, after } }) =>
+    !before.namespace === !after.namespace
+      ? []
+      : `Only one file sets the namespace of ${after.name} ` +
+        `(${before.namespace || after.namespace}). In another namespace, the release would ` +
+        'start empty, and a sync with pruning deletes the old one. Add --namespace with the ' +
+        'namespace that the other file is applied to.',
+  );
+
+/** Undefined without the permission. */
+const findAllSets = (kubectl: Kubectl) =>
+  findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(unless('forbidden'));
+
+/** The releases that are not in the file, but that a tool syncs together with one that is. */
+async function droppedReleases(kubectl: Kubectl, before: KubeObject[], after: KubeObject[]) {
+  const synced = filterKind(before, 'StatefulSet').filter(syncOf);
+  if (synced.length === 0) return [];
+  const namespaces = [...new Set(synced.map(({ metadata }) => metadata.namespace))];
+  const all =
+    (await findAllSets(kubectl)) ??
+    (await Promise.all(namespaces.map((each) => findStatefulSets(kubectl.in(each))))).flat();
+  return without(all, after)
+    .filter((set) => synced.some((each) => syncOf(each) === syncOf(set)))
+    .map(
+      (set) =>
+        `The release ${set.metadata.name} in ${set.metadata.namespace} belongs to ` +
+        `${syncOf(set)}, but is not in this file. A sync with pruning deletes it. If it is in ` +
+        'another file, compare all files at once: pipe them to `diff -`, separated by ' +
+        '`---`.',
+    );
+}
+
+function reusedClaims({ release, objects }: Installed): string[] {
+  const names = objectNames(release.filterClaims(objects));
+  if (names === '') return [];
+  return [
+    `An earlier install of ${release.name} left ${names}. With other settings than it had, ` +
+      'their data can be lost: see docs/how-to/operate.md#uninstall.',
+  ];
+}
+
+/** Nothing links a renamed release to its old name, so any release outside the file may be it. */
+async function possibleRenames(kubectl: Kubectl, fresh: readonly Installed[], after: KubeObject[]) {
+  if (fresh.length === 0) return [];
+  const all = await findAllSets(kubectl);
+  const others = all && without(all, after);
+  if (others?.length === 0) return [];
+  const names = others?.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).join(', ');
+  const known = names ? ` (the cluster has ${names})` : '';
+  return fresh.map(
+    ({ release }) =>
+      `${release.name} is not installed in ${release.namespace}, and would start empty. If it ` +
+      `is a renamed or moved release${known}, a sync with pruning deletes the old one. If it ` +
+      'is new, add --allow-new.',
+  );
+}

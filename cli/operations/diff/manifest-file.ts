@@ -1,0 +1,33 @@
+import { CommandError } from '../../errors';
+import { isOfRelease, type KubeObject } from '../../kube';
+import { documentsOf, YamlFileError } from '../../release/file';
+
+const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', limit: 50_000_000 };
+
+/**
+ * Parses a file into the objects that belong to a release, and all others. The manifests lack the
+ * fields that the API server fills in.
+ *
+ * @param namespace for the manifests that do not set one
+ */
+export function parseManifests(file: string, text: string, namespace: string | undefined) {
+  const objects = documentsOf(text, WORDS).flatMap(({ content, fault }): KubeObject[] => {
+    if (fault) throw new YamlFileError([{ file, ...fault }]);
+    const { kind, items } = Object(content);
+    return kind === 'List' ? items : [content as KubeObject];
+  });
+  const manifests = objects.filter(isOfRelease).map((each) => {
+    const { name } = each.metadata;
+    if (typeof each.kind !== 'string' || typeof name !== 'string')
+      throw new CommandError(`${file}: an object has no kind or no name`);
+    if (each.kind === 'StatefulSet' && each.spec?.replicas > 1000)
+      throw new CommandError(`${file}: ${name} has ${each.spec.replicas} replicas`);
+    return { ...each, metadata: Object.assign({ namespace }, each.metadata) } as KubeObject;
+  });
+  if (manifests.length === 0)
+    throw new CommandError(
+      `${file} has no release manifests; for a release file, run synth first, or use apply ` +
+        '--dry-run',
+    );
+  return { manifests, others: objects.filter((each) => each && !isOfRelease(each)) };
+}

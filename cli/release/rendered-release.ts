@@ -1,0 +1,176 @@
+import { Engine, EngineFamily } from '../../lib';
+import {
+  type Claim,
+  filterKind,
+  inSameNamespace,
+  type KubeObject,
+  type Pod,
+  type PodSpec,
+  podNames,
+  podRevision,
+  releaseName,
+  type StatefulSet,
+  secretUses,
+} from '../kube';
+import { Conf } from './conf';
+import { type Descriptor, readDescriptor } from './descriptor';
+
+/** A key of a Secret. Without `key`, the whole Secret. */
+export interface SecretKey {
+  readonly secret: string;
+  readonly key?: string;
+}
+
+export const isSameKey = (one: SecretKey, other: SecretKey) =>
+  one.secret === other.secret && one.key === other.key;
+
+const OFFICIAL_IMAGE =
+  /^(?:docker\.io\/)?(?:(?:library\/)?(redis)|valkey\/valkey):(\d+(?:\.\d+){1,2})/;
+
+const findVolume = (pod: PodSpec, name: string) => pod.volumes?.find((each) => each.name === name);
+
+/** The files in a member's ConfigMap; undefined if that is not among the objects. */
+export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
+  const name = findVolume(pod, 'config')?.configMap?.name;
+  return filterKind(objects, 'ConfigMap').find(({ metadata }) => metadata.name === name)?.data;
+}
+
+/**
+ * A release as its manifests describe it. Whatever Kubernetes has a field for comes from that
+ * field, because users patch those. The rest comes from the descriptor and from redis.conf.
+ */
+export class RenderedRelease {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly descriptor: Descriptor;
+  /** Not the replicas of the StatefulSet, which are 0 while a release is stopped. */
+  readonly members: number;
+  readonly objects: readonly KubeObject[];
+  /** The members' pod spec. */
+  readonly pod: PodSpec;
+  readonly conf: Conf;
+
+  /** @param all any list of objects that includes this release's */
+  constructor(
+    readonly statefulSet: StatefulSet,
+    all: readonly KubeObject[],
+  ) {
+    this.name = statefulSet.metadata.name;
+    this.namespace = statefulSet.metadata.namespace;
+    this.descriptor = readDescriptor(statefulSet);
+    this.members = this.descriptor.group.members;
+    this.objects = all.filter(
+      (each) => releaseName(each) === this.name && inSameNamespace(each, statefulSet),
+    );
+    this.pod = statefulSet.spec.template.spec;
+    this.conf = new Conf(findConfigFiles(this.pod, this.objects)?.['redis.conf']);
+  }
+
+  find<Kind extends KubeObject['kind']>(kind: Kind) {
+    return filterKind(this.objects, kind).at(0);
+  }
+
+  hasService(name: string): boolean {
+    return filterKind(this.objects, 'Service').some(({ metadata }) => metadata.name === name);
+  }
+
+  get memberNames(): string[] {
+    return podNames(this.name, 0, this.members);
+  }
+
+  get replicas(): number {
+    return this.statefulSet.spec.replicas ?? 1;
+  }
+
+  get engine(): Engine {
+    // Kustomize and image updaters change the image, but not the descriptor.
+    const [image, redis, tag] = OFFICIAL_IMAGE.exec(this.pod.containers[0].image ?? '') ?? [];
+    const { family, version } = image
+      ? { family: redis ?? 'valkey', version: tag }
+      : this.descriptor.engine;
+    return Engine.fromImage({
+      image: `${family}:${version}`,
+      family: family === 'redis' ? EngineFamily.REDIS : EngineFamily.VALKEY,
+      version,
+    });
+  }
+
+  get minReplicas(): number {
+    return this.conf.number('min-replicas-to-write') ?? 0;
+  }
+
+  /** The node label whose value must differ between members, if there is one. */
+  get antiAffinityKey(): string | undefined {
+    const rules = this.pod.affinity?.podAntiAffinity;
+    return rules?.requiredDuringSchedulingIgnoredDuringExecution?.[0]?.topologyKey;
+  }
+
+  get claimTemplate() {
+    return this.statefulSet.spec.volumeClaimTemplates?.[0];
+  }
+
+  /** Whether the data survives when all pods are gone at once. */
+  get isDurable(): boolean {
+    return this.claimTemplate !== undefined && this.conf.persistence !== 'none';
+  }
+
+  /** Each user's password. */
+  get passwords(): Map<string, SecretKey> {
+    const sources = findVolume(this.pod, 'auth')?.projected?.sources ?? [];
+    return new Map(
+      sources.flatMap(({ secret: { name = '', optional, items = [] } = {} }) =>
+        optional ? [] : items.map(({ key, path }) => [path, { secret: name, key }]),
+      ),
+    );
+  }
+
+  /** The Secrets that a member needs to start, except the one that cert-manager creates. */
+  get secrets(): SecretKey[] {
+    const issued = this.find('Certificate')?.spec.secretName;
+    return secretUses(this.pod)
+      .filter(({ name, optional }) => !optional && name !== issued)
+      .flatMap(({ name: secret, keys }): SecretKey[] =>
+        keys.length > 0 ? keys.map((key) => ({ secret, key })) : [{ secret }],
+      )
+      .filter((each, index, all) => all.findIndex((other) => isSameKey(each, other)) === index);
+  }
+
+  /** Where the certificate comes from. */
+  get certificateSource(): unknown[] {
+    const { secretName, items } = findVolume(this.pod, 'tls')?.secret ?? {};
+    return [secretName, items, this.find('Certificate')?.spec.issuerRef];
+  }
+
+  /** `no`, `optional` or `yes`; undefined without TLS. */
+  get clientAuthentication(): string | undefined {
+    return this.conf.value('tls-auth-clients');
+  }
+
+  /** The pods of its StatefulSet, including surplus ones. */
+  filterPods(objects: readonly KubeObject[]): Pod[] {
+    return filterKind(objects, 'Pod').filter(
+      (pod) => withoutOrdinal(pod) === this.name && podRevision(pod),
+    );
+  }
+
+  /** The PVCs of all members that it has ever had. */
+  filterClaims(objects: readonly KubeObject[]): Claim[] {
+    return filterKind(objects, 'PersistentVolumeClaim').filter(
+      (claim) => withoutOrdinal(claim) === claimName(this.name),
+    );
+  }
+
+  /** Whether a PVC from `filterClaims` belongs to one of its present members. */
+  usesClaim({ metadata }: Claim): boolean {
+    return !!this.claimTemplate && this.memberNames.map(claimName).includes(metadata.name);
+  }
+}
+
+/** The name of a member's PVC. */
+export const claimName = (pod: string) => `data-${pod}`;
+
+const withoutOrdinal = ({ metadata }: KubeObject) => metadata.name.replace(/-\d+$/, '');
+
+/** The storage that a PVC or a PVC template requests. */
+export const requestedSize = (claim?: Partial<Pick<Claim, 'spec'>>) =>
+  claim?.spec?.resources?.requests?.storage;

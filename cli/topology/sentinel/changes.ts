@@ -1,0 +1,200 @@
+// Sentinel's part of the table of changes, including the proxy, migrations and standbys.
+
+import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
+import { Conf, findConfigFiles, type RenderedRelease, scriptCommand } from '../../release';
+import {
+  CONTAINER_PROPS,
+  differs,
+  EXEC,
+  execAction,
+  hasAuth,
+  hasTls,
+  keeps,
+  PLACEMENT_PROPS,
+  RESTART,
+  type Row,
+  type StepType,
+  source,
+} from '../change';
+import { SENTINEL_PORT } from './status';
+
+const masterName = ({ pod, objects }: RenderedRelease) =>
+  new Conf(findConfigFiles(pod, objects)?.['sentinel.conf'])
+    .values('sentinel')
+    .find((value) => value.startsWith('monitor '))
+    ?.split(' ')[1];
+
+const hasOpenDiscovery = ({ passwords }: RenderedRelease) => passwords.has('members');
+
+const findProxy = (release: RenderedRelease) => release.find('Deployment')?.spec.template;
+
+/** Whether a proxy accepts clients without TLS, and encrypts on their behalf. */
+const originatesTls = (release: RenderedRelease) =>
+  findProxy(release)?.metadata.annotations?.[ORIGINATES_TLS_ANNOTATION] !== undefined;
+
+/** Whether the first release's proxy presents a certificate that is all the second one asks for. */
+const unlocks = (one: RenderedRelease, other: RenderedRelease) =>
+  originatesTls(one) && hasAuth(one) && !hasAuth(other) && other.clientAuthentication === 'yes';
+
+export const accessRequirements = (release: RenderedRelease) => [
+  hasAuth(release) && !hasOpenDiscovery(release),
+  hasTls(release) && !originatesTls(release),
+];
+
+/** The users that only the release's own pods log in as. */
+const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
+
+export function describeConnection(release: RenderedRelease): string[][] {
+  const { name, namespace, descriptor, passwords } = release;
+  const logins = [...passwords].flatMap(([user, { secret, key }]) => {
+    const place = `in the Secret ${secret}, key ${key}`;
+    if (descriptor.auth === 'password') return user === 'default' ? [['Password', place]] : [];
+    return INTERNAL_USERS.includes(user) ? [] : [['User', `${user}, password ${place}`]];
+  });
+  return [
+    ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${descriptor.tls ? ', with TLS' : ''}`],
+    ['Master name', String(masterName(release))],
+    ...logins,
+  ];
+}
+
+export const changeSteps: { readonly [id: string]: StepType } = {
+  'check-source': {
+    text:
+      'Check that the new source server has the right data. All data in this release is ' +
+      'overwritten.',
+  },
+  'take-over': {
+    text:
+      'Make this release take over from the source, unless it already has. See ' +
+      'docs/how-to/move-a-running-redis.md.',
+    title: 'Taking over from the source',
+    needs: [EXEC],
+    endsSource: 'migration',
+    actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('take-over.sh'))],
+  },
+  promote: {
+    text: 'Promote the standby, unless you already have. See docs/how-to/keep-a-standby.md.',
+    title: 'Promoting the standby',
+    needs: [EXEC],
+    endsSource: 'standby',
+    actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('promote.sh'))],
+  },
+};
+
+export const changeRows: readonly Row[] = [
+  {
+    id: 'failover',
+    title: 'Change failover or Sentinel settings',
+    props: [
+      'failover.{quorum,downAfter,timeout}',
+      'failover.{minReplicasToWrite,minReplicasMaxLag,allowMinorityWrites}',
+      'sentinelConfig',
+      `resources.sentinel.${CONTAINER_PROPS}`,
+      'metrics.{sentinel,sentinelPort}',
+    ],
+    why: 'The old and new settings can coexist during the rollout.',
+  },
+  {
+    id: 'master-name',
+    title: 'Change the master name',
+    props: ['masterName'],
+    steps: RESTART,
+    why: 'The old Sentinels do not know the new name, so a rolling update stops at the first pod.',
+    when: (change) => differs(change, masterName),
+  },
+  {
+    id: 'discovery',
+    title: 'Turn passwordless discovery on or off',
+    props: ['passwordlessDiscovery'],
+    steps: RESTART,
+    why:
+      'The change replaces the user that members use to log in to Sentinel. Clients must also ' +
+      'start or stop sending a password to Sentinel.',
+    when: (change) => keeps(change, hasAuth) && differs(change, hasOpenDiscovery),
+  },
+  {
+    id: 'proxy',
+    title: 'Add, change or remove the proxy',
+    props: [
+      'proxy.{enabled,replicas,image}',
+      `proxy.resources.${CONTAINER_PROPS}`,
+      `proxy.placement.${PLACEMENT_PROPS}`,
+    ],
+    why: 'Clients reconnect when proxy pods are replaced.',
+  },
+  {
+    id: 'proxy-exposure',
+    title: 'Change the password together with a proxy that has a client certificate',
+    props: ['auth', 'proxy.tls'],
+    why:
+      'Proxies and members are replaced independently. In between, anyone could use the proxy to ' +
+      'reach members that require only a certificate.',
+    instead: 'Make one change at a time, and wait for each rollout.',
+    when: ({ before, after }) => unlocks(before, after) || unlocks(after, before),
+  },
+  {
+    id: 'proxy-tls',
+    title: "Change the proxy's TLS mode",
+    props: ['proxy.tls'],
+    steps: ['update-clients'],
+    why: 'Clients of the proxy must start or stop using TLS.',
+    when: (change) =>
+      keeps(change, hasTls) && keeps(change, findProxy) && differs(change, originatesTls),
+  },
+  {
+    id: 'fewer-members-with-source',
+    title: 'Remove members from a standby, or during a migration',
+    props: ['members'],
+    why: 'A removed member may hold the newest data, or may already be the master.',
+    instead: 'End the standby or the migration first.',
+    when: ({ before, after }) => after.members < before.members && source(after) !== undefined,
+  },
+  {
+    id: 'add-source',
+    title: 'Add `migration` or `standby` to an installed release',
+    props: ['{migration,standby}'],
+    why:
+      'Only a new release can replicate from another server. An installed release already has ' +
+      'its own master and data.',
+    instead:
+      'Create a second release, or delete the StatefulSet and its PVCs first: ' +
+      'docs/how-to/keep-a-standby.md#go-back.',
+    when: ({ before, after }) => !source(before) && source(after) !== undefined,
+  },
+  {
+    id: 'other-source',
+    title: 'Change the source of a migration or standby',
+    props: ['{migration,standby}.from'],
+    steps: ['check-source'],
+    why:
+      'Each new pod replaces its data with the data of the new source server. If that is not a ' +
+      'continuation of its data, each pod of a standby pauses until you resume it: ' +
+      'docs/how-to/keep-a-standby.md#resume-a-paused-standby.',
+    when: (change) =>
+      keeps(change, source) &&
+      differs(change, ({ descriptor }) => [descriptor.source, descriptor.sourceAddress]),
+  },
+  {
+    id: 'end-migration',
+    title: 'Remove `migration`',
+    props: ['migration'],
+    steps: ['take-over'],
+    why:
+      'The release has no master until it takes over from the source. If you have already ' +
+      'removed `migration` without a takeover, undo that first: add the setting back, then ' +
+      'delete the PVC of the pod that restarted, and the pod itself.',
+    when: ({ before, after }) => source(before) === 'migration' && !source(after),
+  },
+  {
+    id: 'end-standby',
+    title: 'Remove `standby`',
+    props: ['standby'],
+    steps: ['promote'],
+    why:
+      'A standby has no master until you promote it. If you have already removed `standby` ' +
+      'without a promotion, undo that first: add the setting back, then delete the PVC of the ' +
+      'pod that restarted, and the pod itself.',
+    when: ({ before, after }) => source(before) === 'standby' && !source(after),
+  },
+];
