@@ -180,7 +180,7 @@ test.each([
   await succeed({}, ['--yes', '--checked']);
 });
 
-test("a migration leaves the chart's objects alone until it ends, then removes its own", async () => {
+test("a migration leaves the chart's objects alone, and at its end removes its own", async () => {
   const kinds = ['NetworkPolicy', 'PodDisruptionBudget'];
   for (const kind of [...kinds, 'Service']) addForeign(kind, 'redis');
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
