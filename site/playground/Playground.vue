@@ -147,7 +147,7 @@ onUnmounted(() => clearTimeout(timer));
               v-model.trim="section"
               type="text"
               aria-label="Subchart key"
-              placeholder="Subchart key (--at)"
+              placeholder="Subchart key"
               @input="convertSoon"
             />
             <input

@@ -127,7 +127,7 @@ function withoutSentinel(range: VersionRange, dialect: Dialect, values: Tree): M
     },
     masterSuffix: isStandalone && master === 'primary' ? '-primary' : undefined,
     renamed: {
-      [`-${master}-0`]: '-N',
+      [`-${master}-N`]: '-N',
       ...(master === 'primary' && { '-primary': '-master' }),
       ...(replica === 'slave' && !isStandalone && { '-slave': '-replicas' }),
     },
