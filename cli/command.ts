@@ -68,4 +68,4 @@ export const JSON_OPTION = {
   '-o, --output <format>': { description: 'output format', choices: ['json'] },
 };
 
-export const jsonOf = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
+export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;

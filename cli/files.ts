@@ -74,7 +74,7 @@ export function writeOutput(file: string, content: string | Buffer, options: Wri
   const existing = statSync(file, { throwIfNoEntry: false });
   if (existing && !existing.isFile()) return writeFileSync(file, content); // such as /dev/stdout
   const target = existing ? realpathSync(file) : file;
-  const partial = partialOf(target);
+  const partial = partialPath(target);
   try {
     writeFileSync(partial, content, { mode: existing?.mode ?? options.mode });
     renameSync(partial, target);
@@ -84,4 +84,4 @@ export function writeOutput(file: string, content: string | Buffer, options: Wri
 }
 
 /** The temporary path for a file, so that a partial write is never mistaken for the result. */
-export const partialOf = (file: string) => join(dirname(file), `.${basename(file)}.partial`);
+export const partialPath = (file: string) => join(dirname(file), `.${basename(file)}.partial`);

@@ -22,7 +22,7 @@ import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
 import { uninstall } from './commands/uninstall';
 import { CommandError } from './errors';
-import { YamlFileError } from './release/file';
+import { YamlFileError } from './release-file';
 import { Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';
 
@@ -103,8 +103,7 @@ function createProgram(terminal: Terminal, action: Action): Commander {
     .configureOutput({
       writeOut: (text) => terminal.print(text),
       writeErr: (text) => terminal.streams.stderr.write(text),
-      outputError: (text, write) =>
-        write(text.replace(/^error:/, `${PROGRAM}:`).replace('\n(Did', ' (did')),
+      outputError: (text, write) => write(`${PROGRAM}: ${text}`),
     })
     .exitOverride();
   for (const [heading, commands] of Object.entries(COMMANDS))

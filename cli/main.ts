@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { run } from '.';
-import { stopKubectl } from './kube/kubectl';
-import { inYaml } from './release/file';
+import { stopKubectl } from './kube';
+import { inYaml } from './release-file';
 
 const INTERRUPTED = 130;
 

@@ -1,6 +1,6 @@
 import type { Options } from './command';
 import { CommandError } from './errors';
-import { Kubectl } from './kube/kubectl';
+import { Kubectl } from './kube';
 import type { Terminal } from './terminal';
 
 /** A command's context: the cluster, the terminal and user confirmation. */

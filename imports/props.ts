@@ -89,7 +89,7 @@ export const EXAMPLES: Table<string> = {
   "EgressRule.to": "[Peer.podsIn('logging')]",
   "ScratchVolumeProps.size": "'8Gi'",
   BackupStore: "BackupStore.s3({ bucket: 'backups', endpoint: 'https://s3.example.com', secret: 'store' })",
-  ExternalRedis: "ExternalRedis.server({ host: 'redis-master', passwordSecret: { secret: 'redis', key: 'redis-password' } })",
+  ExternalRedis: "ExternalRedis.server({ host: 'redis-master', passwordSecret: { secret: 'redis', key: 'redis-password' }, })",
   "SecretKeyReference.secret": "'redis'",
   "SecretKeyReference.key": "'redis-password'",
   "AclUserProps.name": "'shop'",

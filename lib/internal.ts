@@ -14,7 +14,7 @@ export {
   textFile,
 } from './core';
 export { runbookUrl } from './metrics';
-export { ORIGINATES_TLS_ANNOTATION } from './sentinel/proxy';
+export { ORIGINATES_TLS_ANNOTATION } from './sentinel';
 export {
   engineWarning,
   globCovers,

@@ -5,7 +5,7 @@ const { parse } = require('yaml');
 const { K8S_FIELDS } = require('../build/imports/k8s-fields');
 /** @type {{ [name: string]: any }} */
 const compiled = require('../build/lib');
-const { inYaml, spellings } = require('../build/cli/release/file/notation');
+const { inYaml, spellings } = require('../build/cli/release-file/notation');
 const {
   compactType,
   factoryMethods,
@@ -129,7 +129,7 @@ function instanceSchema(type) {
 }
 
 /**
- * Every form of arguments that a release file may have: see cli/release/file/values.ts.
+ * Every form of arguments that a release file may have: see cli/release-file/values.ts.
  *
  * @param {Item} factory
  * @param {boolean} mayBeBlank

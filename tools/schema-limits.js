@@ -1,5 +1,5 @@
 // What release.schema.json knows of values beyond their types. It may be more lenient than synth,
-// never stricter: test/unit/cli/release/file/schema.test.ts compares the two.
+// never stricter: test/unit/cli/release-file/schema.test.ts compares the two.
 
 const {
   PER_MASTER_DIRECTIVES,

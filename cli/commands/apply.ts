@@ -1,4 +1,4 @@
-import { type Command, JSON_OPTION, jsonOf, type Options } from '../command';
+import { type Command, formatJson, JSON_OPTION, type Options } from '../command';
 import { CommandError } from '../errors';
 import { readInput } from '../files';
 import type { KubeObject } from '../kube';
@@ -12,7 +12,7 @@ import {
   waitUntilHealthy,
 } from '../operations/apply';
 import { formatSummary, numberedStep, parseManifests } from '../operations/diff';
-import { manifestsOf } from '../operations/synth';
+import { renderReleaseFiles } from '../operations/synth';
 import type { Session } from '../session';
 import { counted, wrapped } from '../terminal';
 import { selectTopology } from '../topology';
@@ -68,14 +68,16 @@ export const apply: Command = {
         throw new CommandError(message, error.exitCode);
       }
     }
-    return options.output ? { output: jsonOf(results) } : {};
+    return options.output ? { output: formatJson(results) } : {};
   },
 };
 
 async function readFile(file: string, { kubectl, terminal }: Session) {
   if (file === '-') throw new CommandError('apply needs a file, not standard input');
   const source = readInput(file);
-  const text = /^apiVersion:|^\s*"apiVersion":/m.test(source) ? source : manifestsOf([file], '.');
+  const text = /^apiVersion:|^\s*"apiVersion":/m.test(source)
+    ? source
+    : renderReleaseFiles([file], '.');
   const { manifests, others } = parseManifests(file, text, (await kubectl.target()).namespace);
   if (others.length > 0)
     terminal.info(

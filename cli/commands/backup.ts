@@ -1,8 +1,8 @@
 import {
   type Command,
   type CommandGroup,
+  formatJson,
   JSON_OPTION,
-  jsonOf,
   PROGRAM,
   RELEASE_ARGUMENT,
 } from '../command';
@@ -38,14 +38,14 @@ prune old backups. If a backup is already running, wait for it instead.`,
       acceptFewerKeys === true,
       session,
     );
-    if (backup === undefined) return output ? { output: jsonOf({ job, dryRun: true }) } : {};
+    if (backup === undefined) return output ? { output: formatJson({ job, dryRun: true }) } : {};
     if (backup.suspect)
       session.terminal.warn(
         `this backup has less than half the keys of ${lastGood}, so all good backups are kept. ` +
           'If you deleted the keys on purpose, add --accept-fewer-keys.',
       );
     const content = `${counted(backup.keys ?? 0, 'key')}, ${size(backup.bytes)}`;
-    return { output: output ? jsonOf(backup) : `Stored backup ${backup.id}: ${content}.\n` };
+    return { output: output ? formatJson(backup) : `Stored backup ${backup.id}: ${content}.\n` };
   },
 };
 
@@ -60,7 +60,7 @@ pod reads the backup bucket or PVC, so you need no direct access to that storage
   run: async ([name], { all, output }, { kubectl, terminal }) => {
     const backups = await listBackups(await findRelease(kubectl, name), terminal);
     const shown = backups.filter(({ own }) => own || all);
-    if (output) return { output: jsonOf(shown) };
+    if (output) return { output: formatJson(shown) };
     const hidden = backups.length - shown.length;
     if (shown.length === 0) terminal.info(`No backups yet: run ${PROGRAM} backup create.`);
     if (hidden > 0) terminal.info(`--all shows ${counted(hidden, 'other file')} in the store.`);
@@ -100,7 +100,7 @@ the current data, even if backups are not configured. An existing file is never 
       ? downloadCurrent(release, terminal, file)
       : downloadStored(release, wanted, terminal, file));
     const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
-    return { output: output ? jsonOf(saved) : text };
+    return { output: output ? formatJson(saved) : text };
   },
 };
 

@@ -51,7 +51,7 @@ export const importCommand: Command = {
     'Convert an installed Helm release': 'import --helm redis -n shop --output release.yaml',
     'Convert a values file': 'import values.yaml --chart bitnami/redis@20.1.0',
     "Convert a subchart's values to a cdk8s app":
-      'import values.yaml --at redis --chart redis-20.1.0 --as typescript',
+      'import app.yaml --at redis --chart redis-20.1.0 --as typescript',
   },
   run: async (files, options) => {
     const imported = await readSource(files, options)

@@ -1,4 +1,4 @@
-import { type Command, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
 import { findRelease } from '../release';
 import type { Session } from '../session';
@@ -35,13 +35,13 @@ export const promote: Command = {
     const options = { to: to as string | undefined, twoMasters: twoMasters === true };
     const plan = await topology.planPromotion(release, status, options);
     const done = (master: string, text: string) => ({
-      output: output ? jsonOf({ master }) : `${master} is the master ${text}\n`,
+      output: output ? formatJson({ master }) : `${master} is the master ${text}\n`,
     });
     if (plan.kind === 'has-master') return done(plan.master, 'already; nothing was changed.');
 
     const { copies, notes, candidates, next } = plan;
     if (session.dryRun && output)
-      return { output: jsonOf({ next, candidates, copies, notes, dryRun: true }) };
+      return { output: formatJson({ next, candidates, copies, notes, dryRun: true }) };
     terminal.info([...formatCopies(copies), ...notes].join('\n'));
     const pod = next ?? (await askForPod(candidates, session));
     const action = `Make ${pod} the master, and overwrite all other copies`;

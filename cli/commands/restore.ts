@@ -1,4 +1,4 @@
-import { type Command, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { restoreRelease, timestamp } from '../operations/backup';
 import { findRelease } from '../release';
 import { counted } from '../terminal';
@@ -31,7 +31,7 @@ place.`,
     const release = await findRelease(session.kubectl, name);
     const saved = (saveTo as string) ?? `${release.name}-before-restore-${timestamp()}.rdb`;
     const result = await restoreRelease(release, wanted, saved, session);
-    if (output) return { output: jsonOf(result) };
+    if (output) return { output: formatJson(result) };
     if (result.dryRun) return {};
     const restored = `Restored ${counted(result.keys ?? 0, 'key')} from ${result.backup}.`;
     return { output: `${restored}\nThe previous data is in ${saved}.\n` };

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Command,
   type CommandResult,
+  formatJson,
   JSON_OPTION,
-  jsonOf,
   RELEASE_ARGUMENT,
 } from '../command';
 import { CommandError } from '../errors';
@@ -43,7 +43,7 @@ warning about an outdated version does not change the exit code.`,
         if (name === undefined || release.name === name) readings.push(await takeReading(release));
       const code = readings.every(({ status }) => isWell(status)) ? 0 : 2;
       const statuses = readings.map(({ status }) => ({ context, ...status }));
-      if (output) return { output: jsonOf(allNamespaces ? statuses : statuses[0]), code };
+      if (output) return { output: formatJson(allNamespaces ? statuses : statuses[0]), code };
       const text = allNamespaces
         ? formatOverview(readings, context, terminal.columns)
         : formatStatus(readings[0], context, terminal.columns);

@@ -1,4 +1,4 @@
-import { type Command, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { findRelease } from '../release';
 import { selectTopology } from '../topology';
 
@@ -27,7 +27,7 @@ could be longer: during an update, or while a member is down or far behind.`,
     const status = await topology.readStatus(release);
     const plan = topology.planSwitchover(status, to as string | undefined, force === true);
     const dryRun = (text: string) => ({
-      output: output ? jsonOf({ master: plan.from, next: plan.to, dryRun: true }) : text,
+      output: output ? formatJson({ master: plan.from, next: plan.to, dryRun: true }) : text,
     });
     const unmoved = `${plan.to} is already the master.\n`;
     if (plan.from !== plan.to) {
@@ -42,6 +42,6 @@ could be longer: during an update, or while a member is down or far behind.`,
     if (problem !== undefined) terminal.warn(`${problem}; see status.`);
     const moved = `${master} is the master now. Writes stopped for ${pause} ms.\n`;
     const text = pause === undefined ? unmoved : moved;
-    return { output: output ? jsonOf(result) : text, code: problem === undefined ? 0 : 2 };
+    return { output: output ? formatJson(result) : text, code: problem === undefined ? 0 : 2 };
   },
 };

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import type { Command } from '../command';
 import { CommandError } from '../errors';
 import { writeOutput } from '../files';
-import { manifestsOf, releaseFiles } from '../operations/synth';
+import { releaseFiles, renderReleaseFiles } from '../operations/synth';
 
 /** Renders release files to manifests. */
 export const synth: Command = {
@@ -17,7 +17,7 @@ export const synth: Command = {
     if (files.length === 0)
       throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init creates one');
     const inputs = files.flatMap(releaseFiles);
-    const manifests = manifestsOf(inputs, dirname(String(output ?? '.')));
+    const manifests = renderReleaseFiles(inputs, dirname(String(output ?? '.')));
     if (output === undefined) return { output: manifests };
     writeOutput(String(output), manifests, {
       inputs,

@@ -1,4 +1,4 @@
-import { type Command, JSON_OPTION, jsonOf, RELEASE_ARGUMENT } from '../command';
+import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { uninstallRelease } from '../operations/uninstall';
 import { counted, wrapped } from '../terminal';
 
@@ -22,7 +22,7 @@ Secrets that another workload in the namespace uses.`,
   run: async ([given], { deleteData, output }, session) => {
     const result = await uninstallRelease(given, deleteData === true, session);
     const { name, deleted, kept, outcome } = result;
-    if (output) return { output: jsonOf({ deleted, kept, dryRun: session.dryRun }) };
+    if (output) return { output: formatJson({ deleted, kept, dryRun: session.dryRun }) };
     const lines = {
       absent: [`${name} is already uninstalled.`],
       planned: [],

@@ -1,5 +1,5 @@
 import { App } from 'cdk8s';
-import { readReleases, YamlFileError } from '../release/file';
+import { readReleases, YamlFileError } from '../release-file';
 import type { Chart, Mode } from './charts';
 import { Conversion, type Entry } from './conversion';
 import { formatReleaseFile } from './file';

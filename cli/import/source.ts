@@ -1,5 +1,5 @@
 import { refuse } from '../../lib/internal';
-import { documentsOf, YamlFileError } from '../release/file';
+import { parseDocuments, YamlFileError } from '../release-file';
 import { isEmpty, isTree, merge, nest, type Tree, trees, valueAt } from './tree';
 
 /** A values file, a Flux HelmRelease or an Argo CD Application. */
@@ -68,10 +68,10 @@ function readFile(file: ValuesFile): HelmRelease {
 }
 
 function parse({ name, text }: ValuesFile): Tree[] {
-  return documentsOf(text, { kind: 'a values file' }).map(({ content, fault, positionOf }) => {
+  return parseDocuments(text, { kind: 'a values file' }).map(({ content, fault, findPosition }) => {
     if (isTree(content)) return content;
     const problem = fault ?? {
-      ...positionOf(''),
+      ...findPosition(''),
       text: 'values must be a map: pass the file that you give to helm --values',
     };
     throw new YamlFileError([{ file: name, ...problem }]);

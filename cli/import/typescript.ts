@@ -1,6 +1,6 @@
 import { K8S_FIELDS } from '../../imports/k8s-fields';
 import { CLASSES, ENUMS, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
-import { hasParameterNames, positional } from '../release/file';
+import { hasParameterNames, positional } from '../release-file';
 import { sortProps } from './file';
 import { isTree, type Tree } from './tree';
 

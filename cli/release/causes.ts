@@ -14,8 +14,8 @@ import {
   unless,
 } from '../kube';
 import { printable } from '../printable';
+import { inYaml } from '../release-file';
 import type { InstalledGroup, InstalledRelease } from './discovery';
-import { inYaml } from './file';
 import type { Observed } from './status';
 
 // The root causes behind a release's symptoms.

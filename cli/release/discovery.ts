@@ -60,7 +60,7 @@ export async function kindsOn(kubectl: Kubectl) {
   return KINDS.filter((kind) => known.split('\n').includes(kind));
 }
 
-export const selectorOf = (name: string) => `--selector=${RELEASE_LABEL}=${name}`;
+export const releaseSelector = (name: string) => `--selector=${RELEASE_LABEL}=${name}`;
 
 /** The StatefulSets of all releases, even of those whose descriptor is too new. */
 export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>
@@ -106,7 +106,7 @@ const OWNERS = {
 };
 
 /** The tool that manages an object, which was read with `--show-managed-fields`. */
-export function ownerOf({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
+export function findManager({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
   const marks = [
     ...Object.keys({ ...metadata.labels, ...metadata.annotations }),
     ...(metadata.managedFields ?? []).map(({ manager = '' }) => manager),
@@ -116,7 +116,7 @@ export function ownerOf({ metadata }: Pick<KubeObject, 'metadata'>): string | un
 }
 
 /** The unit that an object is synced and pruned with, such as an Argo CD Application. */
-export function syncOf({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
+export function findSyncUnit({ metadata }: Pick<KubeObject, 'metadata'>): string | undefined {
   const marks = { ...metadata.labels, ...metadata.annotations };
   const named = (namespace: string, name: string) =>
     marks[name] && `${marks[namespace]}/${marks[name]}`;
@@ -159,7 +159,7 @@ function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): Insta
     descriptor: sets.map(readDescriptor)[0],
     groups,
     pods: groups.flatMap(({ pods }) => pods),
-    selector: selectorOf(name),
+    selector: releaseSelector(name),
     kubectl: kubectl.in(namespace),
   };
 }

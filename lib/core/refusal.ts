@@ -12,7 +12,11 @@ export interface Refusal {
   readonly reason: string;
   /** The rejected value. */
   readonly got?: unknown;
-  /** Whether the value may be a password and must be kept out of messages. */
+  /**
+   * Whether the value may be a password and must be kept out of messages.
+   *
+   * @default - it depends on the prop
+   */
   readonly sensitive?: boolean;
   /** The allowed values. */
   readonly allowed: string;
@@ -33,7 +37,7 @@ const SECRET_DIRECTIVE =
   /^(\w+Config\[' *(?:\w+ +)??(?:requirepass|(?:master|primary)auth|user|[a-z-]+-pass)\b).*/is;
 /** Props where users might mistakenly put a password, or text that contains one. */
 const SECRET_PROP =
-  /^auth(\.\w+)?(\.users)?(\[\d+\])?$|^\w+Config$|(secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
+  /(^auth(\.\w+)?(\.users)?|^\w+Config|secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
 /** Passwords embedded in URLs, flags, directives and ACL rules. */
 const SECRET_PARTS = [
   /(:\/\/).*(@)/s,
@@ -102,10 +106,7 @@ export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Ref
       : `${directive}']`;
   // For an object, the message shows only the keys.
   const hasText = typeof got !== 'object' ? got !== undefined : Array.isArray(got);
-  const isSecret =
-    sensitive ||
-    directive !== undefined ||
-    (SECRET_PROP.test(prop) && hasText && reason !== 'unknown field');
+  const isSecret = directive !== undefined || (sensitive ?? (SECRET_PROP.test(prop) && hasText));
   const text = typeof got === 'string' || typeof got === 'number' ? String(got) : '';
   const advice = fix
     .split(`'${text}'`)
@@ -186,6 +187,7 @@ function show(value: unknown): string {
       `[${value.slice(0, 10).map(show).join(', ')}${value.length > 10 ? ', ...' : ''}]`,
     );
   if (typeof value === 'function') return 'a function';
+  if (value === undefined) return 'nothing';
   if (typeof value !== 'object' || value === null) return shortened(String(value));
   // Show field names only, because the values may be passwords.
   const keys = Object.keys(value);

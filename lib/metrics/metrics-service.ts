@@ -5,9 +5,6 @@ import { clientPort, type ServiceSettings, service } from '../network';
 import type { Release } from '../server';
 import type { Exporter } from './exporter';
 
-/** The name of the Redis exporter's port, which Prometheus uses as the `endpoint` label. */
-export const REDIS_ENDPOINT = 'http-metrics';
-
 /**
  * Builds a Service that the release's ServiceMonitor selects. It includes unready pods, whose
  * metrics matter most.

@@ -21,7 +21,7 @@ import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { Exporter } from './exporter';
 import type { CommonMetricsProps } from './metrics-props';
-import { REDIS_ENDPOINT } from './metrics-service';
+import { REDIS_ENDPOINT } from './monitoring-object';
 import { type ServiceMonitorProps, scrapeInterval } from './service-monitor';
 
 /** The resolved `metrics` prop. */
@@ -132,7 +132,7 @@ export function resolveCommonMetrics(
       reason: 'the release has no certificate',
       got: true,
       allowed: 'true in a release with TLS',
-      fix: "leave it out, or set the release's tls prop",
+      fix: 'leave it out, or turn on TLS for the release',
     });
   }
   const env = props.env ?? [];

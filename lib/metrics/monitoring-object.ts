@@ -71,8 +71,10 @@ export function knownNamespace(release: Release, prop: string, reason: string): 
   return refuse({
     prop,
     reason: `the release's namespace is unknown, and ${reason}`,
-    got: 'a chart without a namespace',
-    allowed: 'a chart with a namespace',
-    fix: "write it like new Chart(app, 'redis', { namespace: 'shop' })",
+    allowed: 'a release with a namespace',
+    fix: "give it one, like { namespace: 'shop' }",
   });
 }
+
+/** The name of the Redis exporter's port, which Prometheus uses as the `endpoint` label. */
+export const REDIS_ENDPOINT = 'http-metrics';

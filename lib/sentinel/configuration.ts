@@ -41,7 +41,7 @@ export const RESERVED_IN_REDIS: readonly Reservation[] = [
   {
     names: ['sentinel'],
     reason: 'Redis and Sentinel have separate config files',
-    fix: 'use the sentinelConfig prop',
+    fix: 'use the sentinelConfig setting',
   },
   { names: ['cluster-*'], reason: 'cluster mode is incompatible with Sentinel' },
 ];
@@ -50,8 +50,8 @@ export const RESERVED_IN_REDIS: readonly Reservation[] = [
 export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   {
     names: ['monitor'],
-    reason: 'a release has one master, whose name and quorum are props',
-    fix: 'use the masterName and failover.quorum props',
+    reason: 'a release has one master, whose name and quorum are settings',
+    fix: 'use the masterName and failover.quorum settings',
   },
   {
     names: ['down-after-milliseconds'],
@@ -71,7 +71,7 @@ export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   {
     names: ['auth-pass', 'auth-user', 'sentinel-pass', 'sentinel-user'],
     reason: 'passwords come from a Secret',
-    fix: 'use the auth prop',
+    fix: 'use the auth setting',
   },
   {
     names: ['myid', 'announce-ip', 'announce-port'],
@@ -89,7 +89,7 @@ export const RESERVED_IN_SENTINEL: readonly Reservation[] = [
   {
     names: ['loadmodule'],
     reason: 'Sentinel loads no modules',
-    fix: 'use the modules or redisConfig prop',
+    fix: 'use the modules or redisConfig setting',
   },
   {
     names: ['config-epoch', 'leader-epoch', 'current-epoch', 'known-sentinel', 'known-replica'],

@@ -17,7 +17,7 @@ export type { FailoverProps } from './failover-props';
 export type { CopyProps, VerificationProps } from './jobs';
 export type { MetricsProps } from './monitoring';
 export type { SentinelResourcesProps } from './pods';
-export { type ProxyProps, ProxyTls, RedisProxy } from './proxy';
+export { ORIGINATES_TLS_ANNOTATION, type ProxyProps, ProxyTls, RedisProxy } from './proxy';
 export { Redis } from './redis';
 export type { RedisProps } from './redis-props';
 export type { MasterServiceProps, ServicesProps } from './services-props';

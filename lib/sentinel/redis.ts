@@ -99,7 +99,7 @@ export class Redis extends Construct implements IRedis {
    *
    * @throws if a value is invalid
    * @example
-   * const redis = Redis.fromReleaseAttributes(chart, 'redis', { name: 'redis', namespace: 'databases' });
+   * const redis = Redis.fromReleaseAttributes(chart, 'redis', { name: 'redis', namespace: 'db' });
    * redis.connect(deployment);
    */
   public static fromReleaseAttributes(

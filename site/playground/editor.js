@@ -24,7 +24,7 @@ export function inputEditor(parent, onChange) {
       EditorView.updateListener.of(({ docChanged }) => docChanged && onChange()),
     ],
   });
-  const rangeOf = ({ line, column }) => {
+  const findRange = ({ line, column }) => {
     const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
     return { from: Math.min(from + column - 1, to), to };
   };
@@ -34,11 +34,11 @@ export function inputEditor(parent, onChange) {
     mark(problems) {
       const marks = problems
         .filter(({ line }) => line !== undefined)
-        .map((it) => ({ ...rangeOf(it), severity: it.severity, message: it.text }));
+        .map((it) => ({ ...findRange(it), severity: it.severity, message: it.text }));
       view.dispatch(setDiagnostics(view.state, marks));
     },
     goTo(problem) {
-      view.dispatch({ selection: { anchor: rangeOf(problem).from }, scrollIntoView: true });
+      view.dispatch({ selection: { anchor: findRange(problem).from }, scrollIntoView: true });
       view.focus();
     },
   };

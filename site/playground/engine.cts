@@ -10,7 +10,7 @@ import {
   readFiles,
   type Tree,
 } from '../../cli/import';
-import { documentsOf, readReleases, YamlFileError } from '../../cli/release/file';
+import { parseDocuments, readReleases, YamlFileError } from '../../cli/release-file';
 import { findRefusal } from '../../lib/internal';
 
 declare const EXAMPLES: object;
@@ -48,7 +48,7 @@ export function convert(kind: 'values' | 'release', text: string, options: Impor
 
 function fromValues(text: string, options: ImportOptions): Result {
   const imported = importRelease(readFiles([{ name: 'values.yaml', text }]), options);
-  const [document] = documentsOf(text);
+  const [document] = parseDocuments(text);
   const section = options.at === undefined ? '' : `${options.at}.`;
   return {
     files: {
@@ -71,7 +71,7 @@ function fromValues(text: string, options: ImportOptions): Result {
           ({ key, why, isChartDefault }): Problem => ({
             severity: 'warning',
             text: `${key} is dangerous: ${why}`,
-            ...(isChartDefault ? {} : document.positionOf(section + key)),
+            ...(isChartDefault ? {} : document.findPosition(section + key)),
           }),
         ),
     ],
@@ -80,7 +80,7 @@ function fromValues(text: string, options: ImportOptions): Result {
 
 function fromRelease(text: string): Result {
   const manifests = renderManifests(text);
-  const releases = documentsOf(text).map(({ content }) => content as Tree);
+  const releases = parseDocuments(text).map(({ content }) => content as Tree);
   return {
     files: {
       'redis.k8s.yaml': manifests,

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readReleases } from '../../cli/release/file';
+import { readReleases } from '../../cli/release-file';
 import { MaxmemoryPolicy, Tls } from '../../lib';
 import { LINES } from '../../lib/server/engine/versions';
 import { scripts } from '../../package.json';

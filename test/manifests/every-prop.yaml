@@ -15,6 +15,7 @@ redisConfig: { hz: 20 }
 sentinelConfig: { loglevel: verbose }
 modules: [JSON]
 auth: { acl: { users: [{ name: shop, keys: ['{{shop}}:*'] }] } }
+passwordlessDiscovery: true
 tls: { certManager: { issuerRef: { name: ca } } }
 placement: { nodeSelector: { pool: data } }
 pod:

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { transformSync } from '@swc/core';
 import { App } from 'cdk8s';
 import { formatTypescript } from '../../cli/import';
-import { readReleases } from '../../cli/release/file';
+import { readReleases } from '../../cli/release-file';
 import * as library from '../../lib';
 import { imported } from './releases';
 

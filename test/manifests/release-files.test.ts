@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import Ajv from 'ajv';
 import { parse } from 'yaml';
 import { run } from '../../cli';
-import { readReleases } from '../../cli/release/file';
+import { readReleases } from '../../cli/release-file';
 import schema from '../../release.schema.json';
 import { refusal } from '../support';
 import { all, examples, root } from './releases';

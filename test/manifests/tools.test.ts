@@ -55,7 +55,7 @@ beforeAll(() => {
   write(
     'main.js',
     `const { App } = require(${JSON.stringify(require.resolve('cdk8s'))});
-const { readReleases } = require(${JSON.stringify(join(root, 'build', 'cli', 'release', 'file'))});
+const { readReleases } = require(${JSON.stringify(join(root, 'build', 'cli', 'release-file'))});
 const file = ${JSON.stringify(releases)};
 const app = new App();
 readReleases(require('node:fs').readFileSync(file, 'utf8'), file, app);

@@ -1,6 +1,6 @@
 import { make } from 'covertable';
 import { stringify } from 'yaml';
-import { readReleases } from '../../cli/release/file';
+import { readReleases } from '../../cli/release-file';
 import type { RedisProps } from '../../lib';
 
 // The options that users combine, as fragments of a release file. The first choice of each

@@ -63,7 +63,10 @@ describe('redis 8.2 migrates from a master with three sentinels', () => {
   afterAll(end);
 
   const sentinels = () => servers.hosts.map((host) => ({ host, port: 26379 }));
-  /** Clients of a Service that leads to the sentinels of the source, and later to those of the release. */
+  /**
+   * Clients of a Service that leads to the sentinels of the source, and later to those of the
+   * release.
+   */
   const clients = () =>
     release.load({ sentinels: [...sentinels(), ...release.connection.sentinels] });
   const askSentinel = async (host: string, ...question: string[]) =>
@@ -222,7 +225,7 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     await nothingLost('redis 7.0 to valkey 9.1', load, 6);
   }, 60_000);
 
-  test('does not go back to a server that has restarted, is too small, or has skipped a write', async () => {
+  test('does not go back to a server that restarted, is too small, or skips writes', async () => {
     // As after a restart, which also resets the count of skipped writes.
     await atSource((redis) => redis.config('SET', 'replica-priority', '100'));
     expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*restarted/);
@@ -242,7 +245,7 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
   }, 30_000);
 });
 
-test('does not replicate from another release, whose pods could later win with old data', async () => {
+test('does not replicate from another release, whose old data could later win', async () => {
   await withRelease('redis-8.2', { redis: { members: 1 } }, async (source) => {
     const passwordSecret = { secret: 'redis', key: 'redis-password' };
     const from = ExternalRedis.server({ host: source.network.address(0), passwordSecret });

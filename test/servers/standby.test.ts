@@ -132,7 +132,7 @@ describe('a standby whose pods restart after the source is lost', () => {
   beforeAll(() => start('redis-8.2', false), 60_000);
   afterAll(end);
 
-  test('is backed up; promotes no member by itself, shows all copies, and takes a name', async () => {
+  test('is backed up; promotes no member itself, shows all copies, takes a name', async () => {
     await write('first', 1);
     await waitForKeys(1, 1, 1);
     const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
@@ -168,7 +168,9 @@ describe('a standby whose pods restart after the source is lost', () => {
 
     // A volume from an earlier release: its Sentinel would overrule the promotion.
     const old = release.network.address(0);
-    const earlier = `sentinel monitor redis ${old} 6379 2\nsentinel config-epoch redis 7\n# members ${old}\n`;
+    const earlier =
+      `sentinel monitor redis ${old} 6379 2\n` +
+      `sentinel config-epoch redis 7\n# members ${old}\n`;
     const folder = join(release.pod(0).volume('data'), 'sentinel');
     writeFiles(folder, { 'sentinel.conf': earlier });
     await release.crash(0);
@@ -261,7 +263,7 @@ describe('a standby whose primary is recreated', () => {
     );
   }, 30_000);
 
-  test('evicts nothing once promoted, and attaches a member that missed the promotion', async () => {
+  test('evicts nothing once promoted, and attaches a member that missed that', async () => {
     await until('the write', 10, () => release.ask(0, (redis) => redis.exists('list')));
     release.network.cut(1, [0, 2]);
     await run('promote.sh', '--two-masters', 'redis-0');

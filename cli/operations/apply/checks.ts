@@ -17,7 +17,7 @@ import {
   type StatefulSet,
   unless,
 } from '../../kube';
-import { kindsOn, selectorOf } from '../../release';
+import { kindsOn, releaseSelector } from '../../release';
 import { counted } from '../../terminal';
 import { waitFor } from '../../wait';
 import { type Plan, replacesPods, stopsAll } from '../diff';
@@ -113,7 +113,7 @@ export async function checkMembers(context: Context, set: StatefulSet): Promise<
     return status;
   };
   const findDown = async () => {
-    const pods = release.filterPods(await kubectl.list('pods', selectorOf(release.name)));
+    const pods = release.filterPods(await kubectl.list('pods', releaseSelector(release.name)));
     const findPod = (member: string) => pods.find(({ metadata }) => metadata.name === member);
     const ready = pods.filter(isReady);
     const down = names.filter((member) => !isReady(findPod(member)));

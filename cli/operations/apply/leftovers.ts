@@ -6,7 +6,7 @@ import {
   objectReference,
   type Pod,
 } from '../../kube';
-import { selectorOf } from '../../release';
+import { releaseSelector } from '../../release';
 import type { Context, Task } from './task';
 
 const isFinished = (object: Pod | Job) =>
@@ -51,7 +51,7 @@ export function leftoverTasks(
     needs: ['delete configmaps'],
     run: async () => {
       // A running backup keeps its scripts until the next apply.
-      const users = await kubectl.list(['pods', 'jobs.batch'], selectorOf(release.name));
+      const users = await kubectl.list(['pods', 'jobs.batch'], releaseSelector(release.name));
       const specs = JSON.stringify(
         users
           .filter((each) => !isFinished(each) && !each.metadata.deletionTimestamp)

@@ -12,7 +12,7 @@ import {
   without,
   write,
 } from '../../kube';
-import { Conf, ownerOf, selectorOf } from '../../release';
+import { Conf, findManager, releaseSelector } from '../../release';
 import {
   type Changes,
   compare,
@@ -85,14 +85,17 @@ export async function planApply(
   const { kubectl, release, force } = context;
   const [namespace, objects] = await Promise.all([
     namespaceTasks(context, createNamespace),
-    kubectl.list(['deployments.apps', 'pods', 'persistentvolumeclaims'], selectorOf(release.name)),
+    kubectl.list(
+      ['deployments.apps', 'pods', 'persistentvolumeclaims'],
+      releaseSelector(release.name),
+    ),
     checkKinds(kubectl, manifests),
   ]);
   const hasNamespace = namespace.length === 0;
   const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
   const set = filterKind(before, 'StatefulSet').find((each) => each.metadata.name === release.name);
   // The other tool could revert the apply.
-  const owner = set && ownerOf(set);
+  const owner = set && findManager(set);
   if (owner)
     throw new CommandError(
       `${owner} manages ${release.name}, so make the change there; diff shows the steps that ` +

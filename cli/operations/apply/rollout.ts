@@ -13,7 +13,7 @@ import {
   type StatefulSet,
   unless,
 } from '../../kube';
-import { type ReleaseStatus, type RenderedRelease, selectorOf } from '../../release';
+import { type ReleaseStatus, type RenderedRelease, releaseSelector } from '../../release';
 import type { Progress } from '../../terminal';
 import { isObserved } from '../diff';
 import { currentStatus, findLostMember } from './members';
@@ -45,7 +45,7 @@ export async function watchRollout(context: Context, progress: Progress): Promis
   for (; ; await sleep(2000)) {
     const objects = await kubectl.list(
       ['statefulsets.apps', 'deployments.apps', 'pods'],
-      selectorOf(release.name),
+      releaseSelector(release.name),
     );
     const { set, members, waiting, text } = inspectRollout(release, objects);
     if (text === undefined) return;

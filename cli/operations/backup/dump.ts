@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError } from '../../errors';
-import { partialOf } from '../../files';
+import { partialPath } from '../../files';
 import { explain } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import { type Progress, size } from '../../terminal';
@@ -54,7 +54,7 @@ export async function saveDump(
   progress: Progress,
   total?: number,
 ): Promise<number> {
-  const partial = partialOf(`${file}.${randomBytes(3).toString('hex')}`);
+  const partial = partialPath(`${file}.${randomBytes(3).toString('hex')}`);
   const discard = () => rmSync(partial, { force: true });
   process.on('exit', discard);
   let handle: FileHandle | undefined;

@@ -10,7 +10,7 @@ import {
   without,
   write,
 } from '../../kube';
-import { kindsOn, selectorOf } from '../../release';
+import { kindsOn, releaseSelector } from '../../release';
 import { sizeChange, withImmutableFields } from './immutable';
 
 const MANAGERS = '--show-managed-fields';
@@ -24,7 +24,7 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
   const kinds = await kindsOn(kubectl);
   // Outside a release's namespace, its label may belong to another release of the same name.
   const lists = filterKind(manifests, 'StatefulSet').map(({ metadata: { name, namespace } }) =>
-    kubectl.in(namespace).list(kinds, selectorOf(name), MANAGERS),
+    kubectl.in(namespace).list(kinds, releaseSelector(name), MANAGERS),
   );
   const installed: KubeObject[] = (await Promise.all(lists)).flat();
   // Objects in other namespaces, and those of other owners, which kubectl finds by name.

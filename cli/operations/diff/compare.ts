@@ -9,7 +9,7 @@ import {
   unless,
   without,
 } from '../../kube';
-import { findStatefulSets, RenderedRelease, selectorOf, syncOf } from '../../release';
+import { findStatefulSets, findSyncUnit, RenderedRelease, releaseSelector } from '../../release';
 import { dryRun, readInstalled } from './cluster';
 import { type Changes, compare } from './plan';
 import { compareWithRunning, type Installed } from './running';
@@ -51,7 +51,7 @@ async function readUnsettled(kubectl: Kubectl, before: KubeObject[], after: Kube
     const release = new RenderedRelease(each, after);
     const objects = await kubectl
       .in(release.namespace)
-      .list(['pods', 'persistentvolumeclaims'], selectorOf(release.name));
+      .list(['pods', 'persistentvolumeclaims'], releaseSelector(release.name));
     return [{ release, set, objects }];
   });
   return (await Promise.all(releases)).flat();
@@ -81,18 +81,19 @@ const findAllSets = (kubectl: Kubectl) =>
 
 /** The releases that are not in the file, but that a tool syncs together with one that is. */
 async function droppedReleases(kubectl: Kubectl, before: KubeObject[], after: KubeObject[]) {
-  const synced = filterKind(before, 'StatefulSet').filter(syncOf);
+  const synced = filterKind(before, 'StatefulSet').filter(findSyncUnit);
   if (synced.length === 0) return [];
   const namespaces = [...new Set(synced.map(({ metadata }) => metadata.namespace))];
   const all =
     (await findAllSets(kubectl)) ??
     (await Promise.all(namespaces.map((each) => findStatefulSets(kubectl.in(each))))).flat();
   return without(all, after)
-    .filter((set) => synced.some((each) => syncOf(each) === syncOf(set)))
+    .filter((set) => synced.some((each) => findSyncUnit(each) === findSyncUnit(set)))
     .map(
       (set) =>
         `The release ${set.metadata.name} in ${set.metadata.namespace} belongs to ` +
-        `${syncOf(set)}, but is not in this file. A sync with pruning deletes it. If it is in ` +
+        `${findSyncUnit(set)}, but is not in this file. A sync with pruning deletes it. If it ` +
+        'is in ' +
         'another file, compare all files at once: pipe them to `diff -`, separated by ' +
         '`---`.',
     );

@@ -90,15 +90,18 @@ export function loosenedEncodings({ before, after }: Change): string[] {
   return next > old ? [...lowered, depth] : lowered;
 }
 
+const DISABLABLE_WRITES = /^FLUSH(ALL|DB)\b/i;
+
 /** The write commands that some members would accept, and that others could not replay. */
 export function toggledCommands(change: Change): string[] {
-  return ['FLUSHALL', 'FLUSHDB'].filter((command) => {
-    const [wasDisabled, isDisabled] = [change.before, change.after].map(({ conf }) =>
-      conf.values('rename-command').some((value) => value.toUpperCase().startsWith(command)),
-    );
-    // No file holds a command that was disabled, but an old replica skips it.
-    return isDisabled ? !wasDisabled : wasDisabled && resumes(change);
-  });
+  const [old, next] = [change.before, change.after]
+    .map(({ conf }) =>
+      conf.values('rename-command').flatMap((each) => DISABLABLE_WRITES.exec(each)?.[0] ?? []),
+    )
+    .map((names) => names.map((name) => name.toUpperCase()));
+  // No file holds a command that was disabled, but an old replica skips it.
+  const enabled = resumes(change) ? old.filter((each) => !next.includes(each)) : [];
+  return [...next.filter((each) => !old.includes(each)), ...enabled];
 }
 
 /** The file names of the modules that only the first release loads. */

@@ -1,6 +1,6 @@
 import { CommandError } from '../../errors';
 import { isOfRelease, type KubeObject } from '../../kube';
-import { documentsOf, YamlFileError } from '../../release/file';
+import { parseDocuments, YamlFileError } from '../../release-file';
 
 const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', limit: 50_000_000 };
 
@@ -11,7 +11,7 @@ const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', lim
  * @param namespace for the manifests that do not set one
  */
 export function parseManifests(file: string, text: string, namespace: string | undefined) {
-  const objects = documentsOf(text, WORDS).flatMap(({ content, fault }): KubeObject[] => {
+  const objects = parseDocuments(text, WORDS).flatMap(({ content, fault }): KubeObject[] => {
     if (fault) throw new YamlFileError([{ file, ...fault }]);
     const { kind, items } = Object(content);
     return kind === 'List' ? items : [content as KubeObject];

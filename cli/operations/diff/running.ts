@@ -12,7 +12,7 @@ import {
   unless,
   without,
 } from '../../kube';
-import { Member, type RenderedRelease, requestedSize, selectorOf } from '../../release';
+import { Member, type RenderedRelease, releaseSelector, requestedSize } from '../../release';
 import type { Change, LiveState } from '../../topology';
 import { checkMemory, missingSecrets } from './findings';
 import { type Changes, compare, mergePlans, planChange } from './plan';
@@ -122,7 +122,7 @@ async function runningTemplates(
   if (isPending && currentRevision) names.push(currentRevision);
   const declared = set ? [set.spec.template] : [];
   if (names.every((name) => name === updateRevision && isObserved(set))) return declared;
-  const templates = (await kubectl.list('controllerrevisions.apps', selectorOf(release.name)))
+  const templates = (await kubectl.list('controllerrevisions.apps', releaseSelector(release.name)))
     .filter(({ metadata }) => names.includes(metadata.name))
     // The template of a revision also has a field `$patch`.
     .map(({ data: { spec } }) => ({ metadata: spec.template.metadata, spec: spec.template.spec }));

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import { PACKAGE } from '../../../imports/files';
-import { jsonOf, PROGRAM } from '../../command';
+import { formatJson, PROGRAM } from '../../command';
 import {
   containerStatuses,
   filterKind,
@@ -79,7 +79,7 @@ export async function collectReport(release: InstalledRelease, progress: Progres
     const problems = status.problems.map(({ logTail: _, ...problem }) => problem);
     const shown = redaction.value({ ...status, members, problems });
     files
-      .set('status.json', jsonOf(shown))
+      .set('status.json', formatJson(shown))
       .set('status.txt', formatStatus({ status: shown, topology }, undefined, 100));
   }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { type Problem, readReleases, YamlFileError } from '../../release/file';
+import { type Problem, readReleases, YamlFileError } from '../../release-file';
 
 /** The file itself, or the release files in a folder. */
 export function releaseFiles(path: string): string[] {
@@ -17,7 +17,7 @@ export function releaseFiles(path: string): string[] {
 }
 
 /** @param outdir the output directory; manifests for a Helm chart's templates are escaped */
-export function manifestsOf(files: readonly string[], outdir: string): string {
+export function renderReleaseFiles(files: readonly string[], outdir: string): string {
   const app = new App({ outdir });
   const problems: Problem[] = [];
   for (const file of files) {

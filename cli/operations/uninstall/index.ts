@@ -17,11 +17,11 @@ import {
 import {
   Conf,
   findConfigFiles,
+  findManager,
   findRelease,
   kindsOn,
-  ownerOf,
   readDescriptor,
-  selectorOf,
+  releaseSelector,
 } from '../../release';
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
@@ -58,7 +58,7 @@ export async function uninstallRelease(
   const kubectl = session.kubectl.in(namespace);
   const sets = filterKind(objects, 'StatefulSet');
   for (const set of sets) {
-    const manager = ownerOf(set);
+    const manager = findManager(set);
     if (manager) throw new CommandError(`${manager} manages ${name}; remove the release there`);
     selectTopology(readDescriptor(set)); // a newer release may keep its data elsewhere
   }
@@ -201,7 +201,9 @@ async function listSecrets(
   objects: readonly KubeObject[],
 ): Promise<Stored[]> {
   const [labeled, workloads] = await Promise.all([
-    kubectl.run(['get', 'secrets', selectorOf(name), '--output=name']).catch(unless('forbidden')),
+    kubectl
+      .run(['get', 'secrets', releaseSelector(name), '--output=name'])
+      .catch(unless('forbidden')),
     kubectl.list(WORKLOADS).catch(unless('forbidden')),
   ]);
   const uses = objects
@@ -234,7 +236,7 @@ async function waitForPodsToStop(
   let left: Pod[] = [];
   const seconds = (set?.spec.template.spec.terminationGracePeriodSeconds ?? 60) + 30;
   const areGone = await waitFor(seconds, async () => {
-    left = await kubectl.list('pods', selectorOf(name));
+    left = await kubectl.list('pods', releaseSelector(name));
     if (left.length > 0) progress(`${left.length} left`);
     return left.length === 0;
   });

@@ -17,7 +17,7 @@ export function summarize(status: SentinelStatus): ReturnType<Topology['summariz
     master: source ? 'standby' : (leader?.name ?? 'none'),
     roles: [
       source
-        ? ['follows', `${source}, ${contact}`]
+        ? ['source', `${source}, ${contact}`]
         : ['master', leader ? `${master}, ${since}` : describeMissingMaster(status)],
       [
         'failover',

@@ -57,7 +57,7 @@ export function planSwitchover(
     throw new CommandError(`cannot ask ${hidden.subject}: ${hidden.message}`);
   if (replicatesFrom)
     throw new CommandError(
-      `this release follows ${replicatesFrom.source} and has no master; ` +
+      `this release replicates from ${replicatesFrom.source} and has no master; ` +
         'to take over, promote a standby, or apply a migration without "migration"',
     );
   if (master === undefined)

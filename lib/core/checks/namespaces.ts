@@ -14,7 +14,9 @@ export function checkNamespaces(namespace: string | undefined, value: unknown, p
     if (other === namespace || hasToken([namespace, other])) return;
     refuse({
       prop: `${path}.namespace`,
-      reason: `the release is in namespace ${namespace}, and pods cannot use a Secret or PVC in another namespace`,
+      reason:
+        `the release is in namespace ${namespace}, and pods cannot use a Secret or PVC in ` +
+        'another namespace',
       got: other,
       allowed: namespace,
       fix: "create it in the release's chart, or pass the name of a copy in that namespace",

@@ -81,32 +81,32 @@ const PLAIN: { readonly [type: string]: Plain } = {
   },
   // A number without a unit would count bytes, which nobody means.
   Size: {
-    allowed: 'a cdk8s Size or a string',
+    allowed: 'a size with a unit',
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toKibibytes'),
     fix: () => "quote it and add a unit, like '8Gi' or '512Mi'",
   },
   Duration: {
-    allowed: 'a cdk8s Duration or a string',
+    allowed: 'a duration with a unit',
     accepts: (value) => typeof value === 'string' || hasMethod(value, 'toMilliseconds'),
     fix: () => "quote it and add a unit, like '30s' or '24h'",
   },
   Secret: {
-    allowed: 'a Secret or its name',
+    allowed: 'the name of a Secret',
     accepts: (value) => isReference('Secret', value),
     fix: () => "write the name of the Secret, like 'redis'",
   },
   Claim: {
-    allowed: 'a PersistentVolumeClaim or its name',
+    allowed: 'the name of a PVC',
     accepts: (value) => isReference('PersistentVolumeClaim', value),
     fix: () => "write the PVC's name, like 'redis-backups'",
   },
   Cron: {
-    allowed: 'a cdk8s Cron or a string',
+    allowed: 'a cron schedule',
     accepts: (value) => isText(value, 'expressionString'),
     fix: () => "write it in quotes, like '0 2 * * *'",
   },
   Cpu: {
-    allowed: 'a cdk8s-plus Cpu or a string',
+    allowed: 'a CPU quantity',
     accepts: (value) => isText(value, 'amount'),
     fix: (value) => `write it in quotes: '${typeof value === 'number' ? value : '250m'}'`,
   },
@@ -253,6 +253,7 @@ function refuseField(struct: string, path: string, name: string): void {
   refuse({
     prop: path,
     reason: 'unknown field',
+    sensitive: false,
     got: name,
     allowed: Object.keys(fields).join(', '),
     fix: near === undefined ? otherwise : `write ${near}`,

@@ -34,7 +34,9 @@ export function parseDuration(
     reason:
       duration === undefined ? 'not a valid duration' : (below ?? 'the duration is too short'),
     got: typeof given === 'string' ? given : `${duration}ms`,
-    allowed: `a whole number with ${units.slice(0, -1).join(', ')} or ${units[units.length - 1]}, at least ${minimum}`,
+    allowed:
+      `a whole number with ${units.slice(0, -1).join(', ')} or ${units[units.length - 1]}, at ` +
+      `least ${minimum}`,
     fix: `write it like '${example}'`,
   });
 }

@@ -26,7 +26,8 @@ export function userLabels(prop: string, labels: StringMap, reserved: StringMap)
         reason: 'not a valid label value',
         got: value,
         allowed:
-          'at most 63 letters, digits, dashes, underscores and dots, beginning and ending with a letter or digit',
+          'at most 63 letters, digits, dashes, underscores and dots, beginning and ending with ' +
+          'a letter or digit',
         fix: 'correct it, or use an annotation instead',
       });
     }
@@ -60,7 +61,8 @@ function checkKey(prop: string, key: string): void {
     reason: 'not a valid label or annotation key',
     got: key,
     allowed:
-      'an optional DNS prefix and a slash, then at most 63 letters, digits, dashes, underscores and dots',
+      'an optional DNS prefix and a slash, then at most 63 letters, digits, dashes, ' +
+      'underscores and dots',
     fix: "write it like 'team' or 'example.com/team'",
   });
 }

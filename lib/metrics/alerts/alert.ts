@@ -1,5 +1,5 @@
 import type { Release } from '../../server';
-import { REDIS_ENDPOINT } from '../metrics-service';
+import { REDIS_ENDPOINT } from '../monitoring-object';
 
 /** An alert of a release. */
 export interface Alert {

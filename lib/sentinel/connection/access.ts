@@ -29,7 +29,9 @@ export class SentinelAccess extends Access<SentinelRelease> {
           'the release replicates from another server, so it has no master or client Services yet',
         got: release.replicatesFrom,
         allowed: 'a release without migration or standby',
-        fix: `connect the application after you promote a member and remove ${release.replicatesFrom}`,
+        fix:
+          'connect the application after you promote a member and remove ' +
+          `${release.replicatesFrom}`,
       });
     const destinations =
       props.style === EnvStyle.PROXY ? this.destinations : [groupDestination(release.group)];

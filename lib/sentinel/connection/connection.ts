@@ -70,7 +70,7 @@ export class Connection extends CommonConnection implements IConnection {
         reason:
           'the release has no proxy, so there is no address for clients without Sentinel support',
         got: 'EnvStyle.PROXY',
-        allowed: 'EnvStyle.PROXY in a release with the proxy prop',
+        allowed: 'EnvStyle.PROXY in a release with the proxy setting',
         fix: 'set proxy: {} on the release, or leave the style out for a Sentinel-aware client',
       });
     }

@@ -11,7 +11,7 @@ member_master() {
   info=$(redis_info "$LOCALHOST")
   if is_master "$info"; then
     echo "$SELF"
-  elif follows_member "$info"; then
+  elif replicates_member "$info"; then
     field "$info" master_host
   else
     current_master | grep .

@@ -121,7 +121,7 @@ main() {
   while true; do
     if ! info=$(local_info); then
       true # Redis is starting, or busy
-    elif is_master "$info" || follows_member "$info"; then
+    elif is_master "$info" || replicates_member "$info"; then
       finish_promotion "$info" && break
     else
       record_position "$info"

@@ -96,7 +96,7 @@ export function resolveReplication(
       got: tls,
       allowed: `${encryption.enabled}, as in the release`,
       fix: tls
-        ? `set the tls prop, with certificates from the same CA, ${OR_COPY}`
+        ? `set tls, with certificates from the same CA, ${OR_COPY}`
         : `add TLS after the migration, ${OR_COPY}`,
     });
   if (username !== undefined)

@@ -107,7 +107,7 @@ function types.stream(key, at, count)
 end
 
 -- The type of a key, and when it expires; 0: never.
-local function look(key)
+local function read_type(key)
   local left = call('PTTL', key)   -- 0 in the last millisecond of a key
   -- Servers before Redis 7.0 don't know PEXPIRETIME.
   local expires = left >= 0 and (tonumber(redis.pcall('PEXPIRETIME', key)) or now() + left) or 0
@@ -170,7 +170,7 @@ if #ARGV > 2 then
   local different = {}
   for index = 4, #ARGV, 4 do
     local key, kind, expires, theirs = unpack(ARGV, index, index + 3)
-    local our_kind, our_expires = look(key)
+    local our_kind, our_expires = read_type(key)
     local expired = our_kind == 'none' and tonumber(expires) > 0 and tonumber(expires) <= now()
     local what = our_kind ~= kind and 'type here: ' .. our_kind
       or digest(key, kind, ARGV[2], tonumber(ARGV[3])) ~= theirs and 'value'
@@ -206,7 +206,7 @@ end
 
 -- Copies a key from a position on. The next call copies the rest of a large key.
 local function copy(key, at)
-  local kind, expires = look(key)
+  local kind, expires = read_type(key)
   local commands
   -- A large key may expire when only a part of it has been copied, without its TTL.
   if at == '0' or kind == 'none' then write({ 'UNLINK', key }) end
@@ -244,7 +244,7 @@ while cursor ~= 'end' and size < PART do
   local compare = { 'EVALSHA', sha, '0', sha, database, whole(horizon) }
   for _, key in ipairs(page[2]) do
     if task == 'compare' then
-      local kind, expires = look(key)
+      local kind, expires = read_type(key)
       append(compare, { key, kind, whole(expires), digest(key, kind, database, horizon) })
     else
       copy(key, '0')

@@ -89,7 +89,7 @@ export function resolveProxy(
       reason: 'the members accept only plaintext, so there is no TLS to originate',
       got: props.tls,
       allowed: 'ProxyTls.ORIGINATE with TLS',
-      fix: "leave it out, or set the release's tls prop",
+      fix: 'leave it out, or turn on TLS for the release',
     });
   const reliesOnCertificates =
     credentials.internal === undefined &&

@@ -13,6 +13,6 @@ elif is_master "$info"; then
   exit 0
 elif ! is_linked "$info"; then
   die 'not connected to a master; see /etc/redis/README'
-elif is_held_back "$info" && follows_member "$info"; then
+elif is_held_back "$info" && replicates_member "$info"; then
   die 'catching up with the master, or writing its copy to disk'
 fi

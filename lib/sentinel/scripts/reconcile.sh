@@ -30,7 +30,7 @@ reconcile() {
   fi
   if is_master "$1" && ! is_master "$2"; then
     hold_back "$LOCALHOST" && log 'master: held back, in case it returns stale'
-  elif is_held_back "$1" && follows_member "$1"; then
+  elif is_held_back "$1" && replicates_member "$1"; then
     # A Sentinel that still takes our master for down would replace it with this replica.
     is_in_sync "$1" && ! is_master_down && [ ! -e "$STOPPING" ] && release "$1"
   fi

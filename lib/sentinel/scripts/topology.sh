@@ -81,6 +81,6 @@ has_priority_zero() {
 }
 
 # True of any replica, unless the release replicates from outside (a standby or a migration).
-follows_member() {
+replicates_member() {
   has "$MEMBERS" "$(field "$1" master_host)"
 }

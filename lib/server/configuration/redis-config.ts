@@ -50,7 +50,7 @@ function checkModule({ modules }: Server, { prop, args: [file] }: UserDirective)
   if (file !== '' && !modules.includes(file)) return;
   refuse({
     prop,
-    reason: file === '' ? 'has no file path' : 'the modules prop already loads this file',
+    reason: file === '' ? 'has no file path' : 'the modules setting already loads this file',
     got: file,
     allowed: 'unique module paths',
     fix: file === '' ? "write it like { loadmodule: '/modules/json.so' }" : 'remove one of them',

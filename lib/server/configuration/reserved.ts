@@ -23,9 +23,9 @@ export const RESERVED_DIRECTIVES: readonly Reservation[] = [
   {
     names: ['tls-*'],
     reason: 'every script and client needs the certificates too',
-    fix: 'use the tls prop',
+    fix: 'use the tls setting',
   },
-  { names: ['dir'], reason: 'the data must be on the volume', fix: 'use the storage prop' },
+  { names: ['dir'], reason: 'the data must be on the volume', fix: 'use the storage setting' },
   {
     names: ['dbfilename', 'appendfilename', 'appenddirname'],
     reason: 'with another name for a data file, an existing release would start empty',
@@ -42,7 +42,7 @@ export const RESERVED_DIRECTIVES: readonly Reservation[] = [
   {
     names: ['masterauth', 'masteruser', 'requirepass', 'user', 'aclfile'],
     reason: 'passwords come from a Secret and are never written to a ConfigMap',
-    fix: 'use the auth prop',
+    fix: 'use the auth setting',
   },
   {
     names: ['include'],
@@ -56,12 +56,12 @@ export const RESERVED_DIRECTIVES: readonly Reservation[] = [
   {
     names: ['maxmemory'],
     reason: 'it depends on the memory limit and the volume size',
-    fix: 'use the maxmemory prop',
+    fix: 'use the maxmemory setting',
   },
   {
     names: ['maxmemory-policy'],
-    reason: 'it has its own prop',
-    fix: 'use the maxmemoryPolicy prop',
+    reason: 'it has its own setting',
+    fix: 'use the maxmemoryPolicy setting',
   },
   {
     names: ['shutdown-timeout', 'shutdown-on-sigterm', 'shutdown-on-sigint'],

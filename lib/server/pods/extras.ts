@@ -82,7 +82,8 @@ function checkClientEnv(variables: k8s.EnvVar[]): void {
   refuse({
     prop: `pod.env[${wrong}].name`,
     reason:
-      "the release's scripts call the command-line client, which would read this variable and fail to log in",
+      "the release's scripts call the command-line client, which would read this variable and " +
+      'fail to log in',
     got: variables[wrong].name,
     allowed: `any name that does not begin with ${CLIENT_ENV.join(' or ')}`,
     fix:

@@ -161,7 +161,7 @@ function affinity(group: PodGroup, props: PlacementProps): k8s.Affinity | undefi
   if (rule !== AntiAffinity.NONE && props.affinity?.podAntiAffinity) {
     refuse({
       prop: `${group.path}.affinity.podAntiAffinity`,
-      reason: 'the release sets podAntiAffinity itself, from the antiAffinity prop',
+      reason: 'the release sets podAntiAffinity itself, from the antiAffinity setting',
       got: 'podAntiAffinity',
       allowed:
         'nodeAffinity and podAffinity; podAntiAffinity only with antiAffinity: AntiAffinity.NONE',
@@ -212,7 +212,8 @@ function spread(
     refuse({
       prop: `${group.path}.topologySpreadConstraints[${repeated - zones.length}]`,
       reason:
-        'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes does not accept',
+        'another constraint has the same topologyKey and whenUnsatisfiable, which Kubernetes ' +
+        'does not accept',
       got: pairs[repeated],
       allowed: 'unique pairs of topologyKey and whenUnsatisfiable',
       fix:

@@ -65,7 +65,8 @@ export class AclAccess {
    * use GEOSEARCH instead of GEORADIUS and GEORADIUSBYMEMBER.
    *
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'], access: AclAccess.readWrite() }] }) });
+   * const users = [{ name: 'shop', keys: ['*'], access: AclAccess.readWrite() }];
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users }) });
    */
   public static readWrite(): AclAccess {
     return new AclAccess({
@@ -79,7 +80,8 @@ export class AclAccess {
    * Allows read commands and subscriptions. The user's keys are read-only.
    *
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'reports', keys: ['*'], access: AclAccess.readOnly() }] }) });
+   * const users = [{ name: 'reports', keys: ['*'], access: AclAccess.readOnly() }];
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users }) });
    */
   public static readOnly(): AclAccess {
     const rules = [
@@ -107,9 +109,8 @@ export class AclAccess {
    * not know a command or category
    * @see https://valkey.io/topics/acl/
    * @example
-   * new Redis(chart, 'redis', {
-   *   auth: Auth.acl({ users: [{ name: 'queue', keys: ['*'], access: AclAccess.commands(['+@list', '+del']) }] }),
-   * });
+   * const users = [{ name: 'queue', keys: ['*'], access: AclAccess.commands(['+@list', '+del']) }];
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users }) });
    */
   public static commands(rules: string[]): AclAccess {
     checkType('string[]', 'access.rules', rules);
@@ -123,7 +124,7 @@ export class AclAccess {
           'plus or minus, then a command, a command|subcommand, or @ and a category, in lowercase',
         fix:
           "write it like '+get', '+@hash' or '+script|load'; set keys and channels in the " +
-          "user's props",
+          "user's settings",
       });
     }
     const impliesDebugger =
@@ -139,7 +140,8 @@ export class AclAccess {
    * Allows only looking up the master, with no access to Redis. Intended for a monitor or a proxy.
    *
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'monitor', access: AclAccess.discoveryOnly() }] }) });
+   * const users = [{ name: 'monitor', access: AclAccess.discoveryOnly() }];
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users }) });
    */
   public static discoveryOnly(): AclAccess {
     return new AclAccess({ rules: [], onRedis: false });
@@ -150,7 +152,8 @@ export class AclAccess {
    * settings that the release manages.
    *
    * @example
-   * new Redis(chart, 'redis', { auth: Auth.acl({ users: [{ name: 'admin', access: AclAccess.unrestricted() }] }) });
+   * const users = [{ name: 'admin', access: AclAccess.unrestricted() }];
+   * new Redis(chart, 'redis', { auth: Auth.acl({ users }) });
    */
   public static unrestricted(): AclAccess {
     return new AclAccess({ rules: ['+@all'], unlimited: true });

@@ -39,7 +39,8 @@ export interface TlsFromSecretProps extends TlsProps {
 }
 
 /**
- * TLS for client, replication, failover, probe and metrics traffic. With TLS enabled, members accept
+ * TLS for client, replication, failover, probe and metrics traffic. With TLS enabled, members
+ * accept
  * no plaintext connections.
  *
  * All members share one certificate. Members trust every certificate from their CA, whatever its
@@ -86,7 +87,8 @@ export class Tls {
    * @throws if the issuer name, a duration, a DNS name or an IP address is invalid
    * @see https://cert-manager.io/docs/usage/certificate/
    * @example
-   * new Redis(chart, 'redis', { tls: Tls.certManager({ issuerRef: { name: 'redis-ca', kind: 'ClusterIssuer' } }) });
+   * const issuerRef = { name: 'redis-ca', kind: 'ClusterIssuer' };
+   * new Redis(chart, 'redis', { tls: Tls.certManager({ issuerRef }) });
    */
   public static certManager(props: CertManagerProps): Tls {
     checkCertificate(props);

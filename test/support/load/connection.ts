@@ -53,7 +53,7 @@ const retryAfter = (attempt: number) => Math.min(attempt * 20, 100);
 /**
  * How long a client waits, and what it does when a connection ends: it never sends a write twice.
  */
-const PATIENCE: RedisOptions = {
+const TIMEOUTS: RedisOptions = {
   connectTimeout: 500,
   socketTimeout: 2000,
   commandTimeout: 3000,
@@ -75,7 +75,7 @@ const PATIENCE: RedisOptions = {
  */
 export function openPlainWriter(address: Address, options: ConnectionOptions): Writer {
   const { username, password, tls } = options;
-  return createWriter(new Redis({ ...address, username, password, tls, ...PATIENCE }));
+  return createWriter(new Redis({ ...address, username, password, tls, ...TIMEOUTS }));
 }
 
 /** A Sentinel client that finds the master by itself and follows it. */
@@ -95,7 +95,7 @@ export function openWriter(options: ConnectionOptions): Writer {
     failoverDetector: false,
     sentinelCommandTimeout: 1000,
     sentinelRetryStrategy: retryAfter,
-    ...PATIENCE,
+    ...TIMEOUTS,
   });
   return createWriter(redis);
 }

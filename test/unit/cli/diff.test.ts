@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
-import { manifestsOf } from '../../../cli/operations/synth';
+import { renderReleaseFiles } from '../../../cli/operations/synth';
 import type { Json } from '../../support';
 import { failed, fakeKubectl, forbidden } from './kubectl';
 
@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function manifests(name: string, release: string): string {
   const [file, output] = [join(folder, `${name}.yaml`), join(folder, `${name}.k8s.yaml`)];
   writeFileSync(file, release);
-  writeFileSync(output, manifestsOf([file], folder));
+  writeFileSync(output, renderReleaseFiles([file], folder));
   return output;
 }
 

@@ -17,15 +17,15 @@ for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, nam
 symlinkSync(join(folder, 'release.yaml'), join(folder, 'link.yaml'));
 
 const inFolder = (line: string) =>
-  run(line.split(' ').map((word) => (word.includes('.') ? join(folder, word) : word)));
+  run(line.split(' ').map((word) => (/\.[a-z]+$/.test(word) ? join(folder, word) : word)));
 
 test.each([
   'synth release.yaml --output release.yaml',
   'synth release.yaml --output link.yaml',
   'synth release.yaml --output edited.yaml',
-  'import values.txt --chart bitnami/redis --output edited.yaml',
-  'import values.txt --chart bitnami/redis --report edited.yaml',
-  'import values.txt --chart bitnami/redis --report values.txt',
+  'import values.txt --chart bitnami/redis@20.1.0 --output edited.yaml',
+  'import values.txt --chart bitnami/redis@20.1.0 --report edited.yaml',
+  'import values.txt --chart bitnami/redis@20.1.0 --report values.txt',
   'init edited.yaml',
 ])('%s overwrites nothing', async (line) => {
   expect(await inFolder(line)).toEqual({
@@ -44,7 +44,7 @@ test('synth replaces its earlier output', async () => {
 
 test.each([
   ['synth -', 'name: late', 'name: late-headless'],
-  ['import - --chart bitnami/redis', 'fullnameOverride: late', 'name: late'],
+  ['import - --chart bitnami/redis@20.1.0', 'fullnameOverride: late', 'name: late'],
 ])(
   '%s waits for a slow command that writes to standard input',
   (command, input, output) => {

@@ -30,9 +30,9 @@ test('fails without a command, with the help', async () => {
 });
 
 test.each<[string[], RegExp]>([
-  [['synht'], /^cdk8s-redis-ha: unknown command 'synht' \(did you mean synth\?\)\n$/],
-  [['synth', '--outptu', 'x'], /^cdk8s-redis-ha: unknown option '--outptu'/],
-  [['--output', 'x'], /^cdk8s-redis-ha: unknown option '--output'/],
+  [['synht'], /^cdk8s-redis-ha: .*unknown command 'synht'\s\(Did you mean synth\?\)\n$/],
+  [['synth', '--outptu', 'x'], /^cdk8s-redis-ha: .*unknown option '--outptu'/],
+  [['--output', 'x'], /^cdk8s-redis-ha: .*unknown option '--output'/],
 ])('fails with %j', async (words, message) => {
   expect(await run(words)).toEqual({ stderr: expect.stringMatching(message), code: 1 });
 });

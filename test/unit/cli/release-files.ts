@@ -1,4 +1,4 @@
-import { readReleases, YamlFileError } from '../../../cli/release/file';
+import { readReleases, YamlFileError } from '../../../cli/release-file';
 import { CLASSES, STRUCTS } from '../../../imports/props';
 
 // Release files for generated tests, made from the table of the props: a new prop is in them.

@@ -5,7 +5,8 @@ import { Engine, type k8s, type RedisProps } from '../../../lib';
 import { faults } from '../../manifests/schema';
 import { refusal, render } from '../../support';
 
-// Values of the wrong shape, from JavaScript, `any`, or YAML that is read at run time. refused.txt shows the refusals.
+// Values of the wrong shape, from JavaScript, `any`, or YAML that is read at run time. refused.txt
+// shows the refusals.
 
 // biome-ignore lint/suspicious/noExplicitAny: values that types cannot stop
 type Anything = any;
@@ -51,7 +52,7 @@ test('numbers and booleans of directives are written as the server has them', ()
   );
 });
 
-test("a user's native sidecar keeps its restartPolicy, and quantities of another copy of the schema are taken", () => {
+test("a native sidecar keeps its restartPolicy, and takes another schema's quantities", () => {
   const quantity = { value: '1Gi' } as k8s.Quantity;
   const agent: k8s.Container = {
     name: 'agent',

@@ -4,7 +4,8 @@ import * as plusNewest from 'cdk8s-plus-34';
 import { Auth, EnvStyle, Peer, Redis, type RedisProps, Tls } from '../../../lib';
 import { type Json, refusal } from '../../support';
 
-// A release beside other constructs: applications of cdk8s-plus, applications of other apps, and the conventions of cdk8s constructs.
+// A release beside other constructs: applications of cdk8s-plus, applications of other apps, and
+// the conventions of cdk8s constructs.
 
 const newChart = (namespace?: string) => new Chart(Testing.app(), 'test', { namespace });
 const find = (chart: Chart, kind: string, name: string): Json =>

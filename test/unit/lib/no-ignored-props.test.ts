@@ -156,12 +156,12 @@ function wrapped({ path, values }: Leaf, step: string, wrap: (value: Json) => Js
 }
 
 const isMap = (value: Json) => value?.constructor === Object;
-const factoryOf = (value: Json) => Object.keys(value).find((key) => /^[A-Z]\w+\.\w+$/.test(key));
+const findFactory = (value: Json) => Object.keys(value).find((key) => /^[A-Z]\w+\.\w+$/.test(key));
 
 function merged(base: Json, added: Json): Json {
   if (Array.isArray(added)) return added.map((element) => merged(undefined, element));
   if (!isMap(added)) return added;
-  const kept = isMap(base) && factoryOf(base) === factoryOf(added) ? base : {};
+  const kept = isMap(base) && findFactory(base) === findFactory(added) ? base : {};
   const result = { ...(added[REQUIRED] && merged({}, added[REQUIRED])), ...kept };
   for (const key of Object.keys(added)) result[key] = merged(kept[key], added[key]);
   return result;
@@ -170,7 +170,7 @@ function merged(base: Json, added: Json): Json {
 function made(value: Json): Json {
   if (Array.isArray(value)) return value.map(made);
   if (!isMap(value)) return value;
-  const call = factoryOf(value);
+  const call = findFactory(value);
   if (call === undefined)
     return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, made(field)]));
   const [type, factory] = call.split('.');

@@ -3,7 +3,8 @@ import { Construct, type IConstruct } from 'constructs';
 import { BackupStore, ExternalRedis, Peer, Redis, type RedisProps, Tls } from '../../../lib';
 import { type Json, Rendered, refusal, render } from '../../support';
 
-// Data flows one way, from the props to the objects, and nothing changes an object after it was made.
+// Data flows one way, from the props to the objects, and nothing changes an object after it was
+// made.
 
 const store = BackupStore.volume('backups');
 const from = ExternalRedis.server({ host: 'old' });
@@ -72,7 +73,7 @@ describe.each(Object.entries(RELEASES))('a release with %s', (_, props) => {
     expect(objects.filter(({ toJson }) => toJson !== ApiObject.prototype.toJson)).toEqual([]);
   });
 
-  test('has an attribute for each rendered object, with its rendered name, and for no other', () => {
+  test('has an attribute for exactly the rendered objects, with their names', () => {
     const redis = made();
     const names = exposed(redis).map(({ kind, name }) => `${kind} ${name}`);
     expect(names.sort()).toEqual(new Rendered(redis).names().sort());

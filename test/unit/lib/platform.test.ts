@@ -25,7 +25,7 @@ function everything(props: RedisProps, job: object = {}, transfer: object = {}):
 const pods = (objects: Json[]): Json[] =>
   objects.flatMap(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? []);
 
-test('all pods have the service account, unless a Job has its own, and none mounts its API token', () => {
+test("all pods have the service account or their Job's own, and no API token", () => {
   const accounts = (job: object) =>
     pods(everything({ pod: { serviceAccountName: 'redis' } }, job)).map((pod) => {
       expect(pod.automountServiceAccountToken).toBe(false);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
-import { readReleases } from '../../../cli/release/file';
+import { readReleases } from '../../../cli/release-file';
 import * as library from '../../../lib';
 import { refusal } from '../../support';
 import { importFiles } from '../cli/import/support';
@@ -25,7 +25,7 @@ test.each(inputs)(
   (input) => {
     const chart = new Chart(new App(), 'chart');
     const message = refusal(() => synthesize(input, chart));
-    expect(message).toMatch(/^[a-zA-Z].*?: .+ \(got .+, allowed: .+\); .+[^.]$/s);
+    expect(message).toMatch(/^(--)?[a-zA-Z].*?: .+ \(got .+, allowed: .+\); .+[^.]$/s);
     // A line about a prop that is gone would prove nothing.
     expect(message).not.toMatch(/unknown field .*leave the field out$/s);
     // Other lines make a valid release before the call that is refused.

@@ -4,9 +4,12 @@ import { Auth, BackupStore, ExternalRedis, type INamedSecret, Redis, Tls } from 
 import { refusal } from '../../support';
 
 /** The manifests of a release that has a Secret in every place that takes one. */
-function manifests(secretOf: (chart: Chart, name: string) => INamedSecret | string, acl: boolean) {
+function manifests(
+  makeSecret: (chart: Chart, name: string) => INamedSecret | string,
+  acl: boolean,
+) {
   const chart = new Chart(new App(), 'chart', { namespace: 'shop' });
-  const secret = (name: string) => secretOf(chart, name);
+  const secret = (name: string) => makeSecret(chart, name);
   const key = (name: string) => ({ secret: secret(name), key: 'key' });
   const users = [{ name: 'shop', keys: ['*'], secret: secret('user') }];
   new Redis(chart, 'redis', {
@@ -61,7 +64,9 @@ test('a PVC is refused in another namespace', () => {
 
 test('another kind of object is not taken for a Secret', () => {
   const configMap = new kplus.ConfigMap(Testing.chart(), 'config');
-  expect(refusal(() => Auth.fromSecret(configMap))).toMatch(/^auth.secret: must be a Secret/);
+  expect(refusal(() => Auth.fromSecret(configMap))).toMatch(
+    /^auth.secret: must be the name of a Secret/,
+  );
 });
 
 test('cdk8s-plus reads the Secrets of a connection', () => {

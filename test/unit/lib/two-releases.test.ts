@@ -82,7 +82,7 @@ test('a release does overlap with itself', () => {
   expect(overlap(first, first)).not.toEqual([]);
 });
 
-test('releases of one name in two namespaces share no object, and name only their own namespace', () => {
+test('namesakes in two namespaces share no object, and name only their own', () => {
   const [prod, staging] = synthesized(['production', 'redis'], ['staging', 'redis']);
   expect(new Set([...prod, ...staging].map(identity)).size).toBe(prod.length * 2);
   const monitors = [prod, staging].map((objects) =>

@@ -2,8 +2,10 @@ import { type RedisProps, RedisStorage } from '../../../lib';
 import { render } from '../../support';
 
 /**
- * Values that an installed release cannot change in place. If a test here fails, users of the last version cannot upgrade: `kubectl apply` is refused,
- * or their objects are made anew beside the old ones. Change such a value only with a new major version and a documented migration.
+ * Values that an installed release cannot change in place. If a test here fails, users of the last
+ * version cannot upgrade: `kubectl apply` is refused,
+ * or their objects are made anew beside the old ones. Change such a value only with a new major
+ * version and a documented migration.
  */
 function pinned(what: string, consequence: string, actual: unknown, expected: unknown): void {
   try {
@@ -43,7 +45,8 @@ it('the governing Service and the pod management', () => {
 
 it('the claim templates', () => {
   const consequence =
-    '`kubectl apply` is refused (immutable field); with another name, members would start on new, empty volumes';
+    '`kubectl apply` is refused (immutable field); with another name, members would start on ' +
+    'new, empty volumes';
   pinned('volumeClaimTemplates', consequence, statefulSet.volumeClaimTemplates, [
     {
       apiVersion: 'v1',

@@ -171,7 +171,7 @@ test.each<[string, Faults, RegExp]>([
   expect(output).toMatch(expected);
 });
 
-test('a standby says what it follows, and is well without a master', async () => {
+test('a standby names its source, and is well without a master', async () => {
   const replica = (ordinal: number) =>
     answer(ordinal, { master: 3 })
       .replace(/(?<==== sentinel\n)[^=]*/, '\n')
@@ -184,12 +184,12 @@ test('a standby says what it follows, and is well without a master', async () =>
       .concat('=== source\nmaster_repl_offset:170\r\n');
   kubectl({ answers: { 0: replica(0), 1: replica(1), 2: replica(2) } });
   expect(await run(['status'])).toEqual({
-    output: expect.stringMatching(/^follows +redis.example.com:6379, heard 1 second ago$/m),
+    output: expect.stringMatching(/^source +redis.example.com:6379, heard 1 second ago$/m),
     code: 0,
   });
   expect((await run(['status'])).output).toMatch(/^redis-1 +replica +70 B/m);
   expect((await run(['switchover', '--yes'])).stderr).toContain(
-    'this release follows redis.example.com:6379',
+    'this release replicates from redis.example.com:6379',
   );
 
   const withInfo = async (fields: string, rest = '') => {

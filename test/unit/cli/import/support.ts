@@ -7,7 +7,7 @@ import {
   importRelease,
   readFiles,
 } from '../../../../cli/import';
-import { readReleases } from '../../../../cli/release/file';
+import { readReleases } from '../../../../cli/release-file';
 
 /** The version for a test that names only the chart. */
 const VERSIONS: { readonly [chart: string]: string } = {

@@ -1,5 +1,5 @@
 import { Chart, Testing } from 'cdk8s';
-import { readReleases } from '../../../../cli/release/file';
+import { readReleases } from '../../../../cli/release-file';
 import { BackupStore, type RedisProps } from '../../../../lib';
 import { resolveBackup } from '../../../../lib/backup';
 import { resolveProps } from '../../../../lib/sentinel/resolved-props';

@@ -14,7 +14,7 @@ describe('refuse', () => {
   it.each([
     ['', '""'],
     [' x', '" x"'],
-    [undefined, 'undefined'],
+    [undefined, 'nothing'],
     [['a', 1], '["a", 1]'],
     [Number.NaN, 'NaN'],
     [{ password: 'secret', n: 1 }, 'an object with password, n'],
@@ -98,14 +98,16 @@ describe('wholeNumber', () => {
     [Number.POSITIVE_INFINITY, 'must be a whole number'],
   ])('fails for %p', (value, problem) => {
     expect(refusal(() => wholeNumber('p', value, range))).toBe(
-      `p: ${problem} (got ${value}, allowed: a whole number from 1 to 3); leave it out to use the default`,
+      `p: ${problem} (got ${value}, allowed: a whole number from 1 to 3); leave it out to use ` +
+        'the default',
     );
   });
 
   it('fails with the reason that applies, and without an upper bound says so', () => {
     const reasons = { minimum: 2, below: 'nothing would happen', above: 'too much would happen' };
     expect(refusal(() => wholeNumber('p', 1, reasons))).toBe(
-      'p: nothing would happen (got 1, allowed: a whole number of at least 2); leave it out to use the default',
+      'p: nothing would happen (got 1, allowed: a whole number of at least 2); leave it out to ' +
+        'use the default',
     );
     expect(refusal(() => wholeNumber('p', 1e12, reasons))).toContain(
       'p: too much would happen (got 1000000000000, ',

@@ -2,7 +2,8 @@ import { Lazy, Size, Testing } from 'cdk8s';
 import { Auth, Engine, EngineFamily, Peer, Redis, RedisStorage, Tls } from '../../../../../lib';
 import { type Json, refusal, refusalForm, render } from '../../../../support';
 
-// Values of the wrong type, from JavaScript, `any`, or YAML that is read at run time. refused.txt shows more of them.
+// Values of the wrong type, from JavaScript, `any`, or YAML that is read at run time. refused.txt
+// shows more of them.
 
 test.each<[string, (props: Json) => unknown, Json, string]>([
   ['metrics', render, { metrics: { enabeld: false } }, 'metrics.enabeld.*; write enabled'],

@@ -31,7 +31,8 @@ describe('parseDuration', () => {
 
   it('fails for a unit that the reader does not know, and for a duration that is too short', () => {
     expect(refusal(() => parseDuration('p', '30s', hours))).toBe(
-      `p: not a valid duration (got "30s", allowed: a whole number with h or m, at least 5m); write it like '1h'`,
+      'p: not a valid duration (got "30s", allowed: a whole number with h or m, at least 5m); ' +
+        `write it like '1h'`,
     );
     expect(refusal(() => parseDuration('p', '4m', hours))).toContain(
       'p: nothing waits so briefly (got "4m", ',

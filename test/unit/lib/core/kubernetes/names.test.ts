@@ -87,13 +87,15 @@ describe('checkNames', () => {
 
   it('fails for a name that the release sets', () => {
     expect(refusal(() => check('A', 'SCRIPTS'))).toBe(
-      'extraEnv[1].name: the release already has a variable with this name (got "SCRIPTS", allowed: any name except SCRIPTS); give the variable another name',
+      'extraEnv[1].name: the release already has a variable with this name (got "SCRIPTS", ' +
+        'allowed: any name except SCRIPTS); give the variable another name',
     );
   });
 
   it('fails for a name that occurs twice', () => {
     expect(refusal(() => check('A', 'B', 'A'))).toBe(
-      'extraEnv[2].name: another variable has this name (got "A", allowed: unique names); rename or remove one of them',
+      'extraEnv[2].name: another variable has this name (got "A", allowed: unique names); ' +
+        'rename or remove one of them',
     );
   });
 });

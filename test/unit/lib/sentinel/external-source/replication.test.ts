@@ -56,7 +56,7 @@ it('has no Services for clients, whose names the old release may have, and no al
   ]);
 });
 
-it("protects its members, and replaces none of the source's objects that have the release's name", () => {
+it("protects its members, and replaces none of the source's objects", () => {
   const release = migrating();
   const named = release.objects.filter(({ metadata }) => metadata.name === 'redis');
   expect(named.map(({ kind }) => kind)).toEqual(['StatefulSet']);
@@ -65,7 +65,7 @@ it("protects its members, and replaces none of the source's objects that have th
   expect(release.object('PodDisruptionBudget', 'redis-migration').spec.selector).toEqual(selector);
 });
 
-it('has metrics and alerts as a standby of another cluster, but not those that need a master', () => {
+it('has metrics and alerts as a standby, except those that need a master', () => {
   const props = {
     metrics: { alerts: {} },
     standby: { from: ExternalRedis.server({ host: 'redis.example.com' }) },

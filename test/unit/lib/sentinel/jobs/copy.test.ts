@@ -1,5 +1,5 @@
 import { Chart, Testing } from 'cdk8s';
-import { readReleases } from '../../../../../cli/release/file';
+import { readReleases } from '../../../../../cli/release-file';
 import { type CopyProps, ExternalRedis, type RedisProps, Tls } from '../../../../../lib';
 import { type Json, refusal, refusalForm, render } from '../../../../support';
 

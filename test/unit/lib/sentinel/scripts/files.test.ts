@@ -73,7 +73,9 @@ it('take the directives of the user, also under an old spelling', () => {
       'client-output-buffer-limit slave 300mb 100mb 30',
     ]),
   );
-  expect(lines.slice(0, -2)).toEqual(redis());
+  // The memory plan takes the user's buffer limit into account.
+  const isOther = (line: string) => !line.startsWith('client-output-buffer-limit replica');
+  expect(lines.slice(0, -2).filter(isOther)).toEqual(redis().filter(isOther));
   expect(
     sentinel({
       sentinelConfig: { 'sentinel master-reboot-down-after-period': 1000, loglevel: 'verbose' },

@@ -3,7 +3,7 @@ import { render } from '../../../../support';
 const restricted = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
 
 describe('the security context', () => {
-  it("of users' containers: the settings that Pod Security requires, unless a container has its own", () => {
+  it("of users' containers: what Pod Security requires, unless they have their own", () => {
     const own = {
       readOnlyRootFilesystem: false,
       allowPrivilegeEscalation: false,

@@ -67,8 +67,9 @@ describe('the release itself', () => {
 describe('an application', () => {
   it('reads and writes all data, and administers nothing', () => {
     expect(rights('redis', 'app')).toMatch(
-      /^~\* &\[\^_\]\* &_\[\^_\]\* &__\[\^s\]\* \+@all -@admin -@dangerous -script\|debug \+client\|list .*\+flushdb \+ping /,
+      '~* &[^_]* &_[^_]* &__[^s]* +@all -@admin -@dangerous -script|debug +client|list ',
     );
+    expect(rights('redis', 'app')).toMatch(/^~\* .*\+flushdb \+ping /);
   });
 
   it('reaches its keys and channels', () => {
@@ -95,7 +96,8 @@ describe('an application', () => {
 
   it('changes no shared code unless it writes all keys, or its commands are listed', () => {
     const codes =
-      / -@dangerous -script\|debug \+client\|list \+sort \+sort_ro -function\|load -function\|delete -function\|flush -function\|restore -script\|flush -georadius -georadiusbymember \+ping /;
+      ' -@dangerous -script|debug +client|list +sort +sort_ro -function|load -function|delete ' +
+      '-function|flush -function|restore -script|flush -georadius -georadiusbymember +ping ';
     for (const limited of [{ keys: ['shop:*'] }, { keys: [] }, { readableKeys: ['*'] }])
       expect(shop(limited)).toMatch(codes);
     for (const all of [{ keys: ['*'] }, { keys: ['shop:*', '**'] }])
@@ -121,7 +123,8 @@ describe('an application', () => {
   });
 
   it('may send CLIENT SETINFO where the server knows it', () => {
-    jest.spyOn(console, 'warn').mockImplementationOnce(() => undefined); // every 7.0 has a known vulnerability
+    // Every 7.0 has a known vulnerability.
+    jest.spyOn(console, 'warn').mockImplementationOnce(() => undefined);
     expect(rights('redis', 'app', {}, Engine.redis('7.0'))).not.toContain('setinfo');
     expect(rights('redis', 'app', {}, Engine.valkey('7.2'))).toContain('+client|setinfo');
   });

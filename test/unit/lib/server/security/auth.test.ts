@@ -37,8 +37,10 @@ it.each([
   (_, auth) => {
     const open = rules(auth, true).filter((line) => line.includes('nopass'));
     expect(open).toEqual([
-      'sentinel default nopass &* +ping +client|setname +subscribe +psubscribe +unsubscribe +punsubscribe +sentinel|get-master-addr-by-name ' +
-        '+sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +client|setinfo',
+      'sentinel default nopass &* +ping +client|setname +subscribe +psubscribe +unsubscribe ' +
+        '+punsubscribe +sentinel|get-master-addr-by-name ' +
+        '+sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves ' +
+        '+sentinel|sentinels +client|setinfo',
     ]);
   },
 );

@@ -1,11 +1,11 @@
 import { ApiObject, App, Chart } from 'cdk8s';
-import { Redis, type RedisProps } from '../../../lib';
-import { type Refusal, refusalParts, refuse } from '../../../lib/internal';
-import { documentsOf, type Fault, type YamlDocument } from './documents';
+import { Redis, type RedisProps } from '../../lib';
+import { type Refusal, refusalParts, refuse } from '../../lib/internal';
+import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { inYaml } from './notation';
 import { filePath, withFactories } from './paths';
 import { isMap, type PlainMap } from './plain';
-import { stepsOf } from './positions';
+import { splitPath } from './positions';
 import { MOST_REFUSALS, Reader } from './values';
 
 /** A release, as described by one YAML document. */
@@ -45,7 +45,7 @@ export class YamlFileError extends Error {
 export function readReleases(text: string, file: string, app: App = new App()): FileRelease[] {
   const faults: Fault[] = [];
   const releases: FileRelease[] = [];
-  for (const document of documentsOf(text)) {
+  for (const document of parseDocuments(text)) {
     if (faults.length >= MOST_REFUSALS) break;
     if (document.fault) {
       faults.push(document.fault);
@@ -54,20 +54,20 @@ export function readReleases(text: string, file: string, app: App = new App()): 
     const reader = new Reader();
     const fields = reader.attempt(() => reader.release(checkIsRelease(document.content)));
     if (fields && reader.refusals.length === 0) releases.push(...build(app, fields, reader));
-    faults.push(...reader.refusals.map((refusal) => faultOf(refusal, document, reader)));
+    faults.push(...reader.refusals.map((refusal) => toFault(refusal, document, reader)));
   }
   faults.sort((one, other) => one.line - other.line || one.column - other.column);
   if (faults.length > 0) throw new YamlFileError(faults.map((fault) => ({ file, ...fault })));
   return releases;
 }
 
-function faultOf(refusal: Refusal, document: YamlDocument, { factories }: Reader): Fault {
+function toFault(refusal: Refusal, document: YamlDocument, { factories }: Reader): Fault {
   const { path, isSet } = filePath(refusal.prop, document.content, factories);
   const { where, what } = refusalParts({ ...refusal, prop: path });
   const subject = path === '' ? 'the release' : `${where}${isSet ? '' : ' (not set)'}`;
   const text = `${subject}: ${withFactories(inYaml(what), factories)}`;
   // A key can contain newlines and terminal escape sequences.
-  return { ...document.positionOf(path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
+  return { ...document.findPosition(path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
 }
 
 function checkIsRelease(content: unknown): PlainMap {
@@ -113,7 +113,7 @@ function build(app: App, fields: PlainMap, reader: Reader): FileRelease[] {
 
 /** The fields without the rejected directive; undefined if the refusal is not about a directive. */
 function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undefined {
-  const [prop, key] = stepsOf(refusal?.prop ?? '');
+  const [prop, key] = splitPath(refusal?.prop ?? '');
   const directives = /^[a-z]+Config$/.test(prop) ? fields[prop] : undefined;
   if (!isMap(directives) || !Object.hasOwn(directives, key)) return undefined;
   const others = Object.entries(directives).filter(([other]) => other !== key);

@@ -1,17 +1,10 @@
 import Ajv from 'ajv';
 import { App } from 'cdk8s';
 import { parse } from 'yaml';
-import { readReleases, YamlFileError } from '../../../../../cli/release/file';
-import {
-  AntiAffinity,
-  Auth,
-  Engine,
-  Peer,
-  type RedisProps,
-  RedisStorage,
-} from '../../../../../lib';
-import schema from '../../../../../release.schema.json';
-import { render } from '../../../../support';
+import { readReleases, YamlFileError } from '../../../../cli/release-file';
+import { AntiAffinity, Auth, Engine, Peer, type RedisProps, RedisStorage } from '../../../../lib';
+import schema from '../../../../release.schema.json';
+import { render } from '../../../support';
 
 const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
   schema,
@@ -164,7 +157,7 @@ describe.each<[string, string, RegExp]>([
   [
     'a claim as text',
     'storage:\n  persistentVolumeClaim: 20Gi',
-    /:2:3: storage.persistentVolumeClaim: must be a map .*; write it like { size: '8Gi' }$/,
+    /:2:3: storage.persistentVolumeClaim: must be an object .*; write it like { size: '8Gi' }$/,
   ],
   [
     'a misspelled factory',

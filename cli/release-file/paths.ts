@@ -1,6 +1,6 @@
-import { CLASSES, STRUCTS } from '../../../imports/props';
+import { CLASSES, STRUCTS } from '../../imports/props';
 import { isMap } from './plain';
-import { stepsOf } from './positions';
+import { splitPath } from './positions';
 
 /** A prop's location in a release file. */
 export interface FilePath {
@@ -32,7 +32,7 @@ export function filePath(
   const enter = (step: string) => {
     [path, value] = [spelled(step), (value as { [key: string]: unknown })[step]];
   };
-  const steps = stepsOf(prop);
+  const steps = splitPath(prop);
   for (const [index, step] of steps.entries()) {
     const factory = factories.get(path);
     if (factory !== undefined && !has(step)) enter(factory);

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { run } from '../../../../../cli';
-import { PLACES } from '../../release-files';
+import { run } from '../../../../cli';
+import { PLACES } from '../release-files';
 
 const folder = mkdtempSync(join(tmpdir(), 'any-input-'));
 const file = join(folder, 'input.yaml');

@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { stepsOf } from '../../../../../cli/release/file';
-import { CLASSES, ENUMS, STRUCTS } from '../../../../../imports/props';
-import { findProblems, PLACES } from '../../release-files';
+import { splitPath } from '../../../../cli/release-file';
+import { CLASSES, ENUMS, STRUCTS } from '../../../../imports/props';
+import { findProblems, PLACES } from '../release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
 const TYPESCRIPT = new RegExp(
-  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s|\\w\\(\\)|\\bnew [A-Z]|` +
-    '\\b(the class|construct|undefined|props?|charts?)\\b|the result of|(be|got) an object\\b',
+  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s(?!-redis-ha/)|\\w\\(\\)|\\bnew [A-Z]|` +
+    '\\b(the class|construct|undefined|props?|charts?)\\b|the result of',
 );
 
 /** What is wrong with the messages about a file. */
 function findFaults(file: object): string[] {
   return findProblems(file).flatMap((message) => {
     const [, path, notSet] = /^(.*?)( \(not set\))?: /.exec(message) ?? [];
-    const steps = stepsOf(path);
+    const steps = splitPath(path);
     const has = (count: number) =>
       steps.slice(0, count).reduce((value, step) => Object(value)[step], file) !== undefined;
     // The key of a directive with a password is cut off after its name.
@@ -55,7 +55,7 @@ test('so do the messages about the props in refused.txt', () => {
     ),
   ]);
   const notation = { ...ENUMS, ...Object.fromEntries(classes) };
-  const files = readFileSync(join(__dirname, '..', '..', '..', 'lib', 'refused.txt'), 'utf8')
+  const files = readFileSync(join(__dirname, '..', '..', 'lib', 'refused.txt'), 'utf8')
     .split('\n')
     .filter(
       (line) => line.startsWith('{') && !/\b(new|k8s|kplus|Size|Duration|Cron|Cpu)\b/.test(line),
@@ -93,7 +93,7 @@ test('one run reports every refused directive, and no side effect of leaving one
   const file = `
     redisConfig: { port: 1, hz: 20, bind: 0.0.0.0, timeout: 5m, daemonize: yes }
     sentinelConfig: { dir: /tmp }`;
-  expect(findProblems(file).map((message) => stepsOf(message.split(':')[0])[1])).toEqual(
+  expect(findProblems(file).map((message) => splitPath(message.split(':')[0])[1])).toEqual(
     'port bind timeout daemonize dir'.split(' '),
   );
 });

@@ -1,8 +1,8 @@
 import Ajv from 'ajv';
 import { parse } from 'yaml';
-import { ENUMS } from '../../../../../imports/props';
-import schema from '../../../../../release.schema.json';
-import { findProblems, PLACES } from '../../release-files';
+import { ENUMS } from '../../../../imports/props';
+import schema from '../../../../release.schema.json';
+import { findProblems, PLACES } from '../release-files';
 
 const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
   schema,

@@ -1,7 +1,7 @@
 import type { Document, LineCounter } from 'yaml';
 import * as yaml from 'yaml';
 import { plainContent, YamlFault } from './plain';
-import { offsetOf } from './positions';
+import { findOffset } from './positions';
 
 /** A 1-based line and column. */
 export interface Position {
@@ -24,7 +24,7 @@ export interface YamlDocument {
   /** The document's first error. */
   readonly fault?: Fault;
   /** The position of the key or list element at a prop path, or of its nearest parent. */
-  positionOf(path: string): Position;
+  findPosition(path: string): Position;
 }
 
 /** Kubernetes stores no object above 1.5 MB, and the parser takes seconds for 10 MB. */
@@ -65,7 +65,7 @@ const template = ({ kind }: FileWords) =>
   `${kind} has no templates: replace {{ }} with values, or render the file first`;
 
 /** Parses a YAML file's documents. Empty ones are skipped. */
-export function documentsOf(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
+export function parseDocuments(text: string, words: FileWords = RELEASE_FILE): YamlDocument[] {
   const { limit = MOST_CHARACTERS } = words;
   if (text.length > limit)
     return [
@@ -83,7 +83,7 @@ export function documentsOf(text: string, words: FileWords = RELEASE_FILE): Yaml
   }
   const hasBraces = text.includes('{{');
   const documents = parsed
-    .map((each) => documentOf(each, lines, hasBraces, words))
+    .map((each) => toDocument(each, lines, hasBraces, words))
     .filter(({ content }) => content !== null);
   return documents.length > 0 || words.empty === undefined ? documents : [withFault(words.empty)];
 }
@@ -91,10 +91,10 @@ export function documentsOf(text: string, words: FileWords = RELEASE_FILE): Yaml
 /** A file that can't be read at all. */
 function withFault(text: string): YamlDocument {
   const begin = { line: 1, column: 1 };
-  return { fault: { ...begin, text }, positionOf: () => begin };
+  return { fault: { ...begin, text }, findPosition: () => begin };
 }
 
-function documentOf(
+function toDocument(
   parsed: Document.Parsed,
   lines: LineCounter,
   hasBraces: boolean,
@@ -105,10 +105,10 @@ function documentOf(
     return { line, column: col };
   };
   const begin = parsed.contents?.range[0] ?? parsed.range[0];
-  const positionOf = (path: string) => positionAt(offsetOf(parsed, path) ?? begin);
+  const findPosition = (path: string) => positionAt(findOffset(parsed, path) ?? begin);
   const failed = (offset: number, message: string) => ({
     fault: { ...positionAt(offset), text: message },
-    positionOf,
+    findPosition,
   });
   const [error] = [...parsed.errors, ...parsed.warnings];
   if (error?.code === 'RESOURCE_EXHAUSTION') return withFault(TOO_DEEP);
@@ -117,7 +117,7 @@ function documentOf(
     return failed(error.pos[0], hasBraces ? `${message}; ${template(words)}` : message);
   }
   try {
-    return { content: plainContent(parsed.contents, template(words)), positionOf };
+    return { content: plainContent(parsed.contents, template(words)), findPosition };
   } catch (cause) {
     if (!(cause instanceof YamlFault)) throw cause;
     return failed(cause.offset, cause.message);

@@ -1,25 +1,12 @@
-import * as library from '../../../lib';
-
-/** Replacements that turn TypeScript terms in the library's messages into YAML terms. */
-const WORDS: readonly [RegExp, string][] = [
-  [/\bk8s\.\w+\.from\w+\(([^)]+)\)/g, '$1'],
-  [/\ba cdk8s(-plus)? (Size|Duration|Cron|Cpu) or a string/g, 'a string'],
-  [/\ba Secret or its name/g, 'the name of a Secret'],
-  [/\(got undefined,/g, '(got nothing,'],
-  [/\ban object(?= (with|of keys|\(got)\b)/g, 'a map'],
-  [/(?<= )prop(s?)\b/g, 'field$1'],
-  [/(the namespace of the chart: )?new Chart\(.*?(namespace: '[^']*') \}\)/g, '$2'],
-  [/\ba chart( with a namespace| without a namespace)/g, 'a release$1'],
-  [/\bthe chart has no namespace/g, 'the release has no namespace'],
-];
+import * as library from '../../lib';
 
 /**
- * Rewrites a library message in release file notation.
+ * Translates the TypeScript examples in a message to release file notation, and leaves its words.
  * `RedisStorage.emptyDir({ sizeLimit: '8Gi' })` becomes `{ emptyDir: { sizeLimit: '8Gi' } }`, and
  * `PullPolicy.NEVER` becomes `Never`.
  */
 export function inYaml(message: string): string {
-  const text = WORDS.reduce((each, [words, inFile]) => each.replaceAll(words, inFile), message);
+  const text = message.replaceAll(/\bk8s\.\w+\.from\w+\(([^)]+)\)/g, '$1');
   return withoutCalls(text).replaceAll(
     /\b([A-Z]\w*[a-z])\.([A-Z][A-Z\d_]+)\b/g,
     (written, type: string, member: string) => spellings(type).get(member) ?? written,

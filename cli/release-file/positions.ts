@@ -11,11 +11,11 @@ interface Child {
  * Finds where in the text the key or list element at `path` begins. If it does not exist, the
  * nearest parent counts.
  */
-export function offsetOf(document: Document.Parsed, path: string): number | undefined {
+export function findOffset(document: Document.Parsed, path: string): number | undefined {
   let found: Child | undefined;
-  for (const step of stepsOf(path)) {
+  for (const step of splitPath(path)) {
     const parent = found === undefined ? document.contents : found.node;
-    const child = childOf(document, parent, step);
+    const child = findChild(document, parent, step);
     if (child === undefined) break;
     found = child;
   }
@@ -23,13 +23,13 @@ export function offsetOf(document: Document.Parsed, path: string): number | unde
 }
 
 /** `networkPolicy.allowFrom[0].labels['app']` has five steps. */
-export function stepsOf(path: string): string[] {
+export function splitPath(path: string): string[] {
   return [...path.matchAll(/\['(.*?)'\](?=[.[]|$)|([^.[\]]+)/gs)].map(
     ([, quoted, plain]) => quoted ?? plain,
   );
 }
 
-function childOf(
+function findChild(
   document: Document.Parsed,
   parent: Node | null | undefined,
   step: string,

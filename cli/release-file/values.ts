@@ -1,7 +1,7 @@
-import { K8S_FIELDS } from '../../../imports/k8s-fields';
-import { CLASSES, ENUMS, EXAMPLES, K8S_SPELLINGS, STRUCTS } from '../../../imports/props';
-import * as library from '../../../lib';
-import { checkType, closestMatch, findRefusal, type Refusal, refuse } from '../../../lib/internal';
+import { K8S_FIELDS } from '../../imports/k8s-fields';
+import { CLASSES, ENUMS, EXAMPLES, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
+import * as library from '../../lib';
+import { checkType, closestMatch, findRefusal, type Refusal, refuse } from '../../lib/internal';
 import { isMap, type PlainMap } from './plain';
 
 /** The library's classes, by name. */
@@ -15,26 +15,13 @@ interface Types {
 }
 
 /** The type of a field or a parameter. A required one has an exclamation mark in the table. */
-const typeOf = (types: Types, name: string) => types[name].replace('!', '');
+const fieldType = (types: Types, name: string) => types[name].replace('!', '');
 
 /** cdk8s spells a few Kubernetes fields differently: `hostIP` is `hostIp`. */
 const WRITTEN = new Map(Object.entries(K8S_SPELLINGS).map(([written, name]) => [name, written]));
 
 /** A file can have thousands of errors, and nobody reads more than this. */
 export const MOST_REFUSALS = 50;
-
-/**
- * Converts a plain value from a file into a prop value.
- *
- * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`
- * @param path of the value in the file
- * @throws the first refusal, if the value has another form or a factory refuses its arguments
- */
-export function propValue(type: string, given: unknown, path: string): unknown {
-  const reader = new Reader();
-  const value = reader.value(type, given, path);
-  return reader.refusals.length > 0 ? refuse(reader.refusals[0]) : value;
-}
 
 /** Converts plain values into props, and continues after an error to find the rest. */
 export class Reader {
@@ -99,7 +86,7 @@ export class Reader {
     const names = new Map(Object.keys(types).map((name) => [WRITTEN.get(name) ?? name, name]));
     const entries = Object.entries(given).map(([written, value]) => {
       const [name, at] = [names.get(written), path === '' ? written : `${path}.${written}`];
-      if (name !== undefined) return [name, this.value(typeOf(types, name), value, at)];
+      if (name !== undefined) return [name, this.value(fieldType(types, name), value, at)];
       return [written, this.attempt(() => refuseKey(path, written, [...names.keys()]))];
     });
     return Object.fromEntries(entries);
@@ -158,9 +145,9 @@ export class Reader {
       refuse({ prop: path, reason: 'takes no value', got: given, allowed: '{}', fix });
     }
     if (!isMap(given) || !hasParameterNames(parameters, given))
-      return [this.value(typeOf(parameters, first), given, path)];
+      return [this.value(fieldType(parameters, first), given, path)];
     const { props, ...leading } = parameters;
-    const types = { ...leading, ...(props && STRUCTS[typeOf(parameters, 'props')]) };
+    const types = { ...leading, ...(props && STRUCTS[fieldType(parameters, 'props')]) };
     const earlier = this.refusals.length;
     const fields = this.fields(types, given, path);
     const missing = required.find((name) => !Object.hasOwn(given, name));
@@ -198,6 +185,7 @@ function refuseKey(path: string, key: string, names: readonly string[]): never {
   return refuse({
     prop: `${path}${step}`,
     reason: 'unknown field',
+    sensitive: false,
     got: key,
     allowed: names.join(', '),
     fix: near ? `write ${near}` : 'correct the name, or leave the field out',
@@ -213,7 +201,7 @@ export function positional(parameters: Types, given: PlainMap): unknown[] {
 
 /** Whether the keys of a map are the names of parameters, and not of the first one's fields. */
 export function hasParameterNames(parameters: Types, given: PlainMap): boolean {
-  const [first, ...others] = Object.keys(parameters).map((name) => typeOf(parameters, name));
+  const [first, ...others] = Object.keys(parameters).map((name) => fieldType(parameters, name));
   if (first.endsWith('{}'))
     return Object.entries(given).every(
       ([name, fieldValue]) => Object.hasOwn(parameters, name) && isMap(fieldValue),
