@@ -1,7 +1,7 @@
 import { type Command, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
-import { chooseMember } from '../operations/cli';
-import { cliCommand, findRelease } from '../release';
+import { runClient } from '../operations/cli';
+import { findRelease } from '../release';
 
 /** Runs redis-cli in a member. */
 export const cli: Command = {
@@ -28,38 +28,6 @@ use, it exits with code 1 on an error reply.`,
       throw new CommandError('put -- before the command, as in: cli -- GET greeting');
     const words = options.rest as string[];
     const release = await findRelease(kubectl, name);
-    const pod = await chooseMember(release, options.replica === true);
-    const { stdin, stdout } = terminal.streams;
-
-    if (words.length === 0 && !stdin?.isTTY) {
-      // redis-cli ignores -e for piped commands, and marks errors only in this output format.
-      let code = 0;
-      const onLine = (line: string) => {
-        if (line.startsWith('(error) ')) code = 1;
-        terminal.print(`${line}\n`);
-      };
-      const piped = { input: stdin ?? '', onLine, seconds: Number.POSITIVE_INFINITY };
-      await release.kubectl.exec(pod, cliCommand('--no-raw'), piped);
-      return { code };
-    }
-
-    const hasTerminal = stdin?.isTTY === true && stdout.isTTY === true;
-    if (words.length === 0) {
-      const { context } = await kubectl.target();
-      const role = options.replica ? 'a replica' : 'the master';
-      terminal.info(`${pod}, ${role}, in the namespace ${release.namespace} of ${context}`);
-    }
-    // A plain command must not consume the stdin of an enclosing shell loop.
-    const reads = words.length === 0 || words[0].startsWith('-');
-    const streams = hasTerminal ? ['--stdin', '--tty'] : reads ? ['--stdin'] : [];
-    const exec = [
-      'exec',
-      pod,
-      '--container=redis',
-      ...streams,
-      '--',
-      ...cliCommand('-e', ...words),
-    ];
-    return { code: await release.kubectl.attach(exec) };
+    return { code: await runClient(release, words, options.replica === true, terminal) };
   },
 };

@@ -13,7 +13,7 @@ import {
   type StatusReading,
   takeReading,
 } from '../operations/status';
-import { findRelease, findReleases, isWell } from '../release';
+import { findRelease, findReleases, hasNothingToReport } from '../release';
 
 /** Shows an installed release's state. */
 export const status: Command = {
@@ -41,7 +41,7 @@ warning about an outdated version does not change the exit code.`,
       const readings: StatusReading[] = [];
       for (const release of [releases].flat())
         if (name === undefined || release.name === name) readings.push(await takeReading(release));
-      const code = readings.every(({ status }) => isWell(status)) ? 0 : 2;
+      const code = readings.every(({ status }) => hasNothingToReport(status)) ? 0 : 2;
       const statuses = readings.map(({ status }) => ({ context, ...status }));
       if (output) return { output: formatJson(allNamespaces ? statuses : statuses[0]), code };
       const text = allNamespaces

@@ -41,6 +41,8 @@ export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
  */
 export class RenderedRelease {
   readonly name: string;
+  /** The name of its StatefulSet, which that of each pod begins with. */
+  readonly group: string;
   readonly namespace?: string;
   readonly descriptor: Descriptor;
   /** Not the replicas of the StatefulSet, which are 0 while a release is stopped. */
@@ -55,7 +57,8 @@ export class RenderedRelease {
     readonly statefulSet: StatefulSet,
     all: readonly KubeObject[],
   ) {
-    this.name = statefulSet.metadata.name;
+    this.name = String(releaseName(statefulSet));
+    this.group = statefulSet.metadata.name;
     this.namespace = statefulSet.metadata.namespace;
     this.descriptor = readDescriptor(statefulSet);
     this.members = this.descriptor.group.members;
@@ -75,7 +78,7 @@ export class RenderedRelease {
   }
 
   get memberNames(): string[] {
-    return podNames(this.name, 0, this.members);
+    return podNames(this.group, 0, this.members);
   }
 
   get replicas(): number {
@@ -149,14 +152,14 @@ export class RenderedRelease {
   /** The pods of its StatefulSet, including surplus ones. */
   filterPods(objects: readonly KubeObject[]): Pod[] {
     return filterKind(objects, 'Pod').filter(
-      (pod) => withoutOrdinal(pod) === this.name && podRevision(pod),
+      (pod) => withoutOrdinal(pod) === this.group && podRevision(pod),
     );
   }
 
   /** The PVCs of all members that it has ever had. */
   filterClaims(objects: readonly KubeObject[]): Claim[] {
     return filterKind(objects, 'PersistentVolumeClaim').filter(
-      (claim) => withoutOrdinal(claim) === claimName(this.name),
+      (claim) => withoutOrdinal(claim) === claimName(this.group),
     );
   }
 

@@ -321,7 +321,7 @@ export class LocalRelease {
   async settled(seconds = 60): Promise<number> {
     const up = this.pods.flatMap((pod, ordinal) => (pod ? [ordinal] : []));
     const seen: string[] = [];
-    const look = async () => {
+    const inspect = async () => {
       seen.length = 0;
       const named = await Promise.all(up.map((ordinal) => this.named(ordinal)));
       seen.push(`the sentinels name ${named}`);
@@ -376,7 +376,7 @@ export class LocalRelease {
     };
     const what = 'one master, and replicas in sync that Sentinel can promote';
     const describe = () => `${seen.join('\n')}\n${this.logs()}`;
-    return (await until(what, seconds, look, describe, 250)).master;
+    return (await until(what, seconds, inspect, describe, 250)).master;
   }
 
   get connection(): ConnectionOptions {

@@ -101,7 +101,7 @@ const RETURN_SECONDS = 30;
 /** Kubernetes replaces the last pod even if another is down, and two pods down is an outage. */
 export async function checkMembers(context: Context, set: StatefulSet): Promise<void> {
   const { kubectl, release } = context;
-  const names = podNames(release.name, 0, set.spec.replicas);
+  const names = podNames(release.group, 0, set.spec.replicas);
   const refusal = (what: string) =>
     new CommandError(
       `${what}, and replacing another pod would stop writes; repair it first, or use --force`,

@@ -14,7 +14,7 @@ export const findLostMember = ({ members }: ReleaseStatus) =>
   members.find(({ state }) => state === 'node-lost');
 
 export const findMaster = ({ release }: Context, status: ReleaseStatus) =>
-  selectTopology(release.descriptor).electedMaster(status, release.name);
+  selectTopology(release.descriptor).electedMaster(status, release.group);
 
 /**
  * Waits until the release is healthy, and returns its status.

@@ -93,7 +93,9 @@ export async function planApply(
   ]);
   const hasNamespace = namespace.length === 0;
   const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
-  const set = filterKind(before, 'StatefulSet').find((each) => each.metadata.name === release.name);
+  const set = filterKind(before, 'StatefulSet').find(
+    (each) => each.metadata.name === release.group,
+  );
   // The other tool could revert the apply.
   const owner = set && findManager(set);
   if (owner)

@@ -104,7 +104,7 @@ export function inspectRollout(release: RenderedRelease, objects: readonly KubeO
   if (set === undefined) throw new CommandError(`the StatefulSet ${release.name} was deleted`);
   const { currentRevision, updateRevision } = set.status ?? {};
   const members = release.filterPods(objects);
-  const names = podNames(release.name, 0, set.spec.replicas).reverse();
+  const names = podNames(release.group, 0, set.spec.replicas).reverse();
   const findPod = (member: string) => members.find(({ metadata }) => metadata.name === member);
   const done = names
     .map(findPod)

@@ -23,8 +23,10 @@ const MANAGERS = '--show-managed-fields';
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   const kinds = await kindsOn(kubectl);
   // Outside a release's namespace, its label may belong to another release of the same name.
-  const lists = filterKind(manifests, 'StatefulSet').map(({ metadata: { name, namespace } }) =>
-    kubectl.in(namespace).list(kinds, releaseSelector(name), MANAGERS),
+  const lists = filterKind(manifests, 'StatefulSet').map((set) =>
+    kubectl
+      .in(set.metadata.namespace)
+      .list(kinds, releaseSelector(String(releaseName(set))), MANAGERS),
   );
   const installed: KubeObject[] = (await Promise.all(lists)).flat();
   // Objects in other namespaces, and those of other owners, which kubectl finds by name.

@@ -19,7 +19,7 @@ export interface Step extends Omit<StepType, 'actions'> {
 }
 
 const removedMembers = ({ before, after }: Change) =>
-  podNames(after.name, after.members, before.members);
+  podNames(after.group, after.members, before.members);
 
 const deleteAction = (references: string[]) =>
   kubectlAction('delete', ...references, '--ignore-not-found');
@@ -92,7 +92,7 @@ export const ROLLOUT = {
     text: 'Make member 0 the master, unless it already is.',
     title: 'Moving the master to the first member',
     needs: [EXEC, 'delete pods'],
-    actions: ({ before }) => [{ kind: 'switchover', to: `${before.name}-0` }],
+    actions: ({ before }) => [{ kind: 'switchover', to: `${before.group}-0` }],
   },
   'lower-min-replicas': {
     text:
@@ -117,7 +117,7 @@ export const ROLLOUT = {
       kubectlAction(
         'scale',
         'statefulset',
-        change.after.name,
+        change.after.group,
         `--replicas=${change.after.members}`,
       ),
       // This waits until they are gone.
@@ -143,7 +143,7 @@ export const ROLLOUT = {
     title: 'Deleting the StatefulSet, keeping its pods',
     needs: ['delete statefulsets.apps', 'create statefulsets.apps'],
     actions: ({ after }) => [
-      kubectlAction('delete', 'statefulset', after.name, '--cascade=orphan'),
+      kubectlAction('delete', 'statefulset', after.group, '--cascade=orphan'),
     ],
   },
   'delete-jobs': {
@@ -183,7 +183,7 @@ export const ROLLOUT = {
   wait: {
     text: 'Wait for the rollout.',
     actions: ({ after }) => [
-      kubectlAction('rollout', 'status', `statefulset/${after.name}`, '--timeout=15m'),
+      kubectlAction('rollout', 'status', `statefulset/${after.group}`, '--timeout=15m'),
     ],
   },
   'delete-snapshots': {
@@ -193,7 +193,7 @@ export const ROLLOUT = {
     title: 'Deleting the old snapshots',
     needs: [EXEC],
     actions: ({ after }) =>
-      podNames(after.name, 0, after.claimTemplate ? after.replicas : 0).map((pod) =>
+      podNames(after.group, 0, after.claimTemplate ? after.replicas : 0).map((pod) =>
         execAction(pod, ['rm', '-f', '/data/dump.rdb']),
       ),
   },

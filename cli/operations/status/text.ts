@@ -1,7 +1,7 @@
 import { styleText } from 'node:util';
 import { bytes } from '../../kube';
 import {
-  isWell,
+  hasNothingToReport,
   type JobStatus,
   type MemberStatus,
   type ReleaseStatus,
@@ -83,7 +83,7 @@ export function formatStatus(
       'Not seen:',
       status.readErrors.map(({ subject, message }) => hanging('- ', `${subject}: ${message}`)),
     ),
-    ...(isWell(status) ? ['', colored('green', verdict)] : []),
+    ...(hasNothingToReport(status) ? ['', colored('green', verdict)] : []),
     '',
   ].join('\n');
 }
@@ -108,7 +108,7 @@ export function formatOverview(
 
 function formatVerdict(status: ReleaseStatus): string {
   if (status.problems.length > 0) return counted(status.problems.length, 'problem');
-  if (!isWell(status)) return status.update ? 'updating' : 'not seen';
+  if (!hasNothingToReport(status)) return status.update ? 'updating' : 'not seen';
   return status.warnings.length > 0 ? counted(status.warnings.length, 'warning') : 'well';
 }
 

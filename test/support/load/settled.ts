@@ -12,18 +12,18 @@ export async function settled(
 ): Promise<Address> {
   const end = Date.now() + deadlineMilliseconds;
   for (;;) {
-    const looked = await look(options).catch((error: Error) => error);
-    if (!(looked instanceof Error)) return looked;
+    const result = await inspect(options).catch((error: Error) => error);
+    if (!(result instanceof Error)) return result;
     if (Date.now() > end)
       throw new Error(
-        `the release is not well after ${deadlineMilliseconds / 1000} s: ${looked.message}`,
+        `the release is not well after ${deadlineMilliseconds / 1000} s: ${result.message}`,
       );
     await sleep(250);
   }
 }
 
 /** The master of a release that is well, or else an error that says what is wrong. */
-async function look(options: ConnectionOptions): Promise<Address> {
+async function inspect(options: ConnectionOptions): Promise<Address> {
   const master = await findMaster(options, 0);
   const replicas = options.sentinels.length - 1;
   for (const { host } of options.sentinels) {
