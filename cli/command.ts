@@ -3,6 +3,25 @@ import type { Session } from './session';
 /** The program name in help text and messages. */
 export const PROGRAM = 'cdk8s-redis-ha';
 
+/** Quotes the words that a shell would change. */
+export const commandLine = (...words: readonly string[]) =>
+  words
+    .map((word) => (/^[\w./:=@,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
+    .join(' ');
+
+const namespaceFlag = (namespace?: string) => (namespace ? ['-n', namespace] : []);
+
+/** A kubectl command for the user to type. */
+export const kubectlLine = (namespace: string | undefined, ...args: readonly string[]) =>
+  commandLine('kubectl', ...namespaceFlag(namespace), ...args);
+
+/** One of these commands, for the user to type. */
+export const ownLine = (namespace: string | undefined, ...args: readonly string[]) =>
+  commandLine('npx', PROGRAM, ...args, ...namespaceFlag(namespace));
+
+/** The command that prints a page or a section of the documentation, for use in a sentence. */
+export const guide = (topic: string) => `\`${ownLine(undefined, 'docs', topic)}\``;
+
 interface Described {
   readonly name: string;
   /** One line in the list of commands, at most 60 characters. */
@@ -21,6 +40,8 @@ export interface Command extends Described {
   readonly options?: { readonly [flags: string]: string | Option };
   /** Whether it changes the cluster: it takes --yes and --dry-run, and must call `confirm`. */
   readonly changes?: boolean;
+  /** Whether it also takes its arguments as `-f FILE`, like kubectl and Helm. */
+  readonly takesFiles?: boolean;
   /** Whether the arguments after `--` are passed to another program, as `options.rest`. */
   readonly passesOn?: boolean;
   /** Example command lines without the program name, keyed by purpose. */
@@ -69,3 +90,12 @@ export const JSON_OPTION = {
 };
 
 export const formatJson = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
+
+/** Sorts the optional arguments `[revision] [name]`. No release name begins with a digit. */
+export const parseRevisionArguments = (args: readonly string[]) => ({
+  number: args
+    .filter((each) => /^\d+$/.test(each))
+    .map(Number)
+    .at(0),
+  name: args.find((each) => !/^\d+$/.test(each)),
+});

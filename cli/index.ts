@@ -1,6 +1,8 @@
 import { Writable } from 'node:stream';
+import addCompletion from '@bomb.sh/tab/commander';
 import { Command as Commander, CommanderError, Option } from 'commander';
 import { PACKAGE } from '../imports/files';
+import { closestMatch } from '../lib/internal';
 import {
   type Command,
   type CommandGroup,
@@ -12,11 +14,15 @@ import { apply } from './commands/apply';
 import { backup } from './commands/backup';
 import { cli } from './commands/cli';
 import { diff } from './commands/diff';
+import { docs } from './commands/docs';
+import { history } from './commands/history';
 import { importCommand } from './commands/import';
 import { init } from './commands/init';
 import { promote } from './commands/promote';
 import { report } from './commands/report';
 import { restore } from './commands/restore';
+import { rollback } from './commands/rollback';
+import { rotatePassword } from './commands/rotate-password';
 import { status } from './commands/status';
 import { switchover } from './commands/switchover';
 import { synth } from './commands/synth';
@@ -28,9 +34,27 @@ import { type Streams, Terminal, wrapped } from './terminal';
 
 const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {
   'Write a release:': [init, importCommand, synth],
-  'Change a release:': [apply, diff, switchover, uninstall],
+  'Change a release:': [apply, diff, rollback, rotatePassword, switchover, uninstall],
   'Protect and recover data:': [backup, restore, promote],
-  'Inspect a release:': [status, cli, report],
+  'Inspect a release:': [status, history, cli, report],
+  'Help:': [docs],
+};
+
+/** What Helm and kubectl users type, and what does that here. */
+const HABITS: { readonly [typed: string]: string } = {
+  install: 'apply release.yaml',
+  upgrade: 'apply release.yaml',
+  create: 'init',
+  template: 'synth release.yaml',
+  lint: 'synth release.yaml',
+  list: 'status --all-namespaces',
+  ls: 'status --all-namespaces',
+  get: 'history',
+  describe: 'status',
+  logs: 'report',
+  exec: 'cli',
+  undo: 'rollback',
+  version: '--version',
 };
 
 const HELP_WIDTH = 80;
@@ -40,7 +64,7 @@ Exit codes:
   0    success
   1    failed; see standard error
   2    needs your attention: import found a dangerous setting, a change needs
-       more than a rolling update, or the release is unhealthy
+       more than a rolling update, or the release has a problem
   130  interrupted; run the same command again to continue`;
 
 /**
@@ -108,7 +132,19 @@ function createProgram(terminal: Terminal, action: Action): Commander {
     .exitOverride();
   for (const [heading, commands] of Object.entries(COMMANDS))
     for (const command of commands) add(program, command, action).helpGroup(heading);
-  return program;
+  addCompletion(program, { completionCommandName: 'completion' });
+  const completion = program.commands.find((each) => each.name() === 'completion');
+  const example = ['Add completion to Bash', 'completion bash >> ~/.bashrc'] as const;
+  completion?.addHelpText('after', formatExamples([example]));
+  return program.on('command:*', ([typed]) => refuseCommand(typed));
+}
+
+/** Commander's own suggestion for `install` is `uninstall`. */
+function refuseCommand(typed: string): never {
+  const names = Object.values(COMMANDS).flatMap((commands) => commands.map(({ name }) => name));
+  const near = closestMatch(typed, [...Object.keys(HABITS), ...names]);
+  const line = near === undefined ? '--help' : (HABITS[near] ?? near);
+  throw new CommandError(`there is no command ${typed}; try \`npx ${PROGRAM} ${line}\``);
 }
 
 function add(parent: Commander, command: Command | CommandGroup, action: Action): Commander {
@@ -138,14 +174,19 @@ function add(parent: Commander, command: Command | CommandGroup, action: Action)
     added
       .option('-y, --yes', 'do not ask for confirmation')
       .option('--dry-run', 'show what would be done, and change nothing');
+  const files: string[] = [];
+  if (command.takesFiles)
+    added.addOption(
+      new Option('-f, --filename <file>').hideHelp().argParser((file) => files.push(file)),
+    );
   if (command.usage) added.usage(command.usage);
   return added
     .allowExcessArguments(command.passesOn === true)
     .addHelpText('after', formatExamples(Object.entries(command.examples)))
-    .action(() => action(command, added.args, added.optsWithGlobals()));
+    .action(() => action(command, [...added.args, ...files], added.optsWithGlobals()));
 }
 
-function formatExamples(examples: readonly [purpose: string, line: string][]): string {
+function formatExamples(examples: readonly (readonly [purpose: string, line: string])[]): string {
   const paragraphs = examples.map(
     ([purpose, line]) => `${wrapped(purpose, HELP_WIDTH, '  # ')}\n  ${PROGRAM} ${line}`,
   );

@@ -3,6 +3,14 @@ import { CommandError } from './errors';
 import { Kubectl } from './kube';
 import type { Terminal } from './terminal';
 
+const DRY_RUN = 'This was a dry run. To go ahead, run the command without --dry-run.';
+
+interface Confirmation {
+  readonly namespace?: string;
+  readonly typed?: string;
+  readonly isHarmless?: boolean;
+}
+
 /** A command's context: the cluster, the terminal and user confirmation. */
 export class Session {
   /** Uses the context, kubeconfig and namespace from the command line. */
@@ -19,28 +27,34 @@ export class Session {
     this.dryRun = dryRun === true;
   }
 
+  /** Whether the user wants to be asked, and can be. */
+  public get mayAsk(): boolean {
+    return this.terminal.isInteractive && !this.yes;
+  }
+
   /**
    * Shows the cluster and namespace, and asks for confirmation unless --yes is given.
    *
    * @param action an imperative without a period, such as `Uninstall redis`
    * @param typed for a step that deletes data: what the user must type, instead of a yes
+   * @param isHarmless whether Enter means yes
    * @returns false for --dry-run: the command must then end without a change
    * @throws CommandError if the user declines, or can't be asked
    */
   public async confirm(
     action: string,
-    { namespace, typed }: { readonly namespace?: string; readonly typed?: string } = {},
+    { namespace, typed, isHarmless }: Confirmation = {},
   ): Promise<boolean> {
     const { terminal } = this;
     const target = await this.kubectl.target();
     terminal.info(`Cluster:    ${target.context}\nNamespace:  ${namespace ?? target.namespace}`);
     if (this.dryRun || this.yes) {
-      terminal.info(this.dryRun ? `${action}: dry run, nothing was changed.` : `${action}.`);
+      terminal.info(this.dryRun ? DRY_RUN : `${action}.`);
       return !this.dryRun;
     }
     const agreed =
       typed === undefined
-        ? await terminal.agrees(`${action}?`)
+        ? await terminal.agrees(`${action}?`, isHarmless)
         : (
             await terminal.text(`${action}? Type the release name (${typed}) to confirm.`)
           ).trim() === typed;

@@ -1,6 +1,7 @@
 import type { Readable, Writable } from 'node:stream';
 import * as clack from '@clack/prompts';
 import { CommandError } from './errors';
+import { wrap } from './text';
 
 interface Tty {
   readonly isTTY?: boolean;
@@ -55,18 +56,24 @@ export class Terminal {
    * Shows a spinner while the work runs. Steps do not nest, and the work must not print or ask.
    *
    * @param work can report its progress as often as it likes; only changes are shown
+   * @param interrupted what a Ctrl-C during this step means
    */
-  public async step<T>(title: string, work: (progress: Progress) => Promise<T>): Promise<T> {
+  public async step<T>(
+    title: string,
+    work: (progress: Progress) => Promise<T>,
+    interrupted = 'Interrupted. Run the same command again to continue.',
+  ): Promise<T> {
     // A terminal without a size, as in some CI systems, would wrap the spinner at every character.
     if (!this.isInteractive || this.streams.stderr.columns === 0) {
       let last: string | undefined;
       this.info(`${title}...`);
+      const report = () => this.info(interrupted);
+      process.once('exit', report);
       return work((text) => {
         if (text !== last) this.info(`  ${text}`);
         last = text;
-      });
+      }).finally(() => process.off('exit', report));
     }
-    const interrupted = 'Interrupted. Run the same command again to continue.';
     const spinner = clack.spinner({
       ...this.io,
       indicator: 'timer',
@@ -135,13 +142,7 @@ export function wrapped(text: string, columns: number, prefix = ''): string {
     .flatMap((line) => {
       if (prefix.length + line.length <= columns) return [prefix + line];
       const indent = prefix + line.slice(0, line.length - line.trimStart().length);
-      const lines: string[] = [];
-      for (const word of line.trimStart().split(' ')) {
-        const last = lines.length - 1;
-        if (last >= 0 && lines[last].length + word.length < columns) lines[last] += ` ${word}`;
-        else lines.push(indent + word);
-      }
-      return lines;
+      return wrap(line.trimStart(), columns - indent.length).map((each) => indent + each);
     })
     .join('\n');
 }
@@ -164,6 +165,16 @@ export function size(bytes: number): string {
   const number = bytes / 1024 ** unit;
   const digits = number < 10 && unit > 0 ? number.toFixed(1) : Math.round(number);
   return `${digits} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][unit]}`;
+}
+
+/** For example `3 hours`. */
+export function duration(seconds: number): string {
+  const units = { day: 86_400, hour: 3600, minute: 60, second: 1 };
+  const [unit, length] = Object.entries(units).find(([, each]) => seconds >= 2 * each) ?? [
+    'second',
+    1,
+  ];
+  return counted(Math.max(0, Math.floor(seconds / length)), unit);
 }
 
 /** For example `1 key` and `7 keys`. */

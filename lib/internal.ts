@@ -13,7 +13,6 @@ export {
   TOPOLOGY_LABEL,
   textFile,
 } from './core';
-export { runbookUrl } from './metrics';
 export { ORIGINATES_TLS_ANNOTATION } from './sentinel';
 export {
   engineWarning,

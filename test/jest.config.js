@@ -21,7 +21,9 @@ const common = {
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/', '<rootDir>/site/'],
   moduleNameMapper: { '^cdk8s-redis-ha$': '<rootDir>/lib' },
   // These packages are ES modules, which Jest can't require as they are.
-  transformIgnorePatterns: ['/node_modules/(?!commander/|@clack/|sisteransi/|fast-(string|wrap)-)'],
+  transformIgnorePatterns: [
+    '/node_modules/(?!commander/|@clack/|@bomb|sisteransi/|fast-(string|wrap)-)',
+  ],
   transform: {
     '\\.ts$|node_modules/.*\\.m?js$': /** @type {[string, any]} */ ([
       '@swc/jest',

@@ -1,13 +1,8 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
-const {
-  listRows,
-  listSteps,
-  ROLLOUT,
-  rowVerdict,
-  VERDICTS,
-} = require('../build/cli/operations/diff');
+const { listRows, listSteps, ROLLOUT, rowVerdict } = require('../build/cli/operations/diff');
 const { sentinel } = require('../build/cli/topology/sentinel');
+const { readPages } = require('./embed');
 const { anchor, linked } = require('./links');
 
 const INTRODUCTION = `# Changes to an installed release
@@ -15,12 +10,12 @@ const INTRODUCTION = `# Changes to an installed release
 A *release* is one Redis installation, and a *member* is one of its pods. Each change to a release's
 [settings](props.md) has one of three verdicts:
 
-- **Rolls:** \`kubectl apply\` performs a rolling update that loses no acknowledged write.
+- **Rolling update:** \`kubectl apply\` is enough, and loses no acknowledged write.
 Writes pause briefly for each failover. A release with one member is down while its pod is replaced.
 
-- **Needs steps:** a rolling update is not enough.
+- **Extra steps:** a rolling update is not enough.
 
-- **Can't be done:** the change would fail, lose data or expose the release. Its section says what
+- **Not possible:** the change would fail, lose data or expose the release. Its section says what
 to do instead.
 
 The CLI's [\`apply\` command](../how-to/operate.md#change-the-configuration) performs the steps, and
@@ -31,14 +26,24 @@ In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
 <!-- Generated from the table of changes in cli/ by \`npm run generate\`. -->`;
 
+const VERDICTS = { rolls: 'Rolling update', steps: 'Extra steps', impossible: 'Not possible' };
+
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
+
+const PAGES = readPages();
 
 const TABLE = listRows(sentinel);
 
 const RESTART = 'Steps for a full restart';
 
 /** @param {string} text */
-const withLinks = (text) => linked(text.replace(/(copy the data): docs\/(\S+\.md)/, '[$1](../$2)'));
+const withLinks = (text) =>
+  linked(
+    text.replaceAll(
+      /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g,
+      (_, name, id) => `docs/${PAGES[name].path}${id && `#${id}`}`,
+    ),
+  );
 
 /** Breaks lines at 100 columns, but not inside code or a link. @param {string} text */
 function wrapped(text) {
@@ -80,7 +85,7 @@ function section(row) {
   const props = row.props.map((each) => `\`${each.replace(ALL_RESOURCES, '*')}\``);
   return [
     `## ${row.title}`,
-    `**${verdict[0].toUpperCase()}${verdict.slice(1)}.** ${row.why}`,
+    `**${verdict}.** ${[row.why, row.background].join(' ').trim()}`,
     row.instead ?? steps,
     props.length > 0 ? `Settings: ${props.join(', ')}` : '',
   ].filter((paragraph) => paragraph !== '');

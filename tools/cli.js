@@ -41,7 +41,9 @@ const SHARED = [
  */
 function commands(words) {
   const help = execFileSync(process.execPath, [program, ...words, '--help'], { encoding: 'utf8' });
-  const names = [...help.matchAll(/^ {2}(?!help )([a-z]+) {2,}[A-Z]/gm)].map(([, name]) => name);
+  const names = [...help.matchAll(/^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm)].map(
+    ([, name]) => name,
+  );
   return [
     { words, help, isGroup: names.length > 0 },
     ...names.flatMap((name) => commands([...words, name])),

@@ -1,12 +1,12 @@
-// Writes imports/files.ts, which Git ignores: the scripts and templates of lib/ as strings, and
-// the version of the package. It runs before each build, type check and test run.
+// Writes two files that Git ignores, before each build, type check and test run. imports/files.ts
+// has the scripts and templates of lib/ as strings, and the version of the package.
+// imports/docs.json has the pages that the command `docs` prints.
 
 const fs = require('node:fs');
 const path = require('node:path');
 
 const root = path.dirname(__dirname);
 const library = path.join(root, 'lib');
-const target = path.join(root, 'imports', 'files.ts');
 
 function embed() {
   const entries = fs
@@ -23,9 +23,27 @@ function embed() {
 export const PACKAGE = ${JSON.stringify({ version, repository })};
 export const FILES: { readonly [path: string]: string | undefined } = ${files};
 `;
+  update('files.ts', text);
+  update('docs.json', JSON.stringify(readPages()));
+}
+
+function readPages() {
+  const guides = fs.readdirSync(path.join(root, 'docs', 'how-to')).map((name) => `how-to/${name}`);
+  const pages = ['runbooks/README.md', 'runbooks/alerts.md', ...guides, 'reference/engines.md'];
+  return Object.fromEntries(
+    pages.map((page) => [
+      path.basename(page, '.md').replace('README', 'troubleshooting'),
+      { path: page, text: fs.readFileSync(path.join(root, 'docs', page), 'utf8') },
+    ]),
+  );
+}
+
+/** @param {string} name @param {string} text */
+function update(name, text) {
+  const target = path.join(root, 'imports', name);
   if (!fs.existsSync(target) || fs.readFileSync(target, 'utf8') !== text)
     fs.writeFileSync(target, text);
 }
 
-module.exports = embed;
+module.exports = Object.assign(embed, { readPages });
 if (require.main === module) embed();

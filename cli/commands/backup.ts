@@ -33,12 +33,9 @@ prune old backups. If a backup is already running, wait for it instead.`,
   examples: { 'Back up before a risky change': 'backup create -n shop' },
   run: async ([name], { acceptFewerKeys, output }, session) => {
     const release = await findRelease(session.kubectl, name);
-    const { job, backup, lastGood } = await createBackup(
-      release,
-      acceptFewerKeys === true,
-      session,
-    );
-    if (backup === undefined) return output ? { output: formatJson({ job, dryRun: true }) } : {};
+    const result = await createBackup(release, acceptFewerKeys === true, session);
+    if (result === undefined) return output ? { output: formatJson({ dryRun: true }) } : {};
+    const { backup, lastGood } = result;
     if (backup.suspect)
       session.terminal.warn(
         `this backup has less than half the keys of ${lastGood}, so all good backups are kept. ` +

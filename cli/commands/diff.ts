@@ -1,40 +1,43 @@
 import type { Command } from '../command';
 import { CommandError } from '../errors';
-import { readInput } from '../files';
-import { diffCluster, diffFiles, formatDiff, onlyRolls, parseManifests } from '../operations/diff';
+import { diffCluster, diffFiles, formatDiff, onlyRolls, readManifests } from '../operations/diff';
 
 /** Shows what an apply would do. */
 export const diff: Command = {
   name: 'diff',
-  summary: 'Show what applying manifests would change',
+  summary: 'Show what applying a file would change',
   description:
-    'Show what applying manifests would change. Exits with code 0 if a rolling update is ' +
+    'Show what applying a file would change. Exits with code 0 if a rolling update is ' +
     'enough, or 2 if the change needs extra steps, is impossible, or is risky. For example, ' +
     'renaming a release is risky, because a GitOps sync with pruning deletes the old release.',
+  takesFiles: true,
   usage: '[options] [old] <new>',
   arguments: {
-    '[manifests...]':
-      'two manifest files to compare (old, then new), or one file to compare with the cluster',
+    '[files...]':
+      'release files or manifests: two to compare (old, then new), or one to compare with the ' +
+      'cluster',
   },
   options: {
     '--allow-new': 'confirm a first install, which diff cannot tell apart from a renamed release',
   },
   examples: {
-    'Compare with the cluster': 'diff redis.k8s.yaml -n shop',
+    'Compare with the cluster': 'diff release.yaml -n shop',
     'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
   },
   run: async (files, { allowNew }, { kubectl }) => {
-    if (files.length < 1 || files.length > 2)
-      throw new CommandError('diff needs one or two manifest files');
-    const [first, second] = files.map(
-      (file) => parseManifests(file, readInput(file), kubectl.flags.namespace).manifests,
-    );
+    if (files.length < 1 || files.length > 2) throw new CommandError('diff needs one or two files');
+    const inputs = files.map((file) => ({ file, ...readManifests(file, kubectl.flags.namespace) }));
+    const [first, second] = inputs.map(({ manifests }) => manifests);
+    const [{ file, sources }] = inputs.slice(-1);
     try {
       const { changes, risks } = second
         ? diffFiles(first, second)
         : await diffCluster(kubectl, first, allowNew === true);
       const isSafe = onlyRolls(changes) && changes.taken.length + risks.length === 0;
-      return { output: formatDiff(changes, files[files.length - 1], risks), code: isSafe ? 0 : 2 };
+      return {
+        output: formatDiff(changes, { file, isReleaseFile: sources.length > 0 }, risks),
+        code: isSafe ? 0 : 2,
+      };
     } catch (error) {
       if (error instanceof CommandError) throw error;
       // In a hand-edited file, any field can have the wrong type.

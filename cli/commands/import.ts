@@ -14,7 +14,7 @@ import {
   readFiles,
 } from '../import';
 import { type HelmFlags, readHelmRelease } from '../kube';
-import { printable } from '../printable';
+import { printable } from '../text';
 
 /** Converts a Helm release or a chart's values into a release file. */
 export const importCommand: Command = {
@@ -25,6 +25,7 @@ export const importCommand: Command = {
     'on standard error lists what you must decide. The exit code is 2 if synth refuses a value, ' +
     'or until you confirm each dangerous key with --accept.\n\n' +
     `Charts: ${CHARTS.map(({ name }) => name).join(', ')}.`,
+  takesFiles: true,
   usage: '[options] (--helm <release> | <values...>)',
   arguments: {
     '[values...]':

@@ -10,9 +10,12 @@ export const restore: Command = {
   description: `Replace all data in a running release with one of its backups, or with a local RDB
 file. The release keeps its name, addresses and passwords, so applications need no changes.
 
-Before anything is deleted, the command test-loads the file in a temporary pod, and downloads the
-current data to this machine. Writes fail from the start of that download until the new data is in
-place.`,
+The command test-loads the file in a temporary pod, shows what the restore costs, and asks. It then
+saves the current data to this machine, and replaces it. Meanwhile, writes fail, and scheduled
+backups are suspended.
+
+"latest" is the newest backup. If that was taken after most keys were lost, the command lets you
+choose between it and the last good one.`,
   arguments: {
     '<backup>': 'a name from backup list, "latest", or a local file',
     ...RELEASE_ARGUMENT,
@@ -33,7 +36,7 @@ place.`,
     const result = await restoreRelease(release, wanted, saved, session);
     if (output) return { output: formatJson(result) };
     if (result.dryRun) return {};
-    const restored = `Restored ${counted(result.keys ?? 0, 'key')} from ${result.backup}.`;
+    const restored = `Restored ${counted(result.keys, 'key')} from ${result.backup}.`;
     return { output: `${restored}\nThe previous data is in ${saved}.\n` };
   },
 };

@@ -1,4 +1,5 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
+import { formatProblems } from '../operations/status';
 import { findRelease } from '../release';
 import { selectTopology } from '../topology';
 
@@ -10,12 +11,12 @@ export const switchover: Command = {
 deletes the master's pod, which hands over the master role and rejoins as a replica. The command
 then waits until all members are ready.
 
-No write is lost, and writes pause for less than a second. The command refuses to run if the pause
-could be longer: during an update, or while a member is down or far behind.`,
+No write is lost, and writes normally pause for less than a second. The command refuses to
+run during an update, or if status shows a problem that makes it unsafe to stop a pod.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '--to <pod>': 'the next master (default: any replica in sync)',
-    '--force': 'accept a longer write pause',
+    '--force': 'go ahead despite such a problem, and accept a longer write pause',
     ...JSON_OPTION,
   },
   changes: true,
@@ -38,10 +39,14 @@ could be longer: during an update, or while a member is down or far behind.`,
     } else if (session.dryRun) return dryRun(unmoved);
 
     const result = await topology.switchOver(release, plan, terminal);
-    const { master = 'Another member', pauseMilliseconds: pause, problem } = result;
-    if (problem !== undefined) terminal.warn(`${problem}; see status.`);
+    const { master = 'Another member', pauseMilliseconds: pause, problem, problems } = result;
+    if (problem !== undefined) terminal.warn(`${problem}.`);
     const moved = `${master} is the master now. Writes stopped for ${pause} ms.\n`;
     const text = pause === undefined ? unmoved : moved;
-    return { output: output ? formatJson(result) : text, code: problem === undefined ? 0 : 2 };
+    const code = problem === undefined && problems.length === 0 ? 0 : 2;
+    return {
+      output: output ? formatJson(result) : text + formatProblems(problems, terminal.columns),
+      code,
+    };
   },
 };

@@ -9,6 +9,7 @@ export const synth: Command = {
   name: 'synth',
   summary: 'Render release files to Kubernetes manifests',
   description: 'Render release files to plain manifests, for kubectl apply or GitOps.',
+  takesFiles: true,
   usage: '[options] <file...>',
   arguments: { '[file...]': 'a release file, a folder of them, or - for standard input' },
   options: { '-o, --output <file>': 'write to this file instead of stdout' },

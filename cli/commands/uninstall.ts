@@ -7,11 +7,11 @@ export const uninstall: Command = {
   name: 'uninstall',
   summary: 'Remove a release, keeping its data by default',
   description: `Delete all of a release's objects, including its Jobs and old ConfigMaps. The data
-PVCs and the Secrets are kept and listed, so applying the release again brings the data back.
+PVCs, the Secrets and the history are kept, so applying the release again brings the data back.
 
---delete-data also deletes the members' PVCs, the Secrets that apply created, and the TLS Secret
-that cert-manager issued for the release. It never deletes backups, Secrets that you created, or
-Secrets that another workload in the namespace uses.`,
+--delete-data also deletes the members' PVCs, the history, the Secrets that apply created, and the
+TLS Secret that cert-manager issued for the release. It never deletes backups, Secrets that you
+created, or Secrets that another workload in the namespace uses.`,
   arguments: RELEASE_ARGUMENT,
   options: { '--delete-data': 'also delete the data and generated Secrets', ...JSON_OPTION },
   changes: true,

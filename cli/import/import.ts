@@ -1,4 +1,5 @@
 import { App } from 'cdk8s';
+import { guide } from '../command';
 import { readReleases, YamlFileError } from '../release-file';
 import type { Chart, Mode } from './charts';
 import { Conversion, type Entry } from './conversion';
@@ -143,12 +144,12 @@ function describeServerCheck({ family }: Chart, release: Tree, maxmemory = 'maxm
 }
 
 function describeMove({ hasSameStatefulSet }: Mode, keepNames: boolean): string {
-  const guide = 'Follow docs/how-to/move-from-a-chart.md.';
-  if (!keepNames) return `The release starts empty. ${guide}`;
+  const advice = `Follow ${guide('move-from-a-chart')}.`;
+  if (!keepNames) return `The release starts empty. ${advice}`;
   if (hasSameStatefulSet)
     return (
       "The release starts empty, and has the name of the chart's StatefulSet: to run both, " +
-      `import with --names new. ${guide}`
+      `import with --names new. ${advice}`
     );
-  return `The release starts empty, and applying it overwrites the chart's Services. ${guide}`;
+  return `The release starts empty, and applying it overwrites the chart's Services. ${advice}`;
 }

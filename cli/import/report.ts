@@ -1,4 +1,4 @@
-import { printable } from '../printable';
+import { printable } from '../text';
 import type { Entry } from './conversion';
 import type { ImportedRelease } from './import';
 import { wrap } from './text';

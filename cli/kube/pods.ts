@@ -1,3 +1,4 @@
+import { printable } from '../text';
 import { type ContainerStatus, findCondition, type Node, type Pod } from './objects';
 
 /** The init containers first. */
@@ -26,7 +27,22 @@ export function waitingMessage(pod: Pod | undefined): string | undefined {
   const waiting = containerStatuses(pod)
     .map(({ state }) => state?.waiting)
     .find((each) => each?.message && each.reason !== 'CrashLoopBackOff');
-  return findCondition(pod, 'PodScheduled')?.message ?? waiting?.message;
+  const message = findCondition(pod, 'PodScheduled')?.message ?? waiting?.message;
+  return message && shorten(message);
+}
+
+const LONGEST_REASON = 160;
+
+/**
+ * The first sentence of a message from Kubernetes. Of a long chain of wrapped errors, the first
+ * link says what failed, and the last ones say why.
+ */
+export function shorten(message: string): string {
+  const [sentence] = printable(message).split(/\.(?: |$)/);
+  if (sentence.length <= LONGEST_REASON) return sentence;
+  const [first, ...links] = sentence.split(': ');
+  while (links.length > 1 && [first, ...links].join(': ').length > LONGEST_REASON) links.shift();
+  return [first, ...links].join(': ');
 }
 
 export interface PodState {

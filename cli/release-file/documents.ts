@@ -21,6 +21,8 @@ export interface YamlDocument {
    * valid YAML.
    */
   readonly content?: unknown;
+  /** Where it begins and ends in the file's text. */
+  readonly range?: readonly [start: number, end: number];
   /** The document's first error. */
   readonly fault?: Fault;
   /** The position of the key or list element at a prop path, or of its nearest parent. */
@@ -117,7 +119,11 @@ function toDocument(
     return failed(error.pos[0], hasBraces ? `${message}; ${template(words)}` : message);
   }
   try {
-    return { content: plainContent(parsed.contents, template(words)), findPosition };
+    return {
+      content: plainContent(parsed.contents, template(words)),
+      range: [parsed.range[0], parsed.range[2]],
+      findPosition,
+    };
   } catch (cause) {
     if (!(cause instanceof YamlFault)) throw cause;
     return failed(cause.offset, cause.message);

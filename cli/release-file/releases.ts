@@ -70,7 +70,20 @@ function toFault(refusal: Refusal, document: YamlDocument, { factories }: Reader
   return { ...document.findPosition(path), text: text.replaceAll(/\p{Cc}/gu, ' ') };
 }
 
+/** Keys that the common Redis charts have, and that no user would guess for a release file. */
+const CHART_KEYS =
+  /^(architecture|global|master|primary|replica|haproxy|common[A-Z]\w+|\w+Override)$/;
+
 function checkIsRelease(content: unknown): PlainMap {
+  const chartKey = Object.keys(isMap(content) ? content : {}).find((key) => CHART_KEYS.test(key));
+  if (chartKey !== undefined)
+    refuse({
+      prop: chartKey,
+      reason: 'these are the values of a Helm chart, not a release file',
+      got: chartKey,
+      allowed: 'the fields of a release',
+      fix: 'convert them with `npx cdk8s-redis-ha import FILE --chart NAME@VERSION`',
+    });
   if (isMap(content) && !('apiVersion' in content && 'kind' in content)) return content;
   const allowed = 'a map with the fields of a release';
   return refuse(

@@ -179,8 +179,27 @@ const OTHER_NAMES = new Map([
   ['storageClass', 'storageClassName'],
 ]);
 
+/** Where a release file has what a pod spec or a chart has at these paths. */
+const OTHER_PLACES = new Map([
+  ['image', "engine: { redis: '8.2.11' }, and imageRegistry for a mirror"],
+  ['resources.limits', 'resources.redis.memoryLimit or resources.redis.cpuLimit'],
+  ['resources.requests', 'resources.redis.memoryRequest or resources.redis.cpuRequest'],
+  ['resources.redis.limits', 'memoryLimit or cpuLimit'],
+  ['resources.redis.requests', 'memoryRequest or cpuRequest'],
+  ['storage.size', 'storage.persistentVolumeClaim.size'],
+  ['storage.storageClassName', 'storage.persistentVolumeClaim.storageClassName'],
+  ['podLabels', 'pod.labels'],
+  ['podAnnotations', 'pod.annotations'],
+  ...['placement', 'pod', 'failover'].flatMap((group) =>
+    Object.keys(STRUCTS[STRUCTS.RedisProps[group]]).map((key) => [key, `${group}.${key}`] as const),
+  ),
+]);
+
 function refuseKey(path: string, key: string, names: readonly string[]): never {
-  const near = closestMatch(key, names) ?? names.find((name) => name === OTHER_NAMES.get(key));
+  const near =
+    OTHER_PLACES.get(path ? `${path}.${key}` : key) ??
+    closestMatch(key, names) ??
+    names.find((name) => name === OTHER_NAMES.get(key));
   const step = /^[\w-]+$/.test(key) ? `${path && '.'}${key}` : `['${key}']`;
   return refuse({
     prop: `${path}${step}`,

@@ -10,11 +10,13 @@ import {
   KubectlError,
   type Pod,
   secretUses,
+  shorten,
   stripLogPrefix,
   unless,
+  waitingMessage,
 } from '../kube';
-import { printable } from '../printable';
 import { inYaml } from '../release-file';
+import { printable } from '../text';
 import type { InstalledGroup, InstalledRelease } from './discovery';
 import type { Observed } from './status';
 
@@ -61,10 +63,9 @@ export async function readLogTail(kubectl: Kubectl, pod: Pod, isWaiting: boolean
     failing.find(({ restartCount }) => restartCount > 0) ??
     failing.find(({ state }) => state?.running);
   if (container === undefined) {
-    const filter = `--field-selector=involvedObject.uid=${uid},type=Warning`;
-    const events = (await kubectl.list('events', filter).catch(unless())) ?? [];
-    const last = events.filter(({ reason }) => reason !== 'FailedScheduling').at(-1);
-    return last && [printable(String(last.message ?? last.reason))];
+    // The events would only repeat what the pod's status says.
+    const warning = waitingMessage(pod) ? undefined : await readWarning(kubectl, uid);
+    return warning === undefined ? undefined : [warning];
   }
   const terminated = container.state?.terminated ?? container.lastState?.terminated;
   if (terminated?.reason === 'OOMKilled') return [`${container.name} exceeded its memory limit`];
@@ -75,6 +76,14 @@ export async function readLogTail(kubectl: Kubectl, pod: Pod, isWaiting: boolean
     ?.match(/.*\S.*/g)
     ?.slice(isWaiting && !terminated?.exitCode ? -1 : -LOG_TAIL_LINES)
     .map((line) => printable(stripLogPrefix(line)));
+}
+
+/** An object's latest warning event, such as why a StatefulSet cannot create a pod. */
+export async function readWarning(kubectl: Kubectl, uid: string): Promise<string | undefined> {
+  const filter = `--field-selector=involvedObject.uid=${uid},type=Warning`;
+  const events = await kubectl.list('events', filter, '--sort-by=.lastTimestamp').catch(unless());
+  const last = events?.filter(({ reason }) => reason !== 'FailedScheduling').at(-1);
+  return last && shorten(String(last.message ?? last.reason));
 }
 
 /** Whether a pod is not going to become ready by itself. */

@@ -1,11 +1,15 @@
+export * from './backups';
+export { readWarning } from './causes';
 export * from './conf';
 export * from './descriptor';
 export * from './discovery';
 export * from './health';
 export * from './info';
 export * from './jobs';
+export * from './kept-data';
 export * from './member';
 export * from './observation';
+export * from './preflight';
 export * from './probe';
 export * from './problems';
 export * from './rendered-release';

@@ -24,6 +24,15 @@ export const shellCommand = (code: string, name = 'sh', ...args: readonly string
   ...args,
 ];
 
+/** Where a member keeps the passwords that it started with, in a file for each user. */
+export const PASSWORDS_DIR = '/run/redis/passwords';
+
+/** The arguments for kubectl that print a password which a member still has. */
+export const printPasswordCommand = (pod: string, user: string) => [
+  ...['exec', pod, '-c', 'redis', '--'],
+  ...['cat', `${PASSWORDS_DIR}/${user}`],
+];
+
 /** Parses the `key=value` lines that scripts print for the command line. */
 export const parseFields = (text: string): { readonly [key: string]: string | undefined } =>
   Object.fromEntries([...text.matchAll(/^(\w+)=(.*)$/gm)].map(([, key, value]) => [key, value]));

@@ -10,12 +10,14 @@ import {
   type ReadErrors,
   type StatefulSet,
 } from '../kube';
+import { RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
   findMissingSecrets,
   findSmallClaims,
   isStuck,
   readLogTail,
+  readWarning,
 } from './causes';
 import type { InstalledRelease } from './discovery';
 import { jobResult, jobStatus, newestFirst } from './jobs';
@@ -69,7 +71,11 @@ export async function observe(
   const readMember = async (name: string, statefulSet: StatefulSet): Promise<Sighting> => {
     const pod = findNamed(pods, name);
     const node = findNamed(nodes, pod?.spec.nodeName);
-    if (pod === undefined || isLost(node)) return { name, statefulSet, pod, node };
+    if (pod === undefined) {
+      const warning = await readWarning(kubectl, statefulSet.metadata.uid);
+      return { name, statefulSet, logTail: warning === undefined ? undefined : [warning] };
+    }
+    if (isLost(node)) return { name, statefulSet, pod, node };
     const server = pod.status.containerStatuses?.find((each) => each.name === 'redis');
     const options = {
       container: server && !server.state?.running ? sidecar : 'redis',
@@ -96,6 +102,7 @@ export async function observe(
   const probes = byGroup.flat().map(({ probe }) => probe);
   const engines = [...new Set(probes.flatMap((probe) => probe?.info.engine ?? []))];
   const lastBackup = jobResult(newestFirst('backup', pods));
+  const result = lastBackup ? JSON.parse(lastBackup) : undefined;
   const [claimTemplate] = groups[0].statefulSet.spec.volumeClaimTemplates ?? [];
   const observed: Observed = {
     name: release.name,
@@ -105,7 +112,9 @@ export async function observe(
     certificateEnds: probes.flatMap((probe) => probe?.certificateEnds ?? []).sort()[0],
     backups: cronJob && {
       last: cronJob.status?.lastSuccessfulTime,
-      result: lastBackup ? JSON.parse(lastBackup) : undefined,
+      result,
+      isBeforeRestore:
+        !!result && cronJob.metadata.annotations?.[RESTORED_ANNOTATION] === result.file,
       suspended: cronJob.spec.suspend === true,
       job: newestJob('backup', jobs, pods),
     },

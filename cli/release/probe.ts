@@ -14,7 +14,7 @@ accepts() {
   [ "$(first "$2/default")" = "$(first "$1/default")" ] ||
     [ "$(first "$2/default")" = "$(first "$1/default.other")" ]
 }
-old=/run/redis/passwords new=/run/secrets/redis
+old=$PASSWORDS new=$SECRET
 if [ -e $old/default ] && [ -e $new/default ]; then
   accepts $old $new && accepts $new $old || echo changed
 fi`,

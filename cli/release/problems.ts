@@ -1,11 +1,13 @@
-import { runbookUrl } from '../../lib/internal';
+import { kubectlLine, ownLine } from '../command';
+import { counted } from '../terminal';
+import { parseBackupName } from './backups';
+import { printPasswordCommand } from './member';
 import type { MemberStatus, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
-export const ON_CALL = 'docs/runbooks/README.md';
-const RESTORE_JOB = 'docs/how-to/back-up.md#restore-into-a-new-release';
+const RESTORE_JOB = 'back-up/restore-into-a-new-release';
 
-export type Check = [applies: boolean, what: string, page: string, logTail?: readonly string[]];
+export type Check = [applies: boolean, what: string, page: string, rest?: Partial<Problem>];
 
 /** What a topology checks in addition. */
 export interface TopologyChecks {
@@ -19,7 +21,7 @@ export interface TopologyChecks {
 /** A release's problems, worst first. Anything that could not be read is not reported as one. */
 export function findProblems(status: Observed, topology: TopologyChecks): Problem[] {
   const { update, missingSecrets } = status;
-  const stopped = 'docs/how-to/operate.md#stop-a-release-and-start-it-again';
+  const stopped = 'operate/stop-and-start-a-release';
   if (status.members.length === 0) return [{ what: 'the release is scaled to 0', page: stopped }];
   const down = status.members.filter(({ state, ready }) => state !== 'running' || !ready);
   // Omit symptoms whose cause is known. A pod that is being replaced is expected to be down.
@@ -36,18 +38,23 @@ export function findProblems(status: Observed, topology: TopologyChecks): Proble
   const isBlocked = status.waitsForBackup || topology.blocking.some(([applies]) => applies);
   if (!isBlocked && members.length > 0)
     checks.push(
-      ...topology.replication(members.length),
+      ...topology
+        .replication(members.length)
+        .map(([applies, what, page]): Check => [applies, what, page, { risk: 'failover' }]),
+      ...checkPods(members),
       ...members.flatMap(checkMember),
       ...topology.features,
       ...checkUpkeep(status),
     );
-  return checks.flatMap(([applies, what, page, logTail]) =>
-    applies ? [{ what, page, logTail }] : [],
+  return checks.flatMap(([applies, what, page, rest]) =>
+    applies ? [{ what, page, ...rest }] : [],
   );
 }
 
-function checkCauses({ members, update, missingSecrets, smallClaims }: Observed): Check[] {
-  const stuck = members.find(({ name }) => name === update?.stuckAt);
+function checkCauses(status: Observed): Check[] {
+  const { name, namespace, members, update, missingSecrets, smallClaims } = status;
+  const stuck = members.find((each) => each.name === update?.stuckAt);
+  const outdated = members.find(({ hasOldPassword }) => hasOldPassword);
   const [claim] = smallClaims;
   return [
     ...missingSecrets.map(
@@ -55,27 +62,40 @@ function checkCauses({ members, update, missingSecrets, smallClaims }: Observed)
         true,
         `the Secret ${secret} ${keys ? `has no key ${keys.join(' or ')}` : 'does not exist'}, ` +
           'and no pod can start without it',
-        'docs/how-to/secure-a-release.md',
+        members.some(({ role }) => role)
+          ? 'rotate-passwords/recover-a-password'
+          : 'secure-a-release',
+        { risk: 'secret', subject: secret },
       ],
     ),
+    [
+      outdated !== undefined,
+      'the password in the Secret was replaced in one step, so the next pod that starts cannot ' +
+        `join. Put the old one back, which ${outdated?.name} still has`,
+      'rotate-passwords/recover-a-password',
+      {
+        risk: 'password',
+        next: kubectlLine(namespace, ...printPasswordCommand(String(outdated?.name), 'default')),
+      },
+    ],
     [
       stuck !== undefined,
       `the update is stuck at ${stuck?.name}: ` +
         `${stuck?.state === 'running' ? 'it is not becoming ready' : stuck?.pod}`,
-      `${ON_CALL}#an-update-went-wrong`,
-      stuck?.logTail,
-    ],
-    [
-      members.some(({ hasOldPassword }) => hasOldPassword),
-      'the password in the Secret was replaced in one step, so the next pod that starts cannot ' +
-        'join: put the old one back, and rotate it',
-      'docs/how-to/rotate-passwords.md',
+      'troubleshooting/an-update-went-wrong',
+      {
+        logTail: stuck?.logTail,
+        risk: stuck?.state === 'node-lost' ? 'node' : 'member',
+        subject: stuck?.name,
+        next: outdated ? undefined : ownLine(namespace, 'rollback', name),
+      },
     ],
     [
       claim !== undefined,
       `the release requests volumes of ${claim?.wanted}, but ` +
-        `${smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ')}`,
-      'docs/how-to/operate.md#change-the-size',
+        `${smallClaims.map((each) => `${each.name} has ${each.capacity}`).join(', ')}`,
+      'operate/change-the-size',
+      { next: ownLine(namespace, 'apply', 'FILE') },
     ],
   ];
 }
@@ -97,95 +117,115 @@ function checkRestore({ name, restore, waitsForBackup }: Observed): Check[] {
   ];
 }
 
+/** Pods that do not run for the same reason are one problem. */
+function checkPods(members: readonly MemberStatus[]): Check[] {
+  const down = members.filter(({ state }) => state !== 'running');
+  return [...new Set(down.map(({ pod }) => pod))].map((reason) => {
+    const alike = down.filter(({ pod }) => pod === reason);
+    const [{ name, state, logTail }] = alike;
+    const names = alike.map((each) => each.name).join(', ');
+    return [
+      true,
+      `${names} ${alike.length > 1 ? 'are' : 'is'} not running: ${reason}`,
+      `troubleshooting/${state === 'node-lost' ? 'a-node-is-lost' : 'pods-do-not-start'}`,
+      { logTail, risk: state === 'node-lost' ? 'node' : 'member', subject: name },
+    ];
+  });
+}
+
 function checkMember(member: MemberStatus): Check[] {
-  const { name, state, pod, role, connected, error, memory, logTail } = member;
+  const { name, state, role, connected, error, memory, logTail } = member;
   const full = (usage: Usage | undefined, limit: number) =>
     usage !== undefined && usage.limit > 0 && usage.used > limit * usage.limit;
   const silent = member.probed && role === undefined;
+  const down = { risk: 'member', subject: name } as const;
   return [
-    [
-      state !== 'running',
-      `${name} is not running: ${pod}`,
-      state === 'node-lost' ? `${ON_CALL}#a-node-is-lost` : runbookUrl('RedisDown'),
-      logTail,
-    ],
     [
       member.moved,
       `the Service ${name} no longer has the address that the pods use`,
-      `${ON_CALL}#a-service-was-deleted`,
+      'troubleshooting/a-service-was-deleted',
+      { risk: 'address' },
     ],
     [
       state === 'running' && silent,
       `Redis in ${name} ${error ? `returns ${error}` : 'is not responding'}`,
-      runbookUrl(error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'),
-      logTail,
+      `alerts/${error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'}`,
+      { ...down, logTail },
     ],
     [
       state === 'running' && !silent && connected !== false && !member.ready,
       `${name} is not ready yet, and gets no traffic`,
-      `${ON_CALL}#pods-are-running-but-not-ready`,
+      'troubleshooting/pods-are-running-but-not-ready',
+      down,
     ],
     [
       connected === false,
       `${name} is not connected to the master`,
-      runbookUrl('RedisReplicaDisconnected'),
+      'alerts/RedisReplicaDisconnected',
+      down,
     ],
     [
       member.persistenceFails === true,
       `${name} can't write its data to disk`,
-      runbookUrl('RedisPersistenceFails'),
+      'alerts/RedisPersistenceFails',
+      { risk: 'disk' },
     ],
     [
       full(member.volume, 0.85),
       `the volume of ${name} is nearly full`,
-      runbookUrl('RedisVolumeNearFull'),
+      'alerts/RedisVolumeNearFull',
     ],
     [
       !member.evicts && full(memory, 0.95),
       full(memory, 1)
         ? `the memory of ${name} is full${role === 'master' ? ': writes are rejected' : ''}`
         : `the memory of ${name} is nearly full`,
-      runbookUrl('RedisMemoryNearLimit'),
+      'alerts/RedisMemoryNearLimit',
     ],
     [
       full(member.clients, 0.9),
       `${name} is close to maxclients`,
-      runbookUrl('RedisConnectionsRejected'),
+      'alerts/RedisConnectionsRejected',
     ],
   ];
 }
 
-function checkUpkeep({ members, certificateEnds, backups }: Observed): Check[] {
+function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Observed): Check[] {
   const backup = backups?.job;
+  const good = parseBackupName(backups?.result?.lastGood ?? '');
+  const counts = members.flatMap((each) => each.keys ?? []);
+  const keys = counts.length > 0 ? Math.max(...counts) : Number(backups?.result?.keys);
+  const isEmpty = members.every((each) => each.keys === 0);
   return [
     [
       certificateEnds !== undefined && Date.parse(certificateEnds) - Date.now() < TWO_WEEKS_MS,
       `the certificate or its CA expires on ${certificateEnds?.slice(0, 10)}`,
-      runbookUrl('RedisCertificateExpires'),
+      'alerts/RedisCertificateExpires',
     ],
     [
-      backups?.last !== undefined &&
-        backups.result?.keys !== 0 &&
-        members.every(({ keys }) => keys === 0),
-      'the release has no keys, but backups exist; backup list shows them',
-      'docs/how-to/back-up.md#restore',
+      isEmpty && !good && !!backups?.last && !backups.isBeforeRestore && backups.result?.keys !== 0,
+      'the release has no keys, but it has a backup',
+      'back-up/restore',
+      { next: ownLine(namespace, 'restore', 'latest', name) },
     ],
     [
-      backups?.result?.lastGood !== undefined,
-      `the last backup has lost most keys: ${backups?.result?.keys} are left. ` +
-        `Restore ${backups?.result?.lastGood}, or accept the loss`,
-      'docs/how-to/back-up.md#when-a-backup-has-lost-most-keys',
+      good !== undefined && !backups?.isBeforeRestore && 2 * keys < good.keys,
+      `most keys are gone: the release has ${counted(keys, 'key')}, and the backup ${good?.id} ` +
+        `has ${good?.keys}. If you deleted them on purpose, run backup create --accept-fewer-keys`,
+      'back-up/suspect-backups',
+      { next: ownLine(namespace, 'restore', String(good?.id), name) },
     ],
     [
       backup?.state === 'failed',
       `the last backup failed: ${backup?.reason}`,
-      runbookUrl('RedisBackupFails'),
+      'alerts/RedisBackupFails',
+      { next: ownLine(namespace, 'backup', 'create', name) },
     ],
     [
       backup?.state === 'under way' && backup.reason !== undefined,
       `the backup has not succeeded yet: ${backup?.reason}`,
-      runbookUrl('RedisBackupFails'),
+      'alerts/RedisBackupFails',
     ],
-    [backups?.suspended === true, 'the backups are suspended', runbookUrl('RedisBackupTooOld')],
+    [backups?.suspended === true, 'the backups are suspended', 'alerts/RedisBackupTooOld'],
   ];
 }

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { Engine, EngineFamily } from '../../lib';
 import {
   type Claim,
@@ -34,6 +35,19 @@ export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
   const name = findVolume(pod, 'config')?.configMap?.name;
   return filterKind(objects, 'ConfigMap').find(({ metadata }) => metadata.name === name)?.data;
 }
+
+/** Where a member reads each user's password from. */
+export function listPasswords(pod: PodSpec): Map<string, SecretKey> {
+  const sources = findVolume(pod, 'auth')?.projected?.sources ?? [];
+  return new Map(
+    sources.flatMap(({ secret: { name = '', optional, items = [] } = {} }) =>
+      optional ? [] : items.map(({ key, path }) => [path, { secret: name, key }]),
+    ),
+  );
+}
+
+/** In Base64, as a Secret holds it. */
+export const randomPassword = () => btoa(randomBytes(24).toString('hex'));
 
 /**
  * A release as its manifests describe it. Whatever Kubernetes has a field for comes from that
@@ -91,11 +105,7 @@ export class RenderedRelease {
     const { family, version } = image
       ? { family: redis ?? 'valkey', version: tag }
       : this.descriptor.engine;
-    return Engine.fromImage({
-      image: `${family}:${version}`,
-      family: family === 'redis' ? EngineFamily.REDIS : EngineFamily.VALKEY,
-      version,
-    });
+    return toEngine(family, version);
   }
 
   get minReplicas(): number {
@@ -119,12 +129,7 @@ export class RenderedRelease {
 
   /** Each user's password. */
   get passwords(): Map<string, SecretKey> {
-    const sources = findVolume(this.pod, 'auth')?.projected?.sources ?? [];
-    return new Map(
-      sources.flatMap(({ secret: { name = '', optional, items = [] } = {} }) =>
-        optional ? [] : items.map(({ key, path }) => [path, { secret: name, key }]),
-      ),
-    );
+    return listPasswords(this.pod);
   }
 
   /** The Secrets that a member needs to start, except the one that cert-manager creates. */
@@ -177,3 +182,10 @@ const withoutOrdinal = ({ metadata }: KubeObject) => metadata.name.replace(/-\d+
 /** The storage that a PVC or a PVC template requests. */
 export const requestedSize = (claim?: Partial<Pick<Claim, 'spec'>>) =>
   claim?.spec?.resources?.requests?.storage;
+
+export const toEngine = (family: string, version: string) =>
+  Engine.fromImage({
+    image: `${family}:${version}`,
+    family: family === 'redis' ? EngineFamily.REDIS : EngineFamily.VALKEY,
+    version,
+  });

@@ -15,6 +15,8 @@ export interface Observed<Member = MemberStatus> {
     readonly last?: string;
     /** That backup's result, while its pod exists. */
     readonly result?: BackupResult;
+    /** Whether `restore` has replaced the data since that backup. */
+    readonly isBeforeRestore: boolean;
     readonly suspended: boolean;
     /** The newest Job. */
     readonly job?: JobStatus;
@@ -112,6 +114,12 @@ export interface Problem {
   readonly what: string;
   /** The last log lines of the affected pod. */
   readonly logTail?: readonly string[];
-  /** The relevant documentation page. */
+  /** The relevant topic of the command `docs`. */
   readonly page: string;
+  /** The command that usually solves it. */
+  readonly next?: string;
+  /** Set if it makes stopping a pod unsafe, or keeps the pod from coming back. */
+  readonly risk?: 'secret' | 'password' | 'address' | 'node' | 'member' | 'disk' | 'failover';
+  /** The member or the Secret that it is about. */
+  readonly subject?: string;
 }

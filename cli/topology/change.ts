@@ -26,8 +26,10 @@ export type Row<StepId extends string = string> = {
   readonly title: string;
   /** The props that can trigger this row, as paths in a release file. `a.{b,c}` is two paths. */
   readonly props: readonly string[];
-  /** The reason for the verdict, or what to expect. */
+  /** The reason for the verdict, or what to expect. It must hold for every change of this kind. */
   readonly why: string;
+  /** What only the reference page says. */
+  readonly background?: string;
   /**
    * Whether a change is of this kind. A string means yes and gives details. Rows without `when` are
    * the ordinary case, which `diff` does not comment on.

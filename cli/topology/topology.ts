@@ -1,5 +1,5 @@
 import type { ExecOptions } from '../kube';
-import type { InstalledRelease, ReleaseStatus, RenderedRelease } from '../release';
+import type { InstalledRelease, Problem, ReleaseStatus, RenderedRelease } from '../release';
 import type { Progress, Steps } from '../terminal';
 import type { Row, StepType } from './change';
 
@@ -12,6 +12,8 @@ export interface SwitchoverPlan {
   readonly to: string;
   /** Accepts a longer write pause. */
   readonly force: boolean;
+  /** Runs once the new master accepts writes, while the old one is still stopping. */
+  afterHandover?(): Promise<void>;
 }
 
 export interface SwitchoverResult {
@@ -20,6 +22,8 @@ export interface SwitchoverResult {
   readonly pauseMilliseconds?: number;
   /** Why the release has not ended up as planned. */
   readonly problem?: string;
+  /** What `status` reports afterward. */
+  readonly problems: readonly Problem[];
 }
 
 /** What one member has of the data. */

@@ -6,7 +6,7 @@ import { fill, picture } from '../servers/copied-data';
 import { until } from '../servers/poll';
 import { findMaster, readBack } from '../support/load';
 import { asking, inSync } from '../support/load/topology';
-import { DOWN, ENTER, inTerminal } from '../unit/cli/terminal';
+import { CTRL_C, DOWN, ENTER, inTerminal } from '../unit/cli/terminal';
 import { cliSession } from './cli-session';
 import { run } from './command';
 import { FAULTS } from './faults';
@@ -31,6 +31,7 @@ step('`apply` installs a release, with its Secret', async () => {
   await command('apply', edit({ ...sized('256Mi', '1Gi'), backup }), '--yes');
   await release.locate();
   await release.settled();
+  expect(await command('status')).toMatch(/^backup .* 0 keys/m);
 });
 
 // Inspecting and switching over.
@@ -100,11 +101,18 @@ step('`apply` removes a field that a server-side apply has set', async () => {
 });
 
 step('`apply` doubles the memory and the volumes, and loses no write', async () => {
+  const countPods = async () => {
+    const events =
+      'get events --field-selector=reason=Scheduled -o custom-columns=:.involvedObject.name';
+    return (await release.kubectl(events)).match(/^redis-\d$/gm)?.length ?? 0;
+  };
+  const earlier = await countPods();
   const report = await release.underLoad(
     'twice the memory and the volumes',
     () => command('apply', edit(sized('512Mi', '2Gi')), '--yes'),
     { writers: 2, pauseMilliseconds: 20 },
   );
+  expect((await countPods()) - earlier).toBe(3);
   expect([report, ...report.replicas].map(({ lost }) => lost)).toEqual([0, 0, 0]);
   expect(report.longestStallMs).toBeLessThan(3000);
   expect(await release.field('pvc', '.items[*].status.capacity.storage')).toBe('2Gi 2Gi 2Gi');
@@ -112,6 +120,39 @@ step('`apply` doubles the memory and the volumes, and loses no write', async () 
     '512Mi 512Mi 512Mi',
   );
   expect((await release.kubectl('get configmaps -o name')).match(/redis-config/g)).toHaveLength(1);
+});
+
+step('`rollback` repairs an upgrade that is stuck, and loses no write', async () => {
+  const report = await release.underLoad(
+    'a bad upgrade, and its rollback',
+    async () => {
+      const bad = session.variant('bad.yaml', { engine: { valkey: '9.1.999' } });
+      expect(await attempt('apply', bad, '--yes')).toMatchObject({ code: 1 });
+      expect(await command('rollback', '--yes')).toMatch(/repaired: redis-2.*9\.1\.999/s);
+    },
+    { writers: 2, pauseMilliseconds: 20 },
+  );
+  expect(report.lost).toBe(0);
+  expect(await command('history', '4')).toBe(readFileSync(edit({}), 'utf8'));
+});
+
+step('`rotate-password` locks out no client, until --finish revokes the old password', async () => {
+  const old = release.connection;
+  const options = { writers: 2, pauseMilliseconds: 20 };
+  const started = await release.underLoad(
+    'a new password',
+    () => command('rotate-password', '--yes'),
+    options,
+  );
+  await release.locate();
+  const finish = () => command('rotate-password', '--finish', '--yes');
+  const finished = await release.underLoad('revoking the old one', finish, options);
+  for (const { lost, longestStallMs } of [started, finished]) {
+    expect(lost).toBe(0);
+    expect(longestStallMs).toBeLessThan(FAULTS.deleted.limit);
+  }
+  const master = await findMaster(release.connection);
+  await expect(asking(master, old, (redis) => redis.ping())).rejects.toThrow();
 });
 
 step('`apply` turns on users, and loses no write', async () => {
@@ -148,7 +189,7 @@ step('`backup create` stores a backup in S3, where `list` and `download` find it
     json('backup', 'list'),
     json('backup', 'download', 'latest'),
   ]);
-  expect(listed).toEqual([stored]);
+  expect(listed[0]).toEqual(stored);
   const inBucket = await release.kubectl(`exec s3 -- md5sum /data/backups/redis/${stored.file}`);
   expect(inBucket).toContain(
     createHash('md5')
@@ -159,8 +200,12 @@ step('`backup create` stores a backup in S3, where `list` and `download` find it
 
 step('`restore` undoes a FLUSHALL, and saves every write that it replaces', async () => {
   await onMaster((redis) => redis.flushall());
+  await command('backup', 'create', '--yes');
+  const advice = await attempt('status');
+  const [, backup] = /Next: .* restore (\S+)/.exec(advice.stdout) ?? [];
   const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
-  const { saved } = await json('restore', 'latest', '--yes');
+  const { saved } = await json('restore', backup, '--yes');
+  await command('status');
   await load.steady();
   await load.stop();
   expect(await onMaster(picture)).toMatchObject(before);
@@ -170,6 +215,20 @@ step('`restore` undoes a FLUSHALL, and saves every write that it replaces', asyn
   await command('restore', saved, '--yes');
   expect(replaced + (await missing())).toBe(load.ledger.acknowledged);
   expect(await release.kubectl('get jobs,networkpolicies -o name')).not.toContain('helper');
+});
+
+step('Ctrl-C while `restore` replaces the data leaves a master, and the backups on', async () => {
+  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  await load.steady();
+  const { file } = await json('backup', 'download');
+  const saveTo = `--save-to=${join(folder, 'interrupted.rdb')}`;
+  const args = ['restore', join(folder, file), saveTo, '--yes', '-n', release.namespace];
+  const keys = [[/Replacing the data/, CTRL_C] as const];
+  expect(await inTerminal(args, { keys, seconds: 120 })).toMatchObject({ code: 130 });
+  // Without its source, the master would wait for 20 seconds.
+  await load.steady({ deadlineMilliseconds: 12_000 }).finally(() => load.stop());
+  await until('status is healthy', 60, async () => (await attempt('status')).code === 0);
+  await release.kubectl('delete jobs -l app.kubernetes.io/component=helper');
 });
 
 step('`backup download` takes the data home', async () => {
@@ -242,7 +301,11 @@ step('`uninstall` leaves the data, and --delete-data only the Secret of the user
       .filter((name) => /\/(data-)?redis/.test(name));
   await command('uninstall', '--yes');
   const claims = [0, 1, 2].map((ordinal) => `persistentvolumeclaim/data-redis-${ordinal}`);
-  expect(await left()).toEqual([...claims, 'secret/redis', 'secret/redis-store']);
+  const kept = (await left()).filter((name) => !name.includes('-revision-'));
+  expect(kept).toEqual([...claims, 'secret/redis', 'secret/redis-store']);
+  const older = session.variant('older.yaml', { engine: { valkey: '8.1' } });
+  expect((await attempt('apply', older, '--yes')).stderr).toContain('other settings (valkey 9.1)');
+  expect(await command('apply', edit({}), '--dry-run')).not.toContain('Up to you');
   await command('uninstall', '--yes', '--delete-data');
   expect(await left()).toEqual(['secret/redis-store']);
 });

@@ -38,7 +38,7 @@ const VERBS: Record<string, Row> = {
   'apply changed.yaml --yes': {
     noRelease: [1, /without a terminal/],
     readOnly: denied('(create|patch)'),
-    nodeDown: [1, /redis-\d (is down|is not responding).* would stop writes/],
+    nodeDown: [2, /nothing was changed, because redis-\d is not/],
   },
   'diff changed.k8s.yaml': {
     noRelease: [0, /^New:/],
@@ -50,7 +50,8 @@ const VERBS: Record<string, Row> = {
     nodeDown: [2, /node\s+\S+\s+is\s+not\s+responding/],
     unnoticed: [2, /redis-\d/],
   },
-  'switchover --yes': { readOnly: NO_EXEC, nodeDown: [2, /because redis-\d is not ready/] },
+  'switchover --yes': { readOnly: NO_EXEC, nodeDown: [2, /because redis-\d is not/] },
+  'rotate-password --yes': { readOnly: NO_EXEC, nodeDown: [2, /because redis-\d is not/] },
   'cli -- ROLE': { readOnly: NO_EXEC, nodeDown: [0, /^master/] },
   'cli --replica -- ROLE': { readOnly: NO_EXEC, nodeDown: [0, /^slave/] },
   'backup create --yes': {
@@ -120,7 +121,7 @@ export async function everyVerb(session: CliSession, condition: Condition, ...fl
         code === expected && says.test(message || stdout + stderr);
       const isClean =
         !/^\s+at |internal error|undefined|\[object /m.test(stdout + stderr) &&
-        (code === 1 ? /^.{1,200}\n$/ : /^(.{1,200}\n)?$/).test(message);
+        (code === 1 ? /^.{1,200}\n$/ : /^(.{1,200}\n){0,3}$/).test(message);
       const summary = `${line}: exit code ${code} after ${seconds} s\n${stdout}${stderr}`;
       const outcomes = expectedOutcomes(next[1], condition);
       if (!outcomes.some(isExpected) || !isClean || seconds > LIMITS[condition])

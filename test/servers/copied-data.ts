@@ -32,6 +32,7 @@ export async function fill(client: Redis, hasFieldTimes: boolean): Promise<void>
   await client.xgroup('CREATE', 'stream', 'workers', '0');
   await client.xreadgroup('GROUP', 'workers', 'ann', 'COUNT', 250, 'STREAMS', 'stream', '>');
   await client.xreadgroup('GROUP', 'workers', 'bob', 'COUNT', 3, 'STREAMS', 'stream', '>');
+  await client.xgroup('CREATECONSUMER', 'stream', 'workers', 'idle');
   await client.xack('stream', 'workers', '5-1');
   await client.xdel('stream', '6-1', '299-1');
   await client.xgroup('CREATE', 'empty stream', 'group', '$', 'MKSTREAM');
@@ -92,6 +93,8 @@ const contents: Record<string, (client: Redis, key: Buffer) => Promise<unknown>>
     const groups = ((await client.xinfo('GROUPS', key)) as string[][]).map((group) => [
       group[1],
       group[group.indexOf('last-delivered-id') + 1],
+      group[group.indexOf('consumers') + 1],
+      group[group.indexOf('entries-read') + 1],
     ]);
     // A deleted entry may still be pending, and is not worth a copy.
     const pending = groups.map(async ([group]) =>
@@ -101,7 +104,9 @@ const contents: Record<string, (client: Redis, key: Buffer) => Promise<unknown>>
     );
     return [
       text(await client.xrangeBuffer(key, '-', '+')),
-      state[state.indexOf('last-generated-id') + 1],
+      ['last-generated-id', 'entries-added', 'max-deleted-entry-id'].map(
+        (name) => state[state.indexOf(name) + 1],
+      ),
       groups,
       await Promise.all(pending),
     ];

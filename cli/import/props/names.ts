@@ -1,4 +1,4 @@
-import { printable } from '../../printable';
+import { printable } from '../../text';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
 import { shellWord } from '../text';

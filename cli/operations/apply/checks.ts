@@ -12,16 +12,13 @@ import {
   objectNames,
   type Pod,
   type PodSpec,
-  podNames,
   podRevision,
-  type StatefulSet,
   unless,
 } from '../../kube';
-import { kindsOn, releaseSelector } from '../../release';
+import { kindsOn, releaseSelector, waitForPreflight } from '../../release';
 import { counted } from '../../terminal';
-import { waitFor } from '../../wait';
-import { type Plan, replacesPods, stopsAll } from '../diff';
-import { currentStatus, findLostMember, hasMaster } from './members';
+import { type Plan, replacesPods, restartsAll, stopsAll } from '../diff';
+import { currentStatus, hasMaster } from './members';
 import { hasStarted } from './rollout';
 import type { Context, Task } from './task';
 
@@ -95,45 +92,44 @@ export async function checkStorageClass({ kubectl, release }: Context): Promise<
   throw new CommandError(`the cluster has no ${lack}; ${fix}`);
 }
 
-/** How long to wait for a member to return, such as after an interrupted switchover. */
-const RETURN_SECONDS = 30;
-
-/** Kubernetes replaces the last pod even if another is down, and two pods down is an outage. */
-export async function checkMembers(context: Context, set: StatefulSet): Promise<void> {
+/**
+ * The pre-flight, except for the problems that this change may be the fix for. Kubernetes replaces
+ * the last pod even if another is down, and two pods down is an outage.
+ */
+export async function checkMembers(context: Context, plan: Plan): Promise<void> {
   const { kubectl, release } = context;
-  const names = podNames(release.group, 0, set.spec.replicas);
-  const refusal = (what: string) =>
-    new CommandError(
-      `${what}, and replacing another pod would stop writes; repair it first, or use --force`,
-    );
-  const checkNoneLost = async () => {
-    const status = await currentStatus(context);
-    const lost = findLostMember(status);
-    if (lost) throw refusal(`${lost.name} is down (${lost.pod})`);
-    return status;
+  const { before } = plan.change;
+  let pods: Pod[] = [];
+  const read = async () => {
+    pods = release.filterPods(await kubectl.list('pods', releaseSelector(release.name)));
+    return currentStatus(context);
   };
-  const findDown = async () => {
-    const pods = release.filterPods(await kubectl.list('pods', releaseSelector(release.name)));
-    const findPod = (member: string) => pods.find(({ metadata }) => metadata.name === member);
+  await waitForPreflight(read, ({ risk, subject }, { members }) => {
     const ready = pods.filter(isReady);
-    const down = names.filter((member) => !isReady(findPod(member)));
-    if (down.length > 0) await checkNoneLost();
-    // The apply may be the fix for a release that is down, or for a stuck rollout.
-    if (ready.length <= names.length / 2) return undefined;
-    const isStuck = (pod?: Pod) => pod && !ready.map(podRevision).includes(podRevision(pod));
-    return down.find((member) => member !== names.at(-1) && !isStuck(findPod(member)));
-  };
-  let down: string | undefined;
-  await waitFor(RETURN_SECONDS, async () => {
-    down = await findDown();
-    return down === undefined;
+    const pod = pods.find(({ metadata }) => metadata.name === subject);
+    switch (risk) {
+      case 'node':
+        return false;
+      case 'password':
+      case 'address':
+        return restartsAll(plan);
+      case 'member': {
+        const isDown = ready.length <= members.length / 2;
+        const isStuck = pod && !ready.map(podRevision).includes(podRevision(pod));
+        return isDown || (!isReady(pod) && (isStuck || subject === members.at(-1)?.name));
+      }
+      case 'failover':
+        // It follows from a member that is down, or cannot be judged.
+        return (
+          ready.length < members.length ||
+          before.descriptor.source !== undefined ||
+          !members.some(({ probed }) => probed)
+        );
+      default:
+        // `secretTasks` and `checkCopies` know whether the new pods need that Secret or that disk.
+        return true;
+    }
   });
-  if (down) throw refusal(`${down} is not ready`);
-  // A pod stays ready for almost a minute after its node has failed.
-  const { members } = await checkNoneLost();
-  const silent = members.find(({ ready, probed }) => ready && !probed);
-  if (silent && members.some(({ probed }) => probed))
-    throw refusal(`${silent.name} is not responding`);
 }
 
 /** Removing members needs the StatefulSet, so without one, it must have been done already. */

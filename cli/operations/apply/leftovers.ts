@@ -48,6 +48,7 @@ export function leftoverTasks(
   const deleteConfigMaps: Task = {
     text: 'Delete the ConfigMaps of earlier revisions.',
     title: 'Deleting old ConfigMaps',
+    isRoutine: true,
     needs: ['delete configmaps'],
     run: async () => {
       // A running backup keeps its scripts until the next apply.

@@ -1,6 +1,6 @@
 import { CommandError } from '../../errors';
 import { isReady, type Pod, podRevision, type StatefulSet, unless } from '../../kube';
-import { findRelease, Member, pollHealth, type ReleaseStatus } from '../../release';
+import { findRelease, Member, type Problem, pollHealth, type ReleaseStatus } from '../../release';
 import { EXEC, readStatus, selectTopology } from '../../topology';
 import type { Context, Task } from './task';
 
@@ -31,20 +31,41 @@ export async function waitUntilHealthy(context: Context): Promise<ReleaseStatus>
   throw new CommandError(`cannot continue, because ${status.unhealthy}; run status to see why`);
 }
 
-/** Whether a release can be healthy, and the user may check that. */
-export async function canCheckHealth({ kubectl, release }: Context): Promise<boolean> {
-  if (release.descriptor.source || release.replicas === 0) return false;
-  return kubectl.run(['auth', 'can-i', ...EXEC.split(' ')]).then(Boolean, () => false);
+/**
+ * The problems that `status` shows once the release has settled. Empty if the user may not look.
+ *
+ * @param hasChanged whether to wait: a ready pod may not be eligible for a failover yet
+ */
+export async function readFinalProblems(
+  context: Context,
+  hasChanged: boolean,
+): Promise<readonly Problem[]> {
+  const { kubectl, release } = context;
+  const mayExec = await kubectl.run(['auth', 'can-i', ...EXEC.split(' ')]).catch(unless());
+  if (!mayExec || release.replicas === 0) return [];
+  // A release with a source has no master, and so is never healthy.
+  const seconds = hasChanged && !release.descriptor.source ? SETTLE_SECONDS : 0;
+  return (await pollHealth(seconds, () => currentStatus(context))).problems;
 }
 
-/** Makes a member the master unless it already is, and waits until the release is healthy again. */
-export async function makeMaster(context: Context, to: string): Promise<void> {
+/**
+ * Makes a member the master unless it already is, and waits until the release is healthy again.
+ *
+ * @param afterHandover replaces the old master's pod, as part of an update that is under way
+ */
+export async function makeMaster(
+  context: Context,
+  to: string,
+  afterHandover?: () => Promise<void>,
+) {
   const { kubectl, release, force } = context;
   const topology = selectTopology(release.descriptor);
   // After an interrupted scale-down, the master is in place, but members seem to be missing.
-  if (findMaster(context, await currentStatus(context)) === to) return;
-  const plan = topology.planSwitchover(await waitUntilHealthy(context), to, force);
-  const { problem } = await topology.switchOver(await findRelease(kubectl, release.name), plan);
+  if (findMaster(context, await currentStatus(context)) === to) return afterHandover?.();
+  const status = await waitUntilHealthy(context);
+  const plan = topology.planSwitchover(status, to, force || afterHandover !== undefined);
+  const installed = await findRelease(kubectl, release.name);
+  const { problem } = await topology.switchOver(installed, { ...plan, afterHandover });
   if (problem) throw new CommandError(`${problem}; run this command again`);
 }
 

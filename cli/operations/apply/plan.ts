@@ -1,8 +1,10 @@
+import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
   declared,
   filterKind,
   isOfRelease,
+  isReady,
   type KubeObject,
   lastApplied,
   objectNames,
@@ -23,10 +25,13 @@ import {
   ROLLOUT,
   readInstalled,
   resolveSteps,
+  restartsAll,
   type Step,
   type StepId,
   sizeChange,
 } from '../diff';
+import type { Desired } from '../history';
+import { backupTasks } from './backups';
 import {
   checkCopies,
   checkKinds,
@@ -39,6 +44,7 @@ import {
 import { leftoverTasks } from './leftovers';
 import { hasMaster, makeMaster, minReplicasTasks } from './members';
 import { namespaceTasks, referenceTasks } from './references';
+import { recordChange } from './revision';
 import { inspectRollout, watchRollout } from './rollout';
 import { secretTasks } from './secrets';
 import { sourcePolicyTasks } from './source-policy';
@@ -50,6 +56,10 @@ export interface ApplyPlan {
   readonly changes: Changes;
   /** Empty if the release is up to date or the change is impossible. */
   readonly tasks: readonly Task[];
+  /** The tasks that only check the result. The revision is finished without them. */
+  readonly proofs: readonly Task[];
+  /** How often the master changes, if replacing volumes makes that differ from a rolling update. */
+  readonly handovers?: number;
   /** The names of the PVCs that outlive the members that this apply removes. */
   readonly keptClaims?: string;
 }
@@ -79,10 +89,11 @@ const OBSERVED: readonly string[] = [
  */
 export async function planApply(
   context: Context,
-  manifests: readonly KubeObject[],
+  desired: Desired,
   createNamespace: boolean,
 ): Promise<ApplyPlan> {
   const { kubectl, release, force } = context;
+  const { manifests } = desired;
   const [namespace, objects] = await Promise.all([
     namespaceTasks(context, createNamespace),
     kubectl.list(
@@ -107,7 +118,7 @@ export async function planApply(
   const after = hasNamespace ? await dryRun(kubectl, before, manifests) : manifests;
   const changes = await compareWithRunning(kubectl, [{ release, set, objects }], before, after);
   const plan = changes.plans.at(0);
-  if (plan?.verdict === 'impossible') return { changes, tasks: [] };
+  if (plan?.verdict === 'impossible') return { changes, tasks: [], proofs: [] };
 
   const reuse = plan
     ? []
@@ -118,7 +129,7 @@ export async function planApply(
   // Without a StatefulSet, nothing shows which file an interrupted run had prepared for.
   const replacesPods = !set || differences(set.spec.template, next.spec.template).length > 0;
   const [secrets, references, volumes, minReplicas] = await Promise.all([
-    secretTasks(context, plan?.steps ?? []),
+    secretTasks(context, plan?.steps ?? [], pods),
     referenceTasks(context),
     volumeTasks(context, claims),
     replacesPods ? [] : minReplicasTasks(context, pods, set),
@@ -127,7 +138,7 @@ export async function planApply(
     const replacesVolumes = volumes.replace.length > 0;
     if (pods.length < release.members && replacesPods) await checkNodes(context);
     if (claims.length < release.members || replacesVolumes) await checkStorageClass(context);
-    if (set && (replacesPods || replacesVolumes)) await checkMembers(context, set);
+    if (set && plan && (replacesPods || replacesVolumes)) await checkMembers(context, plan);
     if (plan) await checkCopies(context, plan, pods, claims);
   }
   if (plan && !set) await checkOrphans(context, plan, pods);
@@ -144,26 +155,41 @@ export async function planApply(
   const toTasks = (list: Step[]) => list.map((step) => stepTask(context, step));
   const tasksFor = (id: StepId) => (plan ? toTasks(resolveSteps([id], plan.change)) : []);
   const endsMigration = plan?.steps.some(({ endsSource }) => endsSource === 'migration');
+  const applyTask = (items: readonly KubeObject[], text: string = ROLLOUT.apply.text): Task => ({
+    text,
+    title: 'Applying the manifests',
+    isRoutine: true,
+    run: async () => {
+      await recordChange(context, desired, before, changes);
+      const anywhere = kubectl.in(undefined);
+      // A client-side apply would merge the selectors of another owner's Services.
+      if (endsMigration || changes.taken.length > 0) await anywhere.apply(items, ...SERVER_SIDE);
+      await write(anywhere, await readInstalled(anywhere, items), items);
+    },
+  });
+  // Each pod is replaced together with its volume, unless the rollout has an order of its own.
+  const isOnePass =
+    plan !== undefined &&
+    replacesPods &&
+    volumes.replacesAll &&
+    pods.every(isReady) &&
+    plan.change.before.members === release.members &&
+    plan.change.before.conf.persistence === release.conf.persistence &&
+    !plan.change.before.descriptor.source &&
+    !restartsAll(plan);
+  const held = applyTask(manifests.map(holdRollout), 'Apply the manifests, but hold the rollout.');
   const rollout: Task[] = [
     ...toTasks(steps.filter(({ id }) => !DURING_ROLLOUT.includes(id))),
     ...(endsMigration ? sourcePolicyTasks(context, before) : []),
     ...volumes.expand,
     ...(set && sizeChange(set, next) ? tasksFor('orphan-pods') : []),
-    {
-      text: ROLLOUT.apply.text,
-      title: 'Applying the manifests',
-      run: async () => {
-        const anywhere = kubectl.in(undefined);
-        // A client-side apply would merge the selectors of another owner's Services.
-        if (endsMigration || changes.taken.length > 0)
-          await anywhere.apply(manifests, ...SERVER_SIDE);
-        await write(anywhere, await readInstalled(anywhere, manifests), manifests);
-      },
-    },
+    ...(isOnePass ? [held, ...volumes.replace] : []),
+    applyTask(manifests),
     ...toTasks(steps.filter(({ id }) => DURING_ROLLOUT.includes(id))),
     {
       text: ROLLOUT.wait.text,
       title: 'Waiting for the pods',
+      isRoutine: true,
       run: (progress) => watchRollout(context, progress),
     },
   ];
@@ -190,19 +216,28 @@ export async function planApply(
     ...(isCurrent ? volumes.expand : rollout),
     ...(leavesSnapshots ? tasksFor('delete-snapshots') : []),
     ...minReplicas,
-    ...volumes.replace,
+    ...(isOnePass ? [] : volumes.replace),
     ...leftoverTasks(context, without(declared(own), after), own),
   ];
-  if (hasNamespace) await checkPermissions(context, tasks);
+  const proofs = backupTasks(context, [...own, ...objects], after);
+  if (hasNamespace) await checkPermissions(context, [...tasks, ...proofs]);
+  const rolled = replacesPods && !isOnePass ? release.members : 0;
+  const handovers = volumes.replace.length > 0 ? rolled + 1 : undefined;
   const isKept = set?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete';
   const kept = release
     .filterClaims(objects)
     .filter((claim) => isKept && plan?.change.before.usesClaim(claim) && !claims.includes(claim));
-  return { changes, tasks, keptClaims: objectNames(kept) };
+  return { changes, tasks, proofs, handovers, keptClaims: objectNames(kept) };
 }
 
+/** With this strategy, a pod gets the new template only when it is deleted. */
+const holdRollout = (object: KubeObject): KubeObject =>
+  object.kind === 'StatefulSet'
+    ? { ...object, spec: { ...object.spec, updateStrategy: { type: 'OnDelete' } } }
+    : object;
+
 /** Whether applying the manifests again would change nothing. */
-function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
+export function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
   const { pods, objects, added, taken } = compare(before, after);
   return (
     [pods, objects, added, taken].flat().length === 0 &&
@@ -232,7 +267,7 @@ function takeoverTasks({ taken }: Changes): Task[] {
     prerequisite(
       `Check that nothing needs ${references}, which this replaces. Clients of such a Service ` +
         'move to this release without their data, and pods lose the protection of such a policy. ' +
-        'To keep the data, see docs/how-to/move-a-running-redis.md.',
+        `To keep the data, see ${guide('move-a-running-redis')}.`,
     ),
   ];
 }

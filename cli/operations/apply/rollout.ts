@@ -10,10 +10,14 @@ import {
   podNames,
   podRevision,
   podState,
-  type StatefulSet,
-  unless,
+  waitingMessage,
 } from '../../kube';
-import { type ReleaseStatus, type RenderedRelease, releaseSelector } from '../../release';
+import {
+  type ReleaseStatus,
+  type RenderedRelease,
+  readWarning,
+  releaseSelector,
+} from '../../release';
 import type { Progress } from '../../terminal';
 import { isObserved } from '../diff';
 import { currentStatus, findLostMember } from './members';
@@ -31,9 +35,14 @@ export class StuckError extends CommandError {}
 /**
  * Waits until all pods of a release are up to date and ready.
  *
+ * @param only the one pod to wait for
  * @throws StuckError with the cause
  */
-export async function watchRollout(context: Context, progress: Progress): Promise<void> {
+export async function watchRollout(
+  context: Context,
+  progress: Progress,
+  only?: string,
+): Promise<void> {
   const { kubectl, release, seconds } = context;
   const firstSeen = new Map<string, number>();
   const age = (event: string) => {
@@ -42,14 +51,20 @@ export async function watchRollout(context: Context, progress: Progress): Promis
     return (Date.now() - since) / 1000;
   };
   const evicted = new Set<string>();
+  /** Why a pod, by its UID, has not started, if only an event says so. */
+  const warnings = new Map<string, string | undefined>();
   for (; ; await sleep(2000)) {
     const objects = await kubectl.list(
       ['statefulsets.apps', 'deployments.apps', 'pods'],
       releaseSelector(release.name),
     );
     const { set, members, waiting, text } = inspectRollout(release, objects);
-    if (text === undefined) return;
-    progress(text);
+    const isAwaited = (pod: Pod) => pod.metadata.name === only && isReady(pod);
+    if (text === undefined || members.some(isAwaited)) return;
+    const reason = waiting
+      .map((pod) => waitingMessage(pod) ?? warnings.get(pod.metadata.uid))
+      .find(Boolean);
+    progress(reason ? `${text}: ${reason}` : text);
 
     for (const pod of waiting) {
       const { name, uid, deletionTimestamp } = pod.metadata;
@@ -75,9 +90,16 @@ export async function watchRollout(context: Context, progress: Progress): Promis
     if (lost) throw new StuckError(`the rollout is stuck at ${lost.name}: ${lost.pod}`);
     if (status.waitsForBackup && status.restore?.state === 'failed')
       throw new StuckError(`the restore failed: ${status.restore.reason}`);
-    const refusal = members.length < set.spec.replicas && (await readCreateError(context, set));
+    // Such as a quota or an admission policy.
+    const refusal =
+      members.length < set.spec.replicas && (await readWarning(kubectl, set.metadata.uid));
     if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
     for (const pod of waiting) {
+      const member = status.members.find(({ name }) => name === pod.metadata.name);
+      warnings.set(
+        pod.metadata.uid,
+        member?.state === 'starting' ? member.logTail?.[0] : undefined,
+      );
       if (idle >= seconds || status.missingSecrets.length > 0) throw stuckAt(pod, status);
       const event = `${pod.metadata.uid} halted`;
       // A server that is loading data can miss a single query.
@@ -155,18 +177,12 @@ function findSymptom(pod: Pod): keyof typeof GRACE_SECONDS | undefined {
 }
 
 /** Reports the cause as `status` does. */
-function stuckAt(pod: Pod, { members, missingSecrets, problems }: ReleaseStatus): StuckError {
+function stuckAt(pod: Pod, { members, problems }: ReleaseStatus): StuckError {
   const { name } = pod.metadata;
   const { logTail = [] } = members.find((each) => each.name === name) ?? {};
   const { state, pod: reason } = podState(pod);
   const symptom = state === 'running' ? 'it is not becoming ready' : reason;
-  const cause = missingSecrets.length > 0 ? problems[0].what : symptom;
+  const cause =
+    problems.find(({ risk }) => risk === 'secret' || risk === 'password')?.what ?? symptom;
   return new StuckError([`the rollout is stuck at ${name}: ${cause}`, ...logTail].join('\n  '));
-}
-
-/** Why the controller cannot create a pod, such as a quota or an admission policy. */
-async function readCreateError({ kubectl }: Context, { metadata }: StatefulSet) {
-  const selector = `--field-selector=involvedObject.uid=${metadata.uid},reason=FailedCreate`;
-  const events = await kubectl.list('events', selector).catch(unless());
-  return events?.at(-1)?.message;
 }

@@ -1,20 +1,28 @@
-import { randomBytes } from 'node:crypto';
 import { RELEASE_LABEL } from '../../../lib/internal';
+import { guide, kubectlLine } from '../../command';
 import { CommandError } from '../../errors';
-import { unless } from '../../kube';
-import { isSameKey, type SecretKey } from '../../release';
+import { type Pod, unless } from '../../kube';
+import {
+  isSameKey,
+  listPasswords,
+  printPasswordCommand,
+  randomPassword,
+  type SecretKey,
+} from '../../release';
 import { formatKey, type Step } from '../diff';
 import type { Context, Task } from './task';
-
-const randomPassword = () => btoa(randomBytes(24).toString('hex'));
 
 /**
  * The tasks that create missing passwords. Existing keys are never changed.
  *
  * @throws CommandError if something is missing that cannot be generated, such as a certificate,
- * or two users have the same password
+ * a password that running pods use is gone, or two users have the same password
  */
-export async function secretTasks(context: Context, steps: readonly Step[]): Promise<Task[]> {
+export async function secretTasks(
+  context: Context,
+  steps: readonly Step[],
+  pods: readonly Pod[],
+): Promise<Task[]> {
   const { kubectl, release } = context;
   const copies = steps
     .flatMap(({ actions }) => actions)
@@ -35,7 +43,7 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
     if (atob(stored(to) ?? password).trimEnd() !== atob(password).trimEnd())
       throw new CommandError(
         `${formatKey(to)} differs from ${formatKey(from)}, so old and new pods would reject ` +
-          'each other; see docs/how-to/rotate-passwords.md',
+          `each other; see ${guide('rotate-passwords')}`,
         2,
       );
   }
@@ -51,6 +59,8 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
     throw new CommandError(
       `${formatKey(foreign)} does not exist in the namespace ${release.namespace}; create it first`,
     );
+
+  for (const key of missing) checkUnused(context, key, pods);
 
   return [...new Set(missing.map(({ secret }) => secret))].map((name) => {
     const existing = secrets.get(name);
@@ -80,6 +90,21 @@ export async function secretTasks(context: Context, steps: readonly Step[]): Pro
   });
 }
 
+/** A new password would lock out the next pod that starts, and every client that restarts. */
+function checkUnused({ release }: Context, key: SecretKey, pods: readonly Pod[]): void {
+  for (const { metadata, spec, status } of pods) {
+    const [user] = [...listPasswords(spec)].find(([, used]) => isSameKey(used, key)) ?? [];
+    if (user === undefined || status.phase !== 'Running') continue;
+    const command = kubectlLine(release.namespace, ...printPasswordCommand(metadata.name, user));
+    throw new CommandError(
+      `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
+        `that password. Put it back into the Secret. This prints it:\n  \`${command}\`\n` +
+        `Help: ${guide('rotate-passwords/recover-a-password')}`,
+      2,
+    );
+  }
+}
+
 /** Usernames are no secret, so whoever has a shared password can log in as either user. */
 function checkDistinct(
   passwords: ReadonlyMap<string, SecretKey>,
@@ -95,8 +120,9 @@ function checkDistinct(
       if (other && other.user !== user)
         throw new CommandError(
           `${formatKey(key)} has the same password as ${formatKey(other.key)}, so the users ` +
-            `${user} and ${other.user} can log in as each other; change one ` +
-            '(docs/how-to/rotate-passwords.md), or use --force',
+            `${user} and ${other.user} can log in as each other; change one with ` +
+            'rotate-password, ' +
+            'or use --force',
         );
       if (password.trim() !== '') seen.set(password, { user, key });
     }

@@ -1,3 +1,4 @@
+import { ownLine } from '../../command';
 import { CommandError } from '../../errors';
 import {
   bytes,
@@ -8,7 +9,7 @@ import {
   objectNames,
   unless,
 } from '../../kube';
-import { claimName, requestedSize } from '../../release';
+import { claimName, compareWithKeptData, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC } from '../../topology';
 import { resizePatch } from '../diff';
@@ -63,6 +64,7 @@ export async function volumeTasks(context: Context, claims: readonly Claim[]) {
   return {
     expand: expandable.length > 0 ? [expand] : [],
     replace: fixed.length > 0 ? [replace] : [],
+    replacesAll: fixed.length === release.members,
   };
 }
 
@@ -99,28 +101,28 @@ async function replaceVolumes(context: Context, claims: readonly Claim[], progre
       left.find((each) => each.deletionTimestamp) ??
       left.find((each) => each.pod !== master) ??
       left[0];
-    if (pod === master) {
-      const [next] = release.memberNames.filter((each) => each !== master);
-      progress(`making ${next} the master`);
-      await makeMaster(context, next);
-    }
-    // The rollout may have finished what an interrupted run started.
-    if ((await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid) {
+    const replace = async () => {
+      // The rollout may have finished what an interrupted run started.
+      if ((await kubectl.get('persistentvolumeclaims', name))?.metadata.uid !== uid) return;
       progress(`deleting ${name}`);
       await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');
       await kubectl.delete([`pod/${pod}`]);
-    }
-    await watchRollout(context, (text) => progress(`${name}: ${text}`));
+    };
+    const [next] = release.memberNames.filter((each) => each !== master);
+    // The master keeps its volume until it has handed over, and then its pod is already stopping.
+    await (pod === master ? makeMaster(context, next, replace) : replace());
+    await watchRollout(context, (text) => progress(`${name}: ${text}`), pod);
     left = left.filter((each) => each.pod !== pod);
   }
 }
 
 /**
- * An install on the PVCs that an uninstall has kept. Nothing records the settings that wrote them.
+ * An install on kept PVCs. Only `uninstall` records the settings that wrote them.
  *
- * @throws CommandError if the install would overwrite their data, or start from only some copies
+ * @throws CommandError if the install would overwrite their data, start from only some copies,
+ * or might not load them
  */
-export function reuseTasks({ release }: Context, objects: readonly KubeObject[]): Task[] {
+export function reuseTasks({ release, force }: Context, objects: readonly KubeObject[]): Task[] {
   const { source } = release.descriptor;
   const kept = release.filterClaims(objects);
   if (kept.length === 0) return [];
@@ -134,10 +136,20 @@ export function reuseTasks({ release }: Context, objects: readonly KubeObject[])
         `earlier settings, or, if ${unused} held no master when the release stopped, delete only ` +
         'those';
   if (danger) throw new CommandError(`an earlier install left ${names}, and ${danger}`, 2);
+  const mismatches = kept.map((claim) => compareWithKeptData(release, claim));
+  const settings = [...new Set(mismatches.flatMap((each) => each ?? []))].join('; ');
+  if (settings && !force)
+    throw new CommandError(
+      `the data on ${names} was written with other settings (${settings}). Install with those, ` +
+        `and change them afterward. \`${ownLine(release.namespace, 'history', release.name)}\` ` +
+        'has the earlier files',
+      2,
+    );
+  if (!mismatches.includes(undefined)) return [];
   return [
     prerequisite(
-      `The release starts with the data on ${names}. Check that the engine, memory and ` +
-        'persistence settings match those that wrote it.',
+      `The release starts with the data on ${names}, which have no record of their settings. ` +
+        'Check that this file has the same engine, persistence and memory as the earlier one.',
     ),
   ];
 }

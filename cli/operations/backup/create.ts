@@ -1,6 +1,24 @@
+import { isDeepStrictEqual } from 'node:util';
 import { CommandError } from '../../errors';
-import { containerStatuses, type Kubectl, silentNode, waitingMessage } from '../../kube';
-import { type BackupResult, type InstalledRelease, jobResult, jobStatus } from '../../release';
+import {
+  type CronJob,
+  containerStatuses,
+  filterKind,
+  type Job,
+  type Kubectl,
+  type KubeObject,
+  objectReference,
+  silentNode,
+  waitingMessage,
+} from '../../kube';
+import {
+  type BackupResult,
+  type InstalledRelease,
+  jobResult,
+  jobStatus,
+  newestFirst,
+  parseBackupName,
+} from '../../release';
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { waitFor } from '../../wait';
@@ -10,32 +28,73 @@ import { backupCronJob, NO_BACKUPS, parseListing } from './store';
 const ACCEPTING = 'accept-fewer-keys';
 const STUCK_SECONDS = 120;
 
-/** Runs the backup Job, or waits for the one that is running. A dry run returns only its name. */
+/** Runs the backup Job, or waits for the one that is running. A dry run returns nothing. */
 export async function createBackup(
   release: InstalledRelease,
   acceptFewerKeys: boolean,
   session: Session,
 ) {
-  const { kubectl } = release;
   const cronJob = (await backupCronJob(release, NO_BACKUPS)).metadata.name;
-  const prefix = acceptFewerKeys ? ACCEPTING : cronJob;
-  const running = (await kubectl.list('jobs.batch', release.selector)).find(
-    (job) => job.metadata.name.startsWith(`${prefix}-`) && jobStatus(job, []).state === 'under way',
+  // Check the permission before asking.
+  await release.kubectl.run([...startCommand(cronJob, `${cronJob}-check`), '--dry-run=server']);
+  if (!(await session.confirm(`Back up ${release.name}`, { ...release, isHarmless: true })))
+    return undefined;
+  return session.terminal.step('Backing up', (progress) =>
+    takeBackup(release, progress, acceptFewerKeys),
+  );
+}
+
+const startCommand = (cronJob: string, job: string) => [
+  'create',
+  'job',
+  job,
+  `--from=cronjob/${cronJob}`,
+];
+
+/** @throws CommandError if the backup fails or does not start */
+export async function takeBackup(
+  release: InstalledRelease,
+  progress: Progress,
+  acceptFewerKeys = false,
+) {
+  const { kubectl } = release;
+  const cronJob = await backupCronJob(release, NO_BACKUPS);
+  const objects = await kubectl.list(['jobs.batch', 'pods'], release.selector);
+  const blocked = findBlockedJobs(objects, cronJob);
+  await kubectl.delete(blocked.map(objectReference));
+
+  const prefix = acceptFewerKeys ? ACCEPTING : cronJob.metadata.name;
+  const running = listUnfinished(objects).find(
+    (job) => job.metadata.name.startsWith(`${prefix}-`) && !blocked.includes(job),
   );
   const job = running?.metadata.name ?? `${prefix}-${Date.now().toString(36)}`;
-  const start = ['create', 'job', job, `--from=cronjob/${cronJob}`];
-  if (!running) await kubectl.run([...start, '--dry-run=server']);
-  const action = running
-    ? `Wait for the backup started at ${running.metadata.creationTimestamp}`
-    : `Back up ${release.name}`;
-  if (!(await session.confirm(action, release))) return { job };
-  if (!running) await kubectl.run(start);
+  if (running) progress('waiting for the backup that is already running');
+  else await kubectl.run(startCommand(cronJob.metadata.name, job));
+  const { file, bytes, lastGood = '' } = await waitForResult(kubectl, job, progress);
+  const [backup] = parseListing(`${parseBackupName(file)?.series}\n${bytes};${file}`);
+  return { backup, lastGood: parseBackupName(lastGood)?.id };
+}
 
-  const { file, bytes, lastGood } = await session.terminal.step('Backing up', (progress) =>
-    waitForResult(kubectl, job, progress),
+const listUnfinished = (objects: readonly KubeObject[]) =>
+  newestFirst('backup', filterKind(objects, 'Job')).filter(
+    (job) => jobStatus(job, []).state === 'under way',
   );
-  const [backup] = parseListing(`${file.split('.', 3).join('.')}\n${bytes};${file}`);
-  return { job, backup, lastGood };
+
+/**
+ * The backup Jobs that have outdated settings and are not running, as with an image that does not
+ * exist. Until its deadline, such a Job keeps the CronJob from starting another one.
+ *
+ * @param objects the release's Jobs and pods
+ */
+export function findBlockedJobs(objects: readonly KubeObject[], cronJob: CronJob): Job[] {
+  const isRunning = ({ metadata }: Job) =>
+    filterKind(objects, 'Pod')
+      .filter((pod) => pod.metadata.labels?.['job-name'] === metadata.name)
+      .some((pod) => containerStatuses(pod).some(({ state }) => state?.running));
+  const { spec } = cronJob.spec.jobTemplate.spec.template;
+  return listUnfinished(objects).filter(
+    (job) => !isDeepStrictEqual(job.spec.template.spec, spec) && !isRunning(job),
+  );
 }
 
 async function waitForResult(kubectl: Kubectl, name: string, progress: Progress) {
@@ -59,8 +118,7 @@ async function waitForResult(kubectl: Kubectl, name: string, progress: Progress)
     if (active) movedAt = Date.now();
     if (Date.now() - movedAt > STUCK_SECONDS * 1000)
       throw new CommandError(
-        `the Job ${name} has not started (${waiting}); ` +
-          'it keeps retrying; rerun this command to wait for it',
+        `the Job ${name} has not started (${waiting}); fix the cause, and run this command again`,
       );
     if (active) progress(active === 'upload' ? 'uploading' : 'copying and test-restoring the data');
     else if (reason) progress(reason === waiting ? reason : `retrying after: ${reason}`);

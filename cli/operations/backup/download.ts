@@ -29,12 +29,12 @@ export function downloadStored(
 ) {
   return Helpers.during(release, async (helpers) => {
     const store = await Store.open(helpers, `omit ${wanted} to save its current data`, steps);
-    const backup = chooseBackup(store.backups, wanted);
+    const backup = await chooseBackup(store.backups, wanted);
     const file = to ?? (backup.own ? `${release.name}-${backup.id}.rdb` : backup.file);
     checkNew(file);
     const bytes = await steps.step('Downloading', (progress) =>
       saveDump(file, (output) => store.read(backup, output), progress, backup.bytes),
     );
-    return { file, bytes, from: backup.file };
+    return { file, bytes, from: backup.id };
   });
 }

@@ -24,6 +24,8 @@ export interface Helper {
   readonly address: string;
   /** Deletes it before the command ends. */
   stop(): Promise<void>;
+  /** Lets it outlive an interrupted command by a few minutes, until its lease expires. */
+  detach(): void;
 }
 
 export interface HelperPlan {
@@ -96,7 +98,7 @@ export class Helpers {
     const renew = () =>
       kubectl.exec(metadata.name, ['touch', LEASE_FILE], { container: 'helper' }).catch(unless());
     renewal = setInterval(renew, 60_000).unref();
-    return { pod: metadata.name, address: String(status.podIP), stop };
+    return { pod: metadata.name, address: String(status.podIP), stop, detach: keep };
   }
 
   private async waitUntilRunning(job: string, progress: Progress): Promise<Pod> {

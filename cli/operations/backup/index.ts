@@ -1,4 +1,4 @@
-export { createBackup } from './create';
+export { createBackup, findBlockedJobs, takeBackup } from './create';
 export { downloadCurrent, downloadStored, listBackups } from './download';
 export { checkNew, timestamp } from './dump';
 export { restoreRelease } from './restore';

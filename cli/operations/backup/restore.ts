@@ -3,25 +3,29 @@ import { dirname } from 'node:path';
 import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { textFile } from '../../../lib/internal';
+import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import { explain, KubectlError } from '../../kube';
 import {
   checkProbed,
   type InstalledRelease,
+  type MemberStatus,
   parseFields,
   pollHealth,
   type ReleaseStatus,
   shellCommand,
 } from '../../release';
 import type { Session } from '../../session';
-import { counted, type Progress, type Steps, size, type Terminal } from '../../terminal';
+import { counted, duration, type Progress, size, type Terminal } from '../../terminal';
 import { selectTopology, type Topology } from '../../topology';
 import { checkNew, metered, saveMember } from './dump';
+import { watchHeader } from './header';
 import { Helpers } from './helper';
+import { whileSuspended } from './schedule';
 import { chooseBackup, isBackupName, Store } from './store';
 
-// A helper pod loads and serves the file, and the master briefly replicates from it. None of the
-// release's objects change and no pod restarts, so a GitOps tool has nothing to revert.
+// A helper pod loads and serves the file, and the master briefly replicates from it. No pod
+// restarts, and no field of a manifest changes, so a GitOps tool has nothing to revert.
 
 const SETTLE_SECONDS = 60;
 /** The exit code after a SIGKILL, as for exceeding the memory limit. */
@@ -31,7 +35,6 @@ const KILLED = 137;
 interface Origin {
   readonly name: string;
   readonly bytes: number;
-  readonly keys?: number;
   read(output: Writable, signal: AbortSignal): Promise<void>;
 }
 
@@ -52,27 +55,69 @@ export async function restoreRelease(
   accessSync(dirname(saved), constants.W_OK);
   const local = localFile(wanted);
   const topology = selectTopology(release.descriptor);
-  const status = await waitUntilRestorable(release, topology, terminal);
-  const master = status.members.find(({ role }) => role === 'master');
+  const first = await waitUntilRestorable(release, topology, terminal);
 
   return Helpers.during(release, async (helpers) => {
-    const origin = local ?? (await storedFile(wanted, helpers, terminal));
-    const plan = { backup: origin.name, keys: origin.keys, saved, dryRun: session.dryRun };
-    const content = origin.keys === undefined ? size(origin.bytes) : counted(origin.keys, 'key');
-    const action =
-      `Replace all data of ${release.name} (${counted(master?.keys ?? 0, 'key')}) ` +
-      `with ${origin.name} (${content})`;
-    if (!(await session.confirm(action, { ...release, typed: release.name }))) return plan;
-
-    const { source, keys } = await terminal.step('Test-loading the backup', (progress) =>
-      load(origin, master?.memory?.limit, helpers, progress),
+    const origin = local ?? (await storedFile(wanted, helpers, session));
+    const { helper, keys, time } = await terminal.step('Test-loading the backup', (progress) =>
+      load(origin, listMasters(first)[0]?.memory?.limit, helpers, progress),
     );
-    const current = topology.backupSource(status);
-    const save = (progress: Progress) => saveMember(release, current, saved, progress);
-    await topology.replaceData(release, status, { source, save, savedTo: saved }, terminal);
-    return { ...plan, keys };
+    const result = { backup: origin.name, keys, saved, dryRun: session.dryRun };
+    // Both the test load and the question can take a while.
+    const current = await waitUntilRestorable(release, topology, terminal);
+    terminal.info(describeCost(current, { ...origin, keys, time }, saved));
+    const action = `Replace all data of ${release.name}`;
+    if (!(await session.confirm(action, { ...release, typed: release.name }))) return result;
+
+    const status = session.yes ? current : await waitUntilRestorable(release, topology, terminal);
+    const save = async (progress: Progress) => {
+      await saveMember(release, topology.backupSource(status), saved, progress);
+      // Without its source, a master that has begun to sync would stay a replica until a timeout.
+      helper.detach();
+    };
+    const replacement = { source: helper.address, save, savedTo: saved };
+    await whileSuspended(release, status, () =>
+      topology.replaceData(release, status, replacement, terminal),
+    );
+    return result;
   });
 }
+
+const listMasters = ({ members }: ReleaseStatus) => members.filter(({ role }) => role === 'master');
+
+/** A rough rate for the download, the sync and the load, which all happen while writes fail. */
+const BYTES_PER_SECOND = 20e6;
+
+function describeCost(
+  status: ReleaseStatus,
+  { name, bytes, keys, time }: Origin & { keys: number; time?: number },
+  saved: string,
+): string {
+  const sum = (value: (member: MemberStatus) => number | undefined) =>
+    listMasters(status).reduce((total, each) => total + (value(each) ?? 0), 0);
+  const age = time ? `, taken ${duration((Date.now() - time) / 1000)} ago` : '';
+  const seconds = 5 + (bytes + sum(({ memory }) => memory?.used)) / BYTES_PER_SECOND;
+  return [
+    `Now:        ${counted(
+      sum((each) => each.keys),
+      'key',
+    )}`,
+    `Backup:     ${counted(keys, 'key')} in ${name}${age}`,
+    '',
+    'Every write since the backup was taken is discarded.',
+    `Writes stop for about ${duration(seconds)}, or longer on a slow connection to the cluster.`,
+    `The current data is saved first, to ${saved}. Restoring that file undoes this restore.`,
+    '',
+  ].join('\n');
+}
+
+/** The start of an append-only file has a plausible number of keys, but not the later writes. */
+const aofBaseError = (name: string) =>
+  new CommandError(
+    `nothing was changed: ${name} is only the base of an append-only file, without the writes ` +
+      `since its last rewrite. To make an RDB file of the whole directory, see ` +
+      guide('troubleshooting/undo-a-flushall-from-the-append-only-file'),
+  );
 
 function localFile(file: string): Origin | undefined {
   const isPath = /[/\\]/.test(file) || !isBackupName(file);
@@ -81,6 +126,8 @@ function localFile(file: string): Origin | undefined {
   if (found === undefined) return undefined;
   if (!found.isFile() || found.size === 0) throw new CommandError(`${file} is not an RDB file`);
   accessSync(file, constants.R_OK);
+  // A replica may reuse its master's snapshot as the base, which then has no mark in its header.
+  if (file.endsWith('.base.rdb')) throw aofBaseError(file);
   return {
     name: file,
     bytes: found.size,
@@ -88,18 +135,18 @@ function localFile(file: string): Origin | undefined {
   };
 }
 
-async function storedFile(wanted: string, helpers: Helpers, steps: Steps): Promise<Origin> {
+async function storedFile(wanted: string, helpers: Helpers, session: Session): Promise<Origin> {
   const hint =
     wanted === 'latest'
       ? 'specify a local RDB file instead, such as one from backup download'
       : `there is no local file ${wanted} either`;
-  const store = await Store.open(helpers, hint, steps);
-  const backup = chooseBackup(store.backups, wanted);
+  const store = await Store.open(helpers, hint, session.terminal);
+  const backup = await chooseBackup(store.backups, wanted, session);
   const read = async (output: Writable, signal: AbortSignal) => {
     await store.read(backup, output, signal);
     await store.helper.stop(); // a scheduled backup may need its volume
   };
-  return { name: backup.id, bytes: backup.bytes, keys: backup.keys, read };
+  return { name: backup.id, bytes: backup.bytes, read };
 }
 
 /**
@@ -156,6 +203,7 @@ async function load(
 
   progress('loading');
   const input = metered(progress, origin.bytes);
+  const readHeader = watchHeader(input);
   const abort = new AbortController();
   const options = { container: 'helper', input, seconds: Infinity, signal: abort.signal };
   const [output] = await Promise.all([
@@ -169,6 +217,8 @@ async function load(
       return explain(refusal)(error);
     });
 
+  const { time, isAofBase } = readHeader();
+  if (isAofBase) throw aofBaseError(origin.name);
   const fields = parseFields(output);
   const [keys, memory] = [fields.keys, fields.used_memory].map(Number);
   if (Number.isNaN(keys + memory)) throw new CommandError(refusal('the helper did not respond'));
@@ -176,5 +226,5 @@ async function load(
     throw new CommandError(
       refusal(`it needs ${size(memory)} and maxmemory is ${size(limit)}; raise the memory limit`),
     );
-  return { source: helper.address, keys };
+  return { helper, keys, time };
 }

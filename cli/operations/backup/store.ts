@@ -1,8 +1,9 @@
 import type { Writable } from 'node:stream';
 import { CommandError } from '../../errors';
 import { explain } from '../../kube';
-import { CONFIG_DIR, type InstalledRelease, rcloneCause } from '../../release';
-import type { Steps } from '../../terminal';
+import { CONFIG_DIR, type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
+import type { Session } from '../../session';
+import { counted, type Steps } from '../../terminal';
 import type { Helper, Helpers } from './helper';
 
 /** A file in the store, as `backup list --output json` prints it. */
@@ -22,9 +23,6 @@ export interface StoredBackup {
   /** Whether it has less than half the keys of the last good backup. */
   readonly suspect: boolean;
 }
-
-/** See lib/backup/store.sh. */
-const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspect)?\.rdb$/;
 
 const LIST = `. ${CONFIG_DIR}/store.sh
 echo "$NAMESPACE.$RELEASE.$(cluster_id)"
@@ -82,18 +80,22 @@ export function parseListing(listing: string): StoredBackup[] {
     .flatMap((line): StoredBackup[] => {
       const [, bytes, file] = /^(\d+);(.+\.rdb)$/.exec(line) ?? [];
       if (file === undefined) return [];
-      const [, owner, id, hour, minute, second, keys, suspect] = NAME.exec(file) ?? [];
+      const { series: owner, id, time, keys, suspect = false } = parseBackupName(file) ?? {};
       const own = owner === series;
-      const made = id && { time: `${hour}:${minute}:${second}`, keys: Number(keys) };
-      return [
-        { id: own ? id : file, file, bytes: Number(bytes), own, ...made, suspect: !!suspect },
-      ];
+      return [{ id: (own && id) || file, file, bytes: Number(bytes), own, time, keys, suspect }];
     })
     .sort((one, other) => (other.time ?? '').localeCompare(one.time ?? ''));
 }
 
-/** @throws CommandError if there is no such backup, or `latest` could be the wrong data */
-export function chooseBackup(backups: readonly StoredBackup[], wanted: string): StoredBackup {
+/**
+ * @param session to ask whether `latest` means the data before or after a loss
+ * @throws CommandError if there is no such backup, or `latest` could be the wrong data
+ */
+export async function chooseBackup(
+  backups: readonly StoredBackup[],
+  wanted: string,
+  session?: Session,
+): Promise<StoredBackup> {
   const own = backups.filter((each) => each.own);
   const found =
     wanted === 'latest' ? own[0] : backups.find(({ id, file }) => wanted === id || wanted === file);
@@ -104,14 +106,16 @@ export function chooseBackup(backups: readonly StoredBackup[], wanted: string): 
             'backup list --all shows the others'
         : `the store has no backup ${wanted}; see backup list`,
     );
-  if (wanted === 'latest' && found.suspect) {
-    const good = own.find(({ suspect }) => !suspect);
-    const before = good ? `${good.id} (${good.keys} keys, before the loss) or ` : '';
-    throw new CommandError(
-      `the latest backup has lost most keys; ` +
-        `specify ${before}${found.id} (${found.keys} keys)`,
-      2,
+  if (wanted !== 'latest' || !found.suspect) return found;
+  const choices = [...own.filter(({ suspect }) => !suspect).slice(0, 1), found].map((value) => {
+    const when = value.suspect ? 'after' : 'before';
+    return { value, label: `${value.id} (${counted(value.keys ?? 0, 'key')}, ${when} the loss)` };
+  });
+  if (session?.mayAsk)
+    return session.terminal.select(
+      'Most keys were lost before the latest backup. Which backup do you want?',
+      choices,
     );
-  }
-  return found;
+  const labels = choices.map(({ label }) => label).join(' or ');
+  throw new CommandError(`the latest backup has lost most keys; specify ${labels}`, 2);
 }

@@ -1,5 +1,6 @@
 // The objects on the cluster before and after an apply.
 
+import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
   filterKind,
@@ -42,7 +43,7 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
     if (owner === undefined && before.kind === 'StatefulSet')
       throw new CommandError(
         `another tool created the StatefulSet ${name}; choose another name (import does so ` +
-          'with --names new), and see docs/how-to/move-a-running-redis.md',
+          `with --names new), and see ${guide('move-a-running-redis')}`,
         2,
       );
     if (owner !== undefined && owner !== releaseName(after))

@@ -1,5 +1,6 @@
 // The two comparisons of `diff`, with the risks that no verdict covers.
 
+import { guide } from '../../command';
 import {
   filterKind,
   type Kubectl,
@@ -9,9 +10,18 @@ import {
   unless,
   without,
 } from '../../kube';
-import { findStatefulSets, findSyncUnit, RenderedRelease, releaseSelector } from '../../release';
+import {
+  findRelease,
+  findStatefulSets,
+  findSyncUnit,
+  type Problem,
+  RenderedRelease,
+  releaseSelector,
+} from '../../release';
+import { readStatus } from '../../topology';
 import { dryRun, readInstalled } from './cluster';
-import { type Changes, compare } from './plan';
+import { replacesPods } from './findings';
+import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type Installed } from './running';
 import { keptServiceFields } from './takeover';
 
@@ -36,9 +46,26 @@ export async function diffCluster(
     ...(await droppedReleases(kubectl, before, after)),
     ...keptServiceFields(before, manifests),
     ...fresh.flatMap(reusedClaims),
+    ...(await Promise.all(changes.plans.map((plan) => findLockouts(kubectl, plan)))).flat(),
     ...(allowsNew ? [] : await possibleRenames(kubectl, fresh, after)),
   ];
   return { changes, risks };
+}
+
+/** The problems of a running release that would keep the first new pod from joining it. */
+async function findLockouts(kubectl: Kubectl, plan: Plan): Promise<string[]> {
+  const { before, after } = plan.change;
+  if (!replacesPods(plan.change) || before.statefulSet.status === undefined) return [];
+  const { problems } = await readStatus(
+    await findRelease(kubectl.in(before.namespace), before.name),
+  );
+  const isLockout = ({ risk, subject }: Problem) =>
+    risk === 'secret'
+      ? after.secrets.some(({ secret }) => secret === subject)
+      : (risk === 'password' || risk === 'address') && !restartsAll(plan);
+  return problems
+    .filter(isLockout)
+    .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
 }
 
 /** The releases whose StatefulSet does not show what is running: it is missing, or rolling out. */
@@ -104,7 +131,7 @@ function reusedClaims({ release, objects }: Installed): string[] {
   if (names === '') return [];
   return [
     `An earlier install of ${release.name} left ${names}. With other settings than it had, ` +
-      'their data can be lost: see docs/how-to/operate.md#uninstall.',
+      `their data can be lost: see ${guide('operate/uninstall')}.`,
   ];
 }
 

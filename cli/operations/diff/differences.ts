@@ -53,7 +53,8 @@ export function changedFiles(before: Files = {}, after: Files = {}): string[] {
     const [old, next] = [before[file], after[file]].map((text) =>
       file.endsWith('.conf') ? new Conf(text).lines : codeLines(text),
     );
-    return changedLines(old, next).map((line) => `${file}: ${line}`);
+    const changed = file.endsWith('.acl') ? changedUsers(old, next) : changedLines(old, next);
+    return changed.map((line) => `${file}: ${line}`);
   });
   const others = files.filter(
     (file) => file !== 'README' && !lines.some((line) => line.startsWith(`${file}:`)),
@@ -77,4 +78,33 @@ function changedLines(before: readonly string[], after: readonly string[]): stri
     ),
     ...added.filter((line) => !isReplaced(line)).map((line) => `+ ${line}`),
   ];
+}
+
+/** One line for each user. A line of the file has a server, a user and its rules. */
+function changedUsers(before: readonly string[], after: readonly string[]): string[] {
+  const [old, next] = [before, after].map((lines) => {
+    const users = new Map<string, string[]>();
+    for (const [, user, ...rules] of lines.map((line) => line.split(/ +/)))
+      users.set(user, [...(users.get(user) ?? []), ...rules]);
+    return users;
+  });
+  return [...new Set([...old.keys(), ...next.keys()])].flatMap((user) => {
+    const [was, is] = [old, next].map((users) => users.get(user));
+    if (is === undefined) return `the user ${user} is removed`;
+    if (was === undefined) return `new user ${user}, with ${describeKeys(is)}`;
+    if (isDeepStrictEqual(was, is)) return [];
+    return describeKeys(was) === describeKeys(is)
+      ? `${user} gets other commands, channels or login rules`
+      : `${user} gets ${describeKeys(is)}, instead of ${describeKeys(was)}`;
+  });
+}
+
+function describeKeys(rules: readonly string[]): string {
+  const list = (title: string, prefix: string) => {
+    const patterns = rules.flatMap((rule) =>
+      rule.startsWith(prefix) ? rule.slice(prefix.length) : [],
+    );
+    return patterns.length > 0 ? [`${title} ${[...new Set(patterns)].join(', ')}`] : [];
+  };
+  return [...list('the keys', '~'), ...list('read access to', '%R~')].join(' and ') || 'no keys';
 }

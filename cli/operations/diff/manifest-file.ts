@@ -1,8 +1,27 @@
+import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
+import { readInput } from '../../files';
 import { isOfRelease, type KubeObject } from '../../kube';
-import { parseDocuments, YamlFileError } from '../../release-file';
+import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
 const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', limit: 50_000_000 };
+
+/**
+ * Reads manifests, or a release file, which it renders.
+ *
+ * @returns also the YAML of each release of a release file, in the order of their StatefulSets
+ */
+export function readManifests(file: string, namespace: string | undefined) {
+  const text = readInput(file);
+  if (/^apiVersion:|^\s*\{?\s*"apiVersion":/m.test(text))
+    return { ...parseManifests(file, text, namespace), sources: [] };
+  const app = new App();
+  readReleases(text, file, app);
+  const documents = parseDocuments(text);
+  const sources =
+    documents.length === 1 ? [text] : documents.map(({ range }) => text.slice(...(range ?? [])));
+  return { ...parseManifests(file, app.synthYaml(), namespace), sources };
+}
 
 /**
  * Parses a file into the objects that belong to a release, and all others. The manifests lack the
@@ -24,10 +43,6 @@ export function parseManifests(file: string, text: string, namespace: string | u
       throw new CommandError(`${file}: ${name} has ${each.spec.replicas} replicas`);
     return { ...each, metadata: Object.assign({ namespace }, each.metadata) } as KubeObject;
   });
-  if (manifests.length === 0)
-    throw new CommandError(
-      `${file} has no release manifests; for a release file, run synth first, or use apply ` +
-        '--dry-run',
-    );
+  if (manifests.length === 0) throw new CommandError(`${file} has no manifests of a release`);
   return { manifests, others: objects.filter((each) => each && !isOfRelease(each)) };
 }

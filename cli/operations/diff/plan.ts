@@ -41,6 +41,8 @@ export interface Plan {
   readonly steps: readonly Step[];
 }
 
+export const restartsAll = ({ steps }: Plan) => steps.some(({ id }) => id === 'restart-all');
+
 /** The effects of applying changed manifests to installed releases. */
 export interface Changes {
   readonly plans: readonly Plan[];

@@ -4,6 +4,7 @@ import {
   isReady,
   type Kubectl,
   type KubeObject,
+  objectNames,
   type Pod,
   type PodTemplate,
   pairObjects,
@@ -14,6 +15,7 @@ import {
 } from '../../kube';
 import { Member, type RenderedRelease, releaseSelector, requestedSize } from '../../release';
 import type { Change, LiveState } from '../../topology';
+import type { Effect } from './effects';
 import { checkMemory, missingSecrets } from './findings';
 import { type Changes, compare, mergePlans, planChange } from './plan';
 
@@ -56,7 +58,31 @@ export async function compareWithRunning(
     });
     return mergePlans(await Promise.all(alternatives));
   });
-  return { ...candidates[0], plans: await Promise.all(plans) };
+  const repairs = releases.flatMap((each) => findRepair(each, before, after));
+  const [changes] = candidates;
+  return { ...changes, pods: [...repairs, ...changes.pods], plans: await Promise.all(plans) };
+}
+
+/** The pods that an unfinished update has left unready, and how they change now. */
+function findRepair(
+  { release, set, objects }: Installed,
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): Effect[] {
+  const { currentRevision, updateRevision } = set?.status ?? {};
+  const pods = release.filterPods(objects);
+  const stuck = pods.filter((pod) => !isReady(pod) && podRevision(pod) === updateRevision);
+  // A StatefulSet that was just recreated has only one revision, even if its pods have others.
+  const isUpdating = [currentRevision, ...pods.map(podRevision)].some(
+    (each) => each !== updateRevision,
+  );
+  if (!isUpdating || stuck.length === 0) return [];
+  return compare(before, after)
+    .pods.filter(({ replaces }) => replaces?.includes(stuck[0].metadata.name))
+    .map(({ details }) => ({
+      what: `repaired: ${objectNames(stuck)}, where an earlier update is stuck`,
+      details,
+    }));
 }
 
 /** Reads what the manifests leave open about a change, as far as the user's permissions allow. */

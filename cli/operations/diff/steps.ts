@@ -1,3 +1,4 @@
+import { guide } from '../../command';
 import { objectReference, podNames } from '../../kube';
 import { claimName, cliCommand, requestedSize } from '../../release';
 import {
@@ -59,18 +60,18 @@ const PREPARATION = {
   'drop-history': {
     text:
       "Then drop the earlier writes from every member's files: " +
-      'docs/how-to/operate.md#rewrite-the-data-files.',
+      `${guide('operate/rewrite-the-data-files')}.`,
     isNeeded: ({ before }) => before.isDurable,
   },
   'write-new-file': {
     text:
       'Make the running server write the file that the new pod needs: ' +
-      'docs/how-to/operate.md#switch-the-persistence-of-a-single-member.',
+      `${guide('operate/switch-the-persistence-of-a-single-member')}.`,
   },
   'check-ca': {
     text:
       'Check that the old and new certificates have the same CA. To change the CA, see ' +
-      'docs/how-to/bring-your-own-certificates.md.',
+      `${guide('bring-your-own-certificates')}.`,
   },
   'client-certificates': { text: "Give every client a certificate from the release's CA." },
   'create-secrets': {
@@ -78,9 +79,7 @@ const PREPARATION = {
     actions: (change) => missingSecrets(change).map((key) => ({ kind: 'secret', key })),
   },
   'copy-passwords': {
-    text:
-      'Copy the current passwords to their new keys. To change a password, see ' +
-      'docs/how-to/rotate-passwords.md.',
+    text: 'Copy the current passwords to their new keys.',
     actions: (change) =>
       movedPasswords(change).map(({ from, to }) => ({ kind: 'secret', key: to, sameAs: from })),
   },
@@ -127,7 +126,7 @@ export const ROLLOUT = {
   'expand-volumes': {
     text:
       'Expand the PVCs. If their StorageClass lacks `allowVolumeExpansion`, replace the PVCs one ' +
-      'at a time after the rollout instead: docs/how-to/operate.md#replace-a-members-volume.',
+      `at a time after the rollout instead: ${guide('operate/replace-a-members-volume')}.`,
     actions: ({ before, after }) =>
       before.memberNames.map((pod) =>
         kubectlAction(
@@ -170,7 +169,7 @@ export const ROLLOUT = {
         : [{ kind: 'apply' }],
   },
   'restart-all': {
-    text: 'Delete all pods at once. The release is down until the new pods have loaded their data.',
+    text: 'Delete all pods at once.',
     title: 'Stopping all pods',
     needs: ['delete pods'],
     actions: ({ after }) => {

@@ -2,6 +2,7 @@
 // `diff`, `apply` and docs/reference/changes.md, and test/servers/changes.test.ts exercises its
 // rows. A row with `instead` is impossible, one with `steps` needs those, and any other rolls.
 
+import { guide } from '../../command';
 import { objectNames } from '../../kube';
 import type { RenderedRelease } from '../../release';
 import {
@@ -36,7 +37,7 @@ import {
 import { sizeChange } from './immutable';
 import type { StepId } from './steps';
 
-const COPY = 'create a second release and copy the data: docs/how-to/copy-data.md.';
+const COPY = `create a second release and copy the data: ${guide('copy-data')}.`;
 const DEFAULT_SIZE =
   'If `storage` is not set, changing the memory limit can also change the volume size. To ' +
   'prevent that, set the size explicitly.';
@@ -200,17 +201,16 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
       'password, and each could log in as the other.',
     instead:
       "First move the previous user to a new Secret key. Then change that user's password: " +
-      'docs/how-to/rotate-passwords.md. After that, the other user can use the old key.',
+      `${guide('rotate-passwords')}. After that, the other user can use the old key.`,
     when: (change) => reusedPasswords(change).join(', '),
   },
   {
     id: 'new-secret',
-    title: 'Add a user, or anything else that needs a new Secret key',
+    title: 'Use a new Secret key',
     props: ['auth.acl.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
     steps: ['create-secrets'],
-    why:
-      'A pod does not start until all its Secret keys exist. If the keys exist, a ' +
-      'rolling update is enough.',
+    why: 'A pod does not start until all its Secret keys exist.',
+    background: 'A new user is one example. If the keys exist, a rolling update is enough.',
     when: (change) => missingSecrets(change).length > 0,
   },
   {
@@ -296,14 +296,15 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
   // Memory and data
   {
     id: 'memory-fits',
-    title: 'Lower the memory limit, with room for the data',
+    title: 'Leave less memory for data, which still fits',
     props: MEMORY,
-    why: 'The data fits if memory usage is at least 10% below the new `maxmemory`.',
+    why: 'Memory usage is at least 10% below the new `maxmemory`.',
+    background: 'A lower memory limit leaves less, and so does a larger replication backlog.',
     when: (change) => checkMemory(change, 'fits'),
   },
   {
     id: 'memory-unknown',
-    title: 'Lower the memory limit, with unknown memory usage',
+    title: 'Leave less memory for data of unknown size',
     props: MEMORY,
     steps: ['check-memory'],
     why: 'The manifests do not show how much data there is, so you must check that it still fits.',
@@ -311,7 +312,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
   },
   {
     id: 'memory-below-data',
-    title: 'Lower the memory limit below the data',
+    title: 'Leave less memory than the data needs',
     props: MEMORY,
     why: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
     instead: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
@@ -378,9 +379,8 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     id: 'persistence',
     title: 'Turn persistence on, or switch between append-only file and snapshots',
     props: ['redisConfig'],
-    why:
-      'Each new pod copies the data from the master. Do not delete all pods during this rollout. ' +
-      'With only snapshots, recent writes are lost if all pods crash.',
+    why: 'Each new pod copies the data from the master. Do not delete all pods during this rollout.',
+    background: 'With only snapshots, recent writes are lost if all pods crash.',
     when: (change) =>
       changesPersistence(change) &&
       change.after.conf.persistence !== 'none' &&
@@ -439,7 +439,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     props: ['engine'],
     why:
       'This covers patch versions, other images of the same version, and upgrades that keep the ' +
-      'data format. See docs/reference/engines.md.',
+      `data format. See ${guide('engines')}.`,
   },
   {
     id: 'engine-downgrade',
@@ -448,7 +448,9 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     steps: ['check-growth', 'stop-newer-commands', 'drop-history'],
     why:
       'A replica skips writes that use an unknown command or option, so a failover loses those ' +
-      'writes. This applies when you downgrade to an earlier minor or major version, or move ' +
+      'writes.',
+    background:
+      'This applies when you downgrade to an earlier minor or major version, or move ' +
       'from Valkey to Redis, and the new engine can read the data. The new engine may also need ' +
       'more memory for the same data.',
     when: (change) => readsOldData(change) && losesCommands(change) && engines(change),
@@ -460,7 +462,9 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     steps: ['stop-hincrbyfloat', 'drop-history'],
     why:
       'While the master runs Redis 8, replicas that run Redis 7, or Valkey 8.1 or older, skip ' +
-      'HINCRBYFLOAT writes. A move away from Redis 8 always needs these steps. An upgrade to ' +
+      'HINCRBYFLOAT writes.',
+    background:
+      'A move away from Redis 8 always needs these steps. An upgrade to ' +
       'Redis 8 needs them only if you use snapshots instead of the default append-only file.',
     when: (change) =>
       readsOldData(change) &&
@@ -482,12 +486,12 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     id: 'engine-unreadable',
     title: 'Change to an engine that cannot read the data',
     props: ['engine'],
-    why:
-      'The rollout stops at the first pod. This applies to a downgrade to an older data format, ' +
+    why: 'The rollout would stop at the first pod.',
+    background:
+      'This applies to a downgrade to an older data format, ' +
       'and to a move from Redis 7.4 or newer to Valkey.',
     instead:
-      `To change the engine, ${COPY} ` +
-      'To undo an upgrade, see docs/how-to/operate.md#roll-back.',
+      `To change the engine, ${COPY} ` + `To undo an upgrade, see ${guide('operate/roll-back')}.`,
     when: (change) => !readsOldData(change) && engines(change),
   },
 
@@ -496,9 +500,10 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     id: 'more-members',
     title: 'Add members',
     props: ['members'],
-    why:
-      'The new members start first, then the old pods are replaced. Writes can pause for several ' +
-      'seconds. When you scale up from one member, leave room in `maxmemory` for the replication ' +
+    why: 'The new members start first, then the old pods are replaced.',
+    background:
+      'Writes can pause for several seconds. When you scale up from one member, leave room in ' +
+      '`maxmemory` for the replication ' +
       'backlog (`repl-backlog-size` in the new manifests).',
     when: ({ before, after }) =>
       after.members > before.members && `${before.members} -> ${after.members}`,
@@ -508,9 +513,8 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     title: 'Remove members',
     props: ['members'],
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'delete-members'],
-    why:
-      'If you only apply the manifests, the master rejects writes because it still expects the ' +
-      'removed replicas. Even with these steps, writes pause once for several seconds.',
+    why: 'The master must stop expecting the removed replicas first, or it would reject writes.',
+    background: 'Even with these steps, writes pause once for several seconds.',
     when: ({ before, after }) =>
       after.members < before.members && `${before.members} -> ${after.members}`,
   },
@@ -518,7 +522,8 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     id: 'combined',
     title: 'Combine changes that each need their own rollout',
     props: ['members', 'placement.antiAffinity', 'redisConfig', 'engine'],
-    why:
+    why: 'These changes cannot be part of the same rollout.',
+    background:
       'A rollout can do only one of the following: change `members`, change persistence, end a ' +
       'migration or standby, or restart all pods at once. A rollout that turns off the ' +
       'append-only file cannot also lower `databases`, disable a write command, or change to an ' +
@@ -549,7 +554,8 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     title: 'Enlarge the volumes',
     props: ['storage.persistentVolumeClaim.size', ...MEMORY],
     steps: ['expand-volumes', 'orphan-pods'],
-    why: `The PVC template of a StatefulSet is immutable. ${DEFAULT_SIZE}`,
+    why: 'The StatefulSet must be recreated, because its PVC template is immutable.',
+    background: DEFAULT_SIZE,
     when: isExpansion,
   },
   {
@@ -560,8 +566,9 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
       'storage.emptyDir',
       ...MEMORY,
     ],
-    why: `The API server rejects these changes to a StatefulSet and to its PVCs. ${DEFAULT_SIZE}`,
-    instead: `Keep the old value, or ${COPY}`,
+    why: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
+    background: DEFAULT_SIZE,
+    instead: `Set the old value in \`storage\`, or ${COPY}`,
     when: (change) =>
       rejectedFields(change, 'StatefulSet').some(
         (path) =>
@@ -592,7 +599,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
       'its pods and restore nothing.',
     instead:
       'Restore into a second release, or delete the StatefulSet and its PVCs first: ' +
-      'docs/how-to/back-up.md#restore-into-a-new-release.',
+      `${guide('back-up/restore-into-a-new-release')}.`,
     when: ({ before, after }) => restores(after) && !restores(before),
   },
   {
@@ -618,9 +625,8 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
       'engine',
     ],
     steps: ['delete-jobs'],
-    why:
-      'The pod template of a Job is immutable. Engine, authentication and TLS changes also alter ' +
-      'the template.',
+    why: 'The pod template of a Job is immutable.',
+    background: 'Engine, authentication and TLS changes also alter the template.',
     when: (change) => objectNames(changedJobs(change)),
   },
   {

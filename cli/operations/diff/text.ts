@@ -1,12 +1,18 @@
-import { PROGRAM } from '../../command';
+import { kubectlLine, ownLine } from '../../command';
 import { type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
 import type { RenderedRelease, SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
 import type { Action } from '../../topology';
 import type { Effect } from './effects';
-import { type Changes, type Plan, rowVerdict } from './plan';
+import { replacesPods } from './findings';
+import { type Changes, type Plan, restartsAll } from './plan';
+import { stopsAll } from './table';
 
-export const VERDICTS = { rolls: 'rolls', steps: 'needs steps', impossible: "can't be done" };
+/** The file with the new state, for the commands that apply it. */
+interface Input {
+  readonly file: string;
+  readonly isReleaseFile: boolean;
+}
 
 /** Wraps text, indenting its later lines by `hanging`. */
 const indented = (text: string, indent: number, hanging = indent) =>
@@ -39,12 +45,36 @@ const formatEffects = ({ pods, objects, added, taken }: Changes) =>
 
 export const onlyRolls = ({ plans }: Changes) => plans.every(({ verdict }) => verdict === 'rolls');
 
-/** The changes and their verdict, for `apply`, which lists the steps itself. */
-export function formatSummary(changes: Changes): string {
-  const effects = formatEffects(changes);
-  if (!effects && onlyRolls(changes)) return '';
-  return paragraphs(effects, ...changes.plans.map(formatVerdict));
+/** What changes, for `apply`, which lists the cost and the steps itself. */
+export const formatSummary = (changes: Changes): string =>
+  paragraphs(formatEffects(changes), ...changes.plans.map(formatReasons));
+
+/** From the stop of all pods until a master has loaded a small dataset, as measured. */
+const RESTART_SECONDS = 20;
+
+/**
+ * What a change means for clients.
+ *
+ * @param handovers how often the master may change; by default, once for each pod that it replaces
+ */
+export function formatCost(plan: Plan, handovers?: number): string {
+  const { change } = plan;
+  const { before, after } = change;
+  const count = handovers ?? (replacesPods(change) ? Math.min(before.members, after.members) : 0);
+  const say = (text: string) => indented(`Cost: ${text}.`, 0, 6);
+  if (before.replicas === 0) return '';
+  if (after.replicas === 0) return say('the release is down until you start it again');
+  if (stopsAll(change) || restartsAll(plan))
+    return say(`about ${RESTART_SECONDS} s of downtime, plus the time to load the data`);
+  if (count === 0) return say('none; no member restarts');
+  if (after.descriptor.source) return say('the members restart one at a time');
+  const isLong = before.members !== after.members || after.minReplicas === after.members - 1;
+  return say(describePauses(count, isLong));
 }
+
+export const describePauses = (count: number, isLong = false) =>
+  `writes pause ${count === 1 ? 'once' : `up to ${count} times`}, for ` +
+  (isLong ? 'several seconds' : 'about a second');
 
 const TAKEOVER_ADVICE =
   'Apply with --server-side --force-conflicts, then again without these flags. A client-side ' +
@@ -54,10 +84,9 @@ const TAKEOVER_ADVICE =
 /**
  * The output of `diff`.
  *
- * @param file the new manifests, for the commands that apply them
  * @param risks paragraphs on data that the change could lose, beyond the verdicts
  */
-export function formatDiff(changes: Changes, file: string, risks: readonly string[]): string {
+export function formatDiff(changes: Changes, input: Input, risks: readonly string[]): string {
   const { plans, taken } = changes;
   // Don't suggest deleting objects if the change is impossible.
   const left = plans.some(({ verdict }) => verdict === 'impossible') ? [] : changes.left;
@@ -65,82 +94,88 @@ export function formatDiff(changes: Changes, file: string, risks: readonly strin
     formatEffects(changes) + (taken.length > 0 ? `\n${indented(TAKEOVER_ADVICE, 2)}` : ''),
     section(
       'Left behind, because an apply deletes nothing:',
-      left.map((each) => `  ${kubectl(each.metadata.namespace, 'delete', objectReference(each))}`),
+      left.map(
+        (each) => `  ${kubectlLine(each.metadata.namespace, 'delete', objectReference(each))}`,
+      ),
     ),
   );
   const text = paragraphs(
-    ...plans.map(formatUnfinished),
+    ...plans
+      .filter(isUpdating)
+      .map(({ change }) => `An update of ${change.before.name} has not finished.`),
     // The verdict comes last, where it stays on the screen.
     ...(!effects && onlyRolls(changes)
       ? ['No change for any release.']
-      : [effects, ...plans.flatMap((plan) => [formatVerdict(plan), formatSteps(plan, file)])]),
+      : [
+          effects,
+          ...plans.flatMap((plan) => [formatReasons(plan), formatNext(plan, input, risks)]),
+        ]),
     ...risks.map((risk) => indented(risk, 0)),
   );
   return `${text}\n`;
 }
 
-function formatUnfinished({ change: { before } }: Plan): string {
-  const { currentRevision, updateRevision } = before.statefulSet.status ?? {};
-  if (currentRevision === updateRevision) return '';
-  const text =
-    `A rollout of ${before.name} has not finished. This comparison starts from the pods that are ` +
-    'running. To undo it, see docs/how-to/operate.md#roll-back.';
-  return indented(text, 0);
+function isUpdating({ change }: Plan): boolean {
+  const { currentRevision, updateRevision } = change.before.statefulSet.status ?? {};
+  return currentRevision !== updateRevision;
 }
 
-function formatVerdict({ change: { before, after }, verdict, rows }: Plan): string {
-  const place = before.namespace === undefined ? '' : ` in ${before.namespace}`;
-  const reasons = rows.flatMap((row) => [
-    indented(
-      `${row.title}${row.detail ? ` (${row.detail})` : ''}: ${VERDICTS[rowVerdict(row)]}`,
-      2,
-    ),
-    indented(row.instead ? `${row.why}\n${row.instead}` : row.why, 4),
-  ]);
-  if (verdict === 'rolls' && after.members === 1)
-    reasons.push('  With one member, the release is down whenever its pod is replaced.');
-  return [`The change to ${before.name}${place} ${VERDICTS[verdict]}.`, ...reasons].join('\n');
+const describeRelease = ({ name, namespace }: RenderedRelease) =>
+  namespace === undefined ? name : `${name} in ${namespace}`;
+
+/** The rows that apply. Of an impossible change, only those that make it so. */
+function formatReasons({ change, verdict, rows }: Plan): string {
+  const isImpossible = verdict === 'impossible';
+  const lines = rows
+    .filter(({ instead }) => !isImpossible || instead)
+    .flatMap(({ title, detail, why, instead }) => [
+      indented(`${title}${detail ? ` (${detail})` : ''}:`, 2),
+      indented(instead ? `${why}\n${instead}` : why, 4),
+    ]);
+  const subject = describeRelease(change.before);
+  return section(isImpossible ? `This change to ${subject} is not possible.` : 'Note:', lines);
 }
 
-function formatSteps({ verdict, steps, change: { after } }: Plan, file: string): string {
-  if (verdict !== 'steps') return '';
+function formatNext(plan: Plan, input: Input, risks: readonly string[]): string {
+  const { verdict, steps, change } = plan;
+  if (verdict === 'impossible') return '';
+  const subject = describeRelease(change.before);
+  const apply = ownLine(change.after.namespace, 'apply', input.file);
+  if (verdict === 'rolls' && risks.length > 0) return formatCost(plan);
+  if (verdict === 'rolls')
+    return `${formatCost(plan)}\nFor ${subject}, kubectl apply or a GitOps sync is enough. Or run:\n  ${apply}`.trim();
   const lines = steps.flatMap(({ text, actions }, index) => [
     numberedStep(text, index),
-    ...actions.map((action) => `       ${formatAction(action, after, file)}`),
+    ...actions.map((action) => `       ${formatAction(action, change.after, input)}`),
   ]);
   return paragraphs(
-    section('Steps:', lines),
+    formatCost(plan),
+    section(`For ${subject}, kubectl apply is not enough. Do this instead:`, lines),
     section('Unless Argo CD or Flux manages the release, one command performs these steps:', [
-      `  ${ownCommand(after.namespace, 'apply', file)}`,
+      `  ${apply}`,
     ]),
   );
 }
-
-const commandLine = (...words: readonly string[]) =>
-  words
-    .map((word) => (/^[\w./:=@,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-    .join(' ');
-
-const namespaceFlag = (namespace?: string) => (namespace ? ['-n', namespace] : []);
-
-const kubectl = (namespace: string | undefined, ...args: readonly string[]) =>
-  commandLine('kubectl', ...namespaceFlag(namespace), ...args);
-
-const ownCommand = (namespace: string | undefined, ...args: string[]) =>
-  commandLine('npx', PROGRAM, ...args, ...namespaceFlag(namespace));
 
 export const formatKey = ({ secret, key }: SecretKey) =>
   key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`;
 
 /** Formats an action as a shell command. */
-function formatAction(action: Action, { name, namespace }: RenderedRelease, file: string): string {
+function formatAction(
+  action: Action,
+  { name, namespace }: RenderedRelease,
+  { file, isReleaseFile }: Input,
+): string {
   switch (action.kind) {
     case 'kubectl':
-      return kubectl(namespace, ...action.args);
-    case 'apply':
-      return kubectl(namespace, 'apply', ...(action.serverSide ? SERVER_SIDE : []), '-f', file);
+      return kubectlLine(namespace, ...action.args);
+    case 'apply': {
+      const flags = [...(action.serverSide ? SERVER_SIDE : []), '-f', isReleaseFile ? '-' : file];
+      const synth = isReleaseFile ? `${ownLine(undefined, 'synth', file)} | ` : '';
+      return synth + kubectlLine(namespace, 'apply', ...flags);
+    }
     case 'switchover':
-      return ownCommand(namespace, 'switchover', name, '--to', action.to, '--yes');
+      return ownLine(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':
       return (
         '# ' +

@@ -1,13 +1,16 @@
 import { styleText } from 'node:util';
+import { ownLine } from '../../command';
 import { bytes } from '../../kube';
 import {
   hasNothingToReport,
   type JobStatus,
   type MemberStatus,
+  type Problem,
+  parseBackupName,
   type ReleaseStatus,
   type Usage,
 } from '../../release';
-import { counted, size, table, wrapped } from '../../terminal';
+import { counted, duration, size, table, wrapped } from '../../terminal';
 import type { SummaryLine, Topology } from '../../topology';
 
 /** A status, and the topology that has read it. */
@@ -58,8 +61,7 @@ export function formatStatus(
   const rows = status.members.map((member) =>
     Object.values(COLUMNS).map((cell) => String(cell(member) ?? '')),
   );
-  const hanging = (title: string, text: string) =>
-    title + wrapped(text, columns, ' '.repeat(title.length)).slice(title.length);
+  const hanging = (title: string, text: string) => hang(title, text, columns);
   const list = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', title, ...lines];
   const verdict = warnings.length === 0 ? 'All is well.' : 'No problems.';
@@ -67,14 +69,7 @@ export function formatStatus(
     ...summary.flatMap(([title, text]) => (text ? [hanging(title.padEnd(13), text)] : [])),
     '',
     ...tables([Object.keys(COLUMNS), ...rows], columns),
-    ...list(
-      'Problems:',
-      status.problems.flatMap(({ what, page, logTail = [] }) => [
-        colored('red', hanging('- ', what)),
-        ...logTail.map((line) => wrapped(line, columns, '  | ')),
-        `  See ${page}`,
-      ]),
-    ),
+    ...(status.problems.length > 0 ? [formatProblems(status.problems, columns).trimEnd()] : []),
     ...list(
       'Warnings:',
       warnings.map((each) => hanging('- ', each)),
@@ -86,6 +81,20 @@ export function formatStatus(
     ...(hasNothingToReport(status) ? ['', colored('green', verdict)] : []),
     '',
   ].join('\n');
+}
+
+const hang = (title: string, text: string, columns: number) =>
+  title + wrapped(text, columns, ' '.repeat(title.length)).slice(title.length);
+
+/** Each problem with what to type next. Empty if there is none. */
+export function formatProblems(problems: readonly Problem[], columns: number): string {
+  const lines = problems.flatMap(({ what, page, next, logTail = [] }) => [
+    colored('red', hang('- ', what, columns)),
+    ...logTail.map((line) => wrapped(line, columns, '  | ')),
+    ...(next ? [`  Next: ${next}`] : []),
+    `  Help: ${ownLine(undefined, 'docs', page)}`,
+  ]);
+  return lines.length === 0 ? '' : `\nProblems:\n${lines.join('\n')}\n`;
 }
 
 /** One line for each release. */
@@ -134,7 +143,7 @@ function tables(rows: readonly string[][], columns: number): string[] {
 function formatStorage({ volumeSize, members }: ReleaseStatus): string | undefined {
   if (volumeSize === undefined) return undefined;
   const isLarger = members.some(({ volume }) => volume && volume.limit > 2 * bytes(volumeSize));
-  const note = isLarger ? ' requested; VOLUME shows the larger disk behind it' : '';
+  const note = isLarger ? ', on larger disks that other volumes may share' : '';
   return `${volumeSize} per member${note}`;
 }
 
@@ -144,11 +153,11 @@ function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): s
 }
 
 function formatBackup({ last, result }: NonNullable<ReleaseStatus['backups']>): string {
-  if (last === undefined) return 'none since its CronJob was created';
-  const details = result
-    ? `: ${counted(result.keys, 'key')}, ${size(result.bytes)}, in ${result.seconds} s`
-    : '';
-  return `verified and uploaded on ${last.slice(0, 16).replace('T', ' at ')} UTC${details}`;
+  if (last === undefined) return 'none taken yet';
+  const name = parseBackupName(result?.file ?? '')?.id;
+  const age = `${duration((Date.now() - Date.parse(last)) / 1000)} ago`;
+  const content = result && `${counted(result.keys, 'key')}, ${size(result.bytes)}`;
+  return [name, age, content].filter(Boolean).join(', ');
 }
 
 const colored = (color: 'green' | 'red', text: string) =>

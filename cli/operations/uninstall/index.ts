@@ -5,6 +5,7 @@ import {
   findPodSpec,
   type Kubectl,
   type KubeObject,
+  objectReference,
   type Pod,
   type PodSpec,
   podNames,
@@ -16,10 +17,13 @@ import {
 } from '../../kube';
 import {
   Conf,
+  DATA_ANNOTATION,
   findConfigFiles,
   findManager,
   findRelease,
   kindsOn,
+  RenderedRelease,
+  readDataSettings,
   readDescriptor,
   releaseSelector,
 } from '../../release';
@@ -27,6 +31,7 @@ import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { waitFor } from '../../wait';
+import { listRevisions } from '../history';
 
 /** Kinds that create pods or Secrets, and so are deleted first. */
 const PRODUCERS = ['Certificate', 'CronJob', 'Job', 'Deployment', 'StatefulSet', 'Pod'];
@@ -74,6 +79,9 @@ export async function uninstallRelease(
   );
   const second = own.map(qualifiedName).filter((each) => !first.includes(each));
   const stored = [...listClaims(name, objects), ...(await listSecrets(kubectl, name, objects))];
+  const history = deleteData
+    ? (await listRevisions(kubectl, name)).map(({ object }) => object)
+    : [];
   const isDeleted = ({ reason }: Stored) => deleteData && reason === undefined;
   const data = stored.filter(isDeleted).map(({ object }) => object);
   const kept = stored
@@ -81,7 +89,7 @@ export async function uninstallRelease(
     .map(({ object, reason = 'only --delete-data deletes it' }) => ({ object, reason }));
   const secrets = data.filter((each) => each.startsWith('secret/'));
   const claims = data.filter((each) => !secrets.includes(each));
-  const deleted = [...first, ...second, ...data];
+  const deleted = [...first, ...second, ...history, ...data];
   const result = (outcome: 'absent' | 'planned' | 'uninstalled') => ({
     name,
     deleted,
@@ -99,6 +107,7 @@ export async function uninstallRelease(
   if (!(await session.confirm(action, { namespace, typed: deleteData ? name : undefined })))
     return result('planned');
 
+  if (!deleteData) for (const set of sets) await recordDataSettings(kubectl, set, objects);
   // Once the Certificate is gone, a later --delete-data can find its Secret only by label.
   for (const secret of issuedSecrets(objects))
     await kubectl
@@ -110,8 +119,31 @@ export async function uninstallRelease(
     await waitForPodsToStop(kubectl, name, sets[0], progress);
   });
   // Pods need their Services to stop cleanly, and their NetworkPolicies while they run.
-  await terminal.step('Deleting the other objects', () => kubectl.delete([...second, ...claims]));
+  await terminal.step('Deleting the other objects', () =>
+    kubectl.delete([...second, ...history, ...claims]),
+  );
   return result('uninstalled');
+}
+
+/**
+ * Lets a reinstall check its settings. During an update, the pods have no common settings, so any
+ * earlier record is removed instead.
+ */
+async function recordDataSettings(
+  kubectl: Kubectl,
+  set: StatefulSet,
+  objects: readonly KubeObject[],
+) {
+  const release = new RenderedRelease(set, objects);
+  const claims = release.filterClaims(objects).map(objectReference);
+  const isSettled =
+    release.filterPods(objects).every((pod) => podRevision(pod) === set.status?.currentRevision) &&
+    set.status?.currentRevision === set.status?.updateRevision;
+  const change = isSettled ? `=${JSON.stringify(readDataSettings(release))}` : '-';
+  if (claims.length === 0) return;
+  await kubectl
+    .run(['annotate', ...claims, DATA_ANNOTATION + change, '--overwrite'])
+    .catch(unless('forbidden'));
 }
 
 function qualifiedName({ apiVersion = '', kind, metadata }: KubeObject): string {

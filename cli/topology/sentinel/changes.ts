@@ -1,6 +1,7 @@
 // Sentinel's part of the table of changes, including the proxy, migrations and standbys.
 
 import { ORIGINATES_TLS_ANNOTATION } from '../../../lib/internal';
+import { guide } from '../../command';
 import { Conf, findConfigFiles, type RenderedRelease, scriptCommand } from '../../release';
 import {
   CONTAINER_PROPS,
@@ -67,14 +68,14 @@ export const changeSteps: { readonly [id: string]: StepType } = {
   'take-over': {
     text:
       'Make this release take over from the source, unless it already has. See ' +
-      'docs/how-to/move-a-running-redis.md.',
+      `${guide('move-a-running-redis')}.`,
     title: 'Taking over from the source',
     needs: [EXEC],
     endsSource: 'migration',
     actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('take-over.sh'))],
   },
   promote: {
-    text: 'Promote the standby, unless you already have. See docs/how-to/keep-a-standby.md.',
+    text: `Promote the standby, unless you already have. See ${guide('keep-a-standby')}.`,
     title: 'Promoting the standby',
     needs: [EXEC],
     endsSource: 'standby',
@@ -159,7 +160,7 @@ export const changeRows: readonly Row[] = [
       'its own master and data.',
     instead:
       'Create a second release, or delete the StatefulSet and its PVCs first: ' +
-      'docs/how-to/keep-a-standby.md#go-back.',
+      `${guide('keep-a-standby/go-back')}.`,
     when: ({ before, after }) => !source(before) && source(after) !== undefined,
   },
   {
@@ -170,7 +171,7 @@ export const changeRows: readonly Row[] = [
     why:
       'Each new pod replaces its data with the data of the new source server. If that is not a ' +
       'continuation of its data, each pod of a standby pauses until you resume it: ' +
-      'docs/how-to/keep-a-standby.md#resume-a-paused-standby.',
+      `${guide('keep-a-standby/resume-a-paused-standby')}.`,
     when: (change) =>
       keeps(change, source) &&
       differs(change, ({ descriptor }) => [descriptor.source, descriptor.sourceAddress]),
@@ -180,8 +181,9 @@ export const changeRows: readonly Row[] = [
     title: 'Remove `migration`',
     props: ['migration'],
     steps: ['take-over'],
-    why:
-      'The release has no master until it takes over from the source. If you have already ' +
+    why: 'The release has no master until it takes over from the source.',
+    background:
+      'If you have already ' +
       'removed `migration` without a takeover, undo that first: add the setting back, then ' +
       'delete the PVC of the pod that restarted, and the pod itself.',
     when: ({ before, after }) => source(before) === 'migration' && !source(after),
@@ -191,8 +193,9 @@ export const changeRows: readonly Row[] = [
     title: 'Remove `standby`',
     props: ['standby'],
     steps: ['promote'],
-    why:
-      'A standby has no master until you promote it. If you have already removed `standby` ' +
+    why: 'A standby has no master until you promote it.',
+    background:
+      'If you have already removed `standby` ' +
       'without a promotion, undo that first: add the setting back, then delete the PVC of the ' +
       'pod that restarted, and the pod itself.',
     when: ({ before, after }) => source(before) === 'standby' && !source(after),

@@ -65,16 +65,29 @@ export async function replaceData(
   const saved = `The previous data is in ${savedTo}`;
   let explain = (reason: string) => `nothing was changed: ${reason}`;
   try {
-    await steps.step('Stopping writes and saving the current data', async (progress) => {
-      await Promise.race([frozen, lost]);
-      await save(progress);
-    });
+    await steps.step(
+      'Stopping writes and saving the current data',
+      async (progress) => {
+        await Promise.race([frozen, lost]);
+        await save(progress);
+      },
+      'Interrupted. Nothing was changed, and writes have resumed.',
+    );
     explain = (reason) => `the restore did not finish (${reason}); run it again. ${saved}`;
     input.write('r');
     clearInterval(heartbeat);
-    await steps.step('Replacing the data', () => Promise.race([replaced, lost]));
+    await steps.step(
+      'Replacing the data',
+      () => Promise.race([replaced, lost]),
+      `Interrupted, but ${master} finishes the restore by itself, and then accepts writes ` +
+        `again.\n${saved}.`,
+    );
     explain = (reason) => `the backup is restored, but ${reason}; see status. ${saved}`;
-    await steps.step('Waiting for all members to sync', () => ended);
+    await steps.step(
+      'Waiting for all members to sync',
+      () => ended,
+      `Interrupted, but the backup is restored, and the replicas sync by themselves.\n${saved}.`,
+    );
   } catch (error) {
     throw error instanceof CommandError ? new CommandError(explain(error.message)) : error;
   } finally {

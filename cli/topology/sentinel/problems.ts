@@ -1,15 +1,8 @@
-import { runbookUrl } from '../../../lib/internal';
-import {
-  type Check,
-  findProblems,
-  isHidden,
-  ON_CALL,
-  type Problem,
-  scriptCommand,
-} from '../../release';
+import { ownLine } from '../../command';
+import { type Check, findProblems, isHidden, type Problem, scriptCommand } from '../../release';
 import type { SentinelObserved } from './status';
 
-const STANDBY = 'docs/how-to/keep-a-standby.md';
+const STANDBY = 'keep-a-standby';
 
 export function findSentinelProblems(status: SentinelObserved): Problem[] {
   const { replicatesFrom, proxies } = status;
@@ -26,14 +19,14 @@ export function findSentinelProblems(status: SentinelObserved): Problem[] {
       [
         proxies !== undefined && proxies.ready < proxies.wanted,
         `${proxies?.ready} of ${proxies?.wanted} proxies are ready`,
-        runbookUrl('RedisProxyWithoutMaster'),
+        'alerts/RedisProxyWithoutMaster',
       ],
     ],
   });
 }
 
 /** The master waits because its volume lacks the data, and Sentinel has no replica to promote. */
-function checkLostVolume({ master, members }: SentinelObserved): Check {
+function checkLostVolume({ name: release, namespace, master, members }: SentinelObserved): Check {
   const disk = members.find(({ name }) => name === master)?.disk;
   const copies = members.filter(({ keys }) => keys).map(({ name }) => name);
   return [
@@ -45,7 +38,8 @@ function checkLostVolume({ master, members }: SentinelObserved): Check {
         ? 'If you just changed appendonly, undo that. Otherwise, run'
         : 'Run') +
       ` the promote command to continue with the data of ${copies.join(' or ')}`,
-    `${ON_CALL}#the-master-is-lost-for-good`,
+    'troubleshooting/the-master-is-lost-for-good',
+    { next: ownLine(namespace, 'promote', release) },
   ];
 }
 
@@ -63,26 +57,26 @@ function checkSource({ members, namespace, replicatesFrom }: SentinelObserved): 
       `replication is paused in ${paused.join(', ')}: the history of ${replicatesFrom?.source} ` +
         'does not continue their data. To keep that data, run the promote command. To overwrite ' +
         `it, run: kubectl -n ${namespace} exec ${paused[0]} -c redis -- ${resume}`,
-      `${STANDBY}#resume-a-paused-standby`,
+      `${STANDBY}/resume-a-paused-standby`,
     ],
     [
       paused.length === 0 &&
         members.every(({ connected }) => !connected) &&
         members.some(({ keys }) => keys),
       `no member is replicating from ${replicatesFrom?.source}`,
-      `${STANDBY}#fail-over-to-the-standby`,
+      `${STANDBY}/fail-over-to-the-standby`,
     ],
     [
       skipping !== undefined,
       `${skipping?.name} has skipped ${skipping?.skippedWrites} writes, which its log names: ` +
         'match the engine, modules and redisConfig of the source. With appendonly off, a restart ' +
         'does not recover these writes: also replace its PVC while the source is running',
-      `${STANDBY}#set-up-a-standby`,
+      `${STANDBY}/set-up-a-standby`,
     ],
     [
       small !== undefined,
       `${small?.name} has more data than its maxmemory, and would evict keys as master`,
-      'docs/how-to/choose-sizes.md',
+      'choose-sizes',
     ],
   ];
 }
@@ -96,37 +90,32 @@ function checkFailover(
   const several = members.length > 1;
   const needed = members.find(({ name }) => name === master)?.minReplicas ?? 0;
   return [
-    [
-      master === undefined,
-      'the Sentinels have no majority for any master',
-      runbookUrl('RedisNoMaster'),
-    ],
+    [master === undefined, 'the Sentinels have no majority for any master', 'alerts/RedisNoMaster'],
     [
       master !== undefined && !masters.includes(master),
       `the Sentinels report ${master}, which is not responding as master`,
-      runbookUrl('RedisNoMaster'),
+      'alerts/RedisNoMaster',
     ],
     [
       needed >= members.length,
-      `${master} rejects all writes: min-replicas-to-write is ${needed}. A restore or a ` +
-        'planned stop sets that briefly',
-      `${ON_CALL}#clients-cannot-connect-or-write`,
+      `${master} rejects all writes, as it does during a restore or a planned stop`,
+      'troubleshooting/clients-cannot-connect-or-write',
     ],
-    [masters.length > 1, `${masters.join(' and ')} are masters`, runbookUrl('RedisSeveralMasters')],
+    [masters.length > 1, `${masters.join(' and ')} are masters`, 'alerts/RedisSeveralMasters'],
     [
       several && sentinels.canFailOver <= members.length / 2,
       'the Sentinels cannot fail over right now',
-      runbookUrl('RedisQuorumUnreachable'),
+      'alerts/RedisQuorumUnreachable',
     ],
     [
       several && masters.length > 0 && !members.some(({ promotable }) => promotable),
       'no replica can be promoted right now',
-      runbookUrl('RedisReplicaDown'),
+      'alerts/RedisReplicaDown',
     ],
     [
       several && master !== undefined && sentinels.agree < expected,
       `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
-      runbookUrl('RedisSentinelMissing'),
+      'alerts/RedisSentinelMissing',
     ],
   ];
 }

@@ -1,5 +1,5 @@
 import { isHidden } from '../../release';
-import { counted, size } from '../../terminal';
+import { counted, duration, size } from '../../terminal';
 import type { Topology } from '../topology';
 import type { SentinelStatus } from './status';
 
@@ -12,7 +12,7 @@ export function summarize(status: SentinelStatus): ReturnType<Topology['summariz
   );
   const { source, heard = 0 } = replicatesFrom ?? {};
   const contact = heard < 0 ? 'not connected' : `heard ${counted(heard, 'second')} ago`;
-  const since = `for ${duration(status.masterFor)} or longer`;
+  const since = `for at least ${duration(status.masterFor)}`;
   return {
     master: source ? 'standby' : (leader?.name ?? 'none'),
     roles: [
@@ -22,8 +22,10 @@ export function summarize(status: SentinelStatus): ReturnType<Topology['summariz
       [
         'failover',
         leader &&
-          `${sentinels.agree} of ${members.length} Sentinels agree, ` +
-            `${sentinels.canFailOver} can fail over`,
+          members.length > 1 &&
+          (status.unhealthy
+            ? `at risk: ${status.unhealthy}`
+            : `ready, with ${sentinels.agree} Sentinels`),
       ],
     ],
     features: [
@@ -43,15 +45,4 @@ function describeMissingMaster(status: SentinelStatus): string {
   return status.waitsForBackup
     ? `none: ${status.master} starts when it has the backup`
     : `none: ${status.master} is expected, but is not responding as master`;
-}
-
-function duration(seconds: number): string {
-  const units: [number, string][] = [
-    [86_400, 'days'],
-    [3600, 'hours'],
-    [60, 'minutes'],
-    [1, 'seconds'],
-  ];
-  const [length, unit] = units.find(([each]) => seconds >= 2 * each) ?? [];
-  return length === undefined ? 'a moment' : `${Math.floor(seconds / length)} ${unit}`;
 }

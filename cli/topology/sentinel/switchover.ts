@@ -1,9 +1,11 @@
 import { CommandError } from '../../errors';
 import { unless } from '../../kube';
 import {
+  checkPreflight,
   findProbeError,
   findRelease,
   type InstalledRelease,
+  listBlockers,
   Member,
   parseFields,
   pollHealth,
@@ -72,6 +74,7 @@ export function planSwitchover(
   const choices = eligible.length > 0 ? `choose ${eligible.join(' or ')}` : 'no replica is in sync';
   if (to === undefined)
     throw new CommandError(`${wanted ?? 'no member'} can't be the next master; ${choices}`);
+  if (!force) checkPreflight(status, listBlockers(status));
   const risk = findRisk(status);
   if (risk && !force)
     throw new CommandError(
@@ -82,25 +85,19 @@ export function planSwitchover(
 }
 
 /** Why the handover could be slow, or the old master not return as the replica that is needed. */
-function findRisk({ members, update, unhealthy, missingSecrets }: SentinelStatus) {
+function findRisk({ members, update }: SentinelStatus) {
   const behind = members.find(({ lag = 0 }) => lag > MAX_LAG_BYTES);
   return [
-    update && `an update ${update.stuckAt ? `is stuck at ${update.stuckAt}` : 'is under way'}`,
-    unhealthy,
+    update && 'an update is under way',
     behind && `${behind.name} is ${size(behind.lag ?? 0)} behind the master`,
     members.some(({ minReplicas = 0 }) => minReplicas > members.length - 2) &&
       'minReplicasToWrite makes the new master wait for the old one',
-    members.some(({ persistenceFails }) => persistenceFails) && 'a member cannot write to its disk',
-    missingSecrets.length > 0 && `the Secret ${missingSecrets[0].secret} is missing or incomplete`,
-    members.some(({ hasOldPassword }) => hasOldPassword) &&
-      'the password in the Secret was replaced',
-    members.some(({ moved }) => moved) && 'a member Service has changed its address',
   ].find(Boolean);
 }
 
 export async function switchOver(
   release: InstalledRelease,
-  { from, to, force }: SwitchoverPlan,
+  { from, to, force, afterHandover }: SwitchoverPlan,
   steps: Steps = SILENT,
 ): Promise<SwitchoverResult> {
   const read = async () => readStatus(await findRelease(release.kubectl, release.name));
@@ -114,15 +111,17 @@ export async function switchOver(
     pauseMilliseconds = await steps.step('Handing over', () =>
       whilePreferred(release, status, to, () => stopMaster(release, from, to)),
     );
+    await afterHandover?.();
   }
-  const { master, unhealthy } = await steps.step('Waiting for all members', (progress) =>
+  const { master, unhealthy, problems } = await steps.step('Waiting for all members', (progress) =>
     pollHealth(RETURN_SECONDS, read, (status) => {
       progress(String(status.unhealthy));
       return status.members.some(({ stuck }) => stuck);
     }),
   );
-  const problem = unhealthy ?? (master === to ? undefined : `Sentinel did not choose ${to}`);
-  return { master, pauseMilliseconds, problem };
+  const miss = master === to ? undefined : `Sentinel did not choose ${to}`;
+  const problem = unhealthy ?? miss;
+  return { master, pauseMilliseconds, problem, problems };
 }
 
 /**

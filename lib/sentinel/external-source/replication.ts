@@ -26,7 +26,7 @@ interface ReplicationProps
   readonly metrics?: MetricsProps;
 }
 
-const OR_COPY = 'or copy the data: docs/how-to/copy-data.md';
+const OR_COPY = 'or copy the data: `npx cdk8s-redis-ha docs copy-data`';
 
 const MOUNT = { name: 'source', mountPath: '/run/secrets/source', readOnly: true };
 

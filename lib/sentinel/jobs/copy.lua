@@ -88,11 +88,21 @@ function types.stream(key, at, count)
     commands[#commands + 1] = append({ 'XADD', key, entry[1] }, entry[2])
   end
   if #entries == count then return commands, entries[count][1] end
-  local last_id = named(call('XINFO', 'STREAM', key))['last-generated-id']
-  commands[#commands + 1] = { 'XSETID', key, last_id }
+  -- Servers before Redis 7.0 have no counters.
+  local stream = named(call('XINFO', 'STREAM', key))
+  local added, deleted = stream['entries-added'], stream['max-deleted-entry-id']
+  commands[#commands + 1] = append({ 'XSETID', key, stream['last-generated-id'] },
+    added and { 'ENTRIESADDED', whole(added), 'MAXDELETEDID', deleted } or {})
   for _, each in ipairs(call('XINFO', 'GROUPS', key)) do
     local group = named(each)
-    commands[#commands + 1] = { 'XGROUP', 'CREATE', key, group.name, group['last-delivered-id'] }
+    local read = group['entries-read']
+    commands[#commands + 1] = append(
+      { 'XGROUP', 'CREATE', key, group.name, group['last-delivered-id'] },
+      read and { 'ENTRIESREAD', whole(read) } or {})
+    for _, consumer in ipairs(call('XINFO', 'CONSUMERS', key, group.name)) do
+      local name = named(consumer).name
+      commands[#commands + 1] = { 'XGROUP', 'CREATECONSUMER', key, group.name, name }
+    end
     for _, pending in ipairs(call('XPENDING', key, group.name, '-', '+', group.pending + 1)) do
       local id, consumer, _, deliveries = unpack(pending)
       if #call('XRANGE', key, id, id) > 0 then   -- else the entry was deleted
@@ -153,6 +163,9 @@ local function digest(key, kind, database, horizon)
     if #commands[1] == 2 then return FLEETING end
   end
   for _, command in ipairs(commands) do
+    -- An older source has no stream counters to compare.
+    local kept = ({ XSETID = 3, XGROUP = 5 })[command[1]]
+    if kept then command = { unpack(command, 1, math.min(kept, #command)) } end
     -- The order of these elements means nothing, and servers differ in it.
     local together = ({ SADD = 1, HSET = 2, ZADD = 2 })[command[1]]
     for index = together and 3 or 1, together and #command or 1, together or 1 do

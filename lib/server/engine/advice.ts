@@ -32,7 +32,8 @@ export function suggestUpgrade(engine: Engine): string {
   const otherLine = Engine[family](preferred).canRead(engine)
     ? preferred
     : `${newest.major}.${newest.minor}.${newest.securePatch ?? newest.fixedIn}`;
-  return `Engine.${family}('${patched ?? otherLine}')`;
+  const isDefaultLine = Engine[family](preferred)._line === engine._line;
+  return `Engine.${family}('${(!isDefaultLine && patched) || otherLine}')`;
 }
 
 /** The synth warning for an unknown, end-of-life or unpatched version. */

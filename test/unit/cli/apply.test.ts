@@ -28,9 +28,10 @@ jest.mock('../../../cli/topology/sentinel/status', () => ({
 }));
 jest.mock('../../../cli/topology/sentinel/switchover', () => ({
   planSwitchover: (_: unknown, to: string) => ({ to }),
-  switchOver: async (_: unknown, { to }: { to: string }) => {
+  switchOver: async (_: unknown, { to, afterHandover }: Json) => {
     cluster.master = to;
     cluster.writes.push(`switchover ${to}`);
+    await afterHandover?.();
     return {};
   },
 }));
@@ -78,6 +79,10 @@ async function install(settings: object = {}) {
 
 const sizes = () =>
   cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.resources.requests.storage);
+/** The verbs of the writes, without those to the history. */
+const verbs = () =>
+  cluster.writes.filter((line) => !line.includes('-revision-')).map((line) => line.split(' ')[0]);
+const flat = (text = '') => text.replace(/\s+/g, ' ');
 const secret = () => cluster.find('Secret', 'redis').data;
 
 /** What is on the cluster, without what is random or depends on the way there. */
@@ -123,7 +128,9 @@ const BACKUPS = { backup: { schedule: '0 2 * * *', to: { volume: 'backups' } } }
 
 test('creates a missing backup PVC once, without the label of the release', async () => {
   await install(BACKUPS);
-  const created = calls.filter(({ line, input }) => /^create/.test(line) && /Claim/.test(input));
+  const created = calls.filter(
+    ({ line, input }) => /^create/.test(line) && /"kind":"PersistentVolumeClaim/.test(input),
+  );
   expect(created.map(({ input }) => JSON.parse(input).metadata)).toEqual([{ name: 'backups' }]);
   expect(cluster.find('PersistentVolumeClaim', 'backups').spec.resources.requests.storage).toBe(
     '1Gi',
@@ -134,9 +141,9 @@ test('creates a missing backup PVC once, without the label of the release', asyn
 test('warns of downtime, and ends with what clients need after it', async () => {
   const installed = await succeed();
   expect(installed.output).toMatch(/redis\.shop\.svc:26379\n.*redis\n.*key redis-password\n$/);
-  expect((await succeed(DOUBLED, ['--dry-run'])).stderr).not.toContain('downtime');
-  const { output, stderr } = await succeed(USERS);
-  expect(stderr).toContain('downtime');
+  expect((await succeed(DOUBLED, ['--dry-run'])).output).not.toContain('downtime');
+  const { output } = await succeed(USERS);
+  expect(output).toContain('20 s of downtime');
   expect(output?.match(/User: .*/g)).toEqual([expect.stringMatching(/app, .* redis-password$/)]);
 });
 
@@ -326,7 +333,7 @@ test.each(Object.keys(CHANGES))(
     reset();
     await succeed(to);
     check();
-    expect(cluster.all('ConfigMap')).toHaveLength(1);
+    expect(cluster.all('ConfigMap').filter(({ data }) => data['redis.conf'])).toHaveLength(1);
     const [expected, writes] = [inventory(), cluster.writes.length];
     expect((await succeed(to)).output).toContain('up to date');
 
@@ -367,16 +374,16 @@ test.each<[object, object]>([
   await install(from);
   const { code, output } = await apply(to);
   expect([code, cluster.writes]).toEqual([2, []]);
-  expect(output).toMatch(/Up to you: .*docs\/how-to\/operate.md#/s);
+  expect(output).toMatch(/Up to you: .* docs operate\//s);
   await succeed(to, ['--yes', '--checked']);
-  expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(['apply', 'delete']);
+  expect(verbs()).toEqual(['create', 'apply', 'delete']); // the first one records the revision
 });
 
 describe('an interruption, and then another file:', () => {
   test.each<[RegExp, object]>([
     [/add --checked/, { ...DOUBLED, redisConfig: { databases: 4 } }],
     [/previous number of members/, { ...DOUBLED, members: 1 }],
-    [/can't be done/, { storage: { emptyDir: {} } }],
+    [/is not possible/, { storage: { emptyDir: {} } }],
   ])('pods without their StatefulSet get every verdict: %s', async (message, settings) => {
     cluster.canExpand = true;
     await install();
@@ -392,7 +399,7 @@ describe('an interruption, and then another file:', () => {
     await install();
     await interrupt(DOUBLED, /--cascade=orphan/);
     await succeed({ redisConfig: { databases: 4 } }, ['--dry-run']);
-    expect((await run(['diff', await rendered()])).output).toContain('#rewrite-the-data-files');
+    expect((await run(['diff', await rendered()])).output).toContain('/rewrite-the-data-files');
   });
 
   test('the steps of every running revision count', async () => {
@@ -453,7 +460,7 @@ describe('an interruption, and then another file:', () => {
   test('a PVC that is being deleted does not become the only copy', async () => {
     await install();
     await interrupt(DOUBLED, /delete persistentvolumeclaim/);
-    expect((await apply(USERS)).stderr).toContain('data-redis-1 is being deleted');
+    expect((await apply(USERS)).stderr).toContain('data-redis-2 is being deleted');
     expect(cluster.writes).toEqual([]);
   });
 
@@ -461,7 +468,7 @@ describe('an interruption, and then another file:', () => {
     await install({ auth: { none: {} } });
     await interrupt({}, /^apply/);
     const { stderr } = await apply({ services: { client: { type: 'NodePort' } } });
-    expect([stderr, cluster.writes]).toEqual([expect.stringContaining("can't be done"), []]);
+    expect([stderr, cluster.writes]).toEqual([expect.stringContaining('is not possible'), []]);
   });
 });
 
@@ -504,7 +511,8 @@ describe('larger volumes after kubectl rollout restart', () => {
     await install(settings);
     spoil();
     const first = pods();
-    await succeed({ ...settings, ...sized('256Mi', '1536Mi') });
+    await apply({ ...settings, ...sized('256Mi', '1536Mi') });
+    expect(sizes()).toEqual(['1536Mi']);
     expect(pods()).toEqual(first);
 
     cluster.restart();
@@ -517,8 +525,8 @@ describe('larger volumes after kubectl rollout restart', () => {
     await install({ members: 1 });
     cluster.restart();
     expect((await succeed({ members: 1 })).output).toContain('up to date');
-    const { stderr } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
-    expect(stderr).toContain('downtime');
+    const { output } = await succeed({ members: 1, ...LARGER }, ['--dry-run']);
+    expect(output).toContain('downtime');
     expect((await run(['diff', await rendered()])).output).toContain('replaced: redis-0');
   });
 });
@@ -529,7 +537,7 @@ test('deletes no further PVC once another member is down', async () => {
     if (sizes().includes('2Gi')) cluster.lostPod = 'redis-1';
     return false;
   };
-  expect(await apply(DOUBLED)).toMatchObject({ code: 1, stderr: expect.stringMatching(/node b/) });
+  expect(await apply(DOUBLED)).toMatchObject({ code: 1, stderr: expect.stringMatching(/redis-1/) });
   expect(sizes().sort()).toEqual(['1Gi', '1Gi', '2Gi']);
 });
 
@@ -538,12 +546,15 @@ test.each([
   [{ members: 1 }, {}],
 ])('a stuck upgrade of %j ends with its cause, and can be reverted', async (from, to) => {
   await install(from);
-  const before = inventory();
+  // A volume that was replaced together with the first pod stays larger.
+  const read = () => inventory().filter((each) => !/-revision-|data-redis-2/.test(each));
+  const before = read();
   const { stderr, code } = await apply({ ...from, ...to, engine: { redis: '8.6.99' } });
-  expect(stderr).toMatch(/stuck at redis-\d: no such image\n.*apply the previous file/);
+  expect(stderr).toMatch(/stuck at redis-\d: no such image\n.*\n.* rollback redis -n shop`\n$/);
   expect(code).toBe(1);
-  await succeed(from);
-  expect(inventory()).toEqual(before);
+  const { output } = await run(['rollback', '--yes']);
+  expect(flat(output)).toMatch(/repaired: redis-\d.*redis:8.6.99 -> \S*redis:8.2.11.* is ready/);
+  expect(read()).toEqual(before);
 });
 
 test('a server that never starts ends the wait long before the timeout', async () => {
@@ -554,7 +565,7 @@ test('a server that never starts ends the wait long before the timeout', async (
   expect(clock - begin).toBeLessThan(180_000);
 });
 
-describe('stops with one sentence, before it changes anything:', () => {
+describe('stops with its reason, before it changes anything:', () => {
   const without = (kind: string, kept = 0) => cluster.remove(...cluster.all(kind).slice(kept));
   const mark = (metadata: Json) => async () => {
     await install();
@@ -592,11 +603,21 @@ describe('stops with one sentence, before it changes anything:', () => {
     [/Flux manages redis/, mark({ managedFields: [{ manager: 'kustomize-controller' }] }), DOUBLED],
     [/another tool created/, mark({ labels: {} }), {}],
     [/Service redis-1 belongs to the release redis,/, install, { name: 'redis-1' }],
+    [
+      /key redis-password of the Secret redis is gone, and the running pods still use/,
+      () => install().then(() => without('Secret')),
+      {},
+    ],
+    [
+      /password in the Secret was replaced/,
+      () => install().then(() => Object.assign(secret(), { 'redis-password': btoa('new') })),
+      { redisConfig: { hz: 20 } },
+    ],
     [/add --checked/, uninstalled, {}],
     [/does not use all of them/, uninstalled, { members: 1 }],
     [/standby would overwrite/, uninstalled, standby],
-    [/can't be done/, () => install({ ...standby, members: 5 }), standby],
-    [/can't be done/, install, { engine: { valkey: '9.1' } }],
+    [/is not possible/, () => install({ ...standby, members: 5 }), standby],
+    [/is not possible/, install, { engine: { valkey: '9.1' } }],
     [/no default StorageClass;/, spoiled(() => without('StorageClass')), DOUBLED],
     [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [
@@ -605,17 +626,17 @@ describe('stops with one sentence, before it changes anything:', () => {
       moved,
     ],
     [
-      /redis-1 is down \(its node/,
+      /redis-1 is not running: its node/,
       spoiled(() => Object.assign(cluster, { lostPod: 'redis-1' })),
       USERS,
     ],
     [
-      /redis-2 is down \(its node/, // although its pod is still ready
+      /redis-2 is not running: its node/, // although its pod is still ready
       () => install().then(() => Object.assign(cluster, { lostPod: 'redis-2' })),
       USERS,
     ],
     [
-      /redis-1 is not responding, and replacing/,
+      /because redis-1 is not responding/,
       spoiled(() => Object.assign(cluster, { silentPod: 'redis-1' })),
       USERS,
     ],
@@ -656,17 +677,19 @@ describe('stops with one sentence, before it changes anything:', () => {
   ])('%s', async (message, prepare, settings) => {
     await prepare();
     const { stderr = '', code } = await apply(settings);
-    expect(stderr.trimEnd().split('\n').slice(1)).toEqual([expect.stringMatching(message)]);
+    const [, reason, ...advice] = stderr.trimEnd().split('\n');
+    expect(reason).toMatch(message);
+    expect(advice.length).toBeLessThanOrEqual(2);
     expect(code).toBeGreaterThan(0);
     expect(cluster.writes).toEqual([]);
   });
 });
 
 test.each([
-  ['y', 0, ['create', 'create', 'apply']],
+  ['y', 0, ['create', 'create', 'create', 'apply']],
   [ENTER, 1, []],
   [CTRL_C, 130, []],
-])('asks in a terminal, and takes %j for an answer', async (key, code, verbs) => {
+])('asks in a terminal, and takes %j for an answer', async (key, code, expected) => {
   writeFileSync(file, stringify(BASE));
   jest.restoreAllMocks(); // this test starts a real process
   cluster.denied = /exec/;
@@ -677,7 +700,7 @@ test.each([
   };
   const result = await inTerminal(['apply', file], { kubectl, keys: [[/Install redis\?/, key]] });
   expect(result).toMatchObject({ code, screen: expect.stringContaining('a random password') });
-  expect(cluster.writes.map((line) => line.split(' ')[0])).toEqual(verbs);
+  expect(verbs()).toEqual(expected);
 });
 
 test('shows readable progress in a terminal that reports no width', async () => {
@@ -703,5 +726,247 @@ test.each([
   const keys = [[/Have you done/, key] as const, ...(key === 'y' ? [[next, ENTER] as const] : [])];
   const result = await inTerminal(['apply', file], { kubectl: cluster.kubectl, keys });
   expect(result).toMatchObject({ code, screen: expect.stringMatching(next) });
+  expect(cluster.writes).toEqual([]);
+});
+
+test('more memory and larger volumes restart each pod once', async () => {
+  await install();
+  cluster.created.length = 0;
+  const { output } = await succeed(DOUBLED);
+  expect(cluster.created).toEqual(['redis-2', 'redis-1', 'redis-0']);
+  expect(output).toContain('writes pause once');
+  expect(cluster.find('StatefulSet', 'redis').spec.updateStrategy.type).toBe('RollingUpdate');
+});
+
+test('a problem at the end is exit code 2, even if nothing has changed', async () => {
+  await install();
+  secret()['redis-password'] = btoa('new');
+  expect(await apply()).toMatchObject({
+    code: 2,
+    output: expect.stringContaining('exec redis-0 -c redis -- cat /run/redis/passwords/default'),
+  });
+});
+
+test('diff does not approve a rollout after the password was replaced', async () => {
+  await install();
+  writeFileSync(file, stringify({ ...BASE, redisConfig: { hz: 20 } }));
+  expect((await run(['diff', '-f', file])).code).toBe(0);
+  secret()['redis-password'] = btoa('new');
+  expect((await run(['diff', '-f', file])).code).toBe(2);
+});
+
+test('a preview names a new user and its keys, but no ACL rules', async () => {
+  const users = (...list: object[]) => ({ auth: { acl: { users: list } } });
+  const shop = { name: 'shop', keys: ['*'] };
+  await install(users(shop));
+  const { output } = await succeed(users(shop, { name: 'orders', keys: ['w:*'] }), ['--dry-run']);
+  expect(flat(output)).toMatch(/new user orders, with the keys w:\*.* up to 3 times/);
+  expect(output).not.toMatch(/[+-]@|\+ping/);
+});
+
+describe('backups', () => {
+  const jobs = () => cluster.all('Job').map(({ metadata }) => metadata.name);
+
+  test('are tried when they are turned on, until one has worked', async () => {
+    await install();
+    cluster.backupError = 'no such bucket';
+    expect(await apply(BACKUPS)).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('no such bucket'),
+    });
+    cluster.backupError = undefined;
+    clock += 1000;
+    await succeed(BACKUPS);
+    await succeed({ ...BACKUPS, redisConfig: { hz: 20 } });
+    expect(jobs()).toHaveLength(2);
+    await succeed({ backup: { ...BACKUPS.backup, to: { volume: 'other' } } });
+    expect(jobs()).toHaveLength(3);
+  });
+
+  test.each([[['apply', file]], [['backup', 'create']]])(
+    'are not blocked by a Job that cannot start: %j',
+    async (words) => {
+      await install(BACKUPS);
+      const [{ metadata, spec }] = cluster.all('Job');
+      const containers = [{ name: 'upload', image: 'redis:8.2.111' }];
+      const template = { spec: { ...spec.template.spec, containers } };
+      cluster.add('Job', 'redis-backup-1', {
+        metadata: { labels: metadata.labels },
+        spec: { template },
+      });
+      clock += 1000;
+      expect((await run([...words, '--yes'])).code).toBeUndefined();
+      expect(jobs()).toEqual([metadata.name, expect.not.stringMatching(/-1$/)]);
+    },
+  );
+});
+
+test.each<[object, RegExp | undefined]>([
+  [{}, undefined],
+  [{ engine: { redis: '8.6.2' }, ...sized('320Mi', '1Gi') }, undefined],
+  [{ engine: { redis: '8.0.6' } }, /redis 8.2.11/],
+  [{ engine: { valkey: '9.1.4' } }, /redis 8.2.11/],
+  [sized('192Mi', '1Gi'), /maxmemory/],
+  [SNAPSHOTS, /persistence: aof/],
+  [{ redisConfig: { databases: 4 } }, /databases: 16/],
+])('a reinstall with %j is compared with the kept data', async (settings, refusal) => {
+  await install();
+  override = () => {
+    if (!cluster.find('StatefulSet', 'redis')) cluster.remove(...cluster.all('Pod'));
+    return false;
+  };
+  expect((await run(['uninstall', '--yes'])).code).toBeUndefined();
+  override = undefined;
+  const { code, stderr } = await apply(settings);
+  expect([code, stderr]).toEqual([refusal && 2, expect.stringMatching(refusal ?? /Install redis/)]);
+});
+
+describe('the history', () => {
+  const hz = (value: number) => ({ redisConfig: { hz: value } });
+  const list = async () => JSON.parse((await run(['history', '-o', 'json'])).output ?? '');
+  const isAt = async (settings: object) =>
+    (await succeed(settings, ['--dry-run'])).output?.includes('up to date');
+
+  test('has the last ten revisions with their files, and no password', async () => {
+    for (let value = 11; value <= 22; value++) await succeed(hz(value));
+    await succeed(hz(22));
+    expect((await list()).map(({ number }: Json) => number)).toEqual([
+      3, 4, 5, 6, 7, 8, 9, 10, 11, 12,
+    ]);
+    expect((await run(['history', '3'])).output).toBe(stringify({ ...BASE, ...hz(13) }));
+    expect((await run(['history'])).output).toMatch(/^12 .* applied +redis.conf: hz 21 -> 22$/m);
+    const stored = JSON.stringify(cluster.all('ConfigMap'));
+    for (const password of [secret()['redis-password'], atob(secret()['redis-password'])])
+      expect(stored).not.toContain(password);
+  });
+
+  test('leads back to the previous revision, or to the one that is named', async () => {
+    for (const value of [11, 12, 13]) await succeed(hz(value));
+    await run(['rollback', '--yes']);
+    expect(await isAt(hz(12))).toBe(true);
+    await run(['rollback', '1', 'redis', '--yes']);
+    expect(await isAt(hz(11))).toBe(true);
+    expect((await run(['rollback', '9', '--yes'])).stderr).toContain('has 1, 2, 3, 4, 5');
+  });
+
+  test('skips revisions that never finished', async () => {
+    await install();
+    for (const redis of ['8.2.99', '8.6.99']) await apply({ engine: { redis } });
+    await run(['rollback', '--yes']);
+    expect(await isAt({})).toBe(true);
+  });
+
+  test('continues a rollback that was interrupted at any write', async () => {
+    for (const value of [11, 12]) await succeed(hz(value));
+    const objects = JSON.stringify(cluster.objects);
+    for (let count = 1; count <= 3; count++) {
+      cluster.objects = JSON.parse(objects);
+      [cluster.writes.length, lastWrite] = [0, count];
+      expect((await run(['rollback', '--yes'])).code).toBe(1);
+      lastWrite = Number.POSITIVE_INFINITY;
+      await run(['rollback', '--yes']);
+      expect([count, await isAt(hz(11))]).toEqual([count, true]);
+    }
+  });
+
+  test('undoes a change by kubectl, and a first apply after kubectl', async () => {
+    const forget = (name: RegExp) =>
+      cluster.remove(...cluster.objects.filter(({ metadata }) => name.test(metadata.name)));
+    for (const value of [11, 12, 13]) await succeed(hz(value));
+    forget(/-revision-3/);
+    await run(['rollback', '--yes']);
+    expect(await isAt(hz(12))).toBe(true);
+    forget(/-revision-/);
+    await succeed(hz(14));
+    await run(['rollback', '--yes']);
+    expect(await isAt(hz(12))).toBe(true);
+  });
+
+  test('refuses what apply refuses', async () => {
+    await install();
+    await succeed({ engine: { redis: '8.6.2' } });
+    cluster.writes.length = 0;
+    expect(await run(['rollback', '--yes'])).toMatchObject({
+      code: 2,
+      output: expect.stringContaining('cannot read the data'),
+    });
+    expect(cluster.writes).toEqual([]);
+  });
+});
+
+describe.each([
+  ['default', {}, 'redis-password'],
+  ['app', USERS, 'redis-password'],
+  ['default', USERS, 'internal-password'],
+])('rotate-password %s with %j', (user, settings, key) => {
+  const rotate = (...flags: string[]) => run(['rotate-password', user, '--yes', ...flags]);
+  const accepted = () => cluster.all('Pod').map(({ passwords }) => passwords[user].filter(Boolean));
+
+  test('locks nobody out, even if it is interrupted at any write', async () => {
+    await install(settings);
+    const [installed, old] = [JSON.stringify(cluster.objects), secret()[key]];
+    const lockouts: string[] = [];
+    let isRevoking = false;
+    override = ({ line }) => {
+      const members = user === 'default' ? accepted().map(([first]) => first) : [];
+      const inUse = [secret()[key], ...members, ...(isRevoking ? [] : [old])];
+      if (accepted().some((own) => inUse.some((each) => !own.includes(each)))) lockouts.push(line);
+      if (cluster.state.members.filter(({ ready }: Json) => !ready).length > 1) lockouts.push(line);
+      return false;
+    };
+    for (let count = 1; count <= 9; count++) {
+      cluster.objects = JSON.parse(installed);
+      for (const flags of [[], ['--finish']]) {
+        isRevoking = flags.length > 0;
+        [cluster.writes.length, lastWrite] = [0, count];
+        const { code } = await rotate(...flags);
+        lastWrite = Number.POSITIVE_INFINITY;
+        if (code) expect(await rotate(...flags)).toMatchObject({ code: 0 });
+      }
+      expect(secret()[key]).not.toBe(old);
+      expect(accepted()).toEqual(Array(3).fill([secret()[key]]));
+      expect(JSON.stringify(calls.map(({ line }) => line))).not.toContain(atob(secret()[key]));
+    }
+    expect(lockouts).toEqual([]);
+  });
+
+  test('does not revoke a password that a pod still uses', async () => {
+    await install(settings);
+    await rotate();
+    cluster.find('Secret', 'redis').metadata.managedFields = [{ time: '2026-12-24T02:00:00Z' }];
+    const env = [{ valueFrom: { secretKeyRef: { name: 'redis', key } } }];
+    const containerStatuses = [{ state: { running: { startedAt: '2026-12-24T01:00:00Z' } } }];
+    const pod = {
+      metadata: { name: 'orders' },
+      spec: { containers: [{ env }] },
+      status: { containerStatuses },
+    };
+    cluster.first = { '^get pods --output': [pod] };
+    cluster.writes.length = 0;
+    expect(await rotate('--finish')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('orders'),
+    });
+    expect(cluster.writes).toEqual([]);
+  });
+});
+
+test.each<[RegExp, object, () => unknown]>([
+  [/has no password/, { auth: { none: {} } }, () => {}],
+  [/specify one of the users default, exporter, app/, USERS, () => {}],
+  [/would lose its data/, { members: 1, ...CACHE }, () => {}],
+  [/its node b is not responding/, {}, () => Object.assign(cluster, { lostPod: 'redis-1' })],
+  [
+    /ExternalSecret writes the Secret/,
+    {},
+    () =>
+      Object.assign(cluster.find('Secret', 'redis').metadata, {
+        ownerReferences: [{ kind: 'ExternalSecret' }],
+      }),
+  ],
+])('rotate-password refuses: %s', async (message, settings, prepare) => {
+  await install(settings);
+  prepare();
+  expect((await run(['rotate-password', '--yes'])).stderr).toMatch(message);
   expect(cluster.writes).toEqual([]);
 });

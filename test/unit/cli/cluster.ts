@@ -1,12 +1,21 @@
 import { createHash } from 'node:crypto';
+import { findProblems, listPasswords } from '../../../cli/release';
 import { RELEASE_LABEL } from '../../../lib/internal';
 import type { Json } from '../../support';
 import { type Answer, type Call, failed, type Script } from './kubectl';
 
 const KINDS = ['configmaps', 'services', 'statefulsets.apps', 'deployments.apps', 'jobs.batch'];
-const KNOWN = [...KINDS, 'networkpolicies.networking.k8s.io', 'poddisruptionbudgets.policy'];
+const KNOWN = [
+  ...KINDS,
+  'cronjobs.batch',
+  'networkpolicies.networking.k8s.io',
+  'poddisruptionbudgets.policy',
+];
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
 
+const HISTORY = 'cdk8s-redis-ha/history';
+
+const hash = (text: string) => createHash('sha256').update(text).digest('hex');
 const isKind = (word: string, { kind }: Json) => {
   const singular = kind.toLowerCase();
   const plural = singular.replace(/y$/, 'ie').replace(/ss$/, 'sse');
@@ -31,6 +40,10 @@ export class FakeCluster {
   silentPod?: string;
   /** Its disk is full. */
   fullPod?: string;
+  /** Why every backup fails. */
+  backupError?: string;
+  /** The names of the pods that were created, in order. */
+  readonly created: string[] = [];
   /** Matches the permissions that `auth can-i` denies. */
   denied = /^$/;
   /** The settings that `CONFIG SET` has changed, by pod UID and name. */
@@ -63,7 +76,15 @@ export class FakeCluster {
 
   add(kind: string, name: string, rest: Json = {}): Json {
     const labels = { [RELEASE_LABEL]: 'redis', ...rest.metadata?.labels };
-    const metadata = { uid: `${this.uids++}`, ...rest.metadata, name, namespace: 'shop', labels };
+    const creationTimestamp = new Date(Date.now() + this.uids).toISOString();
+    const metadata = {
+      uid: `${this.uids++}`,
+      creationTimestamp,
+      ...rest.metadata,
+      name,
+      namespace: 'shop',
+      labels,
+    };
     this.objects.push({ ...rest, kind, metadata });
     return this.objects.at(-1);
   }
@@ -87,16 +108,39 @@ export class FakeCluster {
         connected: ready,
         promotable: ready,
         persistenceFails,
+        hasOldPassword: ready && !this.isCompatible(this.find('Pod', name)),
       };
     });
     const down = members.find(({ ready }) => !ready);
+    const observed: Json = {
+      name: 'redis',
+      namespace: 'shop',
+      members,
+      missingSecrets: [],
+      smallClaims: [],
+    };
     return {
+      ...(observed as object),
       master: this.master,
       members,
       unhealthy: down && `${down.name} is not ready`,
-      problems: [],
-      missingSecrets: [],
+      problems: findProblems(observed, { blocking: [], replication: () => [], features: [] }),
     };
+  }
+
+  /** A user's two passwords, as the Secret has them now. */
+  readPasswords(spec: Json, user: string): (string | undefined)[] {
+    const { secret = '', key } = listPasswords(spec).get(user) ?? {};
+    const data = this.find('Secret', secret)?.data ?? {};
+    return [data[String(key)], data[`${key}-other`]];
+  }
+
+  /** Whether a pod and one that starts now accept each other's password. */
+  private isCompatible({ spec, passwords: { default: own } }: Json): boolean {
+    const now = this.readPasswords(spec, 'default');
+    return (
+      own === undefined || now[0] === undefined || (own.includes(now[0]) && now.includes(own[0]))
+    );
   }
 
   private get set(): Json {
@@ -113,7 +157,7 @@ export class FakeCluster {
     if (set === undefined) return;
 
     const { template, replicas } = set.spec;
-    const revision = createHash('sha256').update(JSON.stringify(template)).digest('hex');
+    const revision = hash(JSON.stringify(template));
     if (!this.find('ControllerRevision', revision))
       this.add('ControllerRevision', revision, { data: { spec: { template } } });
     const isDone = (pod: Json) =>
@@ -123,7 +167,7 @@ export class FakeCluster {
       this.ensurePod(ordinal, revision),
     );
     const next = pods.reverse().find((pod) => !isDone(pod));
-    if (isReady(next)) this.stop(next);
+    if (isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
     const currentRevision = next ? (set.status?.currentRevision ?? revision) : revision;
     const observedGeneration = set.metadata.generation;
     set.status = { observedGeneration, currentRevision, updateRevision: revision };
@@ -137,7 +181,12 @@ export class FakeCluster {
       const spec = { ...volumeClaimTemplates[0].spec, storageClassName: 'standard' };
       this.add('PersistentVolumeClaim', `data-${name}`, { spec, status: { phase: 'Bound' } });
     }
+    this.created.push(name);
+    const users = [...listPasswords(template.spec).keys()];
     return this.add('Pod', name, {
+      passwords: Object.fromEntries(
+        users.map((user) => [user, this.readPasswords(template.spec, user)]),
+      ),
       metadata: { labels: { 'controller-revision-hash': revision } },
       spec: { ...template.spec, nodeName: 'a' },
       status: { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False' }] },
@@ -204,6 +253,27 @@ export class FakeCluster {
     return added;
   }
 
+  private runBackup(name: string): void {
+    const cronJob = this.find('CronJob', 'redis-backup');
+    const type = this.backupError ? 'Failed' : 'Complete';
+    this.add('Job', name, {
+      metadata: { labels: { 'app.kubernetes.io/component': 'backup' } },
+      spec: cronJob.spec.jobTemplate.spec,
+      status: { conditions: [{ type, status: 'True' }], succeeded: this.backupError ? 0 : 1 },
+    });
+    if (!this.backupError) cronJob.status = { lastSuccessfulTime: '2026-12-24T02:00:10Z' };
+  }
+
+  private backupPod(): Json {
+    const result = { file: 'shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.0-keys.rdb', bytes: 88 };
+    const terminated = {
+      exitCode: this.backupError ? 1 : 0,
+      message: this.backupError ?? JSON.stringify(result),
+    };
+    const phase = this.backupError ? 'Failed' : 'Succeeded';
+    return { status: { phase, containerStatuses: [{ state: { terminated } }] } };
+  }
+
   /** As `kubectl rollout restart` does. */
   restart(): void {
     this.set.spec.template = JSON.parse(JSON.stringify(this.set.spec.template));
@@ -239,10 +309,16 @@ export class FakeCluster {
         ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
       );
     if (verb === 'get' && words[1]) return named(words[0], words[1]);
+    if (flag('--selector=job-name=')) return [this.backupPod()];
+    const label = line.includes(HISTORY) ? HISTORY : RELEASE_LABEL;
     if (verb === 'get')
       return ofKinds(words[0]).filter(
-        ({ metadata }) => !flag('--selector=') || metadata.labels[RELEASE_LABEL],
+        ({ metadata }) => !flag('--selector=') || metadata.labels[label],
       );
+    if (line.includes('sha256sum'))
+      return named('pod', words[0])
+        .passwords[String(args.at(-1))].map((each?: string) => hash(atob(each ?? '')))
+        .join('\n');
     if (verb === 'logs') return '';
     if (line.includes('has_master')) return `${parseOrdinal(named('pod', this.master)) + 1}\n`;
     if (verb === 'exec' && args.includes('-c') && !args.includes('redis')) {
@@ -254,7 +330,7 @@ export class FakeCluster {
     const [, access, directive, value] = /CONFIG (GET|SET) (\S+) ?(.*)/.exec(line) ?? [];
     if (access === 'GET') return this.settings.get(setting(directive)) ?? '';
     if (access === 'SET') this.settings.set(setting(directive), value);
-    if (verb === 'patch' && !this.canExpand)
+    if (line.startsWith('patch pvc') && !this.canExpand)
       return failed('Error from server (Forbidden): the storageclass must support resize');
     if (isDry) return given?.items ?? '';
 
@@ -269,9 +345,15 @@ export class FakeCluster {
     if (verb === 'exec') return 'OK';
     if (verb === 'replace' && given.items) return given.items.map((item: Json) => this.apply(item));
     if (verb === 'scale') this.set.spec.replicas = Number(flag('--replicas='));
-    else if (verb === 'patch') {
-      const claim = named(words[0], words[1]);
-      claim.spec = { ...claim.spec, ...JSON.parse(flag('--patch=') as string).spec };
+    else if (line.startsWith('create job')) this.runBackup(words[1]);
+    else if (verb === 'annotate') {
+      const [, key, value] = /^(.*?)(?:=(.*)|-)$/.exec(String(words.at(-1))) ?? [];
+      for (const each of words.slice(0, -1))
+        named('pvc', each.split('/')[1]).metadata.annotations = { [key]: value };
+    } else if (verb === 'patch') {
+      const object = named(words[0], words[1]);
+      for (const [field, value] of Object.entries<object>(JSON.parse(flag('--patch=') as string)))
+        object[field] = { ...object[field], ...value };
     } else if (verb === 'delete') {
       const references = words[0].includes('/') ? words : [words.join('/')];
       const targets = flag('--selector=')

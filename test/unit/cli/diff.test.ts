@@ -42,6 +42,14 @@ const readObjects = (file: string): Json[] =>
 const isSet = ({ kind }: Json) => kind === 'StatefulSet';
 const plain = manifests('plain', 'namespace: shop');
 
+test('takes release files, and shows how kubectl gets their manifests', async () => {
+  const [old, next] = ['members: 5', 'members: 3'].map(written);
+  expect(await run(['diff', old, next])).toEqual({
+    output: expect.stringContaining(`synth ${next} | kubectl apply -f -`),
+    code: 2,
+  });
+});
+
 test('shows the directives that change, and ends with 0 if the change rolls', async () => {
   expect(
     await diff('redisConfig: { hz: 20, timeout: 5 }', 'redisConfig: { hz: 30, loglevel: warning }'),
@@ -52,7 +60,9 @@ test('shows the directives that change, and ends with 0 if the change rolls', as
     redis.conf: - timeout 5
     redis.conf: + loglevel warning
 
-The change to redis in shop rolls.
+Cost: writes pause up to 3 times, for about a second.
+For redis in shop, kubectl apply or a GitOps sync is enough. Or run:
+  npx cdk8s-redis-ha apply new.yaml -n shop
 `,
     code: 0,
   });
@@ -72,7 +82,7 @@ test.each(['', 'imageRegistry: mirror.example.com\n'])(
   async (registry) => {
     const release = (engine: string) => `name: valkey-server\n${registry}engine: { ${engine} }`;
     const { output, code } = await diff(release("redis: '8.2.11'"), release("valkey: '9.1.4'"));
-    expect(output).toContain("can't be done");
+    expect(output).toContain('is not possible');
     expect(output.replace(/\s+/g, ' ')).toContain('(redis 8.2.11 -> valkey 9.1.4)');
     expect(output).not.toContain('descriptor');
     expect(code).toBe(2);
@@ -126,7 +136,7 @@ test('a first password ends with 2, and with the commands in their order', async
 
 test('an impossible change ends with 2, and with no command', async () => {
   const { output, code } = await diff('proxy: {}', 'storage: { emptyDir: {} }');
-  expect(output).toContain("The change to redis in shop can't be done.");
+  expect(output).toContain('This change to redis in shop is not possible.');
   expect(output).not.toContain('kubectl');
   expect(code).toBe(2);
 });
@@ -134,7 +144,7 @@ test('an impossible change ends with 2, and with no command', async () => {
 test('two files cannot tell whether the data fits into less memory', async () => {
   const { output, code } = await diff('maxmemory: 200Mi', 'maxmemory: 100Mi');
   expect(output).toContain('redis.conf: maxmemory 200mb -> 100mb');
-  expect(output).toContain('with unknown memory usage');
+  expect(output).toContain('data of unknown size');
   expect(code).toBe(2);
 });
 
@@ -204,15 +214,15 @@ describe('with the cluster', () => {
     `used_memory:${mebibytes * 2 ** 20}\r\nmem_not_counted_for_evict:0\r\n`;
 
   test.each([
-    [info(50), 'rolls', 0],
-    [info(95), "can't be done", 2],
-    [info(50, 1), 'needs steps', 2],
-    [failed('Forbidden'), 'needs steps', 2],
+    [info(50), 'sync is enough', 0],
+    [info(95), 'is not possible', 2],
+    [info(50, 1), 'is not enough', 2],
+    [failed('Forbidden'), 'is not enough', 2],
   ])('a lower maxmemory is compared with the memory in use (%#)', async (answer, verdict, code) => {
     const smaller = manifests('smaller', 'namespace: shop\nmaxmemory: 100Mi');
     cluster(readObjects(plain), { '^exec redis-1 ': answer });
     expect(await run(['diff', smaller])).toEqual({
-      output: expect.stringContaining(`shop ${verdict}.`),
+      output: expect.stringContaining(verdict),
       code,
     });
   });
@@ -300,7 +310,7 @@ describe('with the cluster', () => {
   test('an unfinished rollout is named', async () => {
     const status = { currentRevision: 'a', updateRevision: 'b' };
     cluster(readObjects(plain).map((each) => ({ ...each, status })));
-    expect((await run(['diff', plain])).output).toMatch(/^A rollout of redis has not finished/);
+    expect((await run(['diff', plain])).output).toMatch(/^An update of redis has not finished/);
   });
 
   test("a chart's object with the same name needs a server-side apply", async () => {
@@ -332,9 +342,8 @@ describe('with the cluster', () => {
 const BOMB = Array.from({ length: 9 }, (_, n) => `k${n + 1}: &k${n + 1} [${`*k${n},`.repeat(9)}]`);
 
 test.each<[string, () => string[], RegExp]>([
-  ['no file', () => [], /diff needs one or two manifest files/],
-  ['three files', () => [plain, plain, plain], /diff needs one or two manifest files/],
-  ['a release file', () => [plain, written('members: 3')], /run synth first/],
+  ['no file', () => [], /diff needs one or two files/],
+  ['three files', () => [plain, plain, plain], /diff needs one or two files/],
   ['a file that is not YAML', () => [plain, written('kind: [Service')], /\d\.yaml:\d+:\d+: .*\n$/],
   ['an unknown alias', () => [plain, written('name: *nope')], /\d\.yaml:\d+:\d+: .*\n$/],
   [

@@ -6,7 +6,9 @@ import { failed, fakeKubectl, forbidden } from './kubectl';
 /** The help of a command and of all below it, by their words. */
 async function helps(words: string[] = []): Promise<[string[], string][]> {
   const { output = '' } = await run([...words, '--help']);
-  const names = [...output.split('Examples:')[0].matchAll(/^ {2}(?!help )([a-z]+) {2,}[A-Z]/gm)];
+  const names = [
+    ...output.split('Examples:')[0].matchAll(/^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm),
+  ];
   const below = await Promise.all(names.map(([, name]) => helps([...words, name])));
   return [[words, output], ...below.flat()];
 }
@@ -21,6 +23,12 @@ test('every help fits 80 columns, and every command has examples', async () => {
   }
 });
 
+test('completes commands in a shell', async () => {
+  const log = jest.spyOn(console, 'log').mockImplementation(() => {});
+  await run(['complete', '--', 'ro']);
+  expect(log.mock.calls.join('\n')).toMatch(/^rollback\t.*\nrotate-password\t/m);
+});
+
 test('--version prints the version', async () => {
   expect(await run(['--version'])).toEqual({ output: `${version}\n` });
 });
@@ -30,7 +38,12 @@ test('fails without a command, with the help', async () => {
 });
 
 test.each<[string[], RegExp]>([
-  [['synht'], /^cdk8s-redis-ha: .*unknown command 'synht'\s\(Did you mean synth\?\)\n$/],
+  [['synht'], /no command synht; try `npx cdk8s-redis-ha synth`\n$/],
+  [['install', 'release.yaml'], /try `npx cdk8s-redis-ha apply /],
+  [['instal'], /try `npx cdk8s-redis-ha apply /],
+  [['upgrade', '-f', 'release.yaml'], /try `npx cdk8s-redis-ha apply /],
+  [['template', '.'], /try `npx cdk8s-redis-ha synth /],
+  [['list', '-A'], /try `npx cdk8s-redis-ha status --all-namespaces`/],
   [['synth', '--outptu', 'x'], /^cdk8s-redis-ha: .*unknown option '--outptu'/],
   [['--output', 'x'], /^cdk8s-redis-ha: .*unknown option '--output'/],
 ])('fails with %j', async (words, message) => {

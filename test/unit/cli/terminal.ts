@@ -40,6 +40,8 @@ export interface TerminalOptions {
   readonly kubectl?: Script;
   /** What to type, in order, each as soon as the screen shows its pattern. */
   readonly keys?: readonly (readonly [shown: RegExp, typed: string])[];
+  /** Runs the arguments as a program of their own, in this directory. */
+  readonly cwd?: string;
   /** @default 80 */
   readonly columns?: number;
   /** @default 60 */
@@ -51,10 +53,11 @@ let sockets = 0;
 /** Runs a command line, and returns all that the terminal got, without escape sequences. */
 export async function inTerminal(
   args: readonly string[],
-  { kubectl, keys = [], columns = 80, seconds = 60 }: TerminalOptions = {},
+  { kubectl, cwd, keys = [], columns = 80, seconds = 60 }: TerminalOptions = {},
 ): Promise<{ screen: string; code: number }> {
   const program = join(folder, 'main.js');
-  if (!existsSync(program)) bundle(program);
+  if (!cwd && !existsSync(program)) bundle(program);
+  const command = cwd ? args : [process.execPath, program, ...args];
   writeFileSync(join(folder, 'kubectl'), KUBECTL, { mode: 0o755 });
   const server = createServer({ allowHalfOpen: true }, async (socket) => {
     socket.on('error', () => {}); // an interrupted kubectl
@@ -72,7 +75,8 @@ export async function inTerminal(
   const { CI: _, ...inherited } = process.env;
   const PATH = kubectl ? `${folder}:${process.env.PATH}` : process.env.PATH;
   const shell = ['sh', '-c', `stty cols ${columns} rows 50 && exec "$@"`, 'sh'];
-  const child = spawn('python3', ['-c', PTY, ...shell, process.execPath, program, ...args], {
+  const child = spawn('python3', ['-c', PTY, ...shell, ...command], {
+    cwd,
     env: { ...inherited, PATH, TERM: 'xterm-256color', TEST_SOCKET: socket },
     timeout: seconds * 1000,
   });

@@ -178,13 +178,53 @@ describe('restore', () => {
     expect(code).toBe(2);
   });
 
-  it('prints its plan and creates nothing in a dry run', async () => {
+  it('prints its plan and leaves nothing behind in a dry run', async () => {
     const calls = fakeKubectl(cluster());
     const { output = '', code } = await run([...restore(), '--dry-run', '-o', 'json']);
-    const plan = { backup: at('dump.rdb'), saved: at('old.rdb'), dryRun: true };
+    const plan = { backup: at('dump.rdb'), keys: 4001, saved: at('old.rdb'), dryRun: true };
     expect([JSON.parse(output), code]).toEqual([plan, undefined]);
-    expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
+    expect(calls.filter(({ args }) => args[0] === 'patch')).toEqual([]);
+    expectNoHelpers(calls);
   });
+
+  it('states the cost', async () => {
+    const time = Buffer.alloc(4);
+    time.writeUInt32LE(Math.floor(Date.now() / 1000) - 3 * 3600);
+    writeFileSync(at('dump.rdb'), `REDIS0012\xfa\x05ctime\xc2${time.toString('latin1')}`, 'latin1');
+    fakeKubectl(cluster());
+    expect((await run([...restore(), '--dry-run'])).stderr).toMatch(
+      /7 keys\n.*4001 keys .* 3 hours ago.*discarded.*Writes stop for about.*old\.rdb/s,
+    );
+  });
+
+  it.each([
+    ['dump.rdb', 'REDIS0012\xfa\x08aof-base\xc0\x01'],
+    ['appendonly.aof.1.base.rdb', 'REDIS0012'],
+  ])('refuses the base of an append-only file: %s', async (name, content) => {
+    writeFileSync(at(name), content, 'latin1');
+    fakeKubectl(cluster());
+    const seen = replaceScript();
+    const { code, stderr } = await run([...restore(at(name)), '--yes']);
+    expect([code, stderr, seen]).toEqual([1, expect.stringContaining('only the base'), {}]);
+  });
+
+  it.each([
+    [false, {}, [true, false]],
+    [true, {}, [true]],
+    [true, { 'cdk8s-redis-ha/suspended-for-restore': 'true' }, [true, false]],
+  ])(
+    'suspends backups meanwhile, and leaves them as a user had them: %j %j',
+    async (suspend, annotations, expected) => {
+      const cronJob = { metadata: { name: 'redis-backup', annotations }, spec: { suspend } };
+      const instead = ({ args }: Call) =>
+        args[1] !== 'cronjobs.batch' ? undefined : args[2] === 'redis-backup' ? cronJob : [cronJob];
+      const calls = fakeKubectl(cluster({ instead }));
+      replaceScript();
+      await run([...restore(), '--yes']);
+      const patches = calls.flatMap(({ line }) => /"suspend":(\w+)/.exec(line)?.[1] ?? []);
+      expect(patches).toEqual(expected.map(String));
+    },
+  );
 
   const policy = (name: string, component: string, ...policyTypes: string[]) => ({
     metadata: { name },
@@ -214,23 +254,27 @@ describe('restore', () => {
   });
 
   it('wants the name typed, and deletes its helper on Ctrl-C', async () => {
-    const calls: Call[] = [];
-    const instead = (call: Call) => {
-      calls.push(call);
-      return call.args.includes('load.sh') ? new Promise<Answer>(() => {}) : undefined;
-    };
-    const kubectl = cluster({ instead });
-    const wrong = await inTerminal(restore(), {
-      kubectl,
-      keys: [[/confirm\./, `yes${ENTER}`]],
-    });
-    expect(wrong).toMatchObject({ code: 1, screen: expect.stringMatching(/not confirmed/) });
-    expect(created(calls, 'Job')).toEqual([]);
+    for (const [key, code] of [
+      [`yes${ENTER}`, 1],
+      [CTRL_C, 130],
+    ] as const) {
+      const calls: Call[] = [];
+      const kubectl = cluster({ instead: (call) => void calls.push(call) });
+      const keys = [[/4001 keys.*confirm\./s, key] as const];
+      expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code });
+      expect(calls.filter(({ args }) => args.includes('replace.sh'))).toEqual([]);
+      expect(created(calls, 'Job')).toHaveLength(1);
+      expectNoHelpers(calls);
+    }
+  });
 
-    const keys = [[/confirm\./, `redis${ENTER}`] as const, [/: loading/, CTRL_C] as const];
-    expect(await inTerminal(restore(), { kubectl, keys })).toMatchObject({ code: 130 });
-    expect(created(calls, 'Job')).toHaveLength(1);
-    expectNoHelpers(calls);
+  it('asks which backup "latest" means after a loss', async () => {
+    const keys = [[/Which backup/, ENTER] as const];
+    const { screen } = await inTerminal([...restore('latest'), '--dry-run'], {
+      kubectl: cluster(),
+      keys,
+    });
+    expect(screen).toMatch(/Backup: .* in 2026-12-24T02-00-10Z/);
   });
 });
 
@@ -260,7 +304,7 @@ describe('backup', () => {
     const calls: Call[] = [];
     const { screen, code } = await inTerminal(['backup', 'create'], {
       kubectl: cluster({ instead: (call) => void calls.push(call) }),
-      keys: [[/Back up redis\?/, ENTER]],
+      keys: [[/Back up redis\?/, 'n']],
     });
     expect([screen, code]).toEqual([expect.stringContaining('not confirmed'), 1]);
     expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
@@ -281,7 +325,9 @@ describe('backup', () => {
   });
 
   it('waits for the backup that is running, and reports why it failed', async () => {
-    const job = { metadata: { name: 'redis-backup-1' } };
+    const { spec } = findObject('CronJob').spec.jobTemplate;
+    const { metadata } = spec.template;
+    const job = { kind: 'Job', metadata: { ...metadata, name: 'redis-backup-1' }, spec };
     const message = `2026/12/24 02:00:09 CRITICAL: Failed to create file system for \
 "store:backups/redis": operation error S3: HeadObject, https response error StatusCode: 403, \
 RequestID: , HostID: , api error Forbidden: Forbidden
@@ -289,7 +335,7 @@ RequestID: , HostID: , api error Forbidden: Forbidden
 `;
     const terminated = { exitCode: 1, message };
     const instead = ({ line }: Call) => {
-      if (line.startsWith('get jobs.batch --selector')) return [job];
+      if (line.startsWith('get jobs.batch,pods')) return [job];
       if (line.startsWith('get jobs.batch redis-backup-1'))
         return { ...job, status: { conditions: [{ type: 'Failed', status: 'True' }] } };
       if (!line.includes('job-name=redis-backup-1')) return undefined;
@@ -299,7 +345,7 @@ RequestID: , HostID: , api error Forbidden: Forbidden
     expect((await run(['backup', 'create', '--yes'])).stderr).toMatch(
       /failed: No backup: cannot list the store\. Earlier.* \(HTTP 403 Forbidden: Forbidden\)\n$/,
     );
-    expect(calls.filter(({ args }) => args[0] === 'create')).toEqual([]);
+    expect(calls.filter(({ line }) => /^create (?!.*--dry-run)/.test(line))).toEqual([]);
   });
 });
 

@@ -18,11 +18,50 @@ const failedJob = (component: string) => ({
   pod: { initContainerStatuses: ended(1, 'copying\n2026-12-24T02:00:00Z job-x7k2p: the reason\n') },
 });
 
+const backupFile = (day: number, keys: number) =>
+  `shop.redis.3f9a1c2e.2026-12-${day}T02-00-09Z.${keys}-keys.rdb`;
+
+/** The last backup has one key, and the one before it this many. */
+function suspect(keys: number): Faults {
+  const result = { file: backupFile(25, 1), keys: 1, bytes: 9, lastGood: backupFile(24, keys) };
+  const pod = { phase: 'Succeeded', containerStatuses: ended(0, JSON.stringify(result)) };
+  return {
+    backups: { lastSuccessfulTime: '2026-12-25T02:00:10Z' },
+    job: { component: 'backup', status: { succeeded: 1 }, pod },
+  };
+}
+
+test('a suspect backup is no problem once the keys are back, or after any restore', async () => {
+  kubectl(suspect(7));
+  expect((await run(['status'])).code).toBe(0);
+  const metadata = { annotations: { 'cdk8s-redis-ha/restored-after': backupFile(25, 1) } };
+  kubectl({ ...suspect(4001), first: { '^get cronjobs': [{ metadata, spec: {} }] } });
+  expect((await run(['status'])).code).toBe(0);
+});
+
+test("gives Kubernetes' reason for pods that do not start once, and briefly", async () => {
+  const image = '"docker.io/library/redis:8.2.111"';
+  const message =
+    `Back-off pulling image ${image}: ErrImagePull: failed to pull and unpack image ${image}: ` +
+    `failed to resolve reference ${image}: not found`;
+  const pod = { phase: 'Pending', containerStatuses: [{ state: { waiting: { message } } }] };
+  kubectl({ pods: [pod, pod, pod], first: { '^get events': [{ message }] } });
+  const { output = '' } = await run(['status']);
+  expect(output.match(/.*not found/g)).toEqual([
+    expect.stringMatching(/^- redis-0, redis-1, redis-2 are not running: Back-off .{0,160}$/),
+  ]);
+});
+
+test('gives the reason why a pod is not created', async () => {
+  kubectl({ first: { '^get pods': [], '^get events': [{ message: 'exceeded quota: small' }] } });
+  expect((await run(['status'])).output?.match(/exceeded quota/g)).toHaveLength(1);
+});
+
 test('all is well', async () => {
   kubectl();
   const { output, code } = await run(['status']);
   expect(code).toBe(0);
-  expect(output).toMatch(/^master +redis-0, for 2 hours or longer$/m);
+  expect(output).toMatch(/^master +redis-0, for at least 2 hours$/m);
   expect(output).toMatch(
     /^redis-1 +replica +10 B +7 +10 B of 100 B +100 KiB of 1000 KiB +5 +1 +node-1$/m,
   );
@@ -31,7 +70,7 @@ test('all is well', async () => {
 
 test.each([
   ['1000Ki', /^storage +1000Ki per member$/m],
-  ['100Ki', /^storage +100Ki per member requested; VOLUME shows the larger disk/m],
+  ['100Ki', /^storage +100Ki per member, on larger disks/m],
 ])('tells a request of %s from the size of the filesystem', async (storage, line) => {
   const template = { metadata: { name: 'data' }, spec: { resources: { requests: { storage } } } };
   kubectl({ spec: { volumeClaimTemplates: [template] } });
@@ -70,7 +109,7 @@ test.each<[string, Faults, RegExp]>([
         },
       },
     },
-    /redis-2 is not running: 0\/3 nodes are free\n.*#redisdown/,
+    /redis-2 is not running: 0\/3 nodes are free\n.*pods-do-not-start/,
   ],
   [
     'a pod that is not ready',
@@ -93,27 +132,17 @@ test.each<[string, Faults, RegExp]>([
   [
     'a restore that failed',
     { job: failedJob('restore') },
-    /the restore failed: the reason\n.*#restore/,
+    /the restore failed: the reason\n.*\/restore/,
   ],
   [
     'a backup that failed',
     { backups: {}, job: failedJob('backup') },
-    /the last backup failed: the reason\n.*#redisbackupfails/,
+    /the last backup failed: the reason\n.*\n.*RedisBackupFails/,
   ],
   [
     'a backup that has lost most keys',
-    {
-      backups: { lastSuccessfulTime: '2026-12-24T02:00:10Z' },
-      job: {
-        component: 'backup',
-        status: { succeeded: 1 },
-        pod: {
-          phase: 'Succeeded',
-          containerStatuses: ended(0, '{"keys":1,"bytes":9,"seconds":1,"lastGood":"good.rdb"}'),
-        },
-      },
-    },
-    /the last backup has lost most keys: 1 are left. Restore good.rdb.*\n.*#when-a-backup-has-lost/,
+    suspect(4001),
+    /most keys are gone: the release has 7 keys.*\n {2}Next: .* restore 2026-12-24T02-00-09Z redis/,
   ],
   [
     'a restore without its Secret',
@@ -141,7 +170,7 @@ test.each<[string, Faults, RegExp]>([
         ),
       ],
     },
-    /redis-0 returns ERR max number of clients reached\n.*#redisconnectionsrejected/,
+    /redis-0 returns ERR max number of clients reached\n.*RedisConnectionsRejected/,
   ],
   [
     'a lost node',
@@ -152,12 +181,12 @@ test.each<[string, Faults, RegExp]>([
   [
     'a replica that lost its master',
     { answers: { 1: answer(1, { link: 'down' }) } },
-    /redis-1 is not connected to the master\n.*#redisreplicadisconnected/,
+    /redis-1 is not connected to the master\n.*RedisReplicaDisconnected/,
   ],
   [
     'sentinels that disagree',
     { answers: { 2: answer(2, { master: 2 }) } },
-    /redis-0 and redis-2 are masters\n.*#redisseveralmasters/,
+    /redis-0 and redis-2 are masters\n.*RedisSeveralMasters/,
   ],
   [
     'a full memory',
@@ -244,19 +273,18 @@ test('a backup that is under way is shown, and is no problem', async () => {
 test('tells the last backup, and that a release without keys has one', async () => {
   const pod = {
     phase: 'Succeeded',
-    containerStatuses: ended(0, '{"keys":7,"bytes":2048,"seconds":9}'),
+    containerStatuses: ended(0, JSON.stringify({ file: backupFile(24, 7), keys: 7, bytes: 2048 })),
   };
   kubectl({
     backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' },
     job: { component: 'backup', status: { succeeded: 1 }, pod },
   });
-  const line =
-    /^backup +verified and uploaded on 2026-12-24 at 02:00 UTC: 7 keys, 2.0 KiB, in 9 s$/m;
+  const line = /^backup +2026-12-24T02-00-09Z, \d+ \w+ ago, 7 keys, 2.0 KiB$/m;
   expect(await run(['status'])).toEqual({ output: expect.stringMatching(line), code: 0 });
   const empty = { 0: answer(0, { keys: 0 }), 1: answer(1, { keys: 0 }), 2: answer(2, { keys: 0 }) };
   kubectl({ answers: empty, backups: { lastSuccessfulTime: '2026-12-24T02:00:09Z' } });
   expect(await run(['status'])).toEqual({
-    output: expect.stringContaining('the release has no keys, but backups exist'),
+    output: expect.stringContaining('the release has no keys, but it has a backup'),
     code: 2,
   });
 });

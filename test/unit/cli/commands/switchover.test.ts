@@ -36,7 +36,10 @@ test('prefers the next master, deletes the old one, and returns when that is bac
     stderr,
     code,
   } = await run(['switchover', '--to', 'redis-2', '-y', '-o', 'json']);
-  expect([JSON.parse(output), code]).toEqual([{ master: 'redis-2', pauseMilliseconds: 120 }, 0]);
+  expect([JSON.parse(output), code]).toEqual([
+    { master: 'redis-2', pauseMilliseconds: 120, problems: [] },
+    0,
+  ]);
   expect(stderr).toMatch(/Cluster: +prod\nNamespace: +shop\n.*redis-0 is not ready/s);
   expect(calls.filter(isChange).map(({ line }) => line)).toEqual([
     expect.stringMatching(/^exec redis-2 .* replica-priority 9$/),
@@ -64,8 +67,8 @@ test.each<[string[], Faults, string, number]>([
     'an update',
     2,
   ],
-  [['-y'], { pods: { 1: { phase: 'Pending' } } }, 'redis-1 is not ready', 2],
-  [['-y'], { answers: { 1: answer(1, { link: 'down' }) } }, 'redis-1 is not ready', 2],
+  [['-y'], { pods: { 1: { phase: 'Pending' } } }, 'redis-1 is not running', 2],
+  [['-y'], { answers: { 1: answer(1, { link: 'down' }) } }, 'redis-1 is not connected', 2],
   [
     ['-y'],
     { answers: { 2: answer(2).replace('# Server', 'replica_announced:0') } },

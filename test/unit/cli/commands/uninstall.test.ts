@@ -25,10 +25,10 @@ function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['se
   const labeled = [...generated];
   const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
     if (verb === 'label') labeled.push(kinds);
-    if (verb === 'api-resources' || verb === 'label') return '';
+    if (['api-resources', 'label', 'annotate'].includes(verb)) return '';
     if (kinds === 'secrets')
       return labeled.filter((each) => objects.map(reference).includes(each)).join('\n');
-    if (kinds === 'pods') return [];
+    if (kinds === 'pods' || line.includes('/history')) return [];
     if (verb === 'get')
       return objects.filter(
         ({ metadata }) => !line.includes('--selector') || metadata.labels['cdk8s-redis-ha/release'],

@@ -71,6 +71,12 @@ test.each([
   ['engine: { valkey: 9.10 }', /^engine.valkey: must be a string .* in quotes$/],
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
   ['backups: {}', /allowed: namespace, .*\bbackup, .*; write backup$/],
+  ['nodeSelector: { pool: data }', /; write placement.nodeSelector$/],
+  ['resources: { limits: { memory: 1Gi } }', /; write resources.redis.memoryLimit /],
+  [
+    'architecture: replication\nimage: { tag: 7.2.5 }',
+    /Helm chart.*; convert them with .* import /,
+  ],
   ['namespce: shop', /; write namespace$/],
   ['auth: { fromSecret: { name: a } }', /; write secret$/],
   ['replicas: 3', /; write members\b/],

@@ -1,0 +1,15 @@
+import type { Command } from '../command';
+import { listTopics, readTopic } from '../operations/docs';
+import { table } from '../terminal';
+
+/** Prints the documentation that messages refer to. */
+export const docs: Command = {
+  name: 'docs',
+  summary: 'Print a runbook or a how-to guide',
+  description: 'Print a runbook or a how-to guide. Without a topic, list the pages.',
+  arguments: { '[topic]': 'a page, or PAGE/SECTION' },
+  examples: { 'Print the runbook of an alert': 'docs alerts/RedisNoMaster' },
+  run: async ([topic]) => ({
+    output: `${topic ? readTopic(topic) : table([['TOPIC', 'TITLE'], ...listTopics()]).join('\n')}\n`,
+  }),
+};

@@ -1,0 +1,43 @@
+import {
+  type Command,
+  formatJson,
+  JSON_OPTION,
+  parseRevisionArguments,
+  RELEASE_ARGUMENT,
+} from '../command';
+import { findHistory, findRevision, formatRevision } from '../operations/history';
+import { table } from '../terminal';
+
+const SUMMARY_WIDTH = 60;
+
+/** Lists a release's revisions, or prints one. */
+export const history: Command = {
+  name: 'history',
+  summary: 'List the applied revisions, or print one',
+  description: `List the last ten revisions that apply has installed, or print the release file of
+one. They are kept in the cluster, without any Secret, until uninstall --delete-data.`,
+  arguments: { '[revision]': 'the number of the revision to print', ...RELEASE_ARGUMENT },
+  options: JSON_OPTION,
+  examples: {
+    'List the revisions': 'history -n shop',
+    'Get a lost release file back': 'history 3 -n shop > release.yaml',
+  },
+  run: async (args, { output }, { kubectl }) => {
+    const { number, name } = parseRevisionArguments(args);
+    const revisions = await findHistory(kubectl, name);
+    if (number !== undefined) {
+      const revision = findRevision(revisions, number);
+      return { output: output ? formatJson(revision) : formatRevision(revision) };
+    }
+    if (output) return { output: formatJson(revisions.map(({ manifests: _, ...rest }) => rest)) };
+    const rows = revisions.map(({ number, time, isFinished, summary }) => [
+      String(number),
+      time.slice(0, 16).replace('T', ' '),
+      isFinished ? 'applied' : 'unfinished',
+      summary.length > SUMMARY_WIDTH ? `${summary.slice(0, SUMMARY_WIDTH - 3)}...` : summary,
+    ]);
+    return {
+      output: `${table([['REVISION', 'TIME (UTC)', 'STATE', 'CHANGE'], ...rows]).join('\n')}\n`,
+    };
+  },
+};

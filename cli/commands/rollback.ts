@@ -1,0 +1,29 @@
+import { type Command, parseRevisionArguments, RELEASE_ARGUMENT } from '../command';
+import { chooseRollback } from '../operations/apply';
+import { APPLY_OPTIONS, applyAll } from './apply';
+
+/** Applies an earlier revision. */
+export const rollback: Command = {
+  name: 'rollback',
+  summary: 'Go back to an earlier revision',
+  description: `Apply an earlier revision from the history, with the same preview and the same
+checks as apply. It also repairs an update that is stuck. It changes settings, not data: to undo a
+loss of data, use restore.`,
+  arguments: {
+    '[revision]':
+      'a number from history (default: the last one that worked before the current one)',
+    ...RELEASE_ARGUMENT,
+  },
+  options: APPLY_OPTIONS,
+  changes: true,
+  examples: {
+    'Undo a bad upgrade': 'rollback -n shop',
+    'Go back to revision 3': 'rollback 3 -n shop',
+  },
+  run: async (args, options, session) => {
+    const { number, name } = parseRevisionArguments(args);
+    const target = await chooseRollback(session.kubectl, name, number);
+    session.terminal.info(`Rolling back to revision ${target.desired.rollbackTo}.`);
+    return applyAll([target], options, session);
+  },
+};

@@ -1,0 +1,46 @@
+import { type Command, formatJson, JSON_OPTION } from '../command';
+import { rotate } from '../operations/rotation';
+import { formatProblems } from '../operations/status';
+import { findRelease } from '../release';
+import { wrapped } from '../terminal';
+
+/** Changes a password without locking out a client. */
+export const rotatePassword: Command = {
+  name: 'rotate-password',
+  summary: 'Change a password without locking out clients',
+  description: `Put a new random password into the Secret, and restart the members one at a time so
+that they accept both the old and the new one. Then restart your applications, and run the command
+again with --finish, which revokes the old password.
+
+If it is interrupted, run it again to continue.`,
+  arguments: { '[user]': 'the ACL user; omit it for a release with a single password' },
+  options: {
+    '--finish': 'revoke the old password',
+    '--release <name>': 'the release; optional if the namespace has only one',
+    '--force': 'go ahead despite a problem that status shows, or pods with the old password',
+    ...JSON_OPTION,
+  },
+  changes: true,
+  examples: {
+    'Add a new password': 'rotate-password -n shop',
+    'Revoke the old one, once all applications have restarted': 'rotate-password -n shop --finish',
+    'Add a new password for the user orders': 'rotate-password orders -n shop',
+  },
+  run: async ([user], { finish, force, release: name, output }, session) => {
+    const release = await findRelease(session.kubectl, name as string | undefined);
+    const options = { user, finish: finish === true, force: force === true };
+    const result = await rotate(release, options, session);
+    if (result === undefined) return output ? { output: formatJson({ dryRun: true }) } : {};
+    const { secret, key, clients, next, problems } = result;
+    const code = problems.length > 0 ? 2 : 0;
+    if (output) return { output: formatJson(result), code };
+    const known = clients.length > 0 ? ` These pods do: ${clients.join(', ')}.` : '';
+    const text = next
+      ? `Both passwords work now. The new one is in the Secret ${secret}, key ${key}.\n` +
+        `1. Update any copy of it, and restart the applications that use it.${known}\n` +
+        `2. Revoke the old password:\n   \`${next}\``
+      : `Only one password works for ${result.user}: the one in the Secret ${secret}, key ${key}.`;
+    const { columns } = session.terminal;
+    return { output: `${wrapped(text, columns)}\n${formatProblems(problems, columns)}`, code };
+  },
+};

@@ -1,0 +1,47 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inTerminal } from '../unit/cli/terminal';
+import { kubectl } from './command';
+
+// The README's blocks, as a reader runs them in a built clone. CI itself runs the first block.
+
+const root = join(__dirname, '..', '..');
+const clone = mkdtempSync(join(tmpdir(), 'readme-'));
+const readme = readFileSync(join(root, 'README.md'), 'utf8');
+const blocks = (language: string) =>
+  [...readme.matchAll(/^```(\w+)\n(.*?)^```$/gms)].flatMap(([, name, code]) =>
+    name === language ? code : [],
+  );
+const [build, ...others] = blocks('sh');
+
+beforeAll(() => {
+  for (const name of ['package.json', 'build'])
+    cpSync(join(root, name), join(clone, name), { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
+  writeFileSync(join(clone, 'shop.mts'), blocks('ts').join(''));
+});
+afterAll(() => rmSync(clone, { recursive: true }));
+
+test('the first block has the commands that CI runs', () => {
+  expect(build.match(/^npm ci && [\w ]*\w/gm)).toEqual([
+    'npm ci && npm run synth',
+    'npm ci && npm test',
+  ]);
+  expect(others).toHaveLength(2);
+});
+
+test.each(others)(
+  'installs a release and writes to it: block %#',
+  async (block) => {
+    const [, namespace] = /cli -n (\w+)/.exec(block) ?? [];
+    // These are ordinary names, so the test must not touch a namespace that it has not created.
+    expect(await kubectl(`get namespace ${namespace} --ignore-not-found`)).toBe('');
+    const options = { cwd: clone, keys: [[/Install redis\?/, 'y'] as const], seconds: 240 };
+    const result = await inTerminal(['sh', '-ec', block], options).finally(() =>
+      kubectl(`delete namespace ${namespace} --ignore-not-found --wait=false`),
+    );
+    expect(result).toEqual({ code: 0, screen: expect.stringMatching(/^\W*OK$/m) });
+  },
+  300_000,
+);
