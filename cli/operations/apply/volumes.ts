@@ -102,15 +102,16 @@ async function replaceVolumes(context: Context, claims: readonly Claim[], progre
       left.find((each) => each.pod !== master) ??
       left[0];
     const replace = async () => {
-      // The rollout may have finished what an interrupted run started.
-      if ((await kubectl.get('persistentvolumeclaims', name))?.metadata.uid !== uid) return;
       progress(`deleting ${name}`);
       await kubectl.delete([`persistentvolumeclaim/${name}`], '--wait=false');
       await kubectl.delete([`pod/${pod}`]);
     };
     const [next] = release.memberNames.filter((each) => each !== master);
-    // The master keeps its volume until it has handed over, and then its pod is already stopping.
-    await (pod === master ? makeMaster(context, next, replace) : replace());
+    // The rollout may have finished what an interrupted run started.
+    const isOld = (await kubectl.get('persistentvolumeclaims', name))?.metadata.uid === uid;
+    // The master keeps its volume until it has handed over. Its pod is then still stopping, unless
+    // this machine is slow, in which case the new pod is replaced too.
+    if (isOld) await (pod === master ? makeMaster(context, next, replace) : replace());
     await watchRollout(context, (text) => progress(`${name}: ${text}`), pod);
     left = left.filter((each) => each.pod !== pod);
   }

@@ -109,9 +109,12 @@ export async function switchOver(
       throw new CommandError('the master has just changed; nothing was changed');
     planSwitchover(status, to, force);
     pauseMilliseconds = await steps.step('Handing over', () =>
-      whilePreferred(release, status, to, () => stopMaster(release, from, to)),
+      whilePreferred(release, status, to, async () => {
+        const pause = await stopMaster(release, from, to);
+        await afterHandover?.();
+        return pause;
+      }),
     );
-    await afterHandover?.();
   }
   const { master, unhealthy, problems } = await steps.step('Waiting for all members', (progress) =>
     pollHealth(RETURN_SECONDS, read, (status) => {
