@@ -37,7 +37,7 @@ export class Session {
    *
    * @param action an imperative without a period, such as `Uninstall redis`
    * @param typed for a step that deletes data: what the user must type, instead of a yes
-   * @param isHarmless whether Enter means yes
+   * @param isHarmless whether Enter means yes, and a script needs no --yes
    * @returns false for --dry-run: the command must then end without a change
    * @throws CommandError if the user declines, or can't be asked
    */
@@ -48,7 +48,7 @@ export class Session {
     const { terminal } = this;
     const target = await this.kubectl.target();
     terminal.info(`Cluster:    ${target.context}\nNamespace:  ${namespace ?? target.namespace}`);
-    if (this.dryRun || this.yes) {
+    if (this.dryRun || this.yes || (isHarmless && !terminal.isInteractive)) {
       terminal.info(this.dryRun ? DRY_RUN : `${action}.`);
       return !this.dryRun;
     }

@@ -8,8 +8,6 @@ import {
 import { findHistory, findRevision, formatRevision } from '../operations/history';
 import { table } from '../terminal';
 
-const SUMMARY_WIDTH = 60;
-
 /** Lists a release's revisions, or prints one. */
 export const history: Command = {
   name: 'history',
@@ -34,7 +32,7 @@ one. They are kept in the cluster, without any Secret, until uninstall --delete-
       String(number),
       time.slice(0, 16).replace('T', ' '),
       isFinished ? 'applied' : 'unfinished',
-      summary.length > SUMMARY_WIDTH ? `${summary.slice(0, SUMMARY_WIDTH - 3)}...` : summary,
+      summary,
     ]);
     return {
       output: `${table([['REVISION', 'TIME (UTC)', 'STATE', 'CHANGE'], ...rows]).join('\n')}\n`,

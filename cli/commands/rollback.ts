@@ -1,4 +1,4 @@
-import { type Command, parseRevisionArguments, RELEASE_ARGUMENT } from '../command';
+import { type Command, ownLine, parseRevisionArguments, RELEASE_ARGUMENT } from '../command';
 import { chooseRollback } from '../operations/apply';
 import { APPLY_OPTIONS, applyAll } from './apply';
 
@@ -24,6 +24,13 @@ loss of data, use restore.`,
     const { number, name } = parseRevisionArguments(args);
     const target = await chooseRollback(session.kubectl, name, number);
     session.terminal.info(`Rolling back to revision ${target.desired.rollbackTo}.`);
-    return applyAll([target], options, session);
+    const result = await applyAll([target], options, session);
+    const { release, desired } = target;
+    const print = ownLine(release.namespace, 'history', String(desired.rollbackTo), release.name);
+    if (!session.dryRun)
+      session.terminal.info(
+        `Revert your own file too, or replace it with the output of \`${print}\`.`,
+      );
+    return result;
   },
 };

@@ -39,7 +39,7 @@ If it is interrupted, run it again to continue.`,
       ? `Both passwords work now. The new one is in the Secret ${secret}, key ${key}.\n` +
         `1. Update any copy of it, and restart the applications that use it.${known}\n` +
         `2. Revoke the old password:\n   \`${next}\``
-      : `Only one password works for ${result.user}: the one in the Secret ${secret}, key ${key}.`;
+      : `The only valid password is the one in the Secret ${secret}, key ${key}.`;
     const { columns } = session.terminal;
     return { output: `${wrapped(text, columns)}\n${formatProblems(problems, columns)}`, code };
   },

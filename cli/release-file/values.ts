@@ -196,17 +196,16 @@ const OTHER_PLACES = new Map([
 ]);
 
 function refuseKey(path: string, key: string, names: readonly string[]): never {
+  const place = OTHER_PLACES.get(path ? `${path}.${key}` : key);
   const near =
-    OTHER_PLACES.get(path ? `${path}.${key}` : key) ??
-    closestMatch(key, names) ??
-    names.find((name) => name === OTHER_NAMES.get(key));
+    place ?? closestMatch(key, names) ?? names.find((name) => name === OTHER_NAMES.get(key));
   const step = /^[\w-]+$/.test(key) ? `${path && '.'}${key}` : `['${key}']`;
   return refuse({
     prop: `${path}${step}`,
     reason: 'unknown field',
     sensitive: false,
     got: key,
-    allowed: names.join(', '),
+    allowed: place ? 'this setting under another name' : names.join(', '),
     fix: near ? `write ${near}` : 'correct the name, or leave the field out',
   });
 }

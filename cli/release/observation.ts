@@ -1,3 +1,4 @@
+import { ownLine } from '../command';
 import {
   findCondition,
   isLost,
@@ -124,10 +125,24 @@ export async function observe(
     missingSecrets,
     volumeSize: claimTemplate?.spec?.resources?.requests?.storage,
     smallClaims: groups.flatMap((group) => findSmallClaims(group, claims)),
-    warnings: engines.flatMap(engineWarnings),
+    warnings: [...engines.flatMap(engineWarnings), ...rotationWarnings(release, probes)],
     readErrors: errors.list,
   };
   return { observed, probes };
+}
+
+/** An old password stays valid for as long as nobody finishes its rotation. */
+function rotationWarnings(
+  { name, namespace }: InstalledRelease,
+  probes: (MemberProbe | undefined)[],
+) {
+  const users = probes.flatMap((probe) => probe?.section('rotating').match(/\S+/g) ?? []);
+  return [...new Set(users)]
+    .filter((user) => user !== 'members') // another name for `default`
+    .map((user) => {
+      const command = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
+      return `the user ${user} has two passwords; once all clients use the new one, run \`${command}\``;
+    });
 }
 
 const findNamed = <T extends { metadata: { name: string } }>(objects: T[] = [], name = '') =>

@@ -18,6 +18,9 @@ old=$PASSWORDS new=$SECRET
 if [ -e $old/default ] && [ -e $new/default ]; then
   accepts $old $new && accepts $new $old || echo changed
 fi`,
+  rotating: `for file in "$PASSWORDS"/*.other; do
+  [ ! -e "$file" ] || basename "$file" .other
+done`,
   started: '[ -e "$REDIS_CONF" ] || echo no',
   restore: '[ ! -S /run/redis/socket ] || echo waits',
   volume: 'df -Pk /data | tail -n 1',

@@ -83,9 +83,10 @@ function formatPlan(plan: ApplyPlan): string {
   const { changes, handovers } = plan;
   const tasks = listTasks(plan);
   const steps = tasks.map(({ text, run }) => (run ? text : `Up to you: ${text}`)).map(numberedStep);
+  const summary = formatSummary(changes);
   const parts = [
-    formatSummary(changes),
-    tasks.some(({ isRoutine }) => !isRoutine) && `Steps:\n${steps.join('\n')}`,
+    summary || 'The settings do not change.',
+    (!summary || tasks.some(({ isRoutine }) => !isRoutine)) && `Steps:\n${steps.join('\n')}`,
     ...changes.plans.map((each) => formatCost(each, handovers)),
   ];
   return `${parts.filter(Boolean).join('\n\n')}\n`;

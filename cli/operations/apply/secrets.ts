@@ -60,7 +60,7 @@ export async function secretTasks(
       `${formatKey(foreign)} does not exist in the namespace ${release.namespace}; create it first`,
     );
 
-  for (const key of missing) checkUnused(context, key, pods);
+  for (const key of missing) checkUnused(context, key, pods, !!secrets.get(key.secret));
 
   return [...new Set(missing.map(({ secret }) => secret))].map((name) => {
     const existing = secrets.get(name);
@@ -91,15 +91,23 @@ export async function secretTasks(
 }
 
 /** A new password would lock out the next pod that starts, and every client that restarts. */
-function checkUnused({ release }: Context, key: SecretKey, pods: readonly Pod[]): void {
+function checkUnused(
+  { release }: Context,
+  key: SecretKey,
+  pods: readonly Pod[],
+  hasSecret: boolean,
+): void {
   for (const { metadata, spec, status } of pods) {
     const [user] = [...listPasswords(spec)].find(([, used]) => isSameKey(used, key)) ?? [];
     if (user === undefined || status.phase !== 'Running') continue;
-    const command = kubectlLine(release.namespace, ...printPasswordCommand(metadata.name, user));
+    const print = kubectlLine(release.namespace, ...printPasswordCommand(metadata.name, user));
+    const create = ['create', 'secret', 'generic', key.secret, `--from-file=${key.key}=/dev/stdin`];
+    const fix = hasSecret
+      ? `Put it back into the Secret. This prints it:\n  \`${print}\``
+      : `Copy it back from a pod:\n  \`${print} | ${kubectlLine(release.namespace, ...create)}\``;
     throw new CommandError(
       `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
-        `that password. Put it back into the Secret. This prints it:\n  \`${command}\`\n` +
-        `Help: ${guide('rotate-passwords/recover-a-password')}`,
+        `that password. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
       2,
     );
   }

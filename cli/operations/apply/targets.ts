@@ -41,7 +41,7 @@ export async function chooseRollback(
   const { manifests, file } = revision;
   return {
     release: new RenderedRelease(filterKind(manifests, 'StatefulSet')[0], manifests),
-    desired: { manifests, file, rollbackTo: revision.rollbackTo ?? revision.number },
+    desired: { manifests, file, rollbackTo: revision.number },
   };
 }
 

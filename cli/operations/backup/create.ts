@@ -37,7 +37,12 @@ export async function createBackup(
   const cronJob = (await backupCronJob(release, NO_BACKUPS)).metadata.name;
   // Check the permission before asking.
   await release.kubectl.run([...startCommand(cronJob, `${cronJob}-check`), '--dry-run=server']);
-  if (!(await session.confirm(`Back up ${release.name}`, { ...release, isHarmless: true })))
+  if (
+    !(await session.confirm(`Back up ${release.name}`, {
+      ...release,
+      isHarmless: !acceptFewerKeys,
+    }))
+  )
     return undefined;
   return session.terminal.step('Backing up', (progress) =>
     takeBackup(release, progress, acceptFewerKeys),

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { textFile } from '../../../lib/internal';
-import { guide } from '../../command';
+import { guide, ownLine } from '../../command';
 import { CommandError } from '../../errors';
 import { explain, KubectlError } from '../../kube';
 import {
@@ -79,6 +79,8 @@ export async function restoreRelease(
     await whileSuspended(release, status, () =>
       topology.replaceData(release, status, replacement, terminal),
     );
+    const backUp = ownLine(release.namespace, 'backup', 'create', release.name);
+    if (status.backups) terminal.info(`Once you have checked the data, back it up: \`${backUp}\``);
     return result;
   });
 }

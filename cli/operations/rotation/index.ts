@@ -69,8 +69,10 @@ export async function rotate(
   const rounds = finish
     ? pending + Number(step === 'swap')
     : { revoke: 1 + swap, add: pending + swap, swap: pending }[step];
-  terminal.info(describeCost(release, user, finish, rounds));
-  const action = finish ? `Revoke the old password of ${user}` : `Give ${user} a new password`;
+  const owner = release.descriptor.auth === 'password' ? name : `the user ${user}`;
+  if (!finish && step !== 'revoke') terminal.info('This continues an earlier rotation.');
+  terminal.info(describeCost(release, owner, finish, rounds));
+  const action = finish ? `Revoke the old password of ${owner}` : `Give ${owner} a new password`;
   if (!(await session.confirm(action, installed))) return undefined;
 
   const update = (title: string) =>
@@ -81,10 +83,13 @@ export async function rotate(
     password = await password.swap();
   }
   if (password.step === 'swap')
-    await terminal.step('Switching to the new password', async (progress) => {
-      await updateMembers(installed, password, read, progress);
-      await restartOwnClients(installed, password, progress);
-    });
+    await terminal.step(
+      finish ? 'Checking the members' : 'Switching to the new password',
+      async (progress) => {
+        await updateMembers(installed, password, read, progress);
+        await restartOwnClients(installed, password, progress);
+      },
+    );
   if (finish) {
     if (password.step === 'swap') password = await password.revoke();
     await update('Revoking the old password');
@@ -129,10 +134,15 @@ async function checkClients(installed: InstalledRelease, password: Password): Pr
   );
 }
 
-function describeCost({ members }: RenderedRelease, user: string, finish: boolean, rounds: number) {
+function describeCost(
+  { members }: RenderedRelease,
+  owner: string,
+  finish: boolean,
+  rounds: number,
+) {
   const effect = finish
-    ? `Clients that log in as ${user} with the old password are locked out from then on.`
-    : `The old password of ${user} stays valid until you run this command with --finish.`;
+    ? `Clients that still use the old password of ${owner} are locked out from then on.`
+    : `The old password of ${owner} stays valid until you run this command with --finish.`;
   const times = ['', 'once', 'twice'][rounds];
   const cost =
     members === 1

@@ -152,12 +152,18 @@ function formatRestore({ state, result }: JobStatus, waitsForBackup: boolean): s
   return waitsForBackup ? 'its Job finished earlier' : `complete${result ? `: ${result}` : ''}`;
 }
 
-function formatBackup({ last, result }: NonNullable<ReleaseStatus['backups']>): string {
+function formatBackup({
+  last,
+  result,
+  isBeforeRestore,
+}: NonNullable<ReleaseStatus['backups']>): string {
   if (last === undefined) return 'none taken yet';
   const name = parseBackupName(result?.file ?? '')?.id;
   const age = `${duration((Date.now() - Date.parse(last)) / 1000)} ago`;
   const content = result && `${counted(result.keys, 'key')}, ${size(result.bytes)}`;
-  return [name, age, content].filter(Boolean).join(', ');
+  return [name, age, content, isBeforeRestore && 'from before the last restore']
+    .filter(Boolean)
+    .join(', ');
 }
 
 const colored = (color: 'green' | 'red', text: string) =>

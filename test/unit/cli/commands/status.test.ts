@@ -57,6 +57,14 @@ test('gives the reason why a pod is not created', async () => {
   expect((await run(['status'])).output?.match(/exceeded quota/g)).toHaveLength(1);
 });
 
+test('warns of a rotation that nobody has finished', async () => {
+  kubectl({ answers: [`${answer(0)}=== rotating\norders\n`] });
+  expect(await run(['status'])).toEqual({
+    output: expect.stringContaining('rotate-password orders --release redis --finish'),
+    code: 0,
+  });
+});
+
 test('all is well', async () => {
   kubectl();
   const { output, code } = await run(['status']);
