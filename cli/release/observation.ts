@@ -141,7 +141,7 @@ function rotationWarnings(
     .filter((user) => user !== 'members') // another name for `default`
     .map((user) => {
       const command = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
-      return `the user ${user} has two passwords; once all clients use the new one, run \`${command}\``;
+      return `the user ${user} has two passwords; to revoke the old one, run \`${command}\``;
     });
 }
 

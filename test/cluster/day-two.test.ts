@@ -139,21 +139,23 @@ step('`rollback` repairs an upgrade that is stuck, and loses no write', async ()
   expect(await command('history', String(number))).toBe(readFileSync(edit({}), 'utf8'));
 });
 
-step('`rotate-password` locks out no client, until --finish revokes the old password', async () => {
-  const old = release.connection;
+async function rotateUnderLoad(...flags: string[]) {
+  const rotate = () => command('rotate-password', '--yes', ...flags);
   const options = { writers: 2, pauseMilliseconds: 20 };
-  const started = await release.underLoad(
-    'a new password',
-    () => command('rotate-password', '--yes'),
-    options,
-  );
+  const report = await release.underLoad(`rotate-password ${flags}`, rotate, options);
+  expect(report.lost).toBe(0);
+  expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
+}
+
+step('`rotate-password` does not lock out a client that has the old password', async () => {
+  await rotateUnderLoad();
+  expect(await command('status')).toContain('--finish');
+});
+
+step('`rotate-password --finish` locks out only the old password', async () => {
+  const old = release.connection;
   await release.locate();
-  const finish = () => command('rotate-password', '--finish', '--yes');
-  const finished = await release.underLoad('revoking the old one', finish, options);
-  for (const { lost, longestStallMs } of [started, finished]) {
-    expect(lost).toBe(0);
-    expect(longestStallMs).toBeLessThan(FAULTS.deleted.limit);
-  }
+  await rotateUnderLoad('--finish');
   const master = await findMaster(release.connection);
   await expect(asking(master, old, (redis) => redis.ping())).rejects.toThrow();
 });

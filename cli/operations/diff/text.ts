@@ -142,8 +142,8 @@ function formatNext(plan: Plan, input: Input, risks: readonly string[]): string 
   const subject = describeRelease(change.before);
   const apply = ownLine(change.after.namespace, 'apply', input.file);
   if (verdict === 'rolls' && risks.length > 0) return formatCost(plan);
-  if (verdict === 'rolls')
-    return `${formatCost(plan)}\nFor ${subject}, kubectl apply or a GitOps sync is enough. Or run:\n  ${apply}`.trim();
+  const enough = `For ${subject}, kubectl apply or a GitOps sync is enough. Or run:\n  ${apply}`;
+  if (verdict === 'rolls') return `${formatCost(plan)}\n${enough}`.trim();
   const lines = steps.flatMap(({ text, actions }, index) => [
     numberedStep(text, index),
     ...actions.map((action) => `       ${formatAction(action, change.after, input)}`),
