@@ -10,6 +10,7 @@ export const docs: Command = {
   arguments: { '[topic]': 'a page, or PAGE/SECTION' },
   examples: { 'Print the runbook of an alert': 'docs alerts/RedisNoMaster' },
   run: async ([topic]) => ({
-    output: `${topic ? readTopic(topic) : table([['TOPIC', 'TITLE'], ...listTopics()]).join('\n')}\n`,
+    output:
+      `${topic ? readTopic(topic) : table([['TOPIC', 'TITLE'], ...listTopics()]).join('\n')}\n`,
   }),
 };

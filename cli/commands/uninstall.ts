@@ -26,7 +26,10 @@ created, or Secrets that another workload in the namespace uses.`,
     const lines = {
       absent: [`${name} is already uninstalled.`],
       planned: [],
-      uninstalled: [`${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.`],
+      uninstalled: [
+        `${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.`,
+        ...(deleteData ? [] : ['To bring it back with its data, apply its file; see history.']),
+      ],
     }[outcome];
     const list = kept.map(({ object, reason }) => `  ${object}: ${reason}`);
     const text = [...lines, ...(list.length > 0 ? ['Kept:', ...list] : []), ''].join('\n');

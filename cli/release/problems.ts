@@ -223,7 +223,7 @@ function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Obs
     ],
     [
       backup?.state === 'under way' && backup.reason !== undefined,
-      `the backup has not succeeded yet: ${backup?.reason}`,
+      `the current backup has not succeeded yet: ${backup?.reason}`,
       'alerts/RedisBackupFails',
     ],
     [backups?.suspended === true, 'the backups are suspended', 'alerts/RedisBackupTooOld'],

@@ -134,7 +134,8 @@ function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
       'an isolated master would still accept writes after a new master is elected, and those ' +
       'writes would be lost',
     got: durationText(props.minReplicasMaxLag === undefined ? downAfter : lag),
-    allowed: `minReplicasMaxLag (${durationText(lag)}) below downAfter (${durationText(downAfter)})`,
+    allowed:
+      `minReplicasMaxLag (${durationText(lag)}) below downAfter (${durationText(downAfter)})`,
     fix: `raise downAfter to ${minimum} or more, or lower minReplicasMaxLag`,
   });
 }

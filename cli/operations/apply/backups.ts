@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ownLine } from '../../command';
 import { CommandError } from '../../errors';
-import { type CronJob, filterKind, type KubeObject } from '../../kube';
+import { type CronJob, filterKind, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, newestFirst } from '../../release';
 import { findBlockedJobs, takeBackup } from '../backup';
 import type { Context, Task } from './task';
@@ -29,14 +29,17 @@ export function backupTasks(
   const canRun = release.replicas > 0 && release.descriptor.source !== 'migration';
   if (next === undefined || next.spec.suspend || !canRun) return [];
   const [newest] = newestFirst('backup', filterKind(live, 'Job'));
+  const blocked = findBlockedJobs(live, next);
   const isProven =
     old?.status?.lastSuccessfulTime !== undefined &&
     isDeepStrictEqual(readStore(old), readStore(next)) &&
-    findBlockedJobs(live, next).length === 0 &&
+    blocked.length === 0 &&
     !(newest && jobStatus(newest, []).state === 'failed');
   if (isProven) return [];
   const task: Task = {
-    text: 'Take a backup, to check that backups work.',
+    text:
+      'Take a backup, to check that backups work.' +
+      (blocked.length > 0 ? ` It replaces the outdated Job ${objectNames(blocked)}.` : ''),
     title: 'Taking a backup',
     needs: ['create jobs.batch'],
     run: async (progress) =>

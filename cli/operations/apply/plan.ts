@@ -60,6 +60,8 @@ export interface ApplyPlan {
   readonly proofs: readonly Task[];
   /** How often the master changes, if replacing volumes makes that differ from a rolling update. */
   readonly handovers?: number;
+  /** The names of the PVCs with the data that an install starts with. */
+  readonly reusedClaims?: string;
   /** The names of the PVCs that outlive the members that this apply removes. */
   readonly keptClaims?: string;
 }
@@ -227,7 +229,8 @@ export async function planApply(
   const kept = release
     .filterClaims(objects)
     .filter((claim) => isKept && plan?.change.before.usesClaim(claim) && !claims.includes(claim));
-  return { changes, tasks, proofs, handovers, keptClaims: objectNames(kept) };
+  const reusedClaims = plan ? undefined : objectNames(claims);
+  return { changes, tasks, proofs, handovers, reusedClaims, keptClaims: objectNames(kept) };
 }
 
 /** With this strategy, a pod gets the new template only when it is deleted. */

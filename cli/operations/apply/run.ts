@@ -80,12 +80,13 @@ const listTasks = ({ tasks, proofs }: ApplyPlan) => [...tasks, ...proofs];
 const listSteps = (plan: ApplyPlan) => listTasks(plan).map(({ text }) => text);
 
 function formatPlan(plan: ApplyPlan): string {
-  const { changes, handovers } = plan;
+  const { changes, handovers, reusedClaims } = plan;
   const tasks = listTasks(plan);
   const steps = tasks.map(({ text, run }) => (run ? text : `Up to you: ${text}`)).map(numberedStep);
   const summary = formatSummary(changes);
   const parts = [
     summary || 'The settings do not change.',
+    reusedClaims && `The release starts with the data on ${reusedClaims}.`,
     (!summary || tasks.some(({ isRoutine }) => !isRoutine)) && `Steps:\n${steps.join('\n')}`,
     ...changes.plans.map((each) => formatCost(each, handovers)),
   ];

@@ -149,7 +149,7 @@ export function reuseTasks({ release, force }: Context, objects: readonly KubeOb
   if (!mismatches.includes(undefined)) return [];
   return [
     prerequisite(
-      `The release starts with the data on ${names}, which have no record of their settings. ` +
+      `Nothing records the settings that wrote ${names}. ` +
         'Check that this file has the same engine, persistence and memory as the earlier one.',
     ),
   ];

@@ -66,7 +66,7 @@ export function formatCost(plan: Plan, handovers?: number): string {
   if (after.replicas === 0) return say('the release is down until you start it again');
   if (stopsAll(change) || restartsAll(plan))
     return say(`about ${RESTART_SECONDS} s of downtime, plus the time to load the data`);
-  if (count === 0) return say('none; no member restarts');
+  if (count === 0) return say('none; no ready member restarts');
   if (after.descriptor.source) return say('the members restart one at a time');
   const isLong = before.members !== after.members || after.minReplicas === after.members - 1;
   return say(describePauses(count, isLong));

@@ -203,7 +203,8 @@ function checkNotWritable(prop: string, readable: string[], keys: string[]): voi
     if (writable === undefined) return;
     refuse({
       prop: `${prop}[${index}]`,
-      reason: `the user could still change and delete these keys, because keys includes ${writable}`,
+      reason:
+        `the user could still change and delete these keys, because keys includes ${writable}`,
       got: pattern,
       allowed: 'patterns that keys does not cover',
       fix: 'list in keys only what the user may write, or remove this pattern',
