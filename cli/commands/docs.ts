@@ -9,8 +9,8 @@ export const docs: Command = {
   description: 'Print a runbook or a how-to guide. Without a topic, list the pages.',
   arguments: { '[topic]': 'a page, or PAGE/SECTION' },
   examples: { 'Print the runbook of an alert': 'docs alerts/RedisNoMaster' },
-  run: async ([topic]) => ({
-    output:
-      `${topic ? readTopic(topic) : table([['TOPIC', 'TITLE'], ...listTopics()]).join('\n')}\n`,
-  }),
+  run: async ([topic]) => {
+    const lines = topic ? [readTopic(topic)] : table([['TOPIC', 'TITLE'], ...listTopics()]);
+    return { output: `${lines.join('\n')}\n` };
+  },
 };

@@ -135,7 +135,7 @@ function checkLag(lag: number, downAfter: number, props: FailoverProps): void {
       'writes would be lost',
     got: durationText(props.minReplicasMaxLag === undefined ? downAfter : lag),
     allowed:
-      `minReplicasMaxLag (${durationText(lag)}) below downAfter (${durationText(downAfter)})`,
+      `minReplicasMaxLag (${durationText(lag)}) below ` + `downAfter (${durationText(downAfter)})`,
     fix: `raise downAfter to ${minimum} or more, or lower minReplicasMaxLag`,
   });
 }

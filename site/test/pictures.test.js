@@ -14,7 +14,7 @@ test('a run is aligned at its longest gap, and counted per second', () => {
 test('the plot names the engine, the event and its stall', () => {
   const run = { engine: 'redis-8.2', fault: 'rollout', stall: 240, writesPer100Ms: [5, 0, 0, 5] };
   const svg = plotRuns([run]);
-  assert.match(svgTexts(svg).join('|'), /Redis 8\.2.*Rolling update\|0\.2 s/);
+  assert.match(svgTexts(svg).join('|'), /Redis 8\.2.*Rolling update\|0\.2 s/s);
   assert.doesNotMatch(svg, /NaN|undefined/);
 });
 

@@ -159,7 +159,7 @@ describe('a standby whose pods restart after the source is lost', () => {
     // The flag spares each run the wait for the lost primary.
     const promote = (...pod: string[]) => run('promote.sh', '--two-masters', ...pod);
     const refusal = await promote();
-    const rows = [...refusal.matchAll(/^pod=redis-\d .* keys=(\d+) .* as_of=(\S+)$/gm)];
+    const rows = [...refusal.matchAll(/^pod=redis-\d .* keys=(\d+) as_of=(\S+)$/gm)];
     expect(rows.map(([, keys]) => Number(keys))).toEqual([0, 1, 3]);
     expect(Date.parse(rows[2][2])).toBeGreaterThan(Date.parse(rows[1][2]));
     await promote('redis-0');

@@ -56,9 +56,8 @@ export async function diffCluster(
 async function findLockouts(kubectl: Kubectl, plan: Plan): Promise<string[]> {
   const { before, after } = plan.change;
   if (!replacesPods(plan.change) || before.statefulSet.status === undefined) return [];
-  const { problems } = await readStatus(
-    await findRelease(kubectl.in(before.namespace), before.name),
-  );
+  const installed = await findRelease(kubectl.in(before.namespace), before.name);
+  const { problems = [] } = (await readStatus(installed).catch(unless('forbidden'))) ?? {};
   const isLockout = ({ risk, subject }: Problem) =>
     risk === 'secret'
       ? after.secrets.some(({ secret }) => secret === subject)

@@ -379,8 +379,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     id: 'persistence',
     title: 'Turn persistence on, or switch between append-only file and snapshots',
     props: ['redisConfig'],
-    why:
-      'Each new pod copies the data from the master. Do not delete all pods during this rollout.',
+    why: 'Each new pod copies the data from the master. Do not delete all pods meanwhile.',
     background: 'With only snapshots, recent writes are lost if all pods crash.',
     when: (change) =>
       changesPersistence(change) &&

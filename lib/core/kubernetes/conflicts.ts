@@ -40,8 +40,7 @@ function conflictsIn(root: IConstruct): string[] {
         'overwrite the other',
       got: [other.node.path, object.node.path],
       allowed: 'unique names per kind and namespace',
-      fix:
-        'give one of them another name or namespace, or its own App if it is for another cluster',
+      fix: 'give one of them another name or namespace, or its own App for another cluster',
     });
   });
 }

@@ -33,7 +33,8 @@ export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMo
       reason: 'the release mounts a volume at this path or above it',
       got: paths[taken],
       allowed:
-        `any path outside ${RESERVED_PATHS.filter((path) => path !== '/').join(', ')}, except /`,
+        `any path outside ${RESERVED_PATHS.filter((path) => path !== '/').join(', ')}, ` +
+        'except /',
       fix: 'mount the volume at another path',
     });
   }

@@ -203,8 +203,7 @@ function checkNotWritable(prop: string, readable: string[], keys: string[]): voi
     if (writable === undefined) return;
     refuse({
       prop: `${prop}[${index}]`,
-      reason:
-        `the user could still change and delete these keys, because keys includes ${writable}`,
+      reason: `keys includes ${writable}, so the user could still change and delete these keys`,
       got: pattern,
       allowed: 'patterns that keys does not cover',
       fix: 'list in keys only what the user may write, or remove this pattern',

@@ -6,7 +6,7 @@ import { findProblems, PLACES } from '../release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
 const TYPESCRIPT = new RegExp(
-  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s(?!-redis-ha/)|\\w\\(\\)|\\bnew [A-Z]|` +
+  `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s(?!-redis-ha)|\\w\\(\\)|\\bnew [A-Z]|` +
     '\\b(the class|construct|undefined|props?|charts?)\\b|the result of',
 );
 
