@@ -4,7 +4,7 @@ import type { Session } from './session';
 export const PROGRAM = 'cdk8s-redis-ha';
 
 /** Quotes the words that a shell would change. */
-export const commandLine = (...words: readonly string[]) =>
+const commandLine = (...words: readonly string[]) =>
   words
     .map((word) => (/^[\w./:=@,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(' ');

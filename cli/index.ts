@@ -134,7 +134,10 @@ function createProgram(terminal: Terminal, action: Action): Commander {
     for (const command of commands) add(program, command, action).helpGroup(heading);
   addCompletion(program, { completionCommandName: 'completion' });
   const completion = program.commands.find((each) => each.name() === 'completion');
-  const example = ['Add completion to Bash', 'completion bash >> ~/.bashrc'] as const;
+  const example = [
+    'Add it to Bash (needs a global install)',
+    'completion bash >> ~/.bashrc',
+  ] as const;
   completion?.addHelpText('after', formatExamples([example]));
   return program.on('command:*', ([typed]) => refuseCommand(typed));
 }

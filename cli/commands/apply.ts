@@ -6,7 +6,14 @@ import {
   type Options,
 } from '../command';
 import { CommandError } from '../errors';
-import { type ApplyResult, applyRelease, readTargets, type Target } from '../operations/apply';
+import {
+  type ApplyResult,
+  type ApplySettings,
+  applyRelease,
+  readTargets,
+  type Target,
+} from '../operations/apply';
+import { formatProblems } from '../operations/status';
 import type { Session } from '../session';
 import { wrapped } from '../terminal';
 
@@ -59,13 +66,17 @@ export async function applyAll(
   const { terminal } = session;
   const seconds = Number(options.timeout ?? TIMEOUT_SECONDS);
   if (!(seconds > 0)) throw new CommandError('--timeout must be a number of seconds');
-  const settings = {
+  const settings: ApplySettings = {
     seconds,
     force: options.force === true,
     isChecked: options.checked === true,
     createsNamespace: options.createNamespace === true,
-    print: (text: string) =>
-      options.output ? terminal.info(text) : terminal.print(`${wrapped(text, terminal.columns)}\n`),
+    print: (text, problems = []) => {
+      if (options.output) return terminal.info(text);
+      // Problems wrap themselves, and keep their commands on one line.
+      const { columns } = terminal;
+      terminal.print(`${wrapped(text, columns)}${formatProblems(problems, columns) || '\n'}`);
+    },
   };
   const results: ApplyResult[] = [];
   for (const target of targets) {

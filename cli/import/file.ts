@@ -1,7 +1,7 @@
 import * as yaml from 'yaml';
 import { STRUCTS } from '../../imports/props';
+import { wrap } from '../text';
 import type { Entry } from './conversion';
-import { wrap } from './text';
 import type { Tree } from './tree';
 
 /** The prop order of the reference documentation. */

@@ -1,7 +1,6 @@
-import { printable } from '../text';
+import { printable, wrap } from '../text';
 import type { Entry } from './conversion';
 import type { ImportedRelease } from './import';
-import { wrap } from './text';
 
 /** The width of a section's lines: 80 columns, less the indentation. */
 const WIDTH = 78;

@@ -5,5 +5,3 @@ export function shellWord(value: unknown): string {
   const text = printable(String(value));
   return /^\w[\w.-]*$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
-
-export { wrap } from '../text';

@@ -25,7 +25,7 @@ export const shellCommand = (code: string, name = 'sh', ...args: readonly string
 ];
 
 /** Where a member keeps the passwords that it started with, in a file for each user. */
-export const PASSWORDS_DIR = '/run/redis/passwords';
+const PASSWORDS_DIR = '/run/redis/passwords';
 
 /** The arguments for kubectl that print a password which a member still has. */
 export const printPasswordCommand = (pod: string, user: string) => [

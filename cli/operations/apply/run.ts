@@ -5,7 +5,6 @@ import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
 import { formatCost, formatSummary, numberedStep } from '../diff';
 import { finishRevision } from '../history';
-import { formatProblems } from '../status';
 import { readFinalProblems } from './members';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';
@@ -17,7 +16,7 @@ export interface ApplySettings extends Pick<Context, 'seconds' | 'force'> {
   readonly isChecked: boolean;
   readonly createsNamespace: boolean;
   /** Shows the preview and the outcome. */
-  print(text: string): void;
+  print(text: string, problems?: readonly Problem[]): void;
 }
 
 export interface ApplyResult {
@@ -62,9 +61,7 @@ export async function applyRelease(
     readFinalProblems(context, steps.length > 0),
   );
   const state = steps.length === 0 ? 'up to date' : problems.length > 0 ? 'applied' : 'ready';
-  print(
-    `${name} in ${namespace} is ${state}.${formatProblems(problems, terminal.columns).trimEnd()}`,
-  );
+  print(`${name} in ${namespace} is ${state}.`, problems);
   if (plan.keptClaims) print(`The PVCs of the removed members are kept: ${plan.keptClaims}.`);
   if (!descriptor.source && (!change || change.steps.some(({ id }) => id === 'update-clients'))) {
     const lines = selectTopology(descriptor)

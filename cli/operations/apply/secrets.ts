@@ -129,8 +129,7 @@ function checkDistinct(
         throw new CommandError(
           `${formatKey(key)} has the same password as ${formatKey(other.key)}, so the users ` +
             `${user} and ${other.user} can log in as each other; change one with ` +
-            'rotate-password, ' +
-            'or use --force',
+            'rotate-password, or use --force',
         );
       if (password.trim() !== '') seen.set(password, { user, key });
     }

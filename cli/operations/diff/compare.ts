@@ -119,9 +119,7 @@ async function droppedReleases(kubectl: Kubectl, before: KubeObject[], after: Ku
       (set) =>
         `The release ${set.metadata.name} in ${set.metadata.namespace} belongs to ` +
         `${findSyncUnit(set)}, but is not in this file. A sync with pruning deletes it. If it ` +
-        'is in ' +
-        'another file, compare all files at once: pipe them to `diff -`, separated by ' +
-        '`---`.',
+        'is in another file, compare all files at once: pipe them to `diff -`, separated by `---`.',
     );
 }
 

@@ -29,7 +29,7 @@ export function readManifests(file: string, namespace: string | undefined) {
  *
  * @param namespace for the manifests that do not set one
  */
-export function parseManifests(file: string, text: string, namespace: string | undefined) {
+function parseManifests(file: string, text: string, namespace: string | undefined) {
   const objects = parseDocuments(text, WORDS).flatMap(({ content, fault }): KubeObject[] => {
     if (fault) throw new YamlFileError([{ file, ...fault }]);
     const { kind, items } = Object(content);

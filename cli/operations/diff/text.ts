@@ -49,8 +49,8 @@ export const onlyRolls = ({ plans }: Changes) => plans.every(({ verdict }) => ve
 export const formatSummary = (changes: Changes): string =>
   paragraphs(formatEffects(changes), ...changes.plans.map(formatReasons));
 
-/** From the stop of all pods until a master has loaded a small dataset, as measured. */
-const RESTART_SECONDS = 20;
+/** A generous estimate of the time from the stop of all pods until a master accepts writes. */
+export const RESTART_SECONDS = 20;
 
 /**
  * What a change means for clients.
@@ -177,9 +177,8 @@ function formatAction(
     case 'switchover':
       return ownLine(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':
-      return (
-        '# ' +
-        `${formatKey(action.key)}${action.sameAs ? `: same as ${formatKey(action.sameAs)}` : ''}`
-      );
+      return action.sameAs
+        ? `# ${formatKey(action.key)}: same as ${formatKey(action.sameAs)}`
+        : `# ${formatKey(action.key)}`;
   }
 }

@@ -18,7 +18,7 @@ import {
 } from '../../release';
 import type { Session } from '../../session';
 import { readStatus } from '../../topology';
-import { describePauses } from '../diff';
+import { describePauses, RESTART_SECONDS } from '../diff';
 import { findOldClients, restartOwnClients } from './clients';
 import { listOutdated, updateMembers } from './members';
 import { Password } from './password';
@@ -146,7 +146,7 @@ function describeCost(
   const times = ['', 'once', 'twice'][rounds];
   const cost =
     members === 1
-      ? `the only pod restarts ${times}, with about 20 s of downtime each time`
+      ? `the only pod restarts ${times}, with about ${RESTART_SECONDS} s of downtime each time`
       : `each member restarts ${times}, and ${describePauses(rounds)}`;
   return `${effect}\nCost: ${rounds === 0 ? 'none; no member restarts' : cost}.\n`;
 }

@@ -8,7 +8,7 @@ const RETURN_SECONDS = 3600;
 const MOST_RESTARTS = 3;
 
 /** Prints the hashes of the passwords that a member has for the user $1. */
-export const HASH_PASSWORDS = `for file in "$PASSWORDS/$1" "$PASSWORDS/$1.other"; do
+const HASH_PASSWORDS = `for file in "$PASSWORDS/$1" "$PASSWORDS/$1.other"; do
   head -n 1 "$file" 2> /dev/null | tr -d '\\n' | sha256sum | cut -c 1-64
 done`;
 

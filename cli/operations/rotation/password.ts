@@ -30,8 +30,7 @@ export class Password {
     if (owner)
       throw new CommandError(
         `${owner} writes the Secret ${location.secret}, so change the password at its source; ` +
-          'see ' +
-          guide('rotate-passwords/rotate-a-synced-secret'),
+          `see ${guide('rotate-passwords/rotate-a-synced-secret')}`,
         2,
       );
     const isInternal = isSameKey(location, passwords.get('default') ?? location);

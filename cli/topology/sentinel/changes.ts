@@ -183,9 +183,8 @@ export const changeRows: readonly Row[] = [
     steps: ['take-over'],
     why: 'The release has no master until it takes over from the source.',
     background:
-      'If you have already ' +
-      'removed `migration` without a takeover, undo that first: add the setting back, then ' +
-      'delete the PVC of the pod that restarted, and the pod itself.',
+      'If you have already removed `migration` without a takeover, undo that first: add the ' +
+      'setting back, then delete the PVC of the pod that restarted, and the pod itself.',
     when: ({ before, after }) => source(before) === 'migration' && !source(after),
   },
   {

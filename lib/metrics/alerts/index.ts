@@ -1,5 +1,4 @@
 export * from './alert';
 export { AlertFormat, type AlertsProps } from './alerts-props';
 export { alertsObject } from './object';
-export { runbookUrl } from './runbooks';
 export * from './server';

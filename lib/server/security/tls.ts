@@ -40,8 +40,7 @@ export interface TlsFromSecretProps extends TlsProps {
 
 /**
  * TLS for client, replication, failover, probe and metrics traffic. With TLS enabled, members
- * accept
- * no plaintext connections.
+ * accept no plaintext connections.
  *
  * All members share one certificate. Members trust every certificate from their CA, whatever its
  * hostnames, so use a private CA rather than a public one.

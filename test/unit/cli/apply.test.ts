@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { run } from '../../../cli';
 import { Session } from '../../../cli/session';
+import { Terminal } from '../../../cli/terminal';
 import type { Json } from '../../support';
 import { FakeCluster, managed } from './cluster';
 import { type Call, failed, fakeKubectl, forbidden } from './kubectl';
@@ -745,6 +746,13 @@ test('a problem at the end is exit code 2, even if nothing has changed', async (
     code: 2,
     output: expect.stringContaining('exec redis-0 -c redis -- cat /run/redis/passwords/default'),
   });
+});
+
+test('a command to copy stays on one line in a narrow terminal', async () => {
+  await install();
+  secret()['redis-password'] = btoa('new');
+  jest.spyOn(Terminal.prototype, 'columns', 'get').mockReturnValue(40);
+  expect((await apply()).output).toMatch(/Next: kubectl .* cat \S+\n/);
 });
 
 test('diff does not approve a rollout after the password was replaced', async () => {
