@@ -38,8 +38,8 @@ export async function pollHealth<Status extends ReleaseStatus>(
 }
 
 /** Whether there is nothing to report: no problem, no update, and nothing important unread. */
-export const hasNothingToReport = ({ problems, update, readErrors }: ReleaseStatus) =>
-  problems.length === 0 && update === undefined && readErrors.every((each) => each.isOptional);
+export const hasNothingToReport = ({ problems, update, underWay, readErrors }: ReleaseStatus) =>
+  problems.length === 0 && !update && !underWay && readErrors.every((each) => each.isOptional);
 
 /** Whether most members are running but could not be queried, as without exec permission. */
 export const isHidden = ({ members }: Observed) =>

@@ -97,7 +97,8 @@ export async function observe(
     group.map((member, ordinal) => {
       const address = findNamed(services, member.name)?.spec.clusterIP;
       const known = group.flatMap(({ probe }) => probe?.addresses[ordinal] ?? []);
-      return memberStatus(member, services !== undefined && known.some((each) => each !== address));
+      const moved = services !== undefined && known.some((each) => each !== address);
+      return { ...memberStatus(member, moved), address: known[0] ?? address };
     }),
   );
   const probes = byGroup.flat().map(({ probe }) => probe);
@@ -178,11 +179,13 @@ function updateStatus(sightings: Sighting[], members: MemberStatus[]): Observed[
 const isUnobserved = ({ metadata, status }: StatefulSet) =>
   Number(status?.observedGeneration) < Number(metadata.generation);
 
-function memberStatus({ name, pod, node, probe, logTail }: Sighting, moved: boolean): MemberStatus {
+function memberStatus(sighting: Sighting, moved: boolean): MemberStatus {
+  const { name, statefulSet, pod, node, probe, logTail } = sighting;
   const isLoading = LOADING_FIELDS.some((field) => probe?.info.get(field) === '1');
   const containers = pod?.status.containerStatuses ?? [];
   return {
     name,
+    group: statefulSet.metadata.name,
     ...podState(pod, node),
     moved,
     probed: probe !== undefined,

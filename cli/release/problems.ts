@@ -24,14 +24,15 @@ export function findProblems(status: Observed, topology: TopologyChecks): Proble
   const stopped = 'operate/stop-and-start-a-release';
   if (status.members.length === 0) return [{ what: 'the release is scaled to 0', page: stopped }];
   const down = status.members.filter(({ state, ready }) => state !== 'running' || !ready);
-  // Omit symptoms whose cause is known. A pod that is being replaced is expected to be down.
+  // Omit symptoms whose cause is known. An update takes one pod of each group down at a time.
   const isExplained = (member: MemberStatus) =>
     missingSecrets.length > 0
       ? member.state === 'starting'
       : update !== undefined &&
         down.includes(member) &&
         member.state !== 'node-lost' &&
-        (member.name === update.stuckAt || down.length === 1);
+        (member.name === update.stuckAt ||
+          down.filter(({ group }) => group === member.group).length === 1);
   const members = status.members.filter((each) => !isExplained(each));
   const checks = [...checkCauses(status), ...checkRestore(status), ...topology.blocking];
   // A release that is waiting for its backup is expected to have no master.
@@ -40,7 +41,14 @@ export function findProblems(status: Observed, topology: TopologyChecks): Proble
     checks.push(
       ...topology
         .replication(members.length)
-        .map(([applies, what, page]): Check => [applies, what, page, { risk: 'failover' }]),
+        .map(
+          ([applies, what, page, rest]): Check => [
+            applies,
+            what,
+            page,
+            { risk: 'failover', ...rest },
+          ],
+        ),
       ...checkPods(members),
       ...members.flatMap(checkMember),
       ...topology.features,
@@ -190,11 +198,19 @@ function checkMember(member: MemberStatus): Check[] {
   ];
 }
 
+/** The keys of each group's fullest member, added up. Undefined if a whole group is silent. */
+export function countKeys(members: readonly MemberStatus[]): number | undefined {
+  const groups = new Set(members.map(({ group }) => group));
+  const counts = [...groups].map((name) =>
+    Math.max(...members.map(({ group, keys = -1 }) => (group === name ? keys : -1))),
+  );
+  return counts.includes(-1) ? undefined : counts.reduce((sum, each) => sum + each, 0);
+}
+
 function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Observed): Check[] {
   const backup = backups?.job;
   const good = parseBackupName(backups?.result?.lastGood ?? '');
-  const counts = members.flatMap((each) => each.keys ?? []);
-  const keys = counts.length > 0 ? Math.max(...counts) : Number(backups?.result?.keys);
+  const keys = countKeys(members) ?? Number(backups?.result?.keys);
   const isEmpty = members.every((each) => each.keys === 0);
   return [
     [

@@ -44,6 +44,8 @@ export interface Diagnosis {
   readonly problems: readonly Problem[];
   /** Why the release could not lose a member right now; undefined if it is healthy. */
   readonly unhealthy?: string;
+  /** What the release is still doing by itself, other than a rolling update. */
+  readonly underWay?: string;
 }
 
 /** What `status --output json` prints. A topology adds fields of its own. */
@@ -52,6 +54,10 @@ export type ReleaseStatus = Observed & Diagnosis;
 export interface MemberStatus extends PodState {
   /** The name of its pod. */
   readonly name: string;
+  /** The name of its replica group. */
+  readonly group: string;
+  /** The address at which the servers know it. */
+  readonly address?: string;
   /** Whether kubectl could query its servers. */
   readonly probed: boolean;
   /** Whether its Service is gone, or has a different address than a pod started with. */

@@ -54,7 +54,7 @@ test('no folder is part of an import cycle', () => {
 describe('a shared file', () => {
   /** The topologies, the files that list them, and the importer, which reads other charts. */
   const NOT_SHARED = [
-    /^(lib|cli\/topology)\/sentinel\//,
+    /^(lib|cli\/topology)\/(sentinel|cluster)\//,
     /^(lib\/index|lib\/internal|cli\/topology\/index)\.ts$/,
     /^cli\/import\//,
   ];

@@ -117,7 +117,8 @@ export function formatOverview(
 
 function formatVerdict(status: ReleaseStatus): string {
   if (status.problems.length > 0) return counted(status.problems.length, 'problem');
-  if (!hasNothingToReport(status)) return status.update ? 'updating' : 'not seen';
+  if (!hasNothingToReport(status))
+    return status.update || status.underWay ? 'updating' : 'not seen';
   return status.warnings.length > 0 ? counted(status.warnings.length, 'warning') : 'well';
 }
 
