@@ -3,13 +3,7 @@
 import { join } from 'node:path';
 import type { Redis as Client } from 'ioredis';
 import { ExternalRedis } from '../../lib';
-import {
-  describeReport,
-  type Load,
-  type LoadOptions,
-  openPlainWriter,
-  type Writer,
-} from '../support/load';
+import { describeReport, type Load, openPlainWriter, type Writer } from '../support/load';
 import { until } from './poll';
 import type { LocalRelease } from './release';
 import {
@@ -155,9 +149,9 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
   afterAll(end);
 
   /** A client of a Service whose pods change: after an error it tries the other address. */
-  function connect(options: LoadOptions): Writer {
+  function connect(): Writer {
     const writers = [servers.hosts[0], release.network.address(0)].map((host) =>
-      openPlainWriter({ host, port: 6379 }, options),
+      openPlainWriter({ host, port: 6379 }, release.connection),
     );
     const write = (key: string, value: string) =>
       writers[0].write(key, value).catch((error) => {

@@ -53,7 +53,7 @@ const retryAfter = (attempt: number) => Math.min(attempt * 20, 100);
 /**
  * How long a client waits, and what it does when a connection ends: it never sends a write twice.
  */
-const TIMEOUTS: RedisOptions = {
+export const TIMEOUTS: RedisOptions = {
   connectTimeout: 500,
   socketTimeout: 2000,
   commandTimeout: 3000,

@@ -20,6 +20,9 @@
  *
  * Each writer is one ioredis Sentinel client with the settings of an application: no
  * failoverDetector, a socket time-out, a command time-out.
+ *
+ * With `nodes` instead of `sentinels`, the writers are ioredis Cluster clients. They repeat a write
+ * until it is acknowledged, and also increment counters that must never go back: see target.ts.
  */
 export {
   type Address,
@@ -32,8 +35,19 @@ export {
   type Writer,
 } from './connection';
 export { Ledger, type Stall } from './ledger';
-export { Load, type LoadOptions } from './load';
+export { Load, type LoadOptions, type ShardsLoadOptions, type WriterOptions } from './load';
+export { OldKeys } from './old-keys';
 export { type CopyReport, readBack } from './readback';
 export { describeReport, type LoadReport, summarize } from './report';
 export { settled } from './settled';
-export { findMaster, inSync, parseReplicas, type Replica } from './topology';
+export {
+  askingCluster,
+  type ClusterNode,
+  countSlots,
+  openCluster,
+  parseNodes,
+  type Shard,
+  type ShardsConnection,
+  shardsSettled,
+} from './shards';
+export { field, findMaster, inSync, parseReplicas, type Replica } from './topology';

@@ -48,6 +48,16 @@ export class Ledger {
     return `${this.prefix}:${writer}:${sequence}`;
   }
 
+  /** The keys of each writer's first so many writes, acknowledged or not, 500 at a time. */
+  *batches(attempted: number): Generator<string[]> {
+    for (let writer = 0; writer < this.writers; writer++) {
+      for (let first = 0; first < attempted; first += 500) {
+        const length = Math.min(500, attempted - first);
+        yield Array.from({ length }, (_, index) => this.key(writer, first + index));
+      }
+    }
+  }
+
   acknowledge(writer: number, sequence: number, time: number = now()): void {
     const sequences = this.sequences[writer];
     const last = sequences[sequences.length - 1];

@@ -1,28 +1,26 @@
 import { randomBytes } from 'node:crypto';
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ConnectionOptions, openWriter, type Writer } from './connection';
+import type { ConnectionOptions, Writer } from './connection';
 import { Ledger, now } from './ledger';
-import { readBack, removeKeys } from './readback';
 import type { LoadReport } from './report';
-import { findMaster, inSync } from './topology';
+import type { ShardsConnection } from './shards';
+import { type FinishOptions, sentinelTarget, shardsTarget, type Target } from './target';
 
-export interface LoadOptions extends ConnectionOptions {
+export interface WriterOptions {
   /** Connections that write, one write at a time each. @default 4 */
   readonly writers?: number;
   /** Pause of each writer after an acknowledged write; 0 writes as fast as possible. @default 8 */
   readonly pauseMilliseconds?: number;
   /** The longest time until the first acknowledgement of each writer. @default 30000 */
   readonly startMilliseconds?: number;
-  /** Makes a connection; for tests of this client. @default a Sentinel client */
-  readonly connect?: (options: LoadOptions) => Writer;
+  /** Makes a connection. @default a client of the topology */
+  readonly connect?: () => Writer;
 }
 
-export interface FinishOptions {
-  /** Replicas that must be in sync and are read back. @default the number of sentinels less one */
-  readonly replicas?: number;
-  readonly deadlineMilliseconds?: number;
-}
+export interface LoadOptions extends ConnectionOptions, WriterOptions {}
+
+export interface ShardsLoadOptions extends ShardsConnection, WriterOptions {}
 
 const errorPause = 5; // a writer whose writes are refused must not use the whole CPU
 
@@ -31,7 +29,7 @@ const errorPause = 5; // a writer whose writes are refused must not use the whol
  * data, `stop`.
  */
 export class Load {
-  static async start(options: LoadOptions): Promise<Load> {
+  static async start(options: LoadOptions | ShardsLoadOptions): Promise<Load> {
     const load = new Load(options);
     const begun = await load.until(
       () => load.writersSince(0) === load.ledger.writers,
@@ -48,6 +46,7 @@ export class Load {
   }
 
   readonly ledger: Ledger;
+  private readonly target: Target;
   private readonly connections: Writer[];
   private readonly loops: Promise<void>[];
   private readonly delays: IntervalHistogram;
@@ -55,12 +54,16 @@ export class Load {
   private running = true;
   private firstFailure?: unknown;
 
-  private constructor(private readonly options: LoadOptions) {
+  private constructor(private readonly options: LoadOptions | ShardsLoadOptions) {
     this.ledger = new Ledger(`load:${randomBytes(6).toString('hex')}`, options.writers ?? 4);
     this.delays = monitorEventLoopDelay({ resolution: 10 });
     this.delays.enable();
-    const connect = options.connect ?? openWriter;
-    this.connections = Array.from({ length: this.ledger.writers }, () => connect(options));
+    this.target =
+      'nodes' in options
+        ? shardsTarget(options, this.ledger)
+        : sentinelTarget(options, this.ledger);
+    const connect = options.connect ?? this.target.connect;
+    this.connections = Array.from({ length: this.ledger.writers }, (_, writer) => connect(writer));
     this.loops = this.connections.map((connection, writer) =>
       this.loop(connection, writer).catch((error) => {
         this.firstFailure ??= error;
@@ -119,23 +122,16 @@ export class Load {
    */
   async finish(options: FinishOptions = {}): Promise<LoadReport> {
     await this.stop();
-    const deadline = options.deadlineMilliseconds ?? 60_000;
-    const replicas = options.replicas ?? this.options.sentinels.length - 1;
-    const synced = replicas === 0 ? [] : await inSync(this.options, replicas, deadline);
-    const address = await findMaster(this.options, deadline);
-    const master = await readBack(this.ledger, address, this.options);
-    const copies = await Promise.all(
-      synced.map((replica) => readBack(this.ledger, replica, this.options)),
-    );
-    await removeKeys(this.ledger, this.attempted, address, this.options);
+    const { master, replicas, setbacks } = await this.target.collect(this.attempted, options);
     const writers = Array.from({ length: this.ledger.writers }, (_, writer) => writer);
     return {
       acknowledged: this.ledger.acknowledged,
       lost: master.lost,
       lostPerWriter: master.lostPerWriter,
       lostKeys: master.sample.map(({ key }) => key),
+      setbacks,
       master,
-      replicas: copies,
+      replicas,
       errors: this.ledger.errors,
       errorKinds: this.ledger.errorKinds,
       stalls: this.ledger.stalls(200),
@@ -151,7 +147,7 @@ export class Load {
 
   private async loop(connection: Writer, writer: number): Promise<void> {
     const pause = this.options.pauseMilliseconds ?? 8;
-    for (let sequence = 0; this.running; sequence++) {
+    for (let sequence = 0; this.running; ) {
       this.attempted = Math.max(this.attempted, sequence + 1);
       const key = this.ledger.key(writer, sequence);
       const error = await connection.write(key, key).then(
@@ -160,6 +156,7 @@ export class Load {
       );
       if (error === undefined) this.ledger.acknowledge(writer, sequence);
       else this.ledger.recordError(error);
+      if (error === undefined || !this.target.repeats) sequence += 1;
       if (error !== undefined || pause > 0)
         await sleep(error === undefined ? pause : Math.max(pause, errorPause));
     }

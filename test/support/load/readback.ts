@@ -2,9 +2,8 @@ import type { Address, ConnectionOptions } from './connection';
 import type { Acknowledged, Ledger } from './ledger';
 import { askingAgain } from './topology';
 
-/** The acknowledged writes that one server holds. */
+/** The acknowledged writes that one server holds, or one server of each shard. */
 export interface CopyReport {
-  readonly address: Address;
   readonly lost: number;
   /** Lost writes of each connection. */
   readonly lostPerWriter: readonly number[];
@@ -22,10 +21,7 @@ const sampleSize = 20;
  * Reads every acknowledged write, whose value is its key, and counts keys that are missing or hold
  * another value.
  */
-export async function compare(
-  ledger: Ledger,
-  read: ReadMany,
-): Promise<Omit<CopyReport, 'address'>> {
+export async function compare(ledger: Ledger, read: ReadMany): Promise<CopyReport> {
   const lostPerWriter = new Array<number>(ledger.writers).fill(0);
   const sample: { key: string; time: number }[] = [];
   const check = async (writes: readonly Acknowledged[]) => {
@@ -51,15 +47,12 @@ export async function compare(
 }
 
 /** `compare` against one server. */
-export async function readBack(
+export function readBack(
   ledger: Ledger,
   address: Address,
   options: ConnectionOptions,
 ): Promise<CopyReport> {
-  const result = await askingAgain(address, options, (redis) =>
-    compare(ledger, (keys) => redis.mget([...keys])),
-  );
-  return { address, ...result };
+  return askingAgain(address, options, (redis) => compare(ledger, (keys) => redis.mget([...keys])));
 }
 
 /** Deletes the keys of a run, so that many runs fit into one small server. */
@@ -70,13 +63,6 @@ export async function removeKeys(
   options: ConnectionOptions,
 ): Promise<void> {
   await askingAgain(master, options, async (redis) => {
-    for (let writer = 0; writer < ledger.writers; writer++) {
-      for (let first = 0; first < attempted; first += batch) {
-        const keys = Array.from({ length: Math.min(batch, attempted - first) }, (_, index) =>
-          ledger.key(writer, first + index),
-        );
-        await redis.unlink(...keys);
-      }
-    }
+    for (const keys of ledger.batches(attempted)) await redis.unlink(...keys);
   });
 }

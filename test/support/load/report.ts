@@ -1,12 +1,22 @@
 import type { Stall } from './ledger';
 import type { CopyReport } from './readback';
 
+/** A counter that was found below a value that a server had acknowledged. */
+export interface Setback {
+  readonly key: string;
+  readonly acknowledged: number;
+  readonly found: number;
+  readonly time: number;
+}
+
 export interface LoadReport {
   readonly acknowledged: number;
   /** Acknowledged writes that the final master does not hold. */
   readonly lost: number;
   readonly lostPerWriter: readonly number[];
   readonly lostKeys: readonly string[];
+  /** Counters that went back. Only a load on shards has counters. */
+  readonly setbacks: readonly Setback[];
   /** The final master and each replica in sync with it. */
   readonly master: CopyReport;
   readonly replicas: readonly CopyReport[];
@@ -41,6 +51,7 @@ export function describeReport(name: string, report: LoadReport): string {
     `; the client's own pause ${Math.round(report.longestClientPauseMs)}), ` +
       `acknowledged ${report.acknowledged}, lost ${report.lost}`,
     `, lost on the replicas ${onReplicas}, ${report.seconds.toFixed(1)} s` +
+      (report.setbacks.length === 0 ? '' : `, ${report.setbacks.length} counters went back`) +
       (errors === '' ? '' : `, errors: ${errors}`),
   ].join('');
 }

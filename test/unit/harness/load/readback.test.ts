@@ -79,12 +79,13 @@ test('summarizes runs as minimum, median and maximum', () => {
 });
 
 test('a report reads as one line', () => {
-  const copy = { address: { host: 'a', port: 1 }, lost: 0, lostPerWriter: [0], sample: [] };
+  const copy = { lost: 0, lostPerWriter: [0], sample: [] };
   const line = describeReport('delete pod', {
     acknowledged: 10,
     lost: 1,
     lostPerWriter: [1],
     lostKeys: ['k'],
+    setbacks: [],
     master: { ...copy, lost: 1 },
     replicas: [copy, copy],
     errors: 3,

@@ -1,0 +1,107 @@
+import type { Cluster } from 'ioredis';
+import { type ConnectionOptions, openWriter, type Writer } from './connection';
+import { type Ledger, now } from './ledger';
+import { type CopyReport, compare, readBack, removeKeys } from './readback';
+import type { Setback } from './report';
+import { askingCluster, openCluster, type ShardsConnection, shardsSettled } from './shards';
+import { findMaster, inSync } from './topology';
+
+export interface FinishOptions {
+  /** Replicas of each master that must be in sync and are read back. @default all */
+  readonly replicas?: number;
+  /** The members of a cluster, if it was scaled. @default those at the start of the load */
+  readonly nodes?: ShardsConnection['nodes'];
+  readonly deadlineMilliseconds?: number;
+}
+
+/** What the servers hold after a load. */
+interface Findings {
+  readonly master: CopyReport;
+  readonly replicas: readonly CopyReport[];
+  readonly setbacks: readonly Setback[];
+}
+
+/** The servers that a load writes to. */
+export interface Target {
+  /** Whether a writer repeats a write that failed, instead of going on to the next key. */
+  readonly repeats: boolean;
+  connect(writer: number): Writer;
+  /** Reads every acknowledged write back, and deletes the keys of the run. */
+  collect(attempted: number, options: FinishOptions): Promise<Findings>;
+}
+
+export function sentinelTarget(connection: ConnectionOptions, ledger: Ledger): Target {
+  return {
+    repeats: false,
+    connect: () => openWriter(connection),
+    async collect(attempted, options) {
+      const { replicas = connection.sentinels.length - 1, deadlineMilliseconds = 60_000 } = options;
+      const synced = replicas === 0 ? [] : await inSync(connection, replicas, deadlineMilliseconds);
+      const address = await findMaster(connection, deadlineMilliseconds);
+      const master = await readBack(ledger, address, connection);
+      const copies = await Promise.all(synced.map((each) => readBack(ledger, each, connection)));
+      await removeKeys(ledger, attempted, address, connection);
+      return { master, replicas: copies, setbacks: [] };
+    },
+  };
+}
+
+const COUNTERS_PER_WRITER = 50;
+
+/**
+ * Each write also increments a counter, which shows an older copy of a key that still exists. A
+ * writer repeats a write until it is acknowledged, so that one shard's outage is a stall of all.
+ */
+export function shardsTarget(connection: ShardsConnection, ledger: Ledger): Target {
+  /** The last acknowledged value of each counter. Each has one writer, so they come in order. */
+  const counters = new Map<string, number>();
+  const setbacks: Setback[] = [];
+  const observe = (key: string, found: number) => {
+    const acknowledged = counters.get(key) ?? 0;
+    if (found < acknowledged) setbacks.push({ key, acknowledged, found, time: now() });
+  };
+  const read = (redis: Cluster) =>
+    compare(ledger, (keys) => Promise.all(keys.map((key) => redis.get(key))));
+  return {
+    repeats: true,
+    connect(writer) {
+      const redis = openCluster(connection);
+      let increments = 0;
+      let writtenKey = '';
+      const write = async (key: string, value: string) => {
+        // Once for each key: a repeated increment would hide the loss of the one before.
+        if (key !== writtenKey) {
+          const counter = `${ledger.prefix}:counter:${writer}:${increments % COUNTERS_PER_WRITER}`;
+          const count = await redis.incr(counter);
+          observe(counter, count - 1);
+          counters.set(counter, count);
+          increments += 1;
+          writtenKey = key;
+        }
+        await redis.set(key, value);
+      };
+      return {
+        write: (key, value) =>
+          write(key, value).catch((error) => {
+            redis.refreshSlotsCache(); // after a timeout, ioredis would ask the same server again
+            throw error;
+          }),
+        close: () => redis.disconnect(),
+      };
+    },
+    async collect(attempted, { nodes = connection.nodes, replicas, deadlineMilliseconds }) {
+      const current = { ...connection, nodes };
+      const shards = replicas === 0 ? [] : await shardsSettled(current, deadlineMilliseconds);
+      const copies: CopyReport[] = [];
+      for (let copy = 1; copy <= (replicas ?? shards[0].replicas.length); copy++)
+        copies.push(await askingCluster(current, read, copy));
+      return askingCluster(current, async (redis) => {
+        const master = await read(redis);
+        for (const key of counters.keys()) observe(key, Number(await redis.getdel(key)));
+        for (const keys of ledger.batches(attempted))
+          await Promise.all(keys.map((key) => redis.unlink(key)));
+        return { master, replicas: copies, setbacks };
+      });
+    },
+  };
+}
