@@ -1,59 +1,81 @@
 import type { Action } from '../../cli/topology';
 import { until } from './poll';
-import type { LocalRelease } from './release';
+import { LocalRelease } from './release';
+import type { LocalWorkloads, Member } from './workloads';
 
 const parseOrdinal = (name: string) => Number(/\d+$/.exec(name)?.[0]);
 
-/** The StatefulSet controller, and kubectl, for a release on this machine. */
+/** The controllers of StatefulSets and Deployments, and kubectl, for a release on this machine. */
 export class Controller {
   /** The pod template of each running pod. */
   private readonly revisions: (string | undefined)[] = [];
 
-  constructor(private readonly release: LocalRelease) {}
+  /** @param patience the seconds that a rollout waits for a pod */
+  constructor(
+    private readonly release: LocalWorkloads,
+    private readonly patience = 60,
+  ) {}
 
-  private get spec() {
-    return this.release.manifest('StatefulSet', 'redis').spec;
+  private revision(number: number): string {
+    return JSON.stringify(this.release.member(number).statefulSet.spec.template);
   }
 
-  private get revision(): string {
-    return JSON.stringify(this.spec.template);
-  }
-
-  private get running(): number[] {
-    return this.release.pods.flatMap((pod, ordinal) => (pod ? [ordinal] : []));
-  }
-
-  /** Creates the missing pods and deletes the surplus ones, in parallel. */
-  async scale(replicas = this.release.members): Promise<void> {
-    for (let ordinal = 0; ordinal < replicas; ordinal++) {
-      if (this.release.pods[ordinal]) continue;
-      this.release.start(ordinal);
-      this.revisions[ordinal] = this.revision;
+  /**
+   * Creates the missing pods and deletes the surplus ones, in parallel.
+   *
+   * @param replicas overrides the size of every StatefulSet
+   */
+  async scale(replicas?: number): Promise<void> {
+    const { release } = this;
+    const wanted = release.groups
+      .flatMap((group) => group.slice(0, replicas))
+      .map(({ number }) => number);
+    for (const number of wanted) {
+      if (release.pods[number]) continue;
+      release.start(number);
+      this.revisions[number] = this.revision(number);
     }
-    const surplus = this.running.filter((ordinal) => ordinal >= replicas);
-    await Promise.all(surplus.map((ordinal) => this.release.stop(ordinal)));
+    await Promise.all(
+      release.running
+        .filter((number) => !wanted.includes(number))
+        .map((number) => release.stop(number)),
+    );
   }
 
-  async replace(ordinal: number): Promise<void> {
-    await this.release.restart(ordinal);
-    this.revisions[ordinal] = this.revision;
+  async replace(number: number): Promise<void> {
+    await this.release.restart(number);
+    this.revisions[number] = this.revision(number);
   }
 
-  async isReady(ordinal: number, seconds = 60): Promise<boolean> {
-    const ready = () => this.release.pod(ordinal).container('redis').started;
+  async isReady(number: number, seconds = 60): Promise<boolean> {
+    const ready = () => this.release.pod(number).container('redis').started;
     return until('a ready pod', seconds, ready).catch(() => false);
   }
 
-  /** A rolling update: from the highest ordinal down, each pod after the one above is available. */
+  /** Brings all workloads to their manifests. Each StatefulSet rolls without regard to the others. */
   async roll(): Promise<void> {
-    await this.scale();
-    for (const ordinal of this.running.reverse()) {
-      const isOutdated = this.revisions[ordinal] !== this.revision;
-      const wasReady = !isOutdated && this.release.pod(ordinal).container('redis').started;
-      if (isOutdated) await this.replace(ordinal);
-      if (!(await this.isReady(ordinal))) throw new Error(`the rollout stops at redis-${ordinal}`);
+    const { release } = this;
+    await Promise.all([this.scale(), release.rollDeployments()]);
+    await Promise.all(release.groups.map((group) => this.rollGroup(group)));
+  }
+
+  /** `kubectl rollout restart` of all StatefulSets. */
+  restartAll(): Promise<void> {
+    this.revisions.length = 0;
+    return this.roll();
+  }
+
+  /** From the highest ordinal down, each pod after the one above is available. */
+  private async rollGroup(group: readonly Member[]): Promise<void> {
+    for (const { number, name, statefulSet } of [...group].reverse()) {
+      const isOutdated = this.revisions[number] !== this.revision(number);
+      const wasReady = !isOutdated && this.release.pod(number).container('redis').started;
+      if (isOutdated) await this.replace(number);
+      if (!(await this.isReady(number, this.patience)))
+        throw new Error(`the rollout stops at ${name}`);
       // minReadySeconds. Going on as soon as the release has settled only makes the test harder.
-      if (!wasReady) await this.release.settled(this.spec.minReadySeconds).catch(() => undefined);
+      if (!wasReady)
+        await this.release.settled(statefulSet.spec.minReadySeconds ?? 0).catch(() => undefined);
     }
   }
 
@@ -95,6 +117,7 @@ export class Controller {
 
   /** What the command `switchover` does. */
   async switchover(next: number): Promise<void> {
+    if (!(this.release instanceof LocalRelease)) throw new Error('only Sentinel has one master');
     const master = await this.release.settled();
     if (master === next) return;
     await this.redis(`redis-${next}`, 'CONFIG', 'SET', 'replica-priority', '10');
@@ -105,7 +128,7 @@ export class Controller {
 
   async exec(pod: string, ...command: string[]): Promise<string> {
     const { code, output } = await this.release
-      .pod(parseOrdinal(pod))
+      .pod(this.release.member(pod).number)
       .container('redis')
       .exec(command);
     if (code !== 0) throw new Error(`${command.join(' ')} in ${pod} ended with ${code}: ${output}`);

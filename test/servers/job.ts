@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { programFolder } from './engines';
 import { type ContainerManifest, type Pod, writeFiles } from './kubelet';
 import { until } from './poll';
-import { JOB, type LocalRelease } from './release';
+import { JOB, type LocalWorkloads } from './workloads';
 
 // Runs the pod of a rendered Job or CronJob once: its containers in order, until one fails.
 //
@@ -51,7 +51,7 @@ export interface RunningJob {
 type JobContainer = ContainerManifest & { image: string; terminationMessagePath?: string };
 
 export function runJob(
-  release: LocalRelease,
+  release: LocalWorkloads,
   component: Component,
   options: JobOptions = {},
 ): Promise<JobResult> {
@@ -59,7 +59,7 @@ export function runJob(
 }
 
 export function startJob(
-  release: LocalRelease,
+  release: LocalWorkloads,
   component: Component,
   options: JobOptions = {},
 ): RunningJob {
@@ -115,7 +115,7 @@ interface Volume {
 
 /** The volumes that outlive a container, or that the cluster provides. */
 function sharedFolders(
-  release: LocalRelease,
+  release: LocalWorkloads,
   volumes: readonly Volume[],
   { claims = {}, cluster = 'east', volumes: given }: JobOptions,
 ): Record<string, string> {
@@ -130,7 +130,7 @@ function sharedFolders(
 }
 
 function adapted(
-  release: LocalRelease,
+  release: LocalWorkloads,
   container: JobContainer,
   { env = {} }: JobOptions,
 ): JobContainer {
@@ -145,7 +145,7 @@ function adapted(
 }
 
 /** The programs of rclone's image, which is Alpine: BusyBox and rclone. */
-function rcloneImage(release: LocalRelease): string {
+function rcloneImage(release: LocalWorkloads): string {
   const folder = join(release.folder, 'rclone-image');
   if (existsSync(folder)) return folder;
   const rclone = programFolder('rclone');

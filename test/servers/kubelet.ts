@@ -45,7 +45,7 @@ export interface PodContext {
  * a kubelet does it.
  */
 export class Pod {
-  private readonly containers: readonly Container[];
+  readonly containers: readonly Container[];
   private stopping = false;
 
   constructor(
@@ -293,6 +293,8 @@ export function variables(
       known[name] = value.replaceAll(/\$\((\w+)\)/g, (text, other) => known[other] ?? text);
     else if (valueFrom?.fieldRef?.fieldPath === 'metadata.name') known[name] = pod;
     else if (valueFrom?.fieldRef?.fieldPath === 'metadata.namespace') known[name] = 'shop';
+    else if (valueFrom?.fieldRef)
+      known[name] = given[`FIELD ${valueFrom.fieldRef.fieldPath}`] ?? '';
     else if (valueFrom?.secretKeyRef)
       known[name] =
         given[`SECRET ${valueFrom.secretKeyRef.name} ${valueFrom.secretKeyRef.key}`] ?? '';
