@@ -12,6 +12,14 @@ export {
   type ScratchVolumeProps,
   type StoreClientProps,
 } from './backup';
+export {
+  type ClusterFailoverProps,
+  type ClusterResourcesProps,
+  type IClusterConnection,
+  RedisCluster,
+  type RedisClusterProps,
+  RedisShard,
+} from './cluster';
 export type { INamedSecret, SecretKeyReference } from './core';
 export {
   AlertFormat,

@@ -15,7 +15,10 @@ const {
 /** @typedef {import('./assembly').Item} Item */
 
 /** The structs that users pass to the library. The others are in them. */
-const STRUCTS = ['RedisProps', 'RedisAttributes', 'EnvProps', 'ConnectProps', 'WaitForMasterProps'];
+const STRUCTS = [
+  ...['RedisProps', 'RedisAttributes', 'EnvProps', 'ConnectProps', 'WaitForMasterProps'],
+  ...['RedisClusterProps', 'CommonEnvProps', 'CommonConnectProps'],
+];
 
 /** @param {Item[]} [items] props or parameters */
 const typesByName = (items = []) =>

@@ -80,6 +80,8 @@ export interface Destination {
 export interface ServerTraffic {
   /** The labels of the release's own pods that connect to them. */
   readonly callers: StringMap[];
+  /** The ports on which these pods connect to each other, if they are not among the callers. */
+  readonly peerPorts?: number[];
   readonly metricsPorts: number[];
   readonly egress: k8s.NetworkPolicyEgressRule[];
 }
@@ -93,9 +95,10 @@ export function serverNetworkPolicy(
   network: NetworkSettings,
   metadata: k8s.ObjectMeta,
   { labels, ports }: Destination,
-  { callers, metricsPorts, egress }: ServerTraffic,
+  { callers, peerPorts = [], metricsPorts, egress }: ServerTraffic,
 ): ApiObjectProps | undefined {
   const ingress = () => [
+    ...ingressFrom([podsWith(labels)], peerPorts),
     ...ingressFrom(callers.map(podsWith), ports),
     ...ingressFrom(network.clients.peers(), ports),
     ...ingressFrom(network.scrapers, metricsPorts),

@@ -191,6 +191,18 @@ export class Engine {
   }
 
   /**
+   * Whether it moves a range of slots in one step, rather than key by key.
+   *
+   * @internal
+   */
+  public get _migratesSlotsAtomically(): boolean {
+    return (
+      this.has({ family: 'redis', from: { major: 8, minor: 4 } }) ||
+      this.has({ family: 'valkey', from: { major: 9, minor: 0 } })
+    );
+  }
+
+  /**
    * The newest version that this library knows, if this version is newer.
    *
    * @internal

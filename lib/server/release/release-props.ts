@@ -14,6 +14,8 @@ export interface ReleaseProps {
   /**
    * The Redis or Valkey version and image. Before you change it, see
    * docs/how-to/operate.md#change-the-engine. Valkey cannot read data from Redis 7.4 or newer.
+   * `RedisCluster` defaults to Valkey 9.1, because it needs atomic slot migration (Valkey 9.0 or
+   * Redis 8.4), which Redis 8.2 lacks.
    *
    * @constraint when you change the engine, the new one must be able to read the existing data
    * @default Engine.redis('8.2.11')

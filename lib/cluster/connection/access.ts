@@ -1,0 +1,26 @@
+import type { IConstruct } from 'constructs';
+import { checkType } from '../../core';
+import { Access, type Clients, type CommonConnectProps } from '../../network';
+import { clientDestination } from '../network-policy';
+import type { ClusterRelease } from '../release';
+import type { IClusterConnection } from './connection';
+
+/** Gives applications access to the members of all shards. */
+export class ClusterAccess extends Access<ClusterRelease> {
+  /** @param clients the clients in its NetworkPolicy; undefined if that is disabled */
+  public constructor(
+    release: ClusterRelease,
+    private readonly connection: IClusterConnection,
+    clients?: Clients,
+  ) {
+    super(release, [clientDestination(release)], clients);
+  }
+
+  public connect(workload: IConstruct, props: CommonConnectProps): void {
+    checkType('CommonConnectProps', 'connect', props);
+    const { certificate, containers, egress, ...envProps } = props;
+    const waiter = this.connection.waitForCluster({ user: props.user, certificate });
+    const env = this.connection.env(envProps);
+    this.connectWorkload(workload, { env, containers, waiter }, this.destinations, egress);
+  }
+}

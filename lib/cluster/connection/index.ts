@@ -1,0 +1,2 @@
+export { ClusterAccess } from './access';
+export { ClusterConnection, type IClusterConnection } from './connection';

@@ -1,0 +1,8 @@
+export type { IClusterConnection } from './connection';
+export { RedisCluster } from './redis-cluster';
+export type {
+  ClusterFailoverProps,
+  ClusterResourcesProps,
+  RedisClusterProps,
+} from './redis-cluster-props';
+export { RedisShard } from './shard';

@@ -1,0 +1,111 @@
+import type { ApiObjectProps } from 'cdk8s';
+import { envFromField, k8s } from '../core';
+import {
+  CONFIG_MOUNT,
+  containerSecurityContext,
+  PASSWORD_MOUNT,
+  type PlacementSettings,
+  type PodSettings,
+  passwordVolume,
+  podSpec,
+  type ResourceDefaults,
+  SCRIPTS_PATH,
+  type SecuritySettings,
+  serviceAddress,
+} from '../server';
+import type { ClusterRelease } from './release';
+
+export const MANAGER_RESOURCES: ResourceDefaults = {
+  cpuRequest: '50m',
+  memoryRequest: '16Mi',
+  memoryLimit: '64Mi',
+};
+
+/** What the manager's pod is made from. */
+export interface ManagerSettings {
+  readonly release: ClusterRelease;
+  readonly pod: PodSettings;
+  /** The members' placement. The manager may run wherever they may. */
+  readonly placement: PlacementSettings;
+  readonly security: SecuritySettings;
+  readonly resources: k8s.ResourceRequirements;
+}
+
+/** The metadata for one of the manager's objects. */
+export function managerMetadata(release: ClusterRelease): k8s.ObjectMeta {
+  const labels = { ...release.labels, ...release.managerLabels };
+  return { ...release.metadata(release.managerName), labels };
+}
+
+/** Builds the `<name>-manager` Deployment. It is ready when the cluster has the declared layout. */
+export function managerDeployment(manager: ManagerSettings, configMapName: string): ApiObjectProps {
+  const { release, pod, security } = manager;
+  const { nodeSelector, tolerations, priorityClassName, affinity } = manager.placement;
+  const { internal } = security.credentials;
+  const metadata = managerMetadata(release);
+  const annotations = { ...release.annotations, ...pod.annotations };
+  const sizeLimit = k8s.Quantity.fromString('16Mi');
+  return k8s.KubeDeployment.manifest({
+    metadata,
+    spec: {
+      replicas: 1,
+      selector: { matchLabels: release.managerLabels },
+      // Two managers with different layouts would move slots back and forth.
+      strategy: { type: 'Recreate' },
+      // Moving the slots of a large dataset takes hours.
+      progressDeadlineSeconds: 86_400,
+      revisionHistoryLimit: 3,
+      template: {
+        metadata: {
+          labels: { ...metadata.labels, ...pod.labels },
+          annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
+        },
+        spec: podSpec(pod, {
+          nodeSelector,
+          tolerations,
+          priorityClassName,
+          affinity: affinity?.nodeAffinity && { nodeAffinity: affinity.nodeAffinity },
+          containers: [managerContainer(manager)],
+          volumes: [
+            { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
+            { name: 'run', emptyDir: { medium: 'Memory', sizeLimit } },
+            ...(internal ? [passwordVolume([{ user: 'default', secret: internal }])] : []),
+            ...(security.encryption.part.volumes ?? []),
+          ],
+        }),
+      },
+    },
+  });
+}
+
+function managerContainer({ release, pod, security, resources }: ManagerSettings): k8s.Container {
+  const { credentials, encryption } = security;
+  const members = release.groups.flatMap(({ memberNames }) => memberNames);
+  return {
+    name: 'manager',
+    image: release.image,
+    imagePullPolicy: pod.imagePullPolicy,
+    command: ['sh', `${SCRIPTS_PATH}/manager.sh`],
+    env: [
+      envFromField('POD_NAME', 'metadata.name'),
+      { name: 'MEMBERS', value: members.map(serviceAddress).join(' ') },
+      { name: 'SHARD_SIZE', value: String(release.membersPerShard) },
+      { name: 'SHARD_COUNT', value: String(release.shards) },
+    ],
+    resources,
+    securityContext: containerSecurityContext(),
+    volumeMounts: [
+      CONFIG_MOUNT,
+      { name: 'run', mountPath: '/run/redis' },
+      ...(credentials.internal ? [PASSWORD_MOUNT] : []),
+      ...(encryption.mount ? [encryption.mount] : []),
+    ],
+    // Fails unless the file is empty, and prints it for `kubectl describe`.
+    readinessProbe: {
+      exec: { command: ['awk', '{ print } END { exit NR }', '/run/redis/problem'] },
+      periodSeconds: 5,
+      timeoutSeconds: 5,
+      failureThreshold: 2,
+    },
+  };
+}

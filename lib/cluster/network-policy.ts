@@ -1,0 +1,57 @@
+import type { ApiObjectProps } from 'cdk8s';
+import { warn } from '../core';
+import {
+  type Destination,
+  egressTo,
+  jobNetworkPolicy,
+  type NetworkSettings,
+  serverNetworkPolicy,
+} from '../network';
+import type { EncryptionSettings } from '../server';
+import { managerMetadata } from './manager';
+import type { ClusterRelease } from './release';
+
+/** The members of all shards, with the port that clients use. */
+export function clientDestination(release: ClusterRelease): Destination {
+  return { labels: release.selectorLabels, ports: [release.redisPort] };
+}
+
+/** Builds the members' NetworkPolicy, unless it is disabled. Only members may reach the bus. */
+export function memberNetworkPolicy(
+  release: ClusterRelease,
+  network: NetworkSettings,
+  metricsPorts: number[],
+): ApiObjectProps | undefined {
+  const members = clientDestination(release);
+  const peerPorts = [release.redisPort, release.busPort];
+  return serverNetworkPolicy(network, release.metadata(release.name), members, {
+    callers: [release.managerLabels],
+    peerPorts,
+    metricsPorts,
+    egress: [egressTo({ ...members, ports: peerPorts })],
+  });
+}
+
+/** Builds the manager's NetworkPolicy, unless it is disabled. */
+export function managerNetworkPolicy(
+  release: ClusterRelease,
+  network: NetworkSettings,
+): ApiObjectProps | undefined {
+  const traffic = { destinations: [clientDestination(release)] };
+  const { groups, managerLabels } = release;
+  return jobNetworkPolicy(groups[0], network, managerMetadata(release), managerLabels, traffic);
+}
+
+/** With TLS, the bus requires a client certificate. It never asks for a password. */
+export function warnOfOpenBus(
+  release: ClusterRelease,
+  network: NetworkSettings,
+  encryption: EncryptionSettings,
+): void {
+  if (network.enabled || encryption.enabled) return;
+  warn(
+    release.name,
+    `the cluster bus has no password, so any pod that reaches port ${release.busPort} can take ` +
+      'over the cluster; enable networkPolicy or tls, or restrict the port with your own policy',
+  );
+}

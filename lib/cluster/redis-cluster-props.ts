@@ -1,0 +1,179 @@
+import type { Duration, Size } from 'cdk8s';
+import type { CommonMetricsProps } from '../metrics';
+import type { RedisNetworkPolicyProps } from '../network';
+import type {
+  Auth,
+  MaxmemoryPolicy,
+  PlacementProps,
+  RedisContainerResources,
+  RedisModule,
+  RedisPodProps,
+  RedisStorage,
+  ReleaseProps,
+  ResourcesProps,
+  Tls,
+} from '../server';
+
+/** Failover timing of a `RedisCluster`. */
+export interface ClusterFailoverProps {
+  /**
+   * How long a master may be silent before a replica replaces it: `cluster-node-timeout`. Raise it
+   * if commands or scripts can block a server for seconds.
+   *
+   * @default '4s'
+   * @constraint from 2s to 30s
+   * @see https://valkey.io/topics/cluster-spec/#failure-detection
+   */
+  readonly nodeTimeout?: Duration | string;
+}
+
+/** Resource requests and limits for each container of a `RedisCluster`. */
+export interface ClusterResourcesProps extends ResourcesProps {
+  /**
+   * Resources for the manager, which joins members and moves slots. No data passes through it.
+   *
+   * @default - a CPU request of 50m, a memory request of 16Mi, and a memory limit of 64Mi
+   */
+  readonly manager?: RedisContainerResources;
+}
+
+/** The settings of a sharded release. All are optional, and all sizes are for each member. */
+export interface RedisClusterProps extends ReleaseProps {
+  /**
+   * The number of shards, which share the 16,384 slots evenly. Raising it restarts no member. To
+   * lower it, use the CLI's `apply`, or set `drainingShards` first.
+   *
+   * @default 3
+   * @constraint at least 3; at most 32, including `drainingShards`
+   */
+  readonly shards?: number;
+
+  /**
+   * The number of further shards that keep running while their slots move to the others. To go from
+   * 5 shards to 4, apply `shards: 4, drainingShards: 1`. Once the manager is ready, remove this
+   * prop.
+   *
+   * @default 0
+   */
+  readonly drainingShards?: number;
+
+  /**
+   * The number of members in each shard: one master and its replicas.
+   *
+   * @default 2
+   * @constraint 2 or 3; 1 only with `development`
+   */
+  readonly membersPerShard?: number;
+
+  /**
+   * Failover timing.
+   *
+   * @default - failover starts after 4 seconds without a response
+   */
+  readonly failover?: ClusterFailoverProps;
+
+  /**
+   * Whether all shards reject commands while one is down: `cluster-require-full-coverage`.
+   *
+   * @default false
+   */
+  readonly requireFullCoverage?: boolean;
+
+  /**
+   * Whether to use defaults for local development and tests. Members may share a node and request
+   * less CPU, memory and disk.
+   *
+   * @default false
+   */
+  readonly development?: boolean;
+
+  /**
+   * Each member's data volume.
+   *
+   * @default - an 8Gi PVC, or a larger one if `maxmemory` requires it
+   * @constraint a PVC
+   */
+  readonly storage?: RedisStorage;
+
+  /**
+   * Resource requests and limits for the containers.
+   *
+   * @default - 1Gi of memory for each member; see `ClusterResourcesProps` for each container
+   */
+  readonly resources?: ClusterResourcesProps;
+
+  /**
+   * Each member's `maxmemory` directive, as a Kubernetes quantity: `512Mi`.
+   *
+   * @default - as much as safely fits in the memory limit, such as 535Mi with a limit of 1Gi
+   */
+  readonly maxmemory?: Size | string;
+
+  /**
+   * The eviction policy that applies when a shard's memory usage reaches `maxmemory`.
+   *
+   * @default MaxmemoryPolicy.NOEVICTION
+   */
+  readonly maxmemoryPolicy?: MaxmemoryPolicy;
+
+  /**
+   * Additional or overriding directives for redis.conf, as for `Redis`.
+   *
+   * @default - none
+   * @constraint not `cluster-*`, and not `appendonly no`
+   */
+  readonly redisConfig?: { [directive: string]: string | number | boolean };
+
+  /**
+   * The modules to load from the official Redis image.
+   *
+   * @default - none
+   * @constraint only with Redis; not RedisModule.SEARCH
+   */
+  readonly modules?: RedisModule[];
+
+  /**
+   * Authentication: a single password, ACL users with separate permissions (`Auth.acl()`), or none.
+   *
+   * @default - Auth.fromSecret(): the `redis-password` key of the Secret named after the release
+   */
+  readonly auth?: Auth;
+
+  /**
+   * TLS for all connections, including the cluster bus, and where the certificate comes from.
+   *
+   * @default Tls.none()
+   */
+  readonly tls?: Tls;
+
+  /**
+   * Scheduling settings. Anti-affinity and spread constraints apply within each shard. The manager
+   * takes the node selector, node affinity, tolerations and priority class.
+   *
+   * @default - the members of a shard on different nodes, and in different zones where possible
+   */
+  readonly placement?: PlacementProps;
+
+  /**
+   * Pod customization: metadata, image pulls, security context, volumes and extra containers.
+   *
+   * @default - no additions; user and group 999
+   */
+  readonly pod?: RedisPodProps;
+
+  /**
+   * Prometheus exporters, ServiceMonitor, alerts and Grafana dashboard.
+   *
+   * @default - an exporter in every member pod, on port 9121
+   */
+  readonly metrics?: CommonMetricsProps;
+
+  /**
+   * The traffic allowed to and from the members. The cluster bus has no password, so the policy
+   * opens it only to members.
+   *
+   * @default - members accept traffic from the release's namespace and from Prometheus, and can
+   * connect only to each other
+   */
+  readonly networkPolicy?: RedisNetworkPolicyProps;
+}

@@ -1,0 +1,154 @@
+import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
+import { Construct, type IConstruct } from 'constructs';
+import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from '../core';
+import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
+import { ClusterAccess, ClusterConnection, type IClusterConnection } from './connection';
+import { managerDeployment } from './manager';
+import { managerNetworkPolicy, memberNetworkPolicy } from './network-policy';
+import type { RedisClusterProps } from './redis-cluster-props';
+import { PLAIN_SERVICE, resolveProps } from './resolved-props';
+import { RedisShard } from './shard';
+
+/**
+ * A sharded Redis or Valkey release, in the servers' own cluster mode. Each shard is a master and
+ * its replicas. A small manager without API permissions joins the members and moves slots; failover
+ * does not depend on it. Clients must support cluster mode.
+ *
+ * The default engine is Valkey 9.1, because Redis 8.2 lacks atomic slot migration.
+ *
+ * @throws if a prop is invalid or unsafe; the message gives the reason, the value, the allowed
+ * values and a fix
+ * @example
+ * const chart = new Chart(app, 'cache', { namespace: 'shop' });
+ * const cache = new RedisCluster(chart, 'cache', { shards: 4 });
+ * cache.connect(deployment);
+ */
+export class RedisCluster extends Construct {
+  /** The release name. */
+  public readonly name: string;
+  /** The labels that select the member pods of all shards. */
+  public readonly selectorLabels: { [key: string]: string };
+  /** The addresses, environment variables and Secrets that an application needs to connect. */
+  public readonly connection: IClusterConnection;
+
+  /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
+  public readonly configMap: ApiObject;
+  /** The `<name>-headless` Service. */
+  public readonly headlessService: ApiObject;
+  /** The `<name>` Service, from which clients learn the shards. */
+  public readonly clientService: ApiObject;
+  /** The `<name>-metrics` Service. Undefined without metrics. */
+  public readonly metricsService?: ApiObject;
+  /** The `<name>` ServiceMonitor. Undefined without `metrics.serviceMonitor`. */
+  public readonly serviceMonitor?: ApiObject;
+  /**
+   * The `<name>` PrometheusRule or the `<name>-alerts` ConfigMap. Undefined without
+   * `metrics.alerts`.
+   */
+  public readonly alerts?: ApiObject;
+  /** The `<name>-dashboard` ConfigMap. Undefined without `metrics.dashboard`. */
+  public readonly dashboard?: ApiObject;
+  /** The `<name>-tls` Certificate. Undefined without `Tls.certManager()`. */
+  public readonly certificate?: ApiObject;
+  /** The members' `<name>` NetworkPolicy. Undefined if `networkPolicy` is disabled. */
+  public readonly networkPolicy?: ApiObject;
+  /** The `<name>-manager` NetworkPolicy. Undefined if `networkPolicy` is disabled. */
+  public readonly managerNetworkPolicy?: ApiObject;
+  /** The shards in order, including those that are being drained. */
+  public readonly shards: RedisShard[];
+  /** The `<name>-manager` Deployment. It is ready when the cluster has the declared layout. */
+  public readonly manager: ApiObject;
+
+  private readonly access: ClusterAccess;
+
+  public constructor(scope: Construct, id: string, props: RedisClusterProps = {}) {
+    // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
+    const resolved = resolveProps(id, Chart.of(scope).namespace, props);
+    super(scope, id);
+    const { release, manager, security, network, metrics, monitoring } = resolved;
+    const object = (child: string, manifest?: ApiObjectProps) =>
+      optionalObject(this, child, manifest);
+
+    this.name = release.name;
+    this.selectorLabels = { ...release.selectorLabels };
+    this.connection = new ClusterConnection(this, release, security, manager.pod.ids);
+    const clients = network.enabled ? network.clients : undefined;
+    this.access = new ClusterAccess(release, this.connection, clients);
+    this.access.exposePorts(this);
+
+    const metadata = release.metadata(release.configMapName);
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
+    this.configMap = configMap;
+
+    const ports = { 'tcp-redis': release.redisPort };
+    const headless = headlessService(release, ports, PLAIN_SERVICE);
+    this.headlessService = apiObject(this, 'HeadlessService', headless);
+    const client = clientService(release, ports, PLAIN_SERVICE);
+    this.clientService = apiObject(this, 'ClientService', client);
+
+    this.metricsService = object('MetricsService', monitoring.service);
+    this.serviceMonitor = object('ServiceMonitor', monitoring.serviceMonitor);
+    this.alerts = object('Alerts', monitoring.alerts);
+    this.dashboard = object('Dashboard', monitoring.dashboard);
+
+    this.certificate = object('Certificate', security.encryption.certificate);
+    this.networkPolicy = object(
+      'NetworkPolicy',
+      memberNetworkPolicy(release, network, metrics.ports),
+    );
+    this.managerNetworkPolicy = object(
+      'ManagerNetworkPolicy',
+      managerNetworkPolicy(release, network),
+    );
+
+    // A container gets environment variables only for Services that already exist.
+    this.shards = resolved.shards.map((members, number) =>
+      RedisShard._create(this, `Shard${number}`, members, configMap.reference),
+    );
+    this.manager = apiObject(this, 'Manager', managerDeployment(manager, configMap.reference));
+
+    refuseConflicts(this);
+  }
+
+  /**
+   * Allows clients through the NetworkPolicy, as `Redis.allowFrom()` does. The first call removes
+   * the default rule, which allows every pod in the release's namespace.
+   *
+   * @throws if the policy is disabled, or a construct has no pods, or has no namespace although the
+   * release has one
+   * @example
+   * new RedisCluster(chart, 'cache').allowFrom(deployment, Peer.podsIn('keda'));
+   */
+  public allowFrom(...peers: (Peer | IConstruct)[]): void {
+    this.access.allowFrom(peers);
+  }
+
+  /**
+   * Connects a workload to the cluster. Adds the environment variables of `connection.env()`, an
+   * init container that waits for the cluster, and a rule in the release's NetworkPolicy.
+   *
+   * @param workload a Deployment, StatefulSet, DaemonSet, Job, CronJob or Pod, made with cdk8s-plus
+   * or as an `ApiObject`
+   * @throws if the construct has no pods, only one of the workload and the release has a namespace,
+   * the user does not exist, or a required client certificate is missing
+   * @example
+   * new RedisCluster(chart, 'cache').connect(deployment);
+   */
+  public connect(workload: IConstruct, props: CommonConnectProps = {}): void {
+    this.access.connect(workload, props);
+  }
+
+  // biome-ignore-start lint/suspicious/noExplicitAny: cdk8s-plus' types have private members
+  public toPodSelectorConfig(): any {
+    return this.access.memberPods();
+  }
+
+  public toNetworkPolicyPeerConfig(): any {
+    return this.access.peer();
+  }
+
+  public toPodSelector(): any {
+    return this.access.policyTarget(this);
+  }
+  // biome-ignore-end lint/suspicious/noExplicitAny: see above
+}

@@ -1,0 +1,102 @@
+import { refuse } from '../core';
+import {
+  RESERVED_DIRECTIVES,
+  RedisModule,
+  type Reservation,
+  type ServerSettings,
+  type StorageSettings,
+} from '../server';
+
+const NO_SOURCE = {
+  reason: "a member of a cluster can't replicate from a server outside it",
+  fix: "move the data with the CLI's backup and restore",
+};
+const NO_SENTINEL = { reason: 'a cluster has no Sentinels', fix: 'leave it out' };
+
+/** The props of `Redis` that a cluster does not have, each with the alternative. */
+const UNSUPPORTED: { readonly [prop: string]: { reason: string; fix: string } } = {
+  proxy: {
+    reason: "HAProxy can't route by key",
+    fix: 'use a client with cluster support, or Redis instead of RedisCluster',
+  },
+  services: {
+    reason: 'redirects name cluster IPs, so clients must run inside Kubernetes',
+    fix: 'leave it out, or use Redis instead of RedisCluster for access from outside',
+  },
+  standby: NO_SOURCE,
+  migration: NO_SOURCE,
+  copy: NO_SOURCE,
+  restore: {
+    reason: 'keys must be sent to their shards, which exist only once the release runs',
+    fix: "install the release, then use the CLI's restore",
+  },
+  verification: {
+    reason: 'the manager checks the cluster continuously',
+    fix: "wait until the manager's Deployment is ready",
+  },
+  members: { reason: 'each shard has its own members', fix: 'set shards and membersPerShard' },
+  masterName: NO_SENTINEL,
+  sentinelConfig: NO_SENTINEL,
+  passwordlessDiscovery: NO_SENTINEL,
+};
+
+/** @throws if a prop that only `Redis` has is set */
+export function refuseUnsupported(props: object): void {
+  for (const [prop, got] of Object.entries(Object(props)))
+    if (got !== undefined && Object.hasOwn(UNSUPPORTED, prop))
+      refuse({ prop, got, allowed: 'only in a Redis release', ...UNSUPPORTED[prop] });
+}
+
+/** The directives of redis.conf that users cannot set. */
+export const RESERVED_IN_CLUSTER: readonly Reservation[] = [
+  ...RESERVED_DIRECTIVES,
+  {
+    names: ['cluster-node-timeout'],
+    reason: "the scripts' waits depend on it",
+    fix: 'set failover.nodeTimeout',
+  },
+  {
+    names: ['cluster-require-full-coverage'],
+    reason: 'it has its own setting',
+    fix: 'set requireFullCoverage',
+  },
+  {
+    names: ['cluster-*', 'replicaof', 'replica-priority', 'replica-announced'],
+    reason: 'its scripts and its manager decide on roles, addresses and slots',
+  },
+  {
+    names: ['min-replicas-*'],
+    reason: 'a shard would reject writes whenever a replica restarts',
+    fix: 'leave it out, and use the WAIT command for writes that must reach a replica',
+  },
+  { names: ['databases'], reason: 'a cluster uses only database 0' },
+  {
+    names: ['no-appendfsync-on-rewrite'],
+    reason: 'the target of a move must have each key on disk when the source deletes it',
+  },
+];
+
+/** @throws if the data would not survive a restart, or a module does not work across shards */
+export function checkData({ appendOnly, modules }: ServerSettings, storage: StorageSettings): void {
+  const reason = 'a master returns from its own disk when no replica may replace it';
+  const alternative = 'leave it out, or use Redis instead of RedisCluster';
+  if (storage.claimTemplate === undefined)
+    refuse({ prop: 'storage', reason, got: 'emptyDir', allowed: 'a PVC', fix: alternative });
+  if (!appendOnly)
+    refuse({
+      prop: "redisConfig['appendonly']",
+      reason,
+      got: 'no',
+      allowed: 'yes',
+      fix: alternative,
+    });
+  const search = modules.find((file) => /search[^/]*$/.test(file));
+  if (search !== undefined)
+    refuse({
+      prop: search.endsWith(`/${RedisModule.SEARCH}.so`) ? 'modules' : "redisConfig['loadmodule']",
+      reason: 'search indexes are not tested with moving slots',
+      got: search,
+      allowed: 'other modules',
+      fix: alternative,
+    });
+}

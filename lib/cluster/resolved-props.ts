@@ -1,0 +1,159 @@
+import {
+  checkFiles,
+  checkNamespaces,
+  checkType,
+  DESCRIPTOR_VERSION,
+  type ReplicaGroup,
+  type StringMap,
+} from '../core';
+import {
+  type MetricsSettings,
+  type MonitoringManifests,
+  resolveCommonMetrics,
+  resolveExporters,
+} from '../metrics';
+import { type NetworkSettings, resolveNetwork, type ServiceSettings } from '../network';
+import {
+  checkCommands,
+  checkContainerMounts,
+  checkKnownVulnerability,
+  checkMounts,
+  checkPolicy,
+  givenSizes,
+  type MemberSettings,
+  moduleFiles,
+  requirements,
+  resolveCredentials,
+  resolveEncryption,
+  resolveExtras,
+  resolvePod,
+  resolveResources,
+  resolveSettings,
+  resolveStorage,
+  type SecuritySettings,
+} from '../server';
+import { MANAGER_RESOURCES, type ManagerSettings } from './manager';
+import { resolveMonitoring } from './monitoring';
+import { warnOfOpenBus } from './network-policy';
+import { checkEnv, memberContainer, placeShard } from './pods';
+import type { RedisClusterProps } from './redis-cluster-props';
+import { checkData, RESERVED_IN_CLUSTER, refuseUnsupported } from './refusals';
+import { ClusterRelease } from './release';
+import { clusterFiles } from './scripts';
+import { renderUsers } from './users';
+
+/** A cluster's Services have no settings. */
+export const PLAIN_SERVICE: ServiceSettings = { spec: {} };
+
+/** A cluster's validated settings. Building objects from them raises no further errors. */
+export interface ResolvedProps {
+  readonly release: ClusterRelease;
+  readonly shards: readonly MemberSettings[];
+  readonly manager: ManagerSettings;
+  readonly security: SecuritySettings;
+  readonly network: NetworkSettings;
+  readonly metrics: MetricsSettings;
+  readonly monitoring: MonitoringManifests;
+  /** The files of the ConfigMap. */
+  readonly files: StringMap;
+}
+
+/**
+ * Checks all props of a cluster and applies the defaults, before any construct exists.
+ *
+ * @throws if a prop is invalid, alone or in combination with others
+ */
+export function resolveProps(
+  id: string,
+  namespace: string | undefined,
+  props: RedisClusterProps,
+): ResolvedProps {
+  refuseUnsupported(props);
+  checkType('RedisClusterProps', '', props);
+  const release = new ClusterRelease(id, namespace, props);
+  checkNamespaces(release.namespace, props);
+  const { engine } = release;
+  const { development } = props;
+
+  // The servers.
+  const encryption = resolveEncryption(release, props.tls);
+  const { exporter } = props.resources ?? {};
+  const metrics = resolveCommonMetrics(release, encryption, props.metrics ?? {}, [], exporter);
+  const components = metrics.enabled ? ['exporter'] : [];
+  const credentials = resolveCredentials(release, props.auth, { components }, metrics.readableKeys);
+  const users = renderUsers(release, credentials, metrics.readableKeys);
+  const security = { credentials, encryption };
+  checkKnownVulnerability(release, encryption);
+  const settings = resolveSettings({
+    release: release.name,
+    engine,
+    reserved: RESERVED_IN_CLUSTER,
+    sizes: {
+      ...givenSizes(props.storage, props.resources?.redis),
+      maxmemory: props.maxmemory,
+      development,
+    },
+    receivesCopies: true,
+    maxmemoryPolicy: checkPolicy(engine, props.maxmemoryPolicy),
+    modules: moduleFiles(engine, props.modules),
+    redisConfig: props.redisConfig,
+  });
+  const storage = resolveStorage(props.storage, settings.defaultVolume);
+  checkData(settings, storage);
+  checkCommands({ release: release.name, engine, modules: settings.modules }, credentials.users);
+  const files = checkFiles(clusterFiles(release, { settings, security, persistent: true }, users));
+
+  // How they are reached.
+  const network = resolveNetwork(metrics.enabled, [], props.networkPolicy);
+  warnOfOpenBus(release, network, encryption);
+  const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
+    maxmemoryPolicy: settings.maxmemoryPolicy,
+    hasClaims: true,
+    security,
+  });
+
+  // The pods.
+  const pod = resolvePod(release, props.pod);
+  const resources = resolveResources(props.resources, settings.memoryLimit, development);
+  const extras = resolveExtras(props.pod, {
+    names: ['redis', 'exporter'],
+    ports: [release.redisPort, release.busPort, ...metrics.ports],
+  });
+  const parts = [
+    credentials.part,
+    encryption.part,
+    resolveExporters(metrics, security, resources.exporter, pod.imagePullPolicy),
+    extras,
+  ];
+  checkEnv(props.pod);
+  checkMounts('pod.volumeMounts', parts, props.pod?.volumeMounts);
+  checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
+  checkContainerMounts(parts, props.pod);
+
+  const resolveShard = (group: ReplicaGroup): MemberSettings => {
+    const inputs = { release, group, pod, parts };
+    return {
+      ...inputs,
+      storage,
+      placement: placeShard(release, group, props.placement, development),
+      containers: [memberContainer(inputs, encryption, resources.redis)],
+      descriptor: {
+        version: DESCRIPTOR_VERSION,
+        topology: release.topology,
+        group: { name: group.name, members: release.membersPerShard },
+        engine: { family: engine.family, version: engine.version },
+        auth: credentials.mode,
+        tls: encryption.enabled,
+      },
+    };
+  };
+  const shards = release.groups.map(resolveShard);
+  const manager = {
+    release,
+    pod,
+    placement: shards[0].placement,
+    security,
+    resources: requirements('resources.manager', MANAGER_RESOURCES, props.resources?.manager ?? {}),
+  };
+  return { release, shards, manager, security, network, metrics, monitoring, files };
+}

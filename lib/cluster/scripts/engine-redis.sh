@@ -1,0 +1,22 @@
+# Sourced by: the scripts that watch or order a move, as engine.sh.
+# Changes:    nothing by itself. This is atomic slot migration in Redis 8.4 and later.
+
+# start_move SOURCE TARGET FIRST LAST: the target pulls.
+start_move() {
+  order "$2" MIGRATION IMPORT "$3" "$4"
+}
+
+# is_still HOST: it answers, and takes part in no move.
+is_still() {
+  redis "$1" CLUSTER INFO | grep -q migration_active_tasks:0
+}
+
+# move_error HOST: prints why its newest move failed, or nothing.
+move_error() {
+  redis "$1" CLUSTER MIGRATION STATUS ALL | sed -n '/^last_error$/ { n; p; q; }'
+}
+
+# cancel_failed_move HOST: Redis would retry forever, with the target's shard held back.
+cancel_failed_move() {
+  [ -z "$(move_error "$1")" ] || order "$1" MIGRATION CANCEL ALL
+}

@@ -1,0 +1,24 @@
+# Sourced by: the scripts that watch or order a move, as engine.sh.
+# Changes:    nothing by itself. This is atomic slot migration in Valkey 9.0 and later.
+
+# start_move SOURCE TARGET FIRST LAST: the source pushes. It logs in as the user "replica".
+start_move() {
+  order "$1" MIGRATESLOTS SLOTSRANGE "$3" "$4" NODE "$(redis "$2" CLUSTER MYID)"
+}
+
+# is_still HOST: it answers, and takes part in no move.
+is_still() {
+  local moves
+  moves=$(redis "$1" CLUSTER GETSLOTMIGRATIONS) &&
+    ! echo "$moves" | sed -n '/^state$/ { n; p; }' | grep -qvxE 'success|failed|cancelled'
+}
+
+# move_error HOST: prints why its newest move failed, or nothing.
+move_error() {
+  redis "$1" CLUSTER GETSLOTMIGRATIONS | sed -n '/^message$/ { n; p; q; }'
+}
+
+# Valkey does not retry a move.
+cancel_failed_move() {
+  true
+}

@@ -1,0 +1,56 @@
+import { type StringMap, textFile } from '../../core';
+import {
+  cliOptions,
+  fillTemplate,
+  type RuntimeSettings,
+  renderRedisConf,
+  renderSharedEnv,
+  sharedScripts,
+} from '../../server';
+import type { ClusterRelease } from '../release';
+
+const SCRIPTS = [
+  ...['topology.sh', 'timing.sh', 'init.sh', 'ready.sh', 'stop.sh'],
+  ...['manager.sh', 'move.sh'],
+];
+
+const read = (name: string) => textFile('cluster/scripts', name);
+
+/**
+ * The files of the ConfigMap that the members and the manager share. None depends on the number of
+ * shards, so scaling restarts no member.
+ *
+ * @param users the file `users.acl`
+ */
+export function clusterFiles(
+  release: ClusterRelease,
+  runtime: RuntimeSettings,
+  users: string,
+): StringMap {
+  const { settings, security } = runtime;
+  const { encryption } = security;
+  const helpers = ['reconcile.sh', ...(encryption.enabled ? ['tls.sh'] : [])];
+  // With two members, a master that required a replica would reject writes in each rolling update.
+  const replication = { minReplicasToWrite: 0, minReplicasMaxLagSeconds: 0 };
+  const appendFsync = settings.redis.find(({ name }) => name === 'appendfsync')?.text;
+  return {
+    ...sharedScripts(settings),
+    ...Object.fromEntries([...SCRIPTS, ...helpers].map((name) => [name, read(name)])),
+    'engine.sh': read(`engine-${release.engine.family}.sh`),
+    'redis.conf': renderRedisConf(release, settings, encryption, replication),
+    'cluster.conf': fillTemplate(read('cluster.conf'), {
+      'node-timeout': release.nodeTimeoutMilliseconds,
+      'full-coverage': release.requireFullCoverage ? 'yes' : 'no',
+      tls: encryption.enabled ? 'yes' : undefined,
+    }),
+    'users.acl': users,
+    'release.env': `${renderSharedEnv(release, runtime, cliOptions(encryption))}\
+RELEASE=${release.name}
+# How long a master may be silent, and how often the data is synced to disk outside of moves.
+NODE_TIMEOUT_MS=${release.nodeTimeoutMilliseconds}
+APPENDFSYNC=${appendFsync ?? 'everysec'}
+# The scripts that run beside the server.
+HELPERS='${helpers.join(' ')}'
+`,
+  };
+}

@@ -1,0 +1,91 @@
+#!/bin/sh
+# Called by: Kubernetes, as the command of the container "redis".
+# Changes:   has a replica take over before the server starts and after it ends, writes REDIS_CONF,
+#            and runs the server, with reconcile.sh beside it.
+. /etc/redis/startup.sh
+
+# Without its data, a master would come back with its slots and no keys.
+drop_identity_without_data() {
+  if [ -e nodes.conf ] && [ "$(disk_state)" = empty ]; then
+    log 'the data files are gone: starting as a new node'
+    mv nodes.conf nodes.conf.old
+  fi
+}
+
+others_answer() {
+  for member in $OTHERS; do
+    redis_info "$member" > /dev/null || return
+  done
+}
+
+# has_state HOST WORD
+has_state() {
+  has "$(redis_info "$1")" "$2"
+}
+
+# is_stale HOST: it lost its link well before the last write to this disk.
+is_stale() {
+  local seconds
+  seconds=$(field "$(redis_info "$1")" master_link_down_since_seconds)
+  [ $(($(now) - ${seconds:-0} + TIE_SECONDS)) -lt "$(last_write)" ]
+}
+
+# A replica that kept running may have more than this disk. FORCE asks the other masters for their
+# votes. TAKEOVER needs none, for when most masters went at once.
+yield_to_replica() {
+  local mode replica
+  for mode in FORCE TAKEOVER; do
+    replica=$(successor)
+    [ -n "$replica" ] || return
+    retry "$REPLY_SECONDS" has_state "$replica" master_link_status:down # it has read all we sent
+    if is_stale "$replica"; then
+      log "holding back $replica: this disk is newer"
+      hold_back "$replica"
+    else
+      order "$replica" FAILOVER "$mode"
+      retry "$ELECTION_SECONDS" has_state "$replica" role:master && return
+    fi
+  done
+}
+
+# The user "replica" is a copy of "default": Valkey moves slots by replaying writes as that user.
+# A replica sends its user name only with a password, so a release without one uses a dummy.
+print_config() {
+  print_template '' /etc/redis/redis.conf /etc/redis/cluster.conf |
+    sed "s|@LOCATION@|$POD_NAME/$NODE_NAME/${NODE_ZONE:-none}|"
+  print_users redis | sed -n 'p; s/^user default on/user replica off/p'
+  print_setting masterauth "${REDISCLI_AUTH:-none}"
+}
+
+# Unlike run_redis, this returns when the server has exited.
+run_server() {
+  "$SERVER" "$REDIS_CONF" &
+  server=$!
+  trap 'kill "$server"' TERM
+  for helper in $HELPERS; do
+    sh "/etc/redis/$helper" "$server" 9>&- &
+  done
+  while kill -0 "$server" 2> /dev/null; do
+    wait "$server"
+    exit_code=$?
+  done
+}
+
+main() {
+  exit_code=1
+  prepare_container /data
+  recover_from_last_run
+  drop_identity_without_data
+  if grep -qs 'myself,master.*connected [0-9]' nodes.conf; then
+    retry "$REPLICA_SECONDS" others_answer || log 'starting although a replica does not answer'
+  fi
+  yield_to_replica
+  prepare_disk
+  rm "$LAST_WRITE"
+  print_config > "$REDIS_CONF"
+  run_server
+  yield_to_replica
+  exit "$exit_code"
+}
+
+main

@@ -1,0 +1,254 @@
+#!/bin/sh
+# Called by: Kubernetes, as the command of the manager. It keeps no state and may die at any time.
+# Changes:   one thing in each round, until the cluster has the layout of the release. PROBLEM says
+#            what is left, as "STATE: text". The pod is Ready while that file is empty.
+# The pod sets MEMBERS to all members in order, SHARD_SIZE of them for each shard. The first
+# SHARD_COUNT shards share the slots, and the others are drained.
+. /etc/redis/startup.sh
+. /etc/redis/engine.sh
+. /etc/redis/move.sh
+
+SLOTS=16384
+PROBLEM=/run/redis/problem
+
+# The file "views" has a row for each node that each member knows. "own" has those rows in which a
+# member describes itself. These are the columns, and what follows from them:
+#   shard pod address node zone     the member whose view this is
+#   id announced flags master       the node that it describes; a master has "-" as its master
+#   slots ranges                    how many slots that node owns, and which: ",0-99,200"
+#   known                           that node is a member that answers
+#   low share                       the shard's first slot in a new cluster, and its even share
+COLUMNS='{
+  shard = $1; pod = $2; address = $3; node = $4; zone = $5
+  id = $6; announced = $7; flags = $8; master = $9; slots = $10; ranges = $11
+  known = index(ids, id)
+  low = int(shard * all / count)
+  share = shard < count ? int((shard + 1) * all / count) - low : 0
+}'
+
+# pick EXPRESSIONS CONDITION [FILE]: a query in awk, by default on "own".
+pick() {
+  awk -v all="$SLOTS" -v count="$SHARD_COUNT" -v ids="$ids" "$COLUMNS $2 { print $1 }" "${3:-own}"
+}
+
+first() {
+  pick "$@" | head -n 1
+}
+
+sum() {
+  pick "$@" | awk '{ sum += $1 } END { print sum + 0 }'
+}
+
+# report STATE TEXT...: always fails, which ends the round.
+report() {
+  problem="$1:"
+  shift
+  problem="$problem $*"
+  return 1
+}
+
+# report_any STATE TEXT: fails if there is a text.
+report_any() {
+  [ -z "$2" ] || report "$@"
+}
+
+# read_view HOST SHARD POD
+read_view() {
+  printf '%s\n' 'CONFIG GET cluster-announce-human-nodename' 'CLUSTER NODES' | redis "$1" |
+    awk -v member="$2 $3 $1" '
+      NR == 2 { split($0, place, "/") }
+      $8 ~ /connected$/ {
+        slots = ranges = ""
+        for (i = 9; $i ~ /^[0-9]/; i++) {
+          n = split($i, ends, "-")
+          slots += ends[n] - ends[1] + 1
+          ranges = ranges "," $i
+        }
+        print member, place[2], place[3], $1, $2, $3, $4, slots + 0, ranges
+      }'
+}
+
+# One member at a time, which bounds the memory. A move that ends in between shows in one of the
+# two replies.
+look() {
+  local index=0 member shard pod view
+  busy='' silent=''
+  for member in $MEMBERS; do
+    shard=$((index / SHARD_SIZE))
+    pod=$RELEASE-shard$shard-$((index % SHARD_SIZE))
+    is_still "$member" || busy="$busy $member"
+    view=$(read_view "$member" "$shard" "$pod")
+    [ -n "$view" ] && echo "$view" || silent="$silent $pod"
+    index=$((index + 1))
+  done > views
+  grep myself views > own
+  ids=$(pick id 1 | tr '\n' ' ')
+
+  # The member whose view counts: one that owns slots, or else follows a master, or else any.
+  seed=$(pick 'slots * 2 + (master != "-"), address' 1 | pick_highest)
+  [ -n "$seed" ] || report waiting 'no member answers'
+}
+
+# Meeting also repairs addresses, after the Services were recreated. A stranger with slots or keys
+# is never met: when two clusters merge, the loser of each slot deletes its keys. An empty one first
+# forgets the cluster that it may have belonged to.
+introduce() {
+  local known pod address id slots joining=''
+  known=$(pick 'id "@" announced' "address == \"$seed\"" views)
+  while read -r _ pod address _ _ id _ _ _ slots _; do
+    case $known in
+      *"$id@$address:"*) continue ;;
+      *"$id"*) ;;
+      *)
+        [ "$slots$(redis "$address" DBSIZE)" = 00 ] ||
+          report foreign "$pod has the data of another cluster" || return
+        order "$address" RESET SOFT
+        ;;
+    esac
+    order "$seed" MEET "$address" 6379
+    joining="$joining $pod"
+  done < own
+  report_any joining "${joining:+meeting$joining}"
+}
+
+find_conflict() {
+  pick '"shard " shard " has two masters with slots"' 'slots && owners[shard]++'
+  pick 'ranges, pod' slots | awk -F '[, ]' '{ for (i = 2; i < NF; i++) print $i, $NF }' |
+    sort -n | awk '{ n = split($1, ends, "-") }
+      NR > 1 && ends[1] <= last { print pod, "and", $2, "both claim slot", ends[1]; exit }
+      { last = ends[n]; pod = $2 }'
+}
+
+# find_orphan SHARD: of the replicas whose master is gone with its volume, the one with the most
+# keys. An empty one is no copy.
+find_orphan() {
+  local member keys
+  for member in $(pick address "shard == $1 && !known && slots && flags ~ /,(fail|noaddr)/" views |
+    uniq); do
+    [ -n "$(pick id "address == \"$member\" && master != \"-\" && !index(ids, master)")" ] &&
+      keys=$(key_count "$(redis_info "$member")") && [ "$keys" != 0 ] && echo "$keys $member"
+  done | pick_highest
+}
+
+# pair SHARD: makes its members follow the one that owns its slots.
+pair() {
+  local leader orphan member
+  leader=$(first id "shard == $1 && slots")
+  if [ -z "$leader" ]; then
+    case $silent in *-shard$1-*) return ;; esac
+    orphan=$(find_orphan "$1")
+    if [ -n "$orphan" ]; then
+      order "$orphan" FAILOVER TAKEOVER
+      return
+    fi
+    leader=$(first id "shard == $1 && master == \"-\"")
+  fi
+  for member in $(pick address "shard == $1 && !index(id master, \"$leader\")"); do
+    order "$member" REPLICATE "$leader"
+  done
+}
+
+# Fails while a shard has no master, or two.
+pair_all() {
+  local shard
+  for shard in $(pick shard 1 | uniq); do
+    pair "$shard"
+  done
+  report_any waiting "${silent:+no answer from$silent}" || return
+  report_any joining "$(first 'pod " is looking for its master"' \
+    'master == "-" ? masters[shard]++ : !index(ids, master)')"
+}
+
+# Ghosts are nodes that are no members: the former selves of lost volumes, and removed shards.
+forget_ghosts() {
+  local lost ghost
+  if [ -n "$(first id "address == \"$seed\" && !known && slots" views)" ]; then
+    lost=$(first shard 'share && !slots && master == "-"')
+    report_any lost-shard "${lost:+shard $lost has lost its volumes}" &&
+      report removed-shard "a shard above $((MEMBER_COUNT / SHARD_SIZE - 1)) still owns slots"
+    return
+  fi
+  for ghost in $(pick 'address "/" id' '!known && !slots && flags !~ /handshake/' views); do
+    order "${ghost%/*}" FORGET "${ghost#*/}"
+  done
+}
+
+# All members know each other, with the same roles and slots.
+require_agreement() {
+  pick 'id, master, ranges' 1 views | sort | uniq -c | awk "\$1 != $MEMBER_COUNT { exit 1 }" ||
+    report waiting 'the members do not agree on roles and slots yet'
+}
+
+# Only ever acts on a new cluster: a server refuses a slot that any node owns, dead or alive.
+create() {
+  [ "$(sum slots 1)" -lt "$SLOTS" ] || return 0
+  pick 'address, low, low + share - 1' 'share && !slots && master == "-"' |
+    while read -r member low high; do
+      order "$member" ADDSLOTSRANGE "$low" "$high"
+    done
+  report unowned 'some slots have no owner'
+}
+
+require_calm() {
+  report_any waiting "$(first 'pod " is held back"' 'flags ~ /nofailover/')" &&
+    report_any waiting "$(first 'pod " takes a member for dead"' 'flags ~ /,fail/' views)"
+}
+
+# See QUIET_SECONDS.
+is_quiet() {
+  local current
+  current=$(field "$(read_state "$seed")" cluster_current_epoch)
+  [ "$current" = "$epoch" ] || epoch_since=$(now)
+  epoch=$current
+  [ $(($(now) - epoch_since)) -ge "$QUIET_SECONDS" ]
+}
+
+# A zone or node that has most masters takes the whole cluster down with it. One failover at a time:
+# to a zone with at least two masters fewer, or else to such a node if the zones stay as even.
+spread_masters() {
+  local replica
+  is_quiet || return 0
+  replica=$(pick 'slots, shard, node, zone, address' share | sort -rn | awk '
+    $1 { nodes[node[$2] = $3]++; zones[zone[$2] = $4]++; next }
+    { gain = zone[$2] == $4 ? 0 : zones[zone[$2]] - zones[$4] - 1 }
+    gain > 0 || !gain && nodes[node[$2]] > nodes[$3] + 1 { print $5; exit }')
+  [ -n "$replica" ] || return 0
+  order "$replica" FAILOVER
+  epoch=none
+  report spreading 'moving a master to a less crowded zone or node'
+}
+
+run_round() {
+  look && introduce && watch_moves && report_any conflict "$(find_conflict | head -n 1)" &&
+    pair_all && forget_ghosts && require_agreement && create && require_calm && balance &&
+    spread_masters
+}
+
+# A state that needs a person, but that a healthy cluster passes through, must last a while.
+publish() {
+  if [ "$problem" != "$previous" ]; then
+    log "${problem:-the cluster has the layout of the release}"
+    previous=$problem
+    problem_since=$(now)
+  fi
+  if [ $(($(now) - problem_since)) -lt "$CONFIRM_SECONDS" ]; then
+    problem=$(echo "$problem" | sed -E 's/^(conflict|foreign|unowned|no-room|[a-z]+-shard)/waiting/')
+  fi
+  printf %s "$problem" > problem.new
+  mv problem.new "$PROBLEM"
+}
+
+main() {
+  ids='' epoch=none previous=none
+  prepare_container /run/redis
+  echo 'starting: the first round has not ended' > "$PROBLEM"
+  while true; do
+    problem='' pause=$ROUND_SECONDS
+    run_round && pause=$REST_SECONDS
+    publish
+    sleep "$pause" &
+    wait $! # a signal does not interrupt `sleep`
+  done
+}
+
+main

@@ -1,0 +1,98 @@
+# Sourced by: manager.sh.
+# Changes:    nothing by itself. These are the steps that move slots between shards.
+#
+# The servers copy a range of slots in the background, and then change its owner in one step. An
+# interrupted move leaves the source as it was, and a later round orders it again.
+#
+# The source deletes its keys without waiting for the target's replicas or disk. So the target's
+# shard is held back and syncs every write to disk, until reconcile.sh finds it in sync after the
+# move. Meanwhile it has no automatic failover, which is why each move is small.
+
+MOVE_BYTES=$((128 * 1024 * 1024))
+FULL_PERCENT=90
+ATTEMPTS=3
+
+move='' attempts=0
+
+watch_moves() {
+  local member
+  for member in $busy; do
+    if [ -n "$(pick id "address == \"$member\"")" ]; then
+      cancel_failed_move "$member"
+      report_moving
+      return
+    fi
+  done
+}
+
+report_moving() {
+  report moving "$(sum 'slots - share' 'slots > share') slots left to move"
+}
+
+read_memory() {
+  redis "$1" INFO memory keyspace | tr -d '\r'
+}
+
+# size_move SOURCE FIRST LAST: prints how many of these slots to move, from the last one down, and
+# an estimate of their bytes, which takes all keys to be of one size.
+size_move() {
+  local info size
+  info=$(read_memory "$1")
+  has "$info" Memory || return
+  size=$(($(field "$info" used_memory) / ($(key_count "$info") + 1)))
+  seq "$3" -1 "$2" | sed 's/^/CLUSTER COUNTKEYSINSLOT /' | redis "$1" |
+    awk -v size="$size" -v most="$MOVE_BYTES" '
+      !/^[0-9]+$/ || count && bytes + $1 * size > most { exit }
+      { count++; bytes += $1 * size }
+      END { printf "%d %.0f", count, bytes }'
+}
+
+# has_room TARGET BYTES: a cache makes room by itself.
+has_room() {
+  read_memory "$1" | awk -F : -v bytes="$2" -v percent="$FULL_PERCENT" '
+    { info[$1] = $2 }
+    /policy:allkeys/ { evicts = 1 }
+    END { exit !evicts && info["used_memory"] + bytes > info["maxmemory"] * percent / 100 }'
+}
+
+# hold_back_shard SHARD: fails unless every member has confirmed it.
+hold_back_shard() {
+  local member
+  for member in $(pick address "shard == $1"); do
+    hold_back "$member" appendfsync always || report waiting "shard $1 does not answer" || return
+  done
+}
+
+# count_attempt MOVE TARGET SOURCE: fails while a move that keeps failing has to wait.
+count_attempt() {
+  [ "$1" = "$move" ] || attempts=0
+  if [ "$attempts" -ge "$ATTEMPTS" ] && [ $(($(now) - attempted_at)) -lt "$BACKOFF_SECONDS" ]; then
+    report move-failing "$1 keeps failing:" $(move_error "$2") $(move_error "$3")
+    return
+  fi
+  move=$1 attempts=$((attempts + 1)) attempted_at=$(now)
+}
+
+# Orders one move, from the shard with the most slots to spare to the one that lacks the most.
+balance() {
+  local lack to target spare from source ranges first last count bytes
+  pick 'slots - share, shard, address, ranges' 'master == "-"' | sort -n > ranking
+  read -r lack to target _ < ranking
+  read -r spare from source ranges << END
+$(tail -n 1 ranking)
+END
+  [ "$spare" -gt 0 ] || return 0
+  ranges=${ranges##*,}
+  last=${ranges#*-}
+  first=$((last + 1 - (spare < -lack ? spare : -lack)))
+  first=$((first > ${ranges%-*} ? first : ${ranges%-*}))
+  read -r count bytes << END
+$(size_move "$source" "$first" "$last")
+END
+  [ "${count:-0}" != 0 ] || report waiting "shard $from does not answer" || return
+  has_room "$target" "$bytes" || report no-room "shard $to lacks the memory for more slots" || return
+  count_attempt "moving slot $last from shard $from to shard $to" "$target" "$source" &&
+    hold_back_shard "$to" || return
+  start_move "$source" "$target" $((last - count + 1)) "$last"
+  hold_back_shard "$to" && report_moving # again, in case this script had stalled in between
+}

@@ -1,0 +1,60 @@
+#!/bin/sh
+# Called by: init.sh. Runs beside the server for as long as that runs.
+# Usage:     reconcile.sh SERVER_PID
+# Changes:   releases this member, and lets its replicas log in. Kills a server that hangs, because
+#            the liveness probe begins only once a member has been ready.
+. /etc/redis/library.sh
+. /etc/redis/aof.sh
+. /etc/redis/engine.sh
+
+# is_in_sync STATE: this replica has all that its master had after its last move, also on disk.
+is_in_sync() {
+  local host master info
+  host=$(field "$1" master_host)
+  is_linked "$1" && is_still "$host" && master=$(redis_info "$host") && info=$(local_info) &&
+    has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
+}
+
+# has_its_place STATE: false for a new node, even if replicas still call at its address.
+has_its_place() {
+  has "$1" role:slave || has "$1" serving:1 || has "$1" followed:1 || [ -z "$OTHERS" ]
+}
+
+# is_fit STATE: a restarted master's cluster state is "fail" until it has heard from the others.
+is_fit() {
+  if is_master "$1"; then
+    has "$1" cluster_state:ok && is_still "$LOCALHOST"
+  else
+    is_in_sync "$1"
+  fi
+}
+
+# This also undoes the `appendfsync always` of move.sh.
+release() {
+  local state
+  state=$(read_state "$LOCALHOST") && has_its_place "$state" &&
+    redis_ok "$LOCALHOST" ACL SETUSER replica on && is_fit "$state" && [ ! -e "$STOPPING" ] &&
+    configure cluster-replica-no-failover no replica-priority 100 appendfsync "$APPENDFSYNC" &&
+    log "released as $(field "$state" role)"
+}
+
+is_released() {
+  has "$(redis "$LOCALHOST" CONFIG GET cluster-replica-no-failover)" no
+}
+
+# A server that is loading or busy answers with an error.
+answers() {
+  [ -n "$(redis "$LOCALHOST" PING)" ]
+}
+
+while retry "$HUNG_SECONDS" answers; do
+  if release; then
+    while is_released; do
+      sleep "$IDLE_SECONDS"
+    done
+    sleep "$NOTICE_SECONDS"
+  fi
+  sleep "$BUSY_SECONDS"
+done
+log 'the server hangs: killing it'
+kill -9 "$1"
