@@ -1,7 +1,7 @@
 import { type Command, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
-import { runClient } from '../operations/cli';
-import { findRelease } from '../release';
+import { runClient, runOnMasters } from '../operations/cli';
+import { findRelease, selectShard } from '../release';
 
 /** Runs redis-cli in a member. */
 export const cli: Command = {
@@ -12,22 +12,35 @@ settings and logs in as the user "default", which can run any command. Everythin
 redis-cli.
 
 Without a command, it opens a prompt, or reads commands from standard input. In non-interactive
-use, it exits with code 1 on an error reply.`,
+use, it exits with code 1 on an error reply.
+
+In a release with shards, it follows redirects to the shard that has a key. A command without a key
+reaches only one server, so SCAN, DBSIZE, FLUSHALL and the like need --shard or --all-masters.`,
   usage: '[options] [name] [-- command...]',
   arguments: RELEASE_ARGUMENT,
-  options: { '--replica': 'connect to a ready replica instead of the master' },
+  options: {
+    '--replica': 'connect to a ready replica instead of the master',
+    '--shard <number>': 'the shard, in a release that has several',
+    '--all-masters': 'run the command on the master of each shard, one after another',
+  },
   passesOn: true,
   examples: {
     'Open a prompt': 'cli -n shop',
     'Run one command': 'cli -n shop -- SET greeting hello',
     'Scan a replica': "cli -n shop --replica -- --scan --pattern 'cart:*'",
+    'List the keys of all shards': 'cli -n shop --all-masters -- --scan',
     'Log in as one of your users': 'cli -n shop -- --user orders --askpass',
   },
   run: async ([name, ...others], options, { kubectl, terminal }) => {
     if (others.length > 0 || /^[A-Z]+$/.test(name ?? ''))
       throw new CommandError('put -- before the command, as in: cli -- GET greeting');
     const words = options.rest as string[];
+    const { replica, shard, allMasters } = options;
+    if (allMasters && (replica || shard !== undefined))
+      throw new CommandError('--all-masters cannot be combined with --replica or --shard');
     const release = await findRelease(kubectl, name);
-    return { code: await runClient(release, words, options.replica === true, terminal) };
+    if (allMasters) return { code: await runOnMasters(release, words, terminal) };
+    const target = { group: selectShard(release, shard), wantsReplica: replica === true };
+    return { code: await runClient(release, words, target, terminal) };
   },
 };

@@ -1,6 +1,6 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
-import { findRelease } from '../release';
+import { findRelease, selectShard } from '../release';
 import type { Session } from '../session';
 import { table } from '../terminal';
 import { type Copy, selectTopology } from '../topology';
@@ -15,10 +15,13 @@ export const promote: Command = {
     'the data of all other members.\n\n' +
     'The command shows what data each member has, and asks you to choose a member. In a ' +
     'standby, it suggests the most up-to-date member, if that is known. To move a healthy ' +
-    'master, use switchover.',
+    'master, use switchover.\n\n' +
+    'In a release with shards, choose one with --shard. A shard needs this command if its master ' +
+    'is lost while its replicas are held back, as they are while it receives slots.',
   arguments: RELEASE_ARGUMENT,
   options: {
     '--to <pod>': 'the member to promote',
+    '--shard <number>': 'the shard, in a release that has several',
     '--two-masters': 'promote a standby even if its primary still has a master',
     ...JSON_OPTION,
   },
@@ -27,12 +30,13 @@ export const promote: Command = {
     'Compare the data of the members, and pick a member': 'promote -n shop',
     'Keep the data of redis-2': 'promote -n shop --to redis-2',
   },
-  run: async ([name], { to, twoMasters, output }, session) => {
+  run: async ([name], { to, shard, twoMasters, output }, session) => {
     const { terminal } = session;
     const release = await findRelease(session.kubectl, name);
     const topology = selectTopology(release.descriptor);
+    const group = selectShard(release, shard)?.statefulSet.metadata.name;
     const status = await topology.readStatus(release);
-    const options = { to: to as string | undefined, twoMasters: twoMasters === true };
+    const options = { to: to as string | undefined, group, twoMasters: twoMasters === true };
     const plan = await topology.planPromotion(release, status, options);
     const done = (master: string, text: string) => ({
       output: output ? formatJson({ master }) : `${master} is the master ${text}\n`,

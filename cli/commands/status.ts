@@ -21,7 +21,10 @@ export const status: Command = {
   summary: 'Show the master, each member, and what is wrong',
   description: `Show a release on one screen: the master, each member, and the causes of any
 problems. It changes nothing. The exit code is 2 if there is a problem or an unfinished update. A
-warning about an outdated version does not change the exit code.`,
+warning about an outdated version does not change the exit code.
+
+A release with shards has a row for each shard instead, and --output json also has each member.
+Slots that are still moving count as an unfinished update.`,
   arguments: RELEASE_ARGUMENT,
   options: {
     '-A, --all-namespaces': 'show one line for each release on the cluster',

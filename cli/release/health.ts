@@ -1,6 +1,9 @@
 import { CommandError } from '../errors';
+import type { Steps } from '../terminal';
 import { waitFor } from '../wait';
 import type { Observed, ReleaseStatus } from './status';
+
+const RETURN_SECONDS = 600;
 
 /**
  * The one definition of a healthy release, which can lose any member: all members are ready and
@@ -36,6 +39,18 @@ export async function pollHealth<Status extends ReleaseStatus>(
   });
   return status;
 }
+
+/** After a change of master: waits until the release is healthy, or a member is stuck. */
+export const waitForMembers = <Status extends ReleaseStatus>(
+  read: () => Promise<Status>,
+  steps: Steps,
+) =>
+  steps.step('Waiting for all members', (progress) =>
+    pollHealth(RETURN_SECONDS, read, (status) => {
+      progress(String(status.unhealthy));
+      return status.members.some(({ stuck }) => stuck);
+    }),
+  );
 
 /** Whether there is nothing to report: no problem, no update, and nothing important unread. */
 export const hasNothingToReport = ({ problems, update, underWay, readErrors }: ReleaseStatus) =>

@@ -13,4 +13,4 @@ export * from './preflight';
 export * from './probe';
 export * from './problems';
 export * from './rendered-release';
-export type * from './status';
+export * from './status';

@@ -11,6 +11,7 @@ import {
   type ReadErrors,
   type StatefulSet,
 } from '../kube';
+import { mapInBatches } from '../wait';
 import { RESTORED_ANNOTATION } from './backups';
 import {
   engineWarnings,
@@ -90,8 +91,8 @@ export async function observe(
     const logTail = await readLogTail(kubectl, pod, probe?.section('started') === 'no');
     return { name, statefulSet, pod, node, probe, logTail };
   };
-  const byGroup = await Promise.all(
-    groups.map((group) => Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet)))),
+  const byGroup = await mapInBatches(groups, (group) =>
+    Promise.all(group.pods.map((pod) => readMember(pod, group.statefulSet))),
   );
   const members = byGroup.flatMap((group) =>
     group.map((member, ordinal) => {

@@ -1,4 +1,5 @@
 import type { PodState, ReadError } from '../kube';
+import { size } from '../terminal';
 
 /** What every topology observes about a release. Sizes are in bytes, times in seconds. */
 export interface Observed<Member = MemberStatus> {
@@ -115,6 +116,9 @@ export interface Usage {
   readonly used: number;
   readonly limit: number;
 }
+
+export const formatUsage = (usage: Usage | undefined) =>
+  usage && `${size(usage.used)} of ${size(usage.limit)}`;
 
 export interface Problem {
   readonly what: string;

@@ -1,4 +1,4 @@
-import type { ExecOptions } from '../kube';
+import type { ExecOptions, Pod } from '../kube';
 import type { InstalledRelease, Problem, ReleaseStatus, RenderedRelease } from '../release';
 import type { Progress, Steps } from '../terminal';
 import type { Row, StepType } from './change';
@@ -12,7 +12,11 @@ export interface SwitchoverPlan {
   readonly to: string;
   /** Accepts a longer write pause. */
   readonly force: boolean;
-  /** Runs once the new master accepts writes, while the old one is still stopping. */
+  /** Whether the old master's pod is deleted. */
+  readonly deletesPod?: boolean;
+  /** What the user should know beforehand. */
+  readonly note?: string;
+  /** Runs once the new master accepts writes, while the old one may still be stopping. */
   afterHandover?(): Promise<void>;
 }
 
@@ -40,6 +44,8 @@ export interface Copy {
 export interface PromotionOptions {
   /** The pod that the user has chosen. */
   readonly to?: string;
+  /** The replica group that the user has chosen. */
+  readonly group?: string;
   /** Promotes a standby even if its primary is running. */
   readonly twoMasters: boolean;
 }
@@ -81,6 +87,10 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly servers: { readonly [container: string]: number | undefined };
   /** The names of the containers that it adds, by the component label of their pods. */
   readonly containers: { readonly [component: string]: readonly string[] | undefined };
+  /** The options with which redis-cli reaches any key from any master. */
+  readonly clientOptions: readonly string[];
+  /** What a report asks each member besides INFO, by the name of the file for the reply. */
+  readonly reportCommands: { readonly [file: string]: readonly string[] };
 
   /** Reads a release's status, as far as the user's permissions allow. */
   readStatus(release: InstalledRelease): Promise<Status>;
@@ -89,19 +99,26 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     readonly master: string;
     readonly roles: readonly SummaryLine[];
     readonly features: readonly SummaryLine[];
+    /** Replaces the table of the members. Its first row has the titles. */
+    readonly table?: readonly string[][];
   };
 
   /** The master of a replica group, if the topology has agreed on one. */
   electedMaster(status: Status, group: string): string | undefined;
-  /** Asks one member which pod is the master. Much faster than `readStatus`. */
-  findMaster(
+  /** A member's role, if it can serve a client in it. Much faster than `readStatus`. */
+  readRole(
     release: InstalledRelease,
-    pod: string,
+    pod: Pod,
     options: ExecOptions,
-  ): Promise<string | undefined>;
+  ): Promise<'master' | 'replica' | undefined>;
 
-  /** Chooses the next master, unless `to` names it. Changes nothing. */
-  planSwitchover(status: Status, to: string | undefined, force: boolean): SwitchoverPlan;
+  /** Chooses the next master of a group, unless `to` names it. Changes nothing. */
+  planSwitchover(
+    status: Status,
+    to: string | undefined,
+    force: boolean,
+    group?: string,
+  ): SwitchoverPlan;
   /** Hands over, and waits until the release is healthy again. */
   switchOver(
     release: InstalledRelease,
@@ -119,7 +136,7 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   promote(
     release: InstalledRelease,
     status: Status,
-    options: Required<PromotionOptions>,
+    options: PromotionOptions & { readonly to: string },
     steps: Steps,
   ): Promise<string | undefined>;
 

@@ -1,17 +1,39 @@
+import { buffer } from 'node:stream/consumers';
 import { CommandError } from '../../errors';
-import { isReady, KubectlError } from '../../kube';
-import { cliCommand, type InstalledRelease } from '../../release';
+import { KubectlError, type Pod, podState } from '../../kube';
+import { cliCommand, type InstalledGroup, type InstalledRelease } from '../../release';
 import type { Terminal } from '../../terminal';
 import { selectTopology } from '../../topology';
+import { mapInBatches } from '../../wait';
+
+/** Commands and options that seem to be about all keys, but see only those of one server. */
+const ALL_KEYS =
+  /^(DBSIZE|FLUSHALL|FLUSHDB|KEYS|SCAN|--(scan|rdb|bigkeys|memkeys|hotkeys|keystats))$/i;
+
+interface Target {
+  /** Undefined for any group. */
+  readonly group?: InstalledGroup;
+  readonly wantsReplica: boolean;
+}
 
 /** Runs redis-cli in a member, on the user's terminal or pipes. Returns its exit code. */
 export async function runClient(
   release: InstalledRelease,
   words: readonly string[],
-  wantsReplica: boolean,
+  target: Target,
   terminal: Terminal,
 ): Promise<number> {
-  const pod = await chooseMember(release, wantsReplica);
+  const { group, wantsReplica } = target;
+  const isOneOfMany = group === undefined && release.groups.length > 1;
+  // After an option, any word may be the command.
+  const partial = words
+    .slice(0, words[0]?.startsWith('-') ? undefined : 1)
+    .find((word) => ALL_KEYS.test(word));
+  if (partial && isOneOfMany)
+    throw new CommandError(`${partial} reaches only one shard; add --all-masters or --shard`);
+  const pod = await chooseMember(release, target);
+  // A replica would redirect every command, even a write, to a master.
+  const options = wantsReplica ? [] : selectTopology(release.descriptor).clientOptions;
   const { stdin, stdout } = terminal.streams;
 
   if (words.length === 0 && !stdin?.isTTY) {
@@ -22,7 +44,7 @@ export async function runClient(
       terminal.print(`${line}\n`);
     };
     const piped = { input: stdin ?? '', onLine, seconds: Number.POSITIVE_INFINITY };
-    await release.kubectl.exec(pod, cliCommand('--no-raw'), piped);
+    await release.kubectl.exec(pod, cliCommand(...options, '--no-raw'), piped);
     return code;
   }
 
@@ -31,42 +53,78 @@ export async function runClient(
     const { context } = await release.kubectl.target();
     const role = wantsReplica ? 'a replica' : 'the master';
     terminal.info(`${pod}, ${role}, in the namespace ${release.namespace} of ${context}`);
+    if (isOneOfMany) terminal.info('Commands without a key, such as SCAN, reach only one shard.');
   }
   // A plain command must not consume the stdin of an enclosing shell loop.
   const reads = words.length === 0 || words[0].startsWith('-');
   const streams = hasTerminal ? ['--stdin', '--tty'] : reads ? ['--stdin'] : [];
-  const exec = ['exec', pod, '--container=redis', ...streams, '--', ...cliCommand('-e', ...words)];
-  return release.kubectl.attach(exec);
+  const command = cliCommand(...options, '-e', ...words);
+  return release.kubectl.attach(['exec', pod, '--container=redis', ...streams, '--', ...command]);
+}
+
+/**
+ * Runs a command on each group's master, unless a group has none. It follows no redirect, which
+ * would repeat a write. Returns 1 after an error reply.
+ */
+export async function runOnMasters(
+  release: InstalledRelease,
+  words: readonly string[],
+  terminal: Terminal,
+): Promise<number> {
+  if (words.length === 0)
+    throw new CommandError('--all-masters needs a command, as in: cli --all-masters -- DBSIZE');
+  const masters = await mapInBatches(release.groups, (group) =>
+    chooseMember(release, { group, wantsReplica: false }),
+  );
+  const { stdin } = terminal.streams;
+  const options = {
+    input: stdin && words.includes('-x') ? await buffer(stdin) : undefined,
+    onLine: (line: string) => terminal.print(`${line}\n`),
+    seconds: Number.POSITIVE_INFINITY,
+  };
+  let code = 0;
+  for (const pod of masters) {
+    terminal.info(`${pod}:`);
+    await release.kubectl.exec(pod, cliCommand('-e', ...words), options).catch((error) => {
+      if (!(error instanceof KubectlError)) throw error;
+      terminal.warn(error.message);
+      code = 1;
+    });
+  }
+  return code;
 }
 
 /**
  * Picks a pod that actually responds. Kubernetes reports a pod as ready for almost a minute after
  * its node has failed, and a client attached to it would hang.
  */
-async function chooseMember(release: InstalledRelease, wantsReplica: boolean): Promise<string> {
-  const { kubectl, pods } = release;
+async function chooseMember(release: InstalledRelease, { group, wantsReplica }: Target) {
+  // For any master, a few groups are enough to ask.
+  const pods = group?.pods ?? release.groups.slice(0, 3).flatMap((each) => each.pods);
+  const name = group?.statefulSet.metadata.name ?? release.name;
   const topology = selectTopology(release.descriptor);
-  const ready = (await kubectl.list('pods', release.selector))
-    .filter((pod) => pods.includes(pod.metadata.name) && isReady(pod))
-    .map(({ metadata }) => metadata.name);
+  const running = (await release.kubectl.list('pods', release.selector)).filter(
+    (pod) => pods.includes(pod.metadata.name) && podState(pod).state === 'running',
+  );
   const abort = new AbortController();
   const options = { seconds: 15, signal: abort.signal };
-  const ifSuitable = async (pod: string) => {
-    const master = await topology.findMaster(release, pod, options);
-    return (pod === master) !== wantsReplica ? pod : Promise.reject(undefined);
+  const ifSuitable = async (pod: Pod) => {
+    const role = await topology.readRole(release, pod, options);
+    const isSuitable = role === (wantsReplica ? 'replica' : 'master');
+    return isSuitable ? pod.metadata.name : Promise.reject(undefined);
   };
   try {
-    return await Promise.any(ready.map(ifSuitable));
+    return await Promise.any(running.map(ifSuitable));
   } catch (error) {
     const { errors } = error as AggregateError;
-    const [first] = errors;
+    const first = errors.find(Boolean);
     if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
     if (first && errors.every(Boolean))
       throw new CommandError(`no member is responding (${first.message}); run status to see why`);
     throw new CommandError(
       wantsReplica
-        ? `no replica of ${release.name} is ready; run status to see why`
-        : `${release.name} has no ready master; run status to see why, or use --replica`,
+        ? `no replica of ${name} is ready; run status to see why`
+        : `${name} has no ready master; run status to see why, or use --replica`,
     );
   } finally {
     abort.abort();

@@ -96,13 +96,17 @@ export async function collectReport(release: InstalledRelease, progress: Progres
         .flatMap(({ name, restartCount, state }) => {
           const logs = ['logs', pod, `--container=${name}`, `--tail=${LOG_LINES}`];
           const port = topology.servers[name];
-          const info = cliCommand('-p', String(port), 'INFO', 'all');
+          const commands = {
+            [`${name}.info`]: ['INFO', 'all'],
+            ...(name === 'redis' && topology.reportCommands),
+          };
+          const ask = ['exec', pod, `--container=${name}`, '--', ...cliCommand('-p', String(port))];
           return [
             save(`${name}.log`, logs),
             restartCount > 0 && save(`${name}.previous.log`, [...logs, '--previous']),
-            port &&
-              state?.running &&
-              save(`${name}.info`, ['exec', pod, `--container=${name}`, '--', ...info]),
+            ...Object.entries(port && state?.running ? commands : {}).map(([file, command]) =>
+              save(file, [...ask, ...command]),
+            ),
           ];
         }),
     );

@@ -1,6 +1,7 @@
 import { CommandError } from '../../errors';
 import { type InstalledRelease, pollHealth, type ReleaseStatus, shellCommand } from '../../release';
 import type { Progress } from '../../terminal';
+import { mapInBatches } from '../../wait';
 import type { Password } from './password';
 
 const RETURN_SECONDS = 3600;
@@ -17,7 +18,7 @@ export async function listOutdated({ kubectl, pods }: InstalledRelease, password
   // Which of the two comes first matters only to those who log in with it.
   const normalize = (hashes: string[]) => (password.isInternal ? hashes : hashes.sort()).join();
   const command = shellCommand(HASH_PASSWORDS, 'sh', password.user);
-  const outputs = await Promise.all(pods.map((pod) => kubectl.exec(pod, command)));
+  const outputs = await mapInBatches(pods, (pod) => kubectl.exec(pod, command));
   return pods.filter(
     (_, index) => normalize(outputs[index].trim().split('\n')) !== normalize(password.hashes),
   );

@@ -2,13 +2,13 @@ import { styleText } from 'node:util';
 import { ownLine } from '../../command';
 import { bytes } from '../../kube';
 import {
+  formatUsage,
   hasNothingToReport,
   type JobStatus,
   type MemberStatus,
   type Problem,
   parseBackupName,
   type ReleaseStatus,
-  type Usage,
 } from '../../release';
 import { counted, duration, size, table, wrapped } from '../../terminal';
 import type { SummaryLine, Topology } from '../../topology';
@@ -40,7 +40,7 @@ export function formatStatus(
   columns: number,
 ): string {
   const { engine, update, backups, restore, certificateEnds, warnings } = status;
-  const { roles, features } = topology.summarize(status);
+  const { roles, features, table: own } = topology.summarize(status);
   const stuck = update?.stuckAt ? `, stuck at ${update.stuckAt}` : '';
   const summary: SummaryLine[] = [
     ['cluster', context],
@@ -68,7 +68,7 @@ export function formatStatus(
   return [
     ...summary.flatMap(([title, text]) => (text ? [hanging(title.padEnd(13), text)] : [])),
     '',
-    ...tables([Object.keys(COLUMNS), ...rows], columns),
+    ...tables(own ?? [Object.keys(COLUMNS), ...rows], columns),
     ...(status.problems.length > 0 ? [formatProblems(status.problems, columns).trimEnd()] : []),
     ...list(
       'Warnings:',
@@ -176,6 +176,3 @@ function formatRole({ state, pod, role, connected }: MemberStatus): string {
   // The reason can be a whole sentence, which is listed under the problems instead.
   return pod.length > 30 ? 'not running' : pod;
 }
-
-const formatUsage = (usage: Usage | undefined) =>
-  usage && `${size(usage.used)} of ${size(usage.limit)}`;

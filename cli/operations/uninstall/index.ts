@@ -204,20 +204,20 @@ function checkKeepsData(name: string, sets: StatefulSet[], objects: readonly Kub
 }
 
 function listClaims(name: string, objects: readonly KubeObject[]): Stored[] {
-  const labeled = filterKind(objects, 'PersistentVolumeClaim');
+  const labeled = filterKind(objects, 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);
   const mounted = objects
     .filter(({ kind }) => kind !== 'Pod')
     .flatMap((each) => findPodSpec(each)?.volumes ?? [])
     .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []);
-  return [...new Set([...labeled.map(({ metadata }) => metadata.name), ...mounted])].map(
-    (claim) => ({
-      object: `persistentvolumeclaim/${claim}`,
-      reason:
-        claim.replace(/\d+$/, '') === `data-${name}-`
-          ? undefined
-          : "it is not a member's volume, and may hold backups",
-    }),
-  );
+  // A group has the name of its release, or that and a word with its number.
+  const ofMember = new RegExp(`^data-${name}-([a-z]+\\d+-)?\\d+$`);
+  return [...new Set([...labeled, ...mounted])].map((claim) => ({
+    object: `persistentvolumeclaim/${claim}`,
+    reason:
+      labeled.includes(claim) && ofMember.test(claim)
+        ? undefined
+        : "it is not a member's volume, and may hold backups",
+  }));
 }
 
 const issuedSecrets = (objects: readonly KubeObject[]): string[] =>

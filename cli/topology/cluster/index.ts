@@ -1,6 +1,19 @@
 import { CommandError } from '../../errors';
+import { parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
+import { planPromotion, promote } from './promotion';
 import { type ClusterStatus, readStatus } from './status';
+import { summarize } from './summary';
+import { planSwitchover, switchOver } from './switchover';
+
+/** A shard serves while it receives slots, although it is not ready. A new member is no master. */
+const ROLE = `state=$(read_state "$LOCALHOST")
+if is_linked "$state"; then
+  echo role=replica
+elif is_master "$state" && { has "$state" serving:1 || has "$state" followed:1 || [ -z "$OTHERS" ]; }
+then
+  echo role=master
+fi`;
 
 function unsupported(): never {
   throw new CommandError('this command does not support a RedisCluster');
@@ -10,14 +23,19 @@ function unsupported(): never {
 export const cluster: Topology<ClusterStatus> = {
   servers: { redis: 6379 },
   containers: { manager: ['manager'] },
+  clientOptions: ['-c'],
+  reportCommands: { 'cluster.nodes': ['CLUSTER', 'NODES'], 'cluster.info': ['CLUSTER', 'INFO'] },
   readStatus,
-  summarize: ({ shards }) => ({ master: `${shards.length} shards`, roles: [], features: [] }),
+  summarize,
   electedMaster: ({ shards }, group) => shards.find((each) => each.group === group)?.master,
-  findMaster: unsupported,
-  planSwitchover: unsupported,
-  switchOver: unsupported,
-  planPromotion: unsupported,
-  promote: unsupported,
+  readRole: async ({ kubectl }, { metadata }, options) => {
+    const { role } = parseFields(await kubectl.exec(metadata.name, shellCommand(ROLE), options));
+    return role === 'master' || role === 'replica' ? role : undefined;
+  },
+  planSwitchover,
+  switchOver,
+  planPromotion,
+  promote,
 
   changeRows: [],
   changeSteps: {},

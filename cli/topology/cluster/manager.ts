@@ -33,6 +33,11 @@ export interface ManagerStatus {
 
 export const isWorking = ({ state }: ManagerStatus) => WORKING.some((each) => each === state);
 
+export const isBlocked = (
+  manager: ManagerStatus,
+): manager is ManagerStatus & { state: BlockedState } =>
+  BLOCKED.some((each) => each === manager.state);
+
 export async function readManager(
   { kubectl, selector }: InstalledRelease,
   errors: ReadErrors,

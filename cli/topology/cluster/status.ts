@@ -1,3 +1,4 @@
+import { CommandError } from '../../errors';
 import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
@@ -32,6 +33,8 @@ export interface ClusterMember extends MemberStatus {
   readonly heldBack?: boolean;
   /** Whether it is sending or receiving slots. */
   readonly moving?: boolean;
+  /** For a replica that has lost its master: when that was, in ISO 8601. */
+  readonly disconnectedAt?: string;
   /** Whether it has other owners for some slots than most members. */
   readonly disagrees?: boolean;
 }
@@ -51,7 +54,7 @@ export interface ShardStatus {
   readonly moving: boolean;
   /** The pod that the cluster takes for its master, which may be down. */
   readonly master?: string;
-  /** Whether that pod responds as a master. */
+  /** Whether that pod responds as a master: to kubectl, or else to the other members. */
   readonly serving: boolean;
   /** These three are the master's. */
   readonly node?: string;
@@ -74,7 +77,7 @@ export interface ClusterObserved extends Observed<ClusterMember> {
 export type ClusterStatus = ClusterObserved & Diagnosis;
 
 const SECTIONS = {
-  moving: `(. ${CONFIG_DIR}/engine.sh; ! is_moving "$LOCALHOST" || echo yes)`,
+  moving: `(. ${CONFIG_DIR}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
   nodes: 'query CLUSTER NODES',
 };
 
@@ -90,12 +93,17 @@ export async function readStatus(release: InstalledRelease): Promise<ClusterStat
   const members = observed.members.map((member, index): ClusterMember => {
     const self = findSelf(views[index]);
     const owners = describeOwners(views[index]);
+    const downFor = Number(probes[index]?.info.get('master_link_down_since_seconds'));
     return {
       ...member,
       lag: links.find(({ host }) => host === member.address)?.lag,
       id: self?.id,
       heldBack: self?.flags.includes('nofailover'),
       moving: self && probes[index]?.section('moving') === 'yes',
+      disconnectedAt:
+        downFor >= 0
+          ? `${new Date(Date.now() - downFor * 1000).toISOString().slice(0, 19)}Z`
+          : undefined,
       disagrees: self && owners !== '' && owners !== describeOwners(view),
     };
   });
@@ -122,7 +130,7 @@ export async function readStatus(release: InstalledRelease): Promise<ClusterStat
   return {
     ...status,
     warnings: [...status.warnings, ...findPlacementWarnings(status)],
-    problems: findClusterProblems(status),
+    problems: findClusterProblems(status, isMoving(status)),
     underWay: isWorking(manager) ? manager.text : undefined,
     unhealthy: isMoving(status)
       ? 'slots are moving'
@@ -131,8 +139,30 @@ export async function readStatus(release: InstalledRelease): Promise<ClusterStat
 }
 
 /** Whether a move is running, or the next one is about to. */
-export const isMoving = ({ shards, manager }: ClusterObserved) =>
-  manager.state === 'moving' || shards.some(({ moving }) => moving);
+export const isMoving = ({ shards, members, manager, slotsToMove }: ClusterObserved) =>
+  shards.some(({ moving }) => moving) ||
+  manager.state === 'moving' ||
+  (manager.state === 'waiting' && slotsToMove > 0 && members.every(({ role }) => role));
+
+/**
+ * The shard of a group, or else of a pod.
+ *
+ * @throws CommandError if neither names one
+ */
+export function findShard(
+  { name, shards, members }: ClusterObserved,
+  group?: string,
+  pod?: string,
+) {
+  const wanted = group ?? members.find((member) => member.name === pod)?.group;
+  const shard = shards.find((each) => each.group === wanted);
+  if (shard !== undefined) return shard;
+  throw new CommandError(
+    pod === undefined
+      ? `choose a shard of ${name} with --shard, from 0 to ${shards.at(-1)?.shard}; see status`
+      : `${pod} is not a member of ${name}; status lists them`,
+  );
+}
 
 function shardStatus(
   group: string,
@@ -152,6 +182,7 @@ function shardStatus(
   const [leader] =
     owners.length > 0 ? owners : nodes.filter((node) => members.length === 1 || isFollowed(node));
   const master = leader && findMember(leader);
+  const isHidden = master && !master.probed && ['running', 'node-lost'].includes(master.state);
   const ranges = owners.flatMap((node) => node.ranges);
   const firstSlot = (each: number, count: number) =>
     Math.floor((Math.min(each, count) * SLOT_COUNT) / count);
@@ -164,7 +195,9 @@ function shardStatus(
     share: shardCount && firstSlot(shard + 1, shardCount) - firstSlot(shard, shardCount),
     moving: members.some(({ moving }) => moving),
     master: master?.name,
-    serving: master?.role === 'master',
+    serving: isHidden
+      ? !leader.flags.some((flag) => flag.startsWith('fail'))
+      : master?.role === 'master',
     node: master?.node,
     keys: master?.keys,
     memory: master?.memory,

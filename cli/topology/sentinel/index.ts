@@ -1,3 +1,4 @@
+import { isReady } from '../../kube';
 import { shellCommand } from '../../release';
 import type { Topology } from '../topology';
 import { accessRequirements, changeRows, changeSteps, describeConnection } from './changes';
@@ -15,11 +16,17 @@ if retry 3 has_master; then list_members | grep -nxF "$master" | cut -d : -f 1; 
 export const sentinel: Topology<SentinelStatus> = {
   servers: { redis: 6379, sentinel: SENTINEL_PORT },
   containers: { database: ['sentinel', 'sentinel-exporter'], proxy: ['haproxy'] },
+  clientOptions: [],
+  reportCommands: {},
   readStatus,
   summarize,
   electedMaster: ({ master }) => master,
-  findMaster: async ({ kubectl, pods }, pod, options) =>
-    pods[Number(await kubectl.exec(pod, shellCommand(FIND_MASTER), options)) - 1],
+  readRole: async ({ kubectl, pods }, pod, options) => {
+    if (!isReady(pod)) return undefined;
+    const { name } = pod.metadata;
+    const position = Number(await kubectl.exec(name, shellCommand(FIND_MASTER), options));
+    return pods[position - 1] === name ? 'master' : 'replica';
+  },
   planSwitchover,
   switchOver,
   planPromotion,

@@ -43,7 +43,7 @@ export async function planPromotion(
 export async function promote(
   release: InstalledRelease,
   { replicatesFrom }: SentinelStatus,
-  options: Required<PromotionOptions>,
+  options: PromotionOptions & { to: string },
   steps: Steps,
 ): Promise<string | undefined> {
   const { to } = options;

@@ -8,8 +8,8 @@ import {
   listBlockers,
   Member,
   parseFields,
-  pollHealth,
   shellCommand,
+  waitForMembers,
 } from '../../release';
 import { SILENT, type Steps, size } from '../../terminal';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
@@ -17,7 +17,6 @@ import { readStatus, type SentinelStatus } from './status';
 
 /** A replica that is further behind may not catch up within the promised pause. */
 const MAX_LAG_BYTES = 16 * 2 ** 20;
-const RETURN_SECONDS = 600;
 
 /**
  * Runs in the next master's pod. Probes the old master until it stops accepting writes, then all
@@ -81,7 +80,7 @@ export function planSwitchover(
       `writes could stop for more than a second, because ${risk}; see status, or add --force`,
       2,
     );
-  return { from: master, to, force };
+  return { from: master, to, force, deletesPod: true };
 }
 
 /** Why the handover could be slow, or the old master not return as the replica that is needed. */
@@ -116,12 +115,7 @@ export async function switchOver(
       }),
     );
   }
-  const { master, unhealthy, problems } = await steps.step('Waiting for all members', (progress) =>
-    pollHealth(RETURN_SECONDS, read, (status) => {
-      progress(String(status.unhealthy));
-      return status.members.some(({ stuck }) => stuck);
-    }),
-  );
+  const { master, unhealthy, problems } = await waitForMembers(read, steps);
   const miss = master === to ? undefined : `Sentinel did not choose ${to}`;
   const problem = unhealthy ?? miss;
   return { master, pauseMilliseconds, problem, problems };

@@ -81,6 +81,7 @@ const app = object('Deployment', 'app', {
 test.each([
   [[], ['secret/tls']],
   [[app], ['secret/redis', 'secret/tls', 'deployment/app']],
+  [[object('PersistentVolumeClaim', 'data-redis-shard10-1')], ['secret/tls']],
   [[object('PersistentVolumeClaim', 'backups')], ['secret/tls', 'persistentvolumeclaim/backups']],
 ])('--delete-data spares backups and what others may use, case %#', async (others, expected) => {
   const { script, left } = namespace(FULL, others);

@@ -1,0 +1,206 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { run } from '../../../../cli';
+import type { ClusterStatus } from '../../../../cli/topology/cluster/status';
+import { cluster } from '../cluster';
+import { fakeKubectl } from '../kubectl';
+import { ShardedCluster } from '../sharded-cluster';
+
+async function readStatus(): Promise<ClusterStatus & { code?: number }> {
+  const { output = '', code } = await run(['status', '-o', 'json']);
+  return { ...JSON.parse(output), code };
+}
+
+/** A fourth shard that is receiving its first slots from shard 0. */
+function growing(): ShardedCluster {
+  const fake = new ShardedCluster(4, 4, 3);
+  fake.problem = 'moving: 4096 slots left to move';
+  fake.member(0, 0).moving = fake.member(3, 0).moving = true;
+  fake.member(3, 0).heldBack = fake.member(3, 1).heldBack = true;
+  return fake;
+}
+
+/** The master of shard 1 has died while its replica was held back. */
+function headless(): ShardedCluster {
+  const fake = new ShardedCluster();
+  fake.member(1, 0).silent = 'dead';
+  fake.member(1, 1).heldBack = true;
+  return fake;
+}
+
+describe('status', () => {
+  it('has a row for each shard', async () => {
+    new ShardedCluster();
+    const { output, code } = await run(['status']);
+    expect([output, code]).toMatchInlineSnapshot(`
+[
+  "cluster      prod
+release      redis in shop
+shards       3, with 300 keys
+failover     ready in every shard
+manager      ready
+
+SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
+0      5461   100   10 B of 100 B  redis-shard0-0  n0    redis-shard0-1  10 B
+1      5461   100   10 B of 100 B  redis-shard1-0  n1    redis-shard1-1  10 B
+2      5462   100   10 B of 100 B  redis-shard2-0  n2    redis-shard2-1  10 B
+
+All is well.
+",
+  0,
+]
+`);
+    expect((await run(['status', '-A'])).output).toMatch(/redis +well +6\/6 +3 of 3 shards/);
+  });
+
+  it('orders the shards by number, and knows which are draining', async () => {
+    new ShardedCluster(11, 10);
+    const { shards, slotsToMove } = await readStatus();
+    expect(shards.map(({ shard }) => shard)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    expect(shards.filter(({ draining }) => draining)).toMatchObject([{ shard: 10, share: 0 }]);
+    expect(slotsToMove).toBe(shards[10].slots);
+  });
+
+  it('shows a move as unfinished work, not as a problem', async () => {
+    growing();
+    expect(await readStatus()).toMatchObject({ problems: [], slotsToMove: 4096, code: 2 });
+    const { output } = await run(['status']);
+    expect(output).toContain('from shard 0 to shard 3');
+    expect(output).toMatch(/^3 +0 -> 4096 /m);
+  });
+
+  it('names the command that brings a lost shard back', async () => {
+    const fake = new ShardedCluster();
+    const lost = fake.member(1, 0);
+    fake.ghosts = [`${'b'.repeat(40)} :0@0 master,fail,noaddr - 0 0 1 disconnected ${lost.slots}`];
+    lost.slots = '';
+    fake.problem = 'lost-shard: shard 1 has lost its volumes';
+    const { problems, straySlots, unhealthy, code } = await readStatus();
+    expect([straySlots, typeof unhealthy, code]).toEqual([5461, 'string', 2]);
+    expect(problems).toMatchObject([{ next: expect.stringMatching(/restore .* --shard 1 /) }]);
+  });
+
+  it('suggests promote only for a shard that waits for a dead master', async () => {
+    const fake = headless();
+    const suggestions = async () => (await readStatus()).problems.flatMap(({ next }) => next ?? []);
+    expect(await suggestions()).toEqual([expect.stringContaining('promote redis --shard 1')]);
+    fake.member(1, 0).silent = 'hidden';
+    expect(await suggestions()).toEqual([]);
+  });
+
+  it('does not take the word of a new member that silent shards have no slots', async () => {
+    const fake = new ShardedCluster();
+    for (const member of fake.members.slice(1)) member.silent = 'hidden';
+    fake.member(0, 0).slots = '';
+    fake.member(0, 0).view = (text) => text.split('\n')[0];
+    expect((await readStatus()).shards.filter((shard) => 'slots' in shard)).toEqual([]);
+  });
+
+  it('names a member that sees other owners', async () => {
+    new ShardedCluster().member(0, 0).view = (text) =>
+      text.replace('0-5460', '0-5461').replace('5461-', '5462-');
+    const { problems, shards } = await readStatus();
+    expect(problems).toMatchObject([{ what: expect.stringContaining('redis-shard0-0') }]);
+    expect(shards[0].ranges).toEqual([[0, 5460]]);
+  });
+
+  it('warns of a node with most masters or a whole shard, and still exits with 0', async () => {
+    new ShardedCluster().member(0, 0).node = 'n1';
+    expect(await readStatus()).toMatchObject({
+      warnings: [expect.stringMatching(/n1 has 2 of 3/), expect.stringMatching(/n1 .* shard 0$/)],
+      code: 0,
+    });
+  });
+
+  it('lets a release that lacks memory be changed', async () => {
+    new ShardedCluster(4, 3).problem = 'no-room: shard 0 lacks the memory for more slots';
+    const { manager, problems, unhealthy } = await readStatus();
+    expect([manager.state, problems.map(({ risk }) => risk), unhealthy]).toEqual([
+      'no-room',
+      [undefined],
+      undefined,
+    ]);
+  });
+});
+
+describe('switchover', () => {
+  it('hands over in one shard, once its last election is long enough ago', async () => {
+    const fake = new ShardedCluster();
+    fake.ages = [19, 20];
+    const { output = '', code } = await run(['switchover', '--shard', '1', '-y', '-o', 'json']);
+    expect([JSON.parse(output).master, code]).toEqual(['redis-shard1-1', 0]);
+    const steps = fake.calls.flatMap(({ line }) => /CLIENT LIST|FAILOVER|^delete/.exec(line) ?? []);
+    expect(steps).toEqual(['CLIENT LIST', 'CLIENT LIST', 'FAILOVER']);
+  });
+
+  it.each<[string, () => ShardedCluster, string]>([
+    ['', () => new ShardedCluster(), 'with --shard'],
+    ['--shard 3', () => new ShardedCluster(), 'its shards are 0, 1, 2'],
+    ['--shard 0 --to redis-shard1-1', () => new ShardedCluster(), 'choose redis-shard0-1'],
+    ['--shard 1 --force', growing, 'slots are moving'],
+    ['--shard 1 --force', headless, 'no master'],
+    ['--shard 0', headless, 'nothing was changed'],
+  ])('refuses "%s", case %#', async (words, create, message) => {
+    const fake = create();
+    const { stderr } = await run(['switchover', '-y', ...(words.match(/\S+/g) ?? [])]);
+    expect([stderr, fake.failovers]).toEqual([expect.stringContaining(message), []]);
+  });
+});
+
+describe('promote', () => {
+  it('leaves the choice to a person, even of the only replica', async () => {
+    const fake = headless();
+    const { stderr, code } = await run(['promote', '--shard', '1', '-y']);
+    expect([code, fake.failovers]).toEqual([2, []]);
+    expect(stderr).toMatch(/redis-shard1-1 +replica +100 /);
+    await run(['promote', '--to', 'redis-shard1-1', '-y']);
+    expect(fake.failovers).toEqual(['redis-shard1-1']);
+  });
+
+  it('does not replace a master that only kubectl cannot reach', async () => {
+    const fake = headless();
+    fake.member(1, 0).silent = 'hidden';
+    const { code } = await run(['promote', '--to', 'redis-shard1-1', '-y']);
+    expect([code, fake.failovers]).toEqual([1, []]);
+  });
+});
+
+describe('cli', () => {
+  const clients = ({ calls }: ShardedCluster) =>
+    calls.flatMap(({ line }) => /^exec (\S+) .* sh \S+cli\.sh (.*)/.exec(line)?.slice(1) ?? []);
+
+  it.each([
+    ['--shard 3 -- GET a', ['redis-shard3-0', '-c -e GET a']],
+    ['--shard 1 --replica -- --scan', ['redis-shard1-1', '-e --scan']],
+    ['--all-masters -- INCR a', [0, 1, 2, 3].flatMap((n) => [`redis-shard${n}-0`, '-e INCR a'])],
+    ['-- flushall', []],
+    ['-- --scan', []],
+  ])('%s runs %j, also while slots move', async (words, expected) => {
+    const fake = growing();
+    const { code } = await run(['cli', ...words.split(' ')]);
+    expect([clients(fake), code]).toEqual([expected, expected.length > 0 ? 0 : 1]);
+  });
+
+  it('runs nothing on any master if one shard has none', async () => {
+    const fake = headless();
+    const { code } = await run(['cli', '--all-masters', '--', 'FLUSHALL']);
+    expect([clients(fake), code]).toEqual([[], 1]);
+  });
+});
+
+test("a report has each member's view and the manager's log", async () => {
+  new ShardedCluster();
+  const folder = mkdtempSync(join(tmpdir(), 'report-'));
+  await run(['report', '-o', join(folder, 'all.tar.gz')]);
+  const files = execFileSync('tar', ['-tf', join(folder, 'all.tar.gz')], { encoding: 'utf8' });
+  rmSync(folder, { recursive: true });
+  expect(files.match(/cluster\.nodes/g)).toHaveLength(6);
+  expect(files).toContain('redis-manager-x/manager.log');
+});
+
+test.each(['switchover', 'promote', 'cli'])('%s --shard needs shards', async (command) => {
+  fakeKubectl(cluster());
+  expect((await run([command, '--shard', '0'])).stderr).toContain('redis has no shards');
+});
