@@ -7,18 +7,28 @@ import { Engine } from '../../lib';
 import { kubectl } from './command';
 import { admitThisMachine } from './outside';
 import { ClusterRelease } from './release';
+import type { TestRelease } from './test-release';
 
 const PROGRAM = join(__dirname, '../../build/cli/main.js');
 
 export type CliSession = ReturnType<typeof cliSession>;
 
-/** One release in an empty namespace, which the steps of a file operate by the command line. */
+/** A session with a Sentinel release. */
 export function cliSession() {
-  /** For checks and for load. After an install or new credentials, call `release.locate()`. */
   const release = new ClusterRelease(Engine.valkey('9.1'));
+  return sessionWith(release, { name: 'redis', engine: { valkey: '9.1' } });
+}
+
+/**
+ * One release in an empty namespace, which the steps of a file operate by the command line.
+ *
+ * @param release for checks and load; after an install or new credentials, call its `locate()`
+ * @param initial the content of release.yaml
+ */
+export function sessionWith<Release extends TestRelease>(release: Release, initial: object) {
   /** The working directory of the commands. */
   const folder = mkdtempSync(join(tmpdir(), 'cli-session-'));
-  let settings: object = { name: 'redis', engine: { valkey: '9.1' } };
+  let settings = initial;
   let hasFailed = false;
 
   /** Writes a variant of release.yaml with other top-level settings, and returns its path. */

@@ -1,13 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type LoadOptions, openPlainWriter } from '../support/load';
 import { run } from './command';
-import { type ClusterRelease, MEMBERS } from './release';
+import type { ClusterRelease } from './release';
+import type { TestRelease } from './test-release';
 
 /** Something that happens to a release while clients write. */
 export interface Fault {
   /** As the published table says it. */
   readonly event: string;
-  inject(release: ClusterRelease, master: string): Promise<unknown>;
+  inject(release: TestRelease, master: string): Promise<unknown>;
   /** What the release promises: writes that each connection may lose. */
   readonly lost: 0 | 1;
   /** The longest time without writes that a test allows, in ms. It has room for slow machines. */
@@ -49,7 +50,7 @@ export const FAULTS = {
   rollout: {
     event: 'rolling update',
     inject: async (release) => {
-      await release.kubectl('rollout restart statefulset/redis');
+      await release.kubectl('rollout restart statefulset');
       await release.rolledOut();
     },
     lost: 0,
@@ -67,13 +68,13 @@ export const FAULTS = {
   blip: cutOff(5),
   all: {
     event: 'all pods are deleted at once',
-    inject: (release) => release.deletePods(MEMBERS),
+    inject: (release) => release.deletePods(release.members),
     lost: 0,
     limit: 40_000,
   },
   'all-forced': {
     event: 'all pods are force-deleted at once',
-    inject: (release) => release.deletePods(MEMBERS, '--force'),
+    inject: (release) => release.deletePods(release.members, '--force'),
     lost: 1,
     limit: 40_000,
   },

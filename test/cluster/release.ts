@@ -1,27 +1,13 @@
-import { randomBytes } from 'node:crypto';
 import { App, Chart } from 'cdk8s';
-import { type Engine, Redis, type RedisProps } from '../../lib';
-import {
-  type ConnectionOptions,
-  describeReport,
-  Load,
-  type LoadOptions,
-  type LoadReport,
-  settled,
-} from '../support/load';
-import { kubectl } from './command';
-import { admitThisMachine, Outside } from './outside';
+import { Redis, type RedisProps } from '../../lib';
+import { type ConnectionOptions, settled } from '../support/load';
+import { PASSWORD, TestRelease } from './test-release';
 
-const PASSWORD = `p"a'ss \\$HOME #&%`;
 export const MEMBERS = ['redis-0', 'redis-1', 'redis-2'];
 
-/**
- * A release on the cluster that KUBECONFIG names, in a namespace of its own: the YAML of the
- * library, unchanged.
- */
-export class ClusterRelease {
-  readonly namespace = `redis-test-${randomBytes(3).toString('hex')}`;
-  readonly outside = new Outside(`${this.namespace}-outside`);
+/** A release with Sentinel on the cluster that KUBECONFIG names. */
+export class ClusterRelease extends TestRelease<RedisProps> {
+  readonly members = MEMBERS;
   /** The addresses of the members' Services, and how to log in. */
   connection: ConnectionOptions = {
     sentinels: [],
@@ -30,52 +16,13 @@ export class ClusterRelease {
     sentinelPassword: PASSWORD,
   };
   private objects: object[] = [];
-  private readonly loads: Load[] = [];
 
-  constructor(readonly engine: Engine) {}
-
-  /**
-   * Deletes what a test that was killed has left, makes the namespaces, and applies the release.
-   */
-  async install(props: RedisProps = {}): Promise<void> {
-    await kubectl(`delete namespaces -l redis-test=${this.engine.server} --wait=false`);
-    const namespace = (name: string, level: string) => ({
-      apiVersion: 'v1',
-      kind: 'Namespace',
-      metadata: {
-        name,
-        labels: {
-          'redis-test': this.engine.server,
-          'pod-security.kubernetes.io/enforce': level,
-          'pod-security.kubernetes.io/warn': level,
-        },
-      },
-    });
-    await kubectl(
-      'create -f -',
-      namespace(this.namespace, 'restricted'),
-      namespace(this.outside.namespace, 'privileged'),
-    );
-    const secret = {
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: 'redis' },
-      stringData: { 'redis-password': `${PASSWORD}\n` },
-    };
-    await this.kubectl('create -f -', secret);
-    await admitThisMachine(this.namespace);
-    await this.apply(props);
-    await this.outside.install(this.engine.image);
-    await this.settled(180);
-  }
-
-  /** Applies the release as `cdk8s synth` writes it. A warning of Kubernetes is an error. */
   async apply(props: RedisProps, patch?: (redis: Redis) => void): Promise<void> {
     const chart = new Chart(new App(), 'redis');
     const redis = new Redis(chart, 'redis', { engine: this.engine, ...props });
     patch?.(redis);
     this.objects = chart.toJson();
-    await this.kubectl('apply --warnings-as-errors --validate=strict -f -', ...this.objects);
+    await this.applyObjects(this.objects);
     await this.findSentinels();
   }
 
@@ -101,105 +48,9 @@ export class ClusterRelease {
     );
   }
 
-  kubectl(words: string | readonly string[], ...objects: object[]): Promise<string> {
-    return kubectl(
-      ['-n', this.namespace, ...(typeof words === 'string' ? words.split(' ') : words)],
-      ...objects,
-    );
-  }
-
-  /** A field of an object, by its path: `field('pod/redis-0', '.spec.nodeName')`. */
-  field(object: string, path: string): Promise<string> {
-    return this.kubectl(['get', object, '-o', `jsonpath={${path}}`]);
-  }
-
-  address(service: string): Promise<string> {
-    return this.field(`service/${service}`, '.spec.clusterIP');
-  }
-
   /** Waits until the release could lose its master now, and returns the pod of the master. */
   async settled(seconds = 90): Promise<string> {
     const { host } = await settled(this.connection, seconds * 1000);
     return MEMBERS[this.connection.sentinels.findIndex((sentinel) => sentinel.host === host)];
-  }
-
-  /** Waits until every pod has the newest settings. */
-  async rolledOut(): Promise<void> {
-    await this.kubectl('rollout status statefulset/redis --timeout=240s');
-  }
-
-  /** Deletes pods at once, and waits until new ones are ready. */
-  async deletePods(pods: readonly string[], ...options: string[]): Promise<void> {
-    await this.kubectl(['delete', 'pod', ...pods, ...options]);
-    const names = pods.map((pod) => `pod/${pod}`);
-    await this.kubectl(['wait', '--for=create', ...names, '--timeout=60s']);
-    await this.kubectl(['wait', '--for=condition=Ready', ...names, '--timeout=120s']);
-  }
-
-  /**
-   * Sends a signal to the redis process of a pod, from outside of its container: from inside, its
-   * first process ignores SIGKILL.
-   */
-  async signal(pod: string, ...signals: string[]): Promise<void> {
-    const id = (
-      await this.field(`pod/${pod}`, '.status.containerStatuses[?(@.name=="redis")].containerID')
-    ).replace(/.*\//, '');
-    const find =
-      `for process in $(grep -l ${id} /proc/[0-9]*/cgroup); ` +
-      `do grep -q -e -server "\${process%cgroup}comm" && pid=\${process//[^0-9]/}; done`;
-    await this.outside.run(
-      [find, ...signals].join('\n'),
-      await this.field(`pod/${pod}`, '.spec.nodeName'),
-    );
-  }
-
-  /** Clients that write, by Sentinel or as the options say. */
-  async load(options: Partial<LoadOptions> = {}): Promise<Load> {
-    const load = await Load.start({ ...this.connection, ...options });
-    this.loads.push(load);
-    return load;
-  }
-
-  /** Breaks something while clients write, and returns what they saw once all is well again. */
-  async underLoad(
-    name: string,
-    fault: (master: string) => Promise<unknown>,
-    options: Partial<LoadOptions> = {},
-  ): Promise<LoadReport> {
-    const master = await this.settled();
-    const load = await this.load(options);
-    await load.steady();
-    await fault(master);
-    await load.steady({ deadlineMilliseconds: 120_000 });
-    await this.settled();
-    const report = await load.finish();
-    process.stderr.write(`figure: ${this.engine.image}: ${describeReport(name, report)}\n`);
-    return report;
-  }
-
-  /** All that tells why something failed: the namespace is gone afterwards. */
-  async diagnostics(): Promise<string> {
-    const pods = (await this.kubectl('get pods -o name')).trim().split('\n');
-    const parts = await Promise.allSettled([
-      kubectl('get nodes -o wide'),
-      this.kubectl('get all,pvc,configmaps -o wide'),
-      this.kubectl('get events --sort-by=.lastTimestamp'),
-      this.kubectl('describe pods'),
-      ...pods.flatMap((pod) => [
-        this.kubectl(`logs ${pod} --all-containers --prefix --timestamps --tail=150`),
-        this.kubectl(`logs ${pod} --all-containers --prefix --timestamps --tail=50 --previous`),
-      ]),
-    ]);
-    return parts
-      .flatMap((part) => (part.status === 'fulfilled' ? [part.value] : []))
-      .join('\n---\n');
-  }
-
-  async delete(): Promise<void> {
-    await Promise.all(this.loads.map((load) => load.stop().catch(() => undefined)));
-    await kubectl(
-      `delete namespace ${this.namespace} ${this.outside.namespace} --wait=false ` +
-        '--ignore-not-found',
-    );
   }
 }

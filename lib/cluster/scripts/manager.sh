@@ -84,8 +84,8 @@ look() {
   grep myself views > own
   ids=$(pick id 1 | tr '\n' ' ')
 
-  # The member whose view counts: one that owns slots, or else follows a master, or else any.
-  seed=$(pick 'slots * 2 + (master != "-"), address' 1 | pick_highest)
+  # The member whose view counts: the first that owns slots, or else follows a master, or else any.
+  seed=$(pick '(slots ? 2000 : master != "-" ? 1000 : 0) - NR, address' 1 | pick_highest)
   [ -n "$seed" ] || report waiting 'no member answers'
 }
 
@@ -93,7 +93,8 @@ look() {
 # is never met: when two clusters merge, the loser of each slot deletes its keys. An empty one first
 # forgets the cluster that it may have belonged to.
 introduce() {
-  local known pod address id slots joining=''
+  local known seed_pod pod address id slots joining=''
+  seed_pod=$(pick pod "address == \"$seed\"")
   known=$(pick 'id "@" announced' "address == \"$seed\"" views)
   while read -r _ pod address _ _ id _ _ _ slots _; do
     case $known in
@@ -101,7 +102,7 @@ introduce() {
       *"$id"*) ;;
       *)
         [ "$slots$(redis "$address" DBSIZE)" = 00 ] ||
-          report foreign "$pod has the data of another cluster" || return
+          report foreign "$pod has the data of another cluster than $seed_pod" || return
         order "$address" RESET SOFT
         ;;
     esac
@@ -232,7 +233,7 @@ publish() {
     problem_since=$(now)
   fi
   if [ $(($(now) - problem_since)) -lt "$CONFIRM_SECONDS" ]; then
-    problem=$(echo "$problem" | sed -E 's/^(conflict|foreign|unowned|no-room|[a-z]+-shard)/waiting/')
+    problem=$(echo "$problem" | sed -E 's/^(conflict|foreign|unowned|no-room|\w+-shard)/waiting/')
   fi
   printf %s "$problem" > problem.new
   mv problem.new "$PROBLEM"

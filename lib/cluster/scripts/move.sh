@@ -90,7 +90,7 @@ END
 $(size_move "$source" "$first" "$last")
 END
   [ "${count:-0}" != 0 ] || report waiting "shard $from does not answer" || return
-  has_room "$target" "$bytes" || report no-room "shard $to lacks the memory for more slots" || return
+  has_room "$target" "$bytes" || report no-room "shard $to has no memory for more slots" || return
   count_attempt "moving slot $last from shard $from to shard $to" "$target" "$source" &&
     hold_back_shard "$to" || return
   start_move "$source" "$target" $((last - count + 1)) "$last"
