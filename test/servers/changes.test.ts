@@ -18,16 +18,10 @@ import {
   stopsAtFirstPod,
 } from './change-scenarios';
 import { Controller } from './controller';
-import { type InstalledEngine, installedEngine } from './engines';
+import { type InstalledEngine, requireEngine } from './engines';
 import { until } from './poll';
 import { LocalRelease } from './release';
 import { SourceServers } from './source-servers';
-
-function requireEngine(name: string): InstalledEngine {
-  const engine = installedEngine(name);
-  if (engine === undefined) throw new Error(`TEST_ENGINES="${name}=/folder" is needed`);
-  return engine;
-}
 
 class ScenarioRun implements ScenarioContext {
   readonly release: LocalRelease;

@@ -28,6 +28,14 @@ export function installedEngine(name: string): InstalledEngine | undefined {
   };
 }
 
+/** @throws if the engine is not installed */
+export function requireEngine(name: string): InstalledEngine {
+  const engine = installedEngine(name);
+  if (engine === undefined)
+    throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+  return engine;
+}
+
 function split(name: string): [string, string] {
   const at = name.indexOf('-');
   return [name.slice(0, at), name.slice(at + 1)];

@@ -84,13 +84,13 @@ export class Network {
    * Until `heal`, no packet passes between the address and the others, as when a cable is pulled.
    * 253 is the test itself.
    */
-  cut(number: number, others: readonly number[]): void {
+  cut(number: number, others: readonly number[], action = ['blackhole']): void {
     for (const other of others)
       for (const [from, to] of [
         [number, other],
         [other, number],
       ]) {
-        const rule = ['from', this.address(from), 'to', this.address(to), 'blackhole'];
+        const rule = ['from', this.address(from), 'to', this.address(to), ...action];
         this.ip('rule', 'add', ...rule);
         this.cuts.push(rule);
       }
@@ -101,6 +101,11 @@ export class Network {
     const rule = ['from', address, 'ipproto', 'tcp', 'sport', port, 'blackhole'];
     this.ip('rule', 'add', ...rule);
     this.cuts.push(rule);
+  }
+
+  /** Until `heal`, the address and the others can't reach each other's port 6379. */
+  rejectClients(number: number, others: readonly number[]): void {
+    this.cut(number, others, ['ipproto', 'tcp', 'dport', '6379', 'prohibit']);
   }
 
   heal(): void {

@@ -1,4 +1,4 @@
-import { installedEngine } from './engines';
+import { requireEngine } from './engines';
 import { LocalRelease, type LocalReleaseProps } from './release';
 
 type Props = Omit<LocalReleaseProps, 'engine'>;
@@ -21,12 +21,7 @@ export async function withStartingRelease(
   props: Props,
   body: TestBody,
 ): Promise<void> {
-  const engine = installedEngine(engineName);
-  if (engine === undefined)
-    throw new Error(
-      `${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`,
-    );
-  const release = new LocalRelease({ engine, ...props });
+  const release = new LocalRelease({ engine: requireEngine(engineName), ...props });
   try {
     release.start();
     await body(release);

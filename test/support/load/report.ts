@@ -4,6 +4,7 @@ import type { CopyReport } from './readback';
 /** A counter that was found below a value that a server had acknowledged. */
 export interface Setback {
   readonly key: string;
+  readonly writer: number;
   readonly acknowledged: number;
   readonly found: number;
   readonly time: number;

@@ -58,7 +58,8 @@ export function shardsTarget(connection: ShardsConnection, ledger: Ledger): Targ
   const setbacks: Setback[] = [];
   const observe = (key: string, found: number) => {
     const acknowledged = counters.get(key) ?? 0;
-    if (found < acknowledged) setbacks.push({ key, acknowledged, found, time: now() });
+    const writer = Number(key.split(':').at(-2));
+    if (found < acknowledged) setbacks.push({ key, writer, acknowledged, found, time: now() });
   };
   const read = (redis: Cluster) =>
     compare(ledger, (keys) => Promise.all(keys.map((key) => redis.get(key))));
