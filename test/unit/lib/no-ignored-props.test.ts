@@ -12,6 +12,7 @@ const digest = (digit: string) => `sha256:${digit.repeat(64)}`;
 const images = ['a', 'b'].map((name) => `example.com/${name}@${digest('1')}`);
 const urls = ['https://a.example.com', 'https://b.example.com'];
 const each = (make: (name: string) => unknown) => ['aaa', 'bbb'].map(make);
+const exporters = each((name) => `example.com/${name}:v1.86.0`);
 const numbers = (...values: number[]) => values.map((value) => [value]);
 
 /** Two valid values, by `Struct.field`, by the name of a field, or by type. */
@@ -41,6 +42,10 @@ const SAMPLES: Record<string, unknown[]> = {
     podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey }] },
   })),
   members: [3, 5],
+  shards: [4, 5],
+  drainingShards: [1, 2],
+  membersPerShard: [2, 3],
+  nodeTimeout: ['5s', '6s'],
   masterName: ['mymaster', 'other'],
   'ProxyProps.replicas': [2, 3],
   quorum: [3, 4],
@@ -57,11 +62,12 @@ const SAMPLES: Record<string, unknown[]> = {
   redisConfig: [{ hz: 11 }, { hz: 12 }],
   sentinelConfig: [{ loglevel: 'verbose' }, { loglevel: 'debug' }],
   'Engine.redis.version': ['8.4.9', '8.6.9'],
-  'Engine.valkey.version': ['8.1.9', '9.1.1'],
-  'EngineProps.version': ['8.0.9', '8.0.10'],
+  'Engine.valkey.version': ['9.0.9', '9.1.1'],
+  'EngineProps.version': ['8.4.9', '8.4.10'],
   digest: [digest('1'), digest('2')],
   image: images,
-  'MetricsProps.image': each((name) => `example.com/${name}:v1.86.0`),
+  'MetricsProps.image': exporters,
+  'CommonMetricsProps.image': exporters,
   imageRegistry: ['a.example.com', 'b.example.com'],
   endpoint: urls,
   pushgateway: urls,
@@ -101,6 +107,17 @@ const RELEASES: Record<string, Json> = {
     backup: { schedule: '@daily', to: store },
   },
   migrating: { masterName: 'mymaster', migration: { from } },
+};
+
+const CLUSTERS: Record<string, Json> = {
+  smallest: { development: true, membersPerShard: 1, auth: { 'Auth.none': {} } },
+  largest: {
+    engine: { 'Engine.redis': { version: '8.8.3' } },
+    auth: RELEASES.largest.auth,
+    tls: RELEASES.largest.tls,
+    pod: RELEASES.largest.pod,
+    metrics: RELEASES.largest.metrics,
+  },
 };
 
 /** Props that only lift a refusal. */
@@ -180,46 +197,54 @@ function made(value: Json): Json {
 
 const warnings = jest.spyOn(console, 'warn').mockImplementation();
 
-/** The manifests of a release; undefined if it is refused, which must leave its chart empty. */
-function output(props: Json): string | undefined {
-  const chart = new Chart(new App(), 'chart', { namespace: 'shop' });
-  try {
-    new library.Redis(chart, 'redis', made(props));
-  } catch (error) {
-    if (findRefusal(error) === undefined) throw error;
-    expect(chart.node.children).toEqual([]);
-    return undefined;
+const CONSTRUCTS = [
+  { construct: 'Redis', releases: RELEASES, refused: REFUSED },
+  { construct: 'RedisCluster', releases: CLUSTERS, refused: /^storage.emptyDir/ },
+] as const;
+
+describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
+  /** The manifests of a release; undefined if it is refused, which must leave its chart empty. */
+  function output(props: Json): string | undefined {
+    const chart = new Chart(new App(), 'chart', { namespace: 'shop' });
+    try {
+      new (library as Json)[construct](chart, 'redis', made(props));
+    } catch (error) {
+      if (findRefusal(error) === undefined) throw error;
+      expect(chart.node.children).toEqual([]);
+      return undefined;
+    }
+    // What the objects were given: rendering thousands of releases would take twice as long.
+    const objects = chart.node.findAll().map((child: Json) => child.props);
+    return JSON.stringify([objects, objects.map((object) => object?.spec?.ingress?.produce())]);
   }
-  // What the objects were given: rendering thousands of releases would take twice as long.
-  const objects = chart.node.findAll().map((child: Json) => child.props);
-  return JSON.stringify([objects, objects.map((object) => object?.spec?.ingress?.produce())]);
-}
 
-test('undefined is the default of every prop', () => {
-  const nothing = Object.keys(STRUCTS.RedisProps).map((prop) => [prop, undefined]);
-  expect(output(Object.fromEntries(nothing))).toBe(output({}));
-});
-
-test.each(Object.keys(RELEASES))('the %s release is valid', (name) => {
-  expect(output(RELEASES[name])).toBeDefined();
-});
-
-const cases = leaves('RedisProps', '', '').map(({ path, values }) => ({
-  path: path.slice(1),
-  values,
-}));
-
-test.each(cases)('$path changes the output or is refused', ({ path, values }) => {
-  const verdicts = Object.entries(RELEASES).map(([name, release]) => {
-    warnings.mockClear();
-    const outputs = values.flatMap((value) => output(merged(release, value)) ?? []);
-    const isDeferred = warnings.mock.calls.some(([text]) => text.includes('omitted until'));
-    const isIgnored = new Set(outputs).size < outputs.length && !isDeferred && !CONSENTS.test(path);
-    return { name, isIgnored, isAccepted: outputs.length > 0 && !isDeferred };
+  test('undefined is the default of every prop', () => {
+    const nothing = Object.keys(STRUCTS[`${construct}Props`]).map((prop) => [prop, undefined]);
+    expect(output(Object.fromEntries(nothing))).toBe(output({}));
   });
-  expect({
-    ignoredIn: verdicts.filter(({ isIgnored }) => isIgnored).map(({ name }) => name),
-    // A sample that is refused everywhere would prove nothing.
-    isAccepted: verdicts.some(({ isAccepted }) => isAccepted),
-  }).toEqual({ ignoredIn: [], isAccepted: !REFUSED.test(path) });
+
+  test.each(Object.keys(releases))('the %s release is valid', (name) => {
+    expect(output(releases[name])).toBeDefined();
+  });
+
+  const cases = leaves(`${construct}Props`, '', '').map(({ path, values }) => ({
+    path: path.slice(1),
+    values,
+  }));
+
+  test.each(cases)('$path changes the output or is refused', ({ path, values }) => {
+    const verdicts = Object.entries(releases).map(([name, release]) => {
+      warnings.mockClear();
+      const outputs = values.flatMap((value) => output(merged(release, value)) ?? []);
+      const isDeferred = warnings.mock.calls.some(([text]) => text.includes('omitted until'));
+      const isIgnored =
+        new Set(outputs).size < outputs.length && !isDeferred && !CONSENTS.test(path);
+      return { name, isIgnored, isAccepted: outputs.length > 0 && !isDeferred };
+    });
+    expect({
+      ignoredIn: verdicts.filter(({ isIgnored }) => isIgnored).map(({ name }) => name),
+      // A sample that is refused everywhere would prove nothing.
+      isAccepted: verdicts.some(({ isAccepted }) => isAccepted),
+    }).toEqual({ ignoredIn: [], isAccepted: !refused.test(path) });
+  });
 });

@@ -1,16 +1,10 @@
 import { FILES } from '../../../../../imports/files';
 import { Engine, type RedisProps, Tls } from '../../../../../lib';
 import { render } from '../../../../support';
+import { checkTiming, shellCode as code } from '../../../../support/scripts';
 
 const renderScripts = (props: RedisProps = {}) =>
   Object.entries(render(props).files).filter(([name]) => name.endsWith('.sh'));
-
-/** A script without comments, indentation and blank lines. */
-const code = (text: string) =>
-  text
-    .replace(/^ *#.*$/gm, '')
-    .replace(/ +# .*$/gm, '')
-    .replace(/^\s+/gm, '');
 
 const ALL = Object.entries(FILES as Record<string, string>);
 
@@ -54,17 +48,9 @@ it.each([1, 3])('a release of %i has every script that its pods refer to', (memb
 describe('timing.sh', () => {
   it.each(['4s', '30s'])('meets its own requirements with a downAfter of %s', (downAfter) => {
     const { files, pod } = render({ failover: { downAfter } });
-    const values: Record<string, number> = { GRACE_SECONDS: pod.terminationGracePeriodSeconds };
-    const evaluate = (expression: string) =>
-      new Function(...Object.keys(values), `return ${expression}`)(...Object.values(values));
-    const assignments = `${files['release.env']}${files['timing.sh']}`.matchAll(
-      /^(\w+_(?:MS|SECONDS))=\$?(.*)$/gm,
-    );
-    for (const [, name, value] of assignments) values[name] = evaluate(value);
+    const { values, unmet } = checkTiming(files, pod);
     expect(files.README).toContain(`up to ${values.PROMOTION_SECONDS} s for`);
-    const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];
-    expect(requirements.length).toBeGreaterThan(5);
-    expect(requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each]))).toEqual([]);
+    expect(unmet).toEqual([]);
   });
 
   it('has every wait: no other script of the runtime contains a duration', () => {

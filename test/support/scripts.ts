@@ -1,0 +1,23 @@
+/** A script without comments, indentation and blank lines. */
+export const shellCode = (text: string) =>
+  text
+    .replace(/^ *#.*$/gm, '')
+    .replace(/ +# .*$/gm, '')
+    .replace(/^\s+/gm, '');
+
+/** Evaluates a release's `timing.sh`: its values, and the "Requires" lines that are false. */
+export function checkTiming(
+  files: Record<string, string>,
+  pod: { terminationGracePeriodSeconds: number },
+) {
+  const values: Record<string, number> = { GRACE_SECONDS: pod.terminationGracePeriodSeconds };
+  const evaluate = (expression: string) =>
+    new Function(...Object.keys(values), `return ${expression}`)(...Object.values(values));
+  const assignments = `${files['release.env']}${files['timing.sh']}`.matchAll(
+    /^(\w+_(?:MS|SECONDS))=\$?(.*)$/gm,
+  );
+  for (const [, name, value] of assignments) values[name] = evaluate(value);
+  const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];
+  expect(requirements.length).toBeGreaterThan(5);
+  return { values, unmet: requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each])) };
+}

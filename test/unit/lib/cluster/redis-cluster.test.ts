@@ -1,0 +1,121 @@
+import { App, Chart, Testing } from 'cdk8s';
+import {
+  Auth,
+  Engine,
+  k8s,
+  Peer,
+  RedisCluster,
+  type RedisClusterProps,
+  Tls,
+} from '../../../../lib';
+import { faults } from '../../../manifests/schema';
+import type { Json } from '../../../support';
+import { checkTiming, shellCode } from '../../../support/scripts';
+
+function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => void) {
+  const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+  const cluster = new RedisCluster(chart, 'cache', props);
+  use?.(cluster);
+  const objects: Json[] = Testing.synth(chart);
+  const find = (kind: string, name: string) =>
+    objects.find((object) => object.kind === kind && object.metadata.name === name);
+  const files: Record<string, string> = cluster.configMap.toJson().data;
+  return { objects, find, files, pod: find('StatefulSet', 'cache-shard0').spec.template.spec };
+}
+
+const SECURED = { auth: Auth.acl(), tls: Tls.fromSecret('cache-tls') };
+
+test.each<RedisClusterProps>([{ shards: 4 }, { shards: 32 }, { drainingShards: 1 }])(
+  'scaling to %j changes no object but the manager',
+  (props) => {
+    const { find } = render({ ...SECURED, ...props });
+    const changed = render(SECURED).objects.filter(
+      (object) =>
+        JSON.stringify(object) !== JSON.stringify(find(object.kind, object.metadata.name)),
+    );
+    expect(changed.map(({ kind }) => kind)).toEqual(['Deployment']);
+  },
+);
+
+test('the longest name works with the most shards', () => {
+  const chart = new Chart(new App(), 'test');
+  new RedisCluster(chart, 'cache', { name: 'a'.repeat(44), shards: 32, membersPerShard: 3 });
+  const objects: Json[] = Testing.synth(chart);
+  expect(objects.flatMap(faults)).toEqual([]);
+  const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
+  expect(Math.max(...sets.map(({ metadata }) => metadata.name.length))).toBe(52);
+});
+
+test('each Service comes before the pods that need its address', () => {
+  const known = new Set<string>();
+  for (const object of render().objects) {
+    if (object.kind === 'Service') known.add(object.metadata.name.toUpperCase());
+    for (const [, name] of JSON.stringify(object).matchAll(/\$\((\w+)_SERVICE_HOST\)/g))
+      expect(known).toContain(name.replaceAll('_', '-'));
+  }
+});
+
+test('no client, however it is allowed, reaches the bus', () => {
+  const { find } = render({}, (cluster) => cluster.allowFrom(Peer.podsIn('keda')));
+  const { podSelector, ingress } = find('NetworkPolicy', 'cache').spec;
+  const toBus = ingress.filter(({ ports }: Json) => ports.some(({ port }: Json) => port === 16379));
+  expect(toBus.map(({ from }: Json) => from)).toEqual([[{ podSelector }]]);
+});
+
+test('synth warns of a bus that nothing protects', () => {
+  const warn = jest.spyOn(console, 'warn').mockImplementation();
+  const networkPolicy = { enabled: false };
+  render({ networkPolicy, ...SECURED });
+  expect(warn).not.toHaveBeenCalled();
+  render({ networkPolicy });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('16379'));
+  warn.mockRestore();
+});
+
+test('a connected workload gets a login, waits for the cluster, and is not restarted by scaling', () => {
+  const connected = (shards: number) =>
+    render({ shards, ...SECURED }, (cluster) => {
+      const template = { spec: { containers: [{ name: 'app', image: 'app:1' }] } };
+      const spec = { selector: {}, template };
+      cluster.connect(
+        new k8s.KubeDeployment(Chart.of(cluster), 'app', { metadata: { name: 'app' }, spec }),
+      );
+    }).find('Deployment', 'app').spec.template.spec;
+  const { containers, initContainers } = connected(3);
+  expect(containers[0].env).toEqual(
+    expect.arrayContaining([
+      { name: 'REDIS_CLUSTER_NODES', value: 'cache.shop.svc:6379' },
+      { name: 'REDIS_USERNAME', value: 'app' },
+      { name: 'REDIS_TLS', value: 'true' },
+    ]),
+  );
+  expect(initContainers.map(({ name }: Json) => name)).toEqual(['wait-for-cache']);
+  expect(connected(5)).toEqual(connected(3));
+});
+
+describe('the scripts', () => {
+  it.each(['2s', '4s', '30s'])(
+    'meet their timing requirements at a nodeTimeout of %s',
+    (nodeTimeout) => {
+      const { files, pod } = render({ failover: { nodeTimeout } });
+      expect(checkTiming(files, pod).unmet).toEqual([]);
+    },
+  );
+
+  it.each([{}, { engine: Engine.redis('8.8.3'), ...SECURED }])(
+    'are all in the ConfigMap',
+    (props) => {
+      const { files, objects } = render(props);
+      const pods = objects.filter(({ kind }) => kind !== 'ConfigMap');
+      const text = `${Object.values(files).map(shellCode)}${JSON.stringify(pods)}`;
+      const used = [...text.matchAll(/\/etc\/redis\/([\w-]+\.\w+)/g)].map(([, name]) => name);
+      expect(Object.keys(files)).toEqual(expect.arrayContaining(used));
+    },
+  );
+
+  // The aim is 18,000, as for Sentinel. This bound keeps the excess from growing.
+  it('have at most 20,500 characters of code in the default release', () => {
+    const scripts = Object.entries(render().files).filter(([name]) => name.endsWith('.sh'));
+    expect(scripts.map(([, text]) => shellCode(text)).join('').length).toBeLessThanOrEqual(20_500);
+  });
+});
