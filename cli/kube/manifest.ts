@@ -1,5 +1,5 @@
 import { RELEASE_LABEL } from '../../lib/internal';
-import { COMPONENT_LABEL, type KubeObject } from './objects';
+import { COMPONENT_LABEL, filterKind, type KubeObject } from './objects';
 
 /** The name of the release that an object belongs to. */
 export const releaseName = (object: KubeObject | null) => object?.metadata?.labels?.[RELEASE_LABEL];
@@ -68,6 +68,15 @@ export function without<T extends KubeObject>(
 export function inSameNamespace({ metadata: one }: KubeObject, { metadata: other }: KubeObject) {
   return !one.namespace || !other.namespace || one.namespace === other.namespace;
 }
+
+export const isSameRelease = (one: KubeObject, other: KubeObject) =>
+  releaseName(one) === releaseName(other) && inSameNamespace(one, other);
+
+/** The first StatefulSet of each release. */
+export const firstSets = (objects: readonly KubeObject[]) =>
+  filterKind(objects, 'StatefulSet').filter(
+    (set, index, all) => all.findIndex((other) => isSameRelease(set, other)) === index,
+  );
 
 const isSame = (one: KubeObject, other: KubeObject) =>
   one.kind === other.kind && lastingName(one) === lastingName(other) && inSameNamespace(one, other);

@@ -3,7 +3,8 @@ import { Engine, EngineFamily } from '../../lib';
 import {
   type Claim,
   filterKind,
-  inSameNamespace,
+  firstSets,
+  isSameRelease,
   type KubeObject,
   type Pod,
   type PodSpec,
@@ -52,6 +53,7 @@ export const randomPassword = () => btoa(randomBytes(24).toString('hex'));
 /**
  * A release as its manifests describe it. Whatever Kubernetes has a field for comes from that
  * field, because users patch those. The rest comes from the descriptor and from redis.conf.
+ * Everything about members describes one replica group; `groups` has the same view of each.
  */
 export class RenderedRelease {
   readonly name: string;
@@ -76,11 +78,16 @@ export class RenderedRelease {
     this.namespace = statefulSet.metadata.namespace;
     this.descriptor = readDescriptor(statefulSet);
     this.members = this.descriptor.group.members;
-    this.objects = all.filter(
-      (each) => releaseName(each) === this.name && inSameNamespace(each, statefulSet),
-    );
+    this.objects = all.filter((each) => isSameRelease(each, statefulSet));
     this.pod = statefulSet.spec.template.spec;
     this.conf = new Conf(findConfigFiles(this.pod, this.objects)?.['redis.conf']);
+  }
+
+  /** All replica groups of the release, including this one. */
+  get groups(): RenderedRelease[] {
+    return filterKind(this.objects, 'StatefulSet').map((set) =>
+      set === this.statefulSet ? this : new RenderedRelease(set, this.objects),
+    );
   }
 
   find<Kind extends KubeObject['kind']>(kind: Kind) {
@@ -168,11 +175,22 @@ export class RenderedRelease {
     );
   }
 
+  /** The PVCs of all groups that it has ever had, among objects with the release's label. */
+  filterAllClaims(objects: readonly KubeObject[]): Claim[] {
+    return filterKind(objects, 'PersistentVolumeClaim').filter(({ metadata }) =>
+      metadata.name.startsWith(claimName(`${this.name}-`)),
+    );
+  }
+
   /** Whether a PVC from `filterClaims` belongs to one of its present members. */
   usesClaim({ metadata }: Claim): boolean {
     return !!this.claimTemplate && this.memberNames.map(claimName).includes(metadata.name);
   }
 }
+
+/** The releases that these objects belong to, each with its first group. */
+export const listReleases = (objects: readonly KubeObject[]) =>
+  firstSets(objects).map((set) => new RenderedRelease(set, objects));
 
 /** The name of a member's PVC. */
 export const claimName = (pod: string) => `data-${pod}`;

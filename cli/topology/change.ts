@@ -1,7 +1,8 @@
 // The terms in which a topology adds to the table of changes.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Descriptor, RenderedRelease, SecretKey } from '../release';
+import { filterKind, type Kubectl, without } from '../kube';
+import { type Descriptor, RenderedRelease, type SecretKey } from '../release';
 import type { Topology } from './topology';
 
 /** What only a running release can tell. Anything that could not be read is absent. */
@@ -10,9 +11,21 @@ export interface LiveState {
   readonly usedMemory?: number;
   /** The keys that are known to exist. */
   readonly secrets?: readonly SecretKey[];
+  /** Whether the groups that the change removes still have data of their own. */
+  readonly removesData?: boolean;
+  /** The `usedMemory` of the fullest group, once it has its part of the data that must move. */
+  readonly memoryAfterMove?: number;
 }
 
-/** A release before and after an apply. */
+/** What a release still has to do by itself. */
+export interface Pending {
+  /** It changes whenever there is progress. */
+  readonly text: string;
+  /** Whether a person must act first. */
+  readonly isBlocked?: boolean;
+}
+
+/** A release before and after an apply. Rows and steps see it once for each group that stays. */
 export interface Change {
   readonly before: RenderedRelease;
   readonly after: RenderedRelease;
@@ -46,6 +59,12 @@ export type Action =
   | { readonly kind: 'kubectl'; readonly args: readonly string[] }
   | { readonly kind: 'apply'; readonly serverSide?: boolean }
   | { readonly kind: 'switchover'; readonly to: string }
+  /** Waits until nothing is pending. `args` is the kubectl command that comes closest. */
+  | {
+      readonly kind: 'wait';
+      readonly args: readonly string[];
+      readPending(kubectl: Kubectl): Promise<Pending | undefined>;
+    }
   /** The key must exist, with the value of `sameAs` if that is given. */
   | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
 
@@ -88,6 +107,12 @@ export const differs = ({ before, after }: Change, setting: Setting) =>
 /** Whether a setting is on before and after a change. */
 export const keeps = ({ before, after }: Change, setting: Setting) =>
   [before, after].every(setting);
+
+const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'StatefulSet');
+
+/** The replica groups that only the old manifests have. */
+export const removedGroups = ({ before, after }: Change) =>
+  without(listSets(before), listSets(after)).map((set) => new RenderedRelease(set, before.objects));
 
 export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 'none';
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;

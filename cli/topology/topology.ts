@@ -1,7 +1,7 @@
-import type { ExecOptions, Pod } from '../kube';
+import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type { InstalledRelease, Problem, ReleaseStatus, RenderedRelease } from '../release';
 import type { Progress, Steps } from '../terminal';
-import type { Row, StepType } from './change';
+import type { Change, LiveState, Pending, Row, StepType } from './change';
 
 /** A line at the top of `status`. It is left out if it has no text. */
 export type SummaryLine = readonly [title: string, text: string | false | undefined];
@@ -153,6 +153,14 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
 
   /** Its rows in the table of changes. */
   readonly changeRows: readonly Row[];
+  /** What it says differently in shared rows, by their IDs. */
+  readonly revisedRows?: { readonly [id: string]: Partial<Row> };
+  /** How to get the data into a new release, as the end of a sentence that begins "Or". */
+  readonly dataTransfer: string;
+  /** Reads what only its own rows need to know of the running release. */
+  readLiveState?(kubectl: Kubectl, change: Change): Promise<LiveState>;
+  /** What the release still has to do once its pods are ready. Absent if there is never any. */
+  readPending?(kubectl: Kubectl, release: string): Promise<Pending | undefined>;
   /** The further steps that they need, in execution order. They run before any shared change. */
   readonly changeSteps: { readonly [id: string]: StepType };
   /** For each way in that the topology adds: whether it is as well protected as the members. */

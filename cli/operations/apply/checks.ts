@@ -17,7 +17,9 @@ import {
 } from '../../kube';
 import { kindsOn, releaseSelector, waitForPreflight } from '../../release';
 import { counted } from '../../terminal';
+import type { Change } from '../../topology';
 import { type Plan, replacesPods, restartsAll, stopsAll } from '../diff';
+import type { Group } from './group';
 import { currentStatus, hasMaster } from './members';
 import { hasStarted } from './rollout';
 import type { Context, Task } from './task';
@@ -40,8 +42,30 @@ export async function checkKinds(kubectl: Kubectl, manifests: readonly KubeObjec
   }
 }
 
+/** Checks that the new members can start, and that the old ones can be stopped. */
+export async function checkGroups(
+  context: Context,
+  groups: readonly Group[],
+  plan: Plan | undefined,
+  replacesVolumes: boolean,
+): Promise<void> {
+  const { members } = context.release;
+  if (!context.force) {
+    if (groups.some((each) => each.pods.length < members && each.replacesPods))
+      await checkNodes(context);
+    if (replacesVolumes || groups.some(({ claims }) => claims.length < members))
+      await checkStorageClass(context);
+    if (plan && groups.some((each) => each.set && (each.replacesPods || replacesVolumes)))
+      await checkMembers(context, plan);
+  }
+  for (const { context: own, change, set, pods, claims } of groups) {
+    if (change && !context.force) await checkCopies(own, change, pods, claims);
+    if (change && plan && !set) await checkOrphans(own, plan, pods);
+  }
+}
+
 /** Checks that there are enough nodes for the required anti-affinity. */
-export async function checkNodes({ kubectl, release }: Context): Promise<void> {
+async function checkNodes({ kubectl, release }: Context): Promise<void> {
   const nodes = await kubectl.list('nodes').catch(unless('forbidden'));
   if (nodes === undefined) return;
   const usable = nodes.filter((node) => accepts(node, release.pod));
@@ -75,7 +99,7 @@ function accepts(node: Node, { nodeSelector = {}, tolerations = [] }: PodSpec): 
   );
 }
 
-export async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
+async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
   const wanted = release.claimTemplate?.spec?.storageClassName;
   if (release.claimTemplate === undefined || wanted === '') return;
   const classes = await kubectl.list('storageclasses').catch(unless('forbidden'));
@@ -96,15 +120,22 @@ export async function checkStorageClass({ kubectl, release }: Context): Promise<
  * The pre-flight, except for the problems that this change may be the fix for. Kubernetes replaces
  * the last pod even if another is down, and two pods down is an outage.
  */
-export async function checkMembers(context: Context, plan: Plan): Promise<void> {
+async function checkMembers(context: Context, plan: Plan): Promise<void> {
   const { kubectl, release } = context;
   const { before } = plan.change;
-  let pods: Pod[] = [];
+  const { groups } = before;
+  let listed: Pod[] = [];
   const read = async () => {
-    pods = release.filterPods(await kubectl.list('pods', releaseSelector(release.name)));
+    listed = await kubectl.list('pods', releaseSelector(release.name));
     return currentStatus(context);
   };
-  await waitForPreflight(read, ({ risk, subject }, { members }) => {
+  await waitForPreflight(read, ({ risk, subject = '' }, status) => {
+    // A member is judged within its group, and anything else across all groups.
+    const own = groups.filter(({ group }) => subject.replace(/-\d+$/, '') === group);
+    const pods = (own.length > 0 ? own : groups).flatMap((each) => each.filterPods(listed));
+    const members = status.members.filter(({ name }) =>
+      own.every(({ group }) => name.startsWith(`${group}-`)),
+    );
     const ready = pods.filter(isReady);
     const pod = pods.find(({ metadata }) => metadata.name === subject);
     switch (risk) {
@@ -133,7 +164,7 @@ export async function checkMembers(context: Context, plan: Plan): Promise<void> 
 }
 
 /** Removing members needs the StatefulSet, so without one, it must have been done already. */
-export async function checkOrphans(context: Context, { steps }: Plan, pods: readonly Pod[]) {
+async function checkOrphans(context: Context, { steps }: Plan, pods: readonly Pod[]) {
   if (!steps.some(({ id }) => id === 'scale-down')) return;
   const { name, memberNames } = context.release;
   const isScaled = pods.every(({ metadata }) => memberNames.includes(metadata.name));
@@ -146,9 +177,9 @@ export async function checkOrphans(context: Context, { steps }: Plan, pods: read
 }
 
 /** Checks that a copy of the data outlives the pods that this change stops. */
-export async function checkCopies(
+async function checkCopies(
   context: Context,
-  { change }: Plan,
+  change: Change,
   pods: readonly Pod[],
   claims: readonly Claim[],
 ): Promise<void> {

@@ -85,6 +85,7 @@ export async function hasMaster(context: Context): Promise<boolean> {
  */
 export async function minReplicasTasks(context: Context, pods: readonly Pod[], set: StatefulSet) {
   const { minReplicas, replicas } = context.release;
+  if (minReplicas === 0) return [];
   const setting = 'min-replicas-to-write';
   const staying = pods
     .filter((pod) => isReady(pod) && podRevision(pod) === set.status?.updateRevision)

@@ -1,6 +1,7 @@
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
+  type Claim,
   declared,
   filterKind,
   isOfRelease,
@@ -15,12 +16,14 @@ import {
   write,
 } from '../../kube';
 import { Conf, findManager, releaseSelector } from '../../release';
+import type { Progress } from '../../terminal';
+import { type Change, removedGroups, selectTopology } from '../../topology';
 import {
   type Changes,
   compare,
   compareWithRunning,
-  differences,
   dryRun,
+  joinSteps,
   keptServiceFields,
   ROLLOUT,
   readInstalled,
@@ -29,23 +32,17 @@ import {
   type Step,
   type StepId,
   sizeChange,
+  splitByGroup,
 } from '../diff';
 import type { Desired } from '../history';
 import { backupTasks } from './backups';
-import {
-  checkCopies,
-  checkKinds,
-  checkMembers,
-  checkNodes,
-  checkOrphans,
-  checkPermissions,
-  checkStorageClass,
-} from './checks';
+import { checkGroups, checkKinds, checkPermissions } from './checks';
+import { type Group, observeGroup } from './group';
 import { leftoverTasks } from './leftovers';
 import { hasMaster, makeMaster, minReplicasTasks } from './members';
 import { namespaceTasks, referenceTasks } from './references';
 import { recordChange } from './revision';
-import { inspectRollout, watchRollout } from './rollout';
+import { inspectRollout, watchPending, watchRollout } from './rollout';
 import { secretTasks } from './secrets';
 import { sourcePolicyTasks } from './source-policy';
 import { type Context, prerequisite, type Task } from './task';
@@ -63,7 +60,7 @@ export interface ApplyPlan {
   /** The names of the PVCs with the data that an install starts with. */
   readonly reusedClaims?: string;
   /** The names of the PVCs that outlive the members that this apply removes. */
-  readonly keptClaims?: string;
+  readonly keptClaims?: readonly string[];
 }
 
 const SCALING: readonly string[] = ['switchover', 'lower-min-replicas', 'scale-down'];
@@ -81,6 +78,7 @@ const OBSERVED: readonly string[] = [
   'wait',
   'delete-snapshots',
   'delete-members',
+  'delete-groups',
 ];
 
 /**
@@ -94,7 +92,7 @@ export async function planApply(
   desired: Desired,
   createNamespace: boolean,
 ): Promise<ApplyPlan> {
-  const { kubectl, release, force } = context;
+  const { kubectl, release } = context;
   const { manifests } = desired;
   const [namespace, objects] = await Promise.all([
     namespaceTasks(context, createNamespace),
@@ -106,11 +104,9 @@ export async function planApply(
   ]);
   const hasNamespace = namespace.length === 0;
   const before = hasNamespace ? await readInstalled(kubectl, manifests) : [];
-  const set = filterKind(before, 'StatefulSet').find(
-    (each) => each.metadata.name === release.group,
-  );
+  const sets = filterKind(before, 'StatefulSet');
   // The other tool could revert the apply.
-  const owner = set && findManager(set);
+  const owner = sets.map(findManager).find(Boolean);
   if (owner)
     throw new CommandError(
       `${owner} manages ${release.name}, so make the change there; diff shows the steps that ` +
@@ -118,51 +114,65 @@ export async function planApply(
       2,
     );
   const after = hasNamespace ? await dryRun(kubectl, before, manifests) : manifests;
-  const changes = await compareWithRunning(kubectl, [{ release, set, objects }], before, after);
+  const installed = release.groups.map((group) => ({
+    release: group,
+    set: sets.find(({ metadata }) => metadata.name === group.group),
+    objects,
+  }));
+  const changes = await compareWithRunning(kubectl, installed, before, after);
   const plan = changes.plans.at(0);
   if (plan?.verdict === 'impossible') return { changes, tasks: [], proofs: [] };
 
   const reuse = plan
     ? []
     : [...reuseTasks(context, objects), ...(await foreignClaimTasks(context))];
-  const pods = release.filterPods(objects);
-  const claims = release.filterClaims(objects).filter((claim) => release.usesClaim(claim));
-  const [next] = filterKind(after, 'StatefulSet');
-  // Without a StatefulSet, nothing shows which file an interrupted run had prepared for.
-  const replacesPods = !set || differences(set.spec.template, next.spec.template).length > 0;
+  const kept = plan ? splitByGroup(plan.change) : [];
+  const groups = installed.map((each) => observeGroup(context, each, kept, after));
   const [secrets, references, volumes, minReplicas] = await Promise.all([
-    secretTasks(context, plan?.steps ?? [], pods),
+    secretTasks(
+      context,
+      plan?.steps ?? [],
+      groups.flatMap(({ pods }) => pods),
+    ),
     referenceTasks(context),
-    volumeTasks(context, claims),
-    replacesPods ? [] : minReplicasTasks(context, pods, set),
+    Promise.all(groups.map((group) => volumeTasks(group.context, group.claims))),
+    Promise.all(
+      groups.map(({ context: own, pods, set, replacesPods }) =>
+        set && !replacesPods ? minReplicasTasks(own, pods, set) : [],
+      ),
+    ),
   ]);
-  if (!force) {
-    const replacesVolumes = volumes.replace.length > 0;
-    if (pods.length < release.members && replacesPods) await checkNodes(context);
-    if (claims.length < release.members || replacesVolumes) await checkStorageClass(context);
-    if (set && plan && (replacesPods || replacesVolumes)) await checkMembers(context, plan);
-    if (plan) await checkCopies(context, plan, pods, claims);
-  }
-  if (plan && !set) await checkOrphans(context, plan, pods);
+  const expand = volumes.flatMap((each) => each.expand);
+  const replace = volumes.flatMap((each) => each.replace);
+  await checkGroups(context, groups, plan, replace.length > 0);
 
+  const replacesPods = groups.some((group) => group.change && group.replacesPods);
   // Without a StatefulSet, checkOrphans has found the scaling done. `kubectl rollout undo` restores
   // the template, but keeps the members that were added.
-  const mustScale = set && (replacesPods || set.spec.replicas > release.members);
+  const mustScale = groups.some(
+    ({ set, ...group }) => set && (group.replacesPods || set.spec.replicas > release.members),
+  );
   const isDue = ({ id, endsSource }: Step) => {
     if (SCALING.includes(id)) return mustScale;
     // Once the StatefulSet has the new template, it is too late to end the replication.
     return endsSource ? replacesPods : !OBSERVED.includes(id);
   };
   const steps = plan?.steps.filter(isDue) ?? [];
-  const toTasks = (list: Step[]) => list.map((step) => stepTask(context, step));
-  const tasksFor = (id: StepId) => (plan ? toTasks(resolveSteps([id], plan.change)) : []);
+  const topology = selectTopology(release.descriptor);
+  // Before the first step, or `rollback` would take an interrupted one for a change by kubectl.
+  const record = () => recordChange(context, desired, before, changes);
+  const toTasks = (list: Step[]) => list.map((step) => stepTask(context, step, record));
+  const tasksFor = (id: StepId, some: readonly Group[]) => {
+    const each = some.flatMap(({ change }) => (change ? resolveSteps([id], change) : []));
+    return toTasks(joinSteps(topology, each));
+  };
   const endsMigration = plan?.steps.some(({ endsSource }) => endsSource === 'migration');
   const applyTask = (items: readonly KubeObject[], text: string = ROLLOUT.apply.text): Task => ({
     text,
     title: 'Applying the manifests',
     isRoutine: true,
     run: async () => {
-      await recordChange(context, desired, before, changes);
+      await record();
       const anywhere = kubectl.in(undefined);
       // A client-side apply would merge the selectors of another owner's Services.
       if (endsMigration || changes.taken.length > 0) await anywhere.apply(items, ...SERVER_SIDE);
@@ -172,20 +182,20 @@ export async function planApply(
   // Each pod is replaced together with its volume, unless the rollout has an order of its own.
   const isOnePass =
     plan !== undefined &&
-    replacesPods &&
-    volumes.replacesAll &&
-    pods.every(isReady) &&
+    groups.every((group) => group.replacesPods && group.pods.every(isReady)) &&
+    volumes.every(({ replacesAll }) => replacesAll) &&
     plan.change.before.members === release.members &&
     plan.change.before.conf.persistence === release.conf.persistence &&
     !plan.change.before.descriptor.source &&
     !restartsAll(plan);
   const held = applyTask(manifests.map(holdRollout), 'Apply the manifests, but hold the rollout.');
+  const resized = groups.filter(({ set, next }) => set && sizeChange(set, next));
   const rollout: Task[] = [
     ...toTasks(steps.filter(({ id }) => !DURING_ROLLOUT.includes(id))),
     ...(endsMigration ? sourcePolicyTasks(context, before) : []),
-    ...volumes.expand,
-    ...(set && sizeChange(set, next) ? tasksFor('orphan-pods') : []),
-    ...(isOnePass ? [held, ...volumes.replace] : []),
+    ...expand,
+    ...tasksFor('orphan-pods', resized),
+    ...(isOnePass ? [held, ...replace] : []),
     applyTask(manifests),
     ...toTasks(steps.filter(({ id }) => DURING_ROLLOUT.includes(id))),
     {
@@ -203,10 +213,19 @@ export async function planApply(
     (release.conf.persistence === 'none' &&
       filterKind(own, 'ConfigMap').some(({ data }) => new Conf(data?.['redis.conf']).hasSnapshots));
   const isCurrent =
-    set !== undefined &&
+    groups.every(({ set }) => set) &&
     steps.length === 0 &&
-    inspectRollout(release, [set, ...objects]).text === undefined &&
+    inspectRollout(release, [...sets, ...objects]).text === undefined &&
     isApplied(before, after);
+  const readPending = async () => topology.readPending?.(kubectl, release.name);
+  const settle: Task = {
+    text: 'Wait until the data is in place.',
+    title: 'Waiting for the data',
+    isRoutine: true,
+    run: (progress) => watchPending(context, readPending, progress),
+  };
+  const mustSettle =
+    topology.readPending && release.replicas > 0 && (!isCurrent || (await readPending()));
   const tasks = [
     ...reuse,
     // Only the end of a migration is meant to replace another owner's objects: it has their data.
@@ -215,22 +234,36 @@ export async function planApply(
     ...namespace,
     ...secrets,
     ...references,
-    ...(isCurrent ? volumes.expand : rollout),
-    ...(leavesSnapshots ? tasksFor('delete-snapshots') : []),
-    ...minReplicas,
-    ...(isOnePass ? [] : volumes.replace),
+    ...(isCurrent ? expand : rollout),
+    // No volume and no StatefulSet is deleted before this.
+    ...(mustSettle ? [settle] : []),
+    ...(leavesSnapshots ? tasksFor('delete-snapshots', groups) : []),
+    ...minReplicas.flat(),
+    ...(isOnePass ? [] : replace),
     ...leftoverTasks(context, without(declared(own), after), own),
   ];
   const proofs = backupTasks(context, [...own, ...objects], after);
   if (hasNamespace) await checkPermissions(context, [...tasks, ...proofs]);
   const rolled = replacesPods && !isOnePass ? release.members : 0;
-  const handovers = volumes.replace.length > 0 ? rolled + 1 : undefined;
-  const isKept = set?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete';
-  const kept = release
-    .filterClaims(objects)
-    .filter((claim) => isKept && plan?.change.before.usesClaim(claim) && !claims.includes(claim));
+  const handovers = replace.length > 0 ? rolled + 1 : undefined;
+  const claims = groups.flatMap((group) => group.claims);
   const reusedClaims = plan ? undefined : objectNames(claims);
-  return { changes, tasks, proofs, handovers, reusedClaims, keptClaims: objectNames(kept) };
+  const keptClaims = plan ? findKeptClaims(plan.change, objects, claims) : [];
+  return { changes, tasks, proofs, handovers, reusedClaims, keptClaims };
+}
+
+/** The PVCs that outlive the members that a change removes. */
+function findKeptClaims(change: Change, objects: readonly KubeObject[], used: readonly Claim[]) {
+  const removed = removedGroups(change).map(({ group }) => group);
+  return change.before.groups.flatMap((each) => {
+    const policy = each.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
+    if (policy?.[removed.includes(each.group) ? 'whenDeleted' : 'whenScaled'] === 'Delete')
+      return [];
+    return each
+      .filterClaims(objects)
+      .filter((claim) => each.usesClaim(claim) && !used.includes(claim))
+      .map(({ metadata }) => metadata.name);
+  });
 }
 
 /** With this strategy, a pod gets the new template only when it is deleted. */
@@ -250,14 +283,18 @@ export function isApplied(before: readonly KubeObject[], after: readonly KubeObj
 }
 
 /** Converts a step from the table of changes into a task. */
-function stepTask(context: Context, { id, text, title, needs, actions, endsSource }: Step): Task {
+function stepTask(context: Context, step: Step, record: () => Promise<void>): Task {
+  const { id, text, title, needs, actions, endsSource } = step;
   if (actions.length === 0) return { text, isPrerequisite: !DURING_ROLLOUT.includes(id) };
   const { kubectl, seconds } = context;
-  const run = async () => {
+  const run = async (progress: Progress) => {
     if (endsSource && (await hasMaster(context))) return;
+    await record();
     for (const action of actions) {
       if (action.kind === 'switchover') await makeMaster(context, action.to);
       if (action.kind === 'kubectl') await kubectl.run(action.args, { seconds });
+      if (action.kind === 'wait')
+        await watchPending(context, () => action.readPending(kubectl), progress);
     }
   };
   return { text, title, needs, run };

@@ -31,6 +31,9 @@ function summarize(
 ): string {
   if (rollbackTo !== undefined) return `rollback to ${rollbackTo}`;
   if (plans.length === 0) return 'install';
+  // If no member changes, the objects say less than the table does.
+  const row = plans[0].rows.find(({ detail }) => detail);
+  if (row && !pods.some(({ replaces }) => replaces)) return `${row.title} (${row.detail})`;
   const [first, ...others] = [
     ...[...pods, ...objects].flatMap(({ what, details = [what] }) => details),
     ...added.map((each) => `new ${objectTitle(each)}`),

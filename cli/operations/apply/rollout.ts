@@ -19,12 +19,13 @@ import {
   releaseSelector,
 } from '../../release';
 import type { Progress } from '../../terminal';
+import type { Pending } from '../../topology';
 import { isObserved } from '../diff';
 import { currentStatus, findLostMember } from './members';
 import type { Context } from './task';
 
 /** How long to tolerate each pod symptom. Autoscalers and registries need some time. */
-const GRACE_SECONDS = { crash: 0, start: 15, schedule: 60, halted: 90 };
+const GRACE_SECONDS = { crash: 0, start: 15, schedule: 60, halted: 90, blocked: 30 };
 const CANNOT_START = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer)/;
 /** How often to read the status of a stalled rollout. */
 const DIAGNOSE_SECONDS = 20;
@@ -58,7 +59,7 @@ export async function watchRollout(
       ['statefulsets.apps', 'deployments.apps', 'pods'],
       releaseSelector(release.name),
     );
-    const { set, members, waiting, text } = inspectRollout(release, objects);
+    const { groups, members, waiting, text } = inspectRollout(release, objects);
     const isAwaited = (pod: Pod) => pod.metadata.name === only && isReady(pod);
     if (text === undefined || members.some(isAwaited)) return;
     const reason = waiting
@@ -68,8 +69,9 @@ export async function watchRollout(
 
     for (const pod of waiting) {
       const { name, uid, deletionTimestamp } = pod.metadata;
-      if (deletionTimestamp || !isObserved(set)) continue;
-      if (members.includes(pod) && podRevision(pod) !== set.status?.updateRevision) {
+      if (deletionTimestamp || !groups.every(({ set }) => isObserved(set))) continue;
+      const group = groups.find(({ pods }) => pods.includes(pod));
+      if (group && podRevision(pod) !== group.set.status?.updateRevision) {
         // Kubernetes can wait forever for a pod from an abandoned revision. It serves no traffic,
         // so delete it.
         if (hasStarted(pod) || age(uid) < GRACE_SECONDS.start || evicted.has(name)) continue;
@@ -91,8 +93,8 @@ export async function watchRollout(
     if (status.waitsForBackup && status.restore?.state === 'failed')
       throw new StuckError(`the restore failed: ${status.restore.reason}`);
     // Such as a quota or an admission policy.
-    const refusal =
-      members.length < set.spec.replicas && (await readWarning(kubectl, set.metadata.uid));
+    const short = groups.find(({ set, pods }) => pods.length < set.spec.replicas);
+    const refusal = short && (await readWarning(kubectl, short.set.metadata.uid));
     if (refusal) throw new StuckError(`the rollout is stuck: ${refusal}`);
     for (const pod of waiting) {
       const member = status.members.find(({ name }) => name === pod.metadata.name);
@@ -111,6 +113,32 @@ export async function watchRollout(
   }
 }
 
+/**
+ * Waits for work that the release does by itself.
+ *
+ * @throws StuckError if a person must act, or there is no progress
+ */
+export async function watchPending(
+  { seconds }: Context,
+  read: () => Promise<Pending | undefined>,
+  progress: Progress,
+): Promise<void> {
+  // Work that keeps failing alternates between texts, which is no progress.
+  const seen = new Set<string>();
+  let [progressed, unblocked] = [Date.now(), Date.now()];
+  for (let pending = await read(); pending; pending = await sleep(2000).then(read)) {
+    const { text, isBlocked } = pending;
+    const now = Date.now();
+    progress(text);
+    if (!seen.has(text)) progressed = now;
+    if (!isBlocked) unblocked = now;
+    seen.add(text);
+    if (now - unblocked >= GRACE_SECONDS.blocked * 1000) throw new StuckError(text);
+    if (now - progressed >= seconds * 1000)
+      throw new StuckError(`there has been no progress for ${seconds} seconds: ${text}`);
+  }
+}
+
 /** Whether a member has not started its server, although it has no pod or backup to wait for. */
 const refusesToStart = ({ members, waitsForBackup }: ReleaseStatus, member: string) =>
   !waitsForBackup &&
@@ -120,24 +148,36 @@ const refusesToStart = ({ members, waitsForBackup }: ReleaseStatus, member: stri
 export const hasStarted = (pod: Pod) =>
   containerStatuses(pod).some(({ name, started }) => name === 'redis' && started);
 
-/** `text` says what the rollout waits for, and is undefined once it has finished. */
-export function inspectRollout(release: RenderedRelease, objects: readonly KubeObject[]) {
-  const [set] = filterKind(objects, 'StatefulSet');
-  if (set === undefined) throw new CommandError(`the StatefulSet ${release.name} was deleted`);
+function inspectGroup(release: RenderedRelease, objects: readonly KubeObject[]) {
+  const { group } = release;
+  const set = filterKind(objects, 'StatefulSet').find(({ metadata }) => metadata.name === group);
+  if (set === undefined) throw new CommandError(`the StatefulSet ${group} was deleted`);
   const { currentRevision, updateRevision } = set.status ?? {};
-  const members = release.filterPods(objects);
-  const names = podNames(release.group, 0, set.spec.replicas).reverse();
-  const findPod = (member: string) => members.find(({ metadata }) => metadata.name === member);
-  const done = names
-    .map(findPod)
-    .filter((pod) => isReady(pod) && isObserved(set) && podRevision(pod) === updateRevision);
-  const count = `${done.length} of ${names.length} done`;
+  const pods = release.filterPods(objects);
+  const names = podNames(group, 0, set.spec.replicas).reverse();
+  const done = pods.filter(
+    (pod) =>
+      names.includes(pod.metadata.name) &&
+      isReady(pod) &&
+      isObserved(set) &&
+      podRevision(pod) === updateRevision,
+  ).length;
   const isDone =
     isObserved(set) &&
     currentRevision === updateRevision &&
-    done.length === names.length &&
-    members.length === done.length;
-  if (!isDone) {
+    done === names.length &&
+    pods.length === done;
+  return { set, pods, names, done, isDone };
+}
+
+/** `text` says what the rollout waits for, and is undefined once it has finished. */
+export function inspectRollout(release: RenderedRelease, objects: readonly KubeObject[]) {
+  const groups = release.groups.map((group) => inspectGroup(group, objects));
+  const members = groups.flatMap(({ pods }) => pods);
+  const names = groups.flatMap((group) => group.names);
+  const findPod = (member: string) => members.find(({ metadata }) => metadata.name === member);
+  const count = `${groups.reduce((sum, { done }) => sum + done, 0)} of ${names.length} done`;
+  if (!groups.every(({ isDone }) => isDone)) {
     const unready = names.filter((member) => !isReady(findPod(member)));
     const activities = unready.map(findPod).map(describeActivity);
     // Pods in the same state are grouped, so that the line fits the terminal.
@@ -146,7 +186,7 @@ export function inspectRollout(release: RenderedRelease, objects: readonly KubeO
       return `${alike.length === 1 ? alike[0] : alike.length} ${activity}`;
     });
     const waiting = members.filter((pod) => !isReady(pod));
-    return { set, members, waiting, text: [count, ...busy].join(', ') };
+    return { groups, members, waiting, text: [count, ...busy].join(', ') };
   }
 
   // A Deployment's pods only have to start: they may not be ready until there is a master.
@@ -158,7 +198,7 @@ export function inspectRollout(release: RenderedRelease, objects: readonly KubeO
   );
   const isStarting = waiting.some(({ status }) => status.phase === 'Pending');
   const text = hasRolled && !isStarting ? undefined : `${count}, waiting for the Deployment`;
-  return { set, members, waiting, text };
+  return { groups, members, waiting, text };
 }
 
 function describeActivity(pod: Pod | undefined): string {

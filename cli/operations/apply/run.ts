@@ -1,4 +1,4 @@
-import { ownLine } from '../../command';
+import { kubectlLine, ownLine } from '../../command';
 import { CommandError } from '../../errors';
 import type { Problem } from '../../release';
 import type { Session } from '../../session';
@@ -62,7 +62,11 @@ export async function applyRelease(
   );
   const state = steps.length === 0 ? 'up to date' : problems.length > 0 ? 'applied' : 'ready';
   print(`${name} in ${namespace} is ${state}.`, problems);
-  if (plan.keptClaims) print(`The PVCs of the removed members are kept: ${plan.keptClaims}.`);
+  if (plan.keptClaims?.length)
+    print(
+      `The PVCs of the removed members are kept: ${plan.keptClaims.join(', ')}.\n` +
+        `To delete them: \`${kubectlLine(namespace, 'delete', 'pvc', ...plan.keptClaims)}\``,
+    );
   if (!descriptor.source && (!change || change.steps.some(({ id }) => id === 'update-clients'))) {
     const lines = selectTopology(descriptor)
       .describeConnection(release)

@@ -1,6 +1,6 @@
 import { CommandError } from '../../errors';
 import { filterKind, isOfRelease, type Kubectl, type KubeObject, releaseName } from '../../kube';
-import { RenderedRelease } from '../../release';
+import { listReleases, type RenderedRelease } from '../../release';
 import type { Session } from '../../session';
 import { counted } from '../../terminal';
 import { dryRun, readInstalled, readManifests } from '../diff';
@@ -40,7 +40,7 @@ export async function chooseRollback(
     number === undefined ? await findPrevious(kubectl, revisions) : findRevision(revisions, number);
   const { manifests, file } = revision;
   return {
-    release: new RenderedRelease(filterKind(manifests, 'StatefulSet')[0], manifests),
+    release: listReleases(manifests)[0],
     desired: { manifests, file, rollbackTo: revision.number },
   };
 }
@@ -71,9 +71,7 @@ async function splitByRelease(
   manifests: readonly KubeObject[],
   skipped: readonly KubeObject[],
 ) {
-  const releases = filterKind(manifests, 'StatefulSet').map(
-    (set) => new RenderedRelease(set, manifests),
-  );
+  const releases = listReleases(manifests);
   for (const release of releases) {
     const { name, namespace } = release;
     const given = kubectl.flags.namespace;

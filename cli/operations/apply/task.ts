@@ -6,7 +6,7 @@ import type { Progress } from '../../terminal';
 export interface Context {
   /** Scoped to the release's namespace. */
   readonly kubectl: Kubectl;
-  /** The release as defined in the file. */
+  /** The release as defined in the file. Work on members concerns only its own group. */
   readonly release: RenderedRelease;
   /** The timeout for a wait without progress. */
   readonly seconds: number;

@@ -124,11 +124,12 @@ async function replaceVolumes(context: Context, claims: readonly Claim[], progre
  * or might not load them
  */
 export function reuseTasks({ release, force }: Context, objects: readonly KubeObject[]): Task[] {
+  const { groups } = release;
   const { source } = release.descriptor;
-  const kept = release.filterClaims(objects);
+  const kept = release.filterAllClaims(objects);
   if (kept.length === 0) return [];
   const names = objectNames(kept);
-  const unused = objectNames(kept.filter((claim) => !release.usesClaim(claim)));
+  const unused = objectNames(kept.filter((claim) => !groups.some((each) => each.usesClaim(claim))));
   const danger = source
     ? `a ${source} would overwrite their data; install with the earlier settings, or run ` +
       'uninstall --delete-data first'
@@ -158,7 +159,8 @@ export function reuseTasks({ release, force }: Context, objects: readonly KubeOb
 /** A StatefulSet finds its PVCs by name, so it also adopts those that a chart has left behind. */
 export async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
   const all = await kubectl.list('persistentvolumeclaims');
-  const names = objectNames(all.filter((claim) => release.usesClaim(claim) && !isOfRelease(claim)));
+  const used = release.groups.flatMap((group) => all.filter((claim) => group.usesClaim(claim)));
+  const names = objectNames(used.filter((claim) => !isOfRelease(claim)));
   if (names === '') return [];
   return [
     prerequisite(

@@ -3,7 +3,7 @@
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
-  filterKind,
+  firstSets,
   type Kubectl,
   type KubeObject,
   pairObjects,
@@ -24,7 +24,7 @@ const MANAGERS = '--show-managed-fields';
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   const kinds = await kindsOn(kubectl);
   // Outside a release's namespace, its label may belong to another release of the same name.
-  const lists = filterKind(manifests, 'StatefulSet').map((set) =>
+  const lists = firstSets(manifests).map((set) =>
     kubectl
       .in(set.metadata.namespace)
       .list(kinds, releaseSelector(String(releaseName(set))), MANAGERS),

@@ -3,12 +3,14 @@
 import { guide } from '../../command';
 import {
   filterKind,
+  firstSets,
+  isSameRelease,
   type Kubectl,
   type KubeObject,
   objectNames,
   pairObjects,
+  releaseName,
   unless,
-  without,
 } from '../../kube';
 import {
   findRelease,
@@ -40,7 +42,11 @@ export async function diffCluster(
   const after = await dryRun(kubectl, before, manifests);
   const installed = await readUnsettled(kubectl, before, after);
   const changes = await compareWithRunning(kubectl, installed, before, after);
-  const fresh = installed.filter(({ release }) => changes.added.includes(release.statefulSet));
+  const fresh = installed.filter(
+    ({ release: { statefulSet } }) =>
+      firstSets(after).includes(statefulSet) &&
+      !changes.plans.some(({ change }) => change.after.statefulSet === statefulSet),
+  );
   const risks = [
     ...removedReleases(changes),
     ...(await droppedReleases(kubectl, before, after)),
@@ -67,7 +73,7 @@ async function findLockouts(kubectl: Kubectl, plan: Plan): Promise<string[]> {
     .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
 }
 
-/** The releases whose StatefulSet does not show what is running: it is missing, or rolling out. */
+/** The groups whose StatefulSet does not show what is running: it is missing, or rolling out. */
 async function readUnsettled(kubectl: Kubectl, before: KubeObject[], after: KubeObject[]) {
   const releases = filterKind(after, 'StatefulSet').map(async (each): Promise<Installed[]> => {
     const set = pairObjects(filterKind(before, 'StatefulSet'), [each]).at(0)?.before;
@@ -84,11 +90,14 @@ async function readUnsettled(kubectl: Kubectl, before: KubeObject[], after: Kube
 }
 
 const removedReleases = ({ left, plans }: Changes) =>
-  filterKind(left, 'StatefulSet')
-    .filter((set) => !plans.some(({ change }) => change.before.statefulSet === set))
-    .map(
-      ({ metadata }) => `The release ${metadata.name} is removed. A sync with pruning deletes it.`,
-    );
+  otherReleases(
+    left,
+    plans.map(({ change }) => change.before.statefulSet),
+  ).map((set) => `The release ${releaseName(set)} is removed. A sync with pruning deletes it.`);
+
+/** One StatefulSet for each release that only the first list has. */
+const otherReleases = (objects: readonly KubeObject[], known: readonly KubeObject[]) =>
+  firstSets(objects).filter((set) => !firstSets(known).some((each) => isSameRelease(each, set)));
 
 /** Manifests without a namespace may be installed in any, so the files can't rule out a move. */
 const possibleMoves = ({ plans }: Changes) =>
@@ -113,18 +122,18 @@ async function droppedReleases(kubectl: Kubectl, before: KubeObject[], after: Ku
   const all =
     (await findAllSets(kubectl)) ??
     (await Promise.all(namespaces.map((each) => findStatefulSets(kubectl.in(each))))).flat();
-  return without(all, after)
+  return otherReleases(all, after)
     .filter((set) => synced.some((each) => findSyncUnit(each) === findSyncUnit(set)))
     .map(
       (set) =>
-        `The release ${set.metadata.name} in ${set.metadata.namespace} belongs to ` +
+        `The release ${releaseName(set)} in ${set.metadata.namespace} belongs to ` +
         `${findSyncUnit(set)}, but is not in this file. A sync with pruning deletes it. If it ` +
         'is in another file, compare all files at once: pipe them to `diff -`, separated by `---`.',
     );
 }
 
 function reusedClaims({ release, objects }: Installed): string[] {
-  const names = objectNames(release.filterClaims(objects));
+  const names = objectNames(release.filterAllClaims(objects));
   if (names === '') return [];
   return [
     `An earlier install of ${release.name} left ${names}. With other settings than it had, ` +
@@ -136,9 +145,9 @@ function reusedClaims({ release, objects }: Installed): string[] {
 async function possibleRenames(kubectl: Kubectl, fresh: readonly Installed[], after: KubeObject[]) {
   if (fresh.length === 0) return [];
   const all = await findAllSets(kubectl);
-  const others = all && without(all, after);
+  const others = all && otherReleases(all, after);
   if (others?.length === 0) return [];
-  const names = others?.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).join(', ');
+  const names = others?.map((set) => `${set.metadata.namespace}/${releaseName(set)}`).join(', ');
   const known = names ? ` (the cluster has ${names})` : '';
   return fresh.map(
     ({ release }) =>

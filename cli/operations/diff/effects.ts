@@ -1,5 +1,6 @@
 // What an apply does to each object, regardless of the verdict.
 
+import { isDeepStrictEqual } from 'node:util';
 import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
 import { isVersioned, type KubeObject, objectTitle, type Pair, podNames } from '../../kube';
 import { changedFiles, describe, differences } from './differences';
@@ -39,6 +40,20 @@ export function podEffects({ before, after }: Pair, pairs: readonly Pair[]): Eff
     ...effects('added', podNames(name, from, to)),
     ...effects('removed', podNames(name, to, from)),
   ];
+}
+
+/** Lists the members that are replaced for the same reasons together. */
+export function joinReplacements(effects: readonly Effect[]): Effect[] {
+  return effects.flatMap((effect) => {
+    if (effect.replaces === undefined) return effect;
+    const alike = effects.filter(
+      ({ replaces, details }) => replaces && isDeepStrictEqual(details, effect.details),
+    );
+    const replaces = alike.flatMap((each) => each.replaces ?? []);
+    return alike[0] === effect
+      ? { ...effect, what: `replaced: ${replaces.join(', ')}`, replaces }
+      : [];
+  });
 }
 
 /** An object's changes that do not replace pods. */

@@ -9,7 +9,7 @@ const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', lim
 /**
  * Reads manifests, or a release file, which it renders.
  *
- * @returns also the YAML of each release of a release file, in the order of their StatefulSets
+ * @returns also the YAML of each release of a release file, in the order of the manifests
  */
 export function readManifests(file: string, namespace: string | undefined) {
   const text = readInput(file);

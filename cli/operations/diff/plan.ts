@@ -1,16 +1,16 @@
 import {
   declared,
-  filterKind,
   isOfRelease,
+  isSameRelease,
   type KubeObject,
   objectReference,
   pairObjects,
   without,
 } from '../../kube';
-import { RenderedRelease } from '../../release';
+import { listReleases, type RenderedRelease } from '../../release';
 import { type Change, type Row, selectTopology } from '../../topology';
-import { type Effect, objectEffects, podEffects } from './effects';
-import { listSteps, resolveSteps, type Step } from './steps';
+import { type Effect, joinReplacements, objectEffects, podEffects } from './effects';
+import { joinSteps, listSteps, resolveSteps, type Step } from './steps';
 import { listRows } from './table';
 
 const WORST_FIRST = ['impossible', 'steps', 'rolls'] as const;
@@ -27,8 +27,11 @@ interface Match extends Row {
   readonly detail?: string;
 }
 
-const sortWorstFirst = (rows: Match[]) =>
-  rows.sort((one, other) => rank(rowVerdict(one)) - rank(rowVerdict(other)));
+/** Each row once, worst first. */
+const joinRows = (rows: readonly Match[]) =>
+  rows
+    .filter(({ id }, index) => rows.findIndex((other) => other.id === id) === index)
+    .sort((one, other) => rank(rowVerdict(one)) - rank(rowVerdict(other)));
 
 /** What it takes to make a change to one installed release. */
 export interface Plan {
@@ -72,7 +75,7 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
     .flatMap((each) => (each.kind === 'kubectl' && each.args[0] === 'delete' ? each.args : []));
   return {
     plans,
-    pods: pairs.flatMap((pair) => podEffects(pair, pairs)),
+    pods: joinReplacements(pairs.flatMap((pair) => podEffects(pair, pairs))),
     objects: pairs.flatMap((pair) => objectEffects(pair, pairs)),
     added: without(after, before),
     taken: pairObjects(without(before, own), after).map((pair) => pair.after),
@@ -82,35 +85,55 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
 
 /** The plan for each release that exists before and after. */
 function planReleases(before: readonly KubeObject[], after: readonly KubeObject[]): Plan[] {
-  const [old, next] = [before, after].map((all) => filterKind(all, 'StatefulSet'));
+  const [old, next] = [before, after].map(listReleases);
+  const find = (all: RenderedRelease[], { statefulSet }: RenderedRelease) =>
+    all.find((each) => isSameRelease(each.statefulSet, statefulSet));
   // A release that appears while another one disappears was renamed.
-  const gone = without(old, next);
-  const renamed = without(next, old)
-    .slice(0, gone.length)
-    .map((each, index) => ({ before: gone[index], after: each }));
-  return [...pairObjects(old, next), ...renamed].map((pair) => {
-    const release = new RenderedRelease(pair.after, after);
-    return planChange({
-      before: new RenderedRelease(pair.before, before),
-      after: release,
-      topology: selectTopology(release.descriptor),
-      live: {},
-    });
+  const gone = old.filter((each) => !find(next, each));
+  const fresh = next.filter((each) => !find(old, each));
+  return next.flatMap((release) => {
+    const earlier = find(old, release) ?? gone.at(fresh.indexOf(release));
+    if (earlier === undefined) return [];
+    const topology = selectTopology(release.descriptor);
+    return planChange({ before: earlier, after: release, topology, live: {} });
   });
 }
 
+/** The change as each group that stays sees it. */
+export function splitByGroup(change: Change): Change[] {
+  const old = change.before.groups;
+  const changes = change.after.groups.flatMap((after) =>
+    old
+      .filter(({ group }) => group === after.group)
+      .map((before) => ({ ...change, before, after })),
+  );
+  return changes.length > 0 ? changes : [change];
+}
+
+/** After these changes the release is a new one, so no other row applies to it. */
+const REPLACEMENTS = ['name', 'kind'];
+
 export function planChange(change: Change): Plan {
-  const found = listRows(change.topology).flatMap((row): Match[] => {
-    const answer = row.when?.(change);
-    return answer ? [{ ...row, detail: answer === true ? undefined : answer }] : [];
-  });
-  // A renamed release is a new one, so no other row applies to it.
-  const rename = found.find(({ id }) => id === 'name');
-  const rows = rename ? [rename] : sortWorstFirst(found);
+  const table = listRows(change.topology);
+  const match = (rows: Row[], each: Change) =>
+    rows.flatMap((row): Match[] => {
+      const answer = row.when?.(each);
+      return answer ? [{ ...row, detail: answer === true ? undefined : answer }] : [];
+    });
+  const [replacement] = match(
+    table.filter(({ id }) => REPLACEMENTS.includes(id)),
+    change,
+  );
+  if (replacement) return { change, verdict: 'impossible', rows: [replacement], steps: [] };
+
+  const groups = splitByGroup(change).map((each) => ({ each, found: match(table, each) }));
+  const rows = joinRows(groups.flatMap(({ found }) => found));
   const verdict = rows.length > 0 ? rowVerdict(rows[0]) : 'rolls';
-  const ids = rows.flatMap((row) => row.steps ?? []);
-  const steps = verdict === 'impossible' ? [] : resolveSteps([...ids, 'apply', 'wait'], change);
-  return { change, verdict, rows, steps };
+  if (verdict === 'impossible') return { change, verdict, rows, steps: [] };
+  const steps = groups.flatMap(({ each, found }) =>
+    resolveSteps([...found.flatMap((row) => row.steps ?? []), 'apply', 'wait'], each),
+  );
+  return { change, verdict, rows, steps: joinSteps(change.topology, steps) };
 }
 
 /** The plan for a release whose pods run several revisions, given the plan for each of them. */
@@ -118,12 +141,9 @@ export function mergePlans(plans: Plan[]): Plan {
   plans.sort((a, b) => rank(a.verdict) - rank(b.verdict) || b.steps.length - a.steps.length);
   const [worst] = plans;
   if (worst.verdict === 'impossible') return worst;
-  const rows = plans
-    .flatMap((plan) => plan.rows)
-    .filter(({ id }, index, all) => all.findIndex((other) => other.id === id) === index);
   const all = plans.flatMap((plan) => plan.steps);
   const steps = listSteps(worst.change.topology).flatMap(
     ([id]) => all.find((step) => step.id === id) ?? [],
   );
-  return { ...worst, rows: sortWorstFirst(rows), steps };
+  return { ...worst, rows: joinRows(plans.flatMap((plan) => plan.rows)), steps };
 }

@@ -17,11 +17,11 @@ import { Member, type RenderedRelease, releaseSelector, requestedSize } from '..
 import type { Change, LiveState } from '../../topology';
 import type { Effect } from './effects';
 import { checkMemory, missingSecrets } from './findings';
-import { type Changes, compare, mergePlans, planChange } from './plan';
+import { type Changes, compare, mergePlans, planChange, splitByGroup } from './plan';
 
-/** What is on the cluster for one release of a file. */
+/** What is on the cluster for one replica group of a file. */
 export interface Installed {
-  /** The release as defined in the file. */
+  /** The group as defined in the file. */
   readonly release: RenderedRelease;
   /** Undefined before the first install, or if a run was interrupted while recreating it. */
   readonly set?: StatefulSet;
@@ -88,7 +88,9 @@ function findRepair(
 /** Reads what the manifests leave open about a change, as far as the user's permissions allow. */
 async function readLiveState(cluster: Kubectl, change: Change): Promise<LiveState> {
   const kubectl = cluster.in(change.after.namespace);
-  const pods = checkMemory(change, 'unknown') ? change.before.memberNames : [];
+  const pods = splitByGroup(change).flatMap((each) =>
+    checkMemory(each, 'unknown') ? each.before.memberNames : [],
+  );
   const infos = await Promise.all(
     pods.map((pod) => new Member(kubectl, pod, { seconds: 10 }).info().catch(unless())),
   );
@@ -103,7 +105,8 @@ async function readLiveState(cluster: Kubectl, change: Change): Promise<LiveStat
     const keys = await kubectl.secretKeys(wanted.secret).catch(unless());
     if (keys && (wanted.key === undefined || keys.includes(wanted.key))) secrets.push(wanted);
   }
-  return { usedMemory: sizes.length > 0 ? Math.max(...sizes) : undefined, secrets };
+  const usedMemory = sizes.length > 0 ? Math.max(...sizes) : undefined;
+  return { usedMemory, secrets, ...(await change.topology.readLiveState?.(kubectl, change)) };
 }
 
 /** For each running revision, the StatefulSet that would describe it. */

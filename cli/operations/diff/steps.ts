@@ -1,5 +1,5 @@
 import { guide } from '../../command';
-import { objectReference, podNames } from '../../kube';
+import { filterKind, objectReference, podNames } from '../../kube';
 import { claimName, cliCommand, requestedSize } from '../../release';
 import {
   type Action,
@@ -7,6 +7,7 @@ import {
   EXEC,
   execAction,
   kubectlAction,
+  removedGroups,
   type StepType,
   source,
   type Topology,
@@ -173,8 +174,12 @@ export const ROLLOUT = {
     title: 'Stopping all pods',
     needs: ['delete pods'],
     actions: ({ after }) => {
-      const labels = Object.entries(after.statefulSet.spec.selector.matchLabels ?? {});
-      const selector = labels.map((label) => label.join('='));
+      const selectors = filterKind(after.objects, 'StatefulSet').map(({ spec }) =>
+        Object.entries(spec.selector.matchLabels ?? {}).map((label) => label.join('=')),
+      );
+      const selector = selectors[0].filter((label) =>
+        selectors.every((all) => all.includes(label)),
+      );
       return [kubectlAction('delete', 'pods', `--selector=${selector}`)];
     },
   },
@@ -207,6 +212,18 @@ export const ROLLOUT = {
       ),
     ],
   },
+  'delete-groups': {
+    text: 'Delete the removed StatefulSets with their other objects and their PVCs.',
+    actions: (change) =>
+      removedGroups(change).map(({ group, memberNames, objects }) =>
+        deleteAction([
+          ...objects
+            .filter(({ metadata }) => [group, ...memberNames].includes(metadata.name))
+            .map(objectReference),
+          ...memberNames.map((pod) => `pvc/${claimName(pod)}`),
+        ]),
+      ),
+  },
 } satisfies Record<string, StepType>;
 
 export type StepId = keyof typeof PREPARATION | keyof typeof ROLLOUT;
@@ -223,4 +240,15 @@ export function resolveSteps(ids: readonly string[], change: Change): Step[] {
       const actions = type.actions?.(change);
       return actions?.length === 0 ? [] : [{ ...type, id, actions: actions ?? [] }];
     });
+}
+
+/** Joins the steps of several groups: each step once, with the actions of all groups. */
+export function joinSteps(topology: Topology, steps: readonly Step[]): Step[] {
+  return listSteps(topology).flatMap(([id]) => {
+    const alike = steps.filter((step) => step.id === id);
+    const actions = new Map(
+      alike.flatMap((step) => step.actions).map((each) => [JSON.stringify(each), each]),
+    );
+    return alike.length === 0 ? [] : [{ ...alike[0], actions: [...actions.values()] }];
+  });
 }

@@ -3,7 +3,7 @@
 // rows. A row with `instead` is impossible, one with `steps` needs those, and any other rolls.
 
 import { guide } from '../../command';
-import { objectNames } from '../../kube';
+import { isSameRelease, objectNames } from '../../kube';
 import type { RenderedRelease } from '../../release';
 import {
   type Change,
@@ -37,7 +37,6 @@ import {
 import { sizeChange } from './immutable';
 import type { StepId } from './steps';
 
-const COPY = `create a second release and copy the data: ${guide('copy-data')}.`;
 const DEFAULT_SIZE =
   'If `storage` is not set, changing the memory limit can also change the volume size. To ' +
   'prevent that, set the size explicitly.';
@@ -97,7 +96,7 @@ export function stopsAll(change: Change): boolean {
   );
 }
 
-const SHARED_ROWS: readonly Row<StepId>[] = [
+const sharedRows = ({ dataTransfer }: Topology): Row<StepId>[] => [
   {
     id: 'settings',
     title: 'Change server or pod settings',
@@ -289,8 +288,20 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     why:
       'Applying creates a second, empty release. The data stays in the old release, which Argo ' +
       'CD or Flux may delete.',
-    instead: `Keep the old name and namespace, or ${COPY}`,
-    when: (change) => keptObjects(change, 'StatefulSet').length === 0,
+    instead: `Keep the old name and namespace, or ${dataTransfer}`,
+    when: ({ before, after }) => !isSameRelease(before.statefulSet, after.statefulSet),
+  },
+  {
+    id: 'kind',
+    title: 'Change the `kind` of a release',
+    props: [],
+    why:
+      'Applying creates new, empty members and sends the clients to them. The data stays with ' +
+      'the old members, which Argo CD or Flux may delete.',
+    instead:
+      'Create a second release with another name, and restore a backup into it: ' +
+      `${guide('back-up/restore')}.`,
+    when: (change) => differs(change, ({ descriptor }) => descriptor.topology),
   },
 
   // Memory and data
@@ -343,7 +354,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     why:
       "A server without the module cannot load the module's data, and the manifests do not show " +
       'whether such data exists.',
-    instead: `Keep the module. Alternatively, delete the keys that use it, then ${COPY}`,
+    instead: `Keep the module. Alternatively, delete the keys that use it, then ${dataTransfer}`,
     when: ({ before, after }) => modulesOnlyIn(before, after),
   },
   {
@@ -417,7 +428,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
       'restart.',
     instead:
       'If you can afford to lose the data, apply the manifests, then delete all pods and any ' +
-      `PVCs. To keep the data, ${COPY}`,
+      `PVCs. To keep the data, ${dataTransfer}`,
     when: (change) => stopsAll(change) && !change.after.isDurable,
   },
   {
@@ -490,7 +501,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     background:
       'This applies to a downgrade to an older data format, ' +
       'and to a move from Redis 7.4 or newer to Valkey.',
-    instead: `To change the engine, ${COPY} To undo an upgrade, see ${guide('operate/roll-back')}.`,
+    instead: `To change the engine, ${dataTransfer} To undo an upgrade, see ${guide('operate/roll-back')}.`,
     when: (change) => !readsOldData(change) && engines(change),
   },
 
@@ -567,7 +578,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     ],
     why: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
     background: DEFAULT_SIZE,
-    instead: `Set the old value in \`storage\`, or ${COPY}`,
+    instead: `Set the old value in \`storage\`, or ${dataTransfer}`,
     when: (change) =>
       rejectedFields(change, 'StatefulSet').some(
         (path) =>
@@ -582,7 +593,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     why:
       'The files on the volumes belong to the old user, and the new one may not be able to write ' +
       'to them.',
-    instead: `Keep the old user, or ${COPY}`,
+    instead: `Keep the old user, or ${dataTransfer}`,
     when: (change) =>
       change.before.claimTemplate !== undefined &&
       differs(change, ({ pod }) => pod.securityContext?.runAsUser),
@@ -643,7 +654,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     why:
       'The primary family of a Service is immutable, and members connect to each other by ' +
       'their Service IPs.',
-    instead: `Add the new family as the secondary one, or ${COPY}`,
+    instead: `Add the new family as the secondary one, or ${dataTransfer}`,
     when: (change) =>
       keptObjects(change, 'Service').some(({ before, after }) => {
         const family = after.spec.ipFamilies?.[0];
@@ -672,7 +683,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
     why:
       'These fields are immutable. No setting changes them, but a JSON patch or a tool that adds ' +
       'labels can.',
-    instead: `Keep the old value, or ${COPY}`,
+    instead: `Keep the old value, or ${dataTransfer}`,
     when: (change) =>
       [...rejectedFields(change, 'StatefulSet'), ...rejectedFields(change, 'Deployment')].some(
         (path) => !path.startsWith('volumeClaimTemplates'),
@@ -681,4 +692,7 @@ const SHARED_ROWS: readonly Row<StepId>[] = [
 ];
 
 /** The table for the releases of a topology. */
-export const listRows = ({ changeRows }: Topology): Row[] => [...SHARED_ROWS, ...changeRows];
+export const listRows = (topology: Topology): Row[] => [
+  ...sharedRows(topology).map((row) => ({ ...row, ...topology.revisedRows?.[row.id] })),
+  ...topology.changeRows,
+];

@@ -1,5 +1,5 @@
 import { kubectlLine, ownLine } from '../../command';
-import { type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
+import { filterKind, type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
 import type { RenderedRelease, SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
 import type { Action } from '../../topology';
@@ -31,7 +31,7 @@ const titles = (objects: readonly KubeObject[]) =>
   objects.length === 0 ? [] : [indented(objects.map(objectTitle).join(', '), 2)];
 
 const effectLines = ({ what, details = [] }: Effect) => [
-  `  ${what}`,
+  indented(what, 2, 6),
   ...details.map((detail) => indented(detail, 4, 6)),
 ];
 
@@ -116,8 +116,9 @@ export function formatDiff(changes: Changes, input: Input, risks: readonly strin
 }
 
 function isUpdating({ change }: Plan): boolean {
-  const { currentRevision, updateRevision } = change.before.statefulSet.status ?? {};
-  return currentRevision !== updateRevision;
+  return filterKind(change.before.objects, 'StatefulSet').some(
+    ({ status }) => status?.currentRevision !== status?.updateRevision,
+  );
 }
 
 const describeRelease = ({ name, namespace }: RenderedRelease) =>
@@ -168,6 +169,7 @@ function formatAction(
 ): string {
   switch (action.kind) {
     case 'kubectl':
+    case 'wait':
       return kubectlLine(namespace, ...action.args);
     case 'apply': {
       const flags = [...(action.serverSide ? SERVER_SIDE : []), '-f', isReleaseFile ? '-' : file];

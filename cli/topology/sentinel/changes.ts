@@ -59,6 +59,8 @@ export function describeConnection(release: RenderedRelease): string[][] {
   ];
 }
 
+export const dataTransfer = `create a second release and copy the data: ${guide('copy-data')}.`;
+
 export const changeSteps: { readonly [id: string]: StepType } = {
   'check-source': {
     text:

@@ -1,7 +1,13 @@
 import { isReady } from '../../kube';
 import { shellCommand } from '../../release';
 import type { Topology } from '../topology';
-import { accessRequirements, changeRows, changeSteps, describeConnection } from './changes';
+import {
+  accessRequirements,
+  changeRows,
+  changeSteps,
+  dataTransfer,
+  describeConnection,
+} from './changes';
 import { backupSource, checkRestorable, replaceData } from './data';
 import { planPromotion, promote } from './promotion';
 import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
@@ -32,6 +38,7 @@ export const sentinel: Topology<SentinelStatus> = {
   planPromotion,
   promote,
   changeRows,
+  dataTransfer,
   changeSteps,
   accessRequirements,
   describeConnection,
