@@ -108,11 +108,30 @@ export const differs = ({ before, after }: Change, setting: Setting) =>
 export const keeps = ({ before, after }: Change, setting: Setting) =>
   [before, after].every(setting);
 
-const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'StatefulSet');
+export const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'StatefulSet');
 
 /** The replica groups that only the old manifests have. */
 export const removedGroups = ({ before, after }: Change) =>
   without(listSets(before), listSets(after)).map((set) => new RenderedRelease(set, before.objects));
+
+/** A server needs headroom for client buffers and the replication backlog. */
+export const HEADROOM = 1.1;
+
+/** Where the passwords of applications are, each as a title and a text. */
+export function describeLogins(release: RenderedRelease, internalUsers: readonly string[]) {
+  return [...release.passwords].flatMap(([user, { secret, key }]) => {
+    const place = `in the Secret ${secret}, key ${key}`;
+    if (release.descriptor.auth === 'password')
+      return user === 'default' ? [['Password', place]] : [];
+    return internalUsers.includes(user) ? [] : [['User', `${user}, password ${place}`]];
+  });
+}
+
+/** The API server returns null for some fields that are not set. */
+const podTemplate = ({ statefulSet }: RenderedRelease) =>
+  JSON.parse(JSON.stringify(statefulSet.spec.template, (_, value) => value ?? undefined));
+
+export const replacesPods = (change: Change) => differs(change, podTemplate);
 
 export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 'none';
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;

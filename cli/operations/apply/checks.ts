@@ -17,8 +17,8 @@ import {
 } from '../../kube';
 import { kindsOn, releaseSelector, waitForPreflight } from '../../release';
 import { counted } from '../../terminal';
-import type { Change } from '../../topology';
-import { type Plan, replacesPods, restartsAll, stopsAll } from '../diff';
+import { type Change, replacesPods } from '../../topology';
+import { type Plan, restartsAll, stopsAll } from '../diff';
 import type { Group } from './group';
 import { currentStatus, hasMaster } from './members';
 import { hasStarted } from './rollout';
@@ -129,13 +129,13 @@ async function checkMembers(context: Context, plan: Plan): Promise<void> {
     listed = await kubectl.list('pods', releaseSelector(release.name));
     return currentStatus(context);
   };
-  await waitForPreflight(read, ({ risk, subject = '' }, status) => {
+  await waitForPreflight(read, ({ risk, subject }, status) => {
     // A member is judged within its group, and anything else across all groups.
-    const own = groups.filter(({ group }) => subject.replace(/-\d+$/, '') === group);
-    const pods = (own.length > 0 ? own : groups).flatMap((each) => each.filterPods(listed));
-    const members = status.members.filter(({ name }) =>
-      own.every(({ group }) => name.startsWith(`${group}-`)),
-    );
+    const group = status.members.find(({ name }) => name === subject)?.group;
+    const members = status.members.filter((each) => !group || each.group === group);
+    const pods = groups
+      .filter((each) => !group || each.group === group)
+      .flatMap((each) => each.filterPods(listed));
     const ready = pods.filter(isReady);
     const pod = pods.find(({ metadata }) => metadata.name === subject);
     switch (risk) {

@@ -20,9 +20,8 @@ import {
   RenderedRelease,
   releaseSelector,
 } from '../../release';
-import { readStatus } from '../../topology';
+import { readStatus, replacesPods } from '../../topology';
 import { dryRun, readInstalled } from './cluster';
-import { replacesPods } from './findings';
 import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type Installed } from './running';
 import { keptServiceFields } from './takeover';

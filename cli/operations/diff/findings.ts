@@ -2,16 +2,12 @@
 
 import { filterKind, type KubeObject, pairObjects } from '../../kube';
 import { isSameKey, type RenderedRelease, type SecretKey } from '../../release';
-import type { Change } from '../../topology';
-import { differences } from './differences';
+import { type Change, HEADROOM } from '../../topology';
 import { immutableChanges } from './immutable';
 
 /** The objects of one kind that a change keeps. */
 export const keptObjects = <Kind extends KubeObject['kind']>(change: Change, kind: Kind) =>
   pairObjects(filterKind(change.before.objects, kind), filterKind(change.after.objects, kind));
-
-export const replacesPods = ({ before, after }: Change) =>
-  differences(before.statefulSet.spec.template, after.statefulSet.spec.template).length > 0;
 
 /**
  * Whether a replaced replica resumes from its snapshot without a full sync. It then never receives
@@ -119,9 +115,6 @@ const backlog = ({ conf, members }: RenderedRelease) =>
   members > 1 ? (conf.number('repl-backlog-size') ?? 0) : 0;
 
 const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
-
-/** A server needs headroom for client buffers and the replication backlog. */
-const HEADROOM = 1.1;
 
 /** Whether the data fits, if a change leaves it less room. Describes it for that outcome only. */
 export function checkMemory({ before, after, live }: Change, outcome: 'fits' | 'unknown' | 'full') {

@@ -1,7 +1,6 @@
 export * from './cluster';
 export * from './compare';
 export { differences } from './differences';
-export { replacesPods } from './findings';
 export { sizeChange } from './immutable';
 export * from './manifest-file';
 export * from './plan';

@@ -15,6 +15,7 @@ import {
   PLACEMENT_PROPS,
   RESTART,
   type Row,
+  replacesPods,
   source,
   type Topology,
 } from '../../topology';
@@ -29,7 +30,6 @@ import {
   movedPasswords,
   reclassedServices,
   rejectedFields,
-  replacesPods,
   resumes,
   reusedPasswords,
   toggledCommands,

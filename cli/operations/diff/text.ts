@@ -2,9 +2,8 @@ import { kubectlLine, ownLine } from '../../command';
 import { filterKind, type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
 import type { RenderedRelease, SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
-import type { Action } from '../../topology';
+import { type Action, replacesPods } from '../../topology';
 import type { Effect } from './effects';
-import { replacesPods } from './findings';
 import { type Changes, type Plan, restartsAll } from './plan';
 import { stopsAll } from './table';
 

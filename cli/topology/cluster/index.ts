@@ -1,7 +1,9 @@
 import { CommandError } from '../../errors';
 import { parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
+import { changeRows, changeSteps, dataTransfer, describeConnection, revisedRows } from './changes';
 import { planPromotion, promote } from './promotion';
+import { readLiveState, readPending } from './scaling';
 import { type ClusterStatus, readStatus } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
@@ -37,10 +39,14 @@ export const cluster: Topology<ClusterStatus> = {
   planPromotion,
   promote,
 
-  changeRows: [],
-  changeSteps: {},
+  changeRows,
+  revisedRows,
+  changeSteps,
+  dataTransfer,
+  readLiveState,
+  readPending,
   accessRequirements: () => [],
-  describeConnection: () => [],
+  describeConnection,
 
   backupSource: unsupported,
   checkRestorable: unsupported,

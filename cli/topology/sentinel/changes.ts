@@ -5,6 +5,7 @@ import { guide } from '../../command';
 import { Conf, findConfigFiles, type RenderedRelease, scriptCommand } from '../../release';
 import {
   CONTAINER_PROPS,
+  describeLogins,
   differs,
   EXEC,
   execAction,
@@ -46,16 +47,11 @@ export const accessRequirements = (release: RenderedRelease) => [
 const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
 
 export function describeConnection(release: RenderedRelease): string[][] {
-  const { name, namespace, descriptor, passwords } = release;
-  const logins = [...passwords].flatMap(([user, { secret, key }]) => {
-    const place = `in the Secret ${secret}, key ${key}`;
-    if (descriptor.auth === 'password') return user === 'default' ? [['Password', place]] : [];
-    return INTERNAL_USERS.includes(user) ? [] : [['User', `${user}, password ${place}`]];
-  });
+  const { name, namespace, descriptor } = release;
   return [
     ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${descriptor.tls ? ', with TLS' : ''}`],
     ['Master name', String(masterName(release))],
-    ...logins,
+    ...describeLogins(release, INTERNAL_USERS),
   ];
 }
 

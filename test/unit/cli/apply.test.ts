@@ -315,7 +315,8 @@ const CHANGES: { readonly [name: string]: Change } = {
     check: () => {
       expect(sizes()).toHaveLength(5); // retentionWhenScaled is Retain
       expect(cluster.find('Service', 'redis-3')).toBeUndefined();
-      expect(cluster.writes[0]).toBe('switchover redis-0');
+      // Only the revision is recorded before it.
+      expect(cluster.writes.slice(0, 2)).toEqual(['create --filename=-', 'switchover redis-0']);
     },
   },
   users: { to: USERS, check: () => expect(secret()).toHaveProperty('internal-password') },

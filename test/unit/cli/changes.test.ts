@@ -331,6 +331,7 @@ test('every row runs on servers, or checked here', () => {
     'proxy',
     'proxy-exposure',
     'selector',
+    'kind',
     'missing-members',
     'combined',
     'password-reuse',

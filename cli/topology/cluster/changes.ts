@@ -1,0 +1,193 @@
+// RedisCluster's part of the table of changes.
+
+import { guide } from '../../command';
+import { bytes } from '../../kube';
+import { type RenderedRelease, requestedSize } from '../../release';
+import { size } from '../../terminal';
+import {
+  type Change,
+  CONTAINER_PROPS,
+  describeLogins,
+  differs,
+  HEADROOM,
+  kubectlAction,
+  type Row,
+  replacesPods,
+  type StepType,
+} from '../change';
+import {
+  allShards,
+  drains,
+  managerName,
+  managerVariable,
+  readUndrained,
+  removesShards,
+  removesSlots,
+  shardCount,
+} from './scaling';
+
+export const dataTransfer = `restore a backup into a second release: ${guide('back-up/restore')}.`;
+
+export function describeConnection(release: RenderedRelease): string[][] {
+  const { name, namespace, descriptor } = release;
+  return [
+    ['Cluster', `${name}.${namespace}.svc:6379${descriptor.tls ? ', with TLS' : ''}`],
+    ...describeLogins(release, ['default', 'replica', 'exporter']),
+  ];
+}
+
+const fromTo = ({ before, after }: Change) => `${shardCount(before)} -> ${shardCount(after)}`;
+
+/** Whether the slots of draining shards fit into the others. Describes it for that outcome only. */
+function checkRoom(change: Change, outcome: 'fits' | 'unknown' | 'full') {
+  if (!drains(change)) return false;
+  const used = change.live.memoryAfterMove;
+  const limit = change.after.conf.number('maxmemory') || Infinity;
+  if (used === undefined) return outcome === 'unknown' && fromTo(change);
+  const actual = used * HEADROOM <= limit ? 'fits' : 'full';
+  const memory = `about ${size(used)} in the fullest shard, maxmemory ${size(limit)}`;
+  return outcome === actual && (used > 0 ? `${fromTo(change)}; ${memory}` : fromTo(change));
+}
+
+export const changeSteps: { readonly [id: string]: StepType } = {
+  'check-room': {
+    text:
+      'Check that the remaining shards have room for all data, with 10% of `maxmemory` free. ' +
+      '`status` shows the memory of each shard. `diff` does this check when it compares with the ' +
+      'cluster.',
+  },
+  drain: {
+    text:
+      'Move all slots to the remaining shards. With Argo CD or Flux, do this in a commit of its ' +
+      'own: lower `shards`, raise `drainingShards` by as much, and wait until the manager is ready.',
+    title: 'Draining the shards',
+    needs: ['patch deployments.apps'],
+    actions: ({ after }) => {
+      const manager = `deployment/${managerName(after.name)}`;
+      return [
+        kubectlAction('set', 'env', manager, `SHARD_COUNT=${shardCount(after)}`),
+        {
+          kind: 'wait',
+          args: ['rollout', 'status', manager],
+          readPending: (kubectl) => readUndrained(kubectl, after.name, allShards(after)),
+        },
+      ];
+    },
+  },
+};
+
+export const revisedRows: { readonly [id: string]: Partial<Row> } = {
+  'more-members': {
+    props: ['membersPerShard'],
+    background: 'All shards do this at the same time.',
+  },
+  // A stopping master hands over by itself, and the manager would undo a switchover.
+  'fewer-members': {
+    props: ['membersPerShard'],
+    steps: ['lower-min-replicas', 'scale-down', 'delete-members'],
+    why: 'Otherwise, Kubernetes stops a second member of each shard while it removes the first.',
+    background: 'A removed master hands over before it stops.',
+  },
+  'engine-unreadable': {
+    background:
+      'This applies to a downgrade to an older data format, and to a move between Redis and Valkey.',
+    instead:
+      'Keep the engine. To undo an upgrade, restore a backup from before it into a second release.',
+  },
+  'missing-members': {
+    instead:
+      'To scale, change `shards` or `membersPerShard`. Keep all objects of a release in one ' +
+      'file, so that no Service is missing.',
+  },
+};
+
+export const changeRows: readonly Row[] = [
+  {
+    id: 'cluster-settings',
+    title: 'Change the node timeout, slot coverage or the manager',
+    props: ['failover.nodeTimeout', 'requireFullCoverage', `resources.manager.${CONTAINER_PROPS}`],
+    why: 'The old and new settings can coexist during the rollout.',
+  },
+  {
+    id: 'more-shards',
+    title: 'Add shards',
+    props: ['shards', 'drainingShards'],
+    why:
+      'The manager moves slots to the new shards, and is ready when it has finished. While a ' +
+      'shard receives slots, it has no automatic failover.',
+    when: (change) => shardCount(change.after) > shardCount(change.before) && fromTo(change),
+  },
+  {
+    id: 'drain-fits',
+    title: 'Drain shards into others that have room',
+    props: ['shards', 'drainingShards'],
+    why:
+      'The manager moves their slots to the remaining shards, and is ready when it has finished. ' +
+      'While a shard receives slots, it has no automatic failover.',
+    when: (change) => checkRoom(change, 'fits'),
+  },
+  {
+    id: 'drain-unknown',
+    title: 'Drain shards with data of unknown size',
+    props: ['shards', 'drainingShards'],
+    steps: ['check-room'],
+    why: 'The manifests do not show how much data there is, so you must check that it still fits.',
+    when: (change) => checkRoom(change, 'unknown'),
+  },
+  {
+    id: 'drain-no-room',
+    title: 'Drain shards into others that lack the memory',
+    props: ['shards', 'drainingShards'],
+    why: 'The manager would stop halfway, with the remaining shards nearly full.',
+    instead: 'First raise the memory of the members or delete keys. Or keep more shards.',
+    when: (change) => checkRoom(change, 'full'),
+  },
+  {
+    id: 'remove-slots',
+    title: 'Remove shards that own slots',
+    props: ['shards', 'drainingShards'],
+    steps: ['drain', 'delete-groups'],
+    why: 'Their keys would be gone with them, so the shards must be drained first.',
+    background:
+      'When `diff` compares two files, it assumes this of every shard that was not draining.',
+    when: removesSlots,
+  },
+  {
+    id: 'remove-drained',
+    title: 'Remove drained shards',
+    props: ['drainingShards'],
+    why:
+      'Do this only once the manager is ready. `diff` checks that when it compares with the ' +
+      'cluster.',
+    when: (change) => removesShards(change) && !removesSlots(change),
+  },
+  {
+    id: 'scale-and-replace',
+    title: 'Change the number of shards together with the members',
+    props: ['shards', 'drainingShards'],
+    why:
+      'A shard that is receiving slots has no failover, so it would be down while its master ' +
+      'is replaced.',
+    instead: 'Make one change at a time, and wait for each to finish.',
+    when: (change) =>
+      (differs(change, shardCount) || removesSlots(change)) &&
+      (replacesPods(change) || differs(change, (each) => bytes(requestedSize(each.claimTemplate)))),
+  },
+  {
+    id: 'much-fewer-members',
+    title: 'Remove two members of each shard at once',
+    props: ['membersPerShard'],
+    why: 'Both stop together, so the master could hand over to a member that is stopping.',
+    instead: 'Lower `membersPerShard` by one at a time.',
+    when: ({ before, after }) => before.members - after.members > 1,
+  },
+  {
+    id: 'missing-shards',
+    title: "Leave out a shard's StatefulSet, or the manager",
+    props: [],
+    why: 'The manager has a fixed list of all shards, and drains only the highest-numbered ones.',
+    instead: 'To scale, change the `shards` setting. Keep all objects of a release in one file.',
+    when: ({ after }) =>
+      managerVariable(after, 'LAYOUT')?.trim().split(/\s+/).length !== allShards(after),
+  },
+];
