@@ -1,4 +1,5 @@
 // What the CLI needs beyond the public API. The package does not export this module.
+export { refuseUnsupported } from './cluster';
 export {
   checkType,
   closestMatch,

@@ -1,6 +1,7 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
 const { listRows, listSteps, ROLLOUT, rowVerdict } = require('../build/cli/operations/diff');
+const { cluster } = require('../build/cli/topology/cluster');
 const { sentinel } = require('../build/cli/topology/sentinel');
 const { readPages } = require('./embed');
 const { anchor, linked } = require('./links');
@@ -22,6 +23,8 @@ The CLI's [\`apply\` command](../how-to/operate.md#change-the-configuration) per
 tells you about any that you must do yourself, such as updating clients. With Argo CD or Flux, run
 \`diff\` to get the steps as commands, and follow them manually.
 
+For a \`RedisCluster\`, also see [the changes of its own](#changes-to-a-rediscluster).
+
 In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
 <!-- Generated from the table of changes in cli/ by \`npm run generate\`. -->`;
@@ -33,6 +36,20 @@ const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 const PAGES = readPages();
 
 const TABLE = listRows(sentinel);
+
+/** The rows that only a cluster has, and the shared ones that it revises. */
+const CLUSTER_TABLE = [
+  ...cluster.changeRows,
+  ...listRows(cluster)
+    .filter(({ id }) => cluster.revisedRows?.[id])
+    .map((row) => ({ ...row, title: `${row.title} (RedisCluster)` })),
+];
+
+const CLUSTER_INTRODUCTION = `## Changes to a RedisCluster
+
+The sections above apply to each shard, if a \`RedisCluster\` has the setting. A rolling update \
+replaces one member of every shard at a time. Where a section says to copy the data, \
+${cluster.dataTransfer}`;
 
 const RESTART = 'Steps for a full restart';
 
@@ -64,7 +81,7 @@ function wrapped(text) {
 
 /** @param {Row} row */
 const stepList = (row) =>
-  listSteps(sentinel)
+  listSteps(TABLE.includes(row) ? sentinel : cluster)
     .filter(([id]) => row.steps && [...row.steps, 'apply', 'wait'].includes(id))
     .map(([, { text }], index) => `${index + 1}. ${text}`)
     .join('\n');
@@ -84,21 +101,33 @@ function section(row) {
       : list;
   const props = row.props.map((each) => `\`${each.replace(ALL_RESOURCES, '*')}\``);
   return [
-    `## ${row.title}`,
+    `${TABLE.includes(row) ? '##' : '###'} ${row.title}`,
     `**${verdict}.** ${[row.why, row.background].join(' ').trim()}`,
     row.instead ?? steps,
     props.length > 0 ? `Settings: ${props.join(', ')}` : '',
   ].filter((paragraph) => paragraph !== '');
 }
 
+/** @param {Row[]} rows */
+const overview = (rows) =>
+  [
+    '| Change | Verdict |',
+    '|---|---|',
+    ...rows.map(
+      (row) => `| [${row.title}](#${anchor(row.title)}) | ${VERDICTS[rowVerdict(row)]} |`,
+    ),
+  ].join('\n');
+
 function generate() {
-  const overview = TABLE.map(
-    (row) => `| [${row.title}](#${anchor(row.title)}) | ${VERDICTS[rowVerdict(row)]} |`,
-  );
-  const table = ['| Change | Verdict |', '|---|---|', ...overview].join('\n');
-  const sections = [...TABLE.flatMap(section), `## ${RESTART}`, restartSteps];
-  const introduction = wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' '));
-  return `${[introduction, table, ...sections.map(withLinks).map(wrapped)].join('\n\n')}\n`;
+  const format = (/** @type {string[]} */ texts) => texts.map(withLinks).map(wrapped);
+  const parts = [
+    wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')),
+    overview(TABLE),
+    ...format([...TABLE.flatMap(section), `## ${RESTART}`, restartSteps, CLUSTER_INTRODUCTION]),
+    overview(CLUSTER_TABLE),
+    ...format(CLUSTER_TABLE.flatMap(section)),
+  ];
+  return `${parts.join('\n\n')}\n`;
 }
 
 module.exports = generate;

@@ -16,6 +16,7 @@ const { linked } = require('./links');
 /** @typedef {import('./assembly').Item} Item */
 
 const MAIN = `${library}.RedisProps`;
+const CLUSTER = `${library}.RedisClusterProps`;
 
 /** The types that get a section, in the order of their first use. */
 const sections = new Set([MAIN]);
@@ -123,18 +124,38 @@ function inherited({ interfaces = [] }) {
   });
 }
 
-/** @param {Item} struct */
-function structParts(struct) {
-  const isMain = struct.fqn === MAIN;
-  const props = isMain ? allProps(struct) : inSourceOrder(struct.properties);
-  const rows = [
+/** @param {Item[]} props */
+const propTable = (props) =>
+  [
     '| Prop | Type | Default | Constraint | Description |',
     '|---|---|---|---|---|',
     ...props.map(propRow),
+  ].join('\n');
+
+/** Only the props whose type or constraint is not already in the main table get a row. */
+function clusterParts() {
+  const [main, all] = [MAIN, CLUSTER].map((fqn) => allProps(types[fqn]));
+  const key = (/** @type {Item} */ { name, type, docs }) =>
+    JSON.stringify([name, type, docs.custom?.constraint]);
+  const shared = all.filter((prop) => main.map(key).includes(key(prop)));
+  const missing = main.filter(({ name }) => !all.some((prop) => prop.name === name));
+  return [
+    'In a release file, write `kind: RedisCluster`.',
+    propTable(all.filter((prop) => !shared.includes(prop))),
+    `As in ${linkTo('RedisProps', MAIN)}: ${names(shared)}.`,
+    `Not supported: ${names(missing)}.`,
   ];
+}
+
+/** @param {Item} struct */
+function structParts(struct) {
+  if (struct.fqn === CLUSTER) return clusterParts();
+  const isMain = struct.fqn === MAIN;
+  const props = isMain ? allProps(struct) : inSourceOrder(struct.properties);
+  const table = propTable(props);
   return [
     isMain || !struct.interfaces ? '' : `Inherited props: ${inherited(struct).join('; ')}.`,
-    rows.join('\n'),
+    table,
     ...props.map(({ docs }) => TABLE.exec(docs.remarks ?? '')?.[0] ?? ''),
   ];
 }
@@ -167,12 +188,17 @@ function reference() {
     '<!-- Generated from the docstrings in lib/ by `npm run generate`. -->',
     'These are the props of the `Redis` construct, and the keys of a release file. The tables ' +
       'use TypeScript notation. For YAML, see ' +
-      '[Release files](../how-to/write-a-release-file.md).',
+      '[Release files](../how-to/write-a-release-file.md). For a release with shards, see ' +
+      `${linkTo('RedisClusterProps', CLUSTER)}.`,
     'A *release* is one Redis installation, and a *member* is one of its pods. `<name>` ' +
       'stands for the release name.',
   ];
-  // A section may add more types to the set during the iteration.
-  for (const fqn of sections) parts.push(section(fqn));
+  const introduction = parts.length;
+  // A section may add more types to the set during the iteration. The cluster's come last.
+  for (const fqn of sections) {
+    parts.push(section(fqn));
+    if (parts.length === introduction + sections.size) sections.add(CLUSTER);
+  }
   return `${parts.join('\n\n')}\n`;
 }
 

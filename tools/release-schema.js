@@ -200,26 +200,44 @@ function aboutProp(prop) {
 
 /** The schema as text, a line for each prop and each type. */
 function generate() {
-  const namespace = {
-    ...fieldLimits('RedisProps', 'namespace'),
-    description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
+  const common = {
+    kind: {
+      description: '`Redis` has one master. `RedisCluster` has shards.\n\nDefault: `Redis`',
+      enum: ['Redis', 'RedisCluster'],
+      default: 'Redis',
+    },
+    namespace: {
+      ...fieldLimits('RedisProps', 'namespace'),
+      description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
+    },
   };
-  const { properties, allOf, ...release } = structSchema(typeNamed('RedisProps'));
-  const lines = (/** @type {object} */ table) =>
+  const lines = (/** @type {object} */ table, indent = '    ') =>
     Object.entries(table)
-      .map(([name, each]) => `    ${JSON.stringify(name)}: ${JSON.stringify(each)}`)
+      .map(([name, each]) => `${indent}${JSON.stringify(name)}: ${JSON.stringify(each)}`)
       .join(',\n');
+  const release = (/** @type {string} */ name) => {
+    const { properties, allOf, ...rest } = structSchema(typeNamed(name));
+    return `{
+    ${JSON.stringify(rest).slice(1, -1)},
+    "properties": {
+${lines({ kind: {}, namespace: {}, ...properties }, '      ')}
+    },
+    "allOf": [
+${allOf.map((/** @type {Schema} */ rule) => `      ${JSON.stringify(rule)}`).join(',\n')}
+    ]
+  }`;
+  };
   return `{
   "$schema": "http://json-schema.org/draft-07/schema#",
   "$comment": "made by tools/release-schema.js",
   "title": "a release of ${library}",
-  ${JSON.stringify(release).slice(1, -1)},
+  "type": "object",
   "properties": {
-${lines({ namespace, ...properties })}
+${lines(common)}
   },
-  "allOf": [
-${allOf.map((/** @type {Schema} */ rule) => `    ${JSON.stringify(rule)}`).join(',\n')}
-  ],
+  "if": { "required": ["kind"], "properties": { "kind": { "const": "RedisCluster" } } },
+  "else": ${release('RedisProps')},
+  "then": ${release('RedisClusterProps')},
   "definitions": {
 ${lines(definitions)}
   }

@@ -1,6 +1,8 @@
 // What release.schema.json knows of values beyond their types. It may be more lenient than synth,
 // never stricter: test/unit/cli/release-file/schema.test.ts compares the two.
 
+const { RESERVED_IN_CLUSTER } = require('../build/lib/cluster/refusals');
+const { MOST_SHARDS } = require('../build/lib/cluster/release');
 const {
   PER_MASTER_DIRECTIVES,
   RESERVED_IN_REDIS,
@@ -59,6 +61,14 @@ const PATTERNS = {
   ),
 };
 
+/** @param {number} length */
+const releaseName = (length) =>
+  text(
+    new RegExp(`^(?!kubernetes$)[a-z]([-a-z0-9]{0,${length - 2}}[a-z0-9])?$`),
+    `Write 1 to ${length} lowercase letters, digits and dashes, beginning with a letter; not ` +
+      'kubernetes.',
+  );
+
 /** Any string but these. @param {Iterable<string>} names patterns @param {string} message */
 const except = (names, message = 'The release uses this name.') =>
   text(new RegExp(`^(?!(${[...names].join('|')})$)`), message);
@@ -109,10 +119,11 @@ const TYPES = {
  * @type {{ [field: string]: object }}
  */
 const FIELDS = {
-  'RedisProps.name': text(
-    /^(?!kubernetes$)[a-z]([-a-z0-9]{0,50}[a-z0-9])?$/,
-    'Write 1 to 52 lowercase letters, digits and dashes, beginning with a letter; not kubernetes.',
-  ),
+  'RedisProps.name': releaseName(52),
+  'RedisClusterProps.name': releaseName(44),
+  shards: whole(3, MOST_SHARDS),
+  drainingShards: whole(0, MOST_SHARDS - 3),
+  membersPerShard: whole(1, 3),
   members: { enum: [1, 3, 5, 7, 9] },
   masterName: text(/^[a-zA-Z0-9._-]+$/, 'Write letters, digits, dots, dashes and underscores.'),
   namespace: DNS_LABEL,
@@ -129,6 +140,7 @@ const FIELDS = {
   udpPorts: { items: PORT, minItems: 1 },
   sentinelPort: whole(1024, 65535),
   'MetricsProps.port': whole(1024, 65535),
+  'CommonMetricsProps.port': whole(1024, 65535),
   'ProxyProps.replicas': whole(1, 9),
   'BackupProps.retention': whole(1),
 
@@ -154,6 +166,7 @@ const FIELDS = {
     ),
   },
   redisConfig: directivesExcept(reservedPatterns(RESERVED_IN_REDIS)),
+  'RedisClusterProps.redisConfig': directivesExcept(reservedPatterns(RESERVED_IN_CLUSTER)),
   sentinelConfig: directivesExcept([
     ...reservedPatterns(RESERVED_IN_REDIS),
     ...PER_MASTER_DIRECTIVES.keys(),

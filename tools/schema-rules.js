@@ -71,18 +71,8 @@ const shortName = (condition, maxLength) =>
 
 const NO_ITEMS = { type: 'array', maxItems: 0 };
 
-const RELEASE = [
-  ...[1, 3, 5, 7, 9].map(failoverRules),
-  when(all(ONE_MEMBER, PROXY), never('Requires at least 3 members.', 'proxy')),
-  when(ONE_MEMBER, never('Requires replicas.', 'failover.minReplicasMaxLag')),
-  when(not(ONE_MEMBER), never('Requires members: 1.', 'services.master.name')),
-  when(not(PROXY), never('Requires a proxy.', 'services.replicas')),
-  when(not(any(PROXY, ONE_MEMBER)), never('Requires a proxy or members: 1.', 'services.master')),
-  when(
-    not(TLS),
-    limit('proxy.tls', member('ProxyTls', 'PASSTHROUGH')),
-    limit('metrics.tls', { const: false }),
-  ),
+const COMMON = [
+  when(not(TLS), limit('metrics.tls', { const: false })),
   when(
     is('metrics.enabled', false),
     never('Requires metrics.', 'resources.exporter'),
@@ -102,6 +92,30 @@ const RELEASE = [
     limit('modules', NO_ITEMS),
     limit('maxmemoryPolicy', not(member('MaxmemoryPolicy', 'ALLKEYS_LRM', 'VOLATILE_LRM'))),
   ),
+  ...Object.entries({ backup: 'to', restore: 'from' }).map(([job, store]) =>
+    when(
+      all(has(`${job}.${store}.s3`, not(has('secret'))), not(has('pod.serviceAccountName'))),
+      has(`${job}.serviceAccountName`),
+    ),
+  ),
+];
+
+const CLUSTER = [
+  ...COMMON,
+  when(not(is('development', true)), limit('membersPerShard', { type: 'integer', minimum: 2 })),
+  never('A cluster needs PVCs.', 'storage.emptyDir'),
+  limit('modules', { type: 'array', items: not(member('RedisModule', 'SEARCH')) }),
+];
+
+const RELEASE = [
+  ...COMMON,
+  ...[1, 3, 5, 7, 9].map(failoverRules),
+  when(all(ONE_MEMBER, PROXY), never('Requires at least 3 members.', 'proxy')),
+  when(ONE_MEMBER, never('Requires replicas.', 'failover.minReplicasMaxLag')),
+  when(not(ONE_MEMBER), never('Requires members: 1.', 'services.master.name')),
+  when(not(PROXY), never('Requires a proxy.', 'services.replicas')),
+  when(not(any(PROXY, ONE_MEMBER)), never('Requires a proxy or members: 1.', 'services.master')),
+  when(not(TLS), limit('proxy.tls', member('ProxyTls', 'PASSTHROUGH'))),
   when(has('migration'), never('Not allowed with migration.', 'standby', 'backup')),
   ...['migration', 'standby'].map((prop) =>
     when(
@@ -110,12 +124,6 @@ const RELEASE = [
       limit(prop, never('Only for copy.', 'from.server.username', 'from.sentinel.username')),
       when(TLS, limit(prop, SOURCE_TLS)),
       when(has(prop, SOURCE_TLS), TLS),
-    ),
-  ),
-  ...Object.entries({ backup: 'to', restore: 'from' }).map(([job, store]) =>
-    when(
-      all(has(`${job}.${store}.s3`, not(has('secret'))), not(has('pod.serviceAccountName'))),
-      has(`${job}.serviceAccountName`),
     ),
   ),
   shortName(PROXY, 49),
@@ -141,6 +149,7 @@ const NEEDS_SENTINEL = any(enabled('alerts'), enabled('dashboard'));
 /** @type {{ [struct: string]: Schema[] }} */
 const RULES = {
   RedisProps: RELEASE,
+  RedisClusterProps: CLUSTER,
   RedisServiceProps: SERVICE,
   MasterServiceProps: SERVICE,
   MetricsProps: [

@@ -1,21 +1,23 @@
 import { ApiObject, App, Chart } from 'cdk8s';
-import { Redis, type RedisProps } from '../../lib';
 import { type Refusal, refusalParts, refuse } from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
+import { checkKind, KINDS, type Kind } from './kinds';
 import { inYaml } from './notation';
 import { filePath, withFactories } from './paths';
 import { isMap, type PlainMap } from './plain';
 import { splitPath } from './positions';
 import { MOST_REFUSALS, Reader } from './values';
 
+type Release = InstanceType<(typeof KINDS)[Kind]>;
+
 /** A release, as described by one YAML document. */
 export interface FileRelease {
   /** The namespace. Without one, `kubectl apply` chooses it. */
   readonly namespace?: string;
   /** The props, as a TypeScript app would pass them. */
-  readonly props: RedisProps;
+  readonly props: object;
   /** The construct. */
-  readonly redis: Redis;
+  readonly redis: Release;
 }
 
 /** An error at a position in a YAML file. */
@@ -134,19 +136,19 @@ function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undef
 }
 
 function newRelease(app: App, fields: PlainMap): FileRelease {
-  const { namespace, ...props } = fields as RedisProps & { readonly namespace?: string };
+  const { kind, namespace, ...props } = fields as PlainMap & { readonly namespace?: string };
   const chart = new Chart(app, `release ${app.node.children.length}`, { namespace });
-  const redis = new Redis(chart, 'redis', props);
+  const redis = new KINDS[checkKind(kind)](chart, 'redis', props);
   checkNamesAreFree(app, redis);
   return { namespace, props, redis };
 }
 
 /** The release that owns each of an app's objects. */
-const owners = new WeakMap<App, Map<string, Redis>>();
+const owners = new WeakMap<App, Map<string, Release>>();
 
 /** `redis` with a proxy has a Service `redis-master`, and so has a release `redis-master`. */
-function checkNamesAreFree(app: App, redis: Redis): void {
-  const taken = owners.get(app) ?? new Map<string, Redis>();
+function checkNamesAreFree(app: App, redis: Release): void {
+  const taken = owners.get(app) ?? new Map<string, Release>();
   owners.set(app, taken);
   for (const object of redis.node.findAll().filter(ApiObject.isApiObject) as ApiObject[]) {
     const identity = [object.kind, object.metadata.namespace, object.name].join(' ');

@@ -2,6 +2,7 @@ import { K8S_FIELDS } from '../../imports/k8s-fields';
 import { CLASSES, ENUMS, EXAMPLES, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
 import * as library from '../../lib';
 import { checkType, closestMatch, findRefusal, type Refusal, refuse } from '../../lib/internal';
+import { checkKind, propTypes, refuseOtherKind } from './kinds';
 import { isMap, type PlainMap } from './plain';
 
 /** The library's classes, by name. */
@@ -42,9 +43,11 @@ export class Reader {
     }
   }
 
-  /** The props of a release, and its namespace. */
+  /** The props of a release, its kind and its namespace. */
   public release(given: PlainMap): PlainMap {
-    return this.fields({ namespace: 'string', ...STRUCTS.RedisProps }, given, '');
+    const kind = checkKind(given.kind);
+    const types = { kind: 'string', namespace: 'string', ...propTypes(kind) };
+    return this.fields(types, given, '', (key) => refuseOtherKind(kind, key, given[key]));
   }
 
   public value(type: string, given: unknown, path: string): unknown {
@@ -82,12 +85,22 @@ export class Reader {
     return given;
   }
 
-  private fields(types: Types, given: PlainMap, path: string): PlainMap {
+  /** @param explain throws a better refusal for some unknown keys */
+  private fields(
+    types: Types,
+    given: PlainMap,
+    path: string,
+    explain?: (key: string) => void,
+  ): PlainMap {
     const names = new Map(Object.keys(types).map((name) => [WRITTEN.get(name) ?? name, name]));
     const entries = Object.entries(given).map(([written, value]) => {
       const [name, at] = [names.get(written), path === '' ? written : `${path}.${written}`];
       if (name !== undefined) return [name, this.value(fieldType(types, name), value, at)];
-      return [written, this.attempt(() => refuseKey(path, written, [...names.keys()]))];
+      this.attempt(() => {
+        explain?.(written);
+        refuseKey(path, written, [...names.keys()]);
+      });
+      return [written, undefined];
     });
     return Object.fromEntries(entries);
   }
@@ -188,6 +201,7 @@ const OTHER_PLACES = new Map([
   ['resources.redis.requests', 'memoryRequest or cpuRequest'],
   ['storage.size', 'storage.persistentVolumeClaim.size'],
   ['storage.storageClassName', 'storage.persistentVolumeClaim.storageClassName'],
+  ['nodeTimeout', 'failover.nodeTimeout'],
   ['podLabels', 'pod.labels'],
   ['podAnnotations', 'pod.annotations'],
   ...['placement', 'pod', 'failover'].flatMap((group) =>

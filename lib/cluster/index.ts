@@ -5,4 +5,5 @@ export type {
   ClusterResourcesProps,
   RedisClusterProps,
 } from './redis-cluster-props';
+export { refuseUnsupported } from './refusals';
 export { RedisShard } from './shard';

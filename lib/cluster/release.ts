@@ -14,7 +14,7 @@ import type { RedisClusterProps } from './redis-cluster-props';
 const SHARD_LABEL = 'cdk8s-redis-ha/shard';
 
 /** The manager reads every member's view of every member, so a round grows with the square. */
-const MOST_SHARDS = 32;
+export const MOST_SHARDS = 32;
 
 /** A release with one replica group for each shard, whose masters the servers elect. */
 export class ClusterRelease extends Release {

@@ -55,7 +55,7 @@ describe('a shared file', () => {
   /** The topologies, the files that list them, and the importer, which reads other charts. */
   const NOT_SHARED = [
     /^(lib|cli\/topology)\/(sentinel|cluster)\//,
-    /^(lib\/index|lib\/internal|cli\/topology\/index)\.ts$/,
+    /^(lib\/index|lib\/internal|cli\/topology\/index|cli\/release-file\/kinds)\.ts$/,
     /^cli\/import\//,
   ];
   const shared = files.filter((file) => !NOT_SHARED.some((pattern) => pattern.test(file)));

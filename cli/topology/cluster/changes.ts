@@ -84,7 +84,7 @@ export const revisedRows: { readonly [id: string]: Partial<Row> } = {
   // A stopping master hands over by itself, and the manager would undo a switchover.
   'fewer-members': {
     props: ['membersPerShard'],
-    steps: ['lower-min-replicas', 'scale-down', 'delete-members'],
+    steps: ['scale-down', 'delete-members'],
     why: 'Otherwise, Kubernetes stops a second member of each shard while it removes the first.',
     background: 'A removed master hands over before it stops.',
   },
@@ -138,7 +138,7 @@ export const changeRows: readonly Row[] = [
     id: 'drain-no-room',
     title: 'Drain shards into others that lack the memory',
     props: ['shards', 'drainingShards'],
-    why: 'The manager would stop halfway, with the remaining shards nearly full.',
+    why: 'The remaining shards would evict keys, or the manager would stop when they are nearly full.',
     instead: 'First raise the memory of the members or delete keys. Or keep more shards.',
     when: (change) => checkRoom(change, 'full'),
   },
@@ -188,6 +188,6 @@ export const changeRows: readonly Row[] = [
     why: 'The manager has a fixed list of all shards, and drains only the highest-numbered ones.',
     instead: 'To scale, change the `shards` setting. Keep all objects of a release in one file.',
     when: ({ after }) =>
-      managerVariable(after, 'LAYOUT')?.trim().split(/\s+/).length !== allShards(after),
+      managerVariable(after, 'MEMBERS')?.split(' ').length !== allShards(after) * after.members,
   },
 ];

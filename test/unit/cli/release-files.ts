@@ -107,3 +107,13 @@ export const PLACES = inFields(
   { namespace: 'string', ...STRUCTS.RedisProps },
   { path: '', type: 'RedisProps', with: (value) => inContext(Object(value)) },
 );
+
+/** The top level of a RedisCluster, and the structs that only it has. */
+export const CLUSTER_PLACES = inFields(
+  { kind: 'string', ...STRUCTS.RedisClusterProps },
+  {
+    path: '',
+    type: 'RedisClusterProps',
+    with: (value) => ({ kind: 'RedisCluster', namespace: 'shop', ...Object(value) }),
+  },
+);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { splitPath } from '../../../../cli/release-file';
 import { CLASSES, ENUMS, STRUCTS } from '../../../../imports/props';
-import { findProblems, PLACES } from '../release-files';
+import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
 const TYPESCRIPT = new RegExp(
@@ -31,9 +31,12 @@ function findFaults(file: object): string[] {
 
 const WRONG = [null, 0, '', 'Not Valid!', '1s', '1Mi', [], [7], {}, { unknown: 1 }];
 
-test.each(PLACES)('messages about $path speak YAML, and name a path of the file', (place) => {
-  expect(WRONG.flatMap((value) => findFaults(place.with(value)))).toEqual([]);
-});
+test.each([...PLACES, ...CLUSTER_PLACES])(
+  'messages about $path speak YAML, and name a path of the file',
+  (place) => {
+    expect(WRONG.flatMap((value) => findFaults(place.with(value)))).toEqual([]);
+  },
+);
 
 test('so do the messages about the props in refused.txt', () => {
   // In place of the library, factories that write their own notation, and enums of names.

@@ -2,7 +2,15 @@ import Ajv from 'ajv';
 import { App } from 'cdk8s';
 import { parse } from 'yaml';
 import { readReleases, YamlFileError } from '../../../../cli/release-file';
-import { AntiAffinity, Auth, Engine, Peer, type RedisProps, RedisStorage } from '../../../../lib';
+import {
+  AntiAffinity,
+  Auth,
+  Engine,
+  Peer,
+  type Redis,
+  type RedisProps,
+  RedisStorage,
+} from '../../../../lib';
 import schema from '../../../../release.schema.json';
 import { render } from '../../../support';
 
@@ -34,7 +42,7 @@ test('each document is a release, with its namespace', () => {
       namespace,
       props,
       redis.name,
-      redis.statefulSet.metadata.namespace,
+      (redis as Redis).statefulSet.metadata.namespace,
     ]),
   ).toEqual([
     ['shop', { name: 'orders', members: 5 }, 'orders', 'shop'],
@@ -249,4 +257,37 @@ test('fails for copies of copies that would fill the memory', () => {
   expect(problems(`l0: &l0 [x]\n${levels.join('\n')}`)).toEqual([
     expect.stringContaining('aliases expand to too much'),
   ]);
+});
+
+describe('kind', () => {
+  const build = (text: string) => readReleases(text, 'release.yaml')[0].redis.constructor.name;
+
+  test('chooses the construct', () => {
+    expect(['{}', 'kind: Redis', 'kind: RedisCluster'].map(build)).toEqual([
+      'Redis',
+      'Redis',
+      'RedisCluster',
+    ]);
+  });
+
+  test.each([
+    [
+      'kind: ValkeyCluster\nshards: 4',
+      /^release.yaml:1:1: kind: .*allowed: Redis, RedisCluster.*$/,
+    ],
+    ['shards: 4', /:1:1: shards: .*add kind: RedisCluster/],
+    [
+      'kind: RedisCluster\nproxy: {}\nmembers: 3',
+      /:2:1: proxy: .*cluster support.*\n.*:3:1: members: .*membersPerShard/,
+    ],
+    [
+      'kind: RedisCluster\nstandby: { from: { server: { host: a } } }',
+      /standby: .*backup and restore/,
+    ],
+    ['kind: RedisCluster\nshard: 4', /shard: unknown field.*write shards/],
+    ['kind: RedisCluster\nengine: { redis: "8.2" }', /:2:11: engine.redis: .*use \{ redis:/],
+    ['name: a\n---\nname: a\nkind: RedisCluster', /:3:1: name: another release/],
+  ])('refuses %j with the alternative', (text, message) => {
+    expect(() => build(text)).toThrow(message);
+  });
 });

@@ -2,7 +2,7 @@ import Ajv from 'ajv';
 import { parse } from 'yaml';
 import { ENUMS } from '../../../../imports/props';
 import schema from '../../../../release.schema.json';
-import { findProblems, PLACES } from '../release-files';
+import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
 
 const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
   schema,
@@ -30,7 +30,7 @@ const KNOWABLE = new RegExp(
     'not a valid (size|duration|CPU quantity|Secret name)|without a suffix|at least one byte',
 );
 
-test.each(PLACES)('the schema and synth agree on $path', (place) => {
+test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path', (place) => {
   const disagreements: string[] = [];
   for (const value of [...SHAPES, ...valuesAt(place.type)]) {
     const file = place.with(value);
@@ -106,6 +106,11 @@ const COMBINATIONS = [
   'pod: { volumeMounts: [{ name: run, mountPath: </|/data|/data/a|/data/../a|/database> }] }',
   '<redis|sentinel>Config: { <port|tls-port|maxclients>: 1000 }',
   'sentinelConfig: { <|sentinel ><parallel-syncs|myid>: 1 }',
+  '<|kind: Redis,|kind: RedisCluster,> <shards: 4|members: 5|proxy: {}|storage: { emptyDir: {} }>',
+  'kind: RedisCluster, <|development: true,> membersPerShard: <1|2>',
+  `kind: RedisCluster, name: ${'a'.repeat(44)}<|a>`,
+  'kind: RedisCluster, redisConfig: { <hz|databases|cluster-node-timeout>: 10 }',
+  'kind: RedisCluster, engine: { redis: "8.6" }, modules: [<JSON|SEARCH>]',
 ];
 
 function expanded(text: string): string[] {
@@ -122,7 +127,7 @@ test.each(COMBINATIONS)('the schema underlines exactly what synth refuses in %s'
 });
 
 test('the schema has what a prop is, and its default', () => {
-  const { members, maxmemoryPolicy } = schema.properties;
+  const { members, maxmemoryPolicy } = schema.else.properties;
   expect(members.description).toMatch(/^The number of members\..*\n\nDefault: `3`/s);
   expect([members.default, maxmemoryPolicy.default]).toEqual([3, 'noeviction']);
 });

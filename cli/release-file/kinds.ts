@@ -1,0 +1,39 @@
+import { STRUCTS } from '../../imports/props';
+import { Redis, RedisCluster } from '../../lib';
+import { refuse, refuseUnsupported } from '../../lib/internal';
+
+/** The constructs that a release file can describe, by the value of `kind`. */
+export const KINDS = { Redis, RedisCluster };
+
+export type Kind = keyof typeof KINDS;
+
+const NAMES = Object.keys(KINDS) as Kind[];
+
+/** The types of a kind's props. */
+export const propTypes = (kind: Kind) => STRUCTS[`${kind}Props`];
+
+/** @throws if there is no such kind */
+export function checkKind(kind: unknown = 'Redis'): Kind {
+  const known = NAMES.find((name) => name === kind);
+  if (known) return known;
+  return refuse({
+    prop: 'kind',
+    reason: 'not one of the choices',
+    got: kind,
+    allowed: NAMES.join(', '),
+    fix: 'write Redis for one master or RedisCluster for shards, whichever engine you use',
+  });
+}
+
+/** @throws if only the other kind has this prop */
+export function refuseOtherKind(kind: Kind, prop: string, got: unknown): void {
+  if (kind === 'RedisCluster') refuseUnsupported({ [prop]: got });
+  else if (Object.hasOwn(propTypes('RedisCluster'), prop))
+    refuse({
+      prop,
+      reason: 'only a release with shards has this field',
+      got,
+      allowed: 'only with kind: RedisCluster',
+      fix: 'add kind: RedisCluster to a new release, or leave the field out',
+    });
+}
