@@ -20,6 +20,8 @@ const TITLES = {
   blip: "The master's node is cut off for 5 s",
   all: 'All pods are deleted',
   'all-forced': 'All pods are force-deleted',
+  added: 'A shard is added',
+  removed: 'A shard is removed',
   proxy: "The master's pod is deleted (via the proxy)",
 };
 const [WIDTH, HEIGHT, HEADER, FOOTER] = [420, 150, 62, 30];

@@ -3,12 +3,11 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { cpus } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { Engine } from '../../lib';
 import { kubectl } from '../cluster/command';
 import { FAULTS, throughProxy } from '../cluster/faults';
 import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../support/load';
-import { asking, field } from '../support/load/topology';
+import { asking } from '../support/load/topology';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';
 import {
   demandVersion,
@@ -20,6 +19,8 @@ import {
   updateResults,
 } from './page';
 import { atRest } from './rest';
+import { SHARD_NAMES, SHARDS } from './shards';
+import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 
 const NAMES = ['rest', ...Object.keys(FAULTS), 'large'];
 const HELP = `npm run faults -- [options]
@@ -32,26 +33,37 @@ the machine. Runs are kept in faults-report/, so the same command resumes after 
 "rest" measures an idle pod. "large" times a rolling update with up to 2 GB, once, on the first
 engine; it needs 10 GiB of memory and 25 GiB of disk.
 
+With --shards, it measures a RedisCluster, for shard-measurements.md and .json. There, "move" times
+the move of 1 GB, "throughput" compares 3 shards with 6, and "round" times the manager with up to 64
+servers on loopback, from TEST_ENGINES.
+
+  --shards        measures a RedisCluster
   --only NAMES    some of ${NAMES.join(', ')}
-  --engine NAMES  default: redis-8.2,valkey-9.1
+                  with --shards: ${SHARD_NAMES.join(', ')}
+  --engine NAMES  default: redis-8.2,valkey-9.1; with --shards: valkey-9.1,redis-8.6
   --runs NUMBER   runs of each fault, including earlier results; default: 10
   --note TEXT     what else the machine does meanwhile, for the page
   --page          only writes the page, from the results so far
 `;
 
 const ROOT = join(__dirname, '..', '..');
-const RESULTS = join(ROOT, 'faults-report', 'runs.jsonl');
-const PUBLISHED = join(ROOT, 'docs', 'explanation', 'measurements');
-/**
- * These need little CPU, or a timeout decides how long writes stop, so all engines are measured at
- * once. Restarts are not among them: a second release's writers would slow them down.
- */
-const AT_ONCE = ['rest', 'hangs'];
+
+const SENTINEL: Suite = {
+  page: 'measurements',
+  scripts: 'lib/sentinel/scripts',
+  engines: 'redis-8.2,valkey-9.1',
+  names: NAMES,
+  atOnce: ['rest', 'hangs'],
+  firstEngineOnly: ['large'],
+  runs: { rest: MEMBERS.length, large: GIGABYTES.length },
+  measure,
+  renderPage,
+};
 
 /** The last commit of what runs in the pods. */
-function runtimeVersion(): string {
+function runtimeVersion({ scripts }: Suite): string {
   const git = (...words: string[]) =>
-    execFileSync('git', [...words, '--', 'lib/server/scripts', 'lib/sentinel/scripts'], {
+    execFileSync('git', [...words, '--', 'lib/server/scripts', scripts], {
       cwd: ROOT,
       encoding: 'utf8',
     }).trim();
@@ -60,16 +72,17 @@ function runtimeVersion(): string {
   );
 }
 
-function results(): Run[] {
-  const lines = existsSync(RESULTS) ? readFileSync(RESULTS, 'utf8').trim().split('\n') : [];
+function readRuns(file: string): Run[] {
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').trim().split('\n') : [];
   return lines.map((line) => JSON.parse(line));
 }
 
 async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
-      only: { type: 'string', default: NAMES.join() },
-      engine: { type: 'string', default: 'redis-8.2,valkey-9.1' },
+      shards: { type: 'boolean' },
+      only: { type: 'string' },
+      engine: { type: 'string' },
       runs: { type: 'string', default: '10' },
       note: { type: 'string' },
       page: { type: 'boolean' },
@@ -77,16 +90,21 @@ async function main(): Promise<void> {
     },
   });
   if (values.help) return void process.stdout.write(HELP);
-  const only = values.only.split(',');
-  const unknown = only.find((name) => !NAMES.includes(name));
-  if (unknown !== undefined) throw new Error(`--only takes ${NAMES.join(', ')}; got ${unknown}`);
+  const suite = values.shards ? SHARDS : SENTINEL;
+  const { names, atOnce, firstEngineOnly } = suite;
+  const only = values.only?.split(',') ?? names;
+  const unknown = only.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`--only takes ${names.join(', ')}; got ${unknown}`);
 
-  const version = runtimeVersion();
+  const file = join(ROOT, 'faults-report', `${suite.page}.jsonl`);
+  const published = join(ROOT, 'docs', 'explanation', suite.page);
+  const results = () => readRuns(file);
+  const version = runtimeVersion(suite);
   demandVersion(results(), version);
-  mkdirSync(dirname(RESULTS), { recursive: true });
-  const measureMissing = async (engine: string, names: readonly string[], note?: string) => {
+  mkdirSync(dirname(file), { recursive: true });
+  const measureMissing = async (engine: string, group: readonly string[], note?: string) => {
     const missing = (fault: string) => {
-      const wanted = { rest: MEMBERS.length, large: GIGABYTES.length }[fault] ?? +values.runs;
+      const wanted = suite.runs[fault] ?? +values.runs;
       return (
         wanted - results().filter((run) => run.engine === engine && run.fault === fault).length
       );
@@ -94,26 +112,26 @@ async function main(): Promise<void> {
     const notes = [note, values.note].filter(Boolean).join('; ') || undefined;
     const cluster = await describeCluster();
     const add = (run: Figures) =>
-      appendFileSync(RESULTS, `${JSON.stringify({ ...run, version, cluster, note: notes })}\n`);
-    const faults = names.filter((fault) => only.includes(fault) && missing(fault) > 0);
-    if (faults.length > 0) await measure(engine, faults, missing, add);
+      appendFileSync(file, `${JSON.stringify({ ...run, version, cluster, note: notes })}\n`);
+    const faults = group.filter((fault) => only.includes(fault) && missing(fault) > 0);
+    if (faults.length > 0) await suite.measure(engine, faults, missing, add);
   };
-  const engines = values.page ? [] : values.engine.split(',');
-  const alone = NAMES.filter((name) => ![...AT_ONCE, 'large'].includes(name));
+  const engines = values.page ? [] : (values.engine ?? suite.engines).split(',');
+  const alone = names.filter((name) => ![...atOnce, ...firstEngineOnly].includes(name));
   for (const engine of engines) await measureMissing(engine, alone);
   await Promise.all(
     engines.map((engine) =>
       measureMissing(
         engine,
-        AT_ONCE,
+        atOnce,
         engines.length > 1 ? 'both engines ran at the same time' : undefined,
       ),
     ),
   );
-  for (const engine of engines.slice(0, 1)) await measureMissing(engine, ['large']);
-  const updated = updateResults(JSON.parse(readFileSync(`${PUBLISHED}.json`, 'utf8')), results());
-  writeFileSync(`${PUBLISHED}.md`, renderPage(updated));
-  writeFileSync(`${PUBLISHED}.json`, renderJson(updated));
+  for (const engine of engines.slice(0, 1)) await measureMissing(engine, firstEngineOnly);
+  const updated = updateResults(JSON.parse(readFileSync(`${published}.json`, 'utf8')), results());
+  writeFileSync(`${published}.md`, suite.renderPage(updated));
+  writeFileSync(`${published}.json`, renderJson(updated));
 }
 
 /** Injects faults with one release, until none is missing. */
@@ -123,19 +141,15 @@ async function measure(
   missing: (fault: string) => number,
   add: (run: Figures) => void,
 ) {
-  const [family, version] = engine.split('-');
-  const release = new ClusterRelease(
-    family === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
-  );
-  process.once('SIGINT', () => release.delete().finally(() => process.exit(130)));
-  try {
+  await withRelease(new ClusterRelease(engineNamed(engine)), async (release) => {
     await release.install(faults.includes('large') ? LARGE_RELEASE : {});
-    const server = await binaryVersion(release);
+    const server = await binaryVersion(await findMaster(release.connection), release.connection);
     const runOnce = async (fault: string) => {
-      if (fault === 'rest') return atRest(release);
+      if (fault === 'rest') return atRest(release, ['redis', 'sentinel']);
       if (fault === 'large')
         return [await rollingUpdate(release, GIGABYTES[GIGABYTES.length - missing(fault)])];
-      return [await measureFault(release, fault as keyof typeof FAULTS)];
+      const clients = fault === 'proxy' ? await throughProxy(release) : {};
+      return [await measureFault(release, FAULTS[fault as keyof typeof FAULTS], clients)];
     };
     for (const fault of faults) {
       if (fault.startsWith('all')) await fill(release);
@@ -143,40 +157,7 @@ async function measure(
       while (missing(fault) > 0)
         for (const figures of await runOnce(fault)) add({ engine, server, fault, ...figures });
     }
-  } catch (error) {
-    process.stderr.write(`${await release.diagnostics()}\n`);
-    throw error;
-  } finally {
-    await release.delete();
-  }
-}
-
-async function measureFault(release: ClusterRelease, name: keyof typeof FAULTS) {
-  const fault = FAULTS[name];
-  const clients = name === 'proxy' ? await throughProxy(release) : {};
-  let broken = '';
-  const inject = async (master: string) => {
-    broken = master;
-    await fault.inject(release, master);
-  };
-  const report = await release.underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients });
-  // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod
-  // begins anew.
-  if (name === 'killed') await release.deletePods([broken]);
-  return {
-    stall: report.longestStallMs,
-    lost: report.lost,
-    timeline: report.timeline,
-    lostByOne: Math.max(...report.lostPerWriter),
-  };
-}
-
-/** The version of the binary, which can differ from the image's tag on a test cluster. */
-async function binaryVersion(release: ClusterRelease): Promise<string | undefined> {
-  const info = await asking(await findMaster(release.connection), release.connection, (redis) =>
-    redis.info('server'),
-  );
-  return field(info, 'valkey_version') ?? field(info, 'redis_version');
+  });
 }
 
 /** Data besides that of the clients, to load and to copy. */

@@ -24,6 +24,11 @@ export interface Figures {
   /** The dataset size in a timed rolling update, and how long the update took. */
   readonly gigabytes?: number;
   readonly seconds?: number;
+  /** The errors that the clients saw. */
+  readonly errors?: number;
+  /** The size of a cluster whose throughput or manager was measured. */
+  readonly shards?: number;
+  readonly writesPerSecond?: number;
 }
 
 export interface Run extends Figures {
@@ -51,14 +56,15 @@ export function demandVersion(runs: readonly Run[], version: string): void {
   const other = runs.find((run) => run.version !== version);
   if (other === undefined) return;
   throw new Error(
-    `faults-report/runs.jsonl is about the scripts at ${other.version}, ` +
+    `the runs in faults-report/ are about the scripts at ${other.version}, ` +
       `which are now at ${version}: delete the file to begin anew`,
   );
 }
 
 /** Replaces the published results that these runs measured again, and keeps the others. */
 export function updateResults(published: readonly Result[], runs: readonly Run[]): Result[] {
-  const key = ({ engine, fault, gigabytes }: Figures) => `${engine} ${fault} ${gigabytes}`;
+  const key = ({ engine, fault, gigabytes, shards }: Figures) =>
+    `${engine} ${fault} ${gigabytes} ${shards}`;
   const results = new Map(published.map((result) => [key(result), result]));
   for (const name of new Set(runs.map(key)))
     results.set(name, summarizeRuns(runs.filter((run) => key(run) === name)));
@@ -66,7 +72,7 @@ export function updateResults(published: readonly Result[], runs: readonly Run[]
 }
 
 function summarizeRuns(runs: readonly Run[]): Result {
-  const values = (name: 'stall' | 'lost' | 'lostByOne' | 'millicores' | 'processes') =>
+  const values = (name: 'stall' | 'lost' | 'lostByOne' | 'millicores' | 'processes' | 'errors') =>
     runs.map((run) => run[name] ?? 0);
   const stall = median(values('stall'));
   const { timeline, ...typical } = runs.find((run) => run.stall === stall) ?? runs[0];
@@ -77,6 +83,7 @@ function summarizeRuns(runs: readonly Run[]): Result {
           stall: Math.round(stall),
           stalls: summarize(values('stall')),
           lost: values('lost').reduce((sum, lost) => sum + lost),
+          errors: values('errors').reduce((sum, errors) => sum + errors),
           lostByOne: Math.max(...values('lostByOne')),
           writesPer100Ms: timeline,
         };
@@ -164,7 +171,7 @@ ${[...setups, ...notes].join('\n')}
 `;
 }
 
-function downtimeCells(result: Result | undefined): unknown[] {
+export function downtimeCells(result: Result | undefined): unknown[] {
   if (result === undefined) return ['not measured', '', ''];
   const { stalls, runs, lost, lostByOne } = result;
   return [stalls, runs, lost === 0 ? 0 : `${lost} (${lostByOne})`];
@@ -188,7 +195,7 @@ function listByCondition(
   });
 }
 
-function table(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
+export function table(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
   const alignment = head.map((_, column) => (column === 0 ? '---' : '--:'));
   return [head, alignment, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
@@ -198,8 +205,8 @@ export function renderJson(results: readonly Result[]): string {
   return `[\n  ${results.map((result) => JSON.stringify(result)).join(',\n  ')}\n]\n`;
 }
 
-const capitalized = (text: string) => text[0].toUpperCase() + text.slice(1);
-const engineTitle = (engine: string) => capitalized(engine.replace('-', ' '));
+export const capitalized = (text: string) => text[0].toUpperCase() + text.slice(1);
+export const engineTitle = (engine: string) => capitalized(engine.replace('-', ' '));
 
 function median(figures: readonly number[]): number {
   return [...figures].sort((one, other) => one - other)[figures.length >> 1];

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { kubectl } from '../cluster/command';
-import { type ClusterRelease, MEMBERS } from '../cluster/release';
+import type { TestRelease } from '../cluster/test-release';
 
 interface Sample {
   /** When the kubelet looked, in ms. */
@@ -14,21 +14,22 @@ interface Sample {
  * second.
  */
 export async function atRest(
-  release: ClusterRelease,
+  release: TestRelease,
+  containers: readonly string[],
 ): Promise<{ millicores: number; processes: number }[]> {
   await sleep(30_000); // after an install
-  const before = await samples(release);
+  const before = await samples(release, containers);
   await sleep(60_000);
-  const after = await samples(release);
+  const after = await samples(release, containers);
   return after.map(({ time, nanoseconds, processes }, pod) => ({
     millicores: (nanoseconds - before[pod].nanoseconds) / 1000 / (time - before[pod].time),
-    processes: (processes - before[pod].processes - 2) / 60, // without the two that counted
+    processes: (processes - before[pod].processes - containers.length) / 60, // less our own
   }));
 }
 
-function samples(release: ClusterRelease): Promise<Sample[]> {
+function samples(release: TestRelease, containers: readonly string[]): Promise<Sample[]> {
   return Promise.all(
-    MEMBERS.map(async (name) => {
+    release.members.map(async (name) => {
       const node = await release.field(`pod/${name}`, '.spec.nodeName');
       const { pods } = JSON.parse(
         await kubectl(`get --raw /api/v1/nodes/${node}/proxy/stats/summary`),
@@ -38,9 +39,7 @@ function samples(release: ClusterRelease): Promise<Sample[]> {
       const { cpu } = pods.find(isThis);
       // The last word of this file is the number of the newest process of the container.
       const newest = await Promise.all(
-        ['redis', 'sentinel'].map((each) =>
-          release.kubectl(`exec ${name} -c ${each} -- cat /proc/loadavg`),
-        ),
+        containers.map((each) => release.kubectl(`exec ${name} -c ${each} -- cat /proc/loadavg`)),
       );
       const processes = newest.reduce(
         (sum, text) => sum + Number(text.trim().split(' ').at(-1)),

@@ -1,0 +1,140 @@
+// How shards behave as they grow: the time to move data, the throughput, and the manager's cost.
+
+import { randomBytes } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ShardedRelease } from '../cluster/sharded-release';
+import { requireEngine } from '../servers/engines';
+import { until } from '../servers/poll';
+import { LocalShards } from '../servers/shards';
+import { type Address, askingCluster, type Credentials, shardsSettled } from '../support/load';
+import { asking, field } from '../support/load/topology';
+
+export const THROUGHPUT_SIZES = [3, 6];
+export const THROUGHPUT_CPU = '50m';
+export const ROUND_SIZES = [3, 8, 16, 32];
+
+const SECONDS_OF_WRITES = 30;
+
+/** Times the draining of a fourth shard that holds 1 GB, under one paced writer. */
+export async function timeMove(release: ShardedRelease) {
+  const props = { resources: { redis: { memoryLimit: '2560Mi', memoryRequest: '256Mi' } } };
+  await release.install({ ...props, shards: 4 });
+  const { connection } = release;
+  const { master } = (await shardsSettled(connection))[3];
+  const tags = await findTags(master, connection);
+  await asking(master, connection, async (redis) => {
+    while (Number(field(await redis.info('memory'), 'used_memory_dataset')) < 1e9) {
+      const suffix = randomBytes(8).toString('hex');
+      await Promise.all(tags.map((tag) => redis.set(`{${tag}}${suffix}`, randomBytes(1000))));
+      await redis.wait(1, 500); // otherwise the replica's buffer overflows
+    }
+  });
+  const count = () =>
+    askingCluster(connection, async (cluster) => {
+      await cluster.ping();
+      const sizes = await Promise.all(cluster.nodes('master').map((redis) => redis.dbsize()));
+      return sizes.reduce((sum, size) => sum + size);
+    });
+  const before = await count();
+  let seconds = 0;
+  const drain = async () => {
+    const start = Date.now();
+    await release.apply({ ...props, drainingShards: 1 });
+    await release.settled(290);
+    seconds = (Date.now() - start) / 1000;
+  };
+  const report = await release.underLoad('moving 1 GB', drain, { writers: 1 });
+  const lost = report.lost + Math.max(0, before - (await count()));
+  return { gigabytes: 1, seconds, stall: report.longestStallMs, lost };
+}
+
+/** Those of 20,000 hash tags whose slots a master owns. */
+function findTags(master: Address, credentials: Credentials): Promise<string[]> {
+  const tags = Array.from({ length: 20_000 }, (_, index) => String(index));
+  return asking(master, credentials, async (redis) => {
+    const owned: string[] = [];
+    for (let first = 0; first < tags.length; first += 500) {
+      const batch = tags.slice(first, first + 500);
+      const replies = await Promise.allSettled(batch.map((tag) => redis.exists(tag)));
+      owned.push(...batch.filter((_, index) => replies[index].status === 'fulfilled'));
+    }
+    return owned;
+  });
+}
+
+/** Counts the writes that each size takes while a CPU limit holds every member back. */
+export async function measureThroughput(
+  release: ShardedRelease,
+  record: (figures: object) => void,
+): Promise<void> {
+  const props = {
+    development: true,
+    metrics: { enabled: false },
+    resources: { redis: { cpuLimit: THROUGHPUT_CPU } },
+  };
+  await release.install(props);
+  for (const shards of THROUGHPUT_SIZES) {
+    await release.apply({ ...props, shards });
+    await release.settled(290);
+    const { connection } = release;
+    const masters = (await shardsSettled(connection)).map(({ master }) => master);
+    const keys = await Promise.all(masters.map((master) => findTags(master, connection)));
+    const counts = await Promise.all(
+      masters.map((master, shard) => flood(master, connection, keys[shard])),
+    );
+    const writes = counts.reduce((sum, count) => sum + count);
+    record({ shards, writesPerSecond: writes / SECONDS_OF_WRITES });
+  }
+}
+
+/**
+ * Writes in pipelines of 200, and counts the OK replies. A client library would take more CPU than
+ * the servers, and so would measure itself.
+ */
+async function flood({ host, port }: Address, { password = '' }: Credentials, keys: string[]) {
+  const encode = (...words: string[]) =>
+    `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+  const sets = keys.slice(0, 200).map((key) => encode('SET', key, 'x'.repeat(100)));
+  const pipeline = Buffer.from(sets.join(''));
+  const OK = '+OK\r\n'.length;
+  const socket = connect(port, host);
+  let [bytes, sent] = [-OK, 0]; // the first reply is that to AUTH
+  const failed = new Promise<never>((_, reject) => {
+    socket.on('error', reject).on('data', (data: Buffer) => {
+      if (data.includes('-')) reject(new Error(`${host}: ${data}`));
+      bytes += data.length;
+      if (bytes < sent * OK) return;
+      sent += sets.length;
+      socket.write(pipeline);
+    });
+  });
+  socket.write(encode('AUTH', password));
+  await Promise.race([failed, sleep(SECONDS_OF_WRITES * 1000)]).finally(() => socket.destroy());
+  return Math.floor(bytes / OK);
+}
+
+/** Times a round of the manager of an idle cluster on loopback: the median of three. */
+export async function timeRound(engine: string, shards: number) {
+  const redis = { shards, development: true, metrics: { enabled: false } };
+  const release = new LocalShards({ engine: requireEngine(engine), redis });
+  try {
+    release.start();
+    await release.settled(600);
+    // A round begins by truncating the first file, and ends by replacing the second.
+    const stat = (name: string) => statSync(join(release.manager.volume('run'), name));
+    const rounds: number[] = [];
+    while (rounds.length < 3) {
+      const { mtimeMs: viewed } = stat('views');
+      await until('a round', 60, () => stat('views').mtimeMs > viewed, undefined, 5);
+      const began = Date.now();
+      await until('its end', 60, () => stat('problem').mtimeMs > began, undefined, 5);
+      rounds.push((stat('problem').mtimeMs - began) / 1000);
+    }
+    return { shards, seconds: rounds.sort((one, other) => one - other)[1] };
+  } finally {
+    await release.close();
+  }
+}

@@ -1,0 +1,77 @@
+import type { RedisClusterProps } from '../../lib';
+import { FAULTS } from '../cluster/faults';
+import { ShardedRelease } from '../cluster/sharded-release';
+import { OldKeys } from '../support/load';
+import { KEYS } from './page';
+import { atRest } from './rest';
+import { measureThroughput, ROUND_SIZES, THROUGHPUT_SIZES, timeMove, timeRound } from './scale';
+import { EVENTS, renderShardsPage } from './shards-page';
+import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
+
+const SIZES = ['move', 'throughput', 'round'];
+
+export const SHARD_NAMES = ['rest', ...Object.keys(EVENTS), ...SIZES];
+
+/** The default sizes would request more CPU and memory than a test machine has. */
+const PROPS: RedisClusterProps = {
+  resources: { redis: { cpuRequest: '100m', memoryLimit: '512Mi' } },
+};
+
+export const SHARDS: Suite = {
+  page: 'shard-measurements',
+  scripts: 'lib/cluster/scripts',
+  engines: 'valkey-9.1,redis-8.6',
+  names: SHARD_NAMES,
+  atOnce: [],
+  firstEngineOnly: SIZES,
+  runs: { rest: 6, move: 1, throughput: THROUGHPUT_SIZES.length, round: ROUND_SIZES.length },
+  renderPage: renderShardsPage,
+
+  async measure(engine, names, missing, add) {
+    const using = (use: (release: ShardedRelease) => Promise<void>) =>
+      withRelease(new ShardedRelease(engineNamed(engine)), use);
+    const record = (fault: string) => (figures: object) => add({ engine, fault, ...figures });
+    const events = names.filter((name) => !SIZES.includes(name));
+    if (events.length > 0)
+      await using((release) => measureEvents(release, events, missing, record));
+    if (names.includes('move')) await using((release) => timeMove(release).then(record('move')));
+    if (names.includes('throughput'))
+      await using((release) => measureThroughput(release, record('throughput')));
+    if (names.includes('round'))
+      for (const shards of ROUND_SIZES.slice(-missing('round')))
+        record('round')(await timeRound(engine, shards));
+  },
+};
+
+/** Old keys that are missing after an event count as lost. */
+async function measureEvents(
+  release: ShardedRelease,
+  names: readonly string[],
+  missing: (name: string) => number,
+  record: (name: string) => (figures: object) => void,
+): Promise<void> {
+  await release.install(PROPS);
+  const server = await binaryVersion(release.connection.nodes[0], release.connection);
+  if (names.includes('rest')) (await atRest(release, ['redis'])).forEach(record('rest'));
+  const old = await OldKeys.seed(release.connection, KEYS);
+  const scale = async (props: RedisClusterProps) => {
+    await release.apply({ ...PROPS, ...props });
+    await release.settled(300);
+  };
+  const inject = {
+    added: () => scale({ shards: 4 }),
+    removed: () => scale({ drainingShards: 1 }).then(() => scale({})),
+  };
+  const run = async (name: keyof typeof EVENTS) => {
+    const isScaling = name === 'added' || name === 'removed';
+    const fault = isScaling ? { event: EVENTS[name], inject: inject[name] } : FAULTS[name];
+    const figures = await measureFault(release, fault);
+    const lost = figures.lost + (await old.lost(release.connection)).length;
+    if (missing(name) > 0) record(name)({ ...figures, server, lost });
+  };
+  for (const name of Object.keys(EVENTS) as (keyof typeof EVENTS)[])
+    while (names.includes(name) && missing(name) > 0)
+      // Each of the two undoes the other.
+      if (name === 'added' || name === 'removed') await run('added').then(() => run('removed'));
+      else await run(name);
+}

@@ -1,0 +1,85 @@
+import { Engine } from '../../lib';
+import { FAULTS, type Fault } from '../cluster/faults';
+import type { TestRelease } from '../cluster/test-release';
+import type { Address, Credentials, LoadOptions } from '../support/load';
+import { asking, field } from '../support/load/topology';
+import type { Figures, Result } from './page';
+
+/** The measurements of one topology. */
+export interface Suite {
+  /** The name of its page and its data in docs/explanation/. */
+  readonly page: string;
+  /** The folder with the scripts that it measures. */
+  readonly scripts: string;
+  /** The default of `--engine`. */
+  readonly engines: string;
+  readonly names: readonly string[];
+  /**
+   * These need little CPU, or a timeout decides how long writes stop, so all engines are measured
+   * at once. Restarts are not among them: a second release's writers would slow them down.
+   */
+  readonly atOnce: readonly string[];
+  readonly firstEngineOnly: readonly string[];
+  /** The number of runs of those for which `--runs` does not apply. */
+  readonly runs: { readonly [name: string]: number | undefined };
+  /** Measures until no run is missing. */
+  measure(
+    engine: string,
+    names: readonly string[],
+    missing: (name: string) => number,
+    add: (run: Figures) => void,
+  ): Promise<void>;
+  renderPage(results: readonly Result[]): string;
+}
+
+/** The engine for a name such as `redis-8.2`. */
+export function engineNamed(name: string): Engine {
+  const [family, version] = name.split('-');
+  return family === 'valkey' ? Engine.valkey(version) : Engine.redis(version);
+}
+
+/** Deletes the release afterward, and prints its state if something fails. */
+export async function withRelease<Release extends TestRelease>(
+  release: Release,
+  use: (release: Release) => Promise<void>,
+): Promise<void> {
+  process.once('SIGINT', () => release.delete().finally(() => process.exit(130)));
+  try {
+    await use(release);
+  } catch (error) {
+    process.stderr.write(`${await release.diagnostics()}\n`);
+    throw error;
+  } finally {
+    await release.delete();
+  }
+}
+
+/** Injects a fault while clients write as fast as they can. */
+export async function measureFault(
+  release: TestRelease,
+  fault: Pick<Fault, 'event' | 'inject'>,
+  clients: Partial<LoadOptions> = {},
+) {
+  let broken = '';
+  const inject = async (master: string) => {
+    broken = master;
+    await fault.inject(release, master);
+  };
+  const report = await release.underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients });
+  // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod
+  // begins anew.
+  if (fault === FAULTS.killed) await release.deletePods([broken]);
+  return {
+    stall: report.longestStallMs,
+    lost: report.lost + report.setbacks.length,
+    errors: report.errors,
+    timeline: report.timeline,
+    lostByOne: Math.max(...report.lostPerWriter),
+  };
+}
+
+/** The version of the binary, which can differ from the image's tag on a test cluster. */
+export async function binaryVersion(server: Address, credentials: Credentials) {
+  const info = await asking(server, credentials, (redis) => redis.info('server'));
+  return field(info, 'valkey_version') ?? field(info, 'redis_version');
+}
