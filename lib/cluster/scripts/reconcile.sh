@@ -38,23 +38,22 @@ release() {
     log "released as $(field "$state" role)"
 }
 
-is_released() {
-  has "$(redis "$LOCALHOST" CONFIG GET cluster-replica-no-failover)" no
+# Fails if the server is silent. One that is loading or busy still answers.
+read_setting() {
+  setting=$(redis "$LOCALHOST" CONFIG GET cluster-replica-no-failover)
 }
 
-# A server that is loading or busy answers with an error.
-answers() {
-  [ -n "$(redis "$LOCALHOST" PING)" ]
-}
-
-while retry "$HUNG_SECONDS" answers; do
-  if release; then
-    while is_released; do
-      sleep "$IDLE_SECONDS"
-    done
-    sleep "$NOTICE_SECONDS"
+# Once a member has been released, only a move or a stop holds it back. The move must have begun
+# before we look for it.
+pause=$BUSY_SECONDS
+while retry "$HUNG_SECONDS" read_setting; do
+  if has "$setting" yes; then
+    sleep "$pause"
+    pause=$BUSY_SECONDS
+    release && pause=$NOTICE_SECONDS
+  else
+    sleep "$IDLE_SECONDS"
   fi
-  sleep "$BUSY_SECONDS"
 done
 log 'the server hangs: killing it'
 kill -9 "$1"
