@@ -32,8 +32,11 @@ const KINDS: readonly Kind[] = [
   },
   {
     write: (redis, key, value) => redis.hset(key, 'field', value, 'other', ''),
-    read: async (redis, key) => ({ ...(await redis.hgetall(key)) }),
-    expected: (value) => ({ field: value, other: '' }),
+    read: async (redis, key) => Object.entries(await redis.hgetall(key)).sort(),
+    expected: (value) => [
+      ['field', value],
+      ['other', ''],
+    ],
   },
   {
     write: (redis, key, value, expiry) =>
@@ -69,7 +72,7 @@ export class OldKeys {
     return keys;
   }
 
-  private readonly prefix = `old:${randomBytes(3).toString('hex')}`;
+  private readonly prefix = `load:old:${randomBytes(3).toString('hex')}`;
   private readonly expiry = Date.now() + 24 * 3_600_000;
   /** Random, so that a snapshot is about as large as the data. */
   private readonly padding: string;
