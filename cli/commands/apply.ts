@@ -33,9 +33,10 @@ export const apply: Command = {
   summary: 'Install or change a release',
   description:
     'Install or change a release: preview, confirm, apply, and wait for the pods. It performs ' +
-    'any extra steps, such as expanding volumes, removing members, or restarting all pods for ' +
-    'an auth or TLS change. It creates missing passwords and a missing backup PVC, and deletes ' +
-    'objects that the release no longer has. New backup settings get a first backup.\n\nIf it ' +
+    'any extra steps, such as expanding volumes, removing members, draining shards, or ' +
+    'restarting all pods for an auth or TLS change. It creates missing passwords and a missing ' +
+    'backup PVC, and deletes objects that the release no longer has. New backup settings get a ' +
+    'first backup.\n\nIf it ' +
     'is interrupted, run it again to continue. To undo it, run rollback. It does not change a ' +
     'release that Argo CD, Flux or Helm manages.',
   arguments: { '[file]': 'a release file, or manifests from synth or cdk8s' },

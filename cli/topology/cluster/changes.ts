@@ -168,7 +168,9 @@ export const changeRows: readonly Row[] = [
     why:
       'A shard that is receiving slots has no failover, so it would be down while its master ' +
       'is replaced.',
-    instead: 'Make one change at a time, and wait for each to finish.',
+    instead:
+      'Make one change at a time, and wait for each to finish. To add memory during a drain, ' +
+      'keep the leaving shards in `drainingShards`.',
     when: (change) =>
       (differs(change, shardCount) || removesSlots(change)) &&
       (replacesPods(change) || differs(change, (each) => bytes(requestedSize(each.claimTemplate)))),

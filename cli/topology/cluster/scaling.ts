@@ -89,8 +89,9 @@ async function findPending(kubectl: Kubectl, status: ClusterStatus): Promise<Pen
   }
   if (!isWorking(manager))
     return { text: `the manager cannot continue: ${manager.text}`, isBlocked: true };
-  const left = slotsToMove > 0 ? `${counted(slotsToMove, 'slot')} left; ` : '';
-  return { text: left + manager.text };
+  if (slotsToMove === 0) return { text: manager.text };
+  const left = `${counted(slotsToMove, 'slot')} left to move`;
+  return { text: manager.state === 'moving' ? left : `${left}; ${manager.text}` };
 }
 
 /**

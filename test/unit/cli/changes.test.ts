@@ -1,5 +1,7 @@
 import { bytes } from '../../../cli/kube';
 import { compare, listRows, listSteps, planChange } from '../../../cli/operations/diff';
+import type { Row } from '../../../cli/topology';
+import { cluster } from '../../../cli/topology/cluster';
 import { sentinel } from '../../../cli/topology/sentinel';
 import { CLASSES, STRUCTS } from '../../../imports/props';
 import {
@@ -67,17 +69,31 @@ describe('the table and the props', () => {
     });
   }
 
-  const paths = listPaths('', 'RedisProps').map((path) => path.slice(1));
-  const named = TABLE.flatMap(({ props }) => props.flatMap(expandBraces));
+  const [paths, clusterPaths] = ['RedisProps', 'RedisClusterProps'].map((type) =>
+    listPaths('', type).map((path) => path.slice(1)),
+  );
+  const named = (rows: readonly Partial<Row>[]) =>
+    rows.flatMap(({ props = [] }) => props.flatMap(expandBraces));
+  const findUnknown = (names: string[], known: string[]) =>
+    names.filter((name) => !known.some((path) => `${path}.`.startsWith(`${name}.`)));
 
-  test('every prop has a row in cli/operations/diff/table.ts', () => {
-    expect(paths).toContain('auth.acl.users.keys');
-    expect(paths.filter((path) => !named.includes(path))).toEqual([]);
+  test.each([
+    ['Redis', paths, TABLE],
+    ['RedisCluster', clusterPaths, listRows(cluster)],
+  ])('every prop of %s has a row', (_, all, rows) => {
+    expect(all).toContain('auth.acl.users.keys');
+    expect(all.filter((path) => !named(rows).includes(path))).toEqual([]);
   });
 
   test('every prop that a row names exists', () => {
-    const exists = (name: string) => paths.some((path) => `${path}.`.startsWith(`${name}.`));
-    expect(named.filter((name) => !exists(name))).toEqual([]);
+    const own = [...cluster.changeRows, ...Object.values(cluster.revisedRows ?? {})];
+    expect(findUnknown(named(TABLE), paths)).toEqual([]);
+    expect(findUnknown(named(own), clusterPaths)).toEqual([]);
+  });
+
+  test('every revised row exists', () => {
+    const revised = Object.keys(cluster.revisedRows ?? {});
+    expect(TABLE.map(({ id }) => id)).toEqual(expect.arrayContaining(revised));
   });
 });
 
@@ -342,9 +358,10 @@ test('every row runs on servers, or checked here', () => {
   expect(TABLE.map(({ id }) => id).sort()).toEqual([...new Set([...run, ...checked])].sort());
 });
 
-test('every step that a row names exists', () => {
-  const known = listSteps(sentinel).map(([id]) => id);
-  expect(TABLE.flatMap(({ steps = [] }) => steps).filter((id) => !known.includes(id))).toEqual([]);
+test.each([sentinel, cluster])('every step that a row names exists (%#)', (topology) => {
+  const known = listSteps(topology).map(([id]) => id);
+  const named = listRows(topology).flatMap(({ steps = [] }) => steps);
+  expect(named.filter((id) => !known.includes(id))).toEqual([]);
 });
 
 test('the steps of several rows run in one order, with one apply', () => {

@@ -22,7 +22,7 @@ const isKind = (word: string, { kind }: Json) => {
   return [singular, `${plural}s`].includes(word.split('.')[0]);
 };
 const parseOrdinal = ({ metadata }: Json) => Number(/\d+$/.exec(metadata.name)?.[0]);
-const isReady = (pod: Json) =>
+export const isReady = (pod: Json) =>
   pod?.status.conditions[0]?.status === 'True' && !pod.metadata.deletionTimestamp;
 
 /**
@@ -151,20 +151,24 @@ export class FakeCluster {
     const isLeaving = ({ metadata }: Json) => metadata.deletionTimestamp;
     this.remove(...this.all('Pod').filter(isLeaving));
     for (const claim of this.all('PersistentVolumeClaim').filter(isLeaving))
-      if (!this.find('Pod', `redis-${parseOrdinal(claim)}`)) this.remove(claim);
+      if (!this.find('Pod', claim.metadata.name.replace('data-', ''))) this.remove(claim);
     for (const pod of this.all('Pod')) this.start(pod);
-    const { set } = this;
-    if (set === undefined) return;
+    for (const set of this.all('StatefulSet')) this.reconcile(set);
+  }
 
+  podsOf = ({ metadata }: Json) =>
+    this.all('Pod').filter((pod) => pod.metadata.name.startsWith(`${metadata.name}-`));
+
+  private reconcile(set: Json): void {
     const { template, replicas } = set.spec;
     const revision = hash(JSON.stringify(template));
     if (!this.find('ControllerRevision', revision))
       this.add('ControllerRevision', revision, { data: { spec: { template } } });
     const isDone = (pod: Json) =>
       isReady(pod) && pod.metadata.labels['controller-revision-hash'] === revision;
-    for (const pod of this.all('Pod')) if (parseOrdinal(pod) >= replicas) this.stop(pod);
+    for (const pod of this.podsOf(set)) if (parseOrdinal(pod) >= replicas) this.stop(pod);
     const pods = Array.from({ length: replicas }, (_, ordinal) =>
-      this.ensurePod(ordinal, revision),
+      this.ensurePod(set, ordinal, revision),
     );
     const next = pods.reverse().find((pod) => !isDone(pod));
     if (isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
@@ -173,9 +177,9 @@ export class FakeCluster {
     set.status = { observedGeneration, currentRevision, updateRevision: revision };
   }
 
-  private ensurePod(ordinal: number, revision: string): Json {
-    const name = `redis-${ordinal}`;
-    const { template, volumeClaimTemplates } = this.set.spec;
+  private ensurePod(set: Json, ordinal: number, revision: string): Json {
+    const name = `${set.metadata.name}-${ordinal}`;
+    const { template, volumeClaimTemplates } = set.spec;
     if (this.find('Pod', name)) return this.find('Pod', name);
     if (!this.find('PersistentVolumeClaim', `data-${name}`)) {
       const spec = { ...volumeClaimTemplates[0].spec, storageClassName: 'standard' };
@@ -223,7 +227,7 @@ export class FakeCluster {
       this.master = this.all('Pod').find(isReady)?.metadata.name ?? this.master;
   }
 
-  private delete(object: Json): void {
+  protected delete(object: Json, _isOrphaning = false): void {
     const { kind, metadata } = object;
     if (kind === 'Pod') this.stop(object);
     else if (kind !== 'PersistentVolumeClaim') this.remove(object);
@@ -344,8 +348,13 @@ export class FakeCluster {
     }
     if (verb === 'exec') return 'OK';
     if (verb === 'replace' && given.items) return given.items.map((item: Json) => this.apply(item));
-    if (verb === 'scale') this.set.spec.replicas = Number(flag('--replicas='));
-    else if (line.startsWith('create job')) this.runBackup(words[1]);
+    if (verb === 'scale') named(words[0], words[1]).spec.replicas = Number(flag('--replicas='));
+    else if (verb === 'set') {
+      const { metadata, spec } = named(...(words[1].split('/') as [string, string]));
+      const [name, value] = words[2].split('=');
+      spec.template.spec.containers[0].env.find((each: Json) => each.name === name).value = value;
+      metadata.generation++;
+    } else if (line.startsWith('create job')) this.runBackup(words[1]);
     else if (verb === 'annotate') {
       const [, key, value] = /^(.*?)(?:=(.*)|-)$/.exec(String(words.at(-1))) ?? [];
       for (const each of words.slice(0, -1))
@@ -359,7 +368,7 @@ export class FakeCluster {
       const targets = flag('--selector=')
         ? ofKinds(words[0])
         : references.flatMap((each) => named(...(each.split('/') as [string, string])) ?? []);
-      for (const each of targets) this.delete(each);
+      for (const each of targets) this.delete(each, args.includes('--cascade=orphan'));
       if (!args.includes('--wait=false')) this.tick();
     } else if (given) this.apply(given);
     else this.add('Namespace', words[1]);
