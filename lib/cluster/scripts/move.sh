@@ -40,9 +40,9 @@ size_move() {
   info=$(read_memory "$1")
   has "$info" Memory || return
   size=$(($(field "$info" used_memory) / ($(key_count "$info") + 1)))
-  seq "$3" -1 "$2" | sed 's/^/CLUSTER COUNTKEYSINSLOT /' | redis "$1" |
+  redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" | sed -n '/^key-count$/ { n; p; }' | tac |
     awk -v size="$size" -v most="$MOVE_BYTES" '
-      !/^[0-9]+$/ || count && bytes + $1 * size > most { exit }
+      count && bytes + $1 * size > most { exit }
       { count++; bytes += $1 * size }
       END { printf "%d %.0f", count, bytes }'
 }
