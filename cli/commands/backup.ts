@@ -14,8 +14,13 @@ import {
   isBackupName,
   listBackups,
 } from '../operations/backup';
-import { findRelease } from '../release';
-import { counted, size, table } from '../terminal';
+import { findRelease, type InstalledRelease } from '../release';
+import { counted, size, type Terminal, table } from '../terminal';
+
+function noteShards({ groups }: InstalledRelease, terminal: Terminal): void {
+  if (groups.length > 1)
+    terminal.info('The shards were copied one after another, so the backup is not one moment.');
+}
 
 const create: Command = {
   name: 'create',
@@ -41,6 +46,7 @@ prune old backups. If a backup is already running, wait for it instead.`,
         `this backup has less than half the keys of ${lastGood}, so all good backups are kept. ` +
           'If you deleted the keys on purpose, add --accept-fewer-keys.',
       );
+    noteShards(release, session.terminal);
     const content = `${counted(backup.keys ?? 0, 'key')}, ${size(backup.bytes)}`;
     return { output: output ? formatJson(backup) : `Stored backup ${backup.id}: ${content}.\n` };
   },
@@ -76,7 +82,8 @@ const download: Command = {
   name: 'download',
   summary: 'Save a backup, or the current data, as a local file',
   description: `Save a stored backup as an RDB file on this machine. If you name no backup, save
-the current data, even if backups are not configured. An existing file is never overwritten.`,
+the current data, even if backups are not configured. An existing file is never overwritten.
+The backup of a RedisCluster is a tar archive, with an RDB file for each shard and its slots.`,
   arguments: {
     '[backup]': 'a name from backup list, or "latest" (default: the current data)',
     ...RELEASE_ARGUMENT,
@@ -96,6 +103,7 @@ the current data, even if backups are not configured. An existing file is never 
     const saved = await (wanted === undefined
       ? downloadCurrent(release, terminal, file)
       : downloadStored(release, wanted, terminal, file));
+    noteShards(release, terminal);
     const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
     return { output: output ? formatJson(saved) : text };
   },

@@ -1,5 +1,5 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
-import { restoreRelease, timestamp } from '../operations/backup';
+import { restoreRelease } from '../operations/backup';
 import { findRelease } from '../release';
 import { counted } from '../terminal';
 
@@ -15,13 +15,19 @@ saves the current data to this machine, and replaces it. Meanwhile, writes fail,
 backups are suspended.
 
 "latest" is the newest backup. If that was taken after most keys were lost, the command lets you
-choose between it and the last good one.`,
+choose between it and the last good one.
+
+A RedisCluster takes the backup of any number of shards, or an RDB file that uses only database 0.
+Reads fail too while it loads. With --shard, only the keys of that shard are replaced. If the shard
+has lost all its volumes, it also gets its slots back; "empty" does that without a backup.`,
   arguments: {
-    '<backup>': 'a name from backup list, "latest", or a local file',
+    '<backup>': 'a name from backup list, "latest", a local file, or "empty"',
     ...RELEASE_ARGUMENT,
   },
   options: {
     '--save-to <file>': 'save the old data here (default: NAME-before-restore-TIME.rdb)',
+    '--from <name>': 'read the backup from the store of another release in the namespace',
+    '--shard <numbers>': 'restore only this shard, or these: 1,2',
     ...JSON_OPTION,
   },
   changes: true,
@@ -29,14 +35,22 @@ choose between it and the last good one.`,
     'Undo a FLUSHALL': 'restore latest -n shop',
     'Restore an older backup': 'restore 2026-12-24T02-00-10Z -n shop',
     'Load a file from this machine': 'restore dump.rdb -n shop',
+    'Move the data of the release redis into shards': 'restore latest cache --from redis -n shop',
+    'Bring back a lost shard': 'restore latest cache --shard 1 -n shop',
   },
-  run: async ([wanted, name], { saveTo, output }, session) => {
+  run: async ([wanted, name], { saveTo, shard, from, output }, session) => {
     const release = await findRelease(session.kubectl, name);
-    const saved = (saveTo as string) ?? `${release.name}-before-restore-${timestamp()}.rdb`;
-    const result = await restoreRelease(release, wanted, saved, session);
+    const options = {
+      saveTo: saveTo as string | undefined,
+      shards: shard as string | undefined,
+      from: from === undefined ? undefined : await findRelease(session.kubectl, from as string),
+    };
+    const result = await restoreRelease(release, wanted, options, session);
     if (output) return { output: formatJson(result) };
-    if (result.dryRun) return {};
-    const restored = `Restored ${counted(result.keys, 'key')} from ${result.backup}.`;
-    return { output: `${restored}\nThe previous data is in ${saved}.\n` };
+    const { dryRun, keys, backup, saved } = result;
+    if (dryRun) return {};
+    if (backup === undefined) return { output: 'The lost slots are served again, without keys.\n' };
+    const restored = `Restored ${counted(keys, 'key')} from ${backup}.\n`;
+    return { output: saved ? `${restored}The previous data is in ${saved}.\n` : restored };
   },
 };

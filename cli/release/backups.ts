@@ -4,7 +4,7 @@
 export const RESTORED_ANNOTATION = 'cdk8s-redis-ha/restored-after';
 
 /** See lib/backup/store.sh. */
-const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspect)?\.rdb$/;
+const NAME = /^(.+)\.((\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\dZ))\.(\d+)-keys(\.suspect)?\.(rdb|tar)$/;
 
 /** What a backup's file name says. Undefined for a file that no release created. */
 export function parseBackupName(file: string) {

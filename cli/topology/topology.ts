@@ -1,5 +1,11 @@
 import type { ExecOptions, Kubectl, Pod } from '../kube';
-import type { InstalledRelease, Problem, ReleaseStatus, RenderedRelease } from '../release';
+import type {
+  InstalledRelease,
+  MemberStatus,
+  Problem,
+  ReleaseStatus,
+  RenderedRelease,
+} from '../release';
 import type { Progress, Steps } from '../terminal';
 import type { Change, LiveState, Pending, Row, StepType } from './change';
 
@@ -63,19 +69,81 @@ export type PromotionPlan =
       readonly next?: string;
     };
 
+/** An RDB file in an archive. */
+export interface ArchivePart {
+  readonly file: string;
+  /** The used memory of the server that wrote it, in bytes. */
+  readonly memory: number;
+  /** The slots that it stands for: `0-99,200`. */
+  readonly slots: string;
+}
+
 /** The pod to take a snapshot from, and the command that prints one there. */
 export interface BackupSource {
   readonly pod: string;
   readonly command: readonly string[];
+  /** Set if the snapshot is only a part of the data. */
+  readonly part?: ArchivePart;
+}
+
+/** What the beginning of a backup says about it. */
+export interface BackupHeader {
+  /** When it was written, in milliseconds since 1970. */
+  readonly time?: number;
+  /** The used memory of the fullest server that wrote it, in bytes. */
+  readonly memory?: number;
+  readonly engine?: { readonly family: string; readonly version: string };
+  /** Whether it begins an append-only file, whose later writes are elsewhere. */
+  readonly isAofBase?: boolean;
+  /** Undefined for a plain RDB file. */
+  readonly parts?: readonly ArchivePart[];
+}
+
+export interface BackupFile extends BackupHeader {
+  readonly name: string;
+  readonly bytes: number;
+}
+
+/** The groups that the user has limited a restore to, by name. Undefined for the whole release. */
+export type RestoreScope = readonly string[] | undefined;
+
+/** What the helper pod needs in order to load a backup. */
+export interface HelperServer {
+  /** Whether it connects to the members, rather than they to it. */
+  readonly connects: boolean;
+  /** As a Kubernetes quantity. Undefined for the memory of a member. */
+  readonly memory?: string;
+}
+
+export interface RestorePlan {
+  /** What is replaced: `all data of redis`. */
+  readonly subject: string;
+  /** The masters whose data that is. */
+  readonly masters: readonly MemberStatus[];
+  /** What is saved first. Empty if there is nothing to lose. */
+  readonly sources: readonly BackupSource[];
+  /** What clients can't do meanwhile: `Writes`. */
+  readonly stops: string;
+  /** What else the user should know before agreeing. */
+  readonly notes: readonly string[];
+  readonly server: HelperServer;
+  /**
+   * Test-loads the backup from standard input, in the helper. Prints keys=COUNT, and
+   * used_memory=BYTES for the fullest master.
+   */
+  readonly loadCommand: readonly string[];
+  /** Two plans with the same layout need the same test load. */
+  readonly layout?: string;
+  replace(replacement: Replacement, steps: Steps): Promise<void>;
 }
 
 /** The data that a restore brings, and the way to keep the data that it replaces. */
 export interface Replacement {
-  /** The address of a server that has loaded the backup. */
-  readonly source: string;
-  /** Saves the current data to `savedTo`. Call it once writes have stopped. */
+  /** The pod that has test-loaded the backup. */
+  readonly helper: { readonly pod: string; readonly address: string };
+  /** Saves the current data to `savedTo`, if there is any. Call it once writes have stopped. */
   save(progress: Progress): Promise<unknown>;
-  readonly savedTo: string;
+  readonly savedTo?: string;
 }
 
 /**
@@ -140,16 +208,23 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     steps: Steps,
   ): Promise<string | undefined>;
 
-  backupSource(status: Status): BackupSource;
-  /** Throws if the release can't be restored in place, however healthy it becomes. */
-  checkRestorable(status: Status): void;
-  /** Replaces all data of a healthy release. */
-  replaceData(
+  /** That of its backups' file names. */
+  readonly backupExtension: 'rdb' | 'tar';
+  /** The snapshots that together have all data. */
+  backupSources(status: Status): readonly BackupSource[];
+  /** Says why a restore must wait, if it must. Throws if waiting would not help. */
+  findRestoreObstacle(status: Status, scope: RestoreScope): string | undefined;
+  /**
+   * For a status without an obstacle. Changes nothing.
+   *
+   * @param backup undefined to give up data that is lost
+   */
+  planRestore(
     release: InstalledRelease,
     status: Status,
-    replacement: Replacement,
-    steps: Steps,
-  ): Promise<void>;
+    scope: RestoreScope,
+    backup: BackupFile | undefined,
+  ): RestorePlan;
 
   /** Its rows in the table of changes. */
   readonly changeRows: readonly Row[];

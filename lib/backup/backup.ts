@@ -1,4 +1,4 @@
-import { cronSchedule, envFromField, refuse, wholeNumber } from '../core';
+import { cronSchedule, envFromField, type k8s, refuse, textFile, wholeNumber } from '../core';
 import { DATA_VOLUME, type Release } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
@@ -6,17 +6,32 @@ import { type BackupStore, checkUrl } from './store';
 import { type Dataset, rclone, storeJob } from './store-job';
 
 const TRIES = 3;
+const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'];
+
+/** Archives are named, listed and pruned like RDB files, but for their extension. */
+const forArchives = (script: string) => textFile('backup', script).replaceAll('.rdb', '.tar');
 
 /**
  * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
- * plus 2 per GiB of the memory limit.
+ * plus 2 per GiB of the masters' memory limits.
  */
 const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryLimit / 2 ** 30);
+
+/** What a topology adds to the backup Job. */
+export interface BackupMethod {
+  readonly env: k8s.EnvVar[];
+  /**
+   * A script that runs backup.sh for each group and packs the files into dump.tar, and the members'
+   * files that it needs.
+   *
+   * @default - the backup is the dump.rdb of backup.sh
+   */
+  readonly archiver?: { readonly script: string; readonly memberFiles: string[] };
+}
 
 /**
  * Builds the backup CronJob.
  *
- * @param isStandby whether the group replicates from another release, and so has no master
  * @throws if a prop is invalid
  */
 export function resolveBackup(
@@ -24,7 +39,7 @@ export function resolveBackup(
   shared: JobSettings,
   props: BackupProps,
   dataset: Dataset,
-  isStandby: boolean,
+  { env, archiver }: BackupMethod,
 ): JobManifests {
   const { schedule: cron, to, retention = 14, pushgateway } = props;
   const schedule = cronSchedule(
@@ -35,15 +50,25 @@ export function resolveBackup(
     checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
   checkNotOwnVolume(release, to);
   const deadline = deadlineSeconds(dataset.memoryLimit);
+  const template = storeJob(release, 'backup', shared, props, to, dataset);
   return jobManifests(release, shared, {
-    ...storeJob(release, 'backup', shared, props, to, dataset),
-    env: [
-      { name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) },
-      ...(isStandby ? [{ name: 'STANDBY', value: 'yes' }] : []),
-    ],
+    ...template,
+    env: [{ name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) }, ...env],
     schedule,
-    files: ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'],
-    spec: { backoffLimit: TRIES - 1, activeDeadlineSeconds: deadline },
+    files: FILES,
+    ...(archiver && {
+      files: ['archive.sh', ...FILES],
+      texts: {
+        'archive.sh': archiver.script,
+        'upload.sh': forArchives('upload.sh'),
+        'store.sh': forArchives('store.sh'),
+      },
+      memberFiles: [...(template.memberFiles ?? []), ...archiver.memberFiles],
+    }),
+    spec: {
+      backoffLimit: TRIES - 1,
+      activeDeadlineSeconds: deadlineSeconds(dataset.memoryLimit * release.groups.length),
+    },
     after: [
       rclone(release, shared, 'backup', to, props, [
         {

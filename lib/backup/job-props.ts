@@ -32,7 +32,7 @@ export interface ScratchVolumeProps {
   /**
    * The volume size, as a Kubernetes quantity.
    *
-   * @constraint at least the Redis memory limit
+   * @constraint at least the Redis memory limit, times the number of shards
    * @example '8Gi'
    */
   readonly size: Size | string;

@@ -67,6 +67,12 @@ export interface JobTemplate {
   /** Its files. The first is the script that it runs. */
   readonly files: string[];
   /**
+   * The text of those files that are not in the folder, or differ from it.
+   *
+   * @default - none
+   */
+  readonly texts?: StringMap;
+  /**
    * The members' files that it needs, beyond those that every Job gets.
    *
    * @default - none
@@ -118,7 +124,7 @@ export function jobManifests(
   ]);
   const data = Object.fromEntries([
     ...memberFiles,
-    ...plan.files.map((file) => [file, textFile(plan.folder, file)]),
+    ...plan.files.map((file) => [file, plan.texts?.[file] ?? textFile(plan.folder, file)]),
     ['job.sh', textFile('backup', 'job.sh')],
   ]);
   const configMap = k8s.KubeConfigMap.manifest({

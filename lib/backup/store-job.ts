@@ -63,13 +63,16 @@ export function storeJob(
   };
   for (const [field, size] of Object.entries(sizes)) {
     const prop = `${component}.${field}`;
-    if (size !== undefined && parseBytes(prop, size) < memoryLimit)
+    // The Job loads one group at a time, but keeps the files of all.
+    const groups = field === 'resources.memoryLimit' ? 1 : release.groups.length;
+    const needed = formatBytes(groups * memoryLimit);
+    if (size !== undefined && parseBytes(prop, size) < groups * memoryLimit)
       refuse({
         prop,
         reason: 'a full dataset may not fit',
         got: sizeText(size),
-        allowed: `at least the Redis memory limit, ${formatBytes(memoryLimit)}`,
-        fix: `use ${formatBytes(memoryLimit)}`,
+        allowed: `at least the Redis memory limit${groups > 1 ? ' of all shards' : ''}, ${needed}`,
+        fix: `use ${needed}`,
       });
   }
   if (store.usesPodIdentity && (props.serviceAccountName ?? pod.serviceAccountName) === undefined)

@@ -1,4 +1,5 @@
 import type { Duration, Size } from 'cdk8s';
+import type { BackupProps } from '../backup';
 import type { CommonMetricsProps } from '../metrics';
 import type { RedisNetworkPolicyProps } from '../network';
 import type {
@@ -176,4 +177,13 @@ export interface RedisClusterProps extends ReleaseProps {
    * connect only to each other
    */
   readonly networkPolicy?: RedisNetworkPolicyProps;
+
+  /**
+   * Scheduled backups, run by the `<name>-backup` CronJob. A backup is one tar archive, with a
+   * test-restored RDB file for each shard and a list of their slots. The shards are copied one
+   * after another, so the files are not from one moment. A backup fails while slots move.
+   *
+   * @default - no backups
+   */
+  readonly backup?: BackupProps;
 }

@@ -1,5 +1,6 @@
 import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
+import { RedisJob } from '../backup';
 import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from '../core';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
 import { ClusterAccess, ClusterConnection, type IClusterConnection } from './connection';
@@ -58,6 +59,8 @@ export class RedisCluster extends Construct {
   public readonly shards: RedisShard[];
   /** The `<name>-manager` Deployment. It is ready when the cluster has the declared layout. */
   public readonly manager: ApiObject;
+  /** The backup CronJob and related objects. Undefined without the `backup` prop. */
+  public readonly backup?: RedisJob;
 
   private readonly access: ClusterAccess;
 
@@ -65,7 +68,7 @@ export class RedisCluster extends Construct {
     // Validate before super() adds this construct to the chart, so an error leaves nothing behind.
     const resolved = resolveProps(id, Chart.of(scope).namespace, props);
     super(scope, id);
-    const { release, manager, security, network, metrics, monitoring } = resolved;
+    const { release, manager, security, network, metrics, monitoring, backup } = resolved;
     const object = (child: string, manifest?: ApiObjectProps) =>
       optionalObject(this, child, manifest);
 
@@ -106,6 +109,7 @@ export class RedisCluster extends Construct {
       RedisShard._create(this, `Shard${number}`, members, configMap.reference),
     );
     this.manager = apiObject(this, 'Manager', managerDeployment(manager, configMap.reference));
+    this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     refuseConflicts(this);
   }

@@ -1,3 +1,4 @@
+import type { JobManifests } from '../backup';
 import {
   checkFiles,
   checkNamespaces,
@@ -32,6 +33,7 @@ import {
   resolveStorage,
   type SecuritySettings,
 } from '../server';
+import { resolveClusterBackup } from './backup';
 import { MANAGER_RESOURCES, type ManagerSettings } from './manager';
 import { resolveMonitoring } from './monitoring';
 import { warnOfOpenBus } from './network-policy';
@@ -54,6 +56,7 @@ export interface ResolvedProps {
   readonly network: NetworkSettings;
   readonly metrics: MetricsSettings;
   readonly monitoring: MonitoringManifests;
+  readonly backup?: JobManifests;
   /** The files of the ConfigMap. */
   readonly files: StringMap;
 }
@@ -104,7 +107,8 @@ export function resolveProps(
   const files = checkFiles(clusterFiles(release, { settings, security, persistent: true }, users));
 
   // How they are reached.
-  const network = resolveNetwork(metrics.enabled, [], props.networkPolicy);
+  const jobs = props.backup ? [release.componentLabels('backup')] : [];
+  const network = resolveNetwork(metrics.enabled, jobs, props.networkPolicy);
   warnOfOpenBus(release, network, encryption);
   const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
     maxmemoryPolicy: settings.maxmemoryPolicy,
@@ -155,5 +159,9 @@ export function resolveProps(
     security,
     resources: requirements('resources.manager', MANAGER_RESOURCES, props.resources?.manager ?? {}),
   };
-  return { release, shards, manager, security, network, metrics, monitoring, files };
+
+  const shared = { pod, placement: manager.placement, security, network, files };
+  const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
+  const backup = props.backup && resolveClusterBackup(release, shared, props.backup, dataset);
+  return { release, shards, manager, security, network, metrics, monitoring, backup, files };
 }

@@ -173,7 +173,10 @@ export function resolveProps(
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   const backup =
     props.backup &&
-    resolveBackup(release, shared, props.backup, dataset, props.standby !== undefined);
+    resolveBackup(release, shared, props.backup, dataset, {
+      // A standby has no master of its own.
+      env: props.standby ? [{ name: 'STANDBY', value: 'yes' }] : [],
+    });
   const restore = props.restore && resolveRestore(release, shared, props.restore, dataset);
   const copy = props.copy && resolveCopy(release, shared, props.copy);
   const verification =

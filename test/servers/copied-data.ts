@@ -47,9 +47,9 @@ export async function fill(client: Redis, hasFieldTimes: boolean): Promise<void>
  * All keys of a server with their type, time of expiry and content, read by the commands that
  * applications use.
  */
-export async function picture(client: Redis): Promise<Record<string, unknown>> {
+export async function picture(client: Redis, databases = [0, 3]): Promise<Record<string, unknown>> {
   const result: Record<string, unknown> = {};
-  for (const database of [0, 3]) {
+  for (const database of databases) {
     await client.select(database);
     for (const key of await client.keysBuffer('*')) {
       const type = await client.type(key);

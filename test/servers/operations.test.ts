@@ -3,9 +3,8 @@
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { helperJob } from '../../cli/operations/backup/helper';
-import { loadCommand } from '../../cli/operations/backup/restore';
 import { shellCommand } from '../../cli/release';
-import { dumpCommand, replaceCommand } from '../../cli/topology/sentinel/data';
+import { dumpCommand, loadCommand, replaceCommand } from '../../cli/topology/sentinel/data';
 import { RESET_PRIORITY } from '../../cli/topology/sentinel/switchover';
 import { Auth, MaxmemoryPolicy, RedisStorage } from '../../lib';
 import { fill, picture } from './copied-data';
@@ -34,7 +33,7 @@ async function helperWith(release: LocalRelease, ordinal: number) {
   const file = join(member.volume('data'), 'taken.rdb');
 
   const { template } = release.manifest('StatefulSet', 'redis').spec;
-  const plan = { template, container: 'redis', scratch: 'data', serves: true };
+  const plan = { template, container: 'redis', scratch: 'data', server: { connects: false } };
   const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'redis-helper', plan))).spec
     .template;
   spec.containers[0].volumeMounts.push({ name: 'member', mountPath: '/run/member' });

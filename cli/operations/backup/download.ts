@@ -1,7 +1,10 @@
+import { rmSync } from 'node:fs';
+import { extname } from 'node:path';
+import { CommandError } from '../../errors';
 import type { InstalledRelease } from '../../release';
 import type { Steps } from '../../terminal';
-import { selectTopology } from '../../topology';
-import { checkNew, saveDump, saveMember, timestamp } from './dump';
+import { type BackupSource, selectTopology } from '../../topology';
+import { checkNew, saveData, saveDump, timestamp } from './dump';
 import { Helpers } from './helper';
 import { chooseBackup, NO_BACKUPS, Store } from './store';
 
@@ -13,12 +16,20 @@ export const listBackups = (release: InstalledRelease, steps: Steps) =>
 
 export async function downloadCurrent(release: InstalledRelease, steps: Steps, to?: string) {
   const topology = selectTopology(release.descriptor);
-  const source = topology.backupSource(await topology.readStatus(release));
-  const file = to ?? `${release.name}-${timestamp()}.rdb`;
+  const findSources = async () => topology.backupSources(await topology.readStatus(release));
+  const sources = await findSources();
+  const file = to ?? `${release.name}-${timestamp()}.${topology.backupExtension}`;
   const bytes = await steps.step('Downloading', (progress) =>
-    saveMember(release, source, file, progress),
+    saveData(release, sources, file, progress),
   );
-  return { file, bytes, from: source.pod };
+  // Keys that moved from one part to another would be in both, or in none.
+  const layout = (all: readonly BackupSource[]) => all.map(({ part }) => part?.slots).join(' ');
+  const after = sources.length > 1 ? await findSources().catch(() => []) : sources;
+  if (layout(after) !== layout(sources)) {
+    rmSync(file);
+    throw new CommandError('slots moved or a master changed, so no file was written; try again');
+  }
+  return { file, bytes, from: sources.map(({ pod }) => pod).join(', ') };
 }
 
 export function downloadStored(
@@ -30,7 +41,8 @@ export function downloadStored(
   return Helpers.during(release, async (helpers) => {
     const store = await Store.open(helpers, `omit ${wanted} to save its current data`, steps);
     const backup = await chooseBackup(store.backups, wanted);
-    const file = to ?? (backup.own ? `${release.name}-${backup.id}.rdb` : backup.file);
+    const short = `${release.name}-${backup.id}${extname(backup.file)}`;
+    const file = to ?? (backup.own ? short : backup.file);
     checkNew(file);
     const bytes = await steps.step('Downloading', (progress) =>
       saveDump(file, (output) => store.read(backup, output), progress, backup.bytes),

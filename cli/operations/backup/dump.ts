@@ -1,5 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { createWriteStream, existsSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  createReadStream,
+  createWriteStream,
+  existsSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { PassThrough, type Writable } from 'node:stream';
@@ -8,8 +15,10 @@ import { CommandError } from '../../errors';
 import { partialPath } from '../../files';
 import { explain } from '../../kube';
 import type { InstalledRelease } from '../../release';
+import { TAR_END, tarEntry, tarHeader, tarPadding } from '../../tar';
 import { type Progress, size } from '../../terminal';
 import type { BackupSource } from '../../topology';
+import { formatIndex, INDEX } from './header';
 
 /** The length of the EOF marker that follows a diskless snapshot. */
 const MARK = 40;
@@ -42,10 +51,10 @@ export function metered(progress: Progress, total?: number): PassThrough {
 }
 
 /**
- * Writes an RDB file that only the user can read. It is renamed into place once it is complete and
+ * Writes a backup that only the user can read. It is renamed into place once it is complete and
  * synced, and never overwrites a file.
  *
- * @param total its size, if that is known
+ * @param total its size, if that is known; else it must be an RDB file, or `read` must return it
  * @returns its size
  */
 export async function saveDump(
@@ -61,10 +70,12 @@ export async function saveDump(
   try {
     handle = await open(partial, 'wx+', 0o600);
     const meter = metered(progress, total);
-    await Promise.all([pipeline(meter, createWriteStream(partial, { flags: 'r+' })), read(meter)]);
+    const written = pipeline(meter, createWriteStream(partial, { flags: 'r+' }));
+    const [, sent] = await Promise.all([written, read(meter)]);
+    const expected = typeof sent === 'number' ? sent : total;
     const { size: received } = await handle.stat();
-    const bytes = total ?? (await snapshotLength(handle, received));
-    if (bytes === undefined || (total !== undefined && received !== total))
+    const bytes = expected ?? (await snapshotLength(handle, received));
+    if (bytes === undefined || (expected !== undefined && received !== expected))
       throw new CommandError('the transfer failed, so no file was written; try again');
     await handle.truncate(bytes);
     await handle.sync();
@@ -87,8 +98,44 @@ async function snapshotLength(handle: FileHandle, received: number): Promise<num
   return tail.at(-TRAILER) === 0xff ? received : undefined;
 }
 
-/** Saves a member's current data. */
-export function saveMember(
+/** Saves the current data: one member's as an RDB file, or the parts of it as an archive. */
+export function saveData(
+  release: InstalledRelease,
+  sources: readonly BackupSource[],
+  file: string,
+  progress: Progress,
+): Promise<number> {
+  const parts = sources.flatMap(({ part }) => part ?? []);
+  if (parts.length === 0) return saveMember(release, sources[0], file, progress);
+
+  // A file's header has its size, so each part is saved before it is added.
+  const temporary = partialPath(`${file}.${randomBytes(3).toString('hex')}.rdb`);
+  const discard = () => rmSync(temporary, { force: true });
+  let total = 0;
+  async function* entries() {
+    const index = tarEntry(INDEX, Buffer.from(formatIndex(parts)));
+    total += index.length + TAR_END.length;
+    yield index;
+    for (const [position, source] of sources.entries()) {
+      const bytes = await saveMember(release, source, temporary, () => {});
+      const [header, padding] = [tarHeader(parts[position].file, bytes), tarPadding(bytes)];
+      total += header.length + bytes + padding.length;
+      yield header;
+      yield* createReadStream(temporary);
+      yield padding;
+      discard();
+    }
+    yield TAR_END;
+  }
+  process.on('exit', discard);
+  const read = (output: Writable) => pipeline(entries, output).then(() => total);
+  return saveDump(file, read, progress).finally(() => {
+    discard();
+    process.off('exit', discard);
+  });
+}
+
+function saveMember(
   { kubectl }: InstalledRelease,
   { pod, command }: BackupSource,
   file: string,

@@ -1,31 +1,55 @@
-import type { Readable } from 'node:stream';
+import { CommandError } from '../../errors';
+import { BLOCK, readTarEntry } from '../../tar';
+import type { ArchivePart, BackupHeader } from '../../topology';
 
-/** What an RDB file says about itself, in the auxiliary fields at its beginning. */
-export interface RdbHeader {
-  /** When it was written, in milliseconds since 1970. */
-  readonly time?: number;
-  /** Whether it begins an append-only file, whose later writes are elsewhere. */
-  readonly isAofBase: boolean;
+/** How much of a backup `parseHeader` needs. The index of an archive is at most 100 kB. */
+export const HEADER_BYTES = 128 * 1024;
+
+/** The first file of an archive. It has a line for each of the others: FILE USED_MEMORY SLOTS. */
+export const INDEX = 'shards.txt';
+const INDEX_LINE = /^(\w+\.rdb) (\d+) ([\d,-]+)$/;
+
+export const formatIndex = (parts: readonly ArchivePart[]) =>
+  parts.map(({ file, memory, slots }) => `${file} ${memory} ${slots}\n`).join('');
+
+/** @throws CommandError for an archive that is not a backup */
+export function parseHeader(name: string, start: Buffer): BackupHeader {
+  const first = readTarEntry(start);
+  if (first === undefined) return parseRdb(start);
+  const parts = String(first.content)
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const [, file, memory, slots] = INDEX_LINE.exec(line) ?? [];
+      if (first.path !== INDEX || file === undefined)
+        throw new CommandError(`${name} is not a backup: it does not begin with a valid ${INDEX}`);
+      return { file, memory: Number(memory), slots };
+    });
+  const header = parseRdb(first.rest.subarray(BLOCK));
+  const memory = Math.max(header.memory ?? 0, ...parts.map((part) => part.memory));
+  return { ...header, memory, parts };
 }
 
-const HEADER_BYTES = 512;
-/**
- * A field is 0xfa and its name, with the name's length. 0xc0 marks 8-bit values, 0xc2 32-bit ones.
- */
-const BASE_FIELDS = ['\xfa\x08aof-base\xc0\x01', '\xfa\x0caof-preamble\xc0\x01'];
-const TIME_FIELD = '\xfa\x05ctime\xc2';
-
-/** Watches a stream that has another reader. Call the result once the stream has ended. */
-export function watchHeader(stream: Readable): () => RdbHeader {
-  let head = Buffer.alloc(0);
-  stream.on('data', (chunk: Buffer) => {
-    if (head.length < HEADER_BYTES) head = Buffer.concat([head, chunk]).subarray(0, HEADER_BYTES);
-  });
-  return () => {
-    const at = head.indexOf(TIME_FIELD, 0, 'latin1');
-    return {
-      time: at < 0 ? undefined : head.readUInt32LE(at + TIME_FIELD.length) * 1000,
-      isAofBase: BASE_FIELDS.some((field) => head.includes(field, 0, 'latin1')),
-    };
+/** Reads the auxiliary fields at the beginning of an RDB file. */
+function parseRdb(start: Buffer): BackupHeader {
+  const head = start.subarray(0, 512);
+  // A field is 0xfa, its name and its value. A string begins with its length, and an integer of 1,
+  // 2 or 4 bytes with 0xc0, 0xc1 or 0xc2.
+  const field = (name: string) => {
+    const prefix = `\xfa${String.fromCharCode(name.length)}${name}`;
+    const found = head.indexOf(prefix, 0, 'latin1');
+    if (found < 0) return undefined;
+    const [mark, value] = [head[found + prefix.length], head.subarray(found + prefix.length + 1)];
+    const length = mark < 0xc0 ? mark : 2 ** (mark - 0xc0);
+    if (!(length <= value.length) || mark > 0xc2) return undefined;
+    return mark < 0xc0 ? value.toString('latin1', 0, length) : String(value.readUIntLE(0, length));
+  };
+  const family = field('valkey-ver') ? 'valkey' : 'redis';
+  const version = /^[\d.]+/.exec(field(`${family}-ver`) ?? '')?.[0];
+  return {
+    time: Number(field('ctime')) * 1000 || undefined,
+    memory: Number(field('used-mem')) || undefined,
+    engine: version === undefined ? undefined : { family, version },
+    isAofBase: field('aof-base') === '1' || field('aof-preamble') === '1',
   };
 }

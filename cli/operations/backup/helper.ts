@@ -15,6 +15,7 @@ import {
 } from '../../kube';
 import type { InstalledRelease } from '../../release';
 import type { Progress } from '../../terminal';
+import type { HelperServer } from '../../topology';
 import { waitFor } from '../../wait';
 import { selects } from './selector';
 
@@ -37,8 +38,8 @@ export interface HelperPlan {
   readonly container: string;
   /** The volume that becomes an emptyDir. */
   readonly scratch: string;
-  /** Whether it stands in for a member: it runs the init containers, and members can connect. */
-  readonly serves?: boolean;
+  /** Set if it stands in for a member, and so runs the init containers. */
+  readonly server?: HelperServer;
 }
 
 const HELPER_LABEL = 'cdk8s-redis-ha/helper';
@@ -89,9 +90,9 @@ export class Helpers {
     };
     this.stops.add(stop);
     const job = await create(helperJob(release, name, plan));
-    if (job && plan.serves) {
+    if (job && plan.server) {
       const existing = await kubectl.list('networkpolicies.networking.k8s.io');
-      await Promise.all(helperPolicies(release, job, existing).map(create));
+      await Promise.all(helperPolicies(release, job, plan.server, existing).map(create));
     }
 
     const { metadata, status } = await this.waitUntilRunning(name, progress);
@@ -131,13 +132,16 @@ const isRunningHelper = ({ name, state }: ContainerStatus) => name === 'helper' 
 export function helperJob(
   release: Pick<InstalledRelease, 'name'>,
   name: string,
-  { template, container, scratch, serves }: HelperPlan,
+  { template, container, scratch, server }: HelperPlan,
 ) {
   const { containers, initContainers = [], volumes = [], affinity, ...rest } = template.spec;
   const { topologySpreadConstraints: _, readinessGates: __, ...spec } = rest;
   const model = containers.find((each) => each.name === container) as Container;
   const { image, imagePullPolicy, env, envFrom, securityContext, resources = {} } = model;
-  const compute = ({ cpu, memory }: { [resource: string]: string } = {}) => ({ cpu, memory });
+  const compute = ({ cpu, memory }: { [resource: string]: string } = {}) => ({
+    cpu,
+    memory: server?.memory ?? memory,
+  });
   const helper = {
     ...{ name: 'helper', image, imagePullPolicy, env, envFrom, securityContext },
     command: ['sh', '-c', IDLE],
@@ -145,7 +149,7 @@ export function helperJob(
     volumeMounts: [...(model.volumeMounts ?? []), LEASE],
   };
   // Init containers may provide modules. Those with a restart policy are sidecars.
-  const before = serves ? initContainers.filter((each) => !each.restartPolicy) : [];
+  const before = server ? initContainers.filter((each) => !each.restartPolicy) : [];
   const mounted = [helper, ...before].flatMap(({ volumeMounts = [] }) => volumeMounts);
   const findVolume = (volume: string) =>
     volumes.find((each) => each.name === volume && volume !== scratch) ?? {
@@ -153,7 +157,7 @@ export function helperJob(
       emptyDir: {},
     };
   // With a member's component label, Services and the PodDisruptionBudget would count it as one.
-  const labels = { ...template.metadata.labels, ...(serves && { [COMPONENT_LABEL]: 'helper' }) };
+  const labels = { ...template.metadata.labels, ...(server && { [COMPONENT_LABEL]: 'helper' }) };
   const annotations = {
     ...template.metadata.annotations,
     'kubectl.kubernetes.io/default-container': 'helper',
@@ -184,15 +188,17 @@ export function helperJob(
 }
 
 /**
- * Allows only the members to connect to the helper, in each direction in which a policy restricts
- * the members. That policy may be the user's. Adding an egress policy to members that have none
+ * Allows the connections between the members and the helper, in each direction in which a policy
+ * restricts the members. That policy may be the user's. Adding a policy to members that have none
  * would cut them off from each other. The Job owns the policies.
  */
 function helperPolicies(
-  { groups: [{ statefulSet }] }: InstalledRelease,
+  { groups }: InstalledRelease,
   job: Job,
+  { connects }: HelperServer,
   existing: readonly Resources['networkpolicies.networking.k8s.io'][],
 ) {
+  const [{ statefulSet }] = groups;
   const restricted = existing
     .filter(({ spec }) =>
       selects(spec.podSelector ?? {}, statefulSet.spec.template.metadata.labels ?? {}),
@@ -200,8 +206,13 @@ function helperPolicies(
     .flatMap(({ spec }) => spec.policyTypes);
   const { name, uid, labels } = job.metadata;
   const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid }];
-  const members = statefulSet.spec.selector;
+  const common = Object.entries(statefulSet.spec.selector.matchLabels ?? {}).filter(
+    ([key, value]) =>
+      groups.every((each) => each.statefulSet.spec.selector.matchLabels?.[key] === value),
+  );
+  const members = { matchLabels: Object.fromEntries(common) };
   const helper = { matchLabels: { [HELPER_LABEL]: name } };
+  const [client, server] = connects ? [helper, members] : [members, helper];
   const ports = [{ port: 6379, protocol: 'TCP' }];
   const policy = (suffix: string, type: string, spec: object) => {
     const metadata = { name: `${name}-${suffix}`, labels, ownerReferences };
@@ -210,12 +221,12 @@ function helperPolicies(
   };
   return [
     ...policy('in', 'Ingress', {
-      podSelector: helper,
-      ingress: [{ from: [{ podSelector: members }], ports }],
+      podSelector: server,
+      ingress: [{ from: [{ podSelector: client }], ports }],
     }),
     ...policy('out', 'Egress', {
-      podSelector: members,
-      egress: [{ to: [{ podSelector: helper }], ports }],
+      podSelector: client,
+      egress: [{ to: [{ podSelector: server }], ports }],
     }),
   ];
 }

@@ -65,8 +65,9 @@ export class Store {
     });
   }
 
-  public async read({ file }: StoredBackup, output: Writable, signal?: AbortSignal): Promise<void> {
-    const command = ['sh', '-c', 'rclone cat "$STORE/$1"', 'sh', file];
+  /** @param count how many bytes to read; by default all */
+  public async read({ file }: StoredBackup, output: Writable, signal?: AbortSignal, count = -1) {
+    const command = ['sh', '-c', 'rclone cat --count "$2" "$STORE/$1"', 'sh', file, String(count)];
     await this.release.kubectl
       .exec(this.helper.pod, command, { container: 'helper', output, signal, seconds: Infinity })
       .catch(explain((reason) => `cannot read ${file} from the store: ${rcloneCause(reason)}`));
@@ -78,7 +79,7 @@ export function parseListing(listing: string): StoredBackup[] {
   const [series, ...lines] = listing.trim().split('\n');
   return lines
     .flatMap((line): StoredBackup[] => {
-      const [, bytes, file] = /^(\d+);(.+\.rdb)$/.exec(line) ?? [];
+      const [, bytes, file] = /^(\d+);(.+\.(?:rdb|tar))$/.exec(line) ?? [];
       if (file === undefined) return [];
       const { series: owner, id, time, keys, suspect = false } = parseBackupName(file) ?? {};
       const own = owner === series;

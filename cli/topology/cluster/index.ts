@@ -1,7 +1,7 @@
-import { CommandError } from '../../errors';
 import { parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
 import { changeRows, changeSteps, dataTransfer, describeConnection, revisedRows } from './changes';
+import { backupSources, findRestoreObstacle, planRestore } from './data';
 import { planPromotion, promote } from './promotion';
 import { readLiveState, readPending } from './scaling';
 import { type ClusterStatus, readStatus } from './status';
@@ -16,10 +16,6 @@ elif is_master "$state" && { has "$state" serving:1 || has "$state" followed:1 |
 then
   echo role=master
 fi`;
-
-function unsupported(): never {
-  throw new CommandError('this command does not support a RedisCluster');
-}
 
 /** Shards that share the slots, and a manager that brings them to the declared layout. */
 export const cluster: Topology<ClusterStatus> = {
@@ -48,7 +44,8 @@ export const cluster: Topology<ClusterStatus> = {
   accessRequirements: () => [],
   describeConnection,
 
-  backupSource: unsupported,
-  checkRestorable: unsupported,
-  replaceData: unsupported,
+  backupExtension: 'tar',
+  backupSources,
+  findRestoreObstacle,
+  planRestore,
 };

@@ -4,7 +4,7 @@ import { textFile } from '../../../lib/internal';
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
-import type { Replacement } from '../topology';
+import type { BackupFile, Replacement, RestorePlan, RestoreScope } from '../topology';
 import { runningMaster, type SentinelStatus } from './status';
 
 const HEARTBEAT_MS = 3000;
@@ -19,41 +19,74 @@ const FORGET_CLIENT = `forget_client() { sentinel RESET "$MASTER_NAME" > /dev/nu
 // These scripts are not in the ConfigMap.
 export const dumpCommand = () =>
   shellCommand(`${FORGET_CLIENT}\n${textFile('backup', 'dump.sh')}`, 'dump.sh');
+export const loadCommand = (bytes: number) =>
+  shellCommand(
+    `${textFile('backup', 'server.sh')}\n${textFile('backup', 'load.sh')}`,
+    'load.sh',
+    String(bytes),
+  );
 export const replaceCommand = (source: string) =>
   shellCommand(textFile('sentinel/operations', 'replace.sh'), 'replace.sh', source);
 
 /** Prefers an in-sync replica, which spares the master a fork. */
-export function backupSource(status: SentinelStatus) {
+export function backupSources(status: SentinelStatus) {
   const master = runningMaster(status);
   const [source = master] = status.members
     .filter(
       ({ connected, lag }) => connected && (status.replicatesFrom || (master && lag !== undefined)),
     )
     .sort((one, other) => (one.lag ?? 0) - (other.lag ?? 0));
-  if (source !== undefined) return { pod: source.name, command: dumpCommand() };
+  if (source !== undefined) return [{ pod: source.name, command: dumpCommand() }];
   checkProbed(status);
   throw new CommandError('no member is the master or in sync with it; run status to see why');
 }
 
-export function checkRestorable({ name, replicatesFrom }: SentinelStatus): void {
+export function findRestoreObstacle({ name, replicatesFrom, unhealthy }: SentinelStatus) {
   if (replicatesFrom)
     throw new CommandError(
       `${name} replicates from ${replicatesFrom.source}, which would overwrite a restore`,
     );
+  return unhealthy;
+}
+
+/** A helper pod loads and serves the file, and the master briefly replicates from it. */
+export function planRestore(
+  release: InstalledRelease,
+  status: SentinelStatus,
+  _: RestoreScope,
+  backup: BackupFile | undefined,
+): RestorePlan {
+  if (backup === undefined)
+    throw new CommandError(`"empty" is for a lost shard, and ${release.name} has no shards`);
+  if (backup.parts)
+    throw new CommandError(
+      `nothing was changed: ${backup.name} is the backup of a RedisCluster, and ${release.name} ` +
+        'can load only a single RDB file. Restore it into a RedisCluster of any size',
+    );
+  return {
+    subject: `all data of ${release.name}`,
+    masters: status.members.filter(({ role }) => role === 'master'),
+    sources: backupSources(status),
+    stops: 'Writes',
+    notes: [],
+    server: { connects: false },
+    loadCommand: loadCommand(backup.bytes),
+    replace: (replacement, steps) => replaceData(release, status, replacement, steps),
+  };
 }
 
 /** Stops writes and saves the current data, and only then has the master sync from the source. */
-export async function replaceData(
+async function replaceData(
   { kubectl }: InstalledRelease,
   { master }: SentinelStatus,
-  { source, save, savedTo }: Replacement,
+  { helper, save, savedTo }: Replacement,
   steps: Steps,
 ): Promise<void> {
   const input = new PassThrough();
   const heartbeat = setInterval(() => input.write('.'), HEARTBEAT_MS);
   const states = new EventEmitter();
   const [frozen, replaced] = [once(states, 'frozen'), once(states, 'replaced')];
-  const ended = kubectl.exec(String(master), replaceCommand(source), {
+  const ended = kubectl.exec(String(master), replaceCommand(helper.address), {
     input,
     seconds: Infinity,
     onLine: (line) => states.emit(parseFields(line).state ?? ''),

@@ -8,7 +8,7 @@ import {
   dataTransfer,
   describeConnection,
 } from './changes';
-import { backupSource, checkRestorable, replaceData } from './data';
+import { backupSources, findRestoreObstacle, planRestore } from './data';
 import { planPromotion, promote } from './promotion';
 import { readStatus, SENTINEL_PORT, type SentinelStatus } from './status';
 import { summarize } from './summary';
@@ -42,7 +42,8 @@ export const sentinel: Topology<SentinelStatus> = {
   changeSteps,
   accessRequirements,
   describeConnection,
-  backupSource,
-  checkRestorable,
-  replaceData,
+  backupExtension: 'rdb',
+  backupSources,
+  findRestoreObstacle,
+  planRestore,
 };

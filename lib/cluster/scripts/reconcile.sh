@@ -34,6 +34,7 @@ release() {
   local state
   state=$(read_state "$LOCALHOST") && has_its_place "$state" &&
     redis_ok "$LOCALHOST" ACL SETUSER replica on && is_fit "$state" && [ ! -e "$STOPPING" ] &&
+    flock -n "$RESTORE_LOCK" true &&
     configure cluster-replica-no-failover no replica-priority 100 appendfsync "$APPENDFSYNC" &&
     log "released as $(field "$state" role)"
 }

@@ -9,7 +9,7 @@
 #   released    cluster-replica-no-failover no
 #
 # A member is held back from its start until it has its place and its data, while its shard
-# receives slots, and once it is stopping.
+# receives slots, while the command line restores into it, and once it is stopping.
 #
 #   POD      SCRIPT        WHEN      WHAT
 #   member   init.sh       start     lets a replica take over, runs the server
@@ -22,6 +22,8 @@
 # Failover, restarts and rolling updates do not need the manager. timing.sh lists the scripts'
 # waits, and engine.sh has the commands that differ between Redis and Valkey. In a member, MEMBERS
 # is its own shard.
+
+RESTORE_LOCK=/run/redis/restore.lock # locked while this master's data is being replaced
 
 # read_state HOST: prints name:value lines from INFO and CLUSTER INFO, and three more:
 #   released:1   see above

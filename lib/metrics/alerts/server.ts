@@ -1,4 +1,3 @@
-import type { ReplicaGroup } from '../../core';
 import type { Release, SecuritySettings } from '../../server';
 import { type Alert, redisSeries, type Series, serviceSeries } from './alert';
 
@@ -65,7 +64,7 @@ export function serverAlerts(
     ...(hasClaims ? [volumeAlert(release)] : []),
     ...(security.credentials.internal ? [passwordAlert(release)] : []),
     ...certificateAlerts(release, security),
-    ...release.groups.flatMap((group) => backupAlerts(release, group)),
+    ...backupAlerts(release),
   ];
 }
 
@@ -133,7 +132,7 @@ function volumeAlert({ namespace, groups }: Release): Alert {
 }
 
 /** Based on kube-state-metrics and the Pushgateway. These never fire without backups. */
-function backupAlerts({ namespace }: Release, { name }: ReplicaGroup): Alert[] {
+function backupAlerts({ name, namespace }: Release): Alert[] {
   const cronJob = (metric: string) =>
     `max(kube_cronjob_${metric}{namespace="${namespace}",cronjob="${name}-backup"})`;
   const jobs = `namespace="${namespace}",job_name=~"${name}-backup-[0-9]+"`;

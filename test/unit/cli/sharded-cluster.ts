@@ -1,6 +1,6 @@
 import type { Json } from '../../support';
 import { FakeCluster, statefulSet } from './cluster';
-import { type Call, failed, fakeKubectl } from './kubectl';
+import { type Answer, type Call, failed, fakeKubectl } from './kubectl';
 
 /** A member of a release with shards, as a test may change it. */
 export interface FakeMember {
@@ -32,6 +32,8 @@ export class ShardedCluster {
   /** The seconds since the last election, which pass whenever somebody asks. */
   ages = [3600];
   readonly calls: Call[];
+  /** Answers instead of the cluster, unless it returns undefined. */
+  instead?: (call: Call) => Answer;
 
   /** @param count the shards that have slots; the others have just been added */
   constructor(
@@ -52,7 +54,9 @@ export class ShardedCluster {
         keys: shard < count ? 100 : 0,
       };
     });
-    this.calls = fakeKubectl((call) => this.exec(call) ?? this.objects().kubectl(call));
+    this.calls = fakeKubectl(
+      (call) => this.instead?.(call) ?? this.exec(call) ?? this.objects().kubectl(call),
+    );
   }
 
   member = (shard: number, ordinal: number) => this.members[2 * shard + ordinal];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
+import { tarEntry } from '../../../../cli/tar';
 import { BackupStore, Redis } from '../../../../lib';
 import type { Json } from '../../../support';
 import { type Answer, type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
@@ -169,6 +170,18 @@ describe('restore', () => {
     expect(seen).toEqual({});
     expect(readdirSync(folder)).toEqual(['dump.rdb']);
     expectNoHelpers(calls);
+  });
+
+  it.each([
+    [['empty'], /has no shards/],
+    [['latest', '--shard=1'], /has no shards/],
+    [['shards.tar'], /backup of a RedisCluster/],
+  ])('refuses what is meant for shards: %j', async ([backup, ...words], reason) => {
+    writeFileSync(at('shards.tar'), tarEntry('shards.txt', Buffer.from('a.rdb 1 0-16383\n')));
+    const calls = fakeKubectl(cluster());
+    const wanted = backup.includes('.') ? at(backup) : backup;
+    expect((await run([...restore(wanted), ...words, '--yes'])).stderr).toMatch(reason);
+    expect(created(calls, 'Job')).toEqual([]);
   });
 
   it('does not choose between the data before and after a loss', async () => {

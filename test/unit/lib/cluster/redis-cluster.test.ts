@@ -1,6 +1,7 @@
 import { App, Chart, Testing } from 'cdk8s';
 import {
   Auth,
+  BackupStore,
   Engine,
   k8s,
   Peer,
@@ -117,5 +118,24 @@ describe('the scripts', () => {
   it('have at most 20,500 characters of code in the default release', () => {
     const scripts = Object.entries(render().files).filter(([name]) => name.endsWith('.sh'));
     expect(scripts.map(([, text]) => shellCode(text)).join('').length).toBeLessThanOrEqual(20_500);
+  });
+});
+
+describe('a backup', () => {
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+
+  it('is one CronJob that reaches all shards, and scaling changes no member', () => {
+    const [three, four] = [3, 4].map((shards) => render({ backup, shards }));
+    expect(four.pod).toEqual(render().pod);
+    expect(four.objects.filter(({ kind }) => kind === 'CronJob')).toHaveLength(1);
+    expect(JSON.stringify(four.find('CronJob', 'cache-backup'))).toContain('CACHE_SHARD3_1');
+    const [{ to }] = three.find('NetworkPolicy', 'cache-backup').spec.egress;
+    expect(to).toEqual([{ podSelector: three.find('NetworkPolicy', 'cache').spec.podSelector }]);
+  });
+
+  it('needs scratch space for all shards', () => {
+    const scratchVolume = { size: '3Gi' };
+    render({ backup: { ...backup, scratchVolume } });
+    expect(() => render({ shards: 4, backup: { ...backup, scratchVolume } })).toThrow(/use 4Gi/);
   });
 });

@@ -1,0 +1,200 @@
+#!/bin/sh
+# Called by: `cdk8s-redis-ha restore`, in its helper pod, after library.sh and server.sh.
+# Usage:     distribute.sh check|replace, with these variables:
+#              FILES      words of FILE/SLOTS: the RDB files, and the slots that each stands for
+#              TARGETS    words of ADDRESS/SLOTS: the masters, and the slots that each is to have
+#              LUA        distribute.lua
+#   check      The backup is on standard input: an archive, or if BYTES is set, a dump.rdb.
+#              UNREADABLE is the message for a file that does not load.
+#   replace    LOADER is the user that gate.sh has added. With CLAIM=yes, the slots have no living
+#              owner. MEMBERS is all members, and REPLICAS those that follow the targets.
+# Changes:   check changes nothing, and prints keys=COUNT and used_memory=BYTES of the fullest
+#            target. replace REPLACES all keys and functions of the targets, and prints keys=COUNT
+#            as it goes. It writes only as LOADER, so only while clients are blocked.
+
+TIMEOUT_SECONDS=60
+CATCH_UP_SECONDS=3600
+# shellcheck disable=SC2034 # for `ask` and `retry`: no failover is waiting for these replies
+REPLY_SECONDS=30 RETRY_SECONDS=$BUSY_SECONDS
+
+# FLUSHALL may be disabled, and would block a large master until it is taken for dead.
+UNLINK_PAGE="#!lua flags=allow-cross-slot-keys
+  local page = redis.call('SCAN', ARGV[1], 'COUNT', 50000)
+  for _, key in ipairs(page[2]) do redis.call('UNLINK', key) end
+  return page[1]"
+
+# as_loader HOST COMMAND...: the CLI sends a user name only with a password.
+as_loader() {
+  REDISCLI_AUTH=${REDISCLI_AUTH:-none} timeout "$REPLY_SECONDS" \
+    "$CLI" $CLI_OPTIONS --user "$LOADER" -p 6379 -h "$@" 2>&1
+}
+
+# for_each_target FUNCTION: calls it with ADDRESS and SLOTS.
+for_each_target() {
+  local target
+  for target in $TARGETS; do
+    "$1" "${target%/*}" "${target#*/}"
+  done
+}
+
+# load FILE: when asked to, Valkey reads a newer Redis format unless it meets a type that it lacks.
+# MIGRATE uses TLS if the cluster bus would.
+load() {
+  start_server "dbfilename $1" "$(grep '^tls-cluster' /etc/redis/cluster.conf)" \
+    "$([ "$SERVER" != valkey-server ] || echo rdb-version-check relaxed)"
+  wait_for has_loaded && return
+  wait "$server_pid"
+  [ $? != 137 ] || exit 137
+  die "${UNREADABLE:-$1 does not load}: $(last_warnings)"
+}
+
+# scan SLOTS [send]: adds the replies of distribute.lua to the file "counts".
+scan() {
+  local cursor=0 reply
+  while true; do
+    if [ $# = 1 ]; then
+      reply=$(private_slow EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS")
+    else
+      reply=$(printf %s "${REDISCLI_AUTH:-none}" |
+        private_slow -x EVAL "$LUA" 0 "$cursor" "$1" "$TARGETS" "$LOADER")
+    fi
+    cursor=$(echo "$reply" | head -n 1 | grep -xE '[0-9]+') || die "${reply%% script: *}"
+    echo "$reply" | sed 1d >> counts
+    [ $# = 1 ] || print_counts
+    [ "$cursor" != 0 ] || return 0
+  done
+}
+
+print_counts() {
+  awk '{ keys += $2; bytes[$1] += $3; if (bytes[$1] > most) most = bytes[$1] }
+    END { printf "keys=%.0f\nused_memory=%.0f\n", keys, most }' counts
+}
+
+receive() {
+  if [ -n "$BYTES" ]; then
+    cat > dump.rdb || die 'the helper pod has no room for the file'
+    [ "$(wc -c < dump.rdb)" -eq "$BYTES" ] || die 'only part of the file arrived'
+  elif [ -n "$FILES" ]; then
+    tar -xf - $(printf '%s\n' $FILES | cut -d / -f 1) 2> tar.log ||
+      die "the archive is incomplete, or the helper pod has no room: $(head -n 1 tar.log)"
+  fi
+  cat > /dev/null
+}
+
+check_databases() {
+  local others
+  others=$(private_slow INFO keyspace | sed -nE 's/^db([1-9][0-9]*):.*/\1/p' | paste -s -d , -)
+  [ -z "$others" ] ||
+    die "it has keys in database $others, and a cluster has only database 0; move or delete them"
+}
+
+is_reachable() {
+  [ "$(redis "$1" PING)" = PONG ]
+}
+
+check_reachable() {
+  retry "$TIMEOUT_SECONDS" is_reachable "$1" ||
+    die "the helper pod can't reach the master $1: $(redis "$1" PING)"
+}
+
+check() {
+  local file
+  receive
+  for file in $FILES; do
+    load "${file%/*}"
+    check_databases
+    scan "${file#*/}"
+    stop_server
+  done
+  for_each_target check_reachable
+  print_counts
+}
+
+# is_owner HOST SLOTS: every member says so. The master's claim beats that of the lost node once it
+# has the highest epoch. It may or may not have heard of that node's slots.
+is_owner() {
+  local ranges id member
+  ranges=$(echo "$2" | tr , '\n' | awk -F - '{ printf " %s %s", $1, $NF }')
+  id=$(redis "$1" CLUSTER MYID)
+  for member in $MEMBERS; do
+    redis "$member" CLUSTER NODES | grep -q "^$id .*connected $(echo "$2" | tr , ' ')\$" && continue
+    printf '%s\n' MULTI "CLUSTER DELSLOTSRANGE$ranges" "CLUSTER ADDSLOTSRANGE$ranges" \
+      'CLUSTER BUMPEPOCH' EXEC | as_loader "$1" > /dev/null
+    sleep "$NOTICE_SECONDS"
+    return 1
+  done
+}
+
+claim() {
+  retry "$TIMEOUT_SECONDS" is_owner "$1" "$2" || die "not all members accept $1 as the new owner"
+}
+
+is_serving() {
+  has "$(read_state "$1")" cluster_state:ok
+}
+
+has_freed_old_data() {
+  has "$(redis "$1" INFO memory | tr -d '\r')" lazyfree_pending_objects:0
+}
+
+# expect_ok HOST COMMAND...
+expect_ok() {
+  local reply
+  reply=$(as_loader "$@")
+  [ "$reply" = OK ] || die "$1 replied: ${reply:-nothing}"
+}
+
+erase() {
+  local cursor=0
+  retry "$TIMEOUT_SECONDS" is_serving "$1" || die "$1 says that the cluster is down"
+  expect_ok "$1" FUNCTION FLUSH
+  while true; do
+    cursor=$(as_loader "$1" EVAL "$UNLINK_PAGE" 0 "$cursor")
+    echo "$cursor" | grep -qxE '[0-9]+' || die "$1 replied: ${cursor:-nothing}"
+    [ "$cursor" != 0 ] || break
+  done
+  retry "$CATCH_UP_SECONDS" has_freed_old_data "$1"
+}
+
+# The library of any file goes to every master, because its keys may now be on any of them.
+send_functions() {
+  expect_ok "$1" -X payload FUNCTION RESTORE payload REPLACE < functions
+}
+
+# has_caught_up REPLICA: it has all that its master has. One that is down or has taken over is not
+# waited for: the first returns held back, and check_unchanged notices the second.
+has_caught_up() {
+  local info offset
+  info=$(redis_info "$1") && ! is_master "$info" || return 0
+  offset=$(field "$(redis_info "$(field "$info" master_host)")" master_repl_offset)
+  [ -z "$offset" ] || has_offset "$(redis_info "$1")" "$offset"
+}
+
+# A replica that took over in between may lack keys. A master that restarted has lost LOADER.
+check_unchanged() {
+  is_master "$(redis_info "$1")" && [ "$(as_loader "$1" ACL WHOAMI)" = "$LOADER" ] && return
+  die "the master $1 has stopped or changed"
+}
+
+replace() {
+  local file replica
+  for_each_target check_unchanged
+  [ "$CLAIM" != yes ] || for_each_target claim
+  for_each_target erase
+  for file in $FILES; do
+    load "${file%/*}"
+    private_slow -D '' FUNCTION DUMP > functions
+    for_each_target send_functions
+    scan "${file#*/}" send
+    stop_server
+  done
+  for replica in $REPLICAS; do
+    retry "$CATCH_UP_SECONDS" has_caught_up "$replica"
+  done
+  for_each_target check_unchanged
+}
+
+umask 077
+cd /data || exit 1
+: > counts
+"$1"

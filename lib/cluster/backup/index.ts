@@ -1,0 +1,29 @@
+import {
+  type BackupProps,
+  type Dataset,
+  type JobManifests,
+  type JobSettings,
+  resolveBackup,
+} from '../../backup';
+import { textFile } from '../../core';
+import type { Release } from '../../server';
+
+/**
+ * Builds one CronJob for all shards, so that a backup is one archive and a PVC has one user.
+ *
+ * @throws if a prop is invalid
+ */
+export function resolveClusterBackup(
+  release: Release,
+  shared: Omit<JobSettings, 'group'>,
+  props: BackupProps,
+  dataset: Dataset,
+): JobManifests {
+  const { name, groups, selectorLabels, redisPort } = release;
+  const memberNames = groups.flatMap((shard) => shard.memberNames);
+  const group = { name, memberNames, selectorLabels, ports: { 'tcp-redis': redisPort } };
+  return resolveBackup(release, { ...shared, group }, props, dataset, {
+    env: [{ name: 'SHARD_SIZE', value: String(groups[0].memberNames.length) }],
+    archiver: { script: textFile('cluster/backup', 'archive.sh'), memberFiles: ['engine.sh'] },
+  });
+}

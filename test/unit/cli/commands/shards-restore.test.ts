@@ -1,0 +1,219 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { finished } from 'node:stream/promises';
+import { App, Chart } from 'cdk8s';
+import { run } from '../../../../cli';
+import { Kubectl } from '../../../../cli/kube';
+import { tarEntry, tarHeader } from '../../../../cli/tar';
+import { RedisCluster } from '../../../../lib';
+import type { Json } from '../../../support';
+import { type Answer, type Call, failed } from '../kubectl';
+import { ShardedCluster } from '../sharded-cluster';
+
+// backup download and restore with scripted shards. test/servers/shards-backup.test.ts runs their
+// scripts.
+
+jest.setTimeout(60_000);
+
+const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+new RedisCluster(chart, 'redis');
+const objects: Json[] = chart.toJson();
+const filter = (kind: string) => objects.filter((each) => each.kind === kind);
+
+const rdb = (fields = '') => Buffer.from(`REDIS0012${fields}\xff12345678`, 'latin1');
+const HALVES = 'shard0.rdb 10 0-8191\nshard1.rdb 10 8192-16383\n';
+
+let folder: string;
+const at = (name: string) => join(folder, name);
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'shards-'));
+  writeFileSync(at('backup'), tarEntry('shards.txt', Buffer.from(HALVES)));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+const HELPER = {
+  metadata: { name: 'helper' },
+  status: { podIP: '10.1.0.9', containerStatuses: [{ name: 'helper', state: { running: {} } }] },
+};
+
+const variable = ({ args }: Call, name: string) =>
+  args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
+
+/** Three shards. Records which gates were closed, and what was saved, when the data was replaced. */
+function shards(instead?: (call: Call) => Answer) {
+  const fake = new ShardedCluster();
+  const closed = new Set<string>();
+  const replaced: object[] = [];
+  fake.instead = (call) => {
+    const { args, line, input } = call;
+    const given = instead?.(call);
+    if (given !== undefined) return given;
+    if (args[0] === 'create') return input;
+    if (args[0] === 'get' && line.includes('helper=')) return [HELPER];
+    if (args[1] === 'statefulsets.apps') return filter('StatefulSet');
+    if (args[1].startsWith('networkpolicies')) return filter('NetworkPolicy');
+    if (args.includes('dump.sh')) return rdb(args[1]);
+    if (!args.includes('distribute.sh')) return undefined;
+    if (args.at(-1) === 'check') return 'keys=7\nused_memory=50\n';
+    const [files, targets, claim] = ['FILES', 'TARGETS', 'CLAIM'].map((n) => variable(call, n));
+    replaced.push({ files, targets, claim, closed: [...closed], saved: existsSync(at('old.tar')) });
+    if (claim === 'yes') Object.assign(fake, { ghosts: [] }).member(1, 0).slots = '5461-10921';
+    return '';
+  };
+  const { exec } = Kubectl.prototype;
+  jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {
+    const [pod, command, { input, onLine } = {}] = args;
+    if (!command.includes('gate.sh')) return exec.apply(this, args);
+    closed.add(pod);
+    onLine?.('state=closed');
+    await finished((input as NodeJS.ReadableStream).resume());
+    closed.delete(pod);
+    return '';
+  });
+  return { fake, closed, replaced };
+}
+
+function loseShard(fake: ShardedCluster): void {
+  const { slots } = fake.member(1, 0);
+  fake.ghosts = [`${'f'.repeat(40)} :0@0 master,fail,noaddr - 0 0 1 disconnected ${slots}`];
+  fake.member(1, 0).slots = '';
+  fake.problem = 'lost-shard: shard 1 has lost its volumes';
+}
+
+const restore = (backup: string, ...words: string[]) =>
+  run(['restore', backup, '--save-to', at('old.tar'), '--yes', ...words]);
+const untar = (file: string, name: string) =>
+  execFileSync('tar', ['-xOf', at(file), name], { encoding: 'latin1' });
+const created = ({ calls }: ShardedCluster): Json[] =>
+  calls.filter(({ args }) => args[0] === 'create').map(({ input }) => JSON.parse(input));
+
+describe('restore', () => {
+  it('sends two files to three shards, once all are blocked and saved', async () => {
+    const { closed, replaced } = shards();
+    const { stderr, code } = await restore(at('backup'));
+    expect([code, stderr]).toEqual([undefined, expect.stringContaining('not at one moment')]);
+    expect(replaced).toEqual([
+      {
+        files: 'shard0.rdb/0-8191 shard1.rdb/8192-16383',
+        targets: '10.0.0.0/0-5460 10.0.1.0/5461-10921 10.0.2.0/10922-16383',
+        claim: 'no',
+        closed: ['redis-shard0-0', 'redis-shard1-0', 'redis-shard2-0'],
+        saved: true,
+      },
+    ]);
+    expect(closed.size).toBe(0);
+    expect(untar('old.tar', 'shard2.rdb')).toContain('redis-shard2-0');
+    expect(readdirSync(folder)).toEqual(['backup', 'old.tar']);
+  });
+
+  it('replaces one shard, and takes the saved file back only for that shard', async () => {
+    const { replaced } = shards();
+    const { stderr } = await restore(at('backup'), '--shard', '0');
+    expect(stderr).toMatch(/To undo.*old\.tar redis --shard=0/);
+    expect(replaced).toMatchObject([{ files: 'shard0.rdb/0-8191', closed: ['redis-shard0-0'] }]);
+    const undo = (...words: string[]) => run(['restore', at('old.tar'), '--dry-run', ...words]);
+    expect(await undo()).toMatchObject({ code: 1, stderr: expect.stringMatching(/5461-16383/) });
+    expect((await undo('--shard=0')).code).toBeUndefined();
+  });
+
+  it.each([
+    ['a backup', () => at('backup'), 'shard0.rdb/0-8191 shard1.rdb/8192-16383'],
+    ['nothing', () => 'empty', ''],
+  ])('gives a lost shard its slots and %s, and touches no other', async (_, backup, files) => {
+    const { fake, replaced } = shards();
+    loseShard(fake);
+    expect((await restore(backup(), '--shard', '1')).code).toBeUndefined();
+    const targets = '10.0.1.0/5461-10921';
+    expect(replaced).toEqual([
+      { files, targets, claim: 'yes', closed: ['redis-shard1-0'], saved: false },
+    ]);
+  });
+
+  it.each([[[]], [['--shard=2']]])('names the lost shard if asked for %j', async (words) => {
+    const { fake, replaced } = shards();
+    loseShard(fake);
+    expect((await restore(at('backup'), ...words)).stderr).toContain('--shard=1');
+    expect(replaced).toEqual([]);
+  });
+
+  it('empties no shard that has its data', async () => {
+    const { replaced } = shards();
+    expect([(await restore('empty', '--shard', '1')).code, replaced]).toEqual([1, []]);
+  });
+
+  it.each<[string, (call: Call) => Answer]>([
+    [
+      'a shard has no room',
+      ({ args }) => (args.includes('check') ? 'keys=7\nused_memory=101' : undefined),
+    ],
+    [
+      'a save is cut short',
+      ({ args }) =>
+        args[1] === 'redis-shard1-0' && args.includes('dump.sh') ? 'REDIS' : undefined,
+    ],
+  ])('changes nothing if %s', async (_, instead) => {
+    const { closed, replaced } = shards(instead);
+    expect((await restore(at('backup'))).code).toBe(1);
+    expect([replaced, closed.size, readdirSync(folder)]).toEqual([[], 0, ['backup']]);
+  });
+
+  it('lets clients in again after a failure, and names the saved file', async () => {
+    const { closed } = shards(({ args }) => (args.includes('replace') ? failed('EOF') : undefined));
+    const { stderr = '', code } = await restore(at('backup'));
+    expect(stderr.trim().split('\n').at(-1)).toMatch(/only a part of the keys.*old\.tar/);
+    expect([code, closed.size]).toEqual([1, 0]);
+  });
+
+  it('sizes the helper for a large RDB file, and names the engine that reads it', async () => {
+    const { fake } = shards();
+    writeFileSync(at('dump.rdb'), rdb('\xfa\x09redis-ver\x058.2.3\xfa\x08used-mem\x0a4294967296'));
+    await restore(at('dump.rdb'), '--dry-run');
+    const [job, ingress, egress] = created(fake);
+    expect(job.spec.template.spec.containers[0].resources.limits.memory).toBe('5184Mi');
+    const check = fake.calls.find(({ args }) => args.includes('check')) as Call;
+    expect(variable(check, 'FILES')).toBe('dump.rdb/0-16383');
+    expect(variable(check, 'UNREADABLE')).toMatch(/redis 8\.2\.3 .* valkey 9\.1.* a redis engine/);
+    const members = filter('NetworkPolicy')[0].spec.podSelector;
+    expect([ingress.spec.podSelector, egress.spec.egress[0].to[0].podSelector]).toEqual([
+      members,
+      members,
+    ]);
+  });
+});
+
+describe('backup download', () => {
+  const download = () => run(['backup', 'download', '--to', at('now.tar')]);
+
+  it("saves each shard's replica, with its slots", async () => {
+    shards();
+    expect((await download()).stderr).toContain('not one moment');
+    expect(untar('now.tar', 'shards.txt')).toContain('shard1.rdb 10 5461-10921\n');
+    expect(untar('now.tar', 'shard1.rdb')).toBe(rdb('redis-shard1-1').toString('latin1'));
+  });
+
+  it.each<[string, (fake: ShardedCluster) => void]>([
+    ['slots move', (fake) => Object.assign(fake.member(0, 0), { moving: true })],
+    ['a shard is lost', loseShard],
+    [
+      'slots have moved',
+      (fake) => {
+        fake.member(0, 0).slots = '0-5461';
+        fake.member(1, 0).slots = '5462-10921';
+      },
+    ],
+  ])('keeps no file if %s meanwhile', async (_, change) => {
+    const { fake } = shards(({ args }) => {
+      if (args[1] === 'redis-shard2-1' && args.includes('dump.sh')) change(fake);
+      return undefined;
+    });
+    expect([(await download()).code, readdirSync(folder)]).toEqual([1, ['backup']]);
+  });
+
+  it('writes sizes from 8 GiB on as tar reads them', () => {
+    const input = tarHeader('shard0.rdb', 2 ** 33 + 1);
+    const list = execFileSync('sh', ['-c', 'tar -tvf - 2>&1; true'], { input });
+    expect(String(list)).toContain('8589934593');
+  });
+});
