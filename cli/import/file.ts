@@ -5,7 +5,15 @@ import type { Entry } from './conversion';
 import type { Tree } from './tree';
 
 /** The prop order of the reference documentation. */
-const ORDER = ['name', 'namespace', ...Object.keys(STRUCTS.RedisProps)];
+const ORDER = [
+  'kind',
+  'name',
+  'namespace',
+  'shards',
+  'membersPerShard',
+  ...Object.keys(STRUCTS.RedisProps),
+  ...Object.keys(STRUCTS.RedisClusterProps),
+];
 
 /** Why a user might remove a line that keeps a chart's default, by the start of the prop's path. */
 const ADVICE = Object.entries({
@@ -13,6 +21,8 @@ const ADVICE = Object.entries({
   'auth.none': 'Without this setting, clients need a password.',
   'storage.emptyDir': 'The data is lost with its pod. Without this setting, it is on a PVC.',
   'failover.downAfter': 'Without this setting, a failover starts after 4s.',
+  'failover.nodeTimeout': 'Without this setting, a failover starts after 4s.',
+  requireFullCoverage: 'Without this setting, the other shards keep working while one is down.',
   'resources.redis.memoryLimit': 'Without this setting, the limit is 1Gi.',
   'redisConfig.appendonly':
     'A crash may lose minutes of writes. Without appendonly and save, it loses one second.',

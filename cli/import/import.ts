@@ -56,7 +56,7 @@ export interface ImportedRelease {
 /**
  * Converts a Helm release. Values are written as given, even if synth refuses them.
  *
- * @throws if the chart is unknown, ambiguous or sharded
+ * @throws if the chart is unknown or ambiguous, or its sharded mode is not supported
  */
 export function importRelease(source: HelmRelease, options: ImportOptions = {}): ImportedRelease {
   const { at, keepNames = at === undefined, accepted = [] } = options;
@@ -143,8 +143,11 @@ function describeServerCheck({ family }: Chart, release: Tree, maxmemory = 'maxm
   );
 }
 
-function describeMove({ hasSameStatefulSet }: Mode, keepNames: boolean): string {
-  const advice = `Follow ${guide('move-from-a-chart')}.`;
+function describeMove({ name, hasSameStatefulSet }: Mode, keepNames: boolean): string {
+  const advice =
+    name === 'cluster'
+      ? `Moving the data needs downtime: follow ${guide('operate-shards')}.`
+      : `Follow ${guide('move-from-a-chart')}.`;
   if (!keepNames) return `The release starts empty. ${advice}`;
   if (hasSameStatefulSet)
     return (

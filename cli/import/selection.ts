@@ -1,5 +1,5 @@
 import { refuse } from '../../lib/internal';
-import { CHARTS, type Chart, type VersionRange } from './charts';
+import { BITNAMI_REDIS_CLUSTER, CHARTS, type Chart, type VersionRange } from './charts';
 import type { StatedChart } from './source';
 import { isTree, merge, type Tree, valueAt } from './tree';
 
@@ -51,19 +51,22 @@ export function refuseUmbrella(values: Tree, { helmName }: Chart): void {
     });
 }
 
-/** @throws if the chart or its values are for Redis Cluster */
+/** @throws if the chart or its values are for Redis Cluster, unless import knows that chart */
 export function refuseSharding(values: Tree, chart = ''): void {
+  const { name, helmName } = BITNAMI_REDIS_CLUSTER;
   const isSharded =
     /(redis|valkey)-cluster/.test(`${chart} ${valueAt(values, 'image.repository')}`) ||
     valueAt(values, 'cluster.nodes') !== undefined ||
     values.architecture === 'cluster';
-  if (isSharded)
+  if (isSharded && chart !== name && chart !== helmName)
     refuse({
-      prop: 'values',
-      reason: 'import does not support sharding',
-      got: 'Redis Cluster',
-      allowed: 'one master, with or without replicas',
-      fix: 'keep the chart, or write a release file by hand if the data fits one master',
+      prop: '--chart',
+      reason: 'the values are for Redis Cluster, which import reads from only one chart',
+      got: chart || undefined,
+      allowed: name,
+      fix:
+        `pass --chart ${name}@VERSION if that is your chart, or write a release file with ` +
+        'kind: RedisCluster by hand',
     });
 }
 

@@ -9,15 +9,16 @@ const WIDTH = 100;
 
 /** Generates a TypeScript app for the releases in a release file. */
 export function formatTypescript(releases: readonly Tree[]): string {
-  const used = new Set(['Redis']);
+  const used = new Set<string>();
   const statements = releases.map((release, index) => {
-    const { name = 'redis', namespace, ...props } = sortProps(release);
+    const { kind = 'Redis', name = 'redis', namespace, ...props } = sortProps(release);
+    used.add(`${kind}`);
     const suffix = index === 0 ? '' : index + 1;
     const scope = namespace === undefined ? '' : `, { namespace: ${quote(namespace)} }`;
     // Releases in different namespaces can have the same name.
     const id = releases.length === 1 ? name : `${index + 1}-${name}`;
     return `const chart${suffix} = new Chart(app, ${quote(id)}${scope});
-new Redis(chart${suffix}, ${quote(name)}, ${formatValue('RedisProps', props, used)});`;
+new ${kind}(chart${suffix}, ${quote(name)}, ${formatValue(`${kind}Props`, props, used)});`;
   });
   return `import { App, Chart } from 'cdk8s';
 import { ${[...used].sort().join(', ')} } from 'cdk8s-redis-ha';

@@ -48,7 +48,7 @@ export interface VersionRange {
 
 /** What a chart reads and creates in one of its modes. */
 export interface Mode extends VersionRange {
-  readonly name: 'standalone' | 'replication' | 'Sentinel';
+  readonly name: 'standalone' | 'replication' | 'Sentinel' | 'cluster';
   /** The suffixes of the names that clients use, and what they are in a release. */
   readonly renamed: { readonly [suffix: string]: string };
   /** The suffix of the single server's Service, unless it is `-master`. */

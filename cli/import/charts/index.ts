@@ -1,4 +1,5 @@
 import { BITNAMI_REDIS, BITNAMI_VALKEY } from './bitnami';
+import { BITNAMI_REDIS_CLUSTER } from './bitnami-cluster';
 import type { Chart } from './chart';
 import { CLOUDPIRATES_REDIS, CLOUDPIRATES_VALKEY } from './cloudpirates';
 import { REDIS_HA } from './redis-ha';
@@ -6,10 +7,12 @@ import { VALKEY } from './valkey';
 
 export type { Chart, Mode, VersionRange } from './chart';
 export type { Copied, InputName, Rule } from './rule';
+export { BITNAMI_REDIS_CLUSTER };
 
 /** The charts that the importer supports. */
 export const CHARTS: readonly Chart[] = [
   BITNAMI_REDIS,
+  BITNAMI_REDIS_CLUSTER,
   BITNAMI_VALKEY,
   VALKEY,
   REDIS_HA,

@@ -52,6 +52,8 @@ export type InputName =
   | 'nameOverride'
   | 'members'
   | 'replicas'
+  | 'nodes'
+  | 'replicasPerShard'
   | `image${'Registry' | 'Repository' | 'Tag' | 'Digest'}`
   | 'pullSecrets'
   | 'auth'

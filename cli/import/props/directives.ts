@@ -49,6 +49,8 @@ const PROPS = new Map<string, [prop: string, convert: (args: string) => unknown]
   ['min-replicas-max-lag', ['failover.minReplicasMaxLag', (seconds) => `${seconds}s`]],
   ['down-after-milliseconds', ['failover.downAfter', toDuration]],
   ['failover-timeout', ['failover.timeout', toDuration]],
+  ['cluster-node-timeout', ['failover.nodeTimeout', toDuration]],
+  ['cluster-require-full-coverage', ['requireFullCoverage', toScalar]],
 ]);
 
 /** Converts directives, except passwords and users. The last one wins, as in the files. */

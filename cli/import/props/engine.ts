@@ -4,7 +4,7 @@ import type { Conversion } from '../conversion';
 
 const OFFICIAL =
   /^(docker\.io\/?|public\.ecr\.aws\/docker\/)?(library\/redis|redis|valkey\/valkey)?$/;
-const BITNAMI = /^bitnami(legacy|secure)?\/(redis|valkey)$/;
+const BITNAMI = /^bitnami(legacy|secure)?\/(redis|redis-cluster|valkey)$/;
 
 /**
  * Converts the server's image. The engine must read the chart's data, so a tag without a full
@@ -22,7 +22,7 @@ export function convertEngine(conversion: Conversion, chart: Chart): void {
   const fullTag = tag?.value === 8.1 && family === 'redis' ? '8.10' : (tag?.value ?? inlineTag);
   const [label, pinned] = String(fullTag ?? '').split('@');
   // The tag of an image with another name need not be the server's version.
-  const isServer = /(^|[/-])(redis|valkey)$|^$/.test(path);
+  const isServer = /(^|[/-])(redis|redis-cluster|valkey)$|^$/.test(path);
   const [, given = ''] = (isServer && /^v?(\d+(?:\.\d+){0,2})/.exec(label)) || [];
   const version = given.split('.').length === 3 ? given : newestVersion(family, given);
   const image = [registry?.value, path].filter(Boolean).join('/');

@@ -7,6 +7,7 @@ import { convertNames, type Names } from './names';
 import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
 import { convertPods } from './pods';
+import { convertShards } from './shards';
 import { applyTable } from './table';
 import { convertTls } from './tls';
 
@@ -21,6 +22,7 @@ export function convertProps(conversion: Conversion, chart: Chart, names: Names)
   convertNetwork(conversion, chart, oldName);
   const directives = readDirectives(conversion);
   convertDirectives(conversion, directives);
+  convertShards(conversion);
   const secret = { name: `${oldName}${chart.secretSuffix ?? ''}`, key: chart.secretKey };
   convertAuth(conversion, directives, secret);
 }

@@ -79,7 +79,7 @@ test.each(
       fc.property(fc.constantFrom(...MODES), settings, (mode, given) => {
         const values = merge(mode, ...given.map(([key, own]) => nest(key.split('.'), own)));
         const found = imported(JSON.stringify(values), { chart: name });
-        expect(formatTypescript([found.release])).toContain('new Redis(');
+        expect(formatTypescript([found.release])).toMatch(/new Redis(Cluster)?\(/);
         const report = formatReport(found, true);
         const reported = found.entries.filter(({ isChartDefault }) => !isChartDefault);
         for (const { path } of leaves(values).filter((leaf) => !isEmpty(leaf.value))) {

@@ -118,10 +118,9 @@ describe('the chart', () => {
     ['image: { repository: bitnami/redis-cluster }'],
     ['cluster: { nodes: 6, replicas: 1 }', 'bitnami/redis@12.0.0'],
     ['architecture: cluster', 'cloudpirates/redis@0.20.0'],
-    ['{}', 'redis-cluster-11.0.0'],
     [flux({}, { chart: 'valkey-cluster' })],
-  ])('sharding is refused: %s %s', (text, chart = undefined) => {
-    expect(refusal(() => importFiles(text, { chart }))).toContain('does not support sharding');
+  ])('sharding is refused for other charts: %s %s', (text, chart = undefined) => {
+    expect(refusal(() => importFiles(text, { chart }))).toContain('are for Redis Cluster');
   });
 });
 

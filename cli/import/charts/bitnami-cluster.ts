@@ -1,0 +1,107 @@
+import { BEFORE_14, POD, SINCE_14 } from './bitnami-keys';
+import type { Chart } from './chart';
+import * as common from './common';
+import { MONITOR_LABELS } from './metrics';
+import {
+  dangerous,
+  directive,
+  harmless,
+  type Keys,
+  sameRule,
+  seconds,
+  underKey,
+  withoutSections,
+} from './rule';
+
+/** The rules of another table for some keys, and for the keys below them. */
+function pick(table: Keys, keys: string): Keys {
+  const sections = keys.split(/\s+/);
+  const isPicked = (key: string) => sections.some((each) => `${key}.`.startsWith(`${each}.`));
+  return Object.fromEntries(Object.entries(table).filter(([key]) => isPicked(key)));
+}
+
+const OUTSIDE = dangerous('only clients inside the Kubernetes cluster can reach the shards');
+
+/** The keys of the pod that this chart has at the top level, and not under `redis`. */
+const TOP_LEVEL = 'podSecurityContext containerSecurityContext persistence';
+
+/** The chart began as a copy of bitnami/redis before 14, and took some of its later keys. */
+const KEYS: Keys = {
+  ...common.RELEASE,
+  ...pick(
+    SINCE_14,
+    `global image tls networkPolicy metrics namespaceOverride kubeVersion common extraDeploy
+     diagnosticMode serviceBindings podSecurityPolicy rbac volumePermissions pdb`,
+  ),
+  ...pick(
+    BEFORE_14,
+    `usePassword password existingSecret existingSecretPasswordKey podDisruptionBudget sysctlImage
+     metrics.priorityClassName`,
+  ),
+  ...sameRule('usePasswordFile usePasswordFiles', common.FILES),
+  ...sameRule('minAvailable maxUnavailable', common.BUDGET),
+  ...sameRule(
+    'networkPolicy.ingressNSMatchLabels networkPolicy.ingressNSPodMatchLabels',
+    dangerous("the chart's versions combine these differently: set networkPolicy.allowFrom"),
+  ),
+  ...pick(POD, TOP_LEVEL),
+  ...common.RETENTION,
+  ...underKey('redis', {
+    ...withoutSections(
+      POD,
+      `${TOP_LEVEL} disableCommands extraFlags`,
+      'the chart does not read this under redis',
+    ),
+    defaultConfigOverride: 'earlyConf',
+    configmap: 'redisConf',
+    useAOFPersistence: directive('appendonly'),
+    'containerPorts.bus': common.FIXED,
+    terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
+    hostNetwork: OUTSIDE,
+  }),
+  ...underKey('cluster', {
+    nodes: 'nodes',
+    replicas: 'replicasPerShard',
+    ...sameRule('init update', harmless("the release's manager creates and scales the cluster")),
+    externalAccess: OUTSIDE,
+  }),
+  updateJob: common.NO_HELPER,
+  service: common.PATCH,
+  'service.type': OUTSIDE,
+  ...sameRule('service.port service.ports', 'port'),
+  'metrics.serviceMonitor.labels': MONITOR_LABELS,
+  'metrics.serviceMonitor.additionalLabels': harmless('the chart reads labels'),
+  ...sameRule('metrics.serviceMonitor.selector metrics.serviceMonitor.jobLabel', common.FIXED),
+};
+
+const DEFAULTS = {
+  'cluster.nodes': 6,
+  'cluster.replicas': 1,
+  'redis.useAOFPersistence': 'yes',
+  'redis.podAntiAffinityPreset': 'soft',
+  'persistence.size': '8Gi',
+  'persistentVolumeClaimRetentionPolicy.enabled': false,
+  'networkPolicy.enabled': false,
+  'networkPolicy.allowExternal': true,
+  // The chart's policy always admits any scraper.
+  'networkPolicy.metrics.allowExternal': true,
+  'tls.authClients': true,
+};
+const DEFAULTS_9_4 = { ...DEFAULTS, 'networkPolicy.enabled': true };
+
+export const BITNAMI_REDIS_CLUSTER: Chart = {
+  name: 'bitnami/redis-cluster',
+  helmName: 'redis-cluster',
+  origin: /bitnami/i,
+  family: 'redis',
+  secretKey: 'redis-password',
+  hasCustomImages: true,
+  ranges: [
+    { since: '10', keys: KEYS, defaults: { ...DEFAULTS_9_4, 'redis.resourcesPreset': 'nano' } },
+    { since: '9.4', keys: KEYS, defaults: DEFAULTS_9_4 },
+    { since: '7', keys: KEYS, defaults: DEFAULTS },
+    // Early versions have allowExternal only in a comment.
+    { since: '0', keys: KEYS, defaults: { ...DEFAULTS, 'networkPolicy.allowExternal': false } },
+  ],
+  selectMode: (range) => ({ ...range, name: 'cluster', renamed: { '-N': '-shardS-M' } }),
+};
