@@ -1,4 +1,4 @@
-// Generates the Grafana dashboard with grafana-foundation-sdk, whose types check every field name.
+// Generates the Grafana dashboards with grafana-foundation-sdk, whose types check every field name.
 
 const common = require('@grafana/grafana-foundation-sdk/common');
 const dashboard = require('@grafana/grafana-foundation-sdk/dashboard');
@@ -6,6 +6,7 @@ const prometheus = require('@grafana/grafana-foundation-sdk/prometheus');
 const stat = require('@grafana/grafana-foundation-sdk/stat');
 const statetimeline = require('@grafana/grafana-foundation-sdk/statetimeline');
 const timeseries = require('@grafana/grafana-foundation-sdk/timeseries');
+const { withShard } = require('../build/lib/cluster/monitoring/alerts');
 const { REDIS_ENDPOINT } = require('../build/lib/metrics');
 const { SENTINEL_ENDPOINT } = require('../build/lib/sentinel/monitoring/metrics');
 
@@ -17,13 +18,10 @@ const REDIS = of('metrics', REDIS_ENDPOINT);
 const SENTINEL = of('metrics', SENTINEL_ENDPOINT);
 const PROXY = of('proxy-metrics', REDIS_ENDPOINT);
 
-/** The role of each member: 2 for a master, 1 for a replica, 0 for a redis that does not answer. */
-const ROLES = [
-  `2 * max by (pod) (redis_instance_info{${REDIS},role="master"})`,
-  `max by (pod) (redis_instance_info{${REDIS},role="slave"})`,
-  `0 * max by (pod) (redis_up{${REDIS}})`,
-].join(' or ');
-const rate = (/** @type {string} */ metric) => `rate(${metric}{${REDIS}}[$__rate_interval])`;
+const SHARD = `${REDIS},pod=~"\${release}-shard\${shard}-[0-9]+"`;
+
+const rate = (/** @type {string} */ metric, members = REDIS) =>
+  `rate(${metric}{${members}}[$__rate_interval])`;
 const HITS = `sum(${rate('redis_keyspace_hits_total')})`;
 const RED = '#c4162a';
 const GREEN = '#37872d';
@@ -102,8 +100,18 @@ const atMostZero = [
 ];
 const neutral = [{ value: null, color: BLUE }];
 
-function generate() {
-  const roles = new statetimeline.PanelBuilder()
+/**
+ * The role of each member over time: 2 for a master, 1 for a replica, 0 if it does not answer.
+ *
+ * @param {string} members their label matchers
+ */
+function roles(members) {
+  const expression = [
+    `2 * max by (pod) (redis_instance_info{${members},role="master"})`,
+    `max by (pod) (redis_instance_info{${members},role="slave"})`,
+    `0 * max by (pod) (redis_up{${members}})`,
+  ].join(' or ');
+  return new statetimeline.PanelBuilder()
     .title('Member roles')
     .description(
       'The role of each member. A switchover or a failover moves the master to another row.',
@@ -121,10 +129,20 @@ function generate() {
         },
       },
     ])
-    .withTarget(query(ROLES, '{{pod}}'));
-  const json = new dashboard.DashboardBuilder('Redis')
-    .description('A cdk8s-redis-ha release: the current master, client impact and replication lag.')
-    .tags(['redis', 'valkey', 'sentinel'])
+    .withTarget(query(expression, '{{pod}}'));
+}
+
+/**
+ * A dashboard without panels.
+ *
+ * @param {string} description
+ * @param {string} tag
+ * @param {string} metric one that only this topology has, to list its releases
+ */
+function emptyDashboard(description, tag, metric) {
+  return new dashboard.DashboardBuilder('Redis')
+    .description(description)
+    .tags(['redis', 'valkey', tag])
     .timezone('browser')
     .refresh('30s')
     .time({ from: 'now-1h', to: 'now' })
@@ -137,17 +155,66 @@ function generate() {
       new dashboard.QueryVariableBuilder('namespace')
         .label('Namespace')
         .datasource(SOURCE)
-        .query('label_values(redis_sentinel_masters, namespace)')
+        .query(`label_values(${metric}, namespace)`)
         .refresh(dashboard.VariableRefresh.OnTimeRangeChanged),
     )
     .withVariable(
       new dashboard.QueryVariableBuilder('release')
         .label('Release')
         .datasource(SOURCE)
-        .query('label_values(redis_sentinel_masters{namespace="$namespace"}, job)')
+        .query(`label_values(${metric}{namespace="$namespace"}, job)`)
         .regex('/(.*)-metrics/')
         .refresh(dashboard.VariableRefresh.OnTimeRangeChanged),
-    )
+    );
+}
+
+const membersUp = () =>
+  figure(
+    'Members up',
+    'The number of Redis servers that respond.',
+    `count(redis_up{${REDIS}} == 1) or vector(0)`,
+    neutral,
+  );
+
+const timeBehind = (/** @type {string} */ members) =>
+  lines('Time behind', "Time since each replica's last acknowledgement.", 's', [
+    [`max by (slave_ip) (redis_connected_slave_lag_seconds{${members}})`, '{{slave_ip}}'],
+  ]);
+
+const commands = (/** @type {string} */ members) =>
+  lines('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
+    [`sum by (pod) (${rate('redis_commands_processed_total', members)})`, '{{pod}}'],
+  ]);
+
+const timePerCommand = (/** @type {string} */ members) =>
+  lines('Time per command', 'Mean server time per command, excluding the network.', 's', [
+    [
+      `sum by (pod) (${rate('redis_commands_duration_seconds_total', members)})` +
+        ` / sum by (pod) (${rate('redis_commands_total', members)})`,
+      '{{pod}}',
+    ],
+  ]);
+
+const clients = (/** @type {string} */ members) =>
+  lines('Clients', 'Client connections.', 'none', [
+    [`max by (pod) (redis_connected_clients{${members}})`, '{{pod}}'],
+  ]);
+
+const memory = (/** @type {string} */ members) =>
+  lines('Memory', 'The memory that counts against maxmemory, and maxmemory.', 'bytes', [
+    [`max by (pod) (redis_memory_used_bytes{${members}})`, '{{pod}}'],
+    [`max(redis_memory_max_bytes{${members}})`, 'maxmemory'],
+  ]);
+
+const hits = () =>
+  lines('Hits', 'The share of reads that found a key.', 'percentunit', [
+    [`${HITS} / (${HITS} + sum(${rate('redis_keyspace_misses_total')}) > 0)`, 'hits'],
+  ]);
+
+function sentinel() {
+  const description =
+    'A cdk8s-redis-ha release: the current master, client impact and replication lag.';
+  const json = emptyDashboard(description, 'sentinel', 'redis_sentinel_masters')
     .annotation(
       new dashboard.AnnotationQueryBuilder()
         .name('Switchover or failover')
@@ -201,15 +268,8 @@ function generate() {
         neutral,
       ),
     )
-    .withPanel(
-      figure(
-        'Members up',
-        'The number of Redis servers that respond.',
-        `count(redis_up{${REDIS}} == 1) or vector(0)`,
-        neutral,
-      ),
-    )
-    .withPanel(roles)
+    .withPanel(membersUp())
+    .withPanel(roles(REDIS))
     .withPanel(
       lines(
         'Writes',
@@ -266,11 +326,7 @@ function generate() {
       ),
     )
     .withRow(new dashboard.RowBuilder('Replication'))
-    .withPanel(
-      lines('Time behind', "Time since each replica's last acknowledgement.", 's', [
-        [`max by (slave_ip) (redis_connected_slave_lag_seconds{${REDIS}})`, '{{slave_ip}}'],
-      ]),
-    )
+    .withPanel(timeBehind(REDIS))
     .withPanel(
       lines(
         'Data behind',
@@ -294,31 +350,10 @@ function generate() {
       ),
     )
     .withRow(new dashboard.RowBuilder('Load'))
-    .withPanel(
-      lines('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
-        [`sum by (pod) (${rate('redis_commands_processed_total')})`, '{{pod}}'],
-      ]),
-    )
-    .withPanel(
-      lines('Time per command', 'Mean server time per command, excluding the network.', 's', [
-        [
-          `sum by (pod) (${rate('redis_commands_duration_seconds_total')})` +
-            ` / sum by (pod) (${rate('redis_commands_total')})`,
-          '{{pod}}',
-        ],
-      ]),
-    )
-    .withPanel(
-      lines('Clients', 'Client connections.', 'none', [
-        [`max by (pod) (redis_connected_clients{${REDIS}})`, '{{pod}}'],
-      ]),
-    )
-    .withPanel(
-      lines('Memory', 'The memory that counts against maxmemory, and maxmemory.', 'bytes', [
-        [`max by (pod) (redis_memory_used_bytes{${REDIS}})`, '{{pod}}'],
-        [`max(redis_memory_max_bytes{${REDIS}})`, 'maxmemory'],
-      ]),
-    )
+    .withPanel(commands(REDIS))
+    .withPanel(timePerCommand(REDIS))
+    .withPanel(clients(REDIS))
+    .withPanel(memory(REDIS))
     .withPanel(
       lines(
         'Evicted and expired keys',
@@ -330,11 +365,7 @@ function generate() {
         ],
       ),
     )
-    .withPanel(
-      lines('Hits', 'The share of reads that found a key.', 'percentunit', [
-        [`${HITS} / (${HITS} + sum(${rate('redis_keyspace_misses_total')}) > 0)`, 'hits'],
-      ]),
-    )
+    .withPanel(hits())
     .withRow(new dashboard.RowBuilder('Proxy, if the release has one'))
     .withPanel(
       steps('Writable members', 'As each proxy sees it: one, or none without a master.', 'none', [
@@ -354,4 +385,75 @@ function generate() {
   return `${JSON.stringify(json, undefined, 1)}\n`;
 }
 
-module.exports = generate;
+/** Grafana repeats the last row for each shard, so the JSON is the same for any number of them. */
+function cluster() {
+  const description = 'A sharded cdk8s-redis-ha release: its slots, and a row for each shard.';
+  const masters = `redis_instance_info{${REDIS},role="master"}`;
+  const ofMasters = (/** @type {string} */ samples) =>
+    `sum by (shard) (${withShard(`${samples} and on (pod) ${masters}`)})`;
+  const json = emptyDashboard(description, 'cluster', 'redis_cluster_state')
+    .withVariable(
+      new dashboard.QueryVariableBuilder('shard')
+        .label('Shard')
+        .datasource(SOURCE)
+        .query(`label_values(redis_up{${REDIS}}, pod)`)
+        .regex('/-shard([0-9]+)-[0-9]+$/')
+        .sort(dashboard.VariableSort.NumericalAsc)
+        .multi(true)
+        .includeAll(true)
+        .current({ text: 'All', value: '$__all' })
+        .refresh(dashboard.VariableRefresh.OnTimeRangeChanged),
+    )
+    .withRow(new dashboard.RowBuilder('Can clients write?'))
+    .withPanel(
+      figure(
+        'Unavailable slots',
+        'Slots without a working master. Commands on their keys fail.',
+        `16384 - (max(redis_cluster_slots_ok{${REDIS}}) or vector(0))`,
+        atMostZero,
+      ).span(6),
+    )
+    .withPanel(
+      figure(
+        'Shards with slots',
+        'A new shard counts from its first slot, and a draining shard until its last.',
+        `max(redis_cluster_size{${REDIS}})`,
+        neutral,
+      ).span(6),
+    )
+    .withPanel(
+      figure(
+        'Replicas held back',
+        'They cannot be elected, because they are starting or their shard is receiving slots.',
+        `count(redis_slave_priority{${REDIS}} == 0) or vector(0)`,
+        neutral,
+      ).span(6),
+    )
+    .withPanel(membersUp().span(6))
+    .withPanel(
+      lines('Keys', 'The keys of each shard. Keys move with their slots.', 'short', [
+        [ofMasters(`redis_db_keys{${REDIS}}`), 'shard {{shard}}'],
+      ]),
+    )
+    .withPanel(
+      lines(
+        'Refused commands',
+        'Error replies to clients. MOVED is a redirect, which is normal after a failover and ' +
+          'while slots move. CROSSSLOT: a command has keys in several slots.',
+        'ops',
+        [[`sum by (err) (${rate('redis_errors_total')})`, '{{err}}']],
+      ),
+    )
+    .withPanel(hits())
+    .withRow(new dashboard.RowBuilder('Shard $shard').repeat('shard'))
+    .withPanel(roles(SHARD).height(8).span(8))
+    .withPanel(commands(SHARD))
+    .withPanel(memory(SHARD))
+    .withPanel(timeBehind(SHARD))
+    .withPanel(timePerCommand(SHARD))
+    .withPanel(clients(SHARD))
+    .build();
+  return `${JSON.stringify(json, undefined, 1)}\n`;
+}
+
+module.exports = { sentinel, cluster };

@@ -207,7 +207,8 @@ const GENERATORS = {
   'docs/reference/engines.md': require('./engines'),
   'docs/reference/cli.md': require('./cli'),
   'docs/reference/changes.md': require('./changes'),
-  'lib/sentinel/monitoring/dashboard.json': require('./dashboard'),
+  'lib/sentinel/monitoring/dashboard.json': require('./dashboard').sentinel,
+  'lib/cluster/monitoring/dashboard.json': require('./dashboard').cluster,
   'imports/props.ts': require('./props-types'),
   'release.schema.json': require('./release-schema'),
 };

@@ -30,6 +30,7 @@ export class ClusterRelease extends Release {
   public readonly groups: readonly ReplicaGroup[];
   public readonly nodeTimeoutMilliseconds: number;
   public readonly requireFullCoverage: boolean;
+  public readonly development: boolean;
 
   /** @throws if the name, a label, the engine, a number or the node timeout is invalid */
   public constructor(id: string, namespace: string | undefined, props: RedisClusterProps) {
@@ -58,6 +59,7 @@ export class ClusterRelease extends Release {
     this.groups = Array.from({ length: this.shards + draining }, (_, shard) => this.shard(shard));
     this.nodeTimeoutMilliseconds = checkNodeTimeout(props);
     this.requireFullCoverage = props.requireFullCoverage ?? false;
+    this.development = props.development ?? false;
   }
 
   private shard(number: number): ReplicaGroup {

@@ -1,6 +1,8 @@
 // What Prometheus has about a release: the series of its exporters, the kubelets and cert-manager,
 // at each scrape.
 
+import type { Series } from './promtool';
+
 /** A state of a release between two events. What is not said is well. */
 export interface State {
   /** The ordinals of the masters. @default [0] */
@@ -153,19 +155,23 @@ export function scrape({ name, namespace, members }: Named, state: State, number
 }
 
 /** Some scrapes in one state. */
-export type Stretch = readonly [scrapes: number, state: State];
+export type Stretch<Each = State> = readonly [scrapes: number, state: Each];
+
+export function timeline(release: Named, ...stretches: readonly Stretch[]): Series[] {
+  return toSeries(stretches, (state, number) => scrape(release, state, number));
+}
 
 /**
  * The values of all series over the time, as promtool reads them. A series that ends is marked, as
  * Prometheus does.
  */
-export function timeline(
-  release: Named,
-  ...stretches: readonly Stretch[]
-): { series: string; values: string }[] {
+export function toSeries<Each>(
+  stretches: readonly Stretch<Each>[],
+  sample: (state: Each, number: number) => Samples,
+): Series[] {
   const scrapes = stretches
     .flatMap(([count, state]) => Array.from({ length: count }, () => state))
-    .map((state, number) => scrape(release, state, number));
+    .map(sample);
   const all = new Set(scrapes.flatMap((samples) => Object.keys(samples)));
   return [...all].map((series) => {
     const values = scrapes.map((samples, at) => {

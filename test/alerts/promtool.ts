@@ -64,3 +64,16 @@ export function expectAlerts(
     'test.yaml',
   );
 }
+
+/** Expects the results of queries at the first scrape, as values by their labels. */
+export function expectValues(
+  series: readonly Series[],
+  results: Readonly<Record<string, Readonly<Record<string, number>>>>,
+): void {
+  const queries = Object.entries(results).map(([expr, samples]) => ({
+    expr,
+    exp_samples: Object.entries(samples).map(([labels, value]) => ({ labels, value })),
+  }));
+  const tests = [{ interval: '1m', input_series: series, promql_expr_test: queries }];
+  promtool({ 'test.yaml': stringify({ tests }) }, 'test', 'rules', 'test.yaml');
+}

@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { App, Chart, Testing } from 'cdk8s';
 import { readReleases } from '../../cli/release-file';
-import { MaxmemoryPolicy, Tls } from '../../lib';
+import { MaxmemoryPolicy, RedisCluster, Tls } from '../../lib';
 import { LINES } from '../../lib/server/engine/versions';
 import { scripts } from '../../package.json';
 import { PROGRAMS } from '../clients/programs';
@@ -109,11 +110,10 @@ test('every alert has a runbook, and every runbook an alert', () => {
     render({ metrics, proxy: {}, tls: Tls.fromSecret('redis-tls') }, 'redis', 'shop'),
     render({ metrics, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU }, 'redis', 'shop'),
   ];
-  const alerts = all.flatMap((each) =>
-    [...JSON.stringify(each.object('PrometheusRule')).matchAll(/"alert":"(\w+)"/g)].map(
-      ([, name]) => name,
-    ),
-  );
+  const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+  new RedisCluster(chart, 'cache', { metrics });
+  const objects = [...all.flatMap((each) => each.objects), ...Testing.synth(chart)];
+  const alerts = [...JSON.stringify(objects).matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name);
   const runbooks = [...text('docs/runbooks/alerts.md').matchAll(/^## (\w+)$/gm)].map(
     ([, name]) => name,
   );

@@ -8,6 +8,8 @@ import {
 } from '../../metrics';
 import type { ServiceSettings } from '../../network';
 import type { ClusterRelease } from '../release';
+import { shardAlerts, slotAlerts } from './alerts';
+import dashboard from './dashboard.json'; // by tools/dashboard.js
 
 /**
  * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
@@ -21,8 +23,10 @@ export function resolveMonitoring(
   servers: ServerAlertSettings,
 ): MonitoringManifests {
   const alerts = {
+    slots: slotAlerts(release, metrics.scrapeSeconds),
+    shards: shardAlerts(release),
     servers: serverAlerts(release, metrics.scrapeSeconds, servers),
     reach: [exporterAlert(release)],
   };
-  return monitoringManifests(release, metrics, service, alerts, { templating: { list: [] } });
+  return monitoringManifests(release, metrics, service, alerts, dashboard);
 }

@@ -1,5 +1,5 @@
 import type { Release, SecuritySettings } from '../../server';
-import { type Alert, redisSeries, type Series, serviceSeries } from './alert';
+import { type Alert, redisSeries, serviceSeries } from './alert';
 
 /** What the per-server alerts depend on, besides the release. */
 export interface ServerAlertSettings {
@@ -47,7 +47,7 @@ export function serverAlerts(
       summary: '{{ $labels.pod }} cannot write its data to disk',
       description: 'If it crashes, it loses the unsaved writes. The usual cause is a full volume.',
     },
-    ...memoryAlerts(maxmemoryPolicy, redis),
+    ...memoryAlerts(release, maxmemoryPolicy),
     {
       name: 'RedisConnectionsRejected',
       severity: 'warning',
@@ -68,6 +68,37 @@ export function serverAlerts(
   ];
 }
 
+/** @param seconds how long a failover may take, plus the time to see its end */
+export function downAlert(release: Release, seconds: number): Alert {
+  return {
+    name: 'RedisDown',
+    severity: 'critical',
+    expression: `absent(${redisSeries(release)('redis_up')} == 1)`,
+    seconds,
+    summary: 'no Redis server is responding',
+    description:
+      'Reads and writes fail, or Prometheus cannot reach the exporters. Check that the pods ' +
+      'are running.',
+  };
+}
+
+/** The alert for replicas that never finish copying their master. */
+export function fullSyncAlert(release: Release): Alert {
+  const syncs = redisSeries(release)('redis_replica_resyncs_full');
+  const members = release.groups.flatMap(({ memberNames }) => memberNames).length;
+  return {
+    name: 'RedisFullSyncLoop',
+    severity: 'warning',
+    // A member without a persistent volume runs one full sync after each start.
+    expression: `sum(increase(${syncs}[1h])) > ${3 * members}`,
+    seconds: 0,
+    summary: 'replicas needed {{ printf "%.0f" $value }} full syncs within an hour',
+    description:
+      "A full sync keeps failing and restarting. The master's log shows why it closes the " +
+      'connection.',
+  };
+}
+
 /** The alert for a member that the other alerts cannot see. */
 export function exporterAlert(release: Release): Alert {
   return {
@@ -86,7 +117,10 @@ export function exporterAlert(release: Release): Alert {
  * With `allkeys-...`, full memory is normal because the server evicts keys. With other policies,
  * writes can fail.
  */
-function memoryAlerts(maxmemoryPolicy: string, redis: Series): Alert[] {
+function memoryAlerts(release: Release, maxmemoryPolicy: string): Alert[] {
+  const redis = redisSeries(release);
+  // Evictions are counted over all groups, and keys in one.
+  const groups = release.groups.length > 1 ? ` * ${release.groups.length}` : '';
   const full: Alert = {
     name: 'RedisMemoryNearLimit',
     severity: 'warning',
@@ -103,7 +137,7 @@ function memoryAlerts(maxmemoryPolicy: string, redis: Series): Alert[] {
     severity: 'warning',
     expression:
       `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > ` +
-      `max(sum by (pod) (${redis('redis_db_keys')}))`,
+      `max(sum by (pod) (${redis('redis_db_keys')}))${groups}`,
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
     description:

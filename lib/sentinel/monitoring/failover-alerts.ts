@@ -1,4 +1,4 @@
-import { type Alert, redisSeries, serviceSeries } from '../../metrics';
+import { type Alert, downAlert, redisSeries, serviceSeries } from '../../metrics';
 import type { SentinelRelease } from '../release';
 import { SENTINEL_ENDPOINT } from './metrics';
 
@@ -13,16 +13,7 @@ export function failoverAlerts(release: SentinelRelease, scrapeSeconds: number):
   const status = sentinel('redis_sentinel_master_status');
   const election = electionSeconds(release);
   const forAnySize: Alert[] = [
-    {
-      name: 'RedisDown',
-      severity: 'critical',
-      expression: `absent(${redis('redis_up')} == 1)`,
-      seconds: election + twoScrapes,
-      summary: 'no Redis server is responding',
-      description:
-        'Reads and writes fail, or Prometheus cannot reach the exporters. Check that the pods ' +
-        'are running.',
-    },
+    downAlert(release, election + twoScrapes),
     {
       name: 'RedisNoMaster',
       severity: 'critical',

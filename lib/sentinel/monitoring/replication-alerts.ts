@@ -1,4 +1,4 @@
-import { type Alert, redisSeries, serviceSeries } from '../../metrics';
+import { type Alert, fullSyncAlert, redisSeries, serviceSeries } from '../../metrics';
 import type { SentinelRelease } from '../release';
 import { SENTINEL_ENDPOINT } from './metrics';
 
@@ -73,16 +73,6 @@ export function replicationAlerts(release: SentinelRelease, scrapeSeconds: numbe
         'If it is promoted now, these writes are lost. The link between the clusters is too ' +
         'slow for the write load.',
     },
-    {
-      name: 'RedisFullSyncLoop',
-      severity: 'warning',
-      // A member without a persistent volume runs one full sync after each start.
-      expression: `sum(increase(${redis('redis_replica_resyncs_full')}[1h])) > ${3 * members}`,
-      seconds: 0,
-      summary: 'replicas needed {{ printf "%.0f" $value }} full syncs within an hour',
-      description:
-        "A full sync keeps failing and restarting. The master's log shows why it closes the " +
-        'connection.',
-    },
+    fullSyncAlert(release),
   ];
 }
