@@ -97,11 +97,13 @@ function preamble({ code }: Block): string {
   ].join(' ');
 }
 
-test('the class Redis and every factory have an example', () => {
+test('both constructs and every factory have an example', () => {
   const without = sources.flatMap((file) => {
     const text = readFileSync(join(root, file), 'utf8');
     const members = [
-      ...text.matchAll(/ \*\/\n(?: {2}public static ([a-z]\w*)\(|export class (Redis) )/g),
+      ...text.matchAll(
+        / \*\/\n(?: {2}public static ([a-z]\w*)\(|export class (Redis|RedisCluster) )/g,
+      ),
     ];
     return members
       .filter(

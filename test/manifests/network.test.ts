@@ -32,22 +32,29 @@ const isOwn = ({ metadata }: Manifest) => metadata.labels?.['cdk8s-redis-ha/rele
 /** The parts of a synthesized app that decide about connections. */
 function describeNetwork(app: Synthesized) {
   const ofKind = (kind: string) => app.objects.filter((object) => object.kind === kind);
-  const [set] = ofKind('StatefulSet');
+  const sets = ofKind('StatefulSet');
+  const [set] = sets;
   const home = set.metadata.namespace ?? HOME;
-  const members = pods(set, '');
+  const members = sets.flatMap((each) => pods(each, ''));
   const [member] = members;
   const ports = Object.entries(member.ports as Record<string, number>);
   const numbers = (areMetrics: boolean) =>
     ports.filter(([name]) => name.startsWith('http-') === areMetrics).map(([, port]) => port);
+  const component = (name: string) =>
+    ofKind('Deployment')
+      .filter(isOwn)
+      .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === name)
+      .flatMap((deployment) => pods(deployment, ''));
   return {
-    set,
+    release: member.labels?.['cdk8s-redis-ha/release'],
     home,
     members,
     metrics: numbers(true),
     servicePorts: numbers(false),
-    proxies: ofKind('Deployment')
-      .filter(isOwn)
-      .flatMap((deployment) => pods(deployment, '')),
+    // The cluster bus has no password, so it is only for members.
+    clientPorts: numbers(false).filter((port) => port !== 16379),
+    proxies: component('proxy'),
+    managers: component('manager'),
     jobs: ofKind('Job').flatMap((job) => pods(job, '')),
     users: ofKind('Deployment')
       .filter((deployment) => !isOwn(deployment))
@@ -123,13 +130,11 @@ function others(home: string, member: Place): Record<string, Place> {
 const protocols = ['TCP', 'UDP'];
 
 /** Each possible connection from or to a pod of the release, as `FROM -> TO PROTOCOL/PORT`. */
-function connections(
-  { policies, members, proxies, jobs, servicePorts, metrics }: ReturnType<typeof describeNetwork>,
-  everybody: Place[],
-): string[] {
+function connections(network: ReturnType<typeof describeNetwork>, everybody: Place[]): string[] {
+  const { policies, members, proxies, managers, jobs, servicePorts, metrics } = network;
   const ports = [53, 80, 443, 5353, 6380, 6443, 8080, 8405, 16379, ...servicePorts, ...metrics];
   const pairs = everybody.flatMap((other) =>
-    [...members, ...proxies, ...jobs].flatMap((member) => [
+    [...members, ...proxies, ...managers, ...jobs].flatMap((member) => [
       [member, other] as const,
       [other, member] as const,
     ]),
@@ -160,15 +165,16 @@ const named: Record<string, (places: Record<string, Place>, users: Place[]) => P
 describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (name, app) => {
   const network = describeNetwork(app);
   const { home, members, proxies, jobs, users, servicePorts, metrics, policies } = network;
+  const { release, managers, clientPorts } = network;
   const places = others(home, members[0]);
   const { neighbour, sibling, client, prometheus, user } = places;
   const clients = named[name]?.(places, users) ?? [neighbour, sibling, client, ...users];
 
   test('every release has its policy', () => {
-    const release = network.set.metadata.name;
     const names = [
       release,
       ...(proxies.length > 0 ? [`${release}-proxy`] : []),
+      ...(managers.length > 0 ? [`${release}-manager`] : []),
       ...(jobs.length > 0 ? [`${release}-verification`] : []),
     ];
     expect(policies.map((policy) => policy.metadata.name)).toEqual(names);
@@ -187,7 +193,7 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
       );
     const needs = [
       ...lines(members, members, servicePorts), // replication, Sentinel, scripts
-      ...lines(clients, members, servicePorts),
+      ...lines([...clients, ...managers], members, clientPorts),
       ...lines([prometheus], members, metrics),
       ...lines(clients, proxies, [6379, 6380]),
       ...lines(proxies, members, servicePorts),
@@ -197,7 +203,14 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
     ];
     expect(
       sorted(
-        connections(network, [...members, ...proxies, ...jobs, ...users, ...Object.values(places)]),
+        connections(network, [
+          ...members,
+          ...proxies,
+          ...managers,
+          ...jobs,
+          ...users,
+          ...Object.values(places),
+        ]),
       ),
     ).toEqual(sorted(needs));
   });
@@ -210,9 +223,9 @@ describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (
             ? proxies[0]
             : members[0];
         const port = target.ports?.[targetPort] as number;
-        expect(
-          [...clients, prometheus, user].some((client) => reaches(policies, client, target, port)),
-        ).toBe(true);
+        const callers =
+          targetPort === 'tcp-bus' ? members.slice(1) : [...clients, prometheus, user];
+        expect(callers.some((client) => reaches(policies, client, target, port))).toBe(true);
       }
     }
   });

@@ -6,7 +6,7 @@ import { all, type Manifest, titled } from './releases';
 const apps = all();
 const objects = titled(apps);
 const sets = objects.filter(([, object]) => object.kind === 'StatefulSet');
-/** The StatefulSets, and the Deployments of the proxies. */
+/** The StatefulSets, and the Deployments of the proxies and the manager. */
 const workloads = objects.filter(
   ([, { kind, metadata }]) =>
     ['StatefulSet', 'Deployment'].includes(kind) &&
@@ -26,8 +26,10 @@ const containers: [string, Container, Manifest][] = workloads.flatMap(([title, s
     ],
   );
 });
-const lasting = containers.filter(([, container, set]) =>
-  set.spec.template.spec.containers.includes(container),
+// The manager is a shell loop whose every command has a timeout, so it has no liveness probe.
+const lasting = containers.filter(
+  ([, container, set]) =>
+    set.spec.template.spec.containers.includes(container) && container.name !== 'manager',
 );
 
 describe('the required settings of a container', () => {
@@ -71,7 +73,7 @@ describe('secrets', () => {
     (_, set) => {
       const { initContainers = [], containers } = set.spec.template.spec;
       const all = [...initContainers, ...containers];
-      const servers = all.filter(({ name }) => ['redis', 'sentinel'].includes(name));
+      const servers = all.filter(({ name }) => ['redis', 'sentinel', 'manager'].includes(name));
       const fromSecrets = servers.flatMap((container) =>
         (container.env ?? []).filter((entry: Container) => entry.valueFrom?.secretKeyRef),
       );
@@ -108,7 +110,7 @@ describe('metadata', () => {
     },
   );
 
-  test.each(objects.filter(([title]) => !/Deployment (?!redis-proxy)/.test(title)))(
+  test.each(objects.filter(([title]) => !/Deployment (?!redis-proxy|cache-manager)/.test(title)))(
     '%s: belongs to the release',
     (_, { metadata }) => {
       expect(metadata.labels).toHaveProperty(['cdk8s-redis-ha/release']);
@@ -157,15 +159,19 @@ describe('how the objects fit together', () => {
   test.each(services)(
     '%s: selects pods of the release and names ports that they have',
     (_, service, all) => {
-      const { 'app.kubernetes.io/instance': instance, 'app.kubernetes.io/component': component } =
-        service.spec.selector;
-      const [workload, name] =
-        component === 'proxy' ? ['Deployment', `${instance}-proxy`] : ['StatefulSet', instance];
-      const set = all.find(({ kind, metadata }) => kind === workload && metadata.name === name);
       const { 'statefulset.kubernetes.io/pod-name': pod, ...labels } = service.spec.selector;
-      expect(set?.spec.template.metadata.labels).toMatchObject(labels);
+      const selected = all.filter(({ spec }) =>
+        Object.entries(labels).every(
+          ([key, value]) => spec?.template?.metadata?.labels?.[key] === value,
+        ),
+      );
+      const kind = labels['app.kubernetes.io/component'] === 'proxy' ? 'Deployment' : 'StatefulSet';
+      expect([...new Set(selected.map((each) => each.kind))]).toEqual([kind]);
+      const [set] = selected;
+      if (pod !== undefined)
+        expect(selected.map(({ metadata }) => metadata.name)).toContain(pod.replace(/-\d+$/, ''));
       if (pod !== undefined) expect(service.metadata.name).toBe(pod);
-      const ports = set?.spec.template.spec.containers.flatMap(
+      const ports = set.spec.template.spec.containers.flatMap(
         (container: Container) => container.ports ?? [],
       );
       for (const { targetPort, port } of service.spec.ports) {
@@ -192,7 +198,8 @@ describe('how the objects fit together', () => {
     '%s: one Service per member, a headless one, a budget if there is more than one',
     (title, set) => {
       const siblings = apps.find(({ name }) => title.startsWith(`${name}: `))?.objects ?? [];
-      const { 'app.kubernetes.io/component': component } = set.spec.selector.matchLabels;
+      const { 'app.kubernetes.io/component': component, 'cdk8s-redis-ha/release': release } =
+        set.spec.selector.matchLabels;
       const own = siblings.filter(
         ({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === component,
       );
@@ -203,9 +210,9 @@ describe('how the objects fit together', () => {
         (_, ordinal) => `${set.metadata.name}-${ordinal}`,
       );
       expect(names('Service')).toEqual(
-        expect.arrayContaining([...members, set.spec.serviceName, set.metadata.name]),
+        expect.arrayContaining([...members, set.spec.serviceName, release]),
       );
-      expect(names('PodDisruptionBudget')).toEqual(members.length > 1 ? [set.metadata.name] : []);
+      expect(names('PodDisruptionBudget')).toEqual(members.length > 1 ? names('StatefulSet') : []);
     },
   );
 });
