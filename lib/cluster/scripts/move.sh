@@ -40,10 +40,10 @@ size_move() {
   info=$(read_memory "$1")
   has "$info" Memory || return
   size=$(($(field "$info" used_memory) / ($(key_count "$info") + 1)))
-  redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" | sed -n '/^key-count$/ { n; p; }' | tac |
+  redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" | paste - - - | sort -rn |
     awk -v size="$size" -v most="$MOVE_BYTES" '
-      count && bytes + $1 * size > most { exit }
-      { count++; bytes += $1 * size }
+      count && bytes + $3 * size > most { exit }
+      { count++; bytes += $3 * size }
       END { printf "%d %.0f", count, bytes }'
 }
 
