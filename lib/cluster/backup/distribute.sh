@@ -110,23 +110,33 @@ check() {
   print_counts
 }
 
-# is_owner HOST SLOTS: every member says so. The master's claim beats that of the lost node once it
-# has the highest epoch. It may or may not have heard of that node's slots.
-is_owner() {
-  local ranges id member
+# knows_owner MEMBER ID SLOTS
+knows_owner() {
+  redis "$1" CLUSTER NODES | grep -q "^$2 .*connected $(echo "$3" | tr , ' ')\$"
+}
+
+# try_claim HOST SLOTS: succeeds if all members already say that HOST owns them. A new epoch is not
+# enough, because a member may credit the lost node with the epoch of the one at its address. So a
+# member that disagrees drops the slots, and gives them to the first master that claims them.
+try_claim() {
+  local ranges id member agreed=yes
   ranges=$(echo "$2" | tr , '\n' | awk -F - '{ printf " %s %s", $1, $NF }')
   id=$(redis "$1" CLUSTER MYID)
-  for member in $MEMBERS; do
-    redis "$member" CLUSTER NODES | grep -q "^$id .*connected $(echo "$2" | tr , ' ')\$" && continue
+  knows_owner "$1" "$id" "$2" ||
     printf '%s\n' MULTI "CLUSTER DELSLOTSRANGE$ranges" "CLUSTER ADDSLOTSRANGE$ranges" \
       'CLUSTER BUMPEPOCH' EXEC | as_loader "$1" > /dev/null
-    sleep "$NOTICE_SECONDS"
-    return 1
+  knows_owner "$1" "$id" "$2" || return
+  for member in $MEMBERS; do
+    if [ "$member" != "$1" ] && ! knows_owner "$member" "$id" "$2"; then
+      redis "$member" CLUSTER DELSLOTSRANGE $ranges > /dev/null
+      agreed=no
+    fi
   done
+  [ "$agreed" = yes ]
 }
 
 claim() {
-  retry "$TIMEOUT_SECONDS" is_owner "$1" "$2" || die "not all members accept $1 as the new owner"
+  retry "$TIMEOUT_SECONDS" try_claim "$1" "$2" || die "not all members accept $1 as the new owner"
 }
 
 is_serving() {
