@@ -26,7 +26,7 @@ import {
   shardCount,
 } from './scaling';
 
-export const dataTransfer = `restore a backup into a second release: ${guide('back-up/restore')}.`;
+export const dataTransfer = `restore a backup into a second release: ${guide('operate-shards/back-up-and-restore')}.`;
 
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
@@ -57,9 +57,7 @@ export const changeSteps: { readonly [id: string]: StepType } = {
       'cluster.',
   },
   drain: {
-    text:
-      'Move all slots to the remaining shards. With Argo CD or Flux, do this in a commit of its ' +
-      'own: lower `shards`, raise `drainingShards` by as much, and wait until the manager is ready.',
+    text: 'Move all slots to the remaining shards.',
     title: 'Draining the shards',
     needs: ['patch deployments.apps'],
     actions: ({ after }) => {
@@ -147,7 +145,9 @@ export const changeRows: readonly Row[] = [
     title: 'Remove shards that own slots',
     props: ['shards', 'drainingShards'],
     steps: ['drain', 'delete-groups'],
-    why: 'Their keys would be gone with them, so the shards must be drained first.',
+    why:
+      'Their keys would be gone with them, so the shards must be drained first. With Argo CD or ' +
+      `Flux, that takes two commits: ${guide('operate-shards/with-gitops')}.`,
     background:
       'When `diff` compares two files, it assumes this of every shard that was not draining.',
     when: removesSlots,

@@ -73,7 +73,7 @@ test.each([
   ['storage: { persistentVolumeClaim: { size: 8GB } }', /^storage.persistentVolumeClaim.size: /],
   ['engine: { valkey: 9.10 }', /^engine.valkey: must be a string .* in quotes$/],
   ['engine: redis:8', /^engine: .*; write it like \{ redis: '[\d.]+' \}$/],
-  ['backups: {}', /allowed: namespace, .*\bbackup, .*; write backup$/],
+  ['backups: {}', /allowed: kind, namespace, .*\bbackup, .*; write backup$/],
   ['nodeSelector: { pool: data }', /; write placement.nodeSelector$/],
   ['resources: { limits: { memory: 1Gi } }', /; write resources.redis.memoryLimit /],
   [
