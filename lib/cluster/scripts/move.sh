@@ -40,10 +40,11 @@ size_move() {
   info=$(read_memory "$1")
   has "$info" Memory || return
   size=$(($(field "$info" used_memory) / ($(key_count "$info") + 1)))
-  redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" | paste - - - | sort -rn |
+  redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" |
+    awk '/^key-count$/ { getline; print slot, $0 } { slot = $0 }' | sort -rn |
     awk -v size="$size" -v most="$MOVE_BYTES" '
-      count && bytes + $3 * size > most { exit }
-      { count++; bytes += $3 * size }
+      count && bytes + $2 * size > most { exit }
+      { count++; bytes += $2 * size }
       END { printf "%d %.0f", count, bytes }'
 }
 
