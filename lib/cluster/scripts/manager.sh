@@ -120,26 +120,27 @@ find_conflict() {
       { last = ends[n]; pod = $2 }'
 }
 
-# find_orphan SHARD: of the replicas whose master is gone with its volume, the one with the most
-# keys. An empty one is no copy.
+# find_orphan SHARD: of the replicas whose master is no member, the one with the most keys. Only one
+# that says it is empty is no copy.
 find_orphan() {
   local member keys
-  for member in $(pick address "shard == $1 && !known && slots && flags ~ /,(fail|noaddr)/" views |
-    uniq); do
-    [ -n "$(pick id "address == \"$member\" && master != \"-\" && !index(ids, master)")" ] &&
-      keys=$(key_count "$(redis_info "$member")") && [ "$keys" != 0 ] && echo "$keys $member"
+  for member in $(pick address "shard == $1 && master != \"-\" && !index(ids, master)"); do
+    keys=$(redis "$member" DBSIZE)
+    [ "$keys" = 0 ] || echo "$keys $member"
   done | pick_highest
 }
 
 # pair SHARD: makes its members follow the one that owns its slots.
 pair() {
-  local leader orphan member
+  local leader orphan gone member
   leader=$(first id "shard == $1 && slots")
   if [ -z "$leader" ]; then
     case $silent in *-shard$1-*) return ;; esac
     orphan=$(find_orphan "$1")
     if [ -n "$orphan" ]; then
-      order "$orphan" FAILOVER TAKEOVER
+      # It has the last copy. It takes over once it has seen that its master is gone.
+      gone=$(first id "address == \"$orphan\" && !known && slots && flags ~ /,(fail|noaddr)/" views)
+      [ -z "$gone" ] || order "$orphan" FAILOVER TAKEOVER
       return
     fi
     leader=$(first id "shard == $1 && master == \"-\"")
