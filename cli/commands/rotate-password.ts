@@ -10,7 +10,7 @@ export const rotatePassword: Command = {
   summary: 'Change a password without locking out clients',
   description: `Put a new random password into the Secret, and restart the members one at a time so
 that they accept both the old and the new one. Then restart your applications, and run the command
-again with --finish, which revokes the old password.
+again with --finish, which revokes the old password. Shards restart side by side.
 
 If it is interrupted, run it again to continue.`,
   arguments: { '[user]': 'the ACL user; omit it for a release with a single password' },

@@ -51,6 +51,7 @@ export function findProblems(status: Observed, topology: TopologyChecks): Proble
         ),
       ...checkPods(members),
       ...members.flatMap(checkMember),
+      checkReadiness(members),
       ...topology.features,
       ...checkUpkeep(status),
     );
@@ -141,6 +142,21 @@ function checkPods(members: readonly MemberStatus[]): Check[] {
   });
 }
 
+/** Members that are unready for no reason that `checkMember` finds are one problem. */
+function checkReadiness(members: readonly MemberStatus[]): Check {
+  const names = members
+    .filter(({ state, ready, connected }) => state === 'running' && !ready && connected !== false)
+    .filter(({ probed, role }) => !probed || role !== undefined)
+    .map(({ name }) => name);
+  const [is, gets] = names.length > 1 ? ['are', 'get'] : ['is', 'gets'];
+  return [
+    names.length > 0,
+    `${names.join(', ')} ${is} not ready yet, and ${gets} no traffic`,
+    'troubleshooting/pods-are-running-but-not-ready',
+    { risk: 'member', subject: names[0] },
+  ];
+}
+
 function checkMember(member: MemberStatus): Check[] {
   const { name, state, role, connected, error, memory, logTail } = member;
   const full = (usage: Usage | undefined, limit: number) =>
@@ -159,12 +175,6 @@ function checkMember(member: MemberStatus): Check[] {
       `Redis in ${name} ${error ? `returns ${error}` : 'is not responding'}`,
       `alerts/${error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'}`,
       { ...down, logTail },
-    ],
-    [
-      state === 'running' && !silent && connected !== false && !member.ready,
-      `${name} is not ready yet, and gets no traffic`,
-      'troubleshooting/pods-are-running-but-not-ready',
-      down,
     ],
     [
       connected === false,

@@ -25,8 +25,8 @@ export async function listOutdated({ kubectl, pods }: InstalledRelease, password
 }
 
 /**
- * Restarts the outdated members one at a time, masters last. It deletes pods instead of changing
- * their template, which a GitOps tool would revert.
+ * Restarts one outdated member of each group at a time, as a rolling update does, but masters last.
+ * It deletes pods instead of changing their template, which a GitOps tool would revert.
  *
  * @throws CommandError if the release does not become healthy again
  */
@@ -36,7 +36,7 @@ export async function updateMembers(
   read: () => Promise<ReleaseStatus>,
   progress: Progress,
 ): Promise<void> {
-  for (let left = MOST_RESTARTS * release.pods.length; left > 0; left--) {
+  for (let left = MOST_RESTARTS * release.groups[0].pods.length; left > 0; left--) {
     const { members, unhealthy } = await pollHealth(RETURN_SECONDS, read, (status) =>
       status.members.some(({ stuck }) => stuck),
     );
@@ -48,10 +48,13 @@ export async function updateMembers(
     const outdated = await listOutdated(release, password);
     const isReplica = (pod: string) =>
       members.some(({ name, role }) => name === pod && role === 'replica');
-    const pod = outdated.find(isReplica) ?? outdated.at(0);
-    if (pod === undefined) return;
-    progress(`restarting ${pod}`);
-    await release.kubectl.delete([`pod/${pod}`]);
+    const next = release.groups.flatMap(({ pods }) => {
+      const own = pods.filter((pod) => outdated.includes(pod));
+      return own.find(isReplica) ?? own.at(0) ?? [];
+    });
+    if (next.length === 0) return;
+    progress(`restarting ${next.join(', ')}`);
+    await release.kubectl.delete(next.map((pod) => `pod/${pod}`));
   }
   throw new CommandError(
     'new pods do not get the passwords from the Secret; has it changed again?',

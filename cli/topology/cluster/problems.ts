@@ -4,30 +4,31 @@ import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
 import type { ClusterObserved, ShardStatus } from './status';
 
-const PAGE = 'operate-shards';
+const NO_MASTER_PAGE = 'operate-shards/a-shard-has-no-master';
+const MANAGER_PAGE = 'operate-shards/the-manager-is-not-ready';
 
 export function findClusterProblems(status: ClusterObserved, isMoving: boolean): Problem[] {
   const { manager, members, shards, straySlots = 0, update } = status;
   const dissenters = members.filter(({ disagrees }) => disagrees).map(({ name }) => name);
-  // Members are asked at slightly different times, and a change holds some of them back.
+  // These change the owners of slots, and hold members back.
   const isChanging = isMoving || update !== undefined;
   const replication: Check[] = [
     ...shards.map((shard) => checkMaster(status, shard)),
     [
       straySlots > 0 && !isBlocked(manager),
       `no shard owns ${counted(straySlots, 'slot')}, so commands for their keys fail`,
-      PAGE,
+      MANAGER_PAGE,
     ],
     [
-      dissenters.length > 0 && !isChanging,
+      dissenters.length > 0 && !isChanging && !isBlocked(manager),
       `the owners of some slots are different in the view of ${dissenters.join(', ')}`,
-      PAGE,
+      MANAGER_PAGE,
     ],
     ...shards.map(
       ({ shard, serving, slots, replicas }): Check => [
         serving && !!slots && !isChanging && replicas.length > 0 && !replicas.some(isInSync),
         `shard ${shard} has no replica that can take over right now`,
-        PAGE,
+        'alerts/RedisShardReplicaMissing',
       ],
     ),
   ];
@@ -45,7 +46,7 @@ export function findClusterProblems(status: ClusterObserved, isMoving: boolean):
             manager.state === 'down',
             `the manager is not running: ${manager.text}. Failover still works, but no slot moves ` +
               'and no new member joins',
-            PAGE,
+            MANAGER_PAGE,
             { logTail: manager.logTail },
           ],
         ],
@@ -69,7 +70,7 @@ function checkMaster({ name, namespace, members }: ClusterObserved, shard: Shard
         ? `. It waits for ${master.name}, which may have data that no replica has. ` +
           'If that pod cannot come back, promote a replica'
         : ''),
-    PAGE,
+    NO_MASTER_PAGE,
     { next: waits ? promote : undefined },
   ];
 }
@@ -85,6 +86,7 @@ function findManagerProblem(status: ClusterObserved): Problem[] {
     foreign: { risk: 'failover' },
     'lost-shard': {
       risk: 'failover',
+      page: 'operate-shards/restore-a-lost-shard',
       what: `${manager.text}. Restore a backup, or "empty" to go on without those keys`,
       next: ownLine(
         namespace,
@@ -108,7 +110,7 @@ function findManagerProblem(status: ClusterObserved): Problem[] {
     },
     'move-failing': { next: log },
   };
-  return [{ what: manager.text, page: PAGE, ...remedies[manager.state] }];
+  return [{ what: manager.text, page: MANAGER_PAGE, ...remedies[manager.state] }];
 }
 
 /** The nodes and zones whose failure the cluster would not get over by itself. */

@@ -82,6 +82,13 @@ const SECTIONS = {
 };
 
 export async function readStatus(release: InstalledRelease): Promise<ClusterStatus> {
+  const status = await readOnce(release);
+  // Members are asked at slightly different times, and a failover may have come in between.
+  const isTorn = status.members.some(({ disagrees }) => disagrees) && !isMoving(status);
+  return isTorn ? readOnce(release) : status;
+}
+
+async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
   const errors = new ReadErrors();
   const [{ observed, probes }, manager] = await Promise.all([
     observe(release, errors, SECTIONS),
@@ -130,9 +137,9 @@ export async function readStatus(release: InstalledRelease): Promise<ClusterStat
   return {
     ...status,
     warnings: [...status.warnings, ...findPlacementWarnings(status)],
-    problems: findClusterProblems(status, isMoving(status)),
+    problems: findClusterProblems(status, isOnlyMoving(status)),
     underWay: isWorking(manager) ? manager.text : undefined,
-    unhealthy: isMoving(status)
+    unhealthy: isOnlyMoving(status)
       ? 'slots are moving'
       : checkHealth(status, failoverObstacle(status)),
   };
@@ -143,6 +150,10 @@ export const isMoving = ({ shards, members, manager, slotsToMove }: ClusterObser
   shards.some(({ moving }) => moving) ||
   manager.state === 'moving' ||
   (manager.state === 'waiting' && slotsToMove > 0 && members.every(({ role }) => role));
+
+/** Whether a move explains why members are held back, and no failure is more urgent. */
+export const isOnlyMoving = (status: ClusterObserved) =>
+  isMoving(status) && status.members.every(({ role }) => role);
 
 /**
  * The shard of a group, or else of a pod.

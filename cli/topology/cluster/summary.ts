@@ -1,8 +1,8 @@
 import { countKeys, formatUsage, isHidden } from '../../release';
 import { counted, size } from '../../terminal';
 import type { Topology } from '../topology';
-import { isBlocked } from './manager';
-import { type ClusterStatus, isMoving, type ShardStatus } from './status';
+import { isBlocked, type ManagerStatus } from './manager';
+import { type ClusterStatus, isOnlyMoving, type ShardStatus } from './status';
 
 export function summarize(status: ClusterStatus): ReturnType<Topology['summarize']> {
   const { shards, members, manager, slotsToMove, unhealthy } = status;
@@ -38,16 +38,13 @@ export function summarize(status: ClusterStatus): ReturnType<Topology['summarize
         'failover',
         isSeen &&
           members.length > shards.length &&
-          (isMoving(status)
+          (isOnlyMoving(status)
             ? 'off in a shard while it receives slots'
             : unhealthy
               ? `at risk: ${unhealthy}`
               : 'ready in every shard'),
       ],
-      [
-        'manager',
-        isBlocked(manager) || manager.state === 'down' ? 'needs you; see below' : manager.text,
-      ],
+      ['manager', describeManager(manager)],
     ],
     features: [],
     table: [
@@ -57,8 +54,14 @@ export function summarize(status: ClusterStatus): ReturnType<Topology['summarize
   };
 }
 
+function describeManager(manager: ManagerStatus): string {
+  if (isBlocked(manager) || manager.state === 'down') return `${manager.state}; see the problems`;
+  if (manager.state === 'moving') return 'moving slots';
+  return manager.state === 'waiting' ? `waiting: ${manager.text}` : manager.text;
+}
+
 function formatShard({ members, slotsToMove }: ClusterStatus, shard: ShardStatus): string[] {
-  const { slots = '?', share, master = 'none', replicas } = shard;
+  const { slots = '?', share, master = slots === '?' ? '?' : 'none', replicas } = shard;
   const lags = replicas.flatMap(({ lag }) => lag ?? []);
   const describe = (pod: string) => {
     const { state, probed, role, connected, heldBack } =

@@ -72,15 +72,17 @@ export async function switchOver(
   if (from !== to)
     pauseMilliseconds = await steps.step('Handing over', async (progress) => {
       await waitUntilQuiet(new Member(kubectl, from, { seconds: 15 }), progress);
-      // That wait, or the user's confirmation, may have taken a while.
-      if (planSwitchover(await read(), to, force).from !== from)
+      // Meanwhile, the manager may have moved the master.
+      const current = planSwitchover(await read(), to, force).from;
+      if (current === to) return undefined;
+      if (current !== from)
         throw new CommandError('the master has just changed; nothing was changed');
       const { pause_ms } = parseFields(await kubectl.exec(to, shellCommand(FAIL_OVER)));
       if (pause_ms === undefined)
         throw new CommandError(`${to} did not catch up or was not elected in time; see status`, 2);
-      await afterHandover?.();
       return Number(pause_ms);
     });
+  await afterHandover?.();
   const status = await waitForMembers(read, steps);
   const { master } = findShard(status, undefined, to);
   const miss = master === to ? undefined : `${master} has taken over from ${to} since`;
