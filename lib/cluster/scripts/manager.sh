@@ -91,15 +91,16 @@ look() {
 
 # Meeting also repairs addresses, after the Services were recreated. A stranger with slots or keys
 # is never met: when two clusters merge, the loser of each slot deletes its keys. An empty one first
-# forgets the cluster that it may have belonged to.
+# forgets the cluster that it may have belonged to. A replica of a known node is no stranger: it was
+# removed and forgotten, and has been added again with its old volume.
 introduce() {
-  local known seed_pod pod address id slots joining=''
+  local known seed_pod pod address id master slots joining=''
   seed_pod=$(pick pod "address == \"$seed\"")
   known=$(pick 'id "@" announced' "address == \"$seed\"" views)
-  while read -r _ pod address _ _ id _ _ _ slots _; do
+  while read -r _ pod address _ _ id _ _ master slots _; do
     case $known in
       *"$id@$address:"*) continue ;;
-      *"$id"*) ;;
+      *"$id"* | *"$master@"*) ;;
       *)
         [ "$slots$(redis "$address" DBSIZE)" = 00 ] ||
           report foreign "$pod has the data of another cluster than $seed_pod" || return
