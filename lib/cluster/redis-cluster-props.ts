@@ -42,7 +42,8 @@ export interface ClusterResourcesProps extends ResourcesProps {
 export interface RedisClusterProps extends ReleaseProps {
   /**
    * The number of shards, which share the 16,384 slots evenly. Raising it restarts no member. To
-   * lower it, use the CLI's `apply`, or set `drainingShards` first.
+   * lower it, use the CLI's `apply`, or set `drainingShards` first. On three nodes or zones, avoid
+   * four shards: one would have half of the masters, and its failure would stop all shards.
    *
    * @default 3
    * @constraint at least 3; at most 32, including `drainingShards`

@@ -21,7 +21,7 @@ import { RedisShard } from './shard';
  * values and a fix
  * @example
  * const chart = new Chart(app, 'cache', { namespace: 'shop' });
- * const cache = new RedisCluster(chart, 'cache', { shards: 4 });
+ * const cache = new RedisCluster(chart, 'cache', { shards: 5 });
  * cache.connect(deployment);
  */
 export class RedisCluster extends Construct {
