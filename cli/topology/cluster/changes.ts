@@ -44,9 +44,8 @@ function checkRoom(change: Change, outcome: 'fits' | 'unknown' | 'full') {
   const used = change.live.memoryAfterMove;
   const limit = change.after.conf.number('maxmemory') || Infinity;
   if (used === undefined) return outcome === 'unknown' && fromTo(change);
-  const actual = used * HEADROOM <= limit ? 'fits' : 'full';
-  const memory = `about ${size(used)} in the fullest shard, maxmemory ${size(limit)}`;
-  return outcome === actual && (used > 0 ? `${fromTo(change)}; ${memory}` : fromTo(change));
+  if (used * HEADROOM <= limit) return outcome === 'fits' && fromTo(change);
+  return outcome === 'full' && `about ${size(used)} in the fullest, maxmemory ${size(limit)}`;
 }
 
 export const changeSteps: { readonly [id: string]: StepType } = {
