@@ -1,3 +1,4 @@
+import { claimName } from '../../cli/release';
 import type { Action } from '../../cli/topology';
 import { until } from './poll';
 import { LocalRelease } from './release';
@@ -87,6 +88,8 @@ export class Controller {
         return this.kubectl(...action.args);
       case 'switchover':
         return this.switchover(parseOrdinal(action.to));
+      case 'wait':
+        return void (await release.settled(400));
       case 'secret': {
         const { key, sameAs } = action;
         if (key.key === undefined) throw new Error(`the keys of ${key.secret} are not known`);
@@ -105,14 +108,24 @@ export class Controller {
     const [verb, target] = args;
     if (verb === 'rollout') await this.roll();
     else if (verb === 'scale') await this.scale(parseOrdinal(args[3]));
+    else if (verb === 'set' && target === 'env') await this.setEnv(args[2], args[3]);
     else if (verb === 'exec') await this.exec(target, ...args.slice(args.indexOf('--') + 1));
     else if (verb === 'delete' && target === 'pods') {
       await this.scale(0);
       await this.scale();
     } else if (verb === 'delete' && target !== 'statefulset') {
-      for (const claim of args.filter((each) => each.startsWith('pvc/')))
-        await this.release.loseVolume(parseOrdinal(claim));
+      for (const [pod, number] of this.release.started)
+        if (args.includes(`pvc/${claimName(pod)}`)) await this.release.loseVolume(number);
     } else throw new Error(`only a cluster can run kubectl ${args.join(' ')}`);
+  }
+
+  private async setEnv(deployment: string, assignment: string): Promise<void> {
+    const [name, value] = assignment.split('=');
+    const { spec } = this.release.manifest('Deployment', deployment.replace('deployment/', ''));
+    spec.template = structuredClone(spec.template); // the running pod keeps its own
+    for (const variable of spec.template.spec.containers[0].env)
+      if (variable.name === name) variable.value = value;
+    await this.release.rollDeployments();
   }
 
   /** What the command `switchover` does. */

@@ -10,7 +10,7 @@ export class Network {
   private readonly router = namespace();
   private readonly link: string;
   private readonly prefix: string;
-  private readonly cuts: string[][] = [];
+  private readonly cuts: string[] = [];
 
   constructor() {
     // 198.18.0.0/15 is reserved for tests of networks, so no host has such an address.
@@ -84,32 +84,29 @@ export class Network {
    * Until `heal`, no packet passes between the address and the others, as when a cable is pulled.
    * 253 is the test itself.
    */
-  cut(number: number, others: readonly number[], action = ['blackhole']): void {
-    for (const other of others)
-      for (const [from, to] of [
-        [number, other],
-        [other, number],
-      ]) {
-        const rule = ['from', this.address(from), 'to', this.address(to), ...action];
-        this.ip('rule', 'add', ...rule);
-        this.cuts.push(rule);
-      }
+  cut(number: number, others: readonly number[], action = 'blackhole'): void {
+    const rule = (from: number, to: number) =>
+      `from ${this.address(from)} to ${this.address(to)} ${action}`;
+    this.addRules(others.flatMap((other) => [rule(number, other), rule(other, number)]));
   }
 
   /** Until `heal`, one connection hangs, as when a Service has sent it to a pod that is gone. */
   dropConnection(address: string, port: string): void {
-    const rule = ['from', address, 'ipproto', 'tcp', 'sport', port, 'blackhole'];
-    this.ip('rule', 'add', ...rule);
-    this.cuts.push(rule);
+    this.addRules([`from ${address} ipproto tcp sport ${port} blackhole`]);
   }
 
   /** Until `heal`, the address and the others can't reach each other's port 6379. */
   rejectClients(number: number, others: readonly number[]): void {
-    this.cut(number, others, ['ipproto', 'tcp', 'dport', '6379', 'prohibit']);
+    this.cut(number, others, 'ipproto tcp dport 6379 prohibit');
   }
 
   heal(): void {
-    for (const rule of this.cuts.splice(0)) this.ip('rule', 'del', ...rule);
+    batch(this.router.pid, ...this.cuts.splice(0).map((rule) => `rule del ${rule}`));
+  }
+
+  private addRules(rules: readonly string[]): void {
+    batch(this.router.pid, ...rules.map((rule) => `rule add ${rule}`));
+    this.cuts.push(...rules);
   }
 
   /** Limits the traffic to a pod, until `unthrottle` or the end of that pod. */

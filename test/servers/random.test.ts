@@ -3,48 +3,36 @@
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Load } from '../support/load';
-import { installedEngine } from './engines';
+import { requireEngine } from './engines';
 import { until } from './poll';
+import {
+  AWAY,
+  COMMON_FAULTS,
+  engineName,
+  type Fault,
+  losesVolume,
+  minutes,
+  mostWritesWithin,
+  randomNumbers,
+  seed,
+} from './random-faults';
 import { LocalRelease } from './release';
 
 // Faults in a random order, several at once, under load. After each round one master is there, and
 // nothing is lost that was promised.
 //   RANDOM_MINUTES=30 RANDOM_ENGINE=valkey-9.1 RANDOM_SEED=7 \
-//     npx jest --selectProjects=servers --testPathPatterns=random
-const minutes = Number(process.env.RANDOM_MINUTES ?? 0.5);
-const engineName = process.env.RANDOM_ENGINE ?? 'valkey-9.1';
-const seed = Number(process.env.RANDOM_SEED ?? Math.floor(Math.random() * 2 ** 31));
+//     npx jest --selectProjects=servers --testPathPatterns=random.test
 
-/** What happens to one member. Each ends by itself, and leaves a member that runs. */
-const FAULTS: Record<
-  string,
-  (release: LocalRelease, ordinal: number, random: () => number) => Promise<void>
-> = {
-  'is stopped': (release, ordinal) => release.restart(ordinal),
-  'is deleted by force': async (release, ordinal) => {
-    await release.forceStop(ordinal);
-    release.start(ordinal);
-  },
-  'loses its redis': async (release, ordinal) =>
-    release.pod(ordinal).container('redis').signal('KILL'),
+const FAULTS: Record<string, Fault<LocalRelease>> = {
+  ...COMMON_FAULTS,
   'loses its Sentinel': async (release, ordinal) =>
     release.pod(ordinal).container('sentinel').signal('KILL'),
-  'is killed': async (release, ordinal, random) => {
-    await release.crash(ordinal);
-    await sleep(random() * 8000);
-    release.start(ordinal);
-  },
   hangs: async (release, ordinal, random) => {
     const container = release.pod(ordinal).container(random() < 0.7 ? 'redis' : 'sentinel');
     container.signal('STOP');
     await sleep(random() * 9000);
     container.signal('CONT');
   },
-  'is cut off': (release, ordinal, random) => cut(release, ordinal, random() * 12_000),
-  // A failover begins after 4 to 4.4 s, and takes about a second.
-  'is cut off until the failover': (release, ordinal, random) =>
-    cut(release, ordinal, 4000 + random() * 2000),
   'has a full volume': async (release, ordinal, random) => {
     const file = join(release.folder, `data-${ordinal}`, 'filler');
     fill(file);
@@ -60,15 +48,6 @@ const FAULTS: Record<
     );
   },
 };
-
-async function cut(release: LocalRelease, ordinal: number, milliseconds: number): Promise<void> {
-  release.network.cut(
-    ordinal,
-    [0, 1, 2, 253].filter((other) => other !== ordinal),
-  );
-  await sleep(milliseconds);
-  release.network.heal();
-}
 
 /** A round of its own, because under lag only a planned stop promises to lose nothing. */
 async function stopsUnderLag(
@@ -86,28 +65,12 @@ async function stopsUnderLag(
 }
 
 const LAG = 'lags while the master stops';
-const AWAY = ['hangs', 'is cut off', 'is cut off until the failover'];
-
-/**
- * The one fault of a round in which no other member may lose its processes: the others have the
- * only copies.
- */
-async function losesVolume(release: LocalRelease, ordinal: number): Promise<void> {
-  await release.crash(ordinal);
-  await release.loseVolume(ordinal);
-  release.start(ordinal);
-}
 
 test(
   `${minutes} minutes of random faults lose nothing on ${engineName} (seed ${seed})`,
   async () => {
-    const engine = installedEngine(engineName);
-    if (engine === undefined)
-      throw new Error(
-        `${engineName} is not here: TEST_ENGINES="${engineName}=/folder" names its programs`,
-      );
     const random = randomNumbers(seed);
-    const release = new LocalRelease({ engine, volumeMegabytes: 256 });
+    const release = new LocalRelease({ engine: requireEngine(engineName), volumeMegabytes: 256 });
     const history: string[] = [];
     try {
       release.start();
@@ -156,7 +119,9 @@ test(
         if (plan.every(({ name }) => name === LAG || name === 'is stopped'))
           expect(report.lost).toBe(0);
         for (const [writer, lost] of report.lostPerWriter.entries())
-          expect(lost).toBeLessThanOrEqual(plan.length + mostWritesWithin(seconds, load, writer));
+          expect(lost).toBeLessThanOrEqual(
+            plan.length + mostWritesWithin(seconds, load.ledger, writer),
+          );
       }
     } catch (error) {
       process.stderr.write(
@@ -169,23 +134,6 @@ test(
   },
   minutes * 60_000 + 300_000,
 );
-
-/**
- * The most writes of a connection within so many seconds. An average would also count the time in
- * which nobody could write.
- */
-function mostWritesWithin(seconds: number, { ledger }: Load, writer: number): number {
-  const times = [...ledger.writes()].flatMap((write) =>
-    write.writer === writer ? [write.time] : [],
-  );
-  return Math.max(
-    ...times.map(
-      (time) =>
-        ledger.acknowledgedSince(time, writer) -
-        ledger.acknowledgedSince(time + seconds * 1000, writer),
-    ),
-  );
-}
 
 interface Planned {
   readonly ordinal: number;
@@ -224,15 +172,4 @@ function fill(file: string): void {
   } finally {
     closeSync(opened);
   }
-}
-
-/** The same numbers for the same seed (mulberry32). */
-function randomNumbers(start: number): () => number {
-  let state = start;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
 }

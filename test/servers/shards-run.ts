@@ -1,9 +1,23 @@
+import { ok, strictEqual } from 'node:assert';
+import type { Redis } from 'ioredis';
 import type { RedisClusterProps } from '../../lib';
-import { describeReport, type LoadReport, OldKeys } from '../support/load';
+import {
+  type Credentials,
+  describeReport,
+  type Ledger,
+  type LoadReport,
+  OldKeys,
+} from '../support/load';
 import { Controller } from './controller';
 import { until } from './poll';
 import { LocalShards } from './shards';
 import type { WorkloadsProps } from './workloads';
+
+/** The masters that take part in a move. */
+export interface Move {
+  readonly source: number;
+  readonly target: number;
+}
 
 /** A cluster with old keys, and the steps that tests of its promises are made of. */
 export class ShardsRun {
@@ -12,17 +26,21 @@ export class ShardsRun {
   private props: RedisClusterProps;
   private oldKeys?: OldKeys;
 
-  constructor(private readonly options: WorkloadsProps<RedisClusterProps>) {
+  /** @param login the user of the writers. By default they have all rights */
+  constructor(
+    private readonly options: WorkloadsProps<RedisClusterProps>,
+    private readonly login: Credentials = {},
+  ) {
     this.props = options.redis ?? {};
     this.release = new LocalShards(options);
     // A member is not ready while its shard receives slots.
     this.controller = new Controller(this.release, 180);
   }
 
-  async start(keys: number, bytes?: number): Promise<void> {
+  async start(keys: number): Promise<void> {
     await this.controller.roll();
     await this.release.settled();
-    this.oldKeys = await OldKeys.seed(this.release.connection, keys, bytes);
+    this.oldKeys = await OldKeys.seed(this.release.connection, keys);
     await this.release.settled();
   }
 
@@ -46,29 +64,55 @@ export class ShardsRun {
     const masters = await this.release.settled(400);
     const slots = await Promise.all(masters.map((master) => this.release.slots(master)));
     const share = (shard: number) => (shard < shards ? 16_384 / shards : 0);
-    expect(slots.filter((count, shard) => Math.abs(count - share(shard)) >= 1)).toEqual([]);
+    const isEven = slots.every((count, shard) => Math.abs(count - share(shard)) < 1);
+    ok(isEven, `the shards have ${slots} slots`);
   }
 
-  /** Slows down the copying of slots, so that a fault can meet it. A restart undoes this. */
-  async slowDownMoves(microsecondsPerKey: number): Promise<void> {
-    for (const number of this.release.running)
-      await this.release.ask(number, (redis) =>
-        redis.config('SET', 'rdb-key-save-delay', microsecondsPerKey),
-      );
+  /**
+   * Waits until slots are being copied, slowly enough for a fault to meet that. The last of four
+   * shards is drained; if it is empty by now, it is filled again.
+   */
+  nextMove(): Promise<Move> {
+    const { release } = this;
+    const find = async () => {
+      if (release.problem === '')
+        await this.apply(
+          this.props.shards === 4
+            ? { shards: 3, drainingShards: 1 }
+            : { shards: 4, drainingShards: 0 },
+        );
+      const sides = [release.shard(3), [0, 1, 2].flatMap((shard) => release.shard(shard))];
+      const [sources, targets] = this.props.shards === 4 ? sides.reverse() : sides;
+      await this.delayCopies(sources, 8000);
+      const source = await this.findMover(sources);
+      const target = source === undefined ? undefined : await this.findMover(targets);
+      return source !== undefined && target !== undefined && { source, target };
+    };
+    return until('a move', 180, find, () => release.problem, 200);
   }
 
-  /** Waits until one of these masters is the source of a move, and returns it. */
-  sourceOfMove(masters: readonly number[]): Promise<number> {
-    const isSending = (number: number) =>
-      this.release.ask(number, async (redis) =>
-        this.options.engine.name.startsWith('valkey')
-          ? /state,(?!success|failed|cancelled)/.test(
-              String(await redis.call('CLUSTER', 'GETSLOTMIGRATIONS')),
-            )
-          : /migration_active_tasks:[1-9]/.test(await redis.cluster('INFO')),
-      );
-    const find = async () => masters[(await Promise.all(masters.map(isSending))).indexOf(true)];
-    return until('a move', 120, find, () => this.release.problem, 30);
+  /** Lets the moves that `nextMove` has begun end, at full speed. */
+  async finishMoves(): Promise<void> {
+    await this.delayCopies(this.release.running, 0);
+    await this.expectEven(this.props.shards ?? 3);
+  }
+
+  private async delayCopies(numbers: readonly number[], microsecondsPerKey: number): Promise<void> {
+    const delay = (redis: Redis) => redis.config('SET', 'rdb-key-save-delay', microsecondsPerKey);
+    await Promise.allSettled(numbers.map((number) => this.release.ask(number, delay)));
+  }
+
+  /** The one of these members that is a master and takes part in a move. */
+  private async findMover(numbers: readonly number[]): Promise<number | undefined> {
+    const isMoving = async (redis: Redis) =>
+      (await redis.role())[0] === 'master' &&
+      (this.options.engine.name.startsWith('valkey')
+        ? /state,(?!success|failed|cancelled)/.test(
+            `${await redis.call('CLUSTER', 'GETSLOTMIGRATIONS')}`,
+          )
+        : /migration_active_tasks:[1-9]/.test(await redis.cluster('INFO')));
+    const answers = numbers.map((number) => this.release.ask(number, isMoving).catch(() => false));
+    return numbers[(await Promise.all(answers)).indexOf(true)];
   }
 
   /** Returns within a millisecond or two of the moment in which a master's slots change. */
@@ -87,18 +131,18 @@ export class ShardsRun {
   async underLoad(
     name: string,
     event: (masters: number[]) => Promise<unknown>,
-  ): Promise<LoadReport> {
+  ): Promise<LoadReport & { readonly ledger: Ledger }> {
     const { release } = this;
     const masters = await release.settled();
-    const load = await release.load({ pauseMilliseconds: 20 });
+    const load = await release.load({ ...this.login, pauseMilliseconds: 20 });
     await load.steady({ quietMilliseconds: 500 });
     await event(masters);
     await release.settled(400);
     await load.steady({ quietMilliseconds: 500 });
     const report = await load.finish({ nodes: release.connection.nodes });
     process.stderr.write(`figure: ${this.options.engine.name}: ${describeReport(name, report)}\n`);
-    expect(report.replicas.filter(({ lost }) => lost !== report.lost)).toEqual([]);
-    return report;
+    for (const { lost } of report.replicas) strictEqual(lost, report.lost, 'a replica differs');
+    return { ...report, ledger: load.ledger };
   }
 
   /** Every old key is there, on the masters and on each replica. */
@@ -106,7 +150,7 @@ export class ShardsRun {
     await this.release.settled();
     for (let copy = 0; copy < this.release.shard(0).length; copy++) {
       const lost = await this.oldKeys?.lost(this.release.connection, copy);
-      expect({ copy, lostOldKeys: lost?.length }).toEqual({ copy, lostOldKeys: 0 });
+      ok(!lost?.length, `copy ${copy} lacks ${lost?.length} old keys, such as ${lost?.[0]}`);
     }
   }
 
@@ -126,7 +170,8 @@ export class ShardsRun {
   ): Promise<number> {
     const report = await this.underLoad(name, event);
     await this.expectOldKeys();
-    expect(Math.max(...lostCommands(report))).toBeLessThanOrEqual(crashes);
+    const lost = lostCommands(report);
+    ok(Math.max(...lost) <= crashes, `${name}: the writers lost ${lost} commands`);
     return report.longestWriterStallMs;
   }
 }

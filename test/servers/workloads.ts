@@ -78,6 +78,8 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   /** The pods of Deployments, by their components. */
   protected readonly deployed = new Map<string, { pod: Pod; address: number; spec: PodSpec }>();
   private readonly loads: Load[] = [];
+  /** The numbers of all members that have run, by their names. Their volumes outlive them. */
+  readonly started = new Map<string, number>();
   private podCount = 0;
   private readonly mounted = new Set<string>();
 
@@ -118,6 +120,11 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     return this.pods.flatMap((pod, number) => (pod ? [number] : []));
   }
 
+  /** The numbers of the addresses of all members and Deployments. */
+  get addresses(): number[] {
+    return [...this.numbers, ...[...this.deployed.values()].map(({ address }) => address)];
+  }
+
   member(which: number | string): Member {
     const found = this.groups.flat().find(({ number, name }) => which === number || which === name);
     if (found === undefined) throw new Error(`the release has no member ${which}`);
@@ -130,7 +137,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     this.manifests = this.render(redis);
   }
 
-  private render(redis?: Props): Manifest[] {
+  render(redis?: Props): Manifest[] {
     const chart = new Chart(new App(), 'test', { namespace: this.props.namespace ?? 'shop' });
     const jobs = this.props.jobs?.(this.network);
     this.define(chart, { engine: this.engine.engine, ...jobs, ...redis } as Props);
@@ -143,6 +150,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
       if (this.pods[number]) continue;
       const { name, statefulSet } = this.member(number);
       const { spec } = statefulSet.spec.template;
+      this.started.set(name, number);
       this.pods[number] = this.run(name, number, spec, { data: this.dataDirectory(number) });
     }
   }
@@ -374,15 +382,18 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     return found;
   }
 
-  /**
-   * The variables that Kubernetes sets for the Services of the members, and values of Secrets under
-   * names that no program reads.
-   */
+  /** The values of Secrets, as variables with names that no program reads. */
+  get secretValues(): Record<string, string> {
+    return Object.fromEntries(
+      Object.entries(this.secrets).flatMap(([name, keys]) =>
+        Object.entries(keys).map(([key, value]) => [`SECRET ${name} ${key}`, value]),
+      ),
+    );
+  }
+
+  /** The variables that Kubernetes sets for the Services, and the values of Secrets. */
   private services(): Record<string, string> {
     const variable = (name: string) => `${name}_SERVICE_HOST`.toUpperCase().replaceAll('-', '_');
-    const secrets = Object.entries(this.secrets).flatMap(([name, keys]) =>
-      Object.entries(keys).map(([key, value]) => [`SECRET ${name} ${key}`, value]),
-    );
     const members = this.groups
       .flat()
       .map(({ name, number }) => [variable(name), this.network.address(number)]);
@@ -391,7 +402,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
       [variable(`${this.name}-restore`), this.network.address(JOB)],
       [variable(`${this.name}-metrics`), this.network.address(253)],
     ]; // the test itself has metrics
-    return Object.fromEntries([...members, ...others, ...secrets]);
+    return { ...Object.fromEntries([...members, ...others]), ...this.secretValues };
   }
 
   private volume(volume: VolumeManifest, folder: string): string {
