@@ -1,17 +1,14 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { dirname } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { Auth, EnvStyle, Redis, type RedisProps, Tls } from '../../lib';
-import { folder } from '../languages/packages';
 import { Authority } from '../servers/certificates';
 import { installedEngine } from '../servers/engines';
-import { variables } from '../servers/kubelet';
 import { until } from '../servers/poll';
 import { LocalRelease } from '../servers/release';
 import { withRelease } from '../servers/with-release';
 import { notRun } from '../support/not-run';
-import { type ClientProgram, install, missingTools, PROGRAMS } from './programs';
+import { type ClientProgram, install, installJava, missingTools, PROGRAMS } from './programs';
+import { clients, Running, readDenials, resolveEnv } from './running';
 
 // The clients of common frameworks, each with a user of its own: all write to one release, whose
 // master stops, crashes, and loses its node. The table in docs/how-to/connect-an-app.md says what
@@ -33,72 +30,6 @@ const secrets = {
 
 type Fault = 'stop' | 'crash' | 'node';
 
-/** What a program has said. */
-class Running {
-  readonly wrote: number[] = [];
-  readonly did = new Set<number>();
-  /** When it wrote the last one, in ms. */
-  private last = 0;
-  /** The longest time between two, in ms. */
-  longest = 0;
-  errors = '';
-  failure?: Error;
-  private readonly processes: ChildProcess[];
-
-  constructor(
-    readonly program: ClientProgram,
-    env: Record<string, string>,
-  ) {
-    const { write, work = [] } = program;
-    const start = ([command, ...args]: readonly string[]) => {
-      const child = spawn(command, args, {
-        cwd: clients,
-        env: { ...process.env, ...env },
-        detached: true,
-        stdio: ['ignore', 'pipe', 'pipe'],
-      });
-      createInterface(child.stdout).on('line', (line) => this.read(line));
-      createInterface(child.stderr).on('line', (line) => this.read(line));
-      return child;
-    };
-    this.processes = [write, work].filter((command) => command.length > 0).map(start);
-  }
-
-  private read(line: string): void {
-    const [, what, digits] = /\b(wrote|did) (\d+)/.exec(line) ?? [];
-    if (what === undefined) this.errors += `${line}\n`;
-    if (what === 'did') this.did.add(Number(digits));
-    if (what !== 'wrote') return;
-    const now = performance.now();
-    if (this.last > 0) this.longest = Math.max(this.longest, now - this.last);
-    this.last = now;
-    this.wrote.push(Number(digits));
-  }
-
-  /**
-   * Waits until it has written some more. If it does not, the test of this program fails later, and
-   * the others go on.
-   */
-  async writes(seconds = 60): Promise<void> {
-    const before = this.wrote.length;
-    const more = async () => this.wrote.length > before + 20;
-    await until(`${this.program.name} writes`, seconds, more, () => this.errors.slice(-2000)).catch(
-      (error) => {
-        this.failure ??= error;
-      },
-    );
-  }
-
-  end(): void {
-    for (const { pid } of this.processes) {
-      try {
-        if (pid !== undefined) process.kill(-pid, 'SIGKILL');
-      } catch {} // it has ended
-    }
-  }
-}
-
-const clients = join(folder, 'clients');
 const engine = installedEngine('redis-8.6');
 const haproxy = process.env.TEST_HAPROXY;
 const missing = [
@@ -123,36 +54,16 @@ else {
     const style = proxy ? EnvStyle.PROXY : spring ? EnvStyle.SPRING : EnvStyle.SENTINEL;
     const chart = new Chart(new App(), 'test', { namespace: 'shop' });
     const env = new Redis(chart, 'redis', redis).connection.env({ user: name, style });
-    const given = Object.fromEntries(
-      Object.entries(of.secrets).flatMap(([secret, keys]) =>
-        Object.entries(keys).map(([key, value]) => [`SECRET ${secret} ${key}`, value]),
-      ),
-    );
     const address = (text: string) =>
       text
         .replaceAll('redis-master.shop.svc', of.proxyAddress)
         .replaceAll(/redis-(\d)\.shop\.svc/g, (_, ordinal) => of.network.address(Number(ordinal)));
-    return Object.fromEntries(
-      Object.entries(variables('app', { env } as never, given)).map(([key, value]) => [
-        key,
-        address(value),
-      ]),
-    );
+    return resolveEnv(env, of, address);
   }
 
-  /** What the users may not do, and have tried. A server that ends forgets it. */
   const denials = new Set<string>();
   async function noteDenials(): Promise<void> {
-    for (const ordinal of [0, 1, 2])
-      for (const port of [6379, 26379]) {
-        const log = await release.askAt(release.network.address(ordinal), port, (redis) =>
-          redis.call('ACL', 'LOG'),
-        );
-        for (const entry of log as string[][]) {
-          const field = (name: string) => entry[entry.indexOf(name) + 1];
-          denials.add(`${field('username')}: ${field('reason')} ${field('object')}`);
-        }
-      }
+    for (const denial of await readDenials(release, 6379, 26379)) denials.add(denial);
   }
 
   /** Breaks something while all write, and notes the longest pause of each. */
@@ -169,6 +80,7 @@ else {
 
   beforeAll(async () => {
     install(clients);
+    installJava(clients);
     release = new LocalRelease({
       engine,
       programs: dirname(haproxy),

@@ -75,7 +75,7 @@ export const PROGRAMS: readonly ClientProgram[] = [
   {
     name: 'go-redis',
     user: { keys: ['go-redis:*'] },
-    write: ['go-redis/example'],
+    write: ['go-redis/bin/example'],
     key: (n) => `go-redis:${n}`,
   },
   {
@@ -126,6 +126,19 @@ export const PROGRAMS: readonly ClientProgram[] = [
   },
 ];
 
+const forShards = (name: string, ...write: string[]): ClientProgram => ({
+  ...(PROGRAMS.find((program) => program.name === name) as ClientProgram),
+  write,
+});
+
+/** The same programs with their libraries' clients for a cluster. */
+export const CLUSTER_PROGRAMS = [
+  forShards('ioredis', 'node', 'cluster/ioredis.mjs'),
+  forShards('node-redis', 'node', 'cluster/node-redis.mjs'),
+  forShards('redis-py', python, 'cluster/redis_py.py'),
+  forShards('go-redis', 'go-redis/bin/cluster'),
+];
+
 /**
  * Installs the programs of examples/clients, as their users do. Those of Ruby and PHP come with
  * packages of Debian.
@@ -136,13 +149,16 @@ export function install(folder: string): void {
   run(folder, {}, 'python3', '-m', 'venv', 'venv');
   run(folder, {}, python, '-m', 'pip', 'install', '--quiet', '--requirement', 'requirements.txt');
   const go = join(folder, 'go-redis');
-  run(go, { GOFLAGS: '-mod=mod' }, 'go', 'build', '-o', 'example', '.');
+  run(go, { GOFLAGS: '-mod=mod' }, 'go', 'build', '-o', 'bin/', './...');
+}
+
+export function installJava(folder: string): void {
   const copy = ['dependency:copy-dependencies', '-DoutputDirectory=target/libraries'];
   run(join(folder, 'java'), {}, 'mvn', '--batch-mode', '--quiet', 'compile', ...copy);
 }
 
 /** The tools that are not on this machine. */
-export function missingTools(): string[] {
+export function missingTools(...only: string[]): string[] {
   const tools = {
     npm: '--version',
     python3: '--version',
@@ -151,7 +167,9 @@ export function missingTools(): string[] {
     sidekiq: '--version',
     php: '--version',
   };
-  return Object.entries(tools).flatMap(([tool, version]) =>
-    spawnSync(tool, [version], { stdio: 'ignore' }).status === 0 ? [] : [tool],
-  );
+  return Object.entries(tools)
+    .filter(([tool]) => only.length === 0 || only.includes(tool))
+    .flatMap(([tool, version]) =>
+      spawnSync(tool, [version], { stdio: 'ignore' }).status === 0 ? [] : [tool],
+    );
 }
