@@ -24,6 +24,12 @@ export const FIRST_BACKUP = 'first.rdb';
 export const SOURCE_HOST = '192.0.2.1';
 
 export const DIMENSIONS = {
+  topology: {
+    sentinel: {},
+    shards: { kind: 'RedisCluster' },
+    'shards of 1': { kind: 'RedisCluster', membersPerShard: 1, development: true },
+    'shards of 3': { kind: 'RedisCluster', membersPerShard: 3 },
+  },
   engine: {
     'redis-8.2': engine('redis', '8.2'),
     'redis-7.0': engine('redis', '7.0'),
@@ -120,13 +126,19 @@ export const SIMPLEST: Case = {
   members: '3',
 };
 
-const NEIGHBOURS = {
+/** The simplest case with these choices. Shards need a newer engine than the default. */
+export function simplest(part: Partial<Case>): Case {
+  const isSharded = part.topology?.startsWith('shards');
+  return { ...SIMPLEST, ...(isSharded && { engine: 'valkey-9.1' }), ...part };
+}
+
+const neighbours = (firstMember: string) => ({
   none: undefined,
   'same namespace': { name: 'redis-cache', namespace: 'shop' },
   'same name': { name: 'redis', namespace: 'staging' },
   // Its Service would replace that of the first member.
-  'colliding name': { name: 'redis-0', namespace: 'shop' },
-};
+  'colliding name': { name: firstMember, namespace: 'shop' },
+});
 
 /** The release file of a case: the release, and a small neighbour that uses the same store. */
 export function releaseFile(choices: Case, source = SOURCE_HOST): string {
@@ -136,12 +148,17 @@ export function releaseFile(choices: Case, source = SOURCE_HOST): string {
     Object.assign(release, rest);
     if (redisConfig) release.redisConfig = { ...(release.redisConfig as Fragment), ...redisConfig };
   }
+  // A cluster refuses these two. Without them, it meets the rest of those redis.conf files.
+  if (choices.topology !== 'sentinel' && release.redisConfig) {
+    const leftOut = { databases: undefined, 'no-appendfsync-on-rewrite': undefined };
+    release.redisConfig = { ...release.redisConfig, ...leftOut };
+  }
   if (choices.standby === 'on') {
     const passwordSecret = { secret: 'source', key: 'password' };
     const server = { host: source, passwordSecret, tls: choices.tls !== 'off' };
     release.standby = { from: { server } };
   }
-  const neighbour = NEIGHBOURS[choices.neighbour];
+  const neighbour = neighbours(release.kind ? 'redis-shard0-0' : 'redis-0')[choices.neighbour];
   const small = { members: 1, auth: { none: {} }, engine: release.engine };
   const second = neighbour && { ...neighbour, ...small, ...DIMENSIONS.backup.on };
   return [release, ...(second ? [second] : [])]
@@ -187,7 +204,7 @@ export const contains = (choices: Partial<Case>, part: Partial<Case>) =>
 export function refusedPairs(): { pair: Partial<Case>; message: string }[] {
   const known = new Map<string, Synthesized[] | string>();
   return pairs().flatMap((pair) => {
-    const choices = { ...SIMPLEST, ...pair };
+    const choices = simplest(pair);
     const key = JSON.stringify(choices);
     const result = known.get(key) ?? synthesize(choices);
     known.set(key, result);
@@ -199,7 +216,7 @@ export function refusedPairs(): { pair: Partial<Case>; message: string }[] {
 export function coveringCases(seed: number, excluded: Partial<Case>[]): Case[] {
   const isExcluded = (choices: Partial<Case>) => excluded.some((part) => contains(choices, part));
   const isAllowed = (choices: Partial<Case>) =>
-    !isExcluded(choices) && typeof synthesize({ ...SIMPLEST, ...choices }) !== 'string';
+    !isExcluded(choices) && typeof synthesize(simplest(choices)) !== 'string';
   const all = pairs();
   // A choice that is refused in every company would leave the generator without a row.
   const isPossible = (choice: Partial<Case>) =>
@@ -229,7 +246,7 @@ export function coveringCases(seed: number, excluded: Partial<Case>[]): Case[] {
 
 /** A case with these choices. The others are the simplest ones, unless that is not allowed. */
 function completed(part: Partial<Case>, cases: Case[], isAllowed: (choices: Case) => boolean) {
-  const allowed = [SIMPLEST, ...cases].map((base) => ({ ...base, ...part })).find(isAllowed);
+  const allowed = [simplest(part), ...cases].map((base) => ({ ...base, ...part })).find(isAllowed);
   if (allowed === undefined) throw new Error(`no case can run with ${caseTitle(part)}`);
   return allowed;
 }

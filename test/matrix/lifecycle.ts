@@ -1,67 +1,20 @@
-import { deepStrictEqual, ok, strictEqual } from 'node:assert';
-import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { get as plainGet } from 'node:http';
-import { get as encryptedGet } from 'node:https';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { text } from 'node:stream/consumers';
+import { deepStrictEqual, strictEqual } from 'node:assert';
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
 import { Redis as Client } from 'ioredis';
 import { BackupStore, type RedisProps } from '../../lib';
-import { Authority } from '../servers/certificates';
-import { busybox, type InstalledEngine, installedEngine, programFolder } from '../servers/engines';
 import { runJob } from '../servers/job';
 import { type Pod, writeFiles } from '../servers/kubelet';
 import { until } from '../servers/poll';
-import { LocalRelease, PASSWORD } from '../servers/release';
+import { LocalRelease } from '../servers/release';
 import { type Ledger, type Load, openPlainWriter, readBack } from '../support/load';
-import { type Case, CLAIM, DIMENSIONS, FIRST_BACKUP, type Synthesized, synthesize } from './cases';
+import { type Case, CLAIM, FIRST_BACKUP, type Synthesized, synthesize } from './cases';
+import { expectMetrics, Setup, SHOP } from './setup';
+import { ShardsLifecycle } from './shards-lifecycle';
 
 // The whole life of a release on real servers: start, writes, a planned stop, a crash, a stop of
 // all pods, a backup, and a restore into a new release. After each event, every acknowledged write
 // that the release's settings promise to keep is read back from every member.
-
-const haproxy = process.env.TEST_HAPROXY && dirname(process.env.TEST_HAPROXY);
-const programs = haproxy || programFolder('haproxy');
-const exporterFolder = programFolder('redis_exporter');
-const exporter = exporterFolder && join(exporterFolder, 'redis_exporter');
-
-/** The choices, alone or in pairs, for which this machine lacks a program, and what it lacks. */
-export function unavailableChoices(): { part: Partial<Case>; reason: string }[] {
-  const engines = Object.keys(DIMENSIONS.engine) as Case['engine'][];
-  const lacking = (reason: string, ...parts: Partial<Case>[]) =>
-    parts.map((part) => ({ part, reason }));
-  return [
-    ...engines.flatMap((engine) => {
-      const installed = installedEngine(engine);
-      if (installed === undefined) return lacking(`no ${engine} in TEST_ENGINES`, { engine });
-      if (hasTls(installed)) return [];
-      return lacking(
-        `${engine} is built without TLS`,
-        { engine, tls: 'on' },
-        { engine, tls: 'mutual' },
-      );
-    }),
-    ...(programs ? [] : lacking('no haproxy', { proxy: 'on' })),
-    ...(exporter
-      ? []
-      : lacking('no redis_exporter', { metrics: 'redis' }, { metrics: 'sentinel' })),
-    ...(programFolder('rclone')
-      ? []
-      : lacking(
-          'no rclone',
-          { backup: 'on' },
-          { restore: 'on' },
-          { neighbour: 'same name' },
-          { neighbour: 'same namespace' },
-        )),
-  ];
-}
-
-function hasTls({ programs: folder, engine }: InstalledEngine): boolean {
-  const { stdout, stderr } = spawnSync(join(folder, engine.cli), ['--help'], { encoding: 'utf8' });
-  return `${stdout}${stderr}`.includes('--tls');
-}
 
 /**
  * Runs a case that synth accepts.
@@ -69,7 +22,8 @@ function hasTls({ programs: folder, engine }: InstalledEngine): boolean {
  * @throws with the event at which it failed, and the logs of the pods
  */
 export async function runLifecycle(choices: Case): Promise<void> {
-  const lifecycle = new Lifecycle(choices);
+  const lifecycle =
+    choices.topology === 'sentinel' ? new Lifecycle(choices) : new ShardsLifecycle(choices);
   try {
     await lifecycle.run();
   } catch (error) {
@@ -81,7 +35,6 @@ export async function runLifecycle(choices: Case): Promise<void> {
   }
 }
 
-const SERVER_NAME = 'redis.shop.svc';
 /** The number of the address of the server that a standby follows. */
 const SOURCE = 50;
 /** A key that the release has before its first write, from a restore or from a standby's source. */
@@ -91,11 +44,7 @@ const answer = <T>(question: () => Promise<T>) => until('an answer', 20, questio
 
 class Lifecycle {
   event = 'synth';
-  private readonly folder = mkdtempSync(join(tmpdir(), 'matrix-'));
-  private readonly claims = { [CLAIM]: join(this.folder, CLAIM) };
-  private readonly authority = new Authority(this.folder);
-  private readonly certificate = this.authority.sign({ name: SERVER_NAME, serial: 1 });
-  private readonly engine: InstalledEngine;
+  private readonly setup: Setup;
   private readonly releases: LocalRelease[] = [];
   private release: LocalRelease;
   private props: RedisProps;
@@ -105,8 +54,7 @@ class Lifecycle {
   private hasInherited = false;
 
   constructor(private readonly choices: Case) {
-    this.engine = installedEngine(choices.engine) as InstalledEngine;
-    mkdirSync(this.claims[CLAIM]);
+    this.setup = new Setup(choices);
     this.props = this.synthesized()[0].props;
     this.release = this.install(this.props);
   }
@@ -149,8 +97,8 @@ class Lifecycle {
     await this.expectAllWrites();
 
     this.event = 'metrics';
-    if (choices.metrics !== 'off') await this.expectMetrics(9121);
-    if (choices.metrics === 'sentinel') await this.expectMetrics(9122);
+    if (choices.metrics !== 'off') await expectMetrics(this.release, 9121);
+    if (choices.metrics === 'sentinel') await expectMetrics(this.release, 9122);
 
     if (choices.backup === 'on') await this.backUpAndRestore();
   }
@@ -162,7 +110,7 @@ class Lifecycle {
   async close(): Promise<void> {
     await this.source?.crash();
     await Promise.all(this.releases.map((release) => release.close()));
-    rmSync(this.folder, { recursive: true, force: true });
+    this.setup.close();
   }
 
   private get ordinals(): number[] {
@@ -175,30 +123,8 @@ class Lifecycle {
     return releases;
   }
 
-  /** A release whose test client has all rights. Its writers log in as applications do. */
   private install(redis: RedisProps): LocalRelease {
-    const { auth, tls, image } = this.choices;
-    const release = new LocalRelease({
-      engine: this.engine,
-      redis,
-      programs: [image === 'alpine' && busybox(), programs].filter(Boolean).join(':'),
-      exporter,
-      secrets: {
-        redis: {
-          'redis-password': `${PASSWORD}\n`,
-          'internal-password': PASSWORD,
-          'shop-password': `${PASSWORD} of the shop`,
-          'exporter-password': `${PASSWORD} of the exporter`,
-          'proxy-password': `${PASSWORD} of the proxy`,
-        },
-        source: { password: 'of-the-source' },
-        'redis-tls': { ...this.certificate },
-      },
-      client: {
-        password: auth === 'none' ? undefined : PASSWORD,
-        tls: tls === 'off' ? undefined : this.authority.client(SERVER_NAME),
-      },
-    });
+    const release = new LocalRelease({ ...this.setup.options(), redis });
     this.releases.push(release);
     return release;
   }
@@ -209,18 +135,18 @@ class Lifecycle {
     else release.start();
     if (choices.restore === 'on') {
       await this.makeFirstBackup();
-      await this.job(release, 'restore');
+      await this.setup.job(release, 'restore');
       this.hasInherited = true;
     }
     if (choices.proxy === 'on') release.runProxy();
   }
 
   private async makeFirstBackup(): Promise<void> {
-    const socket = join(this.folder, 'socket');
+    const socket = join(this.setup.folder, 'socket');
     const server = spawn(
-      join(this.engine.programs, this.engine.engine.server),
+      join(this.setup.engine.programs, this.setup.engine.engine.server),
       ['--port', '0', '--unixsocket', socket, '--dbfilename', FIRST_BACKUP],
-      { cwd: this.claims[CLAIM], stdio: 'ignore' },
+      { cwd: this.setup.claims[CLAIM], stdio: 'ignore' },
     );
     const client = new Client({ path: socket }).on('error', () => undefined);
     try {
@@ -246,7 +172,7 @@ class Lifecycle {
     release.start();
     for (const ordinal of this.ordinals)
       await until(`redis-${ordinal} is a ready standby`, 60, () => release.probe(ordinal));
-    if (this.choices.backup === 'on') await this.job(release, 'backup');
+    if (this.choices.backup === 'on') await this.setup.job(release, 'backup');
 
     this.event = 'promotion of the standby';
     await this.source.crash();
@@ -266,13 +192,13 @@ class Lifecycle {
   }
 
   private runSource(): Pod {
-    const files = writeFiles(join(this.folder, 'source'), { ...this.certificate });
+    const files = writeFiles(join(this.setup.folder, 'source'), { ...this.setup.certificate });
     const encrypted = [
       ...['--port', '0', '--tls-port', '6379', '--tls-ca-cert-file', join(files, 'ca.crt')],
       ...['--tls-cert-file', join(files, 'tls.crt'), '--tls-key-file', join(files, 'tls.key')],
     ];
     const command = [
-      ...[this.engine.engine.server, '--dir', files, '--requirepass', 'of-the-source'],
+      ...[this.setup.engine.engine.server, '--dir', files, '--requirepass', 'of-the-source'],
       ...['--repl-diskless-sync-delay', '0', ...(this.choices.tls === 'off' ? [] : encrypted)],
     ];
     const containers = [{ name: 'redis', command }];
@@ -294,14 +220,14 @@ class Lifecycle {
     // A release with `restore` that has lost everything waits for its Job to run again. If a
     // snapshot has survived, the Job changes nothing.
     if (this.choices.restore === 'on')
-      await runJob(this.release, 'restore', { claims: this.claims });
+      await runJob(this.release, 'restore', { claims: this.setup.claims });
   }
 
   /** Starts clients as an application has them: by Sentinel, and through the proxy. */
   private async write(): Promise<Load[]> {
     const { release, choices } = this;
     await release.settled();
-    const [username, password] = ['shop', release.secrets.redis['shop-password']];
+    const { username, password } = SHOP;
     const login = {
       users: { username, password, sentinelUsername: username, sentinelPassword: password },
       discovery: { sentinelPassword: undefined },
@@ -354,26 +280,16 @@ class Lifecycle {
     }
   }
 
-  private async expectMetrics(port: number): Promise<void> {
-    const { tls } = this.release.client;
-    const target = { host: this.release.network.address(0), port, path: '/metrics' };
-    const metrics = await new Promise<string>((resolve, reject) => {
-      const request = tls ? encryptedGet({ ...target, ...tls }) : plainGet(target);
-      request.once('response', (response) => resolve(text(response))).once('error', reject);
-    });
-    ok(/^redis_up 1$/m.test(metrics), metrics.match(/^.*(redis_up|scrape_error).*$/gm)?.join('\n'));
-  }
-
   /** With `retention: 1`, the neighbour's later backup must neither delete nor replace this one. */
   private async backUpAndRestore(): Promise<void> {
     this.event = 'backup';
-    await this.job(this.release, 'backup');
+    await this.setup.job(this.release, 'backup');
     const [, neighbour] = this.synthesized();
     if (neighbour) {
       this.event = 'backup of the neighbour';
       const { namespace, props } = neighbour;
       const other = new LocalRelease({
-        engine: this.engine,
+        engine: this.setup.engine,
         name: props.name,
         namespace,
         redis: props,
@@ -381,20 +297,14 @@ class Lifecycle {
       this.releases.push(other);
       other.start();
       await other.ask(await other.settled(), (redis) => redis.set('neighbour', 'yes'));
-      await this.job(other, 'backup', namespace);
+      await this.setup.job(other, 'backup', namespace);
     }
 
     this.event = 'restore into a new release';
     await Promise.all(this.ordinals.map((ordinal) => this.release.crash(ordinal)));
     this.release = this.install({ ...this.props, restore: { from: BackupStore.volume(CLAIM) } });
     this.release.start();
-    await this.job(this.release, 'restore');
+    await this.setup.job(this.release, 'restore');
     await this.expectAllWrites();
-  }
-
-  private async job(release: LocalRelease, component: 'backup' | 'restore', NAMESPACE = 'shop') {
-    const options = { claims: this.claims, env: { NAMESPACE } };
-    const { code, log } = await runJob(release, component, options);
-    strictEqual(code, 0, `the ${component} failed:\n${log}`);
   }
 }

@@ -7,11 +7,12 @@ import {
   pairs,
   refusedPairs,
   releaseFile,
-  SIMPLEST,
   shrink,
+  simplest,
   synthesize,
 } from './cases';
-import { runLifecycle, unavailableChoices } from './lifecycle';
+import { runLifecycle } from './lifecycle';
+import { unavailableChoices } from './setup';
 
 const HELP = `npm run matrix -- [options]
 
@@ -66,7 +67,8 @@ async function main(): Promise<void> {
 }
 
 /** The scripts start the CLI often, which costs twice the CPU with TLS. */
-const caseWeight = ({ members, tls }: Case) => Number(members) * (tls === 'off' ? 1 : 2);
+const caseWeight = ({ topology, members, tls }: Case) =>
+  (topology === 'sentinel' ? Number(members) : 9) * (tls === 'off' ? 1 : 2);
 
 /** The cases of a seed. It prints what they leave out. */
 function plan(seed: number): Case[] {
@@ -84,7 +86,7 @@ function plan(seed: number): Case[] {
 
 function parse(title: string): Case {
   const choices = title.split(', ').map((choice) => /^(\S+) (.*)$/.exec(choice)?.slice(1) ?? []);
-  return { ...SIMPLEST, ...Object.fromEntries(choices) };
+  return simplest(Object.fromEntries(choices));
 }
 
 async function fails(choices: Case): Promise<boolean> {

@@ -4,11 +4,12 @@
  */
 
 import { type Case, caseTitle, contains, SIMPLEST } from '../matrix/cases';
-import { runLifecycle, unavailableChoices } from '../matrix/lifecycle';
+import { runLifecycle } from '../matrix/lifecycle';
+import { unavailableChoices } from '../matrix/setup';
 import { notRun } from '../support/not-run';
 
-// A fixed sample of the matrix, in which every engine and every choice that synth accepts occurs.
-// `npm run matrix` runs every pair.
+// A fixed sample of the matrix, in which every engine and every choice that Sentinel accepts
+// occurs. `npm run matrix` runs every pair, also with shards.
 
 const SAMPLE: Partial<Case>[] = [
   {

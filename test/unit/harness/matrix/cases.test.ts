@@ -15,15 +15,30 @@ const refused = refusedPairs();
 
 test('synth refuses only these pairs of options, each with the fix', () => {
   for (const { message } of refused) expect(message).toMatch(/\(got .*, allowed: .+\); \S/s);
-  const alone = refused.map(({ pair }) => caseTitle(pair)).filter((title) => !title.includes(', '));
-  const together = refused
-    .map(({ pair }) => caseTitle(pair))
-    .filter((title) => !title.split(', ').some((choice) => alone.includes(choice)));
+  const titles = refused.flatMap(({ pair }) =>
+    pair.topology?.startsWith('shards') ? [] : caseTitle(pair),
+  );
+  const alone = titles.filter((title) => !title.includes(', '));
+  const together = titles.filter(
+    (title) => !title.split(', ').some((choice) => alone.includes(choice)),
+  );
   expect([...new Set([...alone, ...together])]).toEqual([
     'renamed config',
     'neighbour colliding name',
     'members 1, proxy on',
     'restore on, standby on',
+  ]);
+});
+
+test.each(['shards', 'shards of 1', 'shards of 3'])('%s refuse only these options', (name) => {
+  const choices = refused.flatMap(({ pair: { topology, ...other } }) =>
+    topology === name ? Object.entries(other).map((choice) => choice.join(' ')) : [],
+  );
+  expect(choices).toEqual([
+    ...['engine redis-8.2', 'engine redis-7.0', 'engine redis-8.0', 'engine valkey-8.1'],
+    ...['members 1', 'members 5', 'storage emptyDir', 'persistence snapshots', 'persistence none'],
+    ...['auth discovery', 'proxy on', 'metrics sentinel', 'restore on', 'standby on'],
+    ...['renamed config', 'neighbour colliding name'],
   ]);
 });
 
