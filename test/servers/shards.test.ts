@@ -1,0 +1,210 @@
+/** @engines redis-8.6 valkey-9.1 */
+
+// The promises of `RedisCluster`, each under writes and with old keys of every type. A sample runs
+// by default. To run every test on both engines:
+//   SHARDS=all npx jest --selectProjects=servers --testPathPatterns=shards
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RedisClusterProps } from '../../lib';
+import { requireEngine } from './engines';
+import { until } from './poll';
+import type { LocalShards } from './shards';
+import { type Move, ShardsRun } from './shards-run';
+import { memberNumber } from './workloads';
+
+const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.6'];
+
+jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
+
+interface Options {
+  /** The engines on which it runs without `SHARDS=all`. */
+  readonly sample?: readonly string[];
+  readonly redis?: RedisClusterProps;
+}
+
+function scenario(name: string, options: Options, body: (run: ShardsRun) => Promise<unknown>) {
+  const { sample = [], redis } = options;
+  for (const engine of process.env.SHARDS === 'all' ? [VALKEY, REDIS] : sample)
+    test(`${engine}: ${name}`, async () => {
+      const run = new ShardsRun({ engine: requireEngine(engine), redis });
+      try {
+        await run.start(3000);
+        await body(run);
+      } catch (error) {
+        process.stderr.write(`${engine}: ${name} failed: ${error}\n${run.release.logs(60)}\n`);
+        throw error;
+      } finally {
+        await run.release.close();
+      }
+    }, 900_000);
+}
+
+const server = (release: LocalShards, number: number) => release.pod(number).container('redis');
+
+/** Kills the server alone. Its shell lives to see that. */
+async function killServer(release: LocalShards, number: number): Promise<void> {
+  const container = server(release, number);
+  const { restarts } = container;
+  process.kill(Number(container.serverProcessId()), 'SIGKILL');
+  await until('the end of the container', 60, () => container.restarts > restarts);
+}
+
+/** The node ends, and is back after the servers could have elected another master. */
+async function loseNode(release: LocalShards, number: number): Promise<void> {
+  await release.crash(number);
+  release.network.heal();
+  await sleep(9000);
+  release.start(number);
+}
+
+async function loseVolumes(release: LocalShards, ...numbers: number[]): Promise<void> {
+  await Promise.all(numbers.map((number) => release.crash(number)));
+  for (const number of numbers) await release.loseVolume(number);
+  release.start(...numbers);
+}
+
+describe('stops and crashes', () => {
+  scenario('a rolling update loses nothing', { sample: [VALKEY] }, async (run) => {
+    const stall = await run.planned('rolling update', () => run.controller.restartAll());
+    expect(stall).toBeLessThan(3500); // an election would take more than 4 s
+  });
+
+  scenario('a master is killed, or loses its volume', { sample: [VALKEY] }, async (run) => {
+    const { release } = run;
+    const stall = await run.crash('server killed', ([master]) => killServer(release, master));
+    await run.crash('volume lost', ([, master]) => loseVolumes(release, master));
+    expect(stall).toBeLessThan(4000);
+  });
+
+  // Until the node timeout, a Redis replica does not know that its master is gone. Valkey tells it.
+  const patient = { redis: { failover: { nodeTimeout: '30s' } } };
+  scenario('a replica does not follow the empty successor of its master', patient, async (run) => {
+    const { release } = run;
+    const [master] = await release.settled();
+    const replica = master === 0 ? 1 : 0;
+    release.network.cut(master, [replica]);
+    await loseVolumes(release, master);
+    const { id } = await until('its server', 60, () => release.self(master));
+    const hasHeard = async () => {
+      const nodes = `${await release.ask(replica, (redis) => redis.cluster('NODES'))}`;
+      return nodes.includes(id) || nodes.includes('myself,master');
+    };
+    await until('the replica hears of it', 90, hasHeard);
+    await sleep(8000); // some rounds of the manager
+    release.network.heal();
+    await run.expectOldKeys();
+  });
+});
+
+describe('moves', () => {
+  scenario('scaling loses nothing, and restarts no member', {}, async (run) => {
+    const pods = [...run.release.pods];
+    await run.planned('3 to 5 shards', () => run.resize(5));
+    await run.planned('5 to 3 shards', () => run.resize(3));
+    await run.planned('3 to 4 shards, on the kept volumes', () => run.resize(4));
+    expect(pods.filter((pod, number) => pod && pod !== run.release.pods[number])).toEqual([]);
+  });
+
+  /** Each fault meets a move of its own. */
+  function inMoves(
+    name: string,
+    { crashes, sample }: Options & { readonly crashes: number },
+    ...faults: ((run: ShardsRun, move: Move) => Promise<unknown>)[]
+  ): void {
+    scenario(name, { sample, redis: { shards: 4 } }, (run) => {
+      const event = async () => {
+        for (const fault of faults) await fault(run, await run.nextMove());
+        await run.finishMoves();
+      };
+      return run.crash(name, event, crashes);
+    });
+  }
+
+  /** The replica of a master misses what happens next. */
+  const cutReplica = ({ network }: LocalShards, master: number) =>
+    network.cut(master, [master % 3 === 0 ? master + 1 : master - 1]);
+
+  // The servers alone lose the moved keys here: the source deletes them, and the target's replica
+  // is elected without them.
+  inMoves(
+    "the target's node is lost at the handover, with its replica cut off",
+    { crashes: 0, sample: [VALKEY, REDIS] },
+    async (run, { source, target }) => {
+      cutReplica(run.release, target);
+      await run.handOver(source);
+      await loseNode(run.release, target);
+    },
+  );
+});
+
+/** What needs a person. Each leaves the cluster as it was, except the last two. */
+const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
+  async 'removed-shard'(run) {
+    await run.apply({ shards: 3 });
+    expect(await run.release.reported('removed-shard')).toMatch(/shard (3|above 2)\b/);
+    await run.resize(4);
+  },
+
+  async 'no-room'(run) {
+    const limit = (bytes: string) =>
+      Promise.all(
+        run.release.numbers.map((number) =>
+          run.release.ask(number, (redis) => redis.config('SET', 'maxmemory', bytes)),
+        ),
+      );
+    await limit('1mb');
+    await run.apply({ shards: 3, drainingShards: 1 });
+    expect(await run.release.reported('no-room')).toMatch(/shard [012]\b/);
+    await run.apply({ shards: 4, drainingShards: 0 });
+    await limit('100mb');
+  },
+
+  async 'move-failing'(run) {
+    const { release } = run;
+    const targets = [0, 1, 2].flatMap((shard) => release.shard(shard));
+    for (const source of release.shard(3)) release.network.rejectClients(source, targets);
+    await run.apply({ shards: 3, drainingShards: 1 });
+    expect(await release.reported('move-failing', 180)).toMatch(/shard 3 to shard [012].*: \S/);
+    await run.apply({ shards: 4, drainingShards: 0 });
+    release.network.heal();
+  },
+
+  async foreign(run) {
+    const { release } = run;
+    const stranger = memberNumber(4, 0);
+    release.apply({ shards: 5 });
+    release.start(stranger);
+    await until('its server', 30, () => release.self(stranger));
+    await release.ask(stranger, (redis) => redis.cluster('ADDSLOTSRANGE', 15_000, 16_383));
+    await until('a write', 30, () => release.ask(stranger, (redis) => redis.set('a', 'theirs')));
+    await run.apply({ shards: 5 });
+    expect(await release.reported('foreign')).toContain('redis-shard4-0');
+    expect(await release.ask(stranger, (redis) => redis.get('a'))).toBe('theirs');
+    await run.apply({ shards: 4 });
+    await run.expectOldKeys();
+  },
+
+  async 'lost-shard'({ release }) {
+    await loseVolumes(release, ...release.shard(1));
+    expect(await release.reported('lost-shard')).toMatch(/shard 1\b/);
+    for (const number of release.shard(1)) expect(await release.slots(number)).toBe(0);
+  },
+
+  // As after the election of a replica that did not know all slots of its master.
+  async conflict({ release }) {
+    await release.manager.crash();
+    const replica = (await release.slots(0)) > 0 ? 1 : 0;
+    await release.ask(replica, (redis) =>
+      redis.pipeline().cluster('DELSLOTSRANGE', 0, 99).cluster('FAILOVER', 'TAKEOVER').exec(),
+    );
+    release.startManager();
+    expect(await release.reported('conflict')).toMatch(/shard 0\b/);
+  },
+};
+
+scenario('the manager names the cause and the shard', { redis: { shards: 4 } }, async (run) => {
+  for (const cause of Object.values(PROBLEMS)) {
+    if (cause !== PROBLEMS.conflict) await run.release.settled();
+    await cause(run);
+  }
+});
