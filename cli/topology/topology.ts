@@ -124,6 +124,8 @@ export interface RestorePlan {
   readonly sources: readonly BackupSource[];
   /** What clients can't do meanwhile: `Writes`. */
   readonly stops: string;
+  /** A rough rate, if the keys are sent one by one. */
+  readonly keysPerSecond?: number;
   /** What else the user should know before agreeing. */
   readonly notes: readonly string[];
   readonly server: HelperServer;

@@ -135,7 +135,7 @@ export async function restoreRelease(
 const BYTES_PER_SECOND = 20e6;
 
 function describeCost(
-  { masters, stops, notes }: RestorePlan,
+  { masters, stops, notes, keysPerSecond = Infinity }: RestorePlan,
   origin: Origin | undefined,
   keys: number,
   saved: string | undefined,
@@ -144,7 +144,8 @@ function describeCost(
     masters.reduce((total, each) => total + (value(each) ?? 0), 0);
   const { name, bytes = 0, time } = origin ?? {};
   const age = time ? `, taken ${duration((Date.now() - time) / 1000)} ago` : '';
-  const seconds = 5 + (bytes + sum(({ memory }) => memory?.used)) / BYTES_PER_SECOND;
+  const seconds =
+    5 + (bytes + sum(({ memory }) => memory?.used)) / BYTES_PER_SECOND + keys / keysPerSecond;
   const saving = [
     'Every write since the backup was taken is discarded.',
     `${stops} stop for about ${duration(seconds)}, or longer on a slow connection to the cluster.`,

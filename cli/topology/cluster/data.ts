@@ -157,8 +157,8 @@ function explainUnreadable(
       : '';
   return (
     `${theirs.family} ${theirs.version} wrote it, and it has data that ${ours.family} ` +
-    `${ours.version} can't read${features}. Install the cluster with a ${theirs.family} engine ` +
-    'that is at least as new, and restore into that. The server says'
+    `${ours.version} can't read${features}. Install the cluster with the newest ` +
+    `${theirs.family} as its engine, and restore into that. The server says`
   );
 }
 
@@ -215,6 +215,7 @@ export function planRestore(
     // Not from replicas, which may lack the last writes.
     sources: lost ? [] : targets.map(({ shard }) => toSource(status, shard)),
     stops: 'Reads and writes',
+    keysPerSecond: 30_000,
     notes: notes.filter((note) => typeof note === 'string'),
     server: { connects: true, memory: helperMemory(masters[0], backup) },
     loadCommand: distributeCommand('check', {

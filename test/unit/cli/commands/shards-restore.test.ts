@@ -174,7 +174,7 @@ describe('restore', () => {
     expect(job.spec.template.spec.containers[0].resources.limits.memory).toBe('5184Mi');
     const check = fake.calls.find(({ args }) => args.includes('check')) as Call;
     expect(variable(check, 'FILES')).toBe('dump.rdb/0-16383');
-    expect(variable(check, 'UNREADABLE')).toMatch(/redis 8\.2\.3 .* valkey 9\.1.* a redis engine/);
+    expect(variable(check, 'UNREADABLE')).toMatch(/redis 8\.2\.3 .* valkey 9\.1.* newest redis/);
     const members = filter('NetworkPolicy')[0].spec.podSelector;
     expect([ingress.spec.podSelector, egress.spec.egress[0].to[0].podSelector]).toEqual([
       members,
