@@ -18,7 +18,7 @@ import { notRun } from '../support/not-run';
 import { Authority } from './certificates';
 import { fill, picture } from './copied-data';
 import { busybox, programFolder, requireEngine } from './engines';
-import { runJob } from './job';
+import { startJob } from './job';
 import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalShards } from './shards';
@@ -117,7 +117,7 @@ async function writeFiles(): Promise<Record<string, unknown>> {
   try {
     await fill(redis, false);
     await redis.function('LOAD', LIBRARY);
-    // More than proto-max-bulk-len allows for one value.
+    // More than the members accept in one value, or send in one reply.
     await redis.rpush('huge', ...Array.from({ length: 15 }, () => randomBytes(1e6)));
     for (const key of ['{a}', 'b{a}{c}', '{}{a}', '{{a}}', '}{', 'é{ü}']) await redis.set(key, key);
     await save('databases.rdb');
@@ -126,6 +126,7 @@ async function writeFiles(): Promise<Record<string, unknown>> {
     await save('field-times.rdb');
     await redis.del('fleeting');
     await save('good.rdb');
+    await redis.del('huge');
     return await picture(redis);
   } finally {
     redis.disconnect();
@@ -135,7 +136,7 @@ async function writeFiles(): Promise<Record<string, unknown>> {
 
 test('a Redis 8.2 file replaces the data of Valkey shards, while their users are blocked', async () => {
   const authority = new Authority(folder);
-  const users = [{ name: 'shop', keys: ['"shop":*'], readableKeys: ['*'] }];
+  const users = [{ name: 'shop', keys: ['shop\\?:*'], readableKeys: ['*'] }];
   const masters = await start({
     engine: requireEngine('valkey-9.1'),
     redis: {
@@ -163,7 +164,7 @@ test('a Redis 8.2 file replaces the data of Valkey shards, while their users are
   expect(await check('databases.rdb')).toEqual({ code: 1, output: expect.stringMatching(/e 3/) });
   expect(await check('field-times.rdb')).toMatchObject({ code: 1 });
   const { keys, used_memory } = parseFields((await check('good.rdb')).output);
-  expect(Number(keys)).toBe(Object.keys(wanted).length);
+  expect(Number(keys)).toBe(Object.keys(wanted).length + 1);
   expect(Number(used_memory)).toBeGreaterThan(15e6);
 
   const readOld = () => askingCluster(release.connection, (cluster) => cluster.get('old'));
@@ -187,6 +188,9 @@ test('a Redis 8.2 file replaces the data of Valkey shards, while their users are
   });
   await release.settled();
   expect(await readSettings()).toEqual(settings);
+  await askingCluster(release.connection, async (cluster) =>
+    expect([await cluster.llen('huge'), await cluster.del('huge')]).toEqual([15, 1]),
+  );
   await expectKeys(masters, wanted);
   for (const master of masters)
     expect(await release.ask(master, (redis) => redis.fcall('answer', 0))).toBe(42);
@@ -200,14 +204,18 @@ async function restoreLostShard(): Promise<void> {
     programs: busybox(),
   });
   await askingCluster(release.connection, (cluster) =>
-    Promise.all(Array.from({ length: 300 }, (_, key) => cluster.hset(`${key}`, 'field', key))),
+    Promise.all(
+      Array.from({ length: 300 }, (_, key) =>
+        cluster.call('hsetex', `${key}`, 'EX', 9999, 'FIELDS', 1, '7', key),
+      ),
+    ),
   );
   const pictures = await Promise.all(
     masters.map((master) => release.ask(master, (redis) => picture(redis, [0]), PATIENT)),
   );
   const store = mkdtempSync(join(folder, 'store-'));
-  const backUp = () => runJob(release, 'backup', { claims: { backups: store }, seconds: 180 });
-  const { message, log } = await backUp();
+  const backUp = () => startJob(release, 'backup', { claims: { backups: store }, seconds: 180 });
+  const { message, log } = await backUp().ended;
   expect(message ?? log).toContain('"keys":300');
   const [file] = readdirSync(store);
   const path = join(store, file);
@@ -223,7 +231,7 @@ async function restoreLostShard(): Promise<void> {
   release.start(...lost);
   await release.reported('lost-shard', 180);
   // A backup without that shard must not replace the last complete one.
-  expect(await backUp()).toMatchObject({ code: 1 });
+  expect(await backUp().ended).toMatchObject({ code: 1 });
   expect(readdirSync(store)).toEqual([file]);
 
   const [master] = (await release.masters()).filter((number) => lost.includes(number));
@@ -244,6 +252,14 @@ async function restoreLostShard(): Promise<void> {
   });
   await expectKeys(await release.settled(), Object.assign({}, ...pictures));
   for (const number of lost) await expectKeys([number], pictures[1]);
+
+  // Nor must one during which a slot has moved.
+  await release.manager.stop();
+  const job = backUp();
+  await until('the first file', 60, () => job.log().includes('shard0.rdb'), job.log, 20);
+  await release.ask(master, (redis) => redis.call('CLUSTER', 'MIGRATION', 'IMPORT', 5460, 5460));
+  expect(await job.ended).toMatchObject({ code: 1, log: expect.stringContaining('have moved') });
+  expect(readdirSync(store)).toEqual([file, 'cut.tar'].sort());
 }
 
 if (programFolder('rclone') === undefined) notRun('a lost shard: install rclone 1.65 or newer');
