@@ -94,6 +94,21 @@ describe('stops and crashes', () => {
     release.network.heal();
     await run.expectOldKeys();
   });
+
+  scenario('a server that hangs before it is ready is restarted', {}, (run) =>
+    run.planned('hang at the start', async () => {
+      const { release } = run;
+      const replica = memberNumber(0, 1);
+      await release.stop(replica);
+      release.network.cut(replica, [0]); // it can't become ready
+      release.start(replica);
+      await until('its server', 30, () => release.self(replica));
+      server(release, replica).signal('STOP');
+      release.network.heal();
+      expect(server(release, replica).started).toBe(false);
+      await until('a restart', 120, () => server(release, replica).restarts > 0);
+    }),
+  );
 });
 
 describe('moves', () => {
