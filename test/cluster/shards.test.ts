@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { Engine } from '../../lib';
 import { askingCluster, type LoadReport, OldKeys, shardsSettled } from '../support/load';
 import { sessionWith } from './cli-session';
@@ -12,7 +13,7 @@ const session = sessionWith(new ShardedRelease(Engine.valkey('9.1')), {
   name: 'redis',
   development: true,
 });
-const { release, edit, command, step } = session;
+const { release, folder, edit, command, step } = session;
 let old: OldKeys;
 
 async function apply(changes: object): Promise<void> {
@@ -75,4 +76,51 @@ step('a rolling update loses nothing, and no shard waits for a timeout', async (
     cluster.config('GET', 'slowlog-max-len'),
   );
   expect(setting).toEqual(['slowlog-max-len', '256']);
+});
+
+/** The exit code is 2 whenever the manager is spreading the masters. */
+const readStatus = async () => JSON.parse((await session.attempt('status', '-o', 'json')).stdout);
+
+step('status, cli and report see every shard', async () => {
+  await release.settled();
+  const { shards } = await readStatus();
+  const sizes = await command('cli', '--all-masters', '--', 'DBSIZE');
+  expect(sizes.trim().split('\n').map(Number)).toMatchObject(
+    shards.map(({ keys }: { keys: number }) => keys),
+  );
+  // Shard 0 does not own this key.
+  expect(await command('cli', '--shard', '0', '--', 'SET', 'a', 'b')).toBe('OK\n');
+  const archive = (await command('report')).trim();
+  const text = execFileSync('tar', ['-xOf', archive], { cwd: folder, maxBuffer: 2 ** 26 });
+  expect(String(text).match(/ myself,(master|slave) /g)).toHaveLength(6);
+  expect(String(text)).not.toContain(release.connection.password);
+});
+
+step('switchover moves the master of one shard, and loses nothing', async () => {
+  const report = await release.underLoad('switchover', async () => {
+    const [{ name }] = (await readStatus()).shards[1].replicas;
+    const result = await command('switchover', '--shard=1', `--to=${name}`, '--yes', '-o', 'json');
+    expect(JSON.parse(result).master).toBe(name);
+  });
+  await expectNothingLost(report);
+});
+
+step('rotate-password reaches every member and the manager', async () => {
+  const before = release.connection;
+  await command('rotate-password', '--yes');
+  await command('rotate-password', '--yes', '--finish');
+  await release.locate();
+  await release.settled();
+  expect(release.connection.password).not.toBe(before.password);
+  await expect(shardsSettled(before, 1000)).rejects.toThrow();
+});
+
+step('uninstall keeps the data for the next apply, until --delete-data', async () => {
+  await command('uninstall', '--yes');
+  await apply({});
+  await release.settled();
+  expect(await old.lost(release.connection)).toEqual([]);
+  await command('uninstall', '--yes', '--delete-data');
+  const left = 'get all,pvc,pdb,networkpolicies -l cdk8s-redis-ha/release -o name';
+  expect(await release.kubectl(left)).toBe('');
 });
