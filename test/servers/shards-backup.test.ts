@@ -134,7 +134,7 @@ async function writeFiles(): Promise<Record<string, unknown>> {
   }
 }
 
-test('a Redis 8.2 file replaces the data of Valkey shards, while their users are blocked', async () => {
+test('a Redis 8.2 file replaces the data of Valkey shards, whose users are blocked', async () => {
   const authority = new Authority(folder);
   const users = [{ name: 'shop', keys: ['shop\\?:*'], readableKeys: ['*'] }];
   const masters = await start({

@@ -41,7 +41,7 @@ const HELPER = {
 const variable = ({ args }: Call, name: string) =>
   args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
 
-/** Three shards. Records which gates were closed, and what was saved, when the data was replaced. */
+/** Three shards. Records the closed gates and the saved file at the time of each replacement. */
 function shards(instead?: (call: Call) => Answer) {
   const fake = new ShardedCluster();
   const closed = new Set<string>();
