@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { Engine } from '../../lib';
 import { askingCluster, type LoadReport, OldKeys, shardsSettled } from '../support/load';
+import { asking } from '../support/load/topology';
 import { sessionWith } from './cli-session';
 import { FAULTS } from './faults';
 import { ShardedRelease } from './sharded-release';
@@ -34,6 +35,11 @@ const podIds = () =>
     release.members.slice(0, 6).map((pod) => release.field(`pod/${pod}`, '.metadata.uid')),
   );
 
+async function onMasters<T>(ask: Parameters<typeof asking<T>>[2]): Promise<T[]> {
+  const shards = await shardsSettled(release.connection);
+  return Promise.all(shards.map(({ master }) => asking(master, release.connection, ask)));
+}
+
 async function slotsByShard(): Promise<number[]> {
   return (await shardsSettled(release.connection)).map(({ slots }) => slots);
 }
@@ -56,9 +62,12 @@ step('only members reach the bus', async () => {
 
 step('a fourth shard gets its slots, restarts no member, and loses nothing', async () => {
   const before = await podIds();
+  const library = "#!lua name=test\nredis.register_function('one', function() return 1 end)";
+  await onMasters((redis) => redis.function('LOAD', library));
   await expectNothingLost(await release.underLoad('3 to 4 shards', () => apply({ shards: 4 })));
   expect(await slotsByShard()).toEqual([4096, 4096, 4096, 4096]);
   expect(await podIds()).toEqual(before);
+  expect(await onMasters((redis) => redis.fcall('one', 0))).toEqual([1, 1, 1, 1]);
 });
 
 step('apply drains that shard and removes it, and loses nothing', async () => {

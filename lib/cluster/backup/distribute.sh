@@ -1,16 +1,17 @@
 #!/bin/sh
 # Called by: `cdk8s-redis-ha restore`, in its helper pod, after library.sh and server.sh.
-# Usage:     distribute.sh check|replace, with these variables:
-#              FILES      words of FILE/SLOTS: the RDB files, and the slots that each stands for
-#              TARGETS    words of ADDRESS/SLOTS: the masters, and the slots that each is to have
-#              LUA        distribute.lua
+# Usage:     distribute.sh check|replace
+# Changes:   check changes nothing, and prints keys=COUNT and used_memory=BYTES of the fullest
+#            target. replace REPLACES all keys and functions of the targets, and prints keys=COUNT
+#            as it goes. It writes only as LOADER, so only while clients are blocked.
+# It reads these variables:
+#   FILES      words of FILE/SLOTS: the RDB files, and the slots that each stands for
+#   TARGETS    words of ADDRESS/SLOTS: the masters, and the slots that each is to have
+#   LUA        distribute.lua
 #   check      The backup is on standard input: an archive, or if BYTES is set, a dump.rdb.
 #              UNREADABLE is the message for a file that does not load.
 #   replace    LOADER is the user that gate.sh has added. With CLAIM=yes, the slots have no living
 #              owner. MEMBERS is all members, and REPLICAS those that follow the targets.
-# Changes:   check changes nothing, and prints keys=COUNT and used_memory=BYTES of the fullest
-#            target. replace REPLACES all keys and functions of the targets, and prints keys=COUNT
-#            as it goes. It writes only as LOADER, so only while clients are blocked.
 
 TIMEOUT_SECONDS=60
 CATCH_UP_SECONDS=3600

@@ -2,8 +2,10 @@
 # Changes:    nothing by itself. This is atomic slot migration in Valkey 9.0 and later.
 
 # start_move SOURCE TARGET FIRST LAST: the source pushes. It logs in as the user "replica".
+# Unlike Redis, Valkey does not copy functions, and FCALL would fail on a new shard.
 start_move() {
-  order "$1" MIGRATESLOTS SLOTSRANGE "$3" "$4" NODE "$(redis "$2" CLUSTER MYID)"
+  [ "$(redis "$1" -D '' FUNCTION DUMP | redis "$2" -X dump FUNCTION RESTORE dump REPLACE)" = OK ] &&
+    order "$1" MIGRATESLOTS SLOTSRANGE "$3" "$4" NODE "$(redis "$2" CLUSTER MYID)"
 }
 
 # is_still HOST: it answers, and takes part in no move.
