@@ -124,7 +124,7 @@ function hasEngine(name) {
 function cluster() {
   jest(['cluster'], '--maxWorkers=1');
   if (process.env.CLUSTER_TESTS !== 'all')
-    console.log('\nCLUSTER_TESTS=all also runs test/cluster/slow: a node down, and a standby');
+    console.log('\nCLUSTER_TESTS=all also runs test/cluster/slow');
 }
 
 const TIERS = {

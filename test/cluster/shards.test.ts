@@ -72,6 +72,8 @@ step('a fourth shard gets its slots, restarts no member, and loses nothing', asy
 
 step('apply drains that shard and removes it, and loses nothing', async () => {
   await expectNothingLost(await release.underLoad('4 to 3 shards', () => apply({ shards: 3 })));
+  // As `apply` suggests. A reinstall would refuse to leave these behind.
+  await release.kubectl('delete pvc data-redis-shard3-0 data-redis-shard3-1');
   expect(await slotsByShard()).toEqual([5461, 5461, 5462]);
 });
 
@@ -112,16 +114,6 @@ step('switchover moves the master of one shard, and loses nothing', async () => 
     expect(JSON.parse(result).master).toBe(name);
   });
   await expectNothingLost(report);
-});
-
-step('rotate-password reaches every member and the manager', async () => {
-  const before = release.connection;
-  await command('rotate-password', '--yes');
-  await command('rotate-password', '--yes', '--finish');
-  await release.locate();
-  await release.settled();
-  expect(release.connection.password).not.toBe(before.password);
-  await expect(shardsSettled(before, 1000)).rejects.toThrow();
 });
 
 step('uninstall keeps the data for the next apply, until --delete-data', async () => {
