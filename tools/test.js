@@ -104,11 +104,13 @@ function servers(onlyQuick = false) {
     return absent.length === 0;
   });
   // With six at a time, two cores are so busy that writes stall longer than the tests allow.
-  // The matrix runs several releases at once, and so runs alone.
-  const isMatrix = (/** @type {string} */ file) => file.endsWith('/matrix.test.ts');
-  for (const group of [files.filter((file) => !isMatrix(file)), files.filter(isMatrix)])
+  // A release with shards has twice the members, and would slow down the others. The matrix runs
+  // several releases at once, and so runs alone.
+  for (const [kind, workers] of Object.entries({ others: 3, shards: 2, matrix: 1 })) {
+    const group = files.filter((file) => (/shards|matrix/.exec(file)?.[0] ?? 'others') === kind);
     if (group.length > 0)
-      jest(['servers'], '--maxWorkers=3', `--testPathPatterns=${group.join('|')}`);
+      jest(['servers'], `--maxWorkers=${workers}`, `--testPathPatterns=${group.join('|')}`);
+  }
   if (onlyQuick) console.log('\nnpm run test:servers also runs the slow tests');
 }
 

@@ -20,12 +20,13 @@ has_its_place() {
   has "$1" role:slave || has "$1" serving:1 || has "$1" followed:1 || [ -z "$OTHERS" ]
 }
 
-# is_fit STATE: a restarted master's cluster state is "fail" until it has heard from the others.
+# is_fit STATE: a restarted master's cluster state is "fail" until it has heard from the others. A
+# replica takes such a master for dead a while longer, and would replace it while it takes writes.
 is_fit() {
   if is_master "$1"; then
     has "$1" cluster_state:ok && is_still "$LOCALHOST"
   else
-    is_in_sync "$1"
+    has "$1" suspects:0 && is_in_sync "$1"
   fi
 }
 

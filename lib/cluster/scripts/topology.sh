@@ -25,10 +25,11 @@
 
 RESTORE_LOCK=/run/redis/restore.lock # locked while this master's data is being replaced
 
-# read_state HOST: prints name:value lines from INFO and CLUSTER INFO, and three more:
+# read_state HOST: prints name:value lines from INFO and CLUSTER INFO, and four more:
 #   released:1   see above
 #   serving:1    the member or its master owns slots
 #   followed:1   the cluster knows a replica of it
+#   suspects:1   it takes its master for dead
 # Fails if the server does not answer, or is loading its data.
 read_state() {
   local state
@@ -37,8 +38,13 @@ read_state() {
       NF == 1
       $9 ~ /^[0-9]/ { owners[$1] }
       { followed[$4] }
+      /,fail/ { dead[$1] }
       /myself/ { id = $1; master = $4; print "released:" !/nofailover/ }
-      END { print "serving:" (id in owners || master in owners), "followed:" (id in followed) }')
+      END {
+        print "serving:" (id in owners || master in owners)
+        print "followed:" (id in followed)
+        print "suspects:" (master in dead)
+      }')
   echo "$state"
   has "$state" loading:0
 }
