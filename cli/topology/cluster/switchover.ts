@@ -44,7 +44,7 @@ export function planSwitchover(
   // An interrupted run may have handed over already.
   if (master === wanted) return { from: master, to: master, force };
   if (isMoving(status))
-    throw new CommandError('slots are moving; try again when status shows that they have', 2);
+    throw new CommandError('slots are moving; try again when they have moved', 2);
 
   const eligible = replicas.filter(({ inSync }) => inSync).map(({ name }) => name);
   const to = eligible.find((name) => wanted === undefined || name === wanted);
@@ -105,7 +105,7 @@ async function waitUntilQuiet(master: Member, progress: Progress): Promise<void>
   const isQuiet = await waitFor(2 * seconds, async () => {
     const clients = await master.send('CLIENT', 'LIST', 'TYPE', 'replica');
     const age = Math.max(0, ...(clients.match(/(?<= age=)\d+/g) ?? []).map(Number));
-    if (age < seconds) progress(`waiting until the last election is ${seconds} seconds ago`);
+    if (age < seconds) progress(`waiting for ${seconds} seconds without an election`);
     return timeout !== null && age >= seconds;
   });
   if (!isQuiet)
