@@ -69,12 +69,73 @@ describe('stops and crashes', () => {
     expect(stall).toBeLessThan(3500); // an election would take more than 4 s
   });
 
+  scenario('a planned stop needs no manager', {}, async (run) => {
+    const { release } = run;
+    const stall = await run.planned('planned stop', async ([, master]) => {
+      await release.manager.crash();
+      await run.controller.replace(master);
+      expect(await run.controller.isReady(master)).toBe(true);
+      release.startManager();
+    });
+    expect(stall).toBeLessThan(3500);
+  });
+
   scenario('a master is killed, or loses its volume', { sample: [VALKEY] }, async (run) => {
     const { release } = run;
     const stall = await run.crash('server killed', ([master]) => killServer(release, master));
     await run.crash('volume lost', ([, master]) => loseVolumes(release, master));
     expect(stall).toBeLessThan(4000);
   });
+
+  scenario('a master is force-deleted, or loses its node', {}, async (run) => {
+    const { release } = run;
+    await run.planned('forced deletion', async ([master]) => {
+      await release.forceStop(master);
+      release.start(master);
+    });
+    const stall = await run.crash('node lost', ([, master]) => loseNode(release, master));
+    expect(stall).toBeLessThan(10_000);
+    await run.crash('container killed', async ([, , master]) =>
+      server(release, master).signal('KILL'),
+    );
+  });
+
+  scenario('a master that hangs is replaced, and follows when it wakes up', {}, async (run) => {
+    const stall = await run.crash('hang of 12 s', async ([master]) => {
+      server(run.release, master).signal('STOP');
+      await sleep(12_000);
+      server(run.release, master).signal('CONT');
+    });
+    expect(stall).toBeLessThan(11_000);
+  });
+
+  scenario('all pods are deleted, or killed', {}, async (run) => {
+    const { release } = run;
+    await run.planned('all pods deleted', () => run.controller.kubectl('delete', 'pods'));
+    await run.crash('all pods killed', async () => {
+      await Promise.all(release.numbers.map((number) => release.crash(number)));
+      release.start();
+    });
+  });
+
+  scenario('all masters are killed at once, and one loses its volume', {}, (run) =>
+    run.crash('all masters killed', async ([first, ...others]) => {
+      await Promise.all([
+        loseVolumes(run.release, first),
+        ...others.map((number) => run.release.crash(number)),
+      ]);
+      run.release.start();
+    }),
+  );
+
+  scenario('a master loses its volume while its replica is down', {}, (run) =>
+    run.crash('volume lost, replica down', async ([master]) => {
+      const [replica] = run.release.shard(0).filter((number) => number !== master);
+      await Promise.all([run.release.crash(replica), loseVolumes(run.release, master)]);
+      await sleep(3000);
+      run.release.start(replica);
+    }),
+  );
 
   // Until the node timeout, a Redis replica does not know that its master is gone. Valkey tells it.
   const patient = { redis: { failover: { nodeTimeout: '30s' } } };
@@ -109,6 +170,19 @@ describe('stops and crashes', () => {
       await until('a restart', 120, () => server(release, replica).restarts > 0);
     }),
   );
+
+  scenario('shards of three members', { redis: { membersPerShard: 3 } }, async (run) => {
+    await run.planned('rolling update of three', () => run.controller.restartAll());
+    await run.crash('volume lost, of three', ([master]) => loseVolumes(run.release, master));
+    await run.planned('three to two', () => run.apply({ membersPerShard: 2 }));
+  });
+
+  const alone = { membersPerShard: 1, development: true };
+  scenario('shards of one member', { redis: alone }, async (run) => {
+    await run.planned('rolling update of one', () => run.controller.restartAll());
+    await run.planned('3 to 4 shards of one', () => run.resize(4));
+    await run.planned('one to two', () => run.apply({ membersPerShard: 2 }));
+  });
 });
 
 describe('moves', () => {
@@ -139,16 +213,46 @@ describe('moves', () => {
   const cutReplica = ({ network }: LocalShards, master: number) =>
     network.cut(master, [master % 3 === 0 ? master + 1 : master - 1]);
 
-  // The servers alone lose the moved keys here: the source deletes them, and the target's replica
-  // is elected without them.
+  for (const side of ['target', 'source'] as const) {
+    inMoves(
+      `the ${side} is killed in a move, and at the handover`,
+      { crashes: 3 },
+      (run, move) => killServer(run.release, move[side]),
+      async (run, move) => {
+        await run.handOver(move.target);
+        await killServer(run.release, move[side]);
+      },
+      async (run, move) => {
+        await run.handOver(move.source);
+        await run.release.crash(move[side]);
+        run.release.start(move[side]);
+      },
+    );
+
+    // The servers alone lose the moved keys here: the source deletes them, and the target's replica
+    // is elected without them.
+    inMoves(
+      `the ${side}'s node is lost at the handover, with its replica cut off`,
+      // The source's shard fails over as in any crash, without the writes that the cut held up.
+      side === 'target' ? { crashes: 0, sample: [VALKEY, REDIS] } : { crashes: Infinity },
+      async (run, move) => {
+        cutReplica(run.release, move[side]);
+        await run.handOver(move.source);
+        await loseNode(run.release, move[side]);
+      },
+    );
+  }
+
   inMoves(
-    "the target's node is lost at the handover, with its replica cut off",
-    { crashes: 0, sample: [VALKEY, REDIS] },
-    async (run, { source, target }) => {
-      cutReplica(run.release, target);
-      await run.handOver(source);
-      await loseNode(run.release, target);
+    'planned stops in a move lose nothing',
+    { crashes: 0 },
+    (run, { target }) => run.controller.replace(target),
+    (run, { source }) => run.controller.replace(source),
+    async ({ release }) => {
+      await release.manager.crash();
+      release.startManager();
     },
+    (run) => run.controller.restartAll(),
   );
 });
 
