@@ -76,7 +76,7 @@ export async function takeBackup(
   if (running) progress('waiting for the backup that is already running');
   else await kubectl.run(startCommand(cronJob.metadata.name, job));
   const { file, bytes, lastGood = '' } = await waitForResult(kubectl, job, progress);
-  const [backup] = parseListing(`${parseBackupName(file)?.series}\n${bytes};${file}`);
+  const [backup] = parseListing(release, `${parseBackupName(file)?.series}\n${bytes};${file}`);
   return { backup, lastGood: parseBackupName(lastGood)?.id };
 }
 

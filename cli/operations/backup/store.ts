@@ -4,6 +4,7 @@ import { explain } from '../../kube';
 import { CONFIG_DIR, type InstalledRelease, parseBackupName, rcloneCause } from '../../release';
 import type { Session } from '../../session';
 import { counted, type Steps } from '../../terminal';
+import { selectTopology } from '../../topology';
 import type { Helper, Helpers } from './helper';
 
 /** A file in the store, as `backup list --output json` prints it. */
@@ -15,7 +16,10 @@ export interface StoredBackup {
   readonly id: string;
   readonly file: string;
   readonly bytes: number;
-  /** Whether this release created it, in this namespace and cluster. */
+  /**
+   * Whether this release created it, in this namespace and cluster. An earlier release of the same
+   * name and another kind is another release.
+   */
   readonly own: boolean;
   /** In ISO 8601. Like `keys`, undefined for a file that no release created. */
   readonly time?: string;
@@ -61,7 +65,7 @@ export class Store {
       const listing = await release.kubectl
         .exec(helper.pod, ['sh', '-c', LIST], { container: 'helper', seconds: 300 })
         .catch(explain((reason) => `cannot list the store: ${rcloneCause(reason)}`));
-      return new Store(release, helper, parseListing(listing));
+      return new Store(release, helper, parseListing(release, listing));
     });
   }
 
@@ -75,14 +79,15 @@ export class Store {
 }
 
 /** Parses the output of LIST. */
-export function parseListing(listing: string): StoredBackup[] {
+export function parseListing({ descriptor }: InstalledRelease, listing: string): StoredBackup[] {
+  const { backupExtension } = selectTopology(descriptor);
   const [series, ...lines] = listing.trim().split('\n');
   return lines
     .flatMap((line): StoredBackup[] => {
       const [, bytes, file] = /^(\d+);(.+\.(?:rdb|tar))$/.exec(line) ?? [];
       if (file === undefined) return [];
       const { series: owner, id, time, keys, suspect = false } = parseBackupName(file) ?? {};
-      const own = owner === series;
+      const own = owner === series && file.endsWith(`.${backupExtension}`);
       return [{ id: (own && id) || file, file, bytes: Number(bytes), own, time, keys, suspect }];
     })
     .sort((one, other) => (other.time ?? '').localeCompare(one.time ?? ''));

@@ -191,6 +191,17 @@ describe('restore', () => {
     expect(code).toBe(2);
   });
 
+  it('does not take the archive of an earlier release of its name for the latest', async () => {
+    const archive = 'shop.redis.3f9a1c2e.2026-12-27T02-00-00Z.9-keys.tar';
+    const listing = `${LISTING.replace(/.*suspect.*\n/, '')}80;${archive}\n`;
+    const instead = ({ line }: Call) => (line.includes('rclone lsf') ? listing : undefined);
+    fakeKubectl(cluster({ instead }));
+    const { output = '' } = await run([...restore('latest'), '--dry-run', '-o', 'json']);
+    expect(JSON.parse(output).backup).toBe('2026-12-24T02-00-10Z');
+    expect((await run(['backup', 'list'])).output).not.toContain('2026-12-27');
+    expect((await run(['backup', 'list', '--all'])).output).toContain(archive);
+  });
+
   it('prints its plan and leaves nothing behind in a dry run', async () => {
     const calls = fakeKubectl(cluster());
     const { output = '', code } = await run([...restore(), '--dry-run', '-o', 'json']);

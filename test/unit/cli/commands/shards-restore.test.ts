@@ -7,7 +7,7 @@ import { App, Chart } from 'cdk8s';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
 import { tarEntry, tarHeader } from '../../../../cli/tar';
-import { RedisCluster } from '../../../../lib';
+import { BackupStore, RedisCluster } from '../../../../lib';
 import type { Json } from '../../../support';
 import { type Answer, type Call, failed } from '../kubectl';
 import { ShardedCluster } from '../sharded-cluster';
@@ -18,7 +18,9 @@ import { ShardedCluster } from '../sharded-cluster';
 jest.setTimeout(60_000);
 
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });
-new RedisCluster(chart, 'redis');
+new RedisCluster(chart, 'redis', {
+  backup: { schedule: '@daily', to: BackupStore.volume('store') },
+});
 const objects: Json[] = chart.toJson();
 const filter = (kind: string) => objects.filter((each) => each.kind === kind);
 
@@ -136,6 +138,18 @@ describe('restore', () => {
     loseShard(fake);
     expect((await restore(at('backup'), ...words)).stderr).toContain('--shard=1');
     expect(replaced).toEqual([]);
+  });
+
+  it('takes the RDB file of an earlier release of its name only by name', async () => {
+    const file = 'shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.7-keys.rdb';
+    const { replaced } = shards(({ line }) => {
+      if (line.startsWith('get cronjobs.batch redis-backup')) return filter('CronJob')[0];
+      if (line.includes('rclone lsf')) return `shop.redis.3f9a1c2e\n${rdb().length};${file}\n`;
+      return line.includes('rclone cat') ? rdb() : undefined;
+    });
+    expect([(await restore('latest')).code, replaced]).toEqual([1, []]);
+    expect((await restore(file)).code).toBeUndefined();
+    expect(replaced).toMatchObject([{ files: 'dump.rdb/0-16383' }]);
   });
 
   it('empties no shard that has its data', async () => {
