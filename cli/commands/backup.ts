@@ -16,10 +16,11 @@ import {
 } from '../operations/backup';
 import { findRelease, type InstalledRelease } from '../release';
 import { counted, size, type Terminal, table } from '../terminal';
+import { selectTopology } from '../topology';
 
-function noteShards({ groups }: InstalledRelease, terminal: Terminal): void {
-  if (groups.length > 1)
-    terminal.info('The shards were copied one after another, so the backup is not one moment.');
+function noteLimits({ descriptor }: InstalledRelease, terminal: Terminal): void {
+  const { backupNote } = selectTopology(descriptor);
+  if (backupNote) terminal.info(backupNote);
 }
 
 const create: Command = {
@@ -46,7 +47,7 @@ prune old backups. If a backup is already running, wait for it instead.`,
         `this backup has less than half the keys of ${lastGood}, so all good backups are kept. ` +
           'If you deleted the keys on purpose, add --accept-fewer-keys.',
       );
-    noteShards(release, session.terminal);
+    noteLimits(release, session.terminal);
     const content = `${counted(backup.keys ?? 0, 'key')}, ${size(backup.bytes)}`;
     return { output: output ? formatJson(backup) : `Stored backup ${backup.id}: ${content}.\n` };
   },
@@ -103,7 +104,7 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
     const saved = await (wanted === undefined
       ? downloadCurrent(release, terminal, file)
       : downloadStored(release, wanted, terminal, file));
-    noteShards(release, terminal);
+    noteLimits(release, terminal);
     const text = `Saved ${saved.file} (${size(saved.bytes)}) from ${saved.from}.\n`;
     return { output: output ? formatJson(saved) : text };
   },

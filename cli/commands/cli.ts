@@ -1,7 +1,8 @@
 import { type Command, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
 import { runClient, runOnMasters } from '../operations/cli';
-import { findRelease, selectShard } from '../release';
+import { findRelease } from '../release';
+import { selectShard } from '../topology';
 
 /** Runs redis-cli in a member. */
 export const cli: Command = {

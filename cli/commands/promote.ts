@@ -1,9 +1,9 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { CommandError } from '../errors';
-import { findRelease, selectShard } from '../release';
+import { findRelease } from '../release';
 import type { Session } from '../session';
 import { table } from '../terminal';
-import { type Copy, selectTopology } from '../topology';
+import { type Copy, selectShard, selectTopology } from '../topology';
 
 /** Promotes a member in a release that has no master. */
 export const promote: Command = {

@@ -49,7 +49,8 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
     if (output) return { output: formatJson(result) };
     const { dryRun, keys, backup, saved } = result;
     if (dryRun) return {};
-    if (backup === undefined) return { output: 'The lost slots are served again, without keys.\n' };
+    if (backup === undefined)
+      return { output: 'The release serves again, without the lost keys.\n' };
     const restored = `Restored ${counted(keys, 'key')} from ${backup}.\n`;
     return { output: saved ? `${restored}The previous data is in ${saved}.\n` : restored };
   },

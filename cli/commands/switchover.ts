@@ -1,7 +1,7 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { formatProblems } from '../operations/status';
-import { findRelease, selectShard } from '../release';
-import { selectTopology } from '../topology';
+import { findRelease } from '../release';
+import { selectShard, selectTopology } from '../topology';
 
 /** Makes another member the master. */
 export const switchover: Command = {

@@ -100,23 +100,6 @@ export async function findRelease(kubectl: Kubectl, name?: string): Promise<Inst
   throw new CommandError(`no release${name === undefined ? '' : ` ${name}`} in ${where}; ${hint}`);
 }
 
-/** In a release with several groups, the name of each ends with its number. */
-export const groupNumber = (name: string) => Number(/\d+$/.exec(name)?.[0]);
-
-/**
- * The group that the option --shard names.
- *
- * @returns undefined without the option
- * @throws CommandError if the release has no such shard
- */
-export function selectShard({ name, groups }: InstalledRelease, shard: unknown) {
-  if (shard === undefined) return undefined;
-  if (groups.length === 1) throw new CommandError(`${name} has no shards; omit --shard`);
-  const numbers = groups.map(({ statefulSet }) => String(groupNumber(statefulSet.metadata.name)));
-  if (numbers.includes(String(shard))) return groups[numbers.indexOf(String(shard))];
-  throw new CommandError(`${name} has no shard ${shard}; its shards are ${numbers.join(', ')}`);
-}
-
 const OWNERS = {
   'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-(application-)?controller$/,
   Flux: /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$|^(kustomize|helm)-controller$/,
@@ -161,8 +144,9 @@ function groupByRelease(sets: readonly StatefulSet[]): StatefulSet[][] {
     const key = `${set.metadata.namespace}/${releaseName(set)}`;
     releases.set(key, [...(releases.get(key) ?? []), set]);
   }
-  const number = ({ metadata }: StatefulSet) => groupNumber(metadata.name);
-  return [...releases.values()].map((all) => all.sort((one, other) => number(one) - number(other)));
+  const byName = (one: StatefulSet, other: StatefulSet) =>
+    one.metadata.name.localeCompare(other.metadata.name, 'en', { numeric: true });
+  return [...releases.values()].map((all) => all.sort(byName));
 }
 
 function installedRelease(kubectl: Kubectl, sets: readonly StatefulSet[]): InstalledRelease {

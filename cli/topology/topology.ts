@@ -1,5 +1,6 @@
 import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type {
+  InstalledGroup,
   InstalledRelease,
   MemberStatus,
   Problem,
@@ -161,6 +162,16 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly clientOptions: readonly string[];
   /** What a report asks each member besides INFO, by the name of the file for the reply. */
   readonly reportCommands: { readonly [file: string]: readonly string[] };
+  /** A regular expression for what follows the release's name in the name of a replica group. */
+  readonly groupSuffix: string;
+
+  /** The group that the option --shard names. */
+  selectGroup(release: InstalledRelease, option: string): InstalledGroup;
+  /**
+   * Refuses arguments of redis-cli for which it matters which master gets them. Returns a warning
+   * for a prompt.
+   */
+  checkForAnyMaster?(words: readonly string[]): string;
 
   /** Reads a release's status, as far as the user's permissions allow. */
   readStatus(release: InstalledRelease): Promise<Status>;
@@ -214,6 +225,10 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly backupExtension: 'rdb' | 'tar';
   /** The snapshots that together have all data. */
   backupSources(status: Status): readonly BackupSource[];
+  /** Throws if the snapshots that were just taken do not fit together. */
+  checkCopied?(release: InstalledRelease, sources: readonly BackupSource[]): Promise<void>;
+  /** What the user should know about each backup. */
+  readonly backupNote?: string;
   /** Says why a restore must wait, if it must. Throws if waiting would not help. */
   findRestoreObstacle(status: Status, scope: RestoreScope): string | undefined;
   /**

@@ -71,7 +71,7 @@ export function storeJob(
         prop,
         reason: 'a full dataset may not fit',
         got: sizeText(size),
-        allowed: `at least the Redis memory limit${groups > 1 ? ' of all shards' : ''}, ${needed}`,
+        allowed: `at least the Redis memory limit${groups > 1 ? ' of all masters' : ''}, ${needed}`,
         fix: `use ${needed}`,
       });
   }

@@ -1,9 +1,8 @@
 import { rmSync } from 'node:fs';
 import { extname } from 'node:path';
-import { CommandError } from '../../errors';
 import type { InstalledRelease } from '../../release';
 import type { Steps } from '../../terminal';
-import { type BackupSource, selectTopology } from '../../topology';
+import { selectTopology } from '../../topology';
 import { checkNew, saveData, saveDump, timestamp } from './dump';
 import { Helpers } from './helper';
 import { chooseBackup, NO_BACKUPS, Store } from './store';
@@ -16,19 +15,15 @@ export const listBackups = (release: InstalledRelease, steps: Steps) =>
 
 export async function downloadCurrent(release: InstalledRelease, steps: Steps, to?: string) {
   const topology = selectTopology(release.descriptor);
-  const findSources = async () => topology.backupSources(await topology.readStatus(release));
-  const sources = await findSources();
+  const sources = topology.backupSources(await topology.readStatus(release));
   const file = to ?? `${release.name}-${timestamp()}.${topology.backupExtension}`;
   const bytes = await steps.step('Downloading', (progress) =>
     saveData(release, sources, file, progress),
   );
-  // Keys that moved from one part to another would be in both, or in none.
-  const layout = (all: readonly BackupSource[]) => all.map(({ part }) => part?.slots).join(' ');
-  const after = sources.length > 1 ? await findSources().catch(() => []) : sources;
-  if (layout(after) !== layout(sources)) {
+  await topology.checkCopied?.(release, sources).catch((error) => {
     rmSync(file);
-    throw new CommandError('slots moved or a master changed, so no file was written; try again');
-  }
+    throw error;
+  });
   return { file, bytes, from: sources.map(({ pod }) => pod).join(', ') };
 }
 

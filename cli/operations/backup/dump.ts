@@ -15,10 +15,9 @@ import { CommandError } from '../../errors';
 import { partialPath } from '../../files';
 import { explain } from '../../kube';
 import type { InstalledRelease } from '../../release';
-import { TAR_END, tarEntry, tarHeader, tarPadding } from '../../tar';
+import { TAR_END, tarHeader, tarPadding } from '../../tar';
 import { type Progress, size } from '../../terminal';
-import type { BackupSource } from '../../topology';
-import { formatIndex, INDEX } from './header';
+import { type BackupSource, formatIndex } from '../../topology';
 
 /** The length of the EOF marker that follows a diskless snapshot. */
 const MARK = 40;
@@ -113,7 +112,7 @@ export function saveData(
   const discard = () => rmSync(temporary, { force: true });
   let total = 0;
   async function* entries() {
-    const index = tarEntry(INDEX, Buffer.from(formatIndex(parts)));
+    const index = formatIndex(parts);
     total += index.length + TAR_END.length;
     yield index;
     for (const [position, source] of sources.entries()) {

@@ -1,30 +1,14 @@
-import { CommandError } from '../../errors';
 import { BLOCK, readTarEntry } from '../../tar';
-import type { ArchivePart, BackupHeader } from '../../topology';
+import { type BackupHeader, parseIndex } from '../../topology';
 
 /** How much of a backup `parseHeader` needs. The index of an archive is at most 100 kB. */
 export const HEADER_BYTES = 128 * 1024;
-
-/** The first file of an archive. It has a line for each of the others: FILE USED_MEMORY SLOTS. */
-export const INDEX = 'shards.txt';
-const INDEX_LINE = /^(\w+\.rdb) (\d+) ([\d,-]+)$/;
-
-export const formatIndex = (parts: readonly ArchivePart[]) =>
-  parts.map(({ file, memory, slots }) => `${file} ${memory} ${slots}\n`).join('');
 
 /** @throws CommandError for an archive that is not a backup */
 export function parseHeader(name: string, start: Buffer): BackupHeader {
   const first = readTarEntry(start);
   if (first === undefined) return parseRdb(start);
-  const parts = String(first.content)
-    .trim()
-    .split('\n')
-    .map((line) => {
-      const [, file, memory, slots] = INDEX_LINE.exec(line) ?? [];
-      if (first.path !== INDEX || file === undefined)
-        throw new CommandError(`${name} is not a backup: it does not begin with a valid ${INDEX}`);
-      return { file, memory: Number(memory), slots };
-    });
+  const parts = parseIndex(name, first);
   const header = parseRdb(first.rest.subarray(BLOCK));
   const memory = Math.max(header.memory ?? 0, ...parts.map((part) => part.memory));
   return { ...header, memory, parts };

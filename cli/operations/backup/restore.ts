@@ -13,7 +13,6 @@ import {
   parseFields,
   pollHealth,
   type ReleaseStatus,
-  selectShard,
 } from '../../release';
 import type { Session } from '../../session';
 import { counted, duration, type Progress, size, type Terminal } from '../../terminal';
@@ -21,6 +20,7 @@ import {
   type BackupFile,
   type RestorePlan,
   type RestoreScope,
+  selectShard,
   selectTopology,
 } from '../../topology';
 import { checkNew, metered, saveData, timestamp } from './dump';
@@ -91,7 +91,7 @@ export async function restoreRelease(
       const status = await readStatus();
       const plan = topology.planRestore(release, status, scope, origin);
       if (plan.layout !== tested.layout || plan.sources.length !== tested.sources.length)
-        throw new CommandError('nothing was changed: slots have moved meanwhile; try again');
+        throw new CommandError('nothing was changed: keys have moved meanwhile; try again');
       return { status, plan };
     };
     const current = await planAgain();

@@ -6,10 +6,6 @@ import type { Terminal } from '../../terminal';
 import { selectTopology } from '../../topology';
 import { mapInBatches } from '../../wait';
 
-/** Commands and options that seem to be about all keys, but see only those of one server. */
-const ALL_KEYS =
-  /^(DBSIZE|FLUSHALL|FLUSHDB|KEYS|SCAN|--(scan|rdb|bigkeys|memkeys|hotkeys|keystats))$/i;
-
 interface Target {
   /** Undefined for any group. */
   readonly group?: InstalledGroup;
@@ -24,16 +20,11 @@ export async function runClient(
   terminal: Terminal,
 ): Promise<number> {
   const { group, wantsReplica } = target;
-  const isOneOfMany = group === undefined && release.groups.length > 1;
-  // After an option, any word may be the command.
-  const partial = words
-    .slice(0, words[0]?.startsWith('-') ? undefined : 1)
-    .find((word) => ALL_KEYS.test(word));
-  if (partial && isOneOfMany)
-    throw new CommandError(`${partial} reaches only one shard; add --all-masters or --shard`);
+  const topology = selectTopology(release.descriptor);
+  const caveat = group ? undefined : topology.checkForAnyMaster?.(words);
   const pod = await chooseMember(release, target);
   // A replica would redirect every command, even a write, to a master.
-  const options = wantsReplica ? [] : selectTopology(release.descriptor).clientOptions;
+  const options = wantsReplica ? [] : topology.clientOptions;
   const { stdin, stdout } = terminal.streams;
 
   if (words.length === 0 && !stdin?.isTTY) {
@@ -53,7 +44,7 @@ export async function runClient(
     const { context } = await release.kubectl.target();
     const role = wantsReplica ? 'a replica' : 'the master';
     terminal.info(`${pod}, ${role}, in the namespace ${release.namespace} of ${context}`);
-    if (isOneOfMany) terminal.info('Commands without a key, such as SCAN, reach only one shard.');
+    if (caveat) terminal.info(caveat);
   }
   // A plain command must not consume the stdin of an enclosing shell loop.
   const reads = words.length === 0 || words[0].startsWith('-');

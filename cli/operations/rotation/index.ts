@@ -71,7 +71,7 @@ export async function rotate(
     : { revoke: 1 + swap, add: pending + swap, swap: pending }[step];
   const owner = release.descriptor.auth === 'password' ? name : `the user ${user}`;
   if (!finish && step !== 'revoke') terminal.info('This continues an earlier rotation.');
-  terminal.info(describeCost(release, groups.length > 1, owner, finish, rounds));
+  terminal.info(describeCost(release, installed, owner, finish, rounds));
   const action = finish ? `Revoke the old password of ${owner}` : `Give ${owner} a new password`;
   if (!(await session.confirm(action, installed))) return undefined;
 
@@ -136,7 +136,7 @@ async function checkClients(installed: InstalledRelease, password: Password): Pr
 
 function describeCost(
   { members }: RenderedRelease,
-  hasShards: boolean,
+  { pods }: InstalledRelease,
   owner: string,
   finish: boolean,
   rounds: number,
@@ -145,10 +145,10 @@ function describeCost(
     ? `Clients that still use the old password of ${owner} are locked out from then on.`
     : `The old password of ${owner} stays valid until you run this command with --finish.`;
   const times = ['', 'once', 'twice'][rounds];
-  const cost =
+  const outage =
     members === 1
-      ? `the only pod restarts ${times}, with about ${RESTART_SECONDS} s of downtime each time`
-      : `each member restarts ${times}, and ${describePauses(rounds)}`;
-  const scope = hasShards ? 'in each shard, ' : '';
-  return `${effect}\nCost: ${rounds === 0 ? 'none; no member restarts' : scope + cost}.\n`;
+      ? `with about ${RESTART_SECONDS} s of downtime each time`
+      : `and ${describePauses(rounds)}`;
+  const cost = `${pods.length === 1 ? 'the only pod' : 'each member'} restarts ${times}, ${outage}`;
+  return `${effect}\nCost: ${rounds === 0 ? 'none; no member restarts' : cost}.\n`;
 }

@@ -29,7 +29,7 @@ import {
 } from '../../release';
 import type { Session } from '../../session';
 import type { Progress } from '../../terminal';
-import { selectTopology } from '../../topology';
+import { GROUP_SUFFIX, selectTopology } from '../../topology';
 import { waitFor } from '../../wait';
 import { listRevisions } from '../history';
 
@@ -209,8 +209,7 @@ function listClaims(name: string, objects: readonly KubeObject[]): Stored[] {
     .filter(({ kind }) => kind !== 'Pod')
     .flatMap((each) => findPodSpec(each)?.volumes ?? [])
     .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []);
-  // A group has the name of its release, or that and a word with its number.
-  const ofMember = new RegExp(`^data-${name}-([a-z]+\\d+-)?\\d+$`);
+  const ofMember = new RegExp(`^data-${name}${GROUP_SUFFIX}-\\d+$`);
   return [...new Set([...labeled, ...mounted])].map((claim) => ({
     object: `persistentvolumeclaim/${claim}`,
     reason:

@@ -78,6 +78,16 @@ export function backupSources(status: ClusterStatus): BackupSource[] {
   );
 }
 
+/** Keys that moved from one shard to another during the copy would be in both files, or in none. */
+export async function checkCopied(release: InstalledRelease, sources: readonly BackupSource[]) {
+  const layout = (all: readonly BackupSource[]) => all.map(({ part }) => part?.slots).join(' ');
+  const after = await readStatus(release)
+    .then(backupSources)
+    .catch(() => []);
+  if (layout(after) !== layout(sources))
+    throw new CommandError('slots moved or a master changed, so no file was written; try again');
+}
+
 const inScope = ({ shards }: ClusterStatus, scope: RestoreScope) =>
   shards.filter(({ group }) => scope?.includes(group) ?? true);
 

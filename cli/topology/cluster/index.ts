@@ -1,12 +1,15 @@
 import { parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
 import { changeRows, changeSteps, dataTransfer, describeConnection, revisedRows } from './changes';
-import { backupSources, findRestoreObstacle, planRestore } from './data';
+import { checkForAnyMaster } from './client';
+import { backupSources, checkCopied, findRestoreObstacle, planRestore } from './data';
 import { planPromotion, promote } from './promotion';
 import { readLiveState, readPending } from './scaling';
-import { type ClusterStatus, readStatus } from './status';
+import { type ClusterStatus, readStatus, selectGroup } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
+
+export { formatIndex, parseIndex } from './archive';
 
 /** A shard serves while it receives slots, although it is not ready. A new member is no master. */
 const ROLE = `state=$(read_state "$LOCALHOST")
@@ -23,6 +26,9 @@ export const cluster: Topology<ClusterStatus> = {
   containers: { manager: ['manager'] },
   clientOptions: ['-c'],
   reportCommands: { 'cluster.nodes': ['CLUSTER', 'NODES'], 'cluster.info': ['CLUSTER', 'INFO'] },
+  groupSuffix: '-shard\\d+',
+  selectGroup,
+  checkForAnyMaster,
   readStatus,
   summarize,
   electedMaster: ({ shards }, group) => shards.find((each) => each.group === group)?.master,
@@ -46,6 +52,8 @@ export const cluster: Topology<ClusterStatus> = {
 
   backupExtension: 'tar',
   backupSources,
+  checkCopied,
+  backupNote: 'The shards were copied one after another, so the backup is not one moment.',
   findRestoreObstacle,
   planRestore,
 };

@@ -4,7 +4,6 @@ import {
   CONFIG_DIR,
   checkHealth,
   type Diagnosis,
-  groupNumber,
   type InstalledRelease,
   type MemberStatus,
   type Observed,
@@ -175,13 +174,22 @@ export function findShard(
   );
 }
 
+/** The name of a shard's StatefulSet ends with its number. */
+const shardNumber = (group: string) => Number(/\d+$/.exec(group)?.[0]);
+
+export function selectGroup({ name, groups }: InstalledRelease, shard: string) {
+  const numbers = groups.map(({ statefulSet }) => String(shardNumber(statefulSet.metadata.name)));
+  if (numbers.includes(shard)) return groups[numbers.indexOf(shard)];
+  throw new CommandError(`${name} has no shard ${shard}; its shards are ${numbers.join(', ')}`);
+}
+
 function shardStatus(
   group: string,
   members: readonly ClusterMember[],
   view: View,
   shardCount?: number,
 ): ShardStatus {
-  const shard = groupNumber(group);
+  const shard = shardNumber(group);
   // A member that has lost its volume has the address of its former self, but not its ID.
   const findMember = (node: ClusterNode) =>
     members.find(({ id, address }) => (id ? id === node.id : address === node.address));

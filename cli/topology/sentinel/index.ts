@@ -1,3 +1,4 @@
+import { CommandError } from '../../errors';
 import { isReady } from '../../kube';
 import { shellCommand } from '../../release';
 import type { Topology } from '../topology';
@@ -24,6 +25,10 @@ export const sentinel: Topology<SentinelStatus> = {
   containers: { database: ['sentinel', 'sentinel-exporter'], proxy: ['haproxy'] },
   clientOptions: [],
   reportCommands: {},
+  groupSuffix: '',
+  selectGroup: ({ name }) => {
+    throw new CommandError(`${name} has no shards; omit --shard`);
+  },
   readStatus,
   summarize,
   electedMaster: ({ master }) => master,
