@@ -1,4 +1,4 @@
-import { cronSchedule, envFromField, type k8s, refuse, textFile, wholeNumber } from '../core';
+import { cronSchedule, envFromField, type k8s, refuse, wholeNumber } from '../core';
 import { DATA_VOLUME, type Release } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
@@ -7,9 +7,6 @@ import { type Dataset, rclone, storeJob } from './store-job';
 
 const TRIES = 3;
 const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'];
-
-/** Archives are named, listed and pruned like RDB files, but for their extension. */
-const forArchives = (script: string) => textFile('backup', script).replaceAll('.rdb', '.tar');
 
 /**
  * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
@@ -58,11 +55,7 @@ export function resolveBackup(
     files: FILES,
     ...(archiver && {
       files: ['archive.sh', ...FILES],
-      texts: {
-        'archive.sh': archiver.script,
-        'upload.sh': forArchives('upload.sh'),
-        'store.sh': forArchives('store.sh'),
-      },
+      texts: { 'archive.sh': archiver.script },
       memberFiles: [...(template.memberFiles ?? []), ...archiver.memberFiles],
     }),
     spec: {
@@ -83,6 +76,7 @@ export function resolveBackup(
         envFromField('NAMESPACE', 'metadata.namespace'),
         { name: 'RELEASE', value: shared.group.name },
         envFromField('POD_NAME', 'metadata.name'),
+        ...(archiver ? [{ name: 'EXTENSION', value: 'tar' }] : []),
         ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
       ]),
     ],

@@ -18,7 +18,7 @@ give_up() {
 
 # newest_of_each FILES: one backup for each namespace, release and cluster, on one line.
 newest_of_each() {
-  printf '%s\n' "$1" | grep '\.rdb$' | sort -r |
+  printf '%s\n' "$1" | grep "\.$EXTENSION\$" | sort -r |
     awk -F . '!seen[$1, $2, $3]++' | head -n 10 | paste -s -d ' ' -
 }
 

@@ -67,7 +67,7 @@ export interface JobTemplate {
   /** Its files. The first is the script that it runs. */
   readonly files: string[];
   /**
-   * The text of those files that are not in the folder, or differ from it.
+   * The text of those files that are not in the folder.
    *
    * @default - none
    */

@@ -11,7 +11,9 @@
 # A backup is suspect if it has less than half the keys of the newest backup that is not suspect.
 set -u
 
-readonly DUMP=/backup/dump.rdb
+# The Job sets EXTENSION if its backups are archives. Files with another one are not its own.
+readonly EXTENSION="${EXTENSION:-rdb}"
+readonly DUMP="/backup/dump.$EXTENSION"
 readonly CLUSTER_CA=/run/cluster/ca.crt
 readonly ANY_CLUSTER='[0-9a-f]{8}'
 
@@ -31,17 +33,17 @@ list_store() {
 # backups_in FILES CLUSTER: the backups of NAMESPACE and RELEASE from that cluster, newest first.
 backups_in() {
   printf '%s\n' "$1" |
-    grep -Ex "$NAMESPACE\.$RELEASE\.$2\.[-0-9TZ]+\.[0-9]+-keys(\.suspect)?\.rdb" |
+    grep -Ex "$NAMESPACE\.$RELEASE\.$2\.[-0-9TZ]+\.[0-9]+-keys(\.suspect)?\.$EXTENSION" |
     sort -r -t . -k 4
 }
 
 # newest_good BACKUPS
 newest_good() {
-  echo "$1" | grep -v '\.suspect\.rdb$' | head -n 1
+  echo "$1" | grep -v "\.suspect\.$EXTENSION\$" | head -n 1
 }
 
 is_suspect() {
-  [ "${1%.suspect.rdb}" != "$1" ]
+  [ "${1%.suspect."$EXTENSION"}" != "$1" ]
 }
 
 keys_in() {

@@ -32,7 +32,7 @@ expired_by_good() {
   echo "$1" | awk -v retention="$RETENTION" '
     BEGIN { kept = 1 }
     kept >= retention { print; next }
-    !/\.suspect\.rdb$/ { kept++ }'
+    !/\.suspect\.[a-z]+$/ { kept++ }'
 }
 
 # expired_by_suspect BACKUPS KEYS: a suspect backup replaces only suspect ones of its own size.
@@ -80,11 +80,11 @@ main() {
   name=$NAMESPACE.$RELEASE.$cluster.$(date -u +%Y-%m-%dT%H-%M-%SZ).$keys-keys
   if has_lost_most_keys "$keys" "$last_good" && ! is_loss_accepted; then
     log "suspect: $keys keys, down from $(keys_in "$last_good"). Keeping all good backups."
-    file=$name.suspect.rdb
+    file=$name.suspect.$EXTENSION
     expired=$(expired_by_suspect "$earlier" "$keys")
   else
     last_good=''
-    file=$name.rdb
+    file=$name.$EXTENSION
     expired=$(expired_by_good "$earlier")
   fi
 
