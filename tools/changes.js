@@ -9,10 +9,12 @@ const { anchor, linked } = require('./links');
 const INTRODUCTION = `# Changes to an installed release
 
 A *release* is one Redis installation, and a *member* is one of its pods. Each change to a release's
-[settings](props.md) has one of three verdicts:
+[settings](props.md) has one of four verdicts:
 
 - **Rolling update:** \`kubectl apply\` is enough, and loses no acknowledged write.
 Writes pause briefly for each failover. A release with one member is down while its pod is replaced.
+
+- **No restart:** \`kubectl apply\` is enough, and restarts no member.
 
 - **Extra steps:** a rolling update is not enough.
 
@@ -30,6 +32,9 @@ In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 <!-- Generated from the table of changes in cli/ by \`npm run generate\`. -->`;
 
 const VERDICTS = { rolls: 'Rolling update', steps: 'Extra steps', impossible: 'Not possible' };
+
+/** @param {Row} row */
+const verdictText = (row) => (row.keepsMembers ? 'No restart' : VERDICTS[rowVerdict(row)]);
 
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
@@ -49,7 +54,7 @@ const CLUSTER_INTRODUCTION = `## Changes to a RedisCluster
 
 The sections above apply to each shard, if a \`RedisCluster\` has the setting. A rolling update \
 replaces one member of every shard at a time. Where a section says to copy the data, \
-${cluster.dataTransfer}`;
+${cluster.dataTransfer} To turn a \`Redis\` into a \`RedisCluster\`, ${cluster.conversion}`;
 
 const RESTART = 'Steps for a full restart';
 
@@ -93,7 +98,6 @@ const [restartSteps] = TABLE.map(stepList).filter((list) =>
 
 /** @param {Row} row */
 function section(row) {
-  const verdict = VERDICTS[rowVerdict(row)];
   const list = stepList(row);
   const steps =
     list === restartSteps
@@ -102,7 +106,7 @@ function section(row) {
   const props = row.props.map((each) => `\`${each.replace(ALL_RESOURCES, '*')}\``);
   return [
     `${TABLE.includes(row) ? '##' : '###'} ${row.title}`,
-    `**${verdict}.** ${[row.why, row.background].join(' ').trim()}`,
+    `**${verdictText(row)}.** ${[row.why, row.background].join(' ').trim()}`,
     row.instead ?? steps,
     props.length > 0 ? `Settings: ${props.join(', ')}` : '',
   ].filter((paragraph) => paragraph !== '');
@@ -113,9 +117,7 @@ const overview = (rows) =>
   [
     '| Change | Verdict |',
     '|---|---|',
-    ...rows.map(
-      (row) => `| [${row.title}](#${anchor(row.title)}) | ${VERDICTS[rowVerdict(row)]} |`,
-    ),
+    ...rows.map((row) => `| [${row.title}](#${anchor(row.title)}) | ${verdictText(row)} |`),
   ].join('\n');
 
 function generate() {

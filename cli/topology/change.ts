@@ -43,6 +43,8 @@ export type Row<StepId extends string = string> = {
   readonly why: string;
   /** What only the reference page says. */
   readonly background?: string;
+  /** For the reference page: whether it restarts no member. */
+  readonly keepsMembers?: boolean;
   /**
    * Whether a change is of this kind. A string means yes and gives details. Rows without `when` are
    * the ordinary case, which `diff` does not comment on.

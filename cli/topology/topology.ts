@@ -249,6 +249,8 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly revisedRows?: { readonly [id: string]: Partial<Row> };
   /** How to get the data into a new release, as the end of a sentence that begins "Or". */
   readonly dataTransfer: string;
+  /** The same for data that comes from a release of another kind. */
+  readonly conversion: string;
   /** Reads what only its own rows need to know of the running release. */
   readLiveState?(kubectl: Kubectl, change: Change): Promise<LiveState>;
   /** What the release still has to do once its pods are ready. Absent if there is never any. */

@@ -96,7 +96,7 @@ export function stopsAll(change: Change): boolean {
   );
 }
 
-const sharedRows = ({ dataTransfer }: Topology): Row<StepId>[] => [
+const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'settings',
     title: 'Change server or pod settings',
@@ -298,9 +298,9 @@ const sharedRows = ({ dataTransfer }: Topology): Row<StepId>[] => [
     why:
       'Applying creates new, empty members and sends the clients to them. The data stays with ' +
       'the old members, which Argo CD or Flux may delete.',
-    instead:
-      'Create a second release with another name, and restore a backup into it: ' +
-      `${guide('back-up/restore')}.`,
+    background:
+      'For a change to `RedisCluster`, see [its own section](#changes-to-a-rediscluster).',
+    instead: `Keep the old kind, or ${conversion}`,
     when: (change) => differs(change, ({ descriptor }) => descriptor.topology),
   },
 

@@ -28,6 +28,8 @@ import {
 
 export const dataTransfer = `restore a backup into a second release: ${guide('operate-shards/back-up-and-restore')}.`;
 
+export const conversion = `restore a backup into a second release: ${guide('operate-shards/grow-from-sentinel')}.`;
+
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
   return [
@@ -107,6 +109,7 @@ export const changeRows: readonly Row[] = [
   },
   {
     id: 'more-shards',
+    keepsMembers: true,
     title: 'Add shards',
     props: ['shards', 'drainingShards'],
     why:
@@ -116,6 +119,7 @@ export const changeRows: readonly Row[] = [
   },
   {
     id: 'drain-fits',
+    keepsMembers: true,
     title: 'Drain shards into others that have room',
     props: ['shards', 'drainingShards'],
     why:
@@ -153,6 +157,7 @@ export const changeRows: readonly Row[] = [
   },
   {
     id: 'remove-drained',
+    keepsMembers: true,
     title: 'Remove drained shards',
     props: ['drainingShards'],
     why:

@@ -1,6 +1,13 @@
 import { parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
-import { changeRows, changeSteps, dataTransfer, describeConnection, revisedRows } from './changes';
+import {
+  changeRows,
+  changeSteps,
+  conversion,
+  dataTransfer,
+  describeConnection,
+  revisedRows,
+} from './changes';
 import { checkForAnyMaster } from './client';
 import { backupSources, checkCopied, findRestoreObstacle, planRestore } from './data';
 import { planPromotion, promote } from './promotion';
@@ -44,6 +51,7 @@ export const cluster: Topology<ClusterStatus> = {
   changeRows,
   revisedRows,
   changeSteps,
+  conversion,
   dataTransfer,
   readLiveState,
   readPending,

@@ -57,6 +57,10 @@ export function describeConnection(release: RenderedRelease): string[][] {
 
 export const dataTransfer = `create a second release and copy the data: ${guide('copy-data')}.`;
 
+export const conversion =
+  'move the data to a second release by hand, because no command takes it from a `RedisCluster` ' +
+  `to a \`Redis\`: ${guide('operate-shards/go-back-to-sentinel')}.`;
+
 export const changeSteps: { readonly [id: string]: StepType } = {
   'check-source': {
     text:

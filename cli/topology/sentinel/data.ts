@@ -1,6 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { textFile } from '../../../lib/internal';
+import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
@@ -61,7 +62,8 @@ export function planRestore(
   if (backup.parts)
     throw new CommandError(
       `nothing was changed: ${backup.name} is the backup of a RedisCluster, and ${release.name} ` +
-        'can load only a single RDB file. Restore it into a RedisCluster of any size',
+        'can load only a single RDB file. Restore it into a RedisCluster of any size, or merge ' +
+        `its files: ${guide('operate-shards/go-back-to-sentinel')}`,
     );
   return {
     subject: `all data of ${release.name}`,

@@ -6,6 +6,7 @@ import {
   accessRequirements,
   changeRows,
   changeSteps,
+  conversion,
   dataTransfer,
   describeConnection,
 } from './changes';
@@ -43,6 +44,7 @@ export const sentinel: Topology<SentinelStatus> = {
   planPromotion,
   promote,
   changeRows,
+  conversion,
   dataTransfer,
   changeSteps,
   accessRequirements,

@@ -320,8 +320,8 @@ test.each<[object, object, number, string]>([
   [{}, { failover: { nodeTimeout: '8s' }, requireFullCoverage: true }, 0, 'is enough'],
   [{}, { engine: { redis: '8.8.3' } }, 2, 'cannot read the data'],
   [{}, { name: 'other' }, 2, 'restore a backup'],
-  [{ kind: 'Redis' }, {}, 2, 'Change the `kind`'],
-  [{}, { kind: 'Redis' }, 2, 'Change the `kind`'],
+  [{ kind: 'Redis' }, {}, 2, 'operate-shards/grow-from-sentinel'],
+  [{}, { kind: 'Redis' }, 2, 'operate-shards/go-back-to-sentinel'],
 ])('diff of two files: %j to %j', async (from, to, expected, text) => {
   const { code = 0, output } = await run(['diff', write(from, 'old.yaml'), write(to)]);
   expect([code, output?.replace(/\s+/g, ' ')]).toEqual([expected, expect.stringContaining(text)]);
