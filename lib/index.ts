@@ -78,7 +78,7 @@ export {
   RedisProxy,
   type StandbyProps,
 } from './sentinel';
-export type { ReleaseProps } from './server';
+export type { CommonRedisProps, ReleaseProps } from './server';
 export {
   AccessMode,
   AclAccess,

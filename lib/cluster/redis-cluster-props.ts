@@ -1,18 +1,14 @@
-import type { Duration, Size } from 'cdk8s';
+import type { Duration } from 'cdk8s';
 import type { BackupProps } from '../backup';
 import type { CommonMetricsProps } from '../metrics';
 import type { RedisNetworkPolicyProps } from '../network';
 import type {
-  Auth,
-  MaxmemoryPolicy,
+  CommonRedisProps,
   PlacementProps,
   RedisContainerResources,
   RedisModule,
-  RedisPodProps,
   RedisStorage,
-  ReleaseProps,
   ResourcesProps,
-  Tls,
 } from '../server';
 
 /** Failover timing of a `RedisCluster`. */
@@ -39,7 +35,7 @@ export interface ClusterResourcesProps extends ResourcesProps {
 }
 
 /** The settings of a sharded release. All are optional, and all sizes are for each member. */
-export interface RedisClusterProps extends ReleaseProps {
+export interface RedisClusterProps extends CommonRedisProps {
   /**
    * The number of shards, which share the 16,384 slots evenly. Raising it restarts no member. To
    * lower it, use the CLI's `apply`, or set `drainingShards` first. On three nodes or zones, avoid
@@ -82,14 +78,6 @@ export interface RedisClusterProps extends ReleaseProps {
   readonly requireFullCoverage?: boolean;
 
   /**
-   * Whether to use defaults for local development and tests. Members may share a node and request
-   * less CPU, memory and disk.
-   *
-   * @default false
-   */
-  readonly development?: boolean;
-
-  /**
    * Each member's data volume.
    *
    * @default - an 8Gi PVC, or a larger one if `maxmemory` requires it
@@ -103,20 +91,6 @@ export interface RedisClusterProps extends ReleaseProps {
    * @default - 1Gi of memory for each member; see `ClusterResourcesProps` for each container
    */
   readonly resources?: ClusterResourcesProps;
-
-  /**
-   * Each member's `maxmemory` directive, as a Kubernetes quantity: `512Mi`.
-   *
-   * @default - as much as safely fits in the memory limit, such as 535Mi with a limit of 1Gi
-   */
-  readonly maxmemory?: Size | string;
-
-  /**
-   * The eviction policy that applies when a shard's memory usage reaches `maxmemory`.
-   *
-   * @default MaxmemoryPolicy.NOEVICTION
-   */
-  readonly maxmemoryPolicy?: MaxmemoryPolicy;
 
   /**
    * Additional or overriding directives for redis.conf, as for `Redis`.
@@ -135,33 +109,12 @@ export interface RedisClusterProps extends ReleaseProps {
   readonly modules?: RedisModule[];
 
   /**
-   * Authentication: a single password, ACL users with separate permissions (`Auth.acl()`), or none.
-   *
-   * @default - Auth.fromSecret(): the `redis-password` key of the Secret named after the release
-   */
-  readonly auth?: Auth;
-
-  /**
-   * TLS for all connections, including the cluster bus, and where the certificate comes from.
-   *
-   * @default Tls.none()
-   */
-  readonly tls?: Tls;
-
-  /**
    * Scheduling settings. Anti-affinity and spread constraints apply within each shard. The manager
    * takes the node selector, node affinity, tolerations and priority class.
    *
    * @default - the members of a shard on different nodes, and in different zones where possible
    */
   readonly placement?: PlacementProps;
-
-  /**
-   * Pod customization: metadata, image pulls, security context, volumes and extra containers.
-   *
-   * @default - no additions; user and group 999
-   */
-  readonly pod?: RedisPodProps;
 
   /**
    * Prometheus exporters, ServiceMonitor, alerts and Grafana dashboard.

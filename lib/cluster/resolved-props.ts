@@ -1,12 +1,5 @@
 import type { JobManifests } from '../backup';
-import {
-  checkFiles,
-  checkNamespaces,
-  checkType,
-  DESCRIPTOR_VERSION,
-  type ReplicaGroup,
-  type StringMap,
-} from '../core';
+import { checkFiles, checkNamespaces, checkType, type ReplicaGroup, type StringMap } from '../core';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -15,22 +8,15 @@ import {
 } from '../metrics';
 import { type NetworkSettings, resolveNetwork, type ServiceSettings } from '../network';
 import {
-  checkCommands,
-  checkContainerMounts,
-  checkKnownVulnerability,
   checkMounts,
-  checkPolicy,
-  givenSizes,
+  describeGroup,
   type MemberSettings,
-  moduleFiles,
   requirements,
   resolveCredentials,
   resolveEncryption,
   resolveExtras,
   resolvePod,
-  resolveResources,
-  resolveSettings,
-  resolveStorage,
+  resolveServer,
   type SecuritySettings,
 } from '../server';
 import { resolveClusterBackup } from './backup';
@@ -75,8 +61,6 @@ export function resolveProps(
   checkType('RedisClusterProps', '', props);
   const release = new ClusterRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
-  const { engine } = release;
-  const { development } = props;
 
   // The servers.
   const encryption = resolveEncryption(release, props.tls);
@@ -86,24 +70,11 @@ export function resolveProps(
   const credentials = resolveCredentials(release, props.auth, { components }, metrics.readableKeys);
   const users = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
-  checkKnownVulnerability(release, encryption);
-  const settings = resolveSettings({
-    release: release.name,
-    engine,
+  const { settings, storage, resources } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_CLUSTER,
-    sizes: {
-      ...givenSizes(props.storage, props.resources?.redis),
-      maxmemory: props.maxmemory,
-      development,
-    },
     receivesCopies: true,
-    maxmemoryPolicy: checkPolicy(engine, props.maxmemoryPolicy),
-    modules: moduleFiles(engine, props.modules),
-    redisConfig: props.redisConfig,
   });
-  const storage = resolveStorage(props.storage, settings.defaultVolume);
   checkData(settings, storage);
-  checkCommands({ release: release.name, engine, modules: settings.modules }, credentials.users);
   const files = checkFiles(clusterFiles(release, { settings, security, persistent: true }, users));
 
   // How they are reached.
@@ -118,7 +89,6 @@ export function resolveProps(
 
   // The pods.
   const pod = resolvePod(release, props.pod);
-  const resources = resolveResources(props.resources, settings.memoryLimit, development);
   const extras = resolveExtras(props.pod, {
     names: ['redis', 'exporter'],
     ports: [release.redisPort, release.busPort, ...metrics.ports],
@@ -130,25 +100,16 @@ export function resolveProps(
     extras,
   ];
   checkEnv(props.pod);
-  checkMounts('pod.volumeMounts', parts, props.pod?.volumeMounts);
-  checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
-  checkContainerMounts(parts, props.pod);
+  checkMounts(parts, props.pod, props.metrics?.volumeMounts);
 
   const resolveShard = (group: ReplicaGroup): MemberSettings => {
     const inputs = { release, group, pod, parts };
     return {
       ...inputs,
       storage,
-      placement: placeShard(release, group, props.placement, development),
+      placement: placeShard(release, group, props.placement, props.development),
       containers: [memberContainer(inputs, encryption, resources.redis)],
-      descriptor: {
-        version: DESCRIPTOR_VERSION,
-        topology: release.topology,
-        group: { name: group.name, members: release.membersPerShard },
-        engine: { family: engine.family, version: engine.version },
-        auth: credentials.mode,
-        tls: encryption.enabled,
-      },
+      descriptor: describeGroup(release, group, security),
     };
   };
   const shards = release.groups.map(resolveShard);

@@ -1,16 +1,6 @@
-import type { Size } from 'cdk8s';
 import type { BackupProps, RestoreProps } from '../backup';
 import type { RedisNetworkPolicyProps } from '../network';
-import type {
-  Auth,
-  MaxmemoryPolicy,
-  PlacementProps,
-  RedisModule,
-  RedisPodProps,
-  RedisStorage,
-  ReleaseProps,
-  Tls,
-} from '../server';
+import type { CommonRedisProps, PlacementProps, RedisModule, RedisStorage } from '../server';
 import type { MigrationProps, StandbyProps } from './external-source';
 import type { FailoverProps } from './failover-props';
 import type { CopyProps, VerificationProps } from './jobs';
@@ -20,7 +10,7 @@ import type { ProxyProps } from './proxy';
 import type { ServicesProps } from './services-props';
 
 /** The settings of a release. All are optional, and the defaults are suitable for production. */
-export interface RedisProps extends ReleaseProps {
+export interface RedisProps extends CommonRedisProps {
   /**
    * The number of members. Each member is a pod with a Redis or Valkey server and a Sentinel.
    *
@@ -48,14 +38,6 @@ export interface RedisProps extends ReleaseProps {
   readonly failover?: FailoverProps;
 
   /**
-   * Whether to use defaults for local development and tests. Members may share a node and request
-   * less CPU, memory and disk. Props that you set explicitly still apply.
-   *
-   * @default false
-   */
-  readonly development?: boolean;
-
-  /**
    * Each member's data volume. If you plan to add memory later, set the size explicitly. Otherwise,
    * raising the memory can raise the default PVC size, and a rolling update alone cannot resize
    * PVCs.
@@ -72,26 +54,6 @@ export interface RedisProps extends ReleaseProps {
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly resources?: SentinelResourcesProps;
-
-  /**
-   * The `maxmemory` directive, as a Kubernetes quantity: `512Mi`. About 90% to 95% of `maxmemory`
-   * is available for data. The replication backlog and the server's overhead use the rest.
-   *
-   * @default - as much as safely fits in the memory limit, such as 535Mi with a limit of 1Gi. If
-   * you set a volume size but no memory limit, `maxmemory` is also reduced to fit the volume.
-   * @constraint at least 14Mi, and small enough for the memory limit and the volume, if you set
-   * them
-   * @see https://redis.io/docs/latest/develop/reference/eviction/
-   */
-  readonly maxmemory?: Size | string;
-
-  /**
-   * The eviction policy that applies when memory usage reaches `maxmemory`.
-   *
-   * @default MaxmemoryPolicy.NOEVICTION
-   * @see https://redis.io/docs/latest/develop/reference/eviction/
-   */
-  readonly maxmemoryPolicy?: MaxmemoryPolicy;
 
   /**
    * Additional or overriding directives for redis.conf. Each key is a directive name, and each
@@ -129,15 +91,6 @@ export interface RedisProps extends ReleaseProps {
   readonly sentinelConfig?: { [directive: string]: string | number | boolean };
 
   /**
-   * Authentication: a single password, ACL users with separate permissions (`Auth.acl()`), or none.
-   * Passwords are read from Secrets.
-   *
-   * @default - Auth.fromSecret(): the `redis-password` key of the Secret named after the release
-   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
-   */
-  readonly auth?: Auth;
-
-  /**
    * Whether clients may discover the master through Sentinel without a password. Use this mode for
    * clients that cannot authenticate to Sentinel. They can only look up addresses and subscribe to
    * events, and Redis still requires the password. Without ACL users, Sentinel then rejects clients
@@ -149,27 +102,12 @@ export interface RedisProps extends ReleaseProps {
   readonly passwordlessDiscovery?: boolean;
 
   /**
-   * TLS for all connections, and where the certificate comes from.
-   *
-   * @default Tls.none()
-   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/
-   */
-  readonly tls?: Tls;
-
-  /**
    * Scheduling settings for the member pods. They do not apply to the proxy; use `proxy.placement`.
    *
    * @default - one member per node, spread across zones where possible
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
    */
   readonly placement?: PlacementProps;
-
-  /**
-   * Pod customization: metadata, image pulls, security context, volumes and extra containers.
-   *
-   * @default - no additions; user and group 999
-   */
-  readonly pod?: RedisPodProps;
 
   /**
    * Prometheus exporters, ServiceMonitor, alerts and Grafana dashboard.

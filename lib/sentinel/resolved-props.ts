@@ -3,7 +3,6 @@ import {
   checkFiles,
   checkNamespaces,
   checkType,
-  DESCRIPTOR_VERSION,
   type Descriptor,
   ifEnabled,
   type StringMap,
@@ -11,23 +10,16 @@ import {
 import { type MetricsSettings, type MonitoringManifests, resolveExporters } from '../metrics';
 import { type NetworkSettings, resolveNetwork, warnOfOpenServices } from '../network';
 import {
-  checkCommands,
-  checkContainerMounts,
-  checkKnownVulnerability,
   checkMounts,
-  checkPolicy,
-  givenSizes,
+  describeGroup,
   isDurable,
   type MemberSettings,
-  moduleFiles,
   resolveCredentials,
   resolveEncryption,
   resolveExtras,
   resolvePlacement,
   resolvePod,
-  resolveResources,
-  resolveSettings,
-  resolveStorage,
+  resolveServer,
   type SecuritySettings,
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
@@ -77,11 +69,10 @@ export function resolveProps(
   checkType('RedisProps', '', props);
   const release = new SentinelRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
-  const { development } = props;
   const proxyProps = ifEnabled(props.proxy);
 
   // The members.
-  const placement = resolvePlacement(release.group, props.placement, development);
+  const placement = resolvePlacement(release.group, props.placement, props.development);
   const pod = resolvePod(release, props.pod);
   const { master } = props.services ?? {};
   const serviceNames = proxyProps
@@ -97,34 +88,17 @@ export function resolveProps(
   );
   const users = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
-  checkKnownVulnerability(release, encryption);
-  const settings = resolveSettings({
-    release: release.name,
-    engine: release.engine,
+  const { settings, storage, resources } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_REDIS,
-    sizes: {
-      ...givenSizes(props.storage, props.resources?.redis),
-      maxmemory: props.maxmemory,
-      development,
-    },
     receivesCopies:
       release.members > 1 || [props.restore, props.migration, props.standby].some(Boolean),
-    maxmemoryPolicy: checkPolicy(release.engine, props.maxmemoryPolicy),
-    modules: moduleFiles(release.engine, props.modules),
-    redisConfig: props.redisConfig,
   });
   const sentinelDirectives = parseSentinelConfig(
     props.sentinelConfig ?? {},
     { release: release.name, engine: release.engine, modules: [] },
     release.masterName,
   );
-  const storage = resolveStorage(props.storage, settings.defaultVolume);
-  const resources = resolveResources(props.resources, settings.memoryLimit, development);
   const sentinelResources = resolveSentinelResources(props.resources?.sentinel);
-  checkCommands(
-    { release: release.name, engine: release.engine, modules: settings.modules },
-    credentials.users,
-  );
   const persistent = storage.claimTemplate !== undefined;
   const files = memberFiles(release, {
     settings,
@@ -191,9 +165,7 @@ export function resolveProps(
     replication?.part ?? {},
     restore?.part ?? {},
   ];
-  checkMounts('pod.volumeMounts', parts, props.pod?.volumeMounts);
-  checkMounts('metrics.volumeMounts', parts, props.metrics?.volumeMounts);
-  checkContainerMounts(parts, props.pod);
+  checkMounts(parts, props.pod, props.metrics?.volumeMounts);
 
   const external = (props.migration ?? props.standby)?.from._settings;
   const inputs = { release, group: release.group, pod, parts };
@@ -202,12 +174,7 @@ export function resolveProps(
     sentinel: sentinelResources.container,
   });
   const descriptor: Descriptor = {
-    version: DESCRIPTOR_VERSION,
-    topology: 'sentinel',
-    group: { name: release.name, members: release.members },
-    engine: { family: release.engine.family, version: release.engine.version },
-    auth: credentials.mode,
-    tls: encryption.enabled,
+    ...describeGroup(release, release.group, security),
     source: release.replicatesFrom,
     sourceAddress: external && `${external.hosts}:${external.port}/${external.masterName ?? ''}`,
   };

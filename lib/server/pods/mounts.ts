@@ -21,7 +21,7 @@ export const RESERVED_PATHS = [
  * @param parts the parts of the pod, with their volumes
  * @throws if the release or another element has the same path, or a mount has no volume
  */
-export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMount[] = []): void {
+function checkAdded(prop: string, parts: PodPart[], mounts: k8s.VolumeMount[] = []): void {
   const paths = mounts.map((mount) => posix.join('/', mount.mountPath).replace(/\/$/, '') || '/');
   // A mount below one of these hides its files: at /data/appendonlydir, all data.
   const taken = paths.findIndex((path) =>
@@ -52,11 +52,17 @@ export function checkMounts(prop: string, parts: PodPart[], mounts: k8s.VolumeMo
 }
 
 /**
- * Checks the mounts and devices of the user's own containers, which may use any path.
+ * Checks all of the user's mounts and devices. Those of their own containers may use any path.
  *
- * @throws if the pod lacks one of their volumes
+ * @throws if a path is taken, or the pod lacks one of the volumes
  */
-export function checkContainerMounts(parts: PodPart[], pod: RedisPodProps = {}): void {
+export function checkMounts(
+  parts: PodPart[],
+  pod: RedisPodProps = {},
+  ofExporter?: k8s.VolumeMount[],
+): void {
+  checkAdded('pod.volumeMounts', parts, pod.volumeMounts);
+  checkAdded('metrics.volumeMounts', parts, ofExporter);
   for (const list of ['initContainers', 'sidecars'] as const)
     for (const [index, container] of (pod[list] ?? []).entries())
       for (const field of ['volumeMounts', 'volumeDevices'] as const)

@@ -1,0 +1,60 @@
+import type { Size } from 'cdk8s';
+import type { MaxmemoryPolicy } from './configuration';
+import type { RedisPodProps } from './pods';
+import type { ReleaseProps } from './release';
+import type { Auth, Tls } from './security';
+
+/** The settings that are the same for every kind of release. */
+export interface CommonRedisProps extends ReleaseProps {
+  /**
+   * Whether to use defaults for local development and tests. Members may share a node and request
+   * less CPU, memory and disk. Props that you set explicitly still apply.
+   *
+   * @default false
+   */
+  readonly development?: boolean;
+
+  /**
+   * Each member's `maxmemory` directive, as a Kubernetes quantity: `512Mi`. About 90% to 95% of it
+   * is available for data. The replication backlog and the server's overhead use the rest.
+   *
+   * @default - as much as safely fits in the memory limit, such as 535Mi with a limit of 1Gi. If
+   * you set a volume size but no memory limit, `maxmemory` is also reduced to fit the volume.
+   * @constraint at least 14Mi, and small enough for the memory limit and the volume, if you set
+   * them
+   * @see https://redis.io/docs/latest/develop/reference/eviction/
+   */
+  readonly maxmemory?: Size | string;
+
+  /**
+   * The eviction policy that applies when memory usage reaches `maxmemory`.
+   *
+   * @default MaxmemoryPolicy.NOEVICTION
+   * @see https://redis.io/docs/latest/develop/reference/eviction/
+   */
+  readonly maxmemoryPolicy?: MaxmemoryPolicy;
+
+  /**
+   * Authentication: a single password, ACL users with separate permissions (`Auth.acl()`), or none.
+   * Passwords are read from Secrets.
+   *
+   * @default - Auth.fromSecret(): the `redis-password` key of the Secret named after the release
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
+   */
+  readonly auth?: Auth;
+
+  /**
+   * TLS for all connections, including those between members, and where the certificate comes from.
+   *
+   * @default Tls.none()
+   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/
+   */
+  readonly tls?: Tls;
+
+  /**
+   * Pod customization: metadata, image pulls, security context, volumes and extra containers.
+   *
+   * @default - no additions; user and group 999
+   */
+  readonly pod?: RedisPodProps;
+}
