@@ -1,9 +1,9 @@
 # Sourced by: the scripts that watch or order a move, as engine.sh.
 # Changes:    nothing by itself. This is atomic slot migration in Redis 8.4 and later.
 
-# start_move SOURCE TARGET FIRST LAST: the target pulls.
+# start_move SOURCE TARGET FIRST LAST: prints the reply. The target pulls.
 start_move() {
-  order "$2" MIGRATION IMPORT "$3" "$4"
+  redis "$2" CLUSTER MIGRATION IMPORT "$3" "$4"
 }
 
 # is_still HOST: it answers, and takes part in no move.

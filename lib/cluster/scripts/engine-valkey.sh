@@ -1,11 +1,16 @@
 # Sourced by: the scripts that watch or order a move, as engine.sh.
 # Changes:    nothing by itself. This is atomic slot migration in Valkey 9.0 and later.
 
-# start_move SOURCE TARGET FIRST LAST: the source pushes. It logs in as the user "replica".
+# start_move SOURCE TARGET FIRST LAST: prints the reply. The source pushes, as the user "replica".
 # Unlike Redis, Valkey does not copy functions, and FCALL would fail on a new shard.
 start_move() {
-  [ "$(redis "$1" -D '' FUNCTION DUMP | redis "$2" -X dump FUNCTION RESTORE dump REPLACE)" = OK ] &&
-    order "$1" MIGRATESLOTS SLOTSRANGE "$3" "$4" NODE "$(redis "$2" CLUSTER MYID)"
+  local reply
+  reply=$(redis "$1" -D '' FUNCTION DUMP | redis "$2" -X dump FUNCTION RESTORE dump REPLACE)
+  if [ "$reply" = OK ]; then
+    redis "$1" CLUSTER MIGRATESLOTS SLOTSRANGE "$3" "$4" NODE "$(redis "$2" CLUSTER MYID)"
+  else
+    echo "copying functions: $reply"
+  fi
 }
 
 # is_still HOST: it answers, and takes part in no move.

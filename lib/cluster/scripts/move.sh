@@ -68,7 +68,7 @@ hold_back_shard() {
 count_attempt() {
   [ "$1" = "$move" ] || attempts=0
   if [ "$attempts" -ge "$ATTEMPTS" ] && [ $(($(now) - attempted_at)) -lt "$BACKOFF_SECONDS" ]; then
-    report move-failing "$1 keeps failing:" $(move_error "$2") $(move_error "$3")
+    report move-failing "$1 keeps failing:" $refusal $(move_error "$2") $(move_error "$3")
     return
   fi
   move=$1 attempts=$((attempts + 1)) attempted_at=$(now)
@@ -94,6 +94,7 @@ END
   has_room "$target" "$bytes" || report no-room "shard $to has no memory for more slots" || return
   count_attempt "moving slot $last from shard $from to shard $to" "$target" "$source" &&
     hold_back_shard "$to" || return
-  start_move "$source" "$target" $((last - count + 1)) "$last"
+  refusal=$(start_move "$source" "$target" $((last - count + 1)) "$last" | grep -vxE 'OK|\w{40}')
+  log "moving $count slots from shard $from to shard $to" $refusal
   hold_back_shard "$to" && report_moving # again, in case this script had stalled in between
 }
