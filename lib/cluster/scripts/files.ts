@@ -36,6 +36,10 @@ export function clusterFiles(
   return {
     ...sharedScripts(settings),
     ...Object.fromEntries([...SCRIPTS, ...helpers].map((name) => [name, read(name)])),
+    README: fillTemplate(read('readme.txt'), {
+      name: release.name,
+      detection: Math.round(release.nodeTimeoutMilliseconds / 1000) + 3,
+    }),
     'engine.sh': read(`engine-${release.engine.family}.sh`),
     'redis.conf': renderRedisConf(release, settings, encryption, replication),
     'cluster.conf': fillTemplate(read('cluster.conf'), {
