@@ -4,6 +4,8 @@
 // by default. To run every test on both engines:
 //   SHARDS=all npx jest --selectProjects=servers --testPathPatterns=shards
 
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RedisClusterProps } from '../../lib';
 import { requireEngine } from './engines';
@@ -63,6 +65,11 @@ async function loseVolumes(release: LocalShards, ...numbers: number[]): Promise<
   release.start(...numbers);
 }
 
+function editNodesConf(release: LocalShards, number: number, edit: (text: string) => string) {
+  const file = join(release.folder, `data-${number}`, 'nodes.conf');
+  writeFileSync(file, edit(readFileSync(file, 'utf8')));
+}
+
 describe('stops and crashes', () => {
   scenario('a rolling update loses nothing', { sample: [VALKEY] }, async (run) => {
     const stall = await run.planned('rolling update', () => run.controller.restartAll());
@@ -116,6 +123,27 @@ describe('stops and crashes', () => {
       await Promise.all(release.numbers.map((number) => release.crash(number)));
       release.start();
     });
+  });
+
+  // The Services are new, so the volumes know only addresses that are gone, or are another's now.
+  scenario('a reinstall finds its data', { sample: [REDIS] }, async (run) => {
+    const { release } = run;
+    const [late, other] = await release.settled();
+    await release.manager.crash();
+    await Promise.all(release.numbers.map((number) => release.crash(number)));
+    const address = (number: number) => release.network.address(number);
+    const former = new Map(
+      release.numbers.map((each) => [address(each), address(each === late ? other : each + 50)]),
+    );
+    for (const number of release.numbers)
+      editNodesConf(release, number, (text) =>
+        text.replace(/\d+\.\d+\.\d+\.\d+/g, (host) => former.get(host) ?? host),
+      );
+    release.start(...release.numbers.filter((number) => number !== late));
+    release.startManager();
+    await sleep(15_000); // long enough for its replica to be elected with the wrong data
+    release.start(late);
+    await run.expectOldKeys();
   });
 
   scenario('all masters are killed at once, and one loses its volume', {}, (run) =>
@@ -242,6 +270,29 @@ describe('moves', () => {
       },
     );
   }
+
+  inMoves('the target loses its volume before the handover', { crashes: 1 }, (run, { target }) =>
+    loseVolumes(run.release, target),
+  );
+
+  // That moment lasts about a millisecond, so the test writes the file as the server would have.
+  inMoves(
+    'the target dies after it has saved its new slots, and before it announces them',
+    { crashes: 0 },
+    async ({ release }, { source, target }) => {
+      await release.crash(target);
+      const nodes = `${await release.ask(source, (redis) => redis.cluster('NODES'))}`;
+      const slots = /myself.*connected(.*)/.exec(nodes)?.[1] ?? '';
+      editNodesConf(release, target, (text) =>
+        text
+          .replace(slots, '')
+          .replace(/(myself\S* - \d+ \d+) \d+( .*)/, `$1 1000$2${slots}`)
+          .replace(/currentEpoch \d+/, 'currentEpoch 1000'),
+      );
+      await sleep(3000);
+      release.start(target);
+    },
+  );
 
   inMoves(
     'planned stops in a move lose nothing',

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Called by: Kubernetes, as the command of the container "redis".
-# Changes:   has a replica take over before the server starts and after it ends, writes REDIS_CONF,
-#            and runs the server, with reconcile.sh beside it.
+# Changes:   has a replica take over before the server starts and after it ends, corrects
+#            nodes.conf, writes REDIS_CONF, and runs the server, with reconcile.sh beside it.
 . /etc/redis/startup.sh
 
 # Without its data, a master would come back with its slots and no keys.
@@ -10,6 +10,29 @@ drop_identity_without_data() {
     log 'the data files are gone: starting as a new node'
     mv nodes.conf nodes.conf.old
   fi
+}
+
+# The target of a move saves its new slots and epoch, and then announces them. If it died in
+# between, the source has gone on taking writes. So unless some node knows that epoch, a released
+# master keeps the slots that it claims: of two lines with one slot, the server takes the first.
+undo_unannounced_move() {
+  local host
+  grep -qs myself,master,nofailover nodes.conf || return 0
+  for host in $(sed -n 's/^[^ ]* \([^ ]*\):[0-9]*@.*/\1/p' nodes.conf); do
+    redis "$host" CLUSTER NODES
+  done | awk -v own="$(grep myself nodes.conf)" '
+    BEGIN { split(own, self) }
+    { slots = $0; sub(/.*connected/, "", slots) }
+    FILENAME != "nodes.conf" {
+      if ($1 == self[1] && $7 > epoch) epoch = $7
+      if ($3 == "myself,master") claims[$1] = slots
+      next
+    }
+    $3 ~ /^master/ && $1 in claims && claims[$1] != slots { $0 = $0 claims[$1]; differs = 1 }
+    !/myself/
+    END { $0 = own; $7 = epoch + 0; print; exit !differs || $7 >= self[7] }
+  ' - nodes.conf > nodes.conf.new && mv nodes.conf.new nodes.conf && log 'undid an unannounced move'
+  rm -f nodes.conf.new
 }
 
 others_answer() {
@@ -80,6 +103,7 @@ main() {
     retry "$REPLICA_SECONDS" others_answer || log 'starting although a replica does not answer'
   fi
   yield_to_replica
+  undo_unannounced_move
   prepare_disk
   rm "$LAST_WRITE"
   print_config > "$REDIS_CONF"

@@ -14,10 +14,11 @@ ATTEMPTS=3
 
 move='' attempts=0
 
+# Only masters count. A Valkey replica lists its master's move, and still does when that is gone.
 watch_moves() {
   local member
   for member in $busy; do
-    if [ -n "$(pick id "address == \"$member\"")" ]; then
+    if [ -n "$(pick id "address == \"$member\" && master == \"-\"")" ]; then
       cancel_failed_move "$member"
       report_moving
       return

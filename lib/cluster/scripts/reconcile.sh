@@ -15,6 +15,16 @@ is_in_sync() {
     has_offset "$info" "$(field "$master" master_repl_offset)" && ! is_rewriting "$info"
 }
 
+# find_master STATE: fails while this replica calls another address than its master's. After a
+# reinstall, Redis keeps calling the old one, which may be another member's by now.
+find_master() {
+  local host
+  host=$(field "$1" master_address)
+  has "$1" "master_host:$host" && return
+  [ -z "$host" ] || order "$LOCALHOST" REPLICATE "$(field "$1" master_id)"
+  return 1
+}
+
 # has_its_place STATE: false for a new node, even if replicas still call at its address.
 has_its_place() {
   has "$1" role:slave || has "$1" serving:1 || has "$1" followed:1 || [ -z "$OTHERS" ]
@@ -26,7 +36,7 @@ is_fit() {
   if is_master "$1"; then
     has "$1" cluster_state:ok && is_still "$LOCALHOST"
   else
-    has "$1" suspects:0 && is_in_sync "$1"
+    find_master "$1" && has "$1" suspects:0 && is_in_sync "$1"
   fi
 }
 
