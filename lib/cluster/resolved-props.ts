@@ -1,5 +1,12 @@
 import type { JobManifests } from '../backup';
-import { checkFiles, checkNamespaces, checkType, type ReplicaGroup, type StringMap } from '../core';
+import {
+  checkFiles,
+  checkNamespaces,
+  checkType,
+  type ReplicaGroup,
+  type StringMap,
+  warn,
+} from '../core';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -61,6 +68,13 @@ export function resolveProps(
   checkType('RedisClusterProps', '', props);
   const release = new ClusterRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
+
+  if (release.shards === 4)
+    warn(
+      release.name,
+      'on three nodes or zones, one has two of the four masters, and all shards stop if it fails. ' +
+        'Use 3 or 5 shards there.',
+    );
 
   // The servers.
   const encryption = resolveEncryption(release, props.tls);

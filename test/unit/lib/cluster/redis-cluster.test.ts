@@ -73,6 +73,15 @@ test('synth warns of a bus that nothing protects', () => {
   warn.mockRestore();
 });
 
+test('synth warns that four shards do not survive the loss of one of three nodes', () => {
+  const warn = jest.spyOn(console, 'warn').mockImplementation();
+  render({ shards: 5 });
+  expect(warn).not.toHaveBeenCalled();
+  render({ shards: 4 });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('three nodes'));
+  warn.mockRestore();
+});
+
 test('a connected workload gets a login, waits for the cluster, and is not restarted by scaling', () => {
   const connected = (shards: number) =>
     render({ shards, ...SECURED }, (cluster) => {
