@@ -5,6 +5,7 @@ import { statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { ShardedRelease } from '../cluster/sharded-release';
 import { requireEngine } from '../servers/engines';
 import { until } from '../servers/poll';
@@ -23,7 +24,7 @@ export async function timeMove(release: ShardedRelease) {
   const props = { resources: { redis: { memoryLimit: '2560Mi', memoryRequest: '256Mi' } } };
   await release.install({ ...props, shards: 4 });
   const { connection } = release;
-  const { master } = (await shardsSettled(connection))[3];
+  const master = (await findFinalMasters(release))[3];
   const tags = await findTags(master, connection);
   await asking(master, connection, async (redis) => {
     while (Number(field(await redis.info('memory'), 'used_memory_dataset')) < 1e9) {
@@ -49,6 +50,16 @@ export async function timeMove(release: ShardedRelease) {
   const report = await release.underLoad('moving 1 GB', drain, { writers: 1 });
   const lost = report.lost + Math.max(0, before - (await count()));
   return { gigabytes: 1, seconds, stall: report.longestStallMs, lost };
+}
+
+/** The masters, once the manager has spread them: it moves one after every quiet period. */
+async function findFinalMasters({ connection }: ShardedRelease): Promise<Address[]> {
+  const find = async () => (await shardsSettled(connection)).map(({ master }) => master);
+  for (;;) {
+    const masters = await find();
+    await sleep(45_000);
+    if (isDeepStrictEqual(masters, await find())) return masters;
+  }
 }
 
 /** Those of 20,000 hash tags whose slots a master owns. */
@@ -80,7 +91,7 @@ export async function measureThroughput(
     await release.apply({ ...props, shards });
     await release.settled(290);
     const { connection } = release;
-    const masters = (await shardsSettled(connection)).map(({ master }) => master);
+    const masters = await findFinalMasters(release);
     const keys = await Promise.all(masters.map((master) => findTags(master, connection)));
     const counts = await Promise.all(
       masters.map((master, shard) => flood(master, connection, keys[shard])),
