@@ -29,12 +29,18 @@ const SECONDS_BEFORE = 2;
 
 /** The data has no time of the fault, so a run is aligned where its longest gap begins. */
 export function aligned(writesPer100Ms) {
-  let [start, longest, gap] = [writesPer100Ms.indexOf(Math.min(...writesPer100Ms)), 0, 0];
-  for (const [index, writes] of writesPer100Ms.entries()) {
+  // The first and the last interval with writes are partial, and would pass for a short gap.
+  const first = writesPer100Ms.findIndex((writes) => writes > 0) + 1;
+  const full = writesPer100Ms.slice(first, -1);
+  let [start, longest, gap] = [full.indexOf(Math.min(...full)), 0, 0];
+  for (const [index, writes] of full.entries()) {
     gap = writes === 0 ? gap + 1 : 0;
     if (gap > longest) [start, longest] = [index - gap + 1, gap];
   }
-  return writesPer100Ms.map((writes, index) => ({ time: (index - start) / 10, rate: writes * 10 }));
+  return writesPer100Ms.map((writes, index) => ({
+    time: (index - first - start) / 10,
+    rate: writes * 10,
+  }));
 }
 
 const short = (rate) => (rate < 1000 ? rate : `${rate / 1000}k`);
