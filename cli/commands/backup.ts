@@ -89,7 +89,7 @@ The backup of a RedisCluster is a tar archive, with an RDB file for each shard a
     '[backup]': 'a name from backup list, or "latest" (default: the current data)',
     ...RELEASE_ARGUMENT,
   },
-  options: { '--to <file>': 'the new file (default: NAME-TIME.rdb)', ...JSON_OPTION },
+  options: { '--to <file>': 'the new file (default: NAME-TIME.rdb or .tar)', ...JSON_OPTION },
   examples: {
     'Download the current data': 'backup download -n shop --to dump.rdb',
     'Download the latest backup': 'backup download latest -n shop',

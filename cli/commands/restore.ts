@@ -25,7 +25,7 @@ has lost all its volumes, it also gets its slots back; "empty" does that without
     ...RELEASE_ARGUMENT,
   },
   options: {
-    '--save-to <file>': 'save the old data here (default: NAME-before-restore-TIME.rdb)',
+    '--save-to <file>': 'save the old data here (default: NAME-before-restore-TIME.rdb or .tar)',
     '--from <name>': 'read the backup from the store of another release in the namespace',
     '--shard <numbers>': 'restore only this shard, or these: 1,2',
     ...JSON_OPTION,

@@ -149,8 +149,9 @@ export const changeRows: readonly Row[] = [
     props: ['shards', 'drainingShards'],
     steps: ['drain', 'delete-groups'],
     why:
-      'Their keys would be gone with them, so the shards must be drained first. With Argo CD or ' +
-      `Flux, that takes two commits: ${guide('operate-shards/with-gitops')}.`,
+      '`apply` first moves their slots to the remaining shards, which keeps every key. With Argo ' +
+      'CD or Flux, you must do that in a commit of its own, or the keys go with the shards: ' +
+      `${guide('operate-shards/with-gitops')}.`,
     background:
       'When `diff` compares two files, it assumes this of every shard that was not draining.',
     when: removesSlots,

@@ -13,12 +13,9 @@ export function summarize(status: ClusterStatus): ReturnType<Topology['summarize
   const list = (preposition: string, all: ShardStatus[]) =>
     all.length > 0 ? ` ${preposition} shard ${all.map(({ shard }) => shard).join(', ')}` : '';
   const gives = ({ slots = 0, share = 0 }: ShardStatus) => slots > share;
-  const route =
-    list('from', moving.filter(gives)) +
-    list(
-      'to',
-      moving.filter((shard) => !gives(shard)),
-    );
+  // A source that is down to its share does neither, but it is still deleting the moved keys.
+  const takes = ({ slots = 0, share = 0 }: ShardStatus) => slots < share;
+  const route = list('from', moving.filter(gives)) + list('to', moving.filter(takes));
   const isSeen = !isHidden(status);
   return {
     master: isSeen ? `${serving} of ${counted(shards.length, 'shard')}` : 'not seen',

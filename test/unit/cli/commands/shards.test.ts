@@ -71,6 +71,13 @@ All is well.
     expect(output).toMatch(/^3 +0 -> 4096 /m);
   });
 
+  it('does not take a source that is down to its share for the target', async () => {
+    const fake = growing();
+    fake.member(0, 0).slots = '0-4095';
+    fake.member(3, 0).slots = '4096-5460';
+    expect((await run(['status'])).output).toMatch(/, now to shard 3$/m);
+  });
+
   it('names the command that brings a lost shard back', async () => {
     const fake = new ShardedCluster();
     const lost = fake.member(1, 0);
