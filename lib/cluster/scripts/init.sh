@@ -19,6 +19,7 @@ drop_identity_without_data() {
 undo_unannounced_move() {
   local host
   grep -qs myself,master,nofailover nodes.conf || return 0
+  # shellcheck disable=SC2013 # addresses have no spaces
   for host in $(sed -n 's/^[^ ]* \([^ ]*\):[0-9]*@.*/\1/p' nodes.conf); do
     redis "$host" CLUSTER NODES
   done | awk -v own="$(grep myself nodes.conf)" '
