@@ -60,8 +60,8 @@ shards as fast as they can, and repeat a write that fails. *Downtime* is the lon
 acknowledged write, in ms. *Lost* counts acknowledged writes, old keys and counters that went back,
 and *errors* those that reached the application, each summed over all runs.
 
-After all pods are deleted, the shards return one by one, and a single write ends a downtime. It can
-take more than twice as long until all of them serve again.
+A single acknowledged write ends a downtime. After all pods are deleted, a few writes can succeed
+early, so the time until writes flow steadily again can be more than twice the downtime.
 
 ${section(['Event', 'Engine', 'Downtime (min / median / max)', 'Runs', 'Lost', 'Errors'], events)}
 

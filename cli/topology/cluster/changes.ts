@@ -149,11 +149,11 @@ export const changeRows: readonly Row[] = [
     props: ['shards', 'drainingShards'],
     steps: ['drain', 'delete-groups'],
     why:
-      '`apply` first moves their slots to the remaining shards, which keeps every key. With Argo ' +
-      'CD or Flux, you must do that in a commit of its own, or the keys go with the shards: ' +
+      '`cdk8s-redis-ha apply` drains them first, which keeps every key. With kubectl, Argo CD or ' +
+      'Flux, you must drain them in a separate change, or their keys become unavailable: ' +
       `${guide('operate-shards/with-gitops')}.`,
     background:
-      'When `diff` compares two files, it assumes this of every shard that was not draining.',
+      'When `diff` compares two files, it assumes that a shard owns slots unless it was draining.',
     when: removesSlots,
   },
   {
