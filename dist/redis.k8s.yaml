@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-3ac17007
+  name: redis-config-d11ab354
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -61,20 +61,6 @@ data:
       echo "$newest"
     }
 
-    # Prints empty, incomplete (a full sync has not reached the disk, or there is only a dump.rdb), or
-    # complete. Complete does not mean current, or undamaged.
-    disk_state() {
-      if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
-        echo incomplete
-      elif [ -e "$(data_file)" ]; then
-        echo complete
-      elif [ -e /data/dump.rdb ]; then
-        echo incomplete
-      else
-        echo empty
-      fi
-    }
-
     # Prints the mtime of LAST_WRITE, or else of the AOF, in seconds since 1970, or 0.
     last_write() {
       local file="$LAST_WRITE"
@@ -101,21 +87,6 @@ data:
 
     is_rewriting() {
       has "$1" aof_rewrite_in_progress:1 || has "$1" aof_rewrite_scheduled:1
-    }
-
-    is_aof_stalled() {
-      has "$1" aof_enabled:0 && return
-      has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1
-    }
-
-    # reconcile_disk INFO
-    reconcile_disk() {
-      if ! is_aof_stalled "$1"; then
-        [ ! -e "$AOF_STALLED" ] || rm -v "$AOF_STALLED"
-      elif [ ! -e "$AOF_STALLED" ]; then
-        log 'the AOF is not being written: marking it incomplete'
-        touch "$AOF_STALLED"
-      fi
     }
   choose-copy.sh: |
     #!/bin/sh
@@ -149,6 +120,39 @@ data:
     . /etc/redis/library.sh
 
     exec "$CLI" $CLI_OPTIONS "$@"
+  disk.sh: |
+    # Sourced by: the scripts that judge or watch this pod's disk, as disk.sh.
+    # Changes:    nothing by itself. This tells whether the AOF is a copy to start a master from.
+    . /etc/redis/aof.sh
+
+    # Prints empty, incomplete (a full sync has not reached the disk, or there is only a dump.rdb), or
+    # complete. Complete does not mean current, or undamaged.
+    disk_state() {
+      if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
+        echo incomplete
+      elif [ -e "$(data_file)" ]; then
+        echo complete
+      elif [ -e /data/dump.rdb ]; then
+        echo incomplete
+      else
+        echo empty
+      fi
+    }
+
+    is_aof_stalled() {
+      has "$1" aof_enabled:0 && return
+      has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1
+    }
+
+    # reconcile_disk INFO
+    reconcile_disk() {
+      if ! is_aof_stalled "$1"; then
+        [ ! -e "$AOF_STALLED" ] || rm -v "$AOF_STALLED"
+      elif [ ! -e "$AOF_STALLED" ]; then
+        log 'the AOF is not being written: marking it incomplete'
+        touch "$AOF_STALLED"
+      fi
+    }
   failover.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
@@ -192,6 +196,7 @@ data:
     # Changes:   deletes Redis's temporary files, writes LAST_WRITE and REDIS_CONF, calls prepare_disk,
     #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
     . /etc/redis/startup.sh
+    . /etc/redis/disk.sh
 
     # all_others TEST: every other member answers, and its INFO passes the test.
     all_others() {
@@ -288,7 +293,6 @@ data:
     . /etc/redis/timing.sh
     . /etc/redis/topology.sh
 
-    REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
     STOPPING=/run/redis/stopping     # the preStop hook has begun: do not release this member
     LAST_WRITE=/data/last-write      # see recover_from_last_run in startup.sh
@@ -359,16 +363,9 @@ data:
 
     # --- Talking to servers. A reply may be an error message, or empty after a timeout.
 
-    # ask PORT HOST COMMAND...
-    ask() {
-      local port="$1" host="$2"
-      shift 2
-      timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -p "$port" -h "$host" "$@" 2>&1
-    }
-
-    # redis HOST COMMAND...
+    # redis HOST [OPTION...] COMMAND...: with -p PORT, it asks another server of that host.
     redis() {
-      ask 6379 "$@"
+      timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
     }
 
     # redis_ok HOST COMMAND...: succeeds if the reply is OK.
@@ -393,23 +390,6 @@ data:
       redis_ok "$LOCALHOST" CONFIG SET "$@"
     }
 
-    # send COMMAND...: sends several commands to this pod's Redis, on one connection.
-    send() {
-      printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
-    }
-
-    # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
-    in_parallel() (
-      for host in $1; do
-        "$2" "$host" "${3:-}" &
-      done
-      wait
-    )
-
-    list_members() {
-      printf '%s\n' $MEMBERS
-    }
-
     # --- Reading replies. INFO is name:value lines, as from redis_info.
 
     # field INFO NAME: prints the value, or one value per server if INFO describes several.
@@ -428,10 +408,6 @@ data:
 
     is_master() {
       has "$1" role:master
-    }
-
-    is_loading() {
-      has "$1" loading:1
     }
 
     is_linked() {
@@ -488,7 +464,7 @@ data:
     # Called by: init.sh. Runs beside Redis for as long as that runs.
     # Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
     . /etc/redis/library.sh
-    . "/etc/redis/$PERSISTENCE.sh"
+    . /etc/redis/disk.sh
 
     # is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
     is_in_sync() {
@@ -607,7 +583,7 @@ data:
     # Changes:   only the name of its own connection to Sentinel. Other pods read it with disk_report,
     #            even while this pod's Redis can't start.
     . /etc/redis/library.sh
-    . "/etc/redis/$PERSISTENCE.sh"
+    . /etc/redis/disk.sh
 
     while sleep "$IDLE_SECONDS"; do
       echo "CLIENT SETNAME disk:$(disk_state):$(last_write)"
@@ -749,7 +725,7 @@ data:
       fi
     }
 
-    # After a forced deletion the old pod may still use the volume. In /data this takes REDIS_LOCK.
+    # After a forced deletion the old pod may still use the volume. This waits for its lock.
     # The kernel frees the lock however the container ends.
     lock_directory() {
       mkdir -p "$1"
@@ -773,13 +749,6 @@ data:
       touch -d "@$(last_write)" "$LAST_WRITE"
     }
 
-    # print_template MASTER FILE...
-    print_template() {
-      local master="$1"
-      shift
-      sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
-    }
-
     # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
     # so no key pattern can add a rule or a line.
     print_users() {
@@ -800,16 +769,6 @@ data:
 
     sha256() {
       sha256sum | cut -c 1-64
-    }
-
-    # Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
-    # would not reap the orphans that BusyBox's `timeout` leaves behind.
-    run_redis() {
-      sh /etc/redis/reconcile.sh 9>&- &
-      "$SERVER" "$REDIS_CONF" &
-      trap 'kill $!; wait $!; exit $?' TERM
-      wait $!
-      exit
     }
   status.sh: |
     #!/bin/sh
@@ -1127,11 +1086,29 @@ data:
     #
     # timing.sh lists the scripts' waits. A release with one member has no failover scripts.
 
+    REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
     ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
+
+    # send COMMAND...: sends several commands to this pod's Redis, on one connection.
+    send() {
+      printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+    }
+
+    # in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+    in_parallel() (
+      for host in $1; do
+        "$2" "$host" "${3:-}" &
+      done
+      wait
+    )
+
+    list_members() {
+      printf '%s\n' $MEMBERS
+    }
 
     # sentinel SUBCOMMAND...: asks this pod's Sentinel.
     sentinel() {
-      ask 26379 "$LOCALHOST" SENTINEL "$@"
+      redis "$LOCALHOST" -p 26379 SENTINEL "$@"
     }
 
     # sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
@@ -1146,7 +1123,7 @@ data:
 
     # master_named_by HOST: the address that this Sentinel gives to clients.
     master_named_by() {
-      ask 26379 "$1" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+      redis "$1" -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
     }
 
     # Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
@@ -1160,7 +1137,7 @@ data:
     # disk_report HOST: prints "STATE LAST_WRITE" from report-disk.sh in that pod, or nothing.
     # Any client can name itself, so only a local one counts.
     disk_report() {
-      ask 26379 "$1" CLIENT LIST |
+      redis "$1" -p 26379 CLIENT LIST |
         sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
     }
 
@@ -1171,6 +1148,10 @@ data:
     # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
     tune_sentinel() {
       [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+    }
+
+    is_loading() {
+      has "$1" loading:1
     }
 
     is_held_back() {
@@ -1185,6 +1166,23 @@ data:
     # True of any replica, unless the release replicates from outside (a standby or a migration).
     replicates_member() {
       has "$MEMBERS" "$(field "$1" master_host)"
+    }
+
+    # print_template MASTER FILE...
+    print_template() {
+      local master="$1"
+      shift
+      sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
+    }
+
+    # Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+    # would not reap the orphans that BusyBox's `timeout` leaves behind.
+    run_redis() {
+      sh /etc/redis/reconcile.sh 9>&- &
+      "$SERVER" "$REDIS_CONF" &
+      trap 'kill $!; wait $!; exit $?' TERM
+      wait $!
+      exit
     }
   users.acl: |
     # Server, user, rights. Members and clients log in as default.
@@ -1713,7 +1711,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-3ac17007
+            name: redis-config-d11ab354
           name: config
         - emptyDir:
             medium: Memory

@@ -41,8 +41,11 @@ print_offset() {
 
 # Prints the replica with the most writes, which spares the master a fork, or else the master.
 choose_source() {
-  in_parallel "$MEMBERS" print_offset "$(current_master)" | sort -nr | awk 'NR == 1 { print $2 }' |
-    grep . || running_master
+  local master member
+  master=$(current_master)
+  for member in $MEMBERS; do
+    print_offset "$member" "$master" &
+  done | sort -nr | awk 'NR == 1 { print $2 }' | grep . || running_master
 }
 
 is_answering() {

@@ -5,7 +5,7 @@
 
 DUMP=/data/dump.rdb
 START_SECONDS=600
-# shellcheck disable=SC2034 # for `ask` and `retry`: a fork can be slow
+# shellcheck disable=SC2034 # for `redis` and `retry`: a fork can be slow
 REPLY_SECONDS=30 RETRY_SECONDS=$BUSY_SECONDS
 
 # BGSAVE is refused while another child process runs.

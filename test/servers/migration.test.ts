@@ -189,7 +189,7 @@ describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
     await configure('SET', 'appendonly', 'yes');
     const container = release.pod(0).container('redis');
     await until('a complete disk', 20, async () => {
-      const { output } = await container.exec(['sh', '-c', '. /etc/redis/startup.sh; disk_state']);
+      const { output } = await container.exec(['sh', '-c', '. /etc/redis/disk.sh; disk_state']);
       return output === 'complete\n';
     });
   }, 40_000);

@@ -12,7 +12,7 @@ readonly ARCHIVE=/backup/dump.tar
 readonly INDEX=shards.txt
 readonly BLOCK=512
 readonly SETTLE_SECONDS=20
-# shellcheck disable=SC2034 # for `ask` and `retry`: no failover is waiting for these replies
+# shellcheck disable=SC2034 # for `redis` and `retry`: no failover is waiting for these replies
 REPLY_SECONDS=5 RETRY_SECONDS=1
 
 fail() {
@@ -21,7 +21,7 @@ fail() {
 
 # members_of SHARD
 members_of() {
-  list_members | sed -n "$(($1 * SHARD_SIZE + 1)),$((($1 + 1) * SHARD_SIZE))p" | paste -s -d ' ' -
+  echo "$MEMBERS" | cut -d ' ' -f "$(($1 * SHARD_SIZE + 1))-$((($1 + 1) * SHARD_SIZE))"
 }
 
 # describe_shard SHARD: prints its line of INDEX. Nothing if it has no slots, or moves some.

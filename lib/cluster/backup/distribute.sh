@@ -15,7 +15,7 @@
 
 TIMEOUT_SECONDS=60
 CATCH_UP_SECONDS=3600
-# shellcheck disable=SC2034 # for `ask` and `retry`: no failover is waiting for these replies
+# shellcheck disable=SC2034 # for `redis` and `retry`: no failover is waiting for these replies
 REPLY_SECONDS=30 RETRY_SECONDS=$BUSY_SECONDS
 
 # FLUSHALL may be disabled, and would block a large master until it is taken for dead.

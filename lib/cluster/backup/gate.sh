@@ -7,7 +7,7 @@
 
 LOADER="$1"
 TIMEOUT_SECONDS=20
-# shellcheck disable=SC2034 # for `ask`: no failover is waiting for these replies
+# shellcheck disable=SC2034 # for `redis`: no failover is waiting for these replies
 REPLY_SECONDS=10
 
 # RESTORE brings each key as one value, however large. Without maxmemory, none is evicted.

@@ -6,7 +6,7 @@
 
 # Without its data, a master would come back with its slots and no keys.
 drop_identity_without_data() {
-  if [ -e nodes.conf ] && [ "$(disk_state)" = empty ]; then
+  if [ -e nodes.conf ] && [ -z "$(ls appendonlydir/*.incr* dump.rdb 2> /dev/null)" ]; then
     log 'the data files are gone: starting as a new node'
     mv nodes.conf nodes.conf.old
   fi
@@ -77,13 +77,13 @@ yield_to_replica() {
 # The user "replica" is a copy of "default": Valkey moves slots by replaying writes as that user.
 # A replica sends its user name only with a password, so a release without one uses a dummy.
 print_config() {
-  print_template '' /etc/redis/redis.conf /etc/redis/cluster.conf |
-    sed "s|@LOCATION@|$POD_NAME/$NODE_NAME/${NODE_ZONE:-none}|"
+  sed "s|@SELF@|$SELF|; s|@LOCATION@|$POD_NAME/$NODE_NAME/${NODE_ZONE:-none}|" \
+    /etc/redis/redis.conf /etc/redis/cluster.conf
   print_users redis | sed -n 'p; s/^user default on/user replica off/p'
   print_setting masterauth "${REDISCLI_AUTH:-none}"
 }
 
-# Unlike run_redis, this returns when the server has exited.
+# Returns when the server has exited.
 run_server() {
   "$SERVER" "$REDIS_CONF" &
   server=$!

@@ -52,7 +52,7 @@ require_all_data() {
 stop_monitoring() {
   local member reply
   for member in $MEMBERS; do
-    reply=$(ask 26379 "$member" SENTINEL REMOVE "$MASTER_NAME")
+    reply=$(redis "$member" -p 26379 SENTINEL REMOVE "$MASTER_NAME")
     if [ "$reply" != OK ]; then
       echo "the Sentinel in $(pod_at "$member"): ${reply:-no answer}"
       return 1
@@ -80,7 +80,7 @@ await_members() {
 
 # Its container restarts, and await-takeover.sh looks up the master again.
 restart_sentinel() {
-  ask 26379 "$1" SHUTDOWN > /dev/null
+  redis "$1" -p 26379 SHUTDOWN > /dev/null
 }
 
 redirect_back() {

@@ -108,8 +108,8 @@ promote() {
 # print_if_elected HOST: prints the pod if its Sentinel has seen an election. That could outrank the
 # promotion, and make a member with old data the master.
 print_if_elected() {
-  ask 26379 "$1" SENTINEL MASTER "$MASTER_NAME" | paste -d : - - | grep -q '^config-epoch:[1-9]' &&
-    pod_at "$1"
+  redis "$1" -p 26379 SENTINEL MASTER "$MASTER_NAME" | paste -d : - - |
+    grep -q '^config-epoch:[1-9]' && pod_at "$1"
 }
 
 # A primary that rejects our password, after a rotation for example, is not gone.

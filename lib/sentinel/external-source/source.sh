@@ -3,6 +3,7 @@
 # Changes:    nothing by itself. The source is the external server that this release replicates
 #             from until it takes over. An ADDRESS is two words: host and port.
 . /etc/redis/startup.sh
+. /etc/redis/disk.sh
 . /etc/redis/source.env
 
 readonly SENTINEL_FILE=/data/sentinel/sentinel.conf
@@ -27,7 +28,7 @@ ask_source() (
   REDISCLI_AUTH=$(source_password)
   export REDISCLI_AUTH
   [ -n "$REDISCLI_AUTH" ] || unset REDISCLI_AUTH
-  ask "$port" "$host" "$@"
+  redis "$host" -p "$port" "$@"
 )
 
 # source_info ADDRESS: all default sections, because Redis 6.2 can't list several.

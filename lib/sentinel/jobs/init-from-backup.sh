@@ -3,6 +3,7 @@
 # Changes:   if no member has data, and only then, the member that the Sentinels report copies the
 #            backup from the restore Job (at RESTORE) to its volume. Then runs init.sh.
 . /etc/redis/startup.sh
+. /etc/redis/disk.sh
 . /etc/redis/server.sh
 
 # A separate directory, so that init.sh never finds a partial backup.

@@ -69,7 +69,7 @@ check_sentinels() {
     check "Sentinel at $member reports the master" "$1 " master_named_by "$member"
     if [ "$MEMBER_COUNT" -gt 1 ]; then
       check "Sentinel at $member has a quorum for failover" 'OK *' \
-        ask 26379 "$member" SENTINEL CKQUORUM "$MASTER_NAME"
+        redis "$member" -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"
     fi
   done
 }

@@ -10,7 +10,7 @@ SOURCE="$1"
 TIMEOUT_SECONDS=20
 CATCH_UP_SECONDS=3600
 MAX_SYNCS=3
-# shellcheck disable=SC2034 # for `ask`: no failover is waiting for these replies
+# shellcheck disable=SC2034 # for `redis`: no failover is waiting for these replies
 REPLY_SECONDS=3
 
 insist() {

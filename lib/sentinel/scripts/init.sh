@@ -3,6 +3,7 @@
 # Changes:   deletes Redis's temporary files, writes LAST_WRITE and REDIS_CONF, calls prepare_disk,
 #            and runs Redis: as a replica of the master that the Sentinels name, or as that master.
 . /etc/redis/startup.sh
+. /etc/redis/disk.sh
 
 # all_others TEST: every other member answers, and its INFO passes the test.
 all_others() {

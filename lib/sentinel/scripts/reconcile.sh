@@ -2,7 +2,7 @@
 # Called by: init.sh. Runs beside Redis for as long as that runs.
 # Changes:   the priority of this pod's Redis; deletes LAST_WRITE; calls reconcile_disk.
 . /etc/redis/library.sh
-. "/etc/redis/$PERSISTENCE.sh"
+. /etc/redis/disk.sh
 
 # is_in_sync INFO: this replica has all that its master had a moment ago, and is not rewriting.
 is_in_sync() {

@@ -3,7 +3,7 @@
 # Changes:   only the name of its own connection to Sentinel. Other pods read it with disk_report,
 #            even while this pod's Redis can't start.
 . /etc/redis/library.sh
-. "/etc/redis/$PERSISTENCE.sh"
+. /etc/redis/disk.sh
 
 while sleep "$IDLE_SECONDS"; do
   echo "CLIENT SETNAME disk:$(disk_state):$(last_write)"

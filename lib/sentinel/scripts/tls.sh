@@ -26,6 +26,6 @@ until [ "$(checksum)" != "$at_start" ] && reload_redis; do
 done
 log 'Redis has loaded the renewed certificate; restarting Sentinel'
 while true; do # ends with the container
-  ask 26379 "$LOCALHOST" SHUTDOWN
+  redis "$LOCALHOST" -p 26379 SHUTDOWN
   sleep "$IDLE_SECONDS"
 done

@@ -25,11 +25,29 @@
 #
 # timing.sh lists the scripts' waits. A release with one member has no failover scripts.
 
+REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
+
+# send COMMAND...: sends several commands to this pod's Redis, on one connection.
+send() {
+  printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+}
+
+# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+in_parallel() (
+  for host in $1; do
+    "$2" "$host" "${3:-}" &
+  done
+  wait
+)
+
+list_members() {
+  printf '%s\n' $MEMBERS
+}
 
 # sentinel SUBCOMMAND...: asks this pod's Sentinel.
 sentinel() {
-  ask 26379 "$LOCALHOST" SENTINEL "$@"
+  redis "$LOCALHOST" -p 26379 SENTINEL "$@"
 }
 
 # sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
@@ -44,7 +62,7 @@ is_master_down() {
 
 # master_named_by HOST: the address that this Sentinel gives to clients.
 master_named_by() {
-  ask 26379 "$1" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+  redis "$1" -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
 }
 
 # Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
@@ -58,7 +76,7 @@ current_master() {
 # disk_report HOST: prints "STATE LAST_WRITE" from report-disk.sh in that pod, or nothing.
 # Any client can name itself, so only a local one counts.
 disk_report() {
-  ask 26379 "$1" CLIENT LIST |
+  redis "$1" -p 26379 CLIENT LIST |
     sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
 }
 
@@ -69,6 +87,10 @@ hold_back() {
 # tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
 tune_sentinel() {
   [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+}
+
+is_loading() {
+  has "$1" loading:1
 }
 
 is_held_back() {
@@ -83,4 +105,21 @@ has_priority_zero() {
 # True of any replica, unless the release replicates from outside (a standby or a migration).
 replicates_member() {
   has "$MEMBERS" "$(field "$1" master_host)"
+}
+
+# print_template MASTER FILE...
+print_template() {
+  local master="$1"
+  shift
+  sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
+}
+
+# Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+# would not reap the orphans that BusyBox's `timeout` leaves behind.
+run_redis() {
+  sh /etc/redis/reconcile.sh 9>&- &
+  "$SERVER" "$REDIS_CONF" &
+  trap 'kill $!; wait $!; exit $?' TERM
+  wait $!
+  exit
 }

@@ -17,20 +17,6 @@ data_file() {
   echo "$newest"
 }
 
-# Prints empty, incomplete (a full sync has not reached the disk, or there is only a dump.rdb), or
-# complete. Complete does not mean current, or undamaged.
-disk_state() {
-  if [ -e "$AOF_REWRITING" ] || [ -e "$AOF_STALLED" ]; then
-    echo incomplete
-  elif [ -e "$(data_file)" ]; then
-    echo complete
-  elif [ -e /data/dump.rdb ]; then
-    echo incomplete
-  else
-    echo empty
-  fi
-}
-
 # Prints the mtime of LAST_WRITE, or else of the AOF, in seconds since 1970, or 0.
 last_write() {
   local file="$LAST_WRITE"
@@ -57,19 +43,4 @@ trim_zeros() {
 
 is_rewriting() {
   has "$1" aof_rewrite_in_progress:1 || has "$1" aof_rewrite_scheduled:1
-}
-
-is_aof_stalled() {
-  has "$1" aof_enabled:0 && return
-  has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1
-}
-
-# reconcile_disk INFO
-reconcile_disk() {
-  if ! is_aof_stalled "$1"; then
-    [ ! -e "$AOF_STALLED" ] || rm -v "$AOF_STALLED"
-  elif [ ! -e "$AOF_STALLED" ]; then
-    log 'the AOF is not being written: marking it incomplete'
-    touch "$AOF_STALLED"
-  fi
 }

@@ -43,7 +43,9 @@ DURABLE=${isDurable(runtime) ? 'yes' : 'no'}
 `;
 }
 
-const persistenceScript = ({ appendOnly }: ServerSettings) => (appendOnly ? 'aof' : 'snapshots');
+/** The name of the script that knows the data files, without `.sh`. */
+export const persistenceScript = ({ appendOnly }: ServerSettings) =>
+  appendOnly ? 'aof' : 'snapshots';
 
 /** Whether a member's data survives a restart. */
 export function isDurable({

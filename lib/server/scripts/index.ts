@@ -1,6 +1,7 @@
 export {
   isDurable,
   LIBRARY_FILES,
+  persistenceScript,
   type RuntimeSettings,
   renderSharedEnv,
   sharedScripts,

@@ -9,7 +9,6 @@ set -u
 . /etc/redis/timing.sh
 . /etc/redis/topology.sh
 
-REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
 REDIS_CONF=/run/redis/redis.conf # exists once init.sh has started Redis
 STOPPING=/run/redis/stopping     # the preStop hook has begun: do not release this member
 LAST_WRITE=/data/last-write      # see recover_from_last_run in startup.sh
@@ -80,16 +79,9 @@ retry() {
 
 # --- Talking to servers. A reply may be an error message, or empty after a timeout.
 
-# ask PORT HOST COMMAND...
-ask() {
-  local port="$1" host="$2"
-  shift 2
-  timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -p "$port" -h "$host" "$@" 2>&1
-}
-
-# redis HOST COMMAND...
+# redis HOST [OPTION...] COMMAND...: with -p PORT, it asks another server of that host.
 redis() {
-  ask 6379 "$@"
+  timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
 }
 
 # redis_ok HOST COMMAND...: succeeds if the reply is OK.
@@ -114,23 +106,6 @@ configure() {
   redis_ok "$LOCALHOST" CONFIG SET "$@"
 }
 
-# send COMMAND...: sends several commands to this pod's Redis, on one connection.
-send() {
-  printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
-}
-
-# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
-in_parallel() (
-  for host in $1; do
-    "$2" "$host" "${3:-}" &
-  done
-  wait
-)
-
-list_members() {
-  printf '%s\n' $MEMBERS
-}
-
 # --- Reading replies. INFO is name:value lines, as from redis_info.
 
 # field INFO NAME: prints the value, or one value per server if INFO describes several.
@@ -149,10 +124,6 @@ has() {
 
 is_master() {
   has "$1" role:master
-}
-
-is_loading() {
-  has "$1" loading:1
 }
 
 is_linked() {

@@ -2,18 +2,6 @@
 # Changes:    nothing by itself. This is what the scripts know about the disk with appendonly off,
 #             when Redis loads dump.rdb if there is one.
 
-# Prints complete, incomplete or empty. An append-only file from before appendonly was turned off
-# may have newer data than dump.rdb.
-disk_state() {
-  if [ -e /data/appendonlydir ]; then
-    echo incomplete
-  elif [ -e /data/dump.rdb ]; then
-    echo complete
-  else
-    echo empty
-  fi
-}
-
 # Prints the time of the newest data in seconds since 1970, or 0. A replica that kept running has
 # more than its snapshot: everything until it lost its master. Redis saves old data again when it
 # exits, so a snapshot is no newer than LAST_WRITE.
@@ -41,18 +29,4 @@ prepare_disk() {
 # A full sync arrives as dump.rdb, so there is nothing to rewrite.
 is_rewriting() {
   false
-}
-
-# reconcile_disk INFO
-reconcile_disk() {
-  local seconds
-  seconds=$(field "$1" master_link_down_since_seconds)
-  if [ "${seconds:--1}" -ge 0 ] && [ ! -e "$LAST_WRITE" ]; then
-    touch -d "@$(($(now) - seconds))" "$LAST_WRITE"
-  fi
-  # If appendonly were turned on again, Redis would load the outdated file.
-  if [ -e /data/appendonlydir ] && is_linked "$1"; then
-    log 'synced with appendonly off: deleting the outdated append-only file'
-    rm -rf /data/appendonlydir /data/aof-stalled
-  fi
 }

@@ -26,7 +26,7 @@ copy_passwords() {
   fi
 }
 
-# After a forced deletion the old pod may still use the volume. In /data this takes REDIS_LOCK.
+# After a forced deletion the old pod may still use the volume. This waits for its lock.
 # The kernel frees the lock however the container ends.
 lock_directory() {
   mkdir -p "$1"
@@ -50,13 +50,6 @@ recover_from_last_run() {
   touch -d "@$(last_write)" "$LAST_WRITE"
 }
 
-# print_template MASTER FILE...
-print_template() {
-  local master="$1"
-  shift
-  sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
-}
-
 # print_users SERVER: a `user` directive for each of its lines in users.acl. Every rule is quoted,
 # so no key pattern can add a rule or a line.
 print_users() {
@@ -77,14 +70,4 @@ print_hashes() {
 
 sha256() {
   sha256sum | cut -c 1-64
-}
-
-# Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
-# would not reap the orphans that BusyBox's `timeout` leaves behind.
-run_redis() {
-  sh /etc/redis/reconcile.sh 9>&- &
-  "$SERVER" "$REDIS_CONF" &
-  trap 'kill $!; wait $!; exit $?' TERM
-  wait $!
-  exit
 }
