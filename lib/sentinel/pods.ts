@@ -28,7 +28,7 @@ export interface SentinelResourcesProps extends ResourcesProps {
 /** The names that a user's containers cannot have. */
 export const CONTAINER_NAMES = ['redis', 'sentinel', 'exporter', 'sentinel-exporter'];
 
-const SENTINEL_RESOURCES: ResourceDefaults = {
+export const SENTINEL_RESOURCES: ResourceDefaults = {
   cpuRequest: '100m',
   memoryRequest: '32Mi',
   memoryLimit: '128Mi',

@@ -34,10 +34,10 @@ const EXPORTER_COMMANDS = [
 ];
 
 /** The channel on which Sentinels announce the master to each other. */
-const HELLO_CHANNEL = '__sentinel__:hello';
+export const HELLO_CHANNEL = '__sentinel__:hello';
 
 /** All channels except Sentinel's. Rails and .NET also use names that start with underscores. */
-const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
+export const APPLICATION_CHANNELS = ['[^_]*', '_[^_]*', '__[^s]*'];
 
 /** Who logs in besides applications. With passwordless discovery, `default` is Sentinel's guest. */
 export function internalUsers(release: SentinelRelease, hasExporter: boolean): InternalUsers {

@@ -48,15 +48,15 @@ export interface ProxySettings {
 export const PROXY_METRICS_PORT = 8405;
 
 const HAPROXY = defaultImage('haproxy');
-const RESOURCES: ResourceDefaults = {
+export const RESOURCES: ResourceDefaults = {
   cpuRequest: '50m',
   memoryRequest: '64Mi',
   memoryLimit: '128Mi',
 };
 /** HAProxy's memory usage without clients. */
-const BASE_BYTES = 48 * MEBIBYTE;
+export const BASE_BYTES = 48 * MEBIBYTE;
 /** Memory per client connection: a stream and a 16 KiB buffer per direction. TLS doubles it. */
-const CONNECTION_BYTES = 40 * 1024;
+export const CONNECTION_BYTES = 40 * 1024;
 
 /**
  * Resolves the `proxy` prop.

@@ -99,7 +99,7 @@ export interface ResourceDefaults {
   readonly memoryLimit: string;
 }
 
-const EXPORTER: ResourceDefaults = {
+export const EXPORTER: ResourceDefaults = {
   cpuRequest: '10m',
   memoryRequest: '16Mi',
   memoryLimit: '64Mi',

@@ -1,0 +1,103 @@
+#!/bin/sh
+# Called by: Kubernetes, as the second container of a backup, after backup.sh has succeeded.
+# Changes:   adds DUMP to the store, then deletes old backups of this release in this cluster.
+#            Writes RESULT, and sends metrics to the PUSHGATEWAY if there is one.
+. /etc/redis/store.sh
+
+# Kubernetes copies this file into the pod status, where `cdk8s-redis-ha status` reads it.
+readonly RESULT=/backup/result
+readonly PUSH_TIMEOUT_SECONDS=10
+
+fail() {
+  log "No backup: $*. Earlier backups are unchanged."
+  exit 1
+}
+
+# An operator confirms that keys were deleted on purpose by starting a Job with this name.
+is_loss_accepted() {
+  case $POD_NAME in
+    "$RELEASE"-backup-*) false ;;
+    accept-fewer-keys*) true ;;
+    *) false ;;
+  esac
+}
+
+# has_lost_most_keys KEYS EARLIER_BACKUP
+has_lost_most_keys() {
+  [ -n "$2" ] && [ $(($1 * 2)) -lt "$(keys_in "$2")" ]
+}
+
+# expired_by_good BACKUPS: everything older than the last good backup within RETENTION.
+expired_by_good() {
+  echo "$1" | awk -v retention="$RETENTION" '
+    BEGIN { kept = 1 }
+    kept >= retention { print; next }
+    !/\.suspect\.[a-z]+$/ { kept++ }'
+}
+
+# expired_by_suspect BACKUPS KEYS: a suspect backup replaces only suspect ones of its own size.
+# That bounds the store's size while unattended, and a second loss cannot erase the first.
+expired_by_suspect() {
+  for backup in $1; do
+    if is_suspect "$backup" && ! has_lost_most_keys "$2" "$backup"; then
+      echo "$backup"
+    fi
+  done | tail -n "+$RETENTION"
+}
+
+delete() {
+  for backup in "$@"; do
+    rclone deletefile "$STORE/$backup" && log "deleted $backup"
+  done
+}
+
+# report FILE KEYS SECONDS LAST_GOOD: LAST_GOOD is empty unless the file is suspect.
+report() {
+  bytes=$(wc -c < "$DUMP")
+  printf '{"file":"%s","keys":%d,"bytes":%d,"seconds":%d%s}\n' \
+    "$1" "$2" "$bytes" "$3" "${4:+,\"lastGood\":\"$4\"}" | tee "$RESULT"
+  if [ -n "${PUSHGATEWAY-}" ]; then
+    push_metrics keys "$2" size_bytes "$bytes" duration_seconds "$3" \
+      last_success_timestamp_seconds "$(date +%s)" suspect "$(is_suspect "$1" && echo 1 || echo 0)"
+  fi
+}
+
+# push_metrics NAME VALUE...
+push_metrics() {
+  printf 'redis_backup_%s %d\n' "$@" > /backup/metrics
+  url=$PUSHGATEWAY/metrics/job/$RELEASE-backup/namespace/$NAMESPACE
+  timeout "$PUSH_TIMEOUT_SECONDS" wget -q -O /dev/null --post-file /backup/metrics "$url" ||
+    log "The backup is stored, but $PUSHGATEWAY did not accept its metrics."
+}
+
+main() {
+  read -r keys started_at < /backup/loaded
+  cluster=$(cluster_id) || fail 'the ConfigMap kube-root-ca.crt is empty'
+  files=$(list_store) || fail 'cannot list the store'
+  earlier=$(backups_in "$files" "$cluster")
+  last_good=$(newest_good "$earlier")
+
+  name=$NAMESPACE.$RELEASE.$cluster.$(date -u +%Y-%m-%dT%H-%M-%SZ).$keys-keys
+  if has_lost_most_keys "$keys" "$last_good" && ! is_loss_accepted; then
+    log "suspect: $keys keys, down from $(keys_in "$last_good"). Keeping all good backups."
+    file=$name.suspect.$EXTENSION
+    expired=$(expired_by_suspect "$earlier" "$keys")
+  else
+    last_good=''
+    file=$name.$EXTENSION
+    expired=$(expired_by_good "$earlier")
+  fi
+
+  rclone copyto "$DUMP" "$STORE/$file" || fail 'the store did not accept the file'
+  # rclone does not flush a file on a PVC, so a power failure could leave no backup at all.
+  if [ -d "$STORE" ]; then
+    sync "$STORE/$file" || fail 'the volume did not accept the file'
+  fi
+  # shellcheck disable=SC2046 # one name per word
+  delete $(echo "$expired" | grep -vxF "$file")
+  log 'the backups of this release, newest first:'
+  backups_in "$(list_store)" "$cluster" >&2
+  report "$file" "$keys" $(($(date +%s) - started_at)) "$last_good"
+}
+
+main

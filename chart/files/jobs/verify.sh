@@ -1,0 +1,112 @@
+#!/bin/sh
+# Called by: Kubernetes, as the command of the verification Job. Fails if any check fails.
+# Changes:   writes KEY, which expires, and deletes it again.
+# The Job sets WAIT_SECONDS and the addresses of Services: CLIENT_SERVICE and, if the release has
+# them, WRITE_PROXY, READ_PROXY and METRICS (with ports).
+. /etc/redis/job.sh
+
+readonly KEY="verification:$POD_NAME"
+readonly DEADLINE=$(($(now) + WAIT_SECONDS)) # a new release may still be starting
+readonly VALUE="$DEADLINE"
+
+# Set by check.
+exit_code=0
+
+# check WHAT PATTERN COMMAND...: repeats the command until its output matches the pattern.
+check() {
+  local what="$1" pattern="$2" reply
+  shift 2
+  while true; do
+    reply=$("$@" | tr -d '\r' | tr '\n' ' ')
+    # shellcheck disable=SC2254 # a pattern
+    case $reply in
+      $pattern) break ;;
+    esac
+    if [ "$(now)" -gt "$DEADLINE" ]; then
+      echo "FAILED  $what: ${reply:-no answer}"
+      exit_code=1
+      return
+    fi
+    sleep "$BUSY_SECONDS"
+  done
+  echo "ok      $what"
+}
+
+read_key() {
+  redis "$1" GET "$KEY"
+}
+
+write_key() {
+  redis "$1" SET "$KEY" "$VALUE" EX 900
+}
+
+# With PROXY_OPTIONS, the proxy's options differ from the members': it adds TLS itself.
+via_proxy() (
+  CLI_OPTIONS=${PROXY_OPTIONS-$CLI_OPTIONS}
+  "$@"
+)
+
+# The Alpine images have wget, and the Debian images have bash.
+fetch_metrics() {
+  if command -v wget > /dev/null; then
+    wget -q -T 5 -O - "http://$1/metrics"
+  else
+    timeout 5 bash -c 'exec 3<> "/dev/tcp/${0%:*}/${0##*:}"
+      printf "GET /metrics HTTP/1.0\r\n\r\n" >&3
+      cat <&3' "$1"
+  fi
+}
+
+health_metric() {
+  fetch_metrics "$1" 2> /dev/null |
+    grep -E '^(redis_up 1|haproxy_backend_active_servers.proxy="master". 1)'
+}
+
+# check_sentinels MASTER
+check_sentinels() {
+  local member
+  for member in $MEMBERS; do
+    check "Sentinel at $member reports the master" "$1 " master_named_by "$member"
+    if [ "$MEMBER_COUNT" -gt 1 ]; then
+      check "Sentinel at $member has a quorum for failover" 'OK *' \
+        redis "$member" -p 26379 SENTINEL CKQUORUM "$MASTER_NAME"
+    fi
+  done
+}
+
+# check_replication MASTER
+check_replication() {
+  local member
+  check "write to the master, $1" 'OK ' write_key "$1"
+  for member in $MEMBERS; do
+    check "read from $member" "$VALUE " read_key "$member"
+  done
+}
+
+# check_services MASTER
+check_services() {
+  local endpoint
+  check 'read through the client Service' "$VALUE " read_key "$CLIENT_SERVICE"
+  check 'ask Sentinel through the client Service' "$1 " master_named_by "$CLIENT_SERVICE"
+  if [ -n "${WRITE_PROXY:-}" ]; then
+    check 'write through the proxy' 'OK ' via_proxy write_key "$WRITE_PROXY"
+    check 'read through the proxy' "$VALUE " via_proxy read_key "$READ_PROXY"
+  fi
+  for endpoint in ${METRICS:-}; do
+    check "metrics at $endpoint" '* 1 ' health_metric "$endpoint"
+  done
+}
+
+main() {
+  local master
+  prepare_job
+  retry "$WAIT_SECONDS" has_master
+  master=$(current_master)
+  check_sentinels "${master:=none}"
+  check_replication "$master"
+  check_services "$master"
+  redis "$master" DEL "$KEY" > /dev/null
+  exit "$exit_code"
+}
+
+main

@@ -1,0 +1,36 @@
+#!/bin/sh
+# Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
+# Changes:   calls tune_sentinel. When this pod's Redis exits as master, planned or not,
+#            orders a failover at once; Sentinel itself would wait DOWN_AFTER_MS and hold a vote.
+# An ordered failover needs no votes, and two failovers at once could leave two masters. So it is
+# ordered only well before another Sentinel would start one: see timing.sh.
+. /etc/redis/library.sh
+
+was_master_until_now() {
+  local info
+  info=$(sentinel_info MASTER)
+  has "$info" "ip:$SELF" && [ "$(field "$info" last-ok-ping-reply)" -lt "$MAX_SILENCE_MS" ]
+}
+
+# Together with this one, the Sentinels that it has heard from lately are a majority.
+hears_majority() {
+  local age heard=1
+  for age in $(field "$(sentinel_info SENTINELS)" last-hello-message); do
+    [ "$age" -ge "$MAX_HELLO_AGE_MS" ] || heard=$((heard + 1))
+  done
+  [ "$heard" -gt $((MEMBER_COUNT / 2)) ]
+}
+
+exec 8>> "$ORDER_LOCK"
+while true; do
+  until retry "$IDLE_SECONDS" tune_sentinel "$INFO_PERIOD_MS"; do
+    log 'SENTINEL DEBUG fails; safe failovers rely on it'
+  done
+  sleep "$WARM_UP_SECONDS"
+  flock 8                  # sentinel.sh does not exit before the failover is ordered
+  flock "$REDIS_LOCK" true # blocks until Redis exits
+  if hears_majority && was_master_until_now; then
+    log "master exited; failover: $(sentinel FAILOVER "$MASTER_NAME")"
+  fi
+  flock -u 8
+done

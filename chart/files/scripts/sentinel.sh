@@ -1,0 +1,90 @@
+#!/bin/sh
+# Called by: Kubernetes, as the command of the container "sentinel".
+# Changes:   rewrites Sentinel's file on the volume, keeping the last master and the epochs. Like
+#            any Sentinel's file, it contains the password. Runs Sentinel and the HELPERS of
+#            release.env, and stays PID 1 to hold SIGTERM back: see exit_after_failover.
+. /etc/redis/startup.sh
+
+SAVED_CONF=/data/sentinel/sentinel.conf
+NEW_CONF=/run/redis/sentinel.conf
+
+# Recreated Services have new addresses. The comment "# members", which Sentinel preserves when it
+# rewrites its file, lists the old ones: the position of the old address gives the new one.
+remembered_master() {
+  local address position
+  [ -e "$SAVED_CONF" ] || return 0
+  address=$(awk '$2 == "monitor" { print $4 }' "$SAVED_CONF")
+  position=$(sed -n 's/^# members //p' "$SAVED_CONF" | tr ' ' '\n' | grep -nxF "$address")
+  [ -z "$position" ] || list_members | sed -n "${position%%:*}p"
+}
+
+# The last resort is a guess, pod 0: see has_witnesses in init.sh. INITIAL_MASTER is set
+# only in a release that has taken over from an outside master (a standby or a migration).
+initial_master() {
+  local master
+  master=$(remembered_master)
+  master=${master:-${INITIAL_MASTER:-$(current_master)}}
+  echo "${master:-${MEMBERS%% *}}"
+}
+
+# Stable across restarts: with a new id, a Sentinel could count its previous run as another voter.
+sentinel_id() {
+  echo "$1" | sha256 | cut -c 1-40
+}
+
+# print_config MASTER
+print_config() {
+  local member
+  print_template "$1" /etc/redis/sentinel.conf |
+    sed "s/@DOWN_AFTER@/$((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))/"
+  print_users sentinel
+  if [ -n "${REDISCLI_AUTH:-}" ]; then
+    print_setting "sentinel auth-pass $MASTER_NAME" "$REDISCLI_AUTH"
+    print_setting 'sentinel sentinel-pass' "$REDISCLI_AUTH"
+  fi
+
+  # Sentinels discover each other through Redis, which waits for them. So list everyone up front.
+  echo "sentinel myid $(sentinel_id "$SELF")"
+  for member in $OTHERS; do
+    echo "sentinel known-sentinel $MASTER_NAME $member 26379 $(sentinel_id "$member")"
+  done
+  list_members | grep -vxF "$1" | sed "s/.*/sentinel known-replica $MASTER_NAME & 6379/"
+
+  # The saved epochs may be under an earlier masterName.
+  grep -sE '^sentinel (current|config|leader)-epoch ' "$SAVED_CONF" |
+    sed -E "s/epoch [^ ]+ /epoch $MASTER_NAME /"
+  echo "# members $MEMBERS"
+}
+
+no_failover_in_progress() {
+  ! sentinel_info MASTER | grep -q failover_in_progress
+}
+
+# If this pod's Redis is the master, this Sentinel leads the failover and must outlive it.
+exit_after_failover() {
+  flock "$REDIS_LOCK" true
+  flock "$ORDER_LOCK" true
+  retry "$FAILOVER_END_SECONDS" no_failover_in_progress
+  exit 0
+}
+
+main() {
+  conf="$SAVED_CONF"
+  prepare_container /data/sentinel
+  master=$(initial_master)
+  print_config "$master" > "$NEW_CONF"
+  if ! { cp "$NEW_CONF" "$conf.new" && mv "$conf.new" "$conf"; }; then
+    log 'the volume is full: Sentinel will not persist its state'
+    conf=$NEW_CONF
+  fi
+
+  log "starting Sentinel; the master is $master"
+  trap exit_after_failover TERM
+  for helper in $HELPERS; do
+    sh "/etc/redis/$helper" &
+  done
+  "$SERVER" "$conf" --sentinel &
+  wait $!
+}
+
+main

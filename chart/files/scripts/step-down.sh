@@ -1,0 +1,22 @@
+#!/bin/sh
+# Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
+# Changes:   if this pod's Redis was the master and still acts as one, makes it a replica.
+# Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.
+. /etc/redis/library.sh
+
+OLD_MASTER="$4"
+NEW_MASTER="$6"
+
+[ "$OLD_MASTER" = "$SELF" ] || exit 0
+
+# Redis may hang. Sentinel kills this script after a minute, and runs it again later.
+until info=$(local_info); do
+  sleep "$RETRY_SECONDS"
+done
+
+if is_master "$info" && [ "$(master_named_by "$LOCALHOST")" = "$NEW_MASTER" ]; then
+  log "replaced by $NEW_MASTER: stepping down"
+  hold_back "$LOCALHOST"
+  # As Sentinel does: clients reconnect, and ask for the master again.
+  send "REPLICAOF $NEW_MASTER 6379" 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub'
+fi

@@ -1,0 +1,118 @@
+#!/bin/sh
+# Called by: the kubelet, as the preStop hook of the container "redis". SIGTERM follows.
+# Changes:   creates STOPPING and holds back this member. A master also stops taking writes, holds
+#            back replicas that lack some, and tunes its own exit and its Sentinel's INFO period.
+# When Redis has exited, failover.sh has Sentinel promote a replica. A forced deletion cuts this
+# hook short after a second; Redis then waits for its replicas by itself until it is killed.
+. /etc/redis/library.sh
+
+# An empty reply is a timeout, not a "no", so every step that protects data is repeated.
+START=$(now)
+# shellcheck disable=SC2034 # for `repeat`
+GIVE_UP_AT=$((START + STOP_SECONDS))
+
+refresh_sentinel() {
+  tune_sentinel "$REFRESH_PERIOD_MS"
+  sleep "$REFRESH_SECONDS"
+  tune_sentinel "$INFO_PERIOD_MS"
+}
+
+# A new master needs replicas of its own to take writes, so waiting for one that is restarting
+# shortens the outage. If none is left, all pods are stopping. Sentinel lists only released
+# replicas, and the flags of a healthy one are just "slave".
+is_good_moment() {
+  local healthy
+  refresh_sentinel
+  healthy=$(sentinel_info REPLICAS | grep -cx flags:slave)
+  [ "$healthy" = 0 ] || [ "$healthy" -ge "$REPLICAS_FOR_HANDOVER" ]
+}
+
+# classify HOST: prints "successor" for a replica that has all writes and may be promoted, and
+# "stale:HOST" for one that Sentinel might promote although it lacks writes or is silent. One that
+# was held back when it last answered has usually exited, as when all pods stop, and is not stale.
+classify() {
+  local info
+  if { ! info=$(redis_info "$1") && has "$replicas" "held:$1"; } || has_priority_zero "$info"; then
+    echo "held:$1"
+  elif has "$info" "master_host:$SELF" && has_offset "$info" "$offset"; then
+    echo successor
+  else
+    echo "stale:$1"
+  fi
+}
+
+classify_replicas() {
+  replicas=$(in_parallel "$OTHERS" classify)
+  stale=$(field "$replicas" stale)
+}
+
+has_successor() {
+  has "$replicas" successor
+}
+
+has_connected_member() {
+  repeat local_info | grep -qF "$(printf 'ip=%s,\n' $OTHERS)"
+}
+
+is_wait_over() {
+  has_connected_member || return 0
+  classify_replicas
+  has_successor
+}
+
+# The slow path.
+catch_up() {
+  log 'rejecting writes until a replica can take over'
+  # A long pause would block Sentinel's own PUBLISH, and Sentinel would replace us too early.
+  repeat configure min-replicas-to-write 99 &&
+    repeat redis_ok "$LOCALHOST" CLIENT UNPAUSE
+  has_successor || repeat is_wait_over
+
+  # Without a successor there is then no master until this pod is back with its data. If its data
+  # does not outlive it, a stale replica is the best that is left. A replica that we can't reach
+  # stays promotable: waiting for it would delay every stop of all pods.
+  if [ -n "$stale" ] && { has_successor || [ "$DURABLE" = yes ]; }; then
+    log 'holding back stale or silent replicas:' $stale
+    in_parallel "$stale" hold_back
+    sleep "$NOTICE_SECONDS"
+  fi
+  refresh_sentinel
+  sleep "$HEAD_START_SECONDS"
+}
+
+hand_over() {
+  local offset stale replicas=''
+  configure hz 100 # notice SIGTERM within 10 ms, not 100
+
+  # Speed: choose the moment. Clients are still served.
+  if ! is_good_moment; then
+    log 'waiting for a replica that the next master needs'
+    retry $((START + SPARE_REPLICA_SECONDS - $(now))) is_good_moment
+  fi
+  sleep "$HEAD_START_SECONDS"
+
+  # Safety: from here on no write is acknowledged. Clients wait, or get errors from catch_up.
+  repeat redis_ok "$LOCALHOST" CLIENT PAUSE "$PAUSE_MS" WRITE || return
+  offset=$(field "$(repeat local_info)" master_repl_offset)
+  classify_replicas
+  if ! has_successor || [ -n "$stale" ]; then
+    catch_up
+  fi
+  configure shutdown-timeout 0 # do not wait for the replicas again
+}
+
+main() {
+  command exec 2>> /proc/1/fd/2 # log to the container: Kubernetes discards a hook's output
+  touch "$STOPPING"
+  [ -e "$REDIS_CONF" ] || return 0
+
+  log 'holding back this member'
+  repeat hold_back "$LOCALHOST"
+  # Safety: until Sentinel has noticed that, it may still promote this replica.
+  is_master "$(repeat local_info)" || sleep "$NOTICE_SECONDS"
+  if is_master "$(repeat local_info)"; then
+    hand_over
+  fi
+}
+
+main

@@ -1,0 +1,77 @@
+# shellcheck disable=SC2034
+# Sourced by: library.sh.
+# Changes:    nothing. This is the table of the scripts' timing constants.
+#
+# Each "Requires" is checked by the generator's tests. It may refer to DOWN_AFTER_MS (release.env,
+# at least 4000) and to GRACE_SECONDS (the pod's terminationGracePeriodSeconds, at least 60).
+
+# --- SAFETY. A wrong value here can lose data.
+
+# Sentinel reads INFO from each Redis this often. Its default is 10 s.
+INFO_PERIOD_MS=1000
+
+# After this long, Sentinel has seen a new priority.
+# Requires: NOTICE_SECONDS * 1000 > INFO_PERIOD_MS + 100
+NOTICE_SECONDS=1.2
+
+# A connection to a Service that still pointed at a deleted pod hangs. By default Sentinel keeps
+# such a connection for 15 s, and would meanwhile replace a healthy master.
+# Requires: RECONNECT_MS * 2 < DOWN_AFTER_MS
+RECONNECT_MS=1000
+
+# A restarted master gives Sentinel this long to promote a member that kept running.
+# Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
+PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
+
+# failover.sh acts only if Redis answered this recently. That leaves 2 s for its failover, which
+# usually takes less than 1.3 s, before another Sentinel can start one.
+# Requires: MAX_SILENCE_MS + 2000 <= DOWN_AFTER_MS
+MAX_SILENCE_MS=2000
+
+# Sentinels announce the master to each other every 2 s. One that hears nothing may be out of date.
+# Requires: MAX_HELLO_AGE_MS > 2000 && MAX_HELLO_AGE_MS < DOWN_AFTER_MS
+MAX_HELLO_AGE_MS=3000
+
+# A new Sentinel counts its own start as a hello, so failover.sh does not trust it yet.
+# Requires: WARM_UP_SECONDS * 1000 > MAX_HELLO_AGE_MS
+WARM_UP_SECONDS=4
+
+# All waits of stop-redis.sh end this long after its start. Its last steps need up to 10 s.
+# Requires: STOP_SECONDS + 6 * REPLY_SECONDS + NOTICE_SECONDS + 2 < GRACE_SECONDS
+STOP_SECONDS=45
+
+# The write pause of a stopping master must outlast it, unless catch_up rejects writes instead.
+# Requires: PAUSE_MS > (STOP_SECONDS + 10) * 1000
+PAUSE_MS=60000
+
+# Clocks are inexact, so status.sh and init.sh treat last writes this close together as a tie.
+TIE_SECONDS=2
+
+# --- SPEED. A wrong value here makes an outage longer, or wastes CPU.
+
+# The timeout of each command.
+# Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
+REPLY_SECONDS=1
+
+# The pause between attempts: while clients wait, while a member starts, and at rest.
+RETRY_SECONDS=0.1
+BUSY_SECONDS=0.5
+IDLE_SECONDS=5
+
+# Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
+STAGGER_MS=200
+
+# A stopping master keeps serving this long if its successor would have too few replicas.
+# Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS
+SPARE_REPLICA_SECONDS=15
+
+# Clients learn of a promotion at Sentinel's next INFO. stop-redis.sh makes Sentinel read INFO now
+# and stops Redis HEAD_START_SECONDS later, so the next read comes just after the promotion.
+# Requires: REFRESH_SECONDS * 1000 >= REFRESH_PERIOD_MS + 100
+# Requires: HEAD_START_SECONDS * 1000 + 500 < INFO_PERIOD_MS
+REFRESH_PERIOD_MS=50
+REFRESH_SECONDS=0.15
+HEAD_START_SECONDS=0.4
+
+# After Redis has exited, Sentinel stays up this long for an ordered failover to end.
+FAILOVER_END_SECONDS=3

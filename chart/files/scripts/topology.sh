@@ -1,0 +1,125 @@
+# shellcheck disable=SC2034
+# Sourced by: library.sh, whose helpers it uses. Start reading here.
+# Changes:    nothing outside the shell that sources it.
+#
+# Sentinel promotes replicas. The scripts decide which replicas it may promote, and whether a
+# member that it names as master may start. They also make pod 0 the first master, ask for a
+# failover as soon as the master has exited, and demote a master that was replaced.
+#
+#   held back   replica-priority 0,   replica-announced no    Sentinel won't promote or list it
+#   released    replica-priority 100, replica-announced yes
+#
+# Every Redis starts held back. An operator's priority 0 on a released replica looks different (it
+# is still announced), and lasts until that Redis restarts, becomes master, or fails to answer a
+# stopping master.
+#
+#   CONTAINER  SCRIPT          WHEN             WHAT
+#   redis      init.sh         start            waits until it is safe to start, runs Redis
+#              reconcile.sh    always           releases a replica in sync, holds back a new master
+#              ready.sh        probe            only reads
+#              stop-redis.sh   preStop          a master waits until a replica has every write
+#   sentinel   sentinel.sh     start            runs Sentinel
+#              failover.sh     Redis exits      orders a failover if that was the master
+#              step-down.sh    after failover   demotes this pod's Redis if it was replaced
+#              report-disk.sh  always           tells the other pods what is on this disk
+#
+# timing.sh lists the scripts' waits. A release with one member has no failover scripts.
+
+REDIS_LOCK=/data/lock            # locked for as long as the redis container runs
+ORDER_LOCK=/run/redis/order.lock # locked while failover.sh may still order a failover
+
+# send COMMAND...: sends several commands to this pod's Redis, on one connection.
+send() {
+  printf '%s\n' "$@" | redis "$LOCALHOST" > /dev/null
+}
+
+# in_parallel HOSTS FUNCTION [ARGUMENT]: a host that does not answer delays no other.
+in_parallel() (
+  for host in $1; do
+    "$2" "$host" "${3:-}" &
+  done
+  wait
+)
+
+list_members() {
+  printf '%s\n' $MEMBERS
+}
+
+# sentinel SUBCOMMAND...: asks this pod's Sentinel.
+sentinel() {
+  redis "$LOCALHOST" -p 26379 SENTINEL "$@"
+}
+
+# sentinel_info MASTER|REPLICAS|SENTINELS: what this pod's Sentinel knows, as name:value lines.
+sentinel_info() {
+  sentinel "$1" "$MASTER_NAME" | paste -d : - -
+}
+
+# In the opinion of this pod's Sentinel.
+is_master_down() {
+  sentinel_info MASTER | grep -q s_down
+}
+
+# master_named_by HOST: the address that this Sentinel gives to clients.
+master_named_by() {
+  redis "$1" -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | head -n 1
+}
+
+# Prints the member that a majority of the Sentinels name as master and none disputes, or nothing.
+current_master() {
+  in_parallel "$MEMBERS" master_named_by | grep -xF "$(list_members)" | sort | uniq -c |
+    awk -v members="$MEMBER_COUNT" '
+      { votes = $1; address = $2 }
+      END { if (NR == 1 && votes > members / 2) print address }'
+}
+
+# disk_report HOST: prints "STATE LAST_WRITE" from report-disk.sh in that pod, or nothing.
+# Any client can name itself, so only a local one counts.
+disk_report() {
+  redis "$1" -p 26379 CLIENT LIST |
+    sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
+}
+
+hold_back() {
+  redis_ok "$1" CONFIG SET replica-priority 0 replica-announced no
+}
+
+# tune_sentinel INFO_PERIOD: two settings that only SENTINEL DEBUG offers. See timing.sh.
+tune_sentinel() {
+  [ "$(sentinel DEBUG info-period "$1" min-link-reconnect-period "$RECONNECT_MS")" = OK ]
+}
+
+is_loading() {
+  has "$1" loading:1
+}
+
+is_held_back() {
+  has "$1" replica_announced:0
+}
+
+# Held back, or set by an operator: either way, Sentinel will not promote this replica.
+has_priority_zero() {
+  has "$1" slave_priority:0
+}
+
+# True of any replica, unless the release replicates from outside (a standby or a migration).
+replicates_member() {
+  has "$MEMBERS" "$(field "$1" master_host)"
+}
+
+# print_template MASTER FILE...
+print_template() {
+  local master="$1"
+  shift
+  sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
+}
+
+# Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
+# would not reap the orphans that BusyBox's `timeout` leaves behind.
+run_redis() {
+  sh /etc/redis/reconcile.sh 9>&- &
+  "$SERVER" "$REDIS_CONF" &
+  trap 'kill $!; wait $!; exit $?' TERM
+  wait $!
+  exit
+}

@@ -1,0 +1,75 @@
+{{/*
+For a parent chart: the variables with which a container connects, as a YAML list.
+
+  env: {{- include "redisha.env" .Subcharts.redis | nindent 12 }}
+  env: {{- include "redisha.env" (dict "chart" .Subcharts.redis "style" "proxy" "user" "shop") | nindent 12 }}
+
+`style` is sentinel (the default), proxy or spring. `user` is an ACL user, by default the first.
+`prefix` goes before each name.
+*/}}
+{{- define "redisha.env" }}
+{{- $chart := .chart | default . }}
+{{- include "redisha.resolve" $chart }}
+{{- $s := $chart.settings | default nil | required "redisha.env: the chart is disabled" }}
+{{- $style := .style | default "sentinel" }}
+{{- $prefix := print (.prefix | default "") (eq $style "spring" | ternary "SPRING_DATA_REDIS_" "REDIS_") }}
+{{- $login := empty $s.auth.users | ternary (and (eq $s.auth.mode "password") $s.auth.own) nil }}
+{{- range reverse $s.auth.users }}{{ if eq .name ($.user | default .name) }}{{ $login = . }}{{ end }}{{ end }}
+{{- if and (or .user (eq $s.auth.mode "users")) (not (has $login $s.auth.users)) }}
+  {{- include "redisha.refuse" (list "redisha.env" (.user | default "") "the release has no such user" "name a user of auth.acl.users") }}
+{{- end }}
+{{- $domain := printf ".%s.svc" $s.namespace }}
+{{- $sentinels := list }}
+{{- range $s.memberNames }}{{ $sentinels = append $sentinels (print . $domain ":26379") }}{{ end }}
+{{- $hasTls := and $s.tls (not (and (eq $style "proxy") $s.proxy.originatesTls)) }}
+
+{{- if eq $style "sentinel" -}}
+- { name: {{ $prefix }}SENTINELS, value: {{ join "," $sentinels | quote }} }
+- { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
+- { name: {{ $prefix }}SENTINEL_HOST, value: {{ $s.name }}{{ $domain }} }
+- { name: {{ $prefix }}SENTINEL_PORT, value: "26379" }
+{{- else if eq $style "spring" -}}
+- { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
+- { name: {{ $prefix }}SENTINEL_NODES, value: {{ join "," $sentinels | quote }} }
+{{- else if and (eq $style "proxy") $s.proxy -}}
+- { name: {{ $prefix }}HOST, value: {{ $s.name }}-master{{ $domain }} }
+- { name: {{ $prefix }}PORT, value: "6379" }
+- { name: {{ $prefix }}REPLICAS_HOST, value: {{ $s.name }}-replicas{{ $domain }} }
+- { name: {{ $prefix }}REPLICAS_PORT, value: "6379" }
+{{- else }}
+  {{- include "redisha.refuse" (list "redisha.env" $style "the style must be sentinel, spring or, with a proxy, proxy" "correct it, or set proxy: {}") }}
+{{- end }}
+
+{{- $asksSentinel := and (ne $style "proxy") (or $s.auth.users (not $s.auth.discovery)) }}
+{{- if $login }}
+{{- range $asksSentinel | empty | ternary (list $prefix) (list $prefix (print $prefix "SENTINEL_")) }}
+{{- if $s.auth.users }}
+- { name: {{ . }}USERNAME, value: {{ quote $login.name }} }
+{{- end }}
+{{ include "redisha.secretEnv" (list (print . "PASSWORD") $login.secret $login.key) }}
+{{- end }}
+{{- end }}
+
+{{- if and $hasTls (eq $style "spring") }}
+- { name: {{ $prefix }}SSL_ENABLED, value: "true" }
+- { name: {{ $prefix }}SSL_BUNDLE, value: redis }
+{{ include "redisha.secretEnv" (list (print (.prefix | default "") "SPRING_SSL_BUNDLE_PEM_REDIS_TRUSTSTORE_CERTIFICATE") $s.tls.secret $s.tls.caKey) }}
+{{- else if $hasTls }}
+- { name: {{ $prefix }}TLS, value: "true" }
+- { name: {{ $prefix }}TLS_SERVERNAME, value: {{ $s.name }}{{ $domain }} }
+{{ include "redisha.secretEnv" (list (print $prefix "TLS_CA") $s.tls.secret $s.tls.caKey) }}
+{{- end }}
+
+{{- if eq $style "proxy" }}
+- name: {{ $prefix }}URL
+  value: "redis{{ if $hasTls }}s{{ end }}://
+  {{- with $login }}{{ if $s.auth.users }}{{ .name }}{{ end }}:$({{ $prefix }}PASSWORD)@{{ end }}
+  {{- $s.name }}-master{{ $domain }}:6379"
+{{- end }}
+{{- end }}
+
+{{/* For a parent chart: the name that the release's objects begin with. Takes the subchart. */}}
+{{- define "redisha.name" }}
+{{- include "redisha.resolve" . }}
+{{- .settings.name }}
+{{- end }}

@@ -1,0 +1,222 @@
+{{/* The parts that several objects share. They take the settings, unless they say otherwise. */}}
+
+{{/* Takes (list settings component moreLabels). */}}
+{{- define "redisha.labels" }}
+{{- $s := first . }}
+{{- $labels := dict "app.kubernetes.io/version" $s.engine.version }}
+{{- range list $s.labels (last . | default dict) (get $s.selectors (index . 1)) }}
+  {{- include "redisha.add" (list $labels .) }}
+{{- end }}
+{{- toYaml $labels }}
+{{- end }}
+
+{{/* Takes (list settings name component), and optionally (dict labels annotations). */}}
+{{- define "redisha.metadata" }}
+{{- $s := first . }}
+{{- $own := slice . 3 | first | default dict }}
+{{- $annotations := deepCopy $s.annotations }}
+{{- include "redisha.add" (list $annotations ($own.annotations | default dict)) -}}
+name: {{ index . 1 | quote }}
+namespace: {{ quote $s.namespace }}
+labels: {{- include "redisha.labels" (list $s (index . 2) $own.labels) | nindent 2 }}
+{{- with $annotations }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* A pod's labels and annotations. Takes (list settings component ownAnnotations). */}}
+{{- define "redisha.podMetadata" }}
+{{- $s := first . }}
+{{- $annotations := dict }}
+{{- range list $s.annotations ($s.pod.annotations | default dict) (last .) }}
+  {{- include "redisha.add" (list $annotations .) }}
+{{- end -}}
+labels: {{- include "redisha.labels" (list $s (index . 1) $s.pod.labels) | nindent 2 }}
+annotations: {{- toYaml $annotations | nindent 2 }}
+{{- end }}
+
+{{/* Flux would replace the scripts' variables. Argo CD must keep the old one until the pods are new. */}}
+{{- define "redisha.configMapAnnotations" -}}
+annotations:
+  kustomize.toolkit.fluxcd.io/substitute: disabled
+  argocd.argoproj.io/sync-options: PruneLast=true
+{{- end }}
+
+{{- define "redisha.podDefaults" -}}
+automountServiceAccountToken: false
+enableServiceLinks: true
+{{- with .pod.serviceAccountName }}
+serviceAccountName: {{ quote . }}
+{{- end }}
+{{- with .pod.imagePullSecrets }}
+imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- end }}
+securityContext:
+  {{- with .pod.ids }}{{ toYaml . | nindent 2 }}{{ end }}
+  runAsNonRoot: true
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+{{- end }}
+
+{{- define "redisha.jobPodDefaults" -}}
+restartPolicy: Never
+{{ include "redisha.podDefaults" . }}
+{{- with pick .placement "nodeSelector" "tolerations" "priorityClassName" }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "redisha.containerDefaults" -}}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+{{- with .pod.imagePullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
+{{- end }}
+
+{{/* The address of a Service, for a container's variable. Takes its name. */}}
+{{- define "redisha.address" -}}
+$({{ upper . | replace "-" "_" }}_SERVICE_HOST)
+{{- end }}
+
+{{/* The variables from which the scripts learn who is who. */}}
+{{- define "redisha.identityEnv" -}}
+- name: POD_NAME
+  valueFrom:
+    fieldRef: { apiVersion: v1, fieldPath: metadata.name }
+- name: MEMBERS
+  value: {{- range .memberNames }} {{ include "redisha.address" . }}{{ end }}
+{{- end }}
+
+{{/* Takes (list variable secret key). */}}
+{{- define "redisha.secretEnv" -}}
+- name: {{ first . }}
+  valueFrom:
+    secretKeyRef: { name: {{ index . 1 | quote }}, key: {{ last . | quote }} }
+{{- end }}
+
+{{- define "redisha.secretMounts" }}
+{{- if .auth.secret }}
+- { name: auth, mountPath: /run/secrets/redis, readOnly: true }
+{{- end }}
+{{- if .tls }}
+- { name: tls, mountPath: /run/tls, readOnly: true }
+{{- end }}
+{{- end }}
+
+{{/* A file for each login's password, and one for its second password during a rotation. Takes logins. */}}
+{{- define "redisha.passwordVolume" }}
+{{- $secrets := list }}
+{{- range . }}{{ $secrets = append $secrets .secret | uniq }}{{ end -}}
+- name: auth
+  projected:
+    defaultMode: 288 # 0440
+    sources:
+      {{- range $isSecond := list false true }}
+      {{- range $secret := $secrets }}
+      - secret:
+          name: {{ quote $secret }}
+          {{- if $isSecond }}
+          optional: true
+          {{- end }}
+          items:
+            {{- range $ }}
+            {{- if eq .secret $secret }}
+            - key: "{{ .key }}{{ if $isSecond }}-other{{ end }}"
+              path: "{{ .name }}{{ if $isSecond }}.other{{ end }}"
+            {{- end }}
+            {{- end }}
+      {{- end }}
+      {{- end }}
+{{- end }}
+
+{{/* Takes the TLS settings. */}}
+{{- define "redisha.tlsVolume" -}}
+- name: tls
+  secret:
+    secretName: {{ quote .secret }}
+    defaultMode: 288 # 0440
+    items:
+      - { key: {{ quote .certificateKey }}, path: tls.crt }
+      - { key: {{ quote .privateKeyKey }}, path: tls.key }
+      - { key: {{ quote .caKey }}, path: ca.crt }
+{{- end }}
+
+{{/* Takes (list settings configMapName). */}}
+{{- define "redisha.jobVolumes" -}}
+- name: config
+  configMap: { name: {{ last . }} }
+- name: run
+  emptyDir: { medium: Memory, sizeLimit: 1Mi }
+{{- with (first .).auth.own }}
+{{ include "redisha.passwordVolume" (list .) }}
+{{- end }}
+{{- with (first .).tls }}
+{{ include "redisha.tlsVolume" . }}
+{{- end }}
+{{- end }}
+
+{{/* The data of a Job's ConfigMap. Takes (list $ memberFiles ownScripts). */}}
+{{- define "redisha.jobFiles" }}
+{{- $root := first . }}
+{{- $files := dict }}
+{{- range concat (list "library.sh" "topology.sh" "timing.sh" "release.env") (index . 1) }}
+  {{- $_ := set $files . (get $root.settings.files .) }}
+{{- end }}
+{{- range append (last .) "job.sh" }}
+  {{- $_ := set $files . ($root.Files.Get (print "files/jobs/" .)) }}
+{{- end }}
+{{- include "redisha.fileData" $files }}
+{{- end }}
+
+{{/* Takes a map of texts. `toYaml` would drop the last one's final line break. */}}
+{{- define "redisha.fileData" }}
+{{- range $name, $text := . }}
+{{ $name }}: | {{- trimSuffix "\n" $text | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* The command of a liveness probe. Takes (list settings port). */}}
+{{- define "redisha.ping" }}
+{{- $s := first . -}}
+[{{ $s.engine.family }}-cli
+{{- if $s.tls }}, --tls, --insecure{{ end }}
+{{- if $s.tls.asksClients }}, --cert, /run/tls/tls.crt, --key, /run/tls/tls.key{{ end }}, -p, "{{ last . }}", PING]
+{{- end }}
+
+{{- define "redisha.memberPorts" -}}
+- { name: tcp-redis, port: 6379, targetPort: tcp-redis, protocol: TCP, appProtocol: tcp }
+- { name: tcp-sentinel, port: 26379, targetPort: tcp-sentinel, protocol: TCP, appProtocol: tcp }
+{{- end }}
+
+{{/* A rule of a NetworkPolicy, unless it has no peers or no ports. Takes (list "from" peers ports). */}}
+{{- define "redisha.rule" }}
+{{- if and (index . 1) (last .) }}
+- {{ first . }}: {{- index . 1 | toYaml | nindent 4 }}
+  ports:
+    {{- range last . }}
+    - { port: {{ . }}, protocol: TCP }
+    {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* A rule for the release's own pods. Takes (list settings "from" components ports). */}}
+{{- define "redisha.ownRule" }}
+{{- $peers := list }}
+{{- range index . 2 }}
+  {{- $peers = append $peers (dict "podSelector" (dict "matchLabels" (get (first $).selectors .))) }}
+{{- end }}
+{{- include "redisha.rule" (list (index . 1) $peers (last .)) }}
+{{- end }}
+
+{{/* The rules for clients, scrapers and backups. Takes (list settings ports metricsPorts). */}}
+{{- define "redisha.clientIngress" }}
+{{- $s := first . }}
+{{- include "redisha.rule" (list "from" $s.policy.allowFrom (index . 1)) }}
+{{- include "redisha.rule" (list "from" $s.policy.allowMetricsFrom (last .)) }}
+{{- if $s.backup }}
+  {{- include "redisha.ownRule" (list $s "from" (list "backup") (concat (index . 1) (last .))) }}
+{{- end }}
+{{- end }}

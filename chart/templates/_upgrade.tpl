@@ -1,0 +1,181 @@
+{{/*
+What the next `helm upgrade` needs to know besides the descriptor, as JSON. It is an annotation of
+the StatefulSet. Takes the chart's context.
+*/}}
+{{- define "redisha.state" }}
+{{- with .settings }}
+{{- $passwords := dict }}
+{{- range .auth.passwords }}{{ $_ := set $passwords .name (print .secret "/" .key) }}{{ end }}
+{{- $disabled := list }}
+{{- range list "flushall" "flushdb" }}
+  {{- if hasKey $.settings.directives (print "rename-command " .) }}{{ $disabled = append $disabled . }}{{ end }}
+{{- end }}
+{{- $claim := .storage.claim | default dict }}
+{{- dict
+  "alias" $.Chart.Name
+  "masterName" .masterName
+  "discovery" (not (empty .auth.discovery))
+  "passwords" $passwords
+  "clientAuthentication" (.tls.clientAuthentication | default "")
+  "certificate" (pick .tls "secret" "certificateKey" "privateKeyKey" "caKey" "issuerRef")
+  "proxy" (empty .proxy | ternary "" (empty .proxy.originatesTls | ternary "passthrough" "originate"))
+  "persistence" (.data.appendOnly | ternary "aof" (.data.snapshots | ternary "snapshots" "none"))
+  "isDurable" .isDurable
+  "databases" (get .directives "databases" | default "16" | atoi)
+  "disabled" $disabled
+  "room" (sub .memory.maxmemory (ternary .memory.backlog 0 .hasReplicas))
+  "size" (include "redisha.bytes" $claim.size | int64)
+  "volume" (pick $claim "storageClassName" "accessModes")
+  "runAsUser" (.pod.ids.runAsUser | default 0)
+  "network" (list .policy .services | toJson | sha256sum | trunc 8)
+  "pods" (list .configMap .engine.image .resources .pod .placement .labels .annotations .metrics.exporters .storage.emptyDir | toJson | sha256sum | trunc 8)
+| toJson }}
+{{- end }}
+{{- end }}
+
+{{/*
+The IDs of the rows in files/changes.json that apply, one in each line. Takes (dict old new engines),
+where a side is a descriptor together with its state.
+*/}}
+{{- define "redisha.findChanges" }}
+{{- $old := .old }}
+{{- $new := .new }}
+{{- $differs := dict }}
+{{- range $key, $value := $new }}{{ $_ := set $differs $key (ne (toJson $value) (toJson (get $old $key))) }}{{ end }}
+{{- $keepsAuth := and (ne $old.auth "none") (ne $new.auth "none") }}
+{{- $keepsTls := and $old.tls $new.tls }}
+{{- $clients := print $old.clientAuthentication " " $new.clientAuthentication }}
+{{- $restarts := dict
+  "password" (ne (eq $old.auth "none") (eq $new.auth "none"))
+  "acl" (and $keepsAuth $differs.auth)
+  "tls" $differs.tls
+  "client-auth-switch" (has $clients (list "no yes" "yes no"))
+  "master-name" $differs.masterName
+  "discovery" (and $keepsAuth $differs.discovery)
+}}
+{{- $restartsAll := has true (values $restarts) }}
+
+{{- $moved := false }}
+{{- $reused := false }}
+{{- range $user, $place := $new.passwords }}
+  {{- $before := get $old.passwords $user }}
+  {{- $moved = or $moved (and $before (ne $before $place)) }}
+  {{- $reused = or $reused (and (ne $user "members") (ne $before $place) (has $place (values $old.passwords))) }}
+{{- end }}
+
+{{- $lines := dict }}
+{{- range $side, $engine := dict "old" $old.engine "new" $new.engine }}
+  {{- $line := regexFind `^\d+\.\d+` $engine.version }}
+  {{- $id := print $engine.family "-" $line }}
+  {{- $_ := set $lines $side (dict
+    "id" (hasKey $.engines $id | ternary $id (print $engine.family "-99.0"))
+    "version" (print $line ".0")
+    "isRedis8" (and (eq $engine.family "redis") (semverCompare ">=8" $line))
+  ) }}
+{{- end }}
+{{- $reads := has $lines.old.id (get .engines $lines.new.id).reads }}
+{{- $isOlder := semverCompare (print "<" $lines.old.version) $lines.new.version }}
+{{- $resumes := and $new.isDurable (eq $new.persistence "snapshots") (gt (int $new.group.members) 1) }}
+{{- $disables := false }}
+{{- range $new.disabled }}{{ $disables = or $disables (not (has . $old.disabled)) }}{{ end }}
+{{- $history := dict
+  "fewer-databases" (lt $new.databases $old.databases)
+  "disable-command" (or $disables (and $resumes $differs.disabled))
+  "engine-downgrade" (and $reads (or $isOlder (and (eq $old.engine.family "valkey") (eq $new.engine.family "redis"))))
+  "engine-hincrbyfloat" (and $reads (ne $lines.old.isRedis8 $lines.new.isRedis8) (or $lines.old.isRedis8 $resumes))
+}}
+
+{{- $isSingle := eq (int $new.group.members) 1 }}
+{{- $scales := ne $old.group.members $new.group.members }}
+{{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
+{{- $locksChange := or $restarts.password $restarts.tls $restarts.discovery (ne (eq $old.clientAuthentication "yes") (eq $new.clientAuthentication "yes")) }}
+{{- $others := dict
+  "name" (ne $old.group.name $new.group.name)
+  "password-source" (and $moved (not $differs.auth))
+  "password-reuse" (and $reused (not $differs.auth))
+  "exposure" (and $locksChange $differs.network)
+  "proxy-exposure" (and $restarts.password (has "originate" (list $old.proxy $new.proxy)) (contains "yes" $clients))
+  "certificate-source" (and $keepsTls $differs.certificate)
+  "client-auth-required" (eq $clients "optional yes")
+  "proxy-tls" (and $keepsTls $old.proxy $new.proxy $differs.proxy)
+  "memory-unknown" (lt $new.room $old.room)
+  "more-databases" (and $resumes (gt $new.databases $old.databases))
+  "persistence-single" (and $differs.persistence $new.isDurable $isSingle)
+  "persistence-off" (and $differs.persistence (eq $new.persistence "none"))
+  "volatile" (and (not $new.isDurable) (or $restartsAll (and $isSingle $differs.pods)))
+  "engine-unreadable" (not $reads)
+  "fewer-members" (lt $new.group.members $old.group.members)
+  "combined" (gt (list $scales $differs.persistence $restartsAll $replays | compact | len) 1)
+  "larger-volumes" (and $old.size (gt $new.size $old.size))
+  "other-volumes" (or $differs.volume (lt $new.size $old.size))
+  "file-owner" (and $old.size $differs.runAsUser)
+}}
+{{- range $id, $applies := merge dict $restarts $history $others }}
+{{- if $applies }}
+{{ $id }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Refuses a change to the installed release that a rolling update can't make. Takes (list $ statefulSet).
+`confirmRevision` lets it pass, unless the table of changes says that it is not possible.
+*/}}
+{{- define "redisha.checkUpgrade" }}
+{{- $root := first . }}
+{{- $s := $root.settings }}
+{{- $installed := last . }}
+{{- $state := include "redisha.state" $root }}
+{{- $new := $s.descriptor | fromJson }}
+{{- include "redisha.add" (list $new (fromJson $state)) }}
+{{- /* A release that Helm takes over from kubectl has only its descriptor. */}}
+{{- $old := dig "annotations" "cdk8s-redis-ha/chart" $state $installed.metadata | fromJson }}
+{{- include "redisha.add" (list $old (get $installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
+{{- $engines := ($root.Files.Get "files/facts.json" | fromJson).engines }}
+{{- $table := $root.Files.Get "files/changes.json" | fromJson }}
+
+{{- $reasons := list }}
+{{- $steps := list "apply" "wait" }}
+{{- $isPossible := true }}
+{{- range $id := include "redisha.findChanges" (dict "old" $old "new" $new "engines" $engines) | splitList "\n" | compact }}
+  {{- $row := get $table.rows $id }}
+  {{- $reasons = append $reasons (list (printf "* %s [%s]." $row.title $id) $row.why $row.instead | compact | join "\n  ") }}
+  {{- $steps = concat $steps ($row.steps | default list) }}
+  {{- /* Only the user knows whether the data of a cache may be lost. */}}
+  {{- $isPossible = and $isPossible (or (not $row.instead) (eq $id "volatile")) }}
+{{- end }}
+
+{{- if and $reasons (not (and $isPossible (eq (int $root.Values.confirmRevision) $root.Release.Revision))) }}
+  {{- $text := printf "\nThe release %s was not changed, because a rolling update can't do this:\n\n%s" $old.group.name (join "\n" $reasons) }}
+  {{- if $isPossible }}
+    {{- $text = print $text "\n\nTo make the change:" }}
+    {{- $number := 0 }}
+    {{- range $table.steps }}
+      {{- if has .id $steps }}
+        {{- $number = add1 $number }}
+        {{- $text = printf "%s\n%d. %s" $text $number .text }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- $removed := list }}
+  {{- range untilStep $s.members (int $old.group.members) 1 }}{{ $removed = append $removed (print $s.name "-" .) }}{{ end }}
+  {{- range $name, $value := dict
+    "NAME" $s.name
+    "NAMESPACE" $s.namespace
+    "MEMBERS" $s.members
+    "PODS" (join " " $s.memberNames)
+    "REMOVED_PODS" (join " " $removed)
+    "MIN_REPLICAS" $s.failover.minReplicas
+    "SIZE" ($s.storage.claim).size
+    "CONFIRM" (printf "%sconfirmRevision=%d" (ternary "" (print $root.Chart.Name ".") $root.Chart.IsRoot) $root.Release.Revision)
+  }}
+    {{- $text = replace (print "@" $name "@") (toString $value) $text }}
+  {{- end }}
+  {{- fail $text }}
+{{- end }}
+{{- end }}
+
+{{/* Whether this Helm release owns an object. Takes (list $ object). */}}
+{{- define "redisha.owns" }}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" (last .)) (first .).Release.Name }}true{{ end }}
+{{- end }}

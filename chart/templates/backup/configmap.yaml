@@ -1,0 +1,10 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if .backup }}
+{{- $unchangedByFlux := dict "annotations" (dict "kustomize.toolkit.fluxcd.io/substitute" "disabled") }}
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- include "redisha.metadata" (list . (print .name "-backup") "backup" $unchangedByFlux) | nindent 2 }}
+data: {{- include "redisha.jobFiles" (list $ (list "redis.conf") (list "backup.sh" "server.sh" "upload.sh" "store.sh")) | indent 2 }}
+{{- end }}
+{{- end }}

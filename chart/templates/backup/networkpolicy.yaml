@@ -1,0 +1,19 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if and .backup .policy }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{- include "redisha.metadata" (list . (print .name "-backup") "backup") | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels: {{- toYaml .selectors.backup | nindent 6 }}
+  policyTypes: [Ingress, Egress]
+  ingress: []
+  egress:
+    {{- if .backup.to.bucket }}
+    - ports: []
+    {{- else }}
+    {{- include "redisha.ownRule" (list . "to" (list "database") (list 6379 26379)) | indent 4 }}
+    {{- end }}
+{{- end }}
+{{- end }}

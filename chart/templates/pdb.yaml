@@ -1,0 +1,12 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if .hasReplicas }}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{- include "redisha.metadata" (list . .name "database") | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- toYaml .selectors.database | nindent 6 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,60 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if .proxy }}
+{{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "haproxy" }}
+{{- if .proxy.originatesTls }}{{ $_ := set $podAnnotations "cdk8s-redis-ha/originates-tls" "true" }}{{ end }}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{- include "redisha.metadata" (list . (print .name "-proxy") "proxy") | nindent 2 }}
+spec:
+  replicas: {{ .proxy.replicas }}
+  minReadySeconds: 5
+  revisionHistoryLimit: 3
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: { maxSurge: 100%, maxUnavailable: 0 }
+  selector:
+    matchLabels: {{- toYaml .selectors.proxy | nindent 6 }}
+  template:
+    metadata: {{- include "redisha.podMetadata" (list . "proxy" $podAnnotations) | nindent 6 }}
+    spec:
+      {{- include "redisha.podDefaults" . | nindent 6 }}
+      {{- with .proxy.placement }}{{ toYaml . | nindent 6 }}{{ end }}
+      terminationGracePeriodSeconds: 30
+      containers:
+        - name: haproxy
+          image: {{ .images.haproxy }}
+          command: [haproxy, -f, /etc/haproxy/haproxy.cfg]
+          {{- include "redisha.containerDefaults" . | nindent 10 }}
+          {{- with .auth.logins.proxy }}
+          env: {{- include "redisha.secretEnv" (list "REDIS_PASSWORD" .secret .key) | nindent 12 }}
+          {{- end }}
+          ports:
+            - { name: tcp-master, containerPort: 6379 }
+            - { name: tcp-replicas, containerPort: 6380 }
+            - { name: http-metrics, containerPort: 8405 }
+          resources: {{- toYaml .proxy.resources | nindent 12 }}
+          volumeMounts:
+            - { name: config, mountPath: /etc/haproxy, readOnly: true }
+            {{- if .tls }}
+            - { name: tls, mountPath: /run/tls, readOnly: true }
+            {{- end }}
+          livenessProbe:
+            httpGet: { path: /alive, port: http-metrics{{ if .metrics.tls }}, scheme: HTTPS{{ end }} }
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 3
+          readinessProbe:
+            httpGet: { path: /ready, port: http-metrics{{ if .metrics.tls }}, scheme: HTTPS{{ end }} }
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 10
+          lifecycle:
+            preStop:
+              exec: { command: [sleep, "20"] }
+      volumes:
+        - name: config
+          configMap: { name: {{ .proxy.configMap }} }
+        {{- with .tls }}{{ include "redisha.tlsVolume" . | nindent 8 }}{{ end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,14 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if and .proxy .policy }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{- include "redisha.metadata" (list . (print .name "-proxy") "proxy") | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels: {{- toYaml .selectors.proxy | nindent 6 }}
+  policyTypes: [Ingress, Egress]
+  ingress: {{- include "redisha.clientIngress" (list . (list 6379 6380) (list 8405)) | default "[]" | indent 4 }}
+  egress: {{- include "redisha.ownRule" (list . "to" (list "database") (list 6379 26379)) | indent 4 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,13 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if and .proxy (gt .proxy.replicas 1) }}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{- include "redisha.metadata" (list . (print .name "-proxy") "proxy") | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{- toYaml .selectors.proxy | nindent 6 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,14 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- if .proxy }}
+{{- $scraped := dict "labels" (dict "cdk8s-redis-ha/metrics-of" .name) }}
+apiVersion: v1
+kind: Service
+metadata: {{- include "redisha.metadata" (list . (print .name "-proxy-metrics") "proxy" $scraped) | nindent 2 }}
+spec:
+  publishNotReadyAddresses: true
+  selector: {{- toYaml .selectors.proxy | nindent 4 }}
+  ports:
+    - { name: http-metrics, port: 8405, targetPort: http-metrics, protocol: TCP, appProtocol: http{{ if .metrics.tls }}s{{ end }} }
+{{- end }}
+{{- end }}

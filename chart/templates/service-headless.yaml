@@ -1,0 +1,11 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+apiVersion: v1
+kind: Service
+metadata: {{- include "redisha.metadata" (list . (print .name "-headless") "database") | nindent 2 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- toYaml .selectors.database | nindent 4 }}
+  ports: {{- include "redisha.memberPorts" . | nindent 4 }}
+{{- end }}

@@ -1,0 +1,16 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- /* The Services <name>-master and <name>-replicas lead to the proxy, or else to the only member. */}}
+{{- $component := empty .proxy | ternary "database" "proxy" }}
+{{- range $role, $service := omit .services "client" }}
+---
+apiVersion: v1
+kind: Service
+metadata: {{- include "redisha.metadata" (list $s (print $s.name "-" $role) $component $service) | nindent 2 }}
+spec:
+  {{- with omit $service "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
+  selector: {{- get $s.selectors $component | toYaml | nindent 4 }}
+  ports:
+    - { name: tcp-redis, port: 6379, targetPort: tcp-{{ empty $s.proxy | ternary "redis" $role }}, protocol: TCP, appProtocol: tcp }
+{{- end }}
+{{- end }}

@@ -1,0 +1,152 @@
+{{/* `data` is what redisConfig says about the data files and the replication buffers. */}}
+{{- define "redisha.resolve.directives" }}
+{{- $table := .root.Files.Get "files/directives.json" | fromJson }}
+{{- $policy := .v.maxmemoryPolicy | default "noeviction" }}
+{{- range $table.groups }}
+  {{- $values := get .values "maxmemory-policy" }}
+  {{- range $line := .lines }}
+    {{- if and $values (has $line $.s.engine.probed) (not (regexMatch $values.pattern $policy)) }}
+      {{- include "redisha.refuse" (list "maxmemoryPolicy" $policy "this engine does not have the policy, and would not start" "use an LRU policy, or upgrade the engine") }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- $lines := dict }}
+{{- $given := dict }}
+{{- range $config := list "redisConfig" "sentinelConfig" }}
+  {{- $_ := set $lines $config list }}
+  {{- $_ := set $given $config dict }}
+  {{- range $key, $value := get $.v $config | default dict }}
+    {{- $directive := dict "path" (printf "%s['%s']" $config $key) "key" $key "value" $value "inSentinel" (eq $config "sentinelConfig") }}
+    {{- include "redisha.parseDirective" $directive }}
+    {{- include "redisha.checkDirective" (dict "directive" $directive "table" $table "s" $.s) }}
+    {{- if hasKey (get $given $config) $directive.setting }}
+      {{- include "redisha.refuse" (list $directive.path "" (print "another key also sets " $directive.setting) "remove one of them") }}
+    {{- end }}
+    {{- $_ := set (get $given $config) $directive.setting $directive.argument }}
+    {{- $name := $directive.isPerMaster | ternary (printf "sentinel %s %s" $directive.name $.s.masterName) $directive.name }}
+    {{- $_ := set $lines $config (append (get $lines $config) (print $name " " $directive.text)) }}
+  {{- end }}
+{{- end }}
+
+{{- $redis := $given.redisConfig }}
+{{- $data := dict
+  "appendOnly" (ne (get $redis "appendonly") "no")
+  "appendFsync" (get $redis "appendfsync" | default "everysec")
+  "snapshots" (ne (get $redis "save") "")
+  "copies" .s.hasReplicas
+  "rewritePercentage" (get $redis "auto-aof-rewrite-percentage" | default "50" | atoi)
+  "rewriteMinSize" (include "redisha.confBytes" (get $redis "auto-aof-rewrite-min-size") | int64)
+  "backlog" (include "redisha.confBytes" (get $redis "repl-backlog-size") | int64)
+  "replicaBuffer" (include "redisha.confBytes" (get $redis "client-output-buffer-limit replica") | int64)
+}}
+{{- if le (get $redis "repl-timeout" | default "15" | atoi) (get $redis "repl-ping-replica-period" | default "5" | atoi) }}
+  {{- include "redisha.refuse" (list "redisConfig['repl-timeout']" "" "replicas would keep disconnecting from an idle master" "raise it above repl-ping-replica-period, or lower that") }}
+{{- else if and $data.appendOnly (not $data.rewritePercentage) }}
+  {{- include "redisha.refuse" (list "redisConfig['auto-aof-rewrite-percentage']" 0 "the append-only file would grow until the volume is full" "leave it out") }}
+{{- else if and (hasKey $redis "client-output-buffer-limit replica") (not $data.replicaBuffer) }}
+  {{- include "redisha.refuse" (list "redisConfig['client-output-buffer-limit replica']" 0 "must be a limit above 0, because it counts toward the memory budget" "leave it out") }}
+{{- else if and (not $data.appendOnly) (not $data.snapshots) (eq (get $redis "rdb-del-sync-files") "no") }}
+  {{- include "redisha.refuse" (list "redisConfig['rdb-del-sync-files']" "no" "persistence is off, so a restarted member would load outdated data" "leave it out") }}
+{{- else if and $data.appendOnly .s.engine.hasModules (eq (get $redis "aof-use-rdb-preamble") "no") }}
+  {{- include "redisha.refuse" (list "redisConfig['aof-use-rdb-preamble']" "no" "with vector sets, a rewrite of the append-only file could fail" "leave it out") }}
+{{- end }}
+{{- include "redisha.add" (list .s (dict "maxmemoryPolicy" $policy "data" $data "directives" $redis "addedLines" $lines)) }}
+{{- end }}
+
+{{/*
+Takes (dict path key value inSentinel), and adds: name, text (all that follows it), args, isPerMaster,
+setting (the name, and the first argument if the directive may be repeated), argument (the next one).
+*/}}
+{{- define "redisha.parseDirective" }}
+{{- $value := kindIs "bool" .value | ternary (empty .value | ternary "no" "yes") (toString .value) }}
+{{- $key := .inSentinel | ternary (regexReplaceAll `(?i)^ *sentinel +` .key "") .key }}
+{{- $words := splitList " " $key | compact }}
+{{- $argument := `("[^"]*"|'[^']*'|[^ "']+)` }}
+{{- if or (regexMatch `[[:cntrl:]\\]|@[A-Z_]+@` (print .key $value)) (not (regexMatch `^[a-zA-Z][\w.-]*$` (first $words | default ""))) }}
+  {{- include "redisha.refuse" (list .path "" "must be one directive on one line, without backslashes or placeholders like @MASTER@" "give each directive its own key") }}
+{{- else if and .inSentinel (rest $words) }}
+  {{- include "redisha.refuse" (list .path "" "the key must be just the directive, because the release adds the master name" "write it like 'sentinel parallel-syncs': 1") }}
+{{- end }}
+{{- $name := regexReplaceAll "^primary" (first $words | lower) "master" | replace "slave" "replica" | replace "lua-time-limit" "busy-reply-threshold" }}
+{{- $words = rest $words }}
+{{- if or (trim $value) (le (len $words) (eq $name "rename-command" | ternary 1 0)) }}
+  {{- $words = append $words (trim $value | default `""`) }}
+{{- end }}
+{{- $text := join " " $words }}
+{{- if not (regexMatch (printf "^%s( +%s)*$" $argument $argument) $text) }}
+  {{- include "redisha.refuse" (list .path "" "has unbalanced quotes, so the server would not start" "put quotes only around whole arguments") }}
+{{- end }}
+{{- $args := list }}
+{{- range regexFindAll $argument $text -1 }}
+  {{- $args = append $args (regexReplaceAll `^["'](.*)["']$` . "${1}") }}
+{{- end }}
+{{- $isRepeatable := has $name (list "client-output-buffer-limit" "rename-command") }}
+{{- include "redisha.add" (list . (dict
+  "name" $name
+  "text" $text
+  "args" $args
+  "isPerMaster" (ne $key .key)
+  "setting" ($isRepeatable | ternary (print $name " " (first $args | lower | replace "slave" "replica")) $name)
+  "argument" ($isRepeatable | ternary (rest $args) $args | first | default "" | lower)
+)) }}
+{{- end }}
+
+{{/* Takes (dict directive table s). */}}
+{{- define "redisha.checkDirective" }}
+{{- $table := .table }}
+{{- $engine := .s.engine }}
+{{- with $directive := .directive }}
+{{- $reserved := concat (ternary list $table.reservedInRedis .isPerMaster) (ternary $table.reservedInSentinel list .inSentinel) }}
+{{- range $reserved }}
+  {{- if regexMatch .pattern $directive.name }}
+    {{- include "redisha.refuse" (list $directive.path "" (print "the release sets this directive, because " .reason) .fix) }}
+  {{- end }}
+{{- end }}
+
+{{- if eq .name "loadmodule" }}
+  {{- include "redisha.refuse" (list .path "" "the chart does not load modules" "install these values as a release file, with `cdk8s-redis-ha apply`") }}
+{{- else if eq .name "rename-command" }}
+  {{- if not (and (has (first .args | upper) $table.optionalCommands) (eq (toJson (rest .args)) `[""]`)) }}
+    {{- include "redisha.refuse" (list .path .text (print "can only disable " (join ", " $table.optionalCommands)) "write it like 'rename-command KEYS': '', or use ACL users") }}
+  {{- end }}
+{{- else }}
+  {{- /* A version that was not probed lies between two that were, and one of them must accept it. */}}
+  {{- $forms := list }}
+  {{- range $group := $table.groups }}
+    {{- range $engine.probed }}
+      {{- if has . $group.lines }}{{ $forms = append $forms (get $group.values $directive.name) }}{{ end }}
+    {{- end }}
+  {{- end }}
+  {{- $forms = .isPerMaster | ternary (list (get $table.perMaster .name)) $forms | compact }}
+  {{- $accepting := 0 }}
+  {{- range $forms }}
+    {{- if include "redisha.accepts" (list . $directive.args) }}{{ $accepting = add1 $accepting }}{{ end }}
+  {{- end }}
+  {{- if not $forms }}
+    {{- include "redisha.refuse" (list .path "" (printf "%s %s has no such directive, and would not start" $engine.family $engine.version) "correct the name, or leave it out") }}
+  {{- else if not $accepting }}
+    {{- include "redisha.refuse" (list .path .text (printf "not a valid value (allowed: %s)" (first $forms).allowed) "correct it, or leave the directive out") }}
+  {{- else if and (lt $accepting (len $engine.probed)) (not .isPerMaster) }}
+    {{- include "redisha.warn" (list $.s (printf "%s: cannot verify that %s %s supports it; if it does not, the pods will not start" .path $engine.family $engine.version)) }}
+  {{- end }}
+{{- end }}
+
+{{- with get $table.unsafe .name }}
+  {{- if ne (regexMatch .pattern $directive.argument) .matchIsSafe }}
+    {{- if .reason }}{{ include "redisha.refuse" (list $directive.path $directive.text .reason .fix) }}{{ end }}
+    {{- include "redisha.warn" (list $.s (print $directive.path ": " .warning)) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list form args). */}}
+{{- define "redisha.accepts" }}
+{{- $form := first . }}
+{{- $text := join " " (last .) }}
+{{- if and (or $form.isList (eq (len (last .)) 1)) (regexMatch $form.pattern $text) }}
+  {{- $number := and $form.range (include "redisha.confBytes" $text | float64) }}
+  {{- if or (not $form.range) (and (ge $number (first $form.range | float64)) (le $number (last $form.range | float64))) }}true{{ end }}
+{{- end }}
+{{- end }}

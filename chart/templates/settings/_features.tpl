@@ -1,0 +1,102 @@
+{{/* `exporters` is empty without metrics. An optional object is empty if it is off. */}}
+{{- define "redisha.resolve.metrics" }}
+{{- $given := .v.metrics | default dict }}
+{{- $metrics := dict "tls" (and (not (empty .s.tls)) (dig "tls" true $given)) "exporters" list }}
+{{- range $name := list "serviceMonitor" "alerts" "dashboard" }}
+  {{- if include "redisha.isOn" (get $given $name) }}
+    {{- include "redisha.checkMetadata" (list (printf "metrics.%s." $name) (get $given $name)) }}
+    {{- $_ := set $metrics $name (merge (dict "enabled" true) (get $given $name)) }}
+  {{- end }}
+{{- end }}
+{{- $needsSentinel := not (empty (or $metrics.alerts $metrics.dashboard)) }}
+{{- $hasSentinel := dig "sentinel" $needsSentinel $given }}
+{{- $port := $given.port | default 9121 }}
+{{- $sentinelPort := $given.sentinelPort | default 9122 }}
+{{- $ports := concat (list 6379 26379 $port) (ternary (list $sentinelPort) list $hasSentinel) | toStrings }}
+{{- $interval := ($metrics.serviceMonitor).interval | default "30s" }}
+{{- $scrape := include "redisha.milliseconds" (($metrics.alerts).scrapeInterval | default $interval) | int64 }}
+
+{{- if and $given.tls (not .s.tls) }}
+  {{- include "redisha.refuse" (list "metrics.tls" true "the release has no certificate" "leave it out, or turn on TLS") }}
+{{- else if and $needsSentinel (not $hasSentinel) }}
+  {{- include "redisha.refuse" (list "metrics.sentinel" false "alerts and the dashboard need Sentinel metrics" "leave it out") }}
+{{- else if and $given.sentinelPort (not $hasSentinel) }}
+  {{- include "redisha.refuse" (list "metrics.sentinelPort" $sentinelPort "there is no Sentinel exporter" "set metrics.sentinel: true, or leave it out") }}
+{{- else if ne (len $ports) (len (uniq $ports)) }}
+  {{- include "redisha.refuse" (list "metrics.port" $ports "two containers of a pod would listen on one port" "use another port") }}
+{{- else if and $metrics.alerts (gt $scrape 120000) }}
+  {{- include "redisha.refuse" (list "metrics.alerts" "" "the scrape interval is above 2m, so Prometheus could treat samples as stale" "use 30s") }}
+{{- end }}
+
+{{- if dig "enabled" true $given }}
+  {{- $exporters := list (dict "name" "exporter" "endpoint" "http-metrics" "port" $port "serverPort" 6379) }}
+  {{- if $hasSentinel }}
+    {{- $exporters = append $exporters (dict "name" "sentinel-exporter" "endpoint" "http-sentinel" "port" $sentinelPort "serverPort" 26379) }}
+  {{- end }}
+  {{- $_ := set $metrics "exporters" $exporters }}
+{{- else if hasKey (.v.resources | default dict) "exporter" }}
+  {{- include "redisha.refuse" (list "resources.exporter" "" "metrics are disabled, so there is no exporter" "enable metrics, or leave it out") }}
+{{- end }}
+{{- include "redisha.add" (list $metrics (dict "interval" $interval "scrapeSeconds" (div (add $scrape 999) 1000) "defaultRunbooks" .facts.runbooks)) }}
+{{- $_ := set .s "metrics" $metrics }}
+{{- end }}
+
+{{/* The link of an alert. Takes (list settings alertName). */}}
+{{- define "redisha.runbook" }}
+{{- $metrics := (first .).metrics }}
+{{- $default := replace "{anchor}" (lower (last .)) $metrics.defaultRunbooks }}
+{{- dig "runbooks" $default $metrics.alerts | replace "{alert}" (last .) }}
+{{- end }}
+
+{{/* `proxy` is empty without a proxy. */}}
+{{- define "redisha.resolve.proxy" }}
+{{- $s := .s }}
+{{- $proxy := dict }}
+{{- if include "redisha.isOn" .v.proxy }}
+  {{- $given := .v.proxy }}
+  {{- $replicas := $given.replicas | default 2 }}
+  {{- $originates := eq ($given.tls | default "") "originate" }}
+  {{- $resources := include "redisha.resources" (list "proxy.resources" $given.resources .facts.resources.proxy) | fromYaml }}
+  {{- $available := sub (include "redisha.bytes" $resources.limits.memory) .facts.proxy.baseBytes }}
+  {{- $connections := div $available (mul .facts.proxy.connectionBytes (ternary 4 2 $originates)) }}
+
+  {{- if not $s.hasReplicas }}
+    {{- include "redisha.refuse" (list "proxy" "" "with one member there is no failover, so the master never changes" "use members: 3, or write services: { master: {} } instead") }}
+  {{- else if and $originates (not $s.tls) }}
+    {{- include "redisha.refuse" (list "proxy.tls" $given.tls "the members accept only plaintext" "leave it out, or turn on TLS") }}
+  {{- else if and $originates $s.tls.requiresClients (not $s.auth.secret) }}
+    {{- include "redisha.refuse" (list "proxy.tls" $given.tls "client certificates are the only authentication, and the proxy would present one for any client" "leave it out, or set a password in auth") }}
+  {{- else if and $s.tls.asksClients (not $s.metrics.tls) }}
+    {{- include "redisha.refuse" (list "metrics.tls" false "the proxy would keep presenting its old client certificate after a renewal" "leave it out") }}
+  {{- else if lt $connections 10 }}
+    {{- include "redisha.refuse" (list "proxy.resources.memoryLimit" $resources.limits.memory "too little memory for ten connections" "use 128Mi") }}
+  {{- else if eq (($given.placement).antiAffinity | default "") "required" }}
+    {{- include "redisha.refuse" (list "proxy.placement.antiAffinity" "required" "a rollout starts all new proxies before the old ones stop, and would wait forever for free nodes" "leave it out") }}
+  {{- end }}
+
+  {{- $placement := include "redisha.placement" (dict
+    "path" "proxy.placement"
+    "given" $given.placement
+    "selector" $s.selectors.proxy
+    "size" $replicas
+    "antiAffinity" "preferred"
+    "matchLabelKeys" (list "pod-template-hash")
+  ) | fromYaml }}
+  {{- $proxy = dict "replicas" $replicas "originatesTls" $originates "resources" $resources "maxConnections" $connections "placement" $placement }}
+{{- end }}
+{{- $_ := set $s "proxy" $proxy }}
+{{- end }}
+
+{{/* `backup` is empty without backups. */}}
+{{- define "redisha.resolve.backup" }}
+{{- $backup := deepCopy (.v.backup | default dict) }}
+{{- with $backup.to }}
+  {{- if regexMatch (printf `^data-%s-\d+$` $.s.name) (.claim | default "") }}
+    {{- include "redisha.refuse" (list "backup.to.volume" .claim "this is a member's PVC, so the backups would be deleted with the data" "create a separate PVC") }}
+  {{- else if and .bucket (not .secret) (not $.s.pod.serviceAccountName) }}
+    {{- include "redisha.refuse" (list "backup.to.s3" "" "the store has no Secret with access keys, so it needs a ServiceAccount identity" "set its secret, or pod.serviceAccountName") }}
+  {{- end }}
+  {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.s.memory.limit 1073741824))) }}
+{{- end }}
+{{- $_ := set .s "backup" $backup }}
+{{- end }}

@@ -1,0 +1,109 @@
+{{/* maxmemory, the buffers, the memory limit and the volume, each derived from those that are given. */}}
+{{- define "redisha.resolve.memory" }}
+{{- $Mi := 1048576 }}
+{{- $data := .s.data }}
+{{- $storage := .v.storage | default (dict "choice" "persistentVolumeClaim") }}
+{{- $volume := include "redisha.bytes" ($storage.size | default $storage.sizeLimit) | int64 }}
+{{- $inMemory := eq ($storage.medium | default "") "Memory" }}
+{{- if and $inMemory (not $volume) }}
+  {{- include "redisha.refuse" (list "storage.emptyDir.sizeLimit" "" "a memory-backed volume counts against the memory limit, so it needs a size limit" "set one, like 1Gi") }}
+{{- end }}
+{{- $inMemory = ternary $volume 0 $inMemory }}
+
+{{- $given := (.v.resources).redis | default dict }}
+{{- $limit := include "redisha.bytes" $given.memoryLimit | int64 }}
+{{- $defaultLimit := mul $Mi (empty .v.development | ternary 1024 256) }}
+{{- $usual := max $defaultLimit (include "redisha.bytes" $given.memoryRequest) }}
+{{- $backlog := div (add $data.backlog $Mi -1) $Mi | mul $Mi }}
+{{- $smallest := add (mul 12 $Mi) ($backlog | default (mul 2 $Mi)) }}
+
+{{- $max := include "redisha.bytes" .v.maxmemory | int64 }}
+{{- if and (not .v.maxmemory) $limit }}
+  {{- $max = max $smallest (include "redisha.largest" (list "redisha.memoryNeeded" $data (sub $limit $inMemory))) }}
+{{- else if not .v.maxmemory }}
+  {{- /* Larger buffers raise the limit, and a small volume lowers maxmemory. */}}
+  {{- $plain := dict "maxmemory" (include "redisha.largest" (list "redisha.memoryNeeded" dict $usual)) }}
+  {{- include "redisha.addBuffers" $plain }}
+  {{- $max = add (sub $plain.maxmemory $plain.backlog) ($backlog | default $plain.backlog) }}
+  {{- if le (include "redisha.memoryNeeded" (list $max $data) | int64) $usual }}
+    {{- $max = include "redisha.largest" (list "redisha.memoryNeeded" $data $usual) | int64 }}
+  {{- end }}
+  {{- if and $volume (eq $usual $defaultLimit) }}
+    {{- $max = min $max (max $smallest (include "redisha.largest" (list "redisha.volumeNeeded" $data $volume))) }}
+  {{- end }}
+{{- end }}
+
+{{- $needed := add (include "redisha.memoryNeeded" (list $max $data)) $inMemory }}
+{{- $onDisk := include "redisha.volumeNeeded" (list $max $data) | int64 }}
+{{- if lt $max $smallest }}
+  {{- include "redisha.refuse" (list "maxmemory" .v.maxmemory "leaves too little memory for data" (print "raise it to at least " (include "redisha.quantity" $smallest))) }}
+{{- else if and $limit (gt $needed $limit) }}
+  {{- include "redisha.refuse" (list "resources.redis.memoryLimit" $given.memoryLimit "the container would exceed it" (printf "raise it to at least %s, or lower maxmemory and the buffers" (include "redisha.quantity" $needed))) }}
+{{- else if and $volume (gt $onDisk $volume) }}
+  {{- include "redisha.refuse" (list "storage" ($storage.size | default $storage.sizeLimit) "the volume is too small for the data files, and a full volume makes a member fail" (printf "raise the size to at least %s, or lower maxmemory" (include "redisha.quantity" $onDisk))) }}
+{{- end }}
+
+{{- $roundedUp := div (add $needed (mul 64 $Mi) -1) (mul 64 $Mi) | mul 64 $Mi }}
+{{- $memory := merge (dict "maxmemory" $max) (pick $data "backlog" "replicaBuffer") }}
+{{- include "redisha.addBuffers" $memory }}
+{{- $_ := set $memory "limit" ($limit | default (ternary $usual $roundedUp (le $needed $usual))) }}
+
+{{- $defaultVolume := mul $Mi (empty .v.development | ternary 8192 1024) }}
+{{- range until 20 }}{{ if lt $defaultVolume $onDisk }}{{ $defaultVolume = mul $defaultVolume 2 }}{{ end }}{{ end }}
+{{- $isClaim := eq $storage.choice "persistentVolumeClaim" }}
+{{- $claim := merge (deepCopy $storage) (dict "size" (include "redisha.quantity" $defaultVolume) "accessModes" (list "ReadWriteOnce")) }}
+{{- include "redisha.add" (list .s (dict
+  "memory" $memory
+  "storage" (ternary (dict "claim" $claim) (dict "emptyDir" $storage) $isClaim)
+  "isDurable" (and $isClaim (or $data.appendOnly $data.snapshots))
+)) }}
+{{- end }}
+
+{{/* Takes (dict maxmemory backlog replicaBuffer), and sets each buffer that is 0 or missing. */}}
+{{- define "redisha.addBuffers" }}
+{{- $Mi := 1048576 }}
+{{- $max := .maxmemory }}
+{{- $backlog := max (min (div $max 10) (mul 32 $Mi)) (div $max 20) (mul 2 $Mi) | min (mul 512 $Mi) }}
+{{- $buffer := max (min $max (mul 32 $Mi)) (min (div $max 2) (mul 256 $Mi)) (div $max 4) }}
+{{- $_ := set . "backlog" (.backlog | default (div $backlog $Mi | mul $Mi)) }}
+{{- $_ := set . "replicaBuffer" (.replicaBuffer | default (div $buffer $Mi | mul $Mi)) }}
+{{- end }}
+
+{{/* The memory limit that a maxmemory needs. Takes (list maxmemory data). */}}
+{{- define "redisha.memoryNeeded" }}
+{{- $Mi := 1048576 }}
+{{- $max := first . }}
+{{- $plan := dict "maxmemory" $max "backlog" (last .).backlog "replicaBuffer" (last .).replicaBuffer }}
+{{- include "redisha.addBuffers" $plan }}
+{{- /* In fortieths of a byte, to stay exact: data is 1.1 times maxmemory, and a fork copies a quarter of it. */}}
+{{- $server := min (add (mul 40 16 $Mi) (mul 5 $max)) (mul 40 64 $Mi) }}
+{{- $data := mul 44 $max }}
+{{- $copyOnWrite := max (div $data 4) (min $data (mul 40 64 $Mi)) }}
+{{- add (div (add $server $data $copyOnWrite 39) 40) (max (sub $plan.replicaBuffer $plan.backlog) 0) }}
+{{- end }}
+
+{{/* The volume that a maxmemory needs. Takes (list maxmemory data). */}}
+{{- define "redisha.volumeNeeded" }}
+{{- $max := first . }}
+{{- with last . }}
+  {{- if .appendOnly }}
+    {{- $newFile := add $max (max $max 67108864) }}
+    {{- $oldFile := max (div (add (mul $newFile (add 100 .rewritePercentage)) 99) 100) .rewriteMinSize }}
+    {{- add $oldFile $newFile $max }}
+  {{- else }}
+    {{- mul $max (add (ternary 2 0 .snapshots) (ternary 1 0 .copies)) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The largest maxmemory, in whole mebibytes, whose need fits. Takes (list needTemplate data available). */}}
+{{- define "redisha.largest" }}
+{{- $found := 0 }}
+{{- $step := 4398046511104 }}
+{{- range until 23 }}
+  {{- $need := include (first $) (list (add $found $step) (index $ 1)) | int64 }}
+  {{- if le $need (last $) }}{{ $found = add $found $step }}{{ end }}
+  {{- $step = div $step 2 }}
+{{- end }}
+{{- $found }}
+{{- end }}

@@ -1,0 +1,111 @@
+{{/* `services` has the Services for clients that exist. `policy` is empty if it is disabled. */}}
+{{- define "redisha.resolve.network" }}
+{{- $s := .s }}
+{{- $services := deepCopy (.v.services | default dict) }}
+{{- range $name, $_ := omit $services "client" }}
+  {{- if and (not $s.proxy) (or $s.hasReplicas (eq $name "replicas")) }}
+    {{- include "redisha.refuse" (list (print "services." $name) "" "the release has no such Service" "set proxy: {}, or leave it out") }}
+  {{- end }}
+{{- end }}
+{{- range empty $s.proxy | ternary (list "client") (list "client" "master" "replicas") }}
+  {{- $_ := set $services . (get $services . | default dict) }}
+{{- end }}
+{{- range $name, $service := $services }}
+  {{- include "redisha.checkService" (list $s (print "services." $name) $service) }}
+{{- end }}
+
+{{- $given := .v.networkPolicy | default dict }}
+{{- if and (hasKey $given "allowMetricsFrom") (not $s.metrics.exporters) (not $s.proxy) }}
+  {{- include "redisha.refuse" (list "networkPolicy.allowMetricsFrom" "" "metrics are disabled, so there is nothing to scrape" "enable metrics, or leave it out") }}
+{{- end }}
+{{- $policy := dict }}
+{{- if dig "enabled" true $given }}
+  {{- $prometheus := dict "choice" "podsAnywhere" "labels" (dict "app.kubernetes.io/name" "prometheus") }}
+  {{- range $field, $default := dict "allowFrom" (dict "choice" "pods") "allowMetricsFrom" $prometheus }}
+    {{- $peers := list }}
+    {{- range $index, $peer := dig $field (list $default) $given }}
+      {{- $peers = append $peers (include "redisha.peer" (list (printf "networkPolicy.%s[%d]" $field $index) $peer) | fromYaml) }}
+    {{- end }}
+    {{- $_ := set $policy $field $peers }}
+  {{- end }}
+{{- end }}
+{{- include "redisha.add" (list $s (dict "services" $services "policy" $policy)) }}
+{{- end }}
+
+{{/* Takes (list settings path service). */}}
+{{- define "redisha.checkService" }}
+{{- $s := first . }}
+{{- $path := index . 1 }}
+{{- $service := last . }}
+{{- $type := $service.type | default "ClusterIP" }}
+{{- include "redisha.checkMetadata" (list (print $path ".") $service) }}
+{{- range $field, $value := omit $service "type" "labels" "annotations" }}
+  {{- if not (or (eq $type "LoadBalancer") (and (eq $type "NodePort") (eq $field "externalTrafficPolicy"))) }}
+    {{- include "redisha.refuse" (list (print $path "." $field) $value (print "Kubernetes rejects this setting on a Service of type " $type) "set the type, or leave it out") }}
+  {{- end }}
+{{- end }}
+{{- range $service.loadBalancerSourceRanges }}
+  {{- include "redisha.checkRange" (list (print $path ".loadBalancerSourceRanges") .) }}
+{{- end }}
+{{- if not (or (eq $type "ClusterIP") $service.loadBalancerSourceRanges $s.auth.secret $s.tls.requiresClients) }}
+  {{- include "redisha.warn" (list $s (printf "%s: the release has no password, so anyone who reaches this %s Service can read and delete all data; set a password in auth" $path $type)) }}
+{{- end }}
+{{- end }}
+
+{{/* A peer as a NetworkPolicy has it. Takes (list path peer). */}}
+{{- define "redisha.peer" }}
+{{- $path := first . }}
+{{- with last . }}
+{{- if eq .choice "addresses" }}
+  {{- include "redisha.checkRange" (list $path .cidr) }}
+  {{- dict "ipBlock" (pick . "cidr") | toYaml }}
+{{- else }}
+  {{- $peer := omit . "choice" }}
+  {{- if ne .choice "of" }}
+    {{- $peer = dict "podSelector" (hasKey . "labels" | ternary (dict "matchLabels" .labels) dict) }}
+    {{- if eq .choice "podsAnywhere" }}{{ $_ := set $peer "namespaceSelector" dict }}{{ end }}
+    {{- with .namespace }}{{ $_ := set $peer "namespaceSelector" (dict "matchLabels" (dict "kubernetes.io/metadata.name" .)) }}{{ end }}
+  {{- else if not $peer }}
+    {{- include "redisha.refuse" (list $path "" "selects no pods" "add a podSelector or a namespaceSelector") }}
+  {{- end }}
+  {{- range $peer }}{{ include "redisha.checkSelector" (list $path .) }}{{ end }}
+  {{- toYaml $peer }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list path selector). */}}
+{{- define "redisha.checkSelector" }}
+{{- $path := first . }}
+{{- $selector := last . }}
+{{- if and $selector (not (values $selector | compact)) }}
+  {{- include "redisha.refuse" (list $path $selector "an empty selector matches everything" "add a label; to allow all, leave the labels out") }}
+{{- end }}
+{{- $expressions := $selector.matchExpressions | default list }}
+{{- range $key, $value := $selector.matchLabels }}
+  {{- $expressions = append $expressions (dict "key" $key "operator" "In" "values" (list $value)) }}
+{{- end }}
+{{- $word := `[a-zA-Z0-9]([\w.-]{0,61}[a-zA-Z0-9])?` }}
+{{- range $expressions }}
+  {{- $operators := empty .values | ternary (list "Exists" "DoesNotExist") (list "In" "NotIn") }}
+  {{- $isValid := and (has .operator $operators) (regexMatch (printf `^([a-z0-9.-]+/)?%s$` $word) .key) }}
+  {{- range .values }}{{ $isValid = and $isValid (regexMatch (printf "^(%s)?$" $word) .) }}{{ end }}
+  {{- if not $isValid }}
+    {{- include "redisha.refuse" (list $path . "Kubernetes would reject this selector" "correct the label, and use In or NotIn with values, or Exists or DoesNotExist without") }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Refuses all but the first address of an IPv4 range. Takes (list path cidr). */}}
+{{- define "redisha.checkRange" }}
+{{- $byte := `(25[0-5]|(2[0-4]|1\d|[1-9])?\d)` }}
+{{- if not (regexMatch (printf `^(%s\.){3}%s/(3[0-2]|[12]?\d)$` $byte $byte) (last .)) }}
+  {{- include "redisha.refuse" (list (first .) (last .) "not a valid IPv4 range" "write it like 192.0.2.0/24. For IPv6, install these values as a release file, with `cdk8s-redis-ha apply`") }}
+{{- end }}
+{{- $numbers := regexFindAll `\d+` (last .) -1 }}
+{{- $bits := "" }}
+{{- range initial $numbers }}{{ $bits = printf "%s%08b" $bits (atoi .) }}{{ end }}
+{{- if contains "1" (substr (last $numbers | atoi) 32 $bits) }}
+  {{- include "redisha.refuse" (list (first .) (last .) "the address has bits set beyond the prefix length" "write the first address of the range") }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,123 @@
+{{- define "redisha.resolve.pods" }}
+{{- $pod := deepCopy (.v.pod | default dict) }}
+{{- include "redisha.checkMetadata" (list "pod." $pod) }}
+{{- $grace := include "redisha.milliseconds" ($pod.terminationGracePeriod | default "60s") | int64 }}
+{{- if lt $grace 60000 }}
+  {{- include "redisha.refuse" (list "pod.terminationGracePeriod" $pod.terminationGracePeriod "the pod would be killed before its replicas catch up, and acknowledged writes would be lost" "use at least 60s") }}
+{{- end }}
+{{- $given := $pod.securityContext | default dict }}
+{{- $user := $given.runAsUser | default 999 }}
+{{- $group := $given.runAsGroup | default $user }}
+{{- if and $given.assignedByPlatform (or $given.runAsUser $given.runAsGroup) }}
+  {{- include "redisha.refuse" (list "pod.securityContext" $given "the platform assigns the IDs" "leave the IDs or assignedByPlatform out") }}
+{{- end }}
+{{- $pullSecrets := list }}
+{{- /* Other charts accept both `- regcred` and `- name: regcred`. */}}
+{{- range dig "imagePullSecrets" (.root.Values.global).imagePullSecrets $pod }}
+  {{- $pullSecrets = append $pullSecrets (kindIs "map" . | ternary . (dict "name" .)) }}
+{{- end }}
+{{- include "redisha.add" (list $pod (dict
+  "graceSeconds" (div (add $grace 999) 1000)
+  "ids" (empty $given.assignedByPlatform | ternary (dict "runAsUser" $user "runAsGroup" $group "fsGroup" $group) dict)
+  "imagePullSecrets" $pullSecrets
+)) }}
+
+{{- $isProduction := empty .v.development }}
+{{- $resources := dict }}
+{{- range $container, $defaults := dict
+  "redis" (dict "cpuRequest" (ternary "100m" "50m" $isProduction) "memoryLimit" (include "redisha.quantity" .s.memory.limit))
+  "sentinel" .facts.resources.sentinel
+  "exporter" .facts.resources.exporter
+}}
+  {{- $given := get ($.v.resources | default dict) $container }}
+  {{- $_ := set $resources $container (include "redisha.resources" (list (print "resources." $container) $given $defaults) | fromYaml) }}
+{{- end }}
+{{- $placement := include "redisha.placement" (dict
+  "path" "placement"
+  "given" .v.placement
+  "selector" .s.selectors.database
+  "size" .s.members
+  "antiAffinity" (ternary "required" "preferred" $isProduction)
+) | fromYaml }}
+{{- include "redisha.add" (list .s (dict "pod" $pod "resources" $resources "placement" $placement)) }}
+{{- end }}
+
+{{/* Requests and limits. A default yields to what is given. Takes (list path given defaults). */}}
+{{- define "redisha.resources" }}
+{{- $path := first . }}
+{{- $given := index . 1 | default dict }}
+{{- $defaults := last . }}
+{{- $limit := $given.memoryLimit | default $defaults.memoryLimit }}
+{{- $memory := coalesce $given.memoryRequest $defaults.memoryRequest $limit }}
+{{- if lt (include "redisha.bytes" $limit | int64) 16777216 }}
+  {{- include "redisha.refuse" (list (print $path ".memoryLimit") $limit "no process would start with less than 16Mi" (print "use " $defaults.memoryLimit)) }}
+{{- else if gt (include "redisha.bytes" $memory | int64) (include "redisha.bytes" $limit | int64) }}
+  {{- if and $given.memoryRequest $given.memoryLimit }}
+    {{- include "redisha.refuse" (list (print $path ".memoryRequest") $memory "the request is larger than the limit" "lower the request or raise the limit") }}
+  {{- end }}
+  {{- $limit = $given.memoryRequest | default $limit }}
+  {{- $memory = $limit }}
+{{- end }}
+{{- $cpu := $given.cpuRequest | default $defaults.cpuRequest }}
+{{- $millicores := include "redisha.millicores" (list (print $path ".cpuRequest") $cpu) | int64 }}
+{{- if and $given.cpuLimit (gt $millicores (include "redisha.millicores" (list (print $path ".cpuLimit") $given.cpuLimit) | int64)) }}
+  {{- if $given.cpuRequest }}
+    {{- include "redisha.refuse" (list (print $path ".cpuRequest") $cpu "the request is larger than the limit" "lower the request or raise the limit") }}
+  {{- end }}
+  {{- $cpu = $given.cpuLimit }}
+{{- end }}
+requests:
+  cpu: {{ quote $cpu }}
+  memory: {{ quote $memory }}
+limits:
+  memory: {{ quote $limit }}
+  {{- with $given.cpuLimit }}
+  cpu: {{ quote . }}
+  {{- end }}
+{{- end }}
+
+{{/* The fields of a pod spec that place it. Takes (dict path given selector size antiAffinity matchLabelKeys). */}}
+{{- define "redisha.placement" }}
+{{- $given := .given | default dict }}
+{{- $result := pick $given "nodeSelector" "tolerations" "priorityClassName" "affinity" | deepCopy }}
+{{- $selector := dict "matchLabels" .selector }}
+{{- $several := gt .size 1 }}
+{{- range $given.tolerations }}
+  {{- if and (not .key) (ne (.operator | default "") "Exists") }}
+    {{- include "redisha.refuse" (list (print $.path ".tolerations") . "has neither a taint key nor the Exists operator" "add the taint key") }}
+  {{- end }}
+{{- end }}
+
+{{- if and (hasKey ($given.affinity | default dict) "podAntiAffinity") (ne ($given.antiAffinity | default "") "none") }}
+  {{- include "redisha.refuse" (list (print .path ".affinity.podAntiAffinity") "" "the release sets it, from antiAffinity" "set antiAffinity: none, or leave it out") }}
+{{- end }}
+{{- $apart := $given.antiAffinity | default (ternary .antiAffinity "none" $several) }}
+{{- if ne $apart "none" }}
+  {{- $term := dict "labelSelector" $selector "topologyKey" "kubernetes.io/hostname" }}
+  {{- $term = eq $apart "required" | ternary $term (dict "weight" 100 "podAffinityTerm" $term) }}
+  {{- $rule := dict (print $apart "DuringSchedulingIgnoredDuringExecution") (list $term) }}
+  {{- $_ := set $result "affinity" (set ($result.affinity | default dict) "podAntiAffinity" $rule) }}
+{{- end }}
+
+{{- $constraints := list }}
+{{- $zones := $given.zoneSpread | default (ternary "preferred" "none" $several) }}
+{{- if ne $zones "none" }}
+  {{- $otherwise := eq $zones "required" | ternary "DoNotSchedule" "ScheduleAnyway" }}
+  {{- $zone := dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" $otherwise }}
+  {{- $constraints = list (merge $zone (pick . "matchLabelKeys")) }}
+{{- end }}
+{{- $constraints = concat $constraints ($given.topologySpreadConstraints | default list | deepCopy) }}
+{{- $seen := list }}
+{{- range $constraints }}
+  {{- $pair := print .topologyKey " " .whenUnsatisfiable }}
+  {{- if lt (int .maxSkew) 1 }}
+    {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") .maxSkew "maxSkew must be at least 1" "write 1") }}
+  {{- else if has $pair $seen }}
+    {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") $pair "two constraints have this topologyKey and whenUnsatisfiable" "remove one, or set zoneSpread: none") }}
+  {{- end }}
+  {{- $seen = append $seen $pair }}
+  {{- $_ := set . "labelSelector" (dig "labelSelector" $selector .) }}
+{{- end }}
+{{- with $constraints }}{{ $_ := set $result "topologySpreadConstraints" . }}{{ end }}
+{{- toYaml $result }}
+{{- end }}

@@ -1,0 +1,150 @@
+{{- define "redisha.resolve.identity" }}
+{{- $root := .root }}
+{{- $v := .v }}
+{{- if ne ($v.kind | default "Redis") "Redis" }}
+  {{- include "redisha.refuse" (list "kind" $v.kind "the chart has only the kind Redis" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`") }}
+{{- else if and $v.namespace (ne $v.namespace $root.Release.Namespace) }}
+  {{- include "redisha.refuse" (list "namespace" $v.namespace (print "Helm installs into " $root.Release.Namespace) (print "add --namespace " $v.namespace ", or leave it out")) }}
+{{- else if and $v.name $v.fullnameOverride (ne $v.name $v.fullnameOverride) }}
+  {{- include "redisha.refuse" (list "fullnameOverride" $v.fullnameOverride "name is set too" "keep one of them") }}
+{{- end }}
+
+{{- $derived := $root.Chart.IsRoot | ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) }}
+{{- $name := coalesce $v.name $v.fullnameOverride (lower $derived) }}
+{{- $longest := $v.backup | empty | ternary (include "redisha.isOn" $v.proxy | empty | ternary 52 49) 45 }}
+{{- if or (gt (len $name) $longest) (not (regexMatch "^[a-z]([-a-z0-9]*[a-z0-9])?$" $name)) (eq $name "kubernetes") }}
+  {{- $problem := printf "must be at most %d lowercase letters, digits and dashes, beginning with a letter, and not kubernetes" $longest }}
+  {{- include "redisha.refuse" (list "name" $name $problem "set another name") }}
+{{- else if gt (len ($v.masterName | default "")) 63 }}
+  {{- include "redisha.refuse" (list "masterName" $v.masterName "must be at most 63 characters" "set a shorter name") }}
+{{- end }}
+
+{{- $members := $v.members | default 3 | int }}
+{{- $memberNames := list }}
+{{- range until $members }}{{ $memberNames = append $memberNames (print $name "-" .) }}{{ end }}
+{{- $selectors := dict }}
+{{- range list "database" "proxy" "backup" "verification" }}
+  {{- $_ := set $selectors . (dict
+    "app.kubernetes.io/name" "redis"
+    "app.kubernetes.io/instance" $name
+    "app.kubernetes.io/component" .
+    "cdk8s-redis-ha/release" $name
+    "cdk8s-redis-ha/topology" "sentinel"
+  ) }}
+{{- end }}
+{{- include "redisha.checkMetadata" (list "" $v) }}
+{{- include "redisha.add" (list .s (dict
+  "name" $name
+  "namespace" $root.Release.Namespace
+  "masterName" ($v.masterName | default $name)
+  "members" $members
+  "memberNames" $memberNames
+  "hasReplicas" (gt $members 1)
+  "selectors" $selectors
+  "labels" ($v.labels | default dict)
+  "annotations" ($v.annotations | default dict)
+)) }}
+{{- end }}
+
+{{/* Refuses the labels and annotations that the release sets. Takes (list pathPrefix given). */}}
+{{- define "redisha.checkMetadata" }}
+{{- range $field, $entries := pick (last . | default dict) "labels" "annotations" }}
+  {{- range $key, $_ := $entries }}
+    {{- if regexMatch "^(cdk8s-redis-ha/(release|topology|metrics-of|descriptor|chart)|kubectl.kubernetes.io/default-container)$" $key }}
+      {{- include "redisha.refuse" (list (print (first $) $field) $key "the release sets this key itself" "use another key") }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "redisha.resolve.engine" }}
+{{- $given := .v.engine | default (dict "choice" "redis" "version" .facts.images.redis.tag) }}
+{{- $family := $given.choice }}
+{{- $version := $given.version }}
+{{- $path := print "engine." $family }}
+{{- $line := regexFind `^\d+\.\d+` $version }}
+{{- $patch := regexFind `^\d+\.\d+\.\d+` $version | splitList "." | last }}
+{{- if not (regexMatch `^[1-9]\d?\.(0|[1-9]\d?)(\.\d{1,3})?(-(rc|m)\d+[a-z\d]*)?(-(alpine(\d+\.\d+)?|[a-z]+))?$` $version) }}
+  {{- include "redisha.refuse" (list $path $version "the official image has no such tag" "write a version with an optional suffix, such as -alpine") }}
+{{- else if and $given.digest (not $patch) }}
+  {{- include "redisha.refuse" (list $path $version "a digest pins one patch release" "add the patch level of that image") }}
+{{- end }}
+
+{{- $known := list }}
+{{- $isNewer := true }}
+{{- range $name, $_ := .facts.engines }}
+  {{- $other := trimPrefix (print $family "-") $name }}
+  {{- if and (ne $other $name) (ne $other $.facts.newer) }}
+    {{- $known = append $known $other }}
+    {{- $isNewer = and $isNewer (semverCompare (print ">" $other ".0") (print $line ".0")) }}
+  {{- end }}
+{{- end }}
+{{- if not (or $isNewer (has $line $known)) }}
+  {{- $problem := printf "this version is too old, or does not exist (allowed: %s and newer)" (join ", " $known) }}
+  {{- include "redisha.refuse" (list $path $version $problem (print "use " (get .facts.images $family).tag)) }}
+{{- end }}
+{{- $id := print $family "-" ($isNewer | ternary .facts.newer $line) }}
+{{- $engine := get .facts.engines $id }}
+
+{{- $level := $patch | default "999" | atoi }}
+{{- $upgrade := printf "upgrade to the latest patch release, or to %s" (get .facts.images $family).tag }}
+{{- if $isNewer }}
+  {{- include "redisha.warn" (list .s (printf "%s %s is newer than the versions that this chart knows; check that it exists" $family $version)) }}
+{{- else if and $engine.support (or (eq $engine.support "ended") (lt $engine.support (now | date "2006-01-02"))) }}
+  {{- include "redisha.warn" (list .s (printf "%s %s reached end of life and gets no security fixes; upgrade to a supported version" $family $version)) }}
+{{- else if lt $level (int $engine.securePatch) }}
+  {{- include "redisha.warn" (list .s (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade)) }}
+{{- end }}
+
+{{- $registry := coalesce .v.imageRegistry (.root.Values.global).imageRegistry "docker.io" | trimSuffix "/" }}
+{{- $images := dict }}
+{{- range $name, $image := .facts.images }}
+  {{- $tag := eq $name $family | ternary $version $image.tag }}
+  {{- $_ := set $images $name (print $registry (trimPrefix "docker.io" $image.repository) ":" $tag) }}
+{{- end }}
+{{- include "redisha.add" (list $engine (dict
+  "id" $id
+  "family" $family
+  "version" $version
+  "image" (list (get $images $family) $given.digest | compact | join "@")
+  "isVulnerable" (lt $level (dig "fixedIn" 1000 $engine | int))
+)) }}
+{{- include "redisha.add" (list .s (dict "engine" $engine "images" $images)) }}
+{{- end }}
+
+{{/* Times are in milliseconds, unless their name says otherwise. */}}
+{{- define "redisha.resolve.failover" }}
+{{- $given := .v.failover | default dict }}
+{{- $members := .s.members }}
+{{- $minority := div $members 2 }}
+{{- $quorum := $given.quorum | default (add1 $minority) }}
+{{- $minReplicas := dig "minReplicasToWrite" $minority $given }}
+{{- $lag := include "redisha.milliseconds" $given.minReplicasMaxLag | int64 }}
+{{- $downAfter := include "redisha.milliseconds" $given.downAfter | int64 | default (max 4000 (add $lag 1000)) }}
+{{- $timeout := include "redisha.milliseconds" $given.timeout | int64 | default (max 5000 $downAfter) }}
+{{- $lag = $lag | default (sub $downAfter 1000) }}
+
+{{- if or (le $quorum $minority) (gt $quorum (max 1 (sub $members 1))) }}
+  {{- include "redisha.refuse" (list "failover.quorum" $quorum "must be a majority of the members that is left when one fails" "leave it out") }}
+{{- else if lt $downAfter 4000 }}
+  {{- include "redisha.refuse" (list "failover.downAfter" $given.downAfter "a second failover could start while the first is still running" "use at least 4s") }}
+{{- else if or (lt $timeout $downAfter) (and .s.hasReplicas (gt $timeout (max 10000 $downAfter))) }}
+  {{- include "redisha.refuse" (list "failover.timeout" $given.timeout "must be from downAfter to the larger of downAfter and 10s" "leave it out") }}
+{{- else if ge $minReplicas $members }}
+  {{- include "redisha.refuse" (list "failover.minReplicasToWrite" $minReplicas "the master has fewer replicas, and would never accept a write" "leave it out") }}
+{{- else if and (lt $minReplicas $minority) (not $given.allowMinorityWrites) }}
+  {{- include "redisha.refuse" (list "failover.minReplicasToWrite" $minReplicas "a master on the minority side of a network partition would accept writes, and lose them" "leave it out, or set failover.allowMinorityWrites: true to accept the data loss") }}
+{{- else if and $given.minReplicasMaxLag (not $minReplicas) }}
+  {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "the master needs no replicas, so their lag would have no effect" "leave it out") }}
+{{- else if or (lt $lag 1000) (ge $lag $downAfter) }}
+  {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "must be at least 1s, and below downAfter, or an isolated master would lose writes" "leave it out") }}
+{{- end }}
+{{- $_ := set .s "failover" (dict
+  "quorum" $quorum
+  "downAfter" $downAfter
+  "timeout" $timeout
+  "minReplicas" $minReplicas
+  "maxLagSeconds" (div $lag 1000)
+  "electionSeconds" (div (add $downAfter (mul 2 $timeout) 999) 1000)
+) }}
+{{- end }}

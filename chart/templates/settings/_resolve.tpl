@@ -1,0 +1,40 @@
+{{/*
+Sets `.settings` on the chart's context, once: the values, checked and with their defaults. Every
+object is rendered from it. It is empty if the chart is disabled.
+
+The templates in this folder take (dict s v facts root): the settings so far, the values as
+redisha.read returns them, files/facts.json, and the chart's context. Each adds its part to `s`.
+*/}}
+{{- define "redisha.resolve" }}
+{{- if not (hasKey . "settings") }}
+  {{- $s := dict }}
+  {{- if ne (toString .Values.enabled) "false" }}
+    {{- $types := .Files.Get "files/types.json" | fromJson }}
+    {{- $read := dict "types" $types "type" "RedisProps" "path" "" "given" (omit .Values "global") }}
+    {{- include "redisha.read" $read }}
+    {{- $_ := set $s "warnings" list }}
+    {{- $call := dict "s" $s "v" $read.result "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
+    {{- range list "identity" "engine" "failover" "tls" "metrics" "auth" "directives" "memory" "pods" "proxy" "network" "backup" "files" }}
+      {{- include (print "redisha.resolve." .) $call }}
+    {{- end }}
+  {{- end }}
+  {{- $_ := set . "settings" $s }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list path got problem fix). An empty `got` is not shown. */}}
+{{- define "redisha.refuse" }}
+{{- $got := index . 1 }}
+{{- $shown := eq (toString $got) "" | ternary "" (printf " (got %s)" (toRawJson $got)) }}
+{{- fail (printf "\n%s: %s%s; %s" (first .) (index . 2) $shown (last .)) }}
+{{- end }}
+
+{{/* Adds a line to NOTES.txt. Takes (list settings text). */}}
+{{- define "redisha.warn" }}
+{{- $_ := set (first .) "warnings" (append (first .).warnings (last .)) }}
+{{- end }}
+
+{{/* Adds entries to a map. Unlike `merge`, it keeps false and 0. Takes (list map entries). */}}
+{{- define "redisha.add" }}
+{{- range $key, $value := last . }}{{ $_ := set (first $) $key $value }}{{ end }}
+{{- end }}

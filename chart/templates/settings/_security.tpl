@@ -1,0 +1,157 @@
+{{/* `tls` is empty without TLS. */}}
+{{- define "redisha.resolve.tls" }}
+{{- $tls := dict }}
+{{- if and .v.tls (ne .v.tls.choice "none") }}
+  {{- $tls = merge (deepCopy .v.tls) (dict
+    "secret" (print .s.name "-tls")
+    "certificateKey" "tls.crt"
+    "privateKeyKey" "tls.key"
+    "caKey" "ca.crt"
+    "clientAuthentication" "no"
+  ) }}
+  {{- $_ := set $tls "asksClients" (ne $tls.clientAuthentication "no") }}
+  {{- $_ := set $tls "requiresClients" (eq $tls.clientAuthentication "yes") }}
+  {{- if eq $tls.caKey $tls.privateKeyKey }}
+    {{- include "redisha.refuse" (list "tls.fromSecret.caKey" $tls.caKey "the same key as privateKeyKey, so applications would receive the private key" "put the CA certificate under its own key") }}
+  {{- else if and .s.engine.isVulnerable (not $tls.acceptRemoteCodeExecution) }}
+    {{- $flaw := get .facts.vulnerabilities .s.engine.family }}
+    {{- include "redisha.refuse" (list "engine" .s.engine.version (printf "this version has %s: %s" $flaw.name $flaw.problem) (printf "use %s, or set acceptRemoteCodeExecution: true in the TLS settings" (get .facts.images .s.engine.family).tag)) }}
+  {{- end }}
+{{- end }}
+{{- if $tls.issuerRef }}
+  {{- $_ := merge $tls (dict "duration" "2160h" "clusterDomain" "cluster.local") }}
+  {{- $duration := include "redisha.milliseconds" $tls.duration | int64 }}
+  {{- $renewBefore := include "redisha.milliseconds" $tls.renewBefore | int64 }}
+  {{- if lt $duration 3600000 }}
+    {{- include "redisha.refuse" (list "tls.certManager.duration" $tls.duration "too short for cert-manager" "use at least 1h") }}
+  {{- else if and $renewBefore (or (lt $renewBefore 300000) (ge $renewBefore $duration)) }}
+    {{- include "redisha.refuse" (list "tls.certManager.renewBefore" $tls.renewBefore "must be at least 5m, and less than the duration" "leave it out") }}
+  {{- end }}
+  {{- range $tls.ipAddresses }}
+    {{- include "redisha.checkRange" (list "tls.certManager.ipAddresses" (print . "/32")) }}
+  {{- end }}
+{{- end }}
+{{- $_ := set .s "tls" $tls }}
+{{- end }}
+
+{{/*
+A login is (dict name secret key). `passwords` has all logins that a member needs, `logins` those of
+the exporter and the proxy, and `client` the one that applications use by default.
+*/}}
+{{- define "redisha.resolve.auth" }}
+{{- $given := .v.auth | default (dict "choice" "fromSecret") }}
+{{- $mode := get (dict "none" "none" "fromSecret" "password" "acl" "users") $given.choice }}
+{{- $auth := dict "mode" $mode "discovery" .v.passwordlessDiscovery "users" list "passwords" list "logins" dict }}
+{{- if ne $mode "none" }}
+  {{- $isAcl := eq $mode "users" }}
+  {{- $secret := $given.secret | default .s.name }}
+  {{- $key := coalesce $given.key $given.internalKey (ternary "internal-password" "redis-password" $isAcl) }}
+  {{- $own := dict "name" "default" "secret" $secret "key" $key }}
+  {{- $internal := $auth.discovery | empty | ternary $own (merge (dict "name" "members") $own) }}
+  {{- $passwords := list $own $internal | uniq }}
+  {{- range $name, $isUsed := dict "exporter" .s.metrics.exporters "proxy" (include "redisha.isOn" .v.proxy) }}
+    {{- $login := ternary (dict "name" $name "secret" $secret "key" (print $name "-password")) $internal $isAcl }}
+    {{- $_ := set $auth.logins $name $login }}
+    {{- if and $isAcl $isUsed }}{{ $passwords = append $passwords $login }}{{ end }}
+  {{- end }}
+
+  {{- $users := list }}
+  {{- if $isAcl }}
+    {{- $app := dict "name" "app" "key" "redis-password" "keys" (list "*") "channels" (list "*") }}
+    {{- range $index, $user := dig "users" (list $app) $given }}
+      {{- $user = merge (deepCopy $user) (dict "secret" $secret "key" (print $user.name "-password")) }}
+      {{- include "redisha.resolveUser" (dict "user" $user "path" (printf "auth.acl.users[%d]" $index) "s" $.s "facts" $.facts) }}
+      {{- $users = append $users $user }}
+    {{- end }}
+    {{- include "redisha.checkLogins" (concat (list $own $auth.logins.exporter $auth.logins.proxy) $users) }}
+  {{- end }}
+  {{- include "redisha.add" (list $auth (dict
+    "secret" $secret
+    "isGenerated" (not $given.secret)
+    "own" $own
+    "users" $users
+    "passwords" (concat $passwords $users)
+    "client" (first $users | default $own)
+  )) }}
+{{- else if $auth.discovery }}
+  {{- include "redisha.refuse" (list "passwordlessDiscovery" true "the release has no passwords, so this would have no effect" "leave it out") }}
+{{- end }}
+{{- $_ := set .s "auth" $auth }}
+{{- end }}
+
+{{/* Refuses a name or a password that two logins would share. KEY-other holds a second password. */}}
+{{- define "redisha.checkLogins" }}
+{{- range $index, $one := . }}
+  {{- range $other := slice $ 0 $index }}
+    {{- $keys := list $other.key (print $other.key "-other") (trimSuffix "-other" $other.key) }}
+    {{- if eq $one.name $other.name }}
+      {{- include "redisha.refuse" (list "auth.acl.users" $one.name "two users have this name" "rename or remove one of them") }}
+    {{- else if and (eq $one.secret $other.secret) (has $one.key $keys) }}
+      {{- $problem := printf "the users %s and %s would share a password, so each could log in as the other" $other.name $one.name }}
+      {{- include "redisha.refuse" (list "auth.acl" "" $problem "give each user its own key, or its own Secret") }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Adds `rules`, `groupReads` and `onRedis` to a user. Takes (dict user path s facts). */}}
+{{- define "redisha.resolveUser" }}
+{{- $user := .user }}
+{{- $access := ($user.access).choice | default "readWrite" }}
+{{- $rights := get .facts.access $access }}
+{{- include "redisha.checkPatterns" (dict "user" $user "path" .path "rights" $rights "hello" .facts.helloChannel) }}
+
+{{- $writesAll := false }}
+{{- $writable := list }}
+{{- $reach := list }}
+{{- range $user.keys }}
+  {{- $writesAll = or $writesAll (regexMatch `^\*+$` .) }}
+  {{- $reach = append $reach (print (ternary "%R~" "~" $rights.readsOnly) .) }}
+  {{- if not (hasSuffix ")" .) }}{{ $writable = append $writable (print "~" .) }}{{ end }}
+{{- end }}
+{{- range $user.readableKeys }}{{ $reach = append $reach (print "%R~" .) }}{{ end }}
+{{- if has "~*" $reach }}{{ $reach = list "~*" }}{{ end }}
+{{- range $user.channels }}
+  {{- range eq . "*" | ternary $.facts.allChannels (list .) }}{{ $reach = append $reach (print "&" .) }}{{ end }}
+{{- end }}
+{{- if $rights.unlimited }}{{ $reach = list "~*" "&*" }}{{ end }}
+{{- if and $rights.onRedis (not $reach) }}
+  {{- include "redisha.warn" (list .s (printf "the user %s has no keys, so it cannot read or write anything; list them, or write keys: ['*']" $user.name)) }}
+{{- end }}
+
+{{- /* XREADGROUP changes a stream, so a user may not run it on keys that it may only read. */}}
+{{- $groupReads := "" }}
+{{- if and (eq $access "readWrite") $user.readableKeys (not (has "~*" $reach)) }}
+  {{- $groupReads = print " -xreadgroup" (empty $writable | ternary "" (printf " (%s +xreadgroup)" (join " " $writable))) }}
+{{- end }}
+{{- $rules := concat $reach $rights.rules (ternary $rights.rulesForAllKeys $rights.rulesForSomeKeys $writesAll) }}
+{{- include "redisha.add" (list $user (dict "rules" (join " " $rules) "groupReads" $groupReads "onRedis" $rights.onRedis)) }}
+{{- end }}
+
+{{/* Takes (dict user path rights hello). */}}
+{{- define "redisha.checkPatterns" }}
+{{- range $field, $patterns := pick .user "keys" "readableKeys" "channels" }}
+  {{- $path := print $.path "." $field }}
+  {{- if or $.rights.unlimited (not $.rights.onRedis) }}
+    {{- include "redisha.refuse" (list $path $patterns "would have no effect with this access" "leave it out, or change the user's access") }}
+  {{- end }}
+  {{- range $pattern := $patterns }}
+    {{- if or (regexMatch `(?i)^%(R|W|RW|WR)~` .) (contains `\` (regexReplaceAll `\\[\\*?[\]^-]` . "")) }}
+      {{- include "redisha.refuse" (list $path . `has an ACL prefix, or a backslash before another character than \ * ? [ ] ^ -` "write the pattern alone") }}
+    {{- end }}
+    {{- if and (eq $field "channels") (ne . "*") }}
+      {{- /* A class or an escape counts as anything, which errs on the safe side. */}}
+      {{- $glob := regexReplaceAll `[[\\].*` . "*" | regexQuoteMeta | replace `\*` ".*" | replace `\?` "." }}
+      {{- if regexMatch (printf "^%s$" $glob) $.hello }}
+        {{- include "redisha.refuse" (list $path . (printf "may match %s, and a client that publishes there can make any address the master" $.hello) "begin it with a fixed prefix, like 'orders:*'") }}
+      {{- end }}
+    {{- else if and (eq $field "readableKeys") (not $.rights.readsOnly) }}
+      {{- range $.user.keys }}
+        {{- if or (eq . $pattern) (and (regexMatch `^[^*?[\\]*\*+$` .) (hasPrefix (trimAll "*" .) $pattern)) }}
+          {{- include "redisha.refuse" (list $path $pattern (printf "keys includes %s, so the user could still change these keys" .) "list in keys only what the user may write") }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,93 @@
+{{/*
+Reads a value by its type in files/types.json, and sets `.result`. Takes (dict types type path given).
+
+The result has no nulls, one spelling of each enum, and whole numbers. A choice such as
+`auth: { fromSecret: redis }` becomes { choice: fromSecret, secret: redis }.
+*/}}
+{{- define "redisha.read" }}
+{{- $type := trimSuffix "!" .type }}
+{{- $result := .given }}
+{{- with get .types.shorthands $type }}
+  {{- $isMap := hasPrefix "string{}" (get (get $.types.structs $type) .) }}
+  {{- if or (not (kindIs "map" $result)) (and $isMap $result (not (kindIs "map" (get $result .)))) }}
+    {{- $result = dict . $result }}
+  {{- end }}
+{{- end }}
+{{- if kindIs "slice" $result }}
+  {{- $result = list }}
+  {{- range $index, $item := .given }}
+    {{- $call := dict "types" $.types "type" (trimSuffix "[]" $type) "path" (printf "%s[%d]" $.path $index) "given" $item }}
+    {{- include "redisha.read" $call }}
+    {{- $result = append $result $call.result }}
+  {{- end }}
+{{- else if kindIs "map" $result }}
+  {{- $call := dict "types" .types "type" $type "path" .path "given" $result }}
+  {{- include "redisha.read.map" $call }}
+  {{- $result = $call.result }}
+{{- else if hasKey .types.enums $type }}
+  {{- $result = dig $type .given .given .types.enums }}
+{{- else if and (kindIs "float64" $result) (eq $result (floor $result)) }}
+  {{- $result = int64 $result }}
+{{- end }}
+{{- $_ := set . "result" $result }}
+{{- end }}
+
+{{- define "redisha.read.map" }}
+{{- $isStruct := hasKey .types.structs .type }}
+{{- $fields := get .types.structs .type | default dict }}
+{{- $result := dict }}
+{{- range $key, $value := .given }}
+  {{- $path := print $.path "." $key | trimPrefix "." }}
+  {{- if not (kindIs "invalid" $value) }}
+    {{- if and $isStruct (not (hasKey $fields $key)) }}
+      {{- include "redisha.refuseKey" (list $ $key $path) }}
+    {{- end }}
+    {{- $call := dict "types" $.types "type" (get $fields $key) "path" $path "given" $value }}
+    {{- include "redisha.read" $call }}
+    {{- $_ := set $result $key $call.result }}
+  {{- else if contains "[" $path }}
+    {{- /* Helm does not merge lists, so this null unsets nothing. In a selector, it would select too much. */}}
+    {{- include "redisha.refuse" (list $path "" "is empty, perhaps from a blank template value" "give it a value, or write {}") }}
+  {{- end }}
+{{- end }}
+
+{{- range $key, $type := $fields }}
+  {{- if and (hasSuffix "!" $type) (not (hasKey $result $key)) }}
+    {{- include "redisha.refuse" (list (print $.path "." $key) "" "a required field is missing" "add it") }}
+  {{- end }}
+{{- end }}
+{{- if and $isStruct (eq (toString $result.enabled) "false") }}
+  {{- range $key, $value := omit $result "enabled" }}
+    {{- if not (and (kindIs "map" $value) (eq (toString $value.enabled) "false")) }}
+      {{- include "redisha.refuse" (list (print $.path "." $key) "" (print $.path " is disabled, so this setting would have no effect") "enable it, or set this to null") }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- if has .type .types.choices }}
+  {{- if ne (len $result) 1 }}
+    {{- $fix := printf "write one of %s, with {} if it has no settings. To replace the choice of an earlier values file, set that one to null" (keys $fields | sortAlpha | join ", ") }}
+    {{- include "redisha.refuse" (list .path (keys $result | sortAlpha) "must have exactly one key" $fix) }}
+  {{- end }}
+  {{- $result = set (values $result | first) "choice" (keys $result | first) }}
+{{- end }}
+{{- $_ := set . "result" $result }}
+{{- end }}
+
+{{/* Takes (list call key path). */}}
+{{- define "redisha.refuseKey" }}
+{{- $types := (first .).types }}
+{{- $type := (first .).type }}
+{{- $name := print $type "." (index . 1) }}
+{{- if hasKey $types.leftOut $name }}
+  {{- $ways := list (get $types.leftOut $name) "install these values as a release file, with `cdk8s-redis-ha apply`" }}
+  {{- include "redisha.refuse" (list (last .) "" "the chart does not have this setting" (compact $ways | join ", or ")) }}
+{{- end }}
+{{- $known := get $types.structs $type | keys | sortAlpha | join ", " | default "none" }}
+{{- $fix := "correct the name. To convert the values of another chart, see docs/how-to/install-with-helm.md" }}
+{{- include "redisha.refuse" (list (last .) "" (printf "unknown key (allowed: %s)" $known) $fix) }}
+{{- end }}
+
+{{/* Whether an optional feature is on: it is given, and not with `enabled: false`. */}}
+{{- define "redisha.isOn" }}
+{{- if and (kindIs "map" .) (dig "enabled" true .) }}true{{ end }}
+{{- end }}

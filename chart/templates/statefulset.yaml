@@ -1,0 +1,149 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- $state := dict "annotations" (dict "cdk8s-redis-ha/chart" (include "redisha.state" $)) }}
+{{- $podAnnotations := dict "kubectl.kubernetes.io/default-container" "redis" "cdk8s-redis-ha/descriptor" .descriptor }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{- include "redisha.metadata" (list . .name "database" $state) | nindent 2 }}
+spec:
+  replicas: {{ .members }}
+  serviceName: {{ .name }}-headless
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  revisionHistoryLimit: 3
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: { partition: 0 }
+  selector:
+    matchLabels: {{- toYaml .selectors.database | nindent 6 }}
+  template:
+    metadata: {{- include "redisha.podMetadata" (list . "database" $podAnnotations) | nindent 6 }}
+    spec:
+      {{- include "redisha.podDefaults" . | nindent 6 }}
+      {{- with .placement }}{{ toYaml . | nindent 6 }}{{ end }}
+      terminationGracePeriodSeconds: {{ .pod.graceSeconds }}
+      containers:
+        - name: redis
+          image: {{ .engine.image }}
+          command: [sh, /etc/redis/init.sh]
+          {{- include "redisha.containerDefaults" . | nindent 10 }}
+          env: {{- include "redisha.identityEnv" . | nindent 12 }}
+          ports:
+            - { name: tcp-redis, containerPort: 6379 }
+          resources: {{- toYaml .resources.redis | nindent 12 }}
+          volumeMounts:
+            - { name: config, mountPath: /etc/redis, readOnly: true }
+            - { name: data, mountPath: /data }
+            - { name: run, mountPath: /run/redis, subPath: redis }
+            {{- include "redisha.secretMounts" . | indent 12 }}
+          startupProbe:
+            exec: { command: [sh, /etc/redis/ready.sh] }
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 86400
+          readinessProbe:
+            exec: { command: [sh, /etc/redis/ready.sh] }
+            periodSeconds: 20
+            timeoutSeconds: 5
+            failureThreshold: 2
+          livenessProbe:
+            exec: { command: {{ include "redisha.ping" (list . 6379) }} }
+            periodSeconds: 30
+            timeoutSeconds: 5
+            failureThreshold: {{ add (div (add .failover.downAfter 29999) 30000) 2 }}
+          {{- if .hasReplicas }}
+          lifecycle:
+            preStop:
+              exec: { command: [sh, /etc/redis/stop-redis.sh] }
+          {{- end }}
+        - name: sentinel
+          image: {{ .engine.image }}
+          command: [sh, /etc/redis/sentinel.sh]
+          {{- include "redisha.containerDefaults" . | nindent 10 }}
+          env: {{- include "redisha.identityEnv" . | nindent 12 }}
+          ports:
+            - { name: tcp-sentinel, containerPort: 26379 }
+          resources: {{- toYaml .resources.sentinel | nindent 12 }}
+          volumeMounts:
+            - { name: config, mountPath: /etc/redis, readOnly: true }
+            - { name: data, mountPath: /data }
+            - { name: run, mountPath: /run/redis, subPath: sentinel }
+            {{- include "redisha.secretMounts" . | indent 12 }}
+          livenessProbe:
+            exec: { command: {{ include "redisha.ping" (list . 26379) }} }
+            periodSeconds: 30
+            timeoutSeconds: 5
+            failureThreshold: 3
+            terminationGracePeriodSeconds: 5
+          lifecycle:
+            preStop:
+              exec: { command: [flock, /data/lock, "true"] }
+        {{- range .metrics.exporters }}
+        - name: {{ .name }}
+          image: {{ $s.images.exporter }}
+          args: [--disable-scrape-endpoint]
+          {{- include "redisha.containerDefaults" $s | nindent 10 }}
+          env:
+            - { name: REDIS_ADDR, value: "redis{{ if $s.tls }}s{{ end }}://127.0.0.1:{{ .serverPort }}" }
+            - { name: REDIS_EXPORTER_WEB_LISTEN_ADDRESS, value: ":{{ .port }}" }
+            - { name: GOGC, value: "20" }
+            - { name: GOMAXPROCS, value: "1" }
+            {{- with $s.auth.logins.exporter }}
+            {{- if ne .name "default" }}
+            - { name: REDIS_USER, value: {{ .name }} }
+            {{- end }}
+            {{- include "redisha.secretEnv" (list "REDIS_PASSWORD" .secret .key) | nindent 12 }}
+            - { name: REDIS_EXPORTER_CONFIG_COMMAND, value: "-" }
+            {{- end }}
+            {{- if $s.tls }}
+            - { name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION, value: "true" }
+            - { name: REDIS_EXPORTER_TLS_CLIENT_CERT_FILE, value: /run/tls/tls.crt }
+            - { name: REDIS_EXPORTER_TLS_CLIENT_KEY_FILE, value: /run/tls/tls.key }
+            {{- end }}
+            {{- if $s.metrics.tls }}
+            - { name: REDIS_EXPORTER_TLS_SERVER_CERT_FILE, value: /run/tls/tls.crt }
+            - { name: REDIS_EXPORTER_TLS_SERVER_KEY_FILE, value: /run/tls/tls.key }
+            {{- end }}
+          ports:
+            - { name: {{ .endpoint }}, containerPort: {{ .port }} }
+          resources: {{- toYaml $s.resources.exporter | nindent 12 }}
+          {{- if $s.tls }}
+          volumeMounts:
+            - { name: tls, mountPath: /run/tls, readOnly: true }
+          {{- end }}
+          livenessProbe:
+            httpGet: { path: /health, port: {{ .endpoint }}{{ if $s.metrics.tls }}, scheme: HTTPS{{ end }} }
+            periodSeconds: 30
+            timeoutSeconds: 5
+            failureThreshold: 3
+        {{- end }}
+      volumes:
+        - name: config
+          configMap:
+            name: {{ .configMap }}
+            defaultMode: 365 # 0555
+        - name: run
+          emptyDir: { medium: Memory, sizeLimit: 1Mi }
+        {{- with .storage.emptyDir }}
+        - name: data
+          emptyDir: {{ pick . "sizeLimit" (empty .medium | ternary "" "medium") | toJson }}
+        {{- end }}
+        {{- with .auth.passwords }}{{ include "redisha.passwordVolume" . | nindent 8 }}{{ end }}
+        {{- with .tls }}{{ include "redisha.tlsVolume" . | nindent 8 }}{{ end }}
+  {{- with .storage.claim }}
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: {{ .retentionWhenDeleted | default "Retain" }}
+    whenScaled: {{ .retentionWhenScaled | default "Retain" }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        {{- pick . "accessModes" "storageClassName" | toYaml | nindent 8 }}
+        volumeMode: Filesystem
+        resources:
+          requests:
+            storage: {{ quote .size }}
+  {{- end }}
+{{- end }}

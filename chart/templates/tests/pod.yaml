@@ -1,0 +1,34 @@
+{{- include "redisha.resolve" . }}
+{{- with $s := .settings }}
+{{- $own := dict "labels" .pod.labels "annotations" (merge (dict "helm.sh/hook" "test") (.pod.annotations | default dict)) }}
+apiVersion: v1
+kind: Pod
+metadata: {{- include "redisha.metadata" (list . (print .name "-test") "verification" $own) | nindent 2 }}
+spec:
+  {{- include "redisha.jobPodDefaults" . | nindent 2 }}
+  containers:
+    - name: verification
+      image: {{ .engine.image }}
+      command: [sh, /etc/redis/verify.sh]
+      {{- include "redisha.containerDefaults" . | nindent 6 }}
+      terminationMessagePolicy: FallbackToLogsOnError
+      env:
+        {{- include "redisha.identityEnv" . | nindent 8 }}
+        - { name: WAIT_SECONDS, value: "240" }
+        - { name: CLIENT_SERVICE, value: {{ include "redisha.address" .name }} }
+        {{- if .proxy }}
+        - { name: WRITE_PROXY, value: {{ include "redisha.address" (print .name "-master") }} }
+        - { name: READ_PROXY, value: {{ include "redisha.address" (print .name "-replicas") }} }
+        {{- end }}
+        {{- if .proxy.originatesTls }}
+        - { name: PROXY_OPTIONS, value: "" }
+        {{- end }}
+      resources:
+        requests: { cpu: 50m, memory: 32Mi }
+        limits: { memory: 128Mi }
+      volumeMounts:
+        - { name: config, mountPath: /etc/redis, readOnly: true }
+        - { name: run, mountPath: /run/redis }
+        {{- include "redisha.secretMounts" . | indent 8 }}
+  volumes: {{- include "redisha.jobVolumes" (list . (print .name "-test")) | nindent 4 }}
+{{- end }}
