@@ -12,7 +12,16 @@ const rootDir = path.dirname(__dirname);
 
 require('../tools/embed')();
 
-const tiers = ['manifests', 'alerts', 'package', 'languages', 'servers', 'cluster', 'clients'];
+const tiers = [
+  'manifests',
+  'chart',
+  'alerts',
+  'package',
+  'languages',
+  'servers',
+  'cluster',
+  'clients',
+];
 
 const common = {
   rootDir,

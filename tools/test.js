@@ -2,7 +2,7 @@
 // servers of this machine. It lists what could not run, and with CI=true that counts as failed. The
 // last line is the sum: `N passed, N failed`.
 //
-//   node tools/test.js --only TIER   quick, servers, cluster, clients or languages
+//   node tools/test.js --only TIER   quick, chart, servers, cluster, clients or languages
 //   node tools/test.js --built       without building first
 //
 // TEST_ENGINES="redis-8.6=/dir,valkey-9.1=/dir" names folders with servers. Without it, the servers
@@ -131,6 +131,7 @@ function cluster() {
 
 const TIERS = {
   quick,
+  chart: () => jest(['chart'], '--maxWorkers=1'),
   servers,
   cluster,
   clients: () => jest(['clients']),

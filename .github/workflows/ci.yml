@@ -39,6 +39,24 @@ jobs:
       - run: npm --prefix site run ci
       - run: npm --prefix site run lint
 
+  chart:
+    name: Helm chart
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with: { node-version: 24, cache: npm }
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with: { go-version: stable, cache: false }
+      - run: GOBIN="$RUNNER_TEMP/4" go install helm.sh/helm/v4/cmd/helm@v4.2.0
+      - run: GOBIN="$RUNNER_TEMP/3" go install helm.sh/helm/v3/cmd/helm@v3.19.0
+      - run: npm ci
+      # The values files of other projects are not in this repository, so this job lists them as
+      # not run, instead of failing.
+      - run: CI=false TEST_HELMS="$RUNNER_TEMP/4/helm,$RUNNER_TEMP/3/helm" npm test -- --only chart
+
   languages:
     name: Python, Java and Go
     runs-on: ubuntu-24.04

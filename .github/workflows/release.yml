@@ -54,6 +54,8 @@ jobs:
           path: languages
           if-no-files-found: error
       - run: node tools/release-assets.js "$RUNNER_TEMP/assets"
+      # The chart's links to the runbooks need the repository's address too.
+      - run: node tools/chart/generate.js && helm package chart --destination "$RUNNER_TEMP/assets"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: assets
@@ -78,6 +80,25 @@ jobs:
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
+
+  chart:
+    name: Publish the chart as an OCI artifact
+    needs: pack
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      packages: write
+    steps:
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          name: assets
+          path: assets
+      - run: |
+          echo "$TOKEN" | helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+          helm push "assets/cdk8s-redis-ha-${GITHUB_REF_NAME#v}.tgz" \
+            "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+        env:
+          TOKEN: ${{ github.token }}
 
   # Nothing of the repository runs here, beside the credentials.
   publish:

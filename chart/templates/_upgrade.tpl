@@ -59,8 +59,10 @@ where a side is a descriptor together with its state.
 {{- $reused := false }}
 {{- range $user, $place := $new.passwords }}
   {{- $before := get $old.passwords $user }}
-  {{- $moved = or $moved (and $before (ne $before $place)) }}
-  {{- $reused = or $reused (and (ne $user "members") (ne $before $place) (has $place (values $old.passwords))) }}
+  {{- if and $before (ne $before $place) }}
+    {{- $moved = true }}
+    {{- $reused = or $reused (has $before (values $new.passwords)) }}
+  {{- end }}
 {{- end }}
 
 {{- $lines := dict }}

@@ -11,6 +11,7 @@ const EXAMPLE_CHARTS = {
   'redis-ha': ['redis-ha', '4.35.0'],
 };
 const APPLY = withBase('/docs/how-to/install-without-node.html#apply-the-manifests');
+const HELM = withBase('/docs/how-to/install-with-helm.html');
 const MIGRATE = withBase('/docs/how-to/move-from-a-chart.html#2-read-the-report');
 const TITLES = {
   'report.txt': 'Report',
@@ -109,7 +110,8 @@ onUnmounted(() => clearTimeout(timer));
       <strong>nothing you enter is sent anywhere</strong> or stored.
       <br />
       <!-- In a new tab, because leaving this page discards the input. -->
-      Next, <a :href="APPLY" target="_blank">apply the manifests</a>. If the namespace already has a
+      Next, use the release file as <a :href="HELM" target="_blank">values for our Helm chart</a>,
+      or <a :href="APPLY" target="_blank">apply the manifests</a>. If the namespace already has a
       Redis, follow the <a :href="MIGRATE" target="_blank">migration guide</a>, so that you do not
       overwrite its Services.
     </p>

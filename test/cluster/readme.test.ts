@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { inTerminal } from '../unit/cli/terminal';
 import { kubectl } from './command';
 
-// The README's blocks, as a reader runs them in a built clone. CI itself runs the first block.
+// The README's blocks, as a reader runs them in a built clone. CI itself runs the build.
 
 const root = join(__dirname, '..', '..');
 const clone = mkdtempSync(join(tmpdir(), 'readme-'));
@@ -13,28 +13,29 @@ const blocks = (language: string) =>
   [...readme.matchAll(/^```(\w+)\n(.*?)^```$/gms)].flatMap(([, name, code]) =>
     name === language ? code : [],
   );
-const [build, ...others] = blocks('sh');
+const build = blocks('sh').find((block) => block.startsWith('npm ci')) ?? '';
+const others = blocks('sh').filter((block) => block !== build);
 
 beforeAll(() => {
-  for (const name of ['package.json', 'build'])
+  for (const name of ['package.json', 'build', 'chart'])
     cpSync(join(root, name), join(clone, name), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
   writeFileSync(join(clone, 'shop.mts'), blocks('ts').join(''));
 });
 afterAll(() => rmSync(clone, { recursive: true }));
 
-test('the first block has the commands that CI runs', () => {
+test('the build has the commands that CI runs', () => {
   expect(build.match(/^npm ci && [\w ]*\w/gm)).toEqual([
     'npm ci && npm run synth',
     'npm ci && npm test',
   ]);
-  expect(others).toHaveLength(2);
+  expect(others).toHaveLength(3);
 });
 
 test.each(others)(
   'installs a release and writes to it: block %#',
   async (block) => {
-    const [, namespace] = /cli -n (\w+)/.exec(block) ?? [];
+    const [, namespace] = / -n (\w+)/.exec(block) ?? [];
     // These are ordinary names, so the test must not touch a namespace that it has not created.
     expect(await kubectl(`get namespace ${namespace} --ignore-not-found`)).toBe('');
     const options = { cwd: clone, keys: [[/Install redis\?/, 'y'] as const], seconds: 240 };

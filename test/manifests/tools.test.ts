@@ -91,13 +91,6 @@ withTool('helm', () => {
     run(process.execPath, cli, 'synth', releases, '--output', 'direct/templates/redis.yaml');
     expectSameObjects('./direct');
   }, 30_000);
-
-  test('renders the same objects from a file of the chart', () => {
-    write('own/Chart.yaml', '{ apiVersion: v2, name: own, version: 1.0.0 }');
-    write('own/files/redis.k8s.yaml', plain);
-    write('own/templates/redis.yaml', recipe('gitops.md', 'yaml', '.Files.Get'));
-    expectSameObjects('./own');
-  }, 30_000);
 });
 
 test('a directory named templates is not escaped outside of a Helm chart', () => {

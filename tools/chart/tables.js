@@ -36,7 +36,10 @@ function describeTypes() {
     ),
     leftOut: Object.fromEntries(
       Object.entries(LEFT_OUT).flatMap(([type, names]) =>
-        words(names).map((name) => [`${type}.${name}`, Object(ALTERNATIVES)[`${type}.${name}`] ?? '']),
+        words(names).map((name) => [
+          `${type}.${name}`,
+          Object(ALTERNATIVES)[`${type}.${name}`] ?? '',
+        ]),
       ),
     ),
     enums: ENUMS,
@@ -137,7 +140,11 @@ function findUnsafeValues() {
     const isOpenEnded = values.includes('99');
     const listed = isOpenEnded ? numbers.filter((each) => !values.includes(each)) : values;
     if (values.length > 0)
-      found[name] = { ...verdict, pattern: `^(${listed.join('|')})[a-z]*$`, matchIsSafe: isOpenEnded };
+      found[name] = {
+        ...verdict,
+        pattern: `^(${listed.join('|')})[a-z]*$`,
+        matchIsSafe: isOpenEnded,
+      };
   }
   console.warn = warn;
   return found;

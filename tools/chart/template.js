@@ -80,13 +80,21 @@ function findCondition(all, chosen, expressions) {
  * @param {{ [marker: string]: string }} [source.markers] each with its expression in a template
  * @param {(line: string, fill: (text: string) => string) => string} [source.convert] one line
  */
-function toTemplate({ name, switches, render, markers = {}, convert = (line, fill) => fill(line) }) {
+function toTemplate({
+  name,
+  switches,
+  render,
+  markers = {},
+  convert = (line, fill) => fill(line),
+}) {
   const all = combine(Object.keys(switches));
   const lines = all.reduce(
     (/** @type {Line[]} */ merged, on, index) => merge(merged, render(on), index),
     [],
   );
-  const names = Object.keys(markers).map((each) => (/^\d/.test(each) ? `(?<!\\d)${each}(?!\\d)` : each.replace('{', '\\{')));
+  const names = Object.keys(markers).map((each) =>
+    /^\d/.test(each) ? `(?<!\\d)${each}(?!\\d)` : each.replace('{', '\\{'),
+  );
   const pattern = new RegExp(['\\{\\{', ...names].join('|'), 'g');
   const fill = (/** @type {string} */ text) =>
     text.replaceAll(pattern, (marker) => `{{ ${markers[marker] ?? '"{{"'} }}`);

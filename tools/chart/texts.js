@@ -12,7 +12,8 @@ const { toTemplate } = require('./template');
 
 /** @typedef {import('./template').Switches} Switches */
 
-const [MEMBERS, QUORUM, REPLICAS, LAG, SCRAPE] = [901, 88, 771, 661, 1009];
+// No text has these numbers, or those that follow from them, for another reason.
+const [MEMBERS, QUORUM, REPLICAS, LAG, SCRAPE] = [913, 88, 771, 661, 1009];
 const [DOWN_AFTER, TIMEOUT] = [5_003_000, 7_001_000];
 
 const MARKERS = {
@@ -214,7 +215,9 @@ const haproxy = () =>
       [DOWN_AFTER / 2]: 'div $.failover.downAfter 2',
     },
     convert: (line, fill) =>
-      line.includes('xmember') ? `{{- range $.memberNames }}\n${fill(line)}\n{{- end }}` : fill(line),
+      line.includes('xmember')
+        ? `{{- range $.memberNames }}\n${fill(line)}\n{{- end }}`
+        : fill(line),
   });
 
 /** @param {Switches} on @returns {any} */
@@ -250,7 +253,11 @@ const alerts = () =>
       renderMonitoring(on).alerts.spec.groups.flatMap((/** @type {any} */ { name, rules }) => [
         `- name: "${name}"\n  rules:`,
         ...rules.map((/** @type {object} */ rule) =>
-          stringify([rule], { lineWidth: 0, defaultStringType: 'QUOTE_SINGLE', defaultKeyType: 'PLAIN' })
+          stringify([rule], {
+            lineWidth: 0,
+            defaultStringType: 'QUOTE_SINGLE',
+            defaultKeyType: 'PLAIN',
+          })
             .trimEnd()
             .replaceAll(/^/gm, '    '),
         ),

@@ -153,7 +153,11 @@ function listKeys() {
       const key = {
         path: at,
         type: choices?.filter(Boolean).join(' | ') ?? describeType(field),
-        about: about.split(/(?<=\.) (?=[A-Z|])|\n/).slice(0, 2).join(' ').replace(/ \|.*/, ''),
+        about: about
+          .split(/(?<=\.) (?=[A-Z|])|\n/)
+          .slice(0, 2)
+          .join(' ')
+          .replace(/ \|.*/, ''),
         otherwise: `${at}` === 'name' ? NAME_DEFAULT : (otherwise?.slice(9) ?? ''),
       };
       const list = field.includes('[]') ? [...parent, `${name}[]`] : at;
@@ -208,11 +212,14 @@ function renderReadme() {
   );
   const leftOut = [{ path: [] }, ...listKeys()].flatMap(({ path: at }) => {
     const type = at.reduce(
-      (/** @type {string} */ parent, name) => elementType(TYPES[parent][name.replace('[]', '')] ?? ''),
+      (/** @type {string} */ parent, name) =>
+        elementType(TYPES[parent][name.replace('[]', '')] ?? ''),
       'RedisProps',
     );
     const names = words(LEFT_OUT[type]).map((name) => `\`${name}\``);
-    return names.length > 0 ? `- ${at.length > 0 ? `In \`${at.join('.')}\`: ` : ''}${names.join(', ')}` : [];
+    return names.length > 0
+      ? `- ${at.length > 0 ? `In \`${at.join('.')}\`: ` : ''}${names.join(', ')}`
+      : [];
   });
   const introduction = fs.readFileSync(path.join(__dirname, 'introduction.md'), 'utf8');
   return `${introduction}

@@ -268,7 +268,7 @@
 {{- if $.storage.claim }}
     - alert: 'RedisVolumeNearFull'
       expr: 'kubelet_volume_stats_available_bytes{namespace="{{ $.namespace }}",persistentvolumeclaim=~"data-{{ $.name }}-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="{{ $.namespace }}",persistentvolumeclaim=~"data-{{ $.name }}-[0-9]+"} < 0.1'
-      for: '{{ sub $.members 1 }}s'
+      for: '900s'
       labels:
         {{- with $.metrics.alerts.alertLabels }}{{ toYaml . | nindent 8 }}{{ end }}
         severity: 'warning'
@@ -282,7 +282,7 @@
 {{- if $.auth.secret }}
     - alert: 'RedisPasswordsRefused'
       expr: 'sum(increase(redis_acl_access_denied_auth_total{namespace="{{ $.namespace }}",job="{{ $.name }}-metrics"}[10m])) > 10'
-      for: '{{ sub $.members 1 }}s'
+      for: '900s'
       labels:
         {{- with $.metrics.alerts.alertLabels }}{{ toYaml . | nindent 8 }}{{ end }}
         severity: 'warning'

@@ -1,9 +1,7 @@
 {{- define "redisha.resolve.identity" }}
 {{- $root := .root }}
 {{- $v := .v }}
-{{- if ne ($v.kind | default "Redis") "Redis" }}
-  {{- include "redisha.refuse" (list "kind" $v.kind "the chart has only the kind Redis" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`") }}
-{{- else if and $v.namespace (ne $v.namespace $root.Release.Namespace) }}
+{{- if and $v.namespace (ne $v.namespace $root.Release.Namespace) }}
   {{- include "redisha.refuse" (list "namespace" $v.namespace (print "Helm installs into " $root.Release.Namespace) (print "add --namespace " $v.namespace ", or leave it out")) }}
 {{- else if and $v.name $v.fullnameOverride (ne $v.name $v.fullnameOverride) }}
   {{- include "redisha.refuse" (list "fullnameOverride" $v.fullnameOverride "name is set too" "keep one of them") }}

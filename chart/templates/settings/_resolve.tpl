@@ -9,6 +9,9 @@ redisha.read returns them, files/facts.json, and the chart's context. Each adds 
 {{- if not (hasKey . "settings") }}
   {{- $s := dict }}
   {{- if ne (toString .Values.enabled) "false" }}
+    {{- if ne (.Values.kind | default "Redis") "Redis" }}
+      {{- include "redisha.refuse" (list "kind" .Values.kind "the chart has only the kind Redis" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`") }}
+    {{- end }}
     {{- $types := .Files.Get "files/types.json" | fromJson }}
     {{- $read := dict "types" $types "type" "RedisProps" "path" "" "given" (omit .Values "global") }}
     {{- include "redisha.read" $read }}

@@ -1,0 +1,285 @@
+import fc from 'fast-check';
+
+// Values with every setting of the chart. Some combinations are invalid, on purpose.
+
+const one = (...choices: unknown[]) =>
+  fc.oneof(...choices.map((each) => (each instanceof fc.Arbitrary ? each : fc.constant(each))));
+
+type Fields = { readonly [key: string]: unknown };
+
+const record = (required: Fields, optional: Fields = {}) => {
+  const fields = Object.entries({ ...required, ...optional });
+  const model = Object.fromEntries(fields.map(([key, each]) => [key, one(each)]));
+  const present = fc.subarray(Object.keys(optional));
+  return fc
+    .tuple(fc.record(model), present)
+    .map(([all, keys]) =>
+      Object.fromEntries(
+        Object.entries(all).filter(([key]) => key in required || keys.includes(key)),
+      ),
+    );
+};
+const some = (optional: Fields) => record({}, optional);
+const size = (min: number, max: number, unit = 'Mi') =>
+  fc.noBias(fc.integer({ min, max })).map((number) => `${number}${unit}`);
+
+const resources = (low: number, high: number) =>
+  some({
+    cpuRequest: one('20m', '0.02'),
+    cpuLimit: one('30m', '2'),
+    memoryRequest: size(low / 2, low),
+    memoryLimit: one(size(low, high), size(low * 2, high, 'M')),
+  });
+
+const placement = (...antiAffinities: string[]) =>
+  some({
+    antiAffinity: one(...antiAffinities),
+    zoneSpread: one('required', 'PREFERRED', 'none'),
+    nodeSelector: { disk: 'ssd', dedicated: 'true' },
+    tolerations: [{ key: 'db', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 3e6 }],
+    priorityClassName: 'high',
+    topologySpreadConstraints: [
+      { maxSkew: 2, topologyKey: 'rack', whenUnsatisfiable: 'DoNotSchedule' },
+    ],
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: {
+          nodeSelectorTerms: [{ matchExpressions: [{ key: 'db', operator: 'Exists' }] }],
+        },
+      },
+    },
+  });
+
+const peers = fc.array(
+  one(
+    record({ pods: one({}, { app: 'shop' }, { labels: { app: 'shop' } }) }),
+    record({ podsIn: one('shop', { namespace: 'shop', labels: { app: 'web' } }) }),
+    record({ podsAnywhere: one({}, { role: 'client' }) }),
+    record({ addresses: one('192.0.2.0/24', { cidr: '0.0.0.0/0' }) }),
+    { of: { namespaceSelector: { matchLabels: { team: 'a' } } } },
+    { of: { podSelector: { matchExpressions: [{ key: 'a', operator: 'In', values: ['b'] }] } } },
+  ),
+  { maxLength: 3 },
+);
+
+const service = one(
+  some({
+    type: one('NodePort', 'ClusterIP'),
+    labels: { tier: 'edge' },
+    annotations: { owner: 'net' },
+  }),
+  record(
+    { type: 'LOAD_BALANCER' },
+    {
+      loadBalancerClass: 'internal',
+      loadBalancerSourceRanges: ['10.0.0.0/8'],
+      externalTrafficPolicy: 'LOCAL',
+    },
+  ),
+);
+
+const user = (name: string) => {
+  const login = { secret: `${name}-login`, key: `${name}-key` };
+  return one(
+    record({ name, access: one({ unrestricted: {} }, { discoveryOnly: {} }) }, login),
+    record({ name, keys: ['*'] }, { channels: ['*'] }),
+    record(
+      { name },
+      {
+        keys: [`${name}:*`, 'jobs:(a)'],
+        readableKeys: ['shared:*'],
+        channels: ['events:*'],
+        access: one({ readOnly: {} }, { readWrite: {} }),
+      },
+    ),
+  );
+};
+
+const clients = {
+  clientAuthentication: one('REQUIRED', 'optional', 'NONE'),
+  acceptRemoteCodeExecution: true,
+};
+const monitored = { enabled: true, labels: { release: 'prometheus' } };
+
+const SETTINGS = {
+  name: one('cache', 'shop-sessions', 'r2', 'on'),
+  members: one(1, 3, 3, 5, 7, 9),
+  development: fc.boolean(),
+  masterName: one('mymaster', 'a.b_c', '007'),
+  imageRegistry: 'registry.example.com/mirror',
+  engine: one(
+    record({ redis: one('7.0.15', '7.2.16', '7.4', '8.4.6', '8.10.2-alpine', '9.0') }),
+    record({
+      valkey: one('7.2.14', '8.1', '9.0.5', {
+        version: '9.1.4',
+        digest: `sha256:${'0'.repeat(64)}`,
+      }),
+    }),
+  ),
+  labels: some({ team: 'shop', 'example.com/cost': '1000000', empty: '' }),
+  annotations: some({ owner: 'a <b> & "c"', note: 'two\nlines\n', braces: '{{ .x }}' }),
+  maxmemoryPolicy: one('allkeys-lru', 'VOLATILE_TTL', 'noeviction'),
+  failover: one(
+    record({ downAfter: one('5s', '4500ms', '45s', '20m') }),
+    record({ minReplicasMaxLag: one('2s', '10500ms') }),
+    { downAfter: '6s', timeout: '9s', minReplicasMaxLag: '5s' },
+    { minReplicasToWrite: 0, allowMinorityWrites: true },
+    record({ quorum: one(2, 3), minReplicasToWrite: 2 }),
+  ),
+  storage: one(
+    record({
+      persistentVolumeClaim: record(
+        { size: one('2500M', '50Gi', '0.5Ti') },
+        {
+          storageClassName: one('fast', ''),
+          accessModes: one(['READ_WRITE_ONCE_POD'], ['ReadWriteMany']),
+          retentionWhenScaled: 'DELETE',
+          retentionWhenDeleted: 'Delete',
+        },
+      ),
+    }),
+    record({
+      emptyDir: one(
+        {},
+        { sizeLimit: '30Gi', medium: 'DISK' },
+        { sizeLimit: '900Mi', medium: 'Memory' },
+      ),
+    }),
+  ),
+  resources: some({
+    redis: resources(400, 6000),
+    sentinel: resources(100, 600),
+    exporter: resources(32, 200),
+  }),
+  redisConfig: some({
+    appendonly: one('no', false, 'yes'),
+    save: one('', '900 1 300 10'),
+    appendfsync: one('always', 'no'),
+    'rename-command FLUSHALL': '',
+    'repl-backlog-size': one('8mb', '20m', 10_000_000),
+    'client-output-buffer-limit replica': '64mb 32mb 60',
+    'client-output-buffer-limit': 'pubsub 32mb 8mb 60',
+    'auto-aof-rewrite-percentage': one(100, 33),
+    'auto-aof-rewrite-min-size': '1gb',
+    'slave-lazy-flush': false,
+    'slowlog-log-slower-than': one(2_000_000, -1),
+    'proc-title-template': '"{title} {port}"',
+    timeout: 0,
+    'notify-keyspace-events': one('Ex', ''),
+  }),
+  sentinelConfig: some({ loglevel: 'verbose', maxclients: 500, 'sentinel parallel-syncs': 2 }),
+  auth: one(
+    { none: {} },
+    record({ fromSecret: one('login', {}, { secret: 'login', key: 'pw' }) }),
+    record({
+      acl: some({
+        secret: 'users',
+        internalKey: 'own',
+        users: fc.tuple(user('shop'), user('report')),
+      }),
+    }),
+  ),
+  tls: one(
+    { none: {} },
+    { fromSecret: 'certificate' },
+    record({
+      fromSecret: record(
+        { secret: 'certificate' },
+        { ...clients, caKey: 'root.pem', certificateKey: 'cert.pem', privateKeyKey: 'key.pem' },
+      ),
+    }),
+    record({
+      certManager: record(
+        { issuerRef: record({ name: 'ca' }, { kind: 'ClusterIssuer', group: 'example.com' }) },
+        {
+          ...clients,
+          duration: '720h',
+          renewBefore: '90m',
+          clusterDomain: 'east.local',
+          dnsNames: ['*.example.com', 'localhost'],
+          ipAddresses: ['192.0.2.7'],
+        },
+      ),
+    }),
+  ),
+  placement: placement('required', 'PREFERRED', 'none'),
+  pod: some({
+    labels: { team: 'pods', mesh: 'off' },
+    annotations: { owner: 'pods' },
+    imagePullPolicy: one('Always', 'IF_NOT_PRESENT'),
+    imagePullSecrets: ['pull'],
+    serviceAccountName: 'redis',
+    terminationGracePeriod: one('2m', '90500ms'),
+    securityContext: one(
+      { runAsUser: 1_000_650_000 },
+      { runAsUser: 1001, runAsGroup: 2000 },
+      { assignedByPlatform: true },
+    ),
+  }),
+  metrics: one(
+    { enabled: false },
+    { sentinel: true, sentinelPort: 9501, tls: false },
+    ...Array(3).fill(
+      some({
+        port: 9500,
+        serviceMonitor: some({ ...monitored, interval: one('5s', '1m') }),
+        alerts: some({
+          ...monitored,
+          alertLabels: { team: 'shop' },
+          scrapeInterval: '1500ms',
+          runbooks: "https://example.com/it's/{alert}",
+        }),
+        dashboard: some({ ...monitored, folder: 'Data' }),
+      }),
+    ),
+  ),
+  networkPolicy: one({ enabled: false }, some({ allowFrom: peers, allowMetricsFrom: peers })),
+  services: record({ client: service }),
+  backup: record(
+    {
+      schedule: one('0 2 * * *', '@daily', '*/15 1-3,7 * jan MON-FRI'),
+      to: one(
+        record({ volume: one('backups', { claim: 'backups' }) }),
+        record({
+          s3: record(
+            { bucket: 'backups', secret: 's3' },
+            { prefix: 'a/b', region: 'eu-west-1', endpoint: 'https://s3.example.com' },
+          ),
+        }),
+      ),
+    },
+    { retention: 3 },
+  ),
+};
+
+const proxy = some({
+  enabled: true,
+  replicas: one(1, 4),
+  resources: resources(100, 900),
+  placement: placement('preferred', 'none'),
+});
+
+/** Settings that need each other, or that few others go with. */
+const EXTRAS = one(
+  {},
+  { passwordlessDiscovery: true },
+  record({ maxmemory: one(size(20, 250), '100M') }),
+  record({ proxy }, { passwordlessDiscovery: true }),
+  record({ proxy, services: some({ master: service, replicas: service }) }),
+  record({
+    proxy: { tls: 'originate' },
+    tls: record({ fromSecret: record({ secret: 'tls' }, clients) }),
+  }),
+  record({ members: 1, services: record({ master: service }) }),
+  {
+    pod: { serviceAccountName: 'backup' },
+    backup: { schedule: '@daily', to: { s3: { bucket: 'backups' } } },
+  },
+);
+
+/** `CHART_SEED` and `CHART_RUNS` change the sample. */
+export function sampleValues(runs: number): Fields[] {
+  const values = fc.tuple(some(SETTINGS), EXTRAS).map((parts) => Object.assign({}, ...parts));
+  const { CHART_SEED = 1, CHART_RUNS = runs } = process.env;
+  return fc.sample(fc.noBias(values), { seed: Number(CHART_SEED), numRuns: Number(CHART_RUNS) });
+}

@@ -1,0 +1,145 @@
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parseAllDocuments } from 'yaml';
+import { until } from '../servers/poll';
+import { findMaster, readBack } from '../support/load';
+import { CHART, helmSession } from './helm-session';
+import { s3Store } from './s3';
+
+// The life of a release that Helm owns.
+
+const { release, folder, command, step, helm, upgrade, edit, variant } = helmSession();
+
+const GENTLE = { writers: 2, pauseMilliseconds: 20 };
+const readPassword = (secret = 'redis') =>
+  release.field(`secret/${secret}`, '.data.redis-password');
+const readConfigMap = (pod: string) =>
+  release.field(`pod/${pod}`, '.spec.volumes[?(@.name=="config")].configMap.name');
+let password: string;
+
+step('`helm install` needs no Secret, and `helm test` passes', async () => {
+  const backup = { schedule: '0 2 29 2 *', to: await s3Store(release) };
+  await upgrade({ development: true, backup }, '--wait');
+  expect(await helm('test', 'redis', '--logs')).toContain('write to the master');
+  await release.locate();
+  await release.settled();
+  password = await readPassword();
+  await command('cli', '--', 'SET', 'greeting', 'hello');
+});
+
+step('`helm upgrade` refuses what cannot roll, and changes nothing', async () => {
+  const attempt = (changes: object) =>
+    helm('upgrade', 'redis', CHART, '-f', variant('other.yaml', changes));
+  await expect(attempt({ auth: { none: {} } })).rejects.toThrow(/\[password\].*confirmRevision=2/s);
+  await expect(attempt({ name: 'other' })).rejects.toThrow('[name]');
+  expect(await release.field('statefulset/redis', '.metadata.generation')).toBe('1');
+});
+
+step('the old pods of a stuck upgrade can start again, and `helm rollback` ends it', async () => {
+  const report = await release.underLoad(
+    'a stuck upgrade and its rollback',
+    async () => {
+      const stuck = { redisConfig: { timeout: 600 }, placement: { nodeSelector: { no: 'node' } } };
+      const old = await readConfigMap('redis-0');
+      await helm('upgrade', 'redis', CHART, '-f', variant('stuck.yaml', stuck));
+      const isPending = async () =>
+        (await release.field('pod/redis-2', '.status.phase').catch(() => '')) === 'Pending';
+      await until('the rollout is stuck', 90, isPending);
+      // A node that restarts mounts the pod's volumes again.
+      expect(await release.field(`configmap/${old}`, '.metadata.name')).toBe(old);
+      await helm('rollback', 'redis');
+      await release.kubectl('delete pod redis-2 --ignore-not-found');
+      await release.rolledOut();
+    },
+    GENTLE,
+  );
+  expect(report.lost).toBe(0);
+});
+
+step('`helm upgrade` loses no write, and keeps the password', async () => {
+  const report = await release.underLoad(
+    'helm upgrade',
+    async () => {
+      await upgrade({ redisConfig: { timeout: 900 } });
+      await release.rolledOut();
+    },
+    GENTLE,
+  );
+  expect(report.lost).toBe(0);
+  expect(await command('cli', '--', 'CONFIG', 'GET', 'timeout')).toContain('900');
+  expect(await readPassword()).toBe(password);
+});
+
+step('the commands of day two work, and so does the next upgrade', async () => {
+  await command('status');
+  await command('backup', 'create', '--yes');
+  await command('cli', '--', 'SET', 'greeting', 'overwritten');
+  await command('restore', 'latest', '--yes');
+  await command('switchover', '--yes');
+  await command('report');
+  await upgrade({});
+  expect(await command('cli', '--', 'GET', 'greeting')).toContain('hello');
+  expect((await release.kubectl('get configmaps -o name')).match(/redis-config/g)).toHaveLength(1);
+});
+
+step('no upgrade or rollback undoes `rotate-password`', async () => {
+  await command('rotate-password', '--yes');
+  const rotated = await readPassword();
+  expect(rotated).not.toBe(password);
+  await upgrade({});
+  await helm('rollback', 'redis');
+  await release.rolledOut();
+  expect(await readPassword()).toBe(rotated);
+  password = rotated;
+});
+
+step('`helm template`, applied twice, changes no password and no pod', async () => {
+  const readGeneration = () => release.field('statefulset/redis', '.metadata.generation');
+  const generation = await readGeneration();
+  for (const _ of ['first', 'second']) {
+    const text = await helm('template', 'redis', CHART, '--skip-tests', '-f', edit({}));
+    await release.kubectl('apply -f -', ...parseAllDocuments(text).map((each) => each.toJS()));
+  }
+  expect([await readPassword(), await readGeneration()]).toEqual([password, generation]);
+});
+
+step('a reinstall continues with every write, and the password', async () => {
+  await release.locate();
+  await release.settled();
+  const load = await release.load(GENTLE);
+  await load.steady();
+  await helm('uninstall', 'redis', '--wait', '--cascade=foreground');
+  await load.stop();
+  await upgrade({}, '--wait');
+  await release.locate();
+  await release.settled();
+  const { connection } = release;
+  expect((await readBack(load.ledger, await findMaster(connection), connection)).lost).toBe(0);
+  expect(await readPassword()).toBe(password);
+  await helm('uninstall', 'redis');
+});
+
+step('as a subchart, it keeps the password of the chart that it replaces', async () => {
+  const write = (path: string, text: string) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  };
+  write('old/Chart.yaml', '{ apiVersion: v2, name: shop, version: 1.0.0 }');
+  write(
+    'old/templates/secret.yaml',
+    'apiVersion: v1\nkind: Secret\nmetadata: { name: shop-redis }\nstringData: { redis-password: old }',
+  );
+  const dependency = '{ name: cdk8s-redis-ha, version: "*", alias: redis }';
+  write(
+    'new/Chart.yaml',
+    `{ apiVersion: v2, name: shop, version: 2.0.0, dependencies: [${dependency}] }`,
+  );
+  write('new/values.yaml', 'redis: { development: true, proxy: {} }');
+  cpSync(CHART, join(folder, 'new/charts/cdk8s-redis-ha'), { recursive: true });
+
+  await helm('install', 'shop', join(folder, 'old'));
+  await helm('upgrade', 'shop', join(folder, 'new'), '--wait');
+  expect(await helm('test', 'shop', '--logs')).toContain('write through the proxy');
+  await helm('upgrade', 'shop', join(folder, 'new'));
+  expect(atob(await readPassword('shop-redis'))).toBe('old');
+});
