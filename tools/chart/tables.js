@@ -56,6 +56,7 @@ function describeEngines() {
     Engine[name.startsWith('redis') ? 'redis' : 'valkey'](name.split('-')[1]);
   const probed = names.filter((name) => SERVERS.some(({ lines }) => words(lines).includes(name)));
   return byName(all, (name) => {
+    /** With its internal members, which the declarations leave out. @type {any} */
     const engine = create(name);
     const { fixedIn, securePatch, support } = engine._line ?? { fixedIn: 0 };
     const { lines } = closestLines(engine);
