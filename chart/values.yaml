@@ -11,13 +11,13 @@
 # # docs/how-to/operate.md#change-the-engine. Default: `{ redis: '8.2.11' }`
 # engine: # one of the keys below
 #   # The official Redis image, `docker.io/library/redis:<version>`.
-#   redis: # map
+#   redis: # map, or just its version
 #     # an image tag that starts with the version: `8.2`, `8.2.11`, `8.2-alpine`.
 #     version: # string
 #     # pins the image (`sha256:...`); `version` still determines the available features.
 #     digest: # string
 #   # The official Valkey image, `docker.io/valkey/valkey:<version>`.
-#   valkey: # map
+#   valkey: # map, or just its version
 #     # an image tag that starts with the version: `9.1`, `9.1.3`, `9.1-alpine`.
 #     version: # string
 #     # pins the image (`sha256:...`); `version` still determines the available features.
@@ -55,7 +55,7 @@
 # auth: # one of the keys below
 #   # A single password, from a Secret in the release's namespace. The password grants access to
 #   # all commands.
-#   fromSecret: # map
+#   fromSecret: # map, or just its secret
 #     # the Secret or its name; defaults to the release name
 #     secret: # string
 #     # The Secret key that holds the password. Default: `'redis-password'`
@@ -111,11 +111,11 @@
 # tls: # one of the keys below
 #   # Uses the certificate, private key and CA certificate from a Secret in the release's
 #   # namespace. Pods wait until the Secret exists.
-#   fromSecret: # map
+#   fromSecret: # map, or just its secret
 #     # the Secret or its name.
 #     secret: # string
 #     # Whether clients present a certificate (mutual TLS). Default: `NONE`
-#     clientAuthentication: # NONE | OPTIONAL | REQUIRED | no | optional
+#     clientAuthentication: # NONE | OPTIONAL | REQUIRED
 #     # Whether to allow an engine version with a known remote code execution vulnerability in TLS.
 #     # By default, such a version is rejected. Default: `false`
 #     acceptRemoteCodeExecution: # boolean
@@ -142,7 +142,7 @@
 #       # The issuer's API group. Default: `'cert-manager.io'`
 #       group: # string
 #     # Whether clients present a certificate (mutual TLS). Default: `NONE`
-#     clientAuthentication: # NONE | OPTIONAL | REQUIRED | no | optional
+#     clientAuthentication: # NONE | OPTIONAL | REQUIRED
 #     # Whether to allow an engine version with a known remote code execution vulnerability in TLS.
 #     # By default, such a version is rejected. Default: `false`
 #     acceptRemoteCodeExecution: # boolean
@@ -398,21 +398,21 @@
 #   # Default: every pod in the release's namespace
 #   allowFrom: # list
 #       # Selects pods in the release's namespace.
-#       pods: # map
+#       pods: # map, or just its labels
 #         # labels that a pod must all have; omit to select every pod in the namespace
 #         labels: # map
 #       # Selects pods in the named namespace.
-#       podsIn: # map
+#       podsIn: # map, or just its namespace
 #         namespace: # string
 #         # labels that a pod must all have; omit to select every pod in the namespace
 #         labels: # map
 #       # Selects pods in any namespace.
-#       podsAnywhere: # map
+#       podsAnywhere: # map, or just its labels
 #         # labels that a pod must all have; omit to select every pod in the cluster
 #         labels: # map
 #       # Selects an IP address range, such as nodes or hosts outside the cluster. To allow
 #       # specific pods, select them by label instead, because pod IPs change.
-#       addresses: # map
+#       addresses: # map, or just its cidr
 #         # the range in CIDR notation, `192.0.2.0/24`; use `/32` (`/128` for IPv6) for a single
 #         # address.
 #         cidr: # string
@@ -427,21 +427,21 @@
 #   # sets
 #   allowMetricsFrom: # list
 #       # Selects pods in the release's namespace.
-#       pods: # map
+#       pods: # map, or just its labels
 #         # labels that a pod must all have; omit to select every pod in the namespace
 #         labels: # map
 #       # Selects pods in the named namespace.
-#       podsIn: # map
+#       podsIn: # map, or just its namespace
 #         namespace: # string
 #         # labels that a pod must all have; omit to select every pod in the namespace
 #         labels: # map
 #       # Selects pods in any namespace.
-#       podsAnywhere: # map
+#       podsAnywhere: # map, or just its labels
 #         # labels that a pod must all have; omit to select every pod in the cluster
 #         labels: # map
 #       # Selects an IP address range, such as nodes or hosts outside the cluster. To allow
 #       # specific pods, select them by label instead, because pod IPs change.
-#       addresses: # map
+#       addresses: # map, or just its cidr
 #         # the range in CIDR notation, `192.0.2.0/24`; use `/32` (`/128` for IPv6) for a single
 #         # address.
 #         cidr: # string
@@ -570,7 +570,7 @@
 #       # EKS Pod Identity or `roleArn`
 #       secret: # string
 #     # Stores backups on an existing PVC, separate from the members' data volumes.
-#     volume: # map
+#     volume: # map, or just its claim
 #       # the PersistentVolumeClaim, or its name.
 #       claim: # string
 #   # The number of this release's backups to keep. If the number of keys drops by more than half,

@@ -166,4 +166,25 @@ const CHART_KEYS = {
 
 const TYPES = collectTypes('RedisProps');
 
-module.exports = { ALTERNATIVES, CHART_KEYS, elementType, LEFT_OUT, TYPES, words };
+const CHOICES = Object.keys(CLASSES).filter((name) => name in TYPES);
+
+/** The argument of a choice that may stand for all of them, as in `fromSecret: redis`. */
+const SHORTHANDS = Object.fromEntries(
+  CHOICES.flatMap((name) =>
+    Object.entries(TYPES[name]).flatMap(([choice, type]) => {
+      const [first] = Object.keys(CLASSES[name][choice]);
+      return first in TYPES[type] ? [[type, first]] : [];
+    }),
+  ),
+);
+
+module.exports = {
+  ALTERNATIVES,
+  CHART_KEYS,
+  CHOICES,
+  elementType,
+  LEFT_OUT,
+  SHORTHANDS,
+  TYPES,
+  words,
+};

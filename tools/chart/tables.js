@@ -1,7 +1,7 @@
 // The library's tables, as the chart's templates read them.
 
 const { Engine, AclAccess } = require('../../build/lib');
-const { ENUMS, CLASSES } = require('../../build/imports/props');
+const { ENUMS } = require('../../build/imports/props');
 const { SERVERS } = require('../../build/imports/servers');
 const core = require('../../build/lib/core');
 const { runbookUrl } = require('../../build/lib/metrics/alerts/runbooks');
@@ -15,25 +15,25 @@ const { closestLines } = require('../../build/lib/server/engine/capabilities');
 const { DIRECTIVES, LINES, VULNERABILITIES } = require('../../build/lib/server/engine/versions');
 const { EXPORTER } = require('../../build/lib/server/pods/resources');
 const { clientInfoCommands } = require('../../build/lib/server/security/rules');
-const { ALTERNATIVES, CHART_KEYS, LEFT_OUT, TYPES, words } = require('./subset');
+const {
+  ALTERNATIVES,
+  CHART_KEYS,
+  CHOICES,
+  LEFT_OUT,
+  SHORTHANDS,
+  TYPES,
+  words,
+} = require('./subset');
 
 /** @template T @param {string[]} names @param {(name: string) => T} value */
 const byName = (names, value) => Object.fromEntries(names.map((name) => [name, value(name)]));
 
 function describeTypes() {
-  const choices = Object.keys(CLASSES).filter((name) => name in TYPES);
-  const factories = choices.flatMap((name) => Object.values(TYPES[name]));
-  const firstParameter = (/** @type {string} */ type) =>
-    Object.keys(CLASSES[type.split('.')[0]][type.split('.')[1]])[0];
   const chartKeys = byName(Object.keys(CHART_KEYS), () => 'any');
   return {
     structs: { ...TYPES, RedisProps: { ...TYPES.RedisProps, ...chartKeys } },
-    choices,
-    // A choice's first argument may stand for all of them: `fromSecret: redis`.
-    shorthands: byName(
-      factories.filter((type) => firstParameter(type) in TYPES[type]),
-      firstParameter,
-    ),
+    choices: CHOICES,
+    shorthands: SHORTHANDS,
     leftOut: Object.fromEntries(
       Object.entries(LEFT_OUT).flatMap(([type, names]) =>
         words(names).map((name) => [

@@ -5,7 +5,9 @@
 
 const fs = require('node:fs');
 const path = require('node:path');
-const { CHART_KEYS, elementType, LEFT_OUT, TYPES, words } = require('./subset');
+const { spellings } = require('../../build/cli/release-file/notation');
+const { ENUMS } = require('../../build/imports/props');
+const { CHART_KEYS, elementType, LEFT_OUT, SHORTHANDS, TYPES, words } = require('./subset');
 
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
 
@@ -148,11 +150,10 @@ function listKeys() {
       const own = findStruct(schema).properties[name];
       const [about, ...paragraphs] = (own.description ?? '').split('\n\n');
       const otherwise = paragraphs.find((/** @type {string} */ each) => /^Default: /.test(each));
-      const choices = findStruct(own).enum?.slice(0, new Set(findStruct(own).enum.map(fold)).size);
       const at = [...parent, name];
       const key = {
         path: at,
-        type: choices?.filter(Boolean).join(' | ') ?? describeType(field),
+        type: own.enum?.join(' | ') ?? describeType(field),
         about: about
           .split(/(?<=\.) (?=[A-Z|])|\n/)
           .slice(0, 2)
@@ -172,13 +173,12 @@ function listKeys() {
   return [...visit('RedisProps', release.else, []), ...own];
 }
 
-/** The same for both spellings of an enum's member. @param {unknown} word */
-const fold = (word) => String(word).toLowerCase().replaceAll(/[-_]/g, '');
-
 /** @param {string} type */
 function describeType(type) {
   if (type.includes('[]')) return 'list';
   const name = elementType(type);
+  if (name in ENUMS) return [...spellings(name).values()].join(' | ');
+  if (name in SHORTHANDS) return `map, or just its ${SHORTHANDS[name]}`;
   if (Object.values(TYPES[name] ?? {})[0]?.startsWith(`${name}.`)) return 'one of the keys below';
   if (/^(Size|Duration|Cpu|Secret|Claim|Cron)$/.test(name)) return 'string';
   return type.includes('{}') || /^[A-Z]|^any/.test(name) ? 'map' : name;
