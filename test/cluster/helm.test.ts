@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { parseAllDocuments } from 'yaml';
+import { parseAllDocuments, stringify } from 'yaml';
 import { until } from '../servers/poll';
 import { findMaster, readBack } from '../support/load';
 import { CHART, helmSession } from './helm-session';
@@ -116,30 +116,50 @@ step('a reinstall continues with every write, and the password', async () => {
   const { connection } = release;
   expect((await readBack(load.ledger, await findMaster(connection), connection)).lost).toBe(0);
   expect(await readPassword()).toBe(password);
-  await helm('uninstall', 'redis');
 });
 
 step('as a subchart, it keeps the password of the chart that it replaces', async () => {
-  const write = (path: string, text: string) => {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
+  await helm('uninstall', 'redis', '--wait', '--cascade=foreground');
+  await release.kubectl('delete secret redis');
+  const secret = { metadata: { name: 'redis' }, stringData: { 'redis-password': 'old' } };
+  const dependencies = [{ name: 'cdk8s-redis-ha', version: '*', alias: 'redis' }];
+  const redis = {
+    fullnameOverride: 'redis',
+    engine: { valkey: '9.1' },
+    development: true,
+    proxy: {},
   };
-  write('old/Chart.yaml', '{ apiVersion: v2, name: shop, version: 1.0.0 }');
-  write(
-    'old/templates/secret.yaml',
-    'apiVersion: v1\nkind: Secret\nmetadata: { name: shop-redis }\nstringData: { redis-password: old }',
-  );
-  const dependency = '{ name: cdk8s-redis-ha, version: "*", alias: redis }';
-  write(
-    'new/Chart.yaml',
-    `{ apiVersion: v2, name: shop, version: 2.0.0, dependencies: [${dependency}] }`,
-  );
-  write('new/values.yaml', 'redis: { development: true, proxy: {} }');
+  const files = {
+    'old/Chart.yaml': { apiVersion: 'v2', name: 'shop', version: '1.0.0' },
+    'old/templates/secret.yaml': { apiVersion: 'v1', kind: 'Secret', ...secret },
+    'new/Chart.yaml': { apiVersion: 'v2', name: 'shop', version: '2.0.0', dependencies },
+    'new/values.yaml': { redis },
+  };
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), stringify(content));
+  }
   cpSync(CHART, join(folder, 'new/charts/cdk8s-redis-ha'), { recursive: true });
 
   await helm('install', 'shop', join(folder, 'old'));
   await helm('upgrade', 'shop', join(folder, 'new'), '--wait');
   expect(await helm('test', 'shop', '--logs')).toContain('write through the proxy');
-  await helm('upgrade', 'shop', join(folder, 'new'));
-  expect(atob(await readPassword('shop-redis'))).toBe('old');
+  expect(atob(await readPassword())).toBe('old');
+});
+
+step("the parent's upgrade and its rollback lose no write", async () => {
+  await release.locate();
+  const report = await release.underLoad(
+    'an upgrade and a rollback of the parent chart',
+    async () => {
+      await helm('upgrade', 'shop', join(folder, 'new'), '--set=redis.redisConfig.timeout=900');
+      await release.rolledOut();
+      await helm('rollback', 'shop');
+      await release.rolledOut();
+    },
+    GENTLE,
+  );
+  expect(report.lost).toBe(0);
+  expect(await command('cli', '--', 'CONFIG', 'GET', 'timeout')).not.toContain('900');
+  expect(atob(await readPassword())).toBe('old');
 });
