@@ -16,14 +16,20 @@ list is nothing at all, and no password is generated.
     {{- $_ := set $data .key (randAlphaNum 48 | b64enc) }}
   {{- end }}
 {{- end }}
-{{- /* The chart that this one replaces made it, and Helm is about to delete it. */}}
+{{- /*
+A Secret that the previous chart made stays an ordinary object, with the data that it has. Otherwise,
+Helm would fail halfway through a rollback to that chart, because of an object that it does not know.
+*/}}
 {{- $isInherited := include "redisha.owns" (list $ $old) }}
-{{- if and $old $missing (not $isInherited) (not (dig "metadata" "annotations" "helm.sh/hook" "" $old)) }}
+{{- if and $old $missing (not $isInherited) (not (dig "metadata" "labels" "cdk8s-redis-ha/release" "" $old)) }}
   {{- include "redisha.refuse" (list "auth" "" (printf "the Secret %s lacks the keys %s, and the chart did not create it" .name (join ", " $missing)) "add the keys") }}
 {{- end }}
 {{- if and $hasCluster (or $missing $isInherited) }}
-{{- $annotations := omit (dig "metadata" "annotations" dict $old) "meta.helm.sh/release-name" "meta.helm.sh/release-namespace" }}
-{{- include "redisha.add" (list $annotations (dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-weight" "-100" "helm.sh/resource-policy" "keep")) }}
+{{- $annotations := dict "helm.sh/resource-policy" "keep" }}
+{{- if not $isInherited }}
+  {{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-weight" "-100" }}
+  {{- $annotations = merge $annotations $hook (dig "metadata" "annotations" dict $old) }}
+{{- end }}
 apiVersion: v1
 kind: Secret
 metadata: {{- include "redisha.metadata" (list . .name "database" (dict "annotations" $annotations)) | nindent 2 }}

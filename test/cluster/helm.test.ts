@@ -142,6 +142,8 @@ step('as a subchart, it keeps the password of the chart that it replaces', async
   cpSync(CHART, join(folder, 'new/charts/cdk8s-redis-ha'), { recursive: true });
 
   await helm('install', 'shop', join(folder, 'old'));
+  await helm('upgrade', 'shop', join(folder, 'new'));
+  await helm('rollback', 'shop', '--wait');
   await helm('upgrade', 'shop', join(folder, 'new'), '--wait');
   expect(await helm('test', 'shop', '--logs')).toContain('write through the proxy');
   expect(atob(await readPassword())).toBe('old');
@@ -161,5 +163,12 @@ step("the parent's upgrade and its rollback lose no write", async () => {
   );
   expect(report.lost).toBe(0);
   expect(await command('cli', '--', 'CONFIG', 'GET', 'timeout')).not.toContain('900');
+  expect(atob(await readPassword())).toBe('old');
+});
+
+step('the inherited Secret stays when it is taken from Helm', async () => {
+  await release.kubectl('annotate secret redis meta.helm.sh/release-name-');
+  await helm('upgrade', 'shop', join(folder, 'new'));
+  expect(await helm('get', 'manifest', 'shop')).not.toContain('kind: Secret');
   expect(atob(await readPassword())).toBe('old');
 });
