@@ -17,6 +17,13 @@ const readConfigMap = (pod: string) =>
   release.field(`pod/${pod}`, '.spec.volumes[?(@.name=="config")].configMap.name');
 let password: string;
 
+/** Helm's own `--wait` can return while the StatefulSet is still being deleted. */
+async function uninstall(): Promise<void> {
+  await helm('uninstall', 'redis');
+  const members = 'app.kubernetes.io/component=database';
+  await release.kubectl(`wait --for=delete pod -l ${members} --timeout=90s`);
+}
+
 step('`helm install` needs no Secret, and `helm test` passes', async () => {
   const backup = { schedule: '0 2 29 2 *', to: await s3Store(release) };
   await upgrade({ development: true, backup }, '--wait');
@@ -108,7 +115,7 @@ step('a reinstall continues with every write, and the password', async () => {
   await release.settled();
   const load = await release.load(GENTLE);
   await load.steady();
-  await helm('uninstall', 'redis', '--wait', '--cascade=foreground');
+  await uninstall();
   await load.stop();
   await upgrade({}, '--wait');
   await release.locate();
@@ -119,7 +126,7 @@ step('a reinstall continues with every write, and the password', async () => {
 });
 
 step('as a subchart, it keeps the password of the chart that it replaces', async () => {
-  await helm('uninstall', 'redis', '--wait', '--cascade=foreground');
+  await uninstall();
   await release.kubectl('delete secret redis');
   const secret = { metadata: { name: 'redis' }, stringData: { 'redis-password': 'old' } };
   const dependencies = [{ name: 'cdk8s-redis-ha', version: '*', alias: 'redis' }];
