@@ -35,6 +35,8 @@ const CRON = [
 /** An editor's patterns may be more lenient than synth, and the chart's may not. By their hint. */
 const STRICTER = {
   'Write lowercase letters, digits, dashes and dots.': `^(${DNS_NAME})?$`,
+  'Write a host and a path.':
+    '^[a-zA-Z0-9-]+(\\.[a-zA-Z0-9-]+)*(:\\d+)?(/[a-z0-9]+((\\.|__?|-+)[a-z0-9]+)*)*$',
   'Write a lowercase DNS name.': `^(\\*\\.)?${DNS_NAME}$`,
   'Write a key like team or example.com/team.': `^(${DNS_NAME}/)?[^/]+$`,
   'Write letters, digits, dashes, underscores and dots.': '[^.]|...',
