@@ -137,6 +137,20 @@ test("the notes say how to connect, and have the library's warnings", async () =
   ]);
 });
 
+test('the notes warn of the same key patterns as the library', async () => {
+  const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) => ({
+    name: `user${index}`,
+    keys: [pattern],
+  }));
+  const values = JSON.stringify({ auth: { acl: { users } } });
+  const warn = jest.spyOn(console, 'warn').mockImplementation();
+  readReleases(values, 'values.yaml');
+  const expected = warn.mock.calls.map(([text]) => text.replace('[WARNING] redis', 'WARNING'));
+  warn.mockRestore();
+  const { stdout } = await helm(['install', 'redis', CHART, '--dry-run=client', '-f-'], values);
+  expect(stdout.match(/^WARNING: .*/gm)).toEqual(expected);
+});
+
 test('values.yaml documents every key of the schema', () => {
   const read = (name: string) => readFileSync(join(CHART, name), 'utf8');
   const keys = [...read('values.yaml').matchAll(/^# (\w+): #/gm)].map(([, key]) => key);

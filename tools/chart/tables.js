@@ -14,6 +14,7 @@ const { checkSafe } = require('../../build/lib/server/configuration/unsafe');
 const { closestLines } = require('../../build/lib/server/engine/capabilities');
 const { DIRECTIVES, LINES, VULNERABILITIES } = require('../../build/lib/server/engine/versions');
 const { EXPORTER } = require('../../build/lib/server/pods/resources');
+const { OPTIONS } = require('../../build/lib/server/security/commands');
 const { clientInfoCommands } = require('../../build/lib/server/security/rules');
 const {
   ALTERNATIVES,
@@ -189,6 +190,7 @@ const describeFacts = () => ({
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
   resources: { sentinel: SENTINEL_RESOURCES, exporter: EXPORTER, proxy: proxy.RESOURCES },
   proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
+  optionWords: OPTIONS,
   allChannels: APPLICATION_CHANNELS,
   helloChannel: HELLO_CHANNEL,
   runbooks: runbookUrl('{anchor}'),

@@ -119,6 +119,20 @@ the exporter and the proxy, and `client` the one that applications use by defaul
   {{- include "redisha.warn" (list .s (printf "the user %s has no keys, so it cannot read or write anything; list them, or write keys: ['*']" $user.name)) }}
 {{- end }}
 
+{{- /* The servers can mistake a key for an option of SORT or XREADGROUP, and then not check it. */}}
+{{- if and (eq $access "readWrite") (not $writesAll) }}
+  {{- range $pattern := concat ($user.keys | default list) (without ($user.readableKeys | default list) "*") }}
+    {{- $start := regexFind `^[^*?[]*` $pattern | lower }}
+    {{- $isRisky := false }}
+    {{- range $.facts.optionWords }}
+      {{- $isRisky = or $isRisky (eq (lower $pattern) .) (and (ne $start (lower $pattern)) (hasPrefix $start .)) }}
+    {{- end }}
+    {{- if $isRisky }}
+      {{- include "redisha.warn" (list $.s (printf "the user %s can get around the key pattern %s with sort and xreadgroup; begin the pattern with a fixed prefix, like '%s:'" $user.name $pattern $user.name)) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- /* XREADGROUP changes a stream, so a user may not run it on keys that it may only read. */}}
 {{- $groupReads := "" }}
 {{- if and (eq $access "readWrite") $user.readableKeys (not (has "~*" $reach)) }}

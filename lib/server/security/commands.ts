@@ -62,7 +62,17 @@ const MISPARSED = {
   sort: '@write @set @sortedset @list @slow @dangerous',
   xreadgroup: XREADGROUP_CATEGORIES,
 };
-const OPTIONS = ['by', 'get', 'limit', 'group', 'count', 'block', 'claim', 'noack', 'streams'];
+export const OPTIONS = [
+  'by',
+  'get',
+  'limit',
+  'group',
+  'count',
+  'block',
+  'claim',
+  'noack',
+  'streams',
+];
 
 /**
  * The search module declares no keys for these commands. FT.ADD and FT.DEL take any key as a
