@@ -38,7 +38,8 @@ test.each(others)(
     const [, namespace] = / -n (\w+)/.exec(block) ?? [];
     // These are ordinary names, so the test must not touch a namespace that it has not created.
     expect(await kubectl(`get namespace ${namespace} --ignore-not-found`)).toBe('');
-    const options = { cwd: clone, keys: [[/Install redis\?/, 'y'] as const], seconds: 240 };
+    const keys = block.startsWith('helm') ? [] : [[/Install redis\?/, 'y'] as const];
+    const options = { cwd: clone, keys, seconds: 240 };
     const result = await inTerminal(['sh', '-ec', block], options).finally(() =>
       kubectl(`delete namespace ${namespace} --ignore-not-found --wait=false`),
     );
