@@ -3,8 +3,7 @@
 const { listRows, listSteps, ROLLOUT, rowVerdict } = require('../build/cli/operations/diff');
 const { cluster } = require('../build/cli/topology/cluster');
 const { sentinel } = require('../build/cli/topology/sentinel');
-const { readPages } = require('./embed');
-const { anchor, linked } = require('./links');
+const { anchor, linked, withPaths } = require('./links');
 
 const INTRODUCTION = `# Changes to an installed release
 
@@ -38,8 +37,6 @@ const verdictText = (row) => (row.keepsMembers ? 'No restart' : VERDICTS[rowVerd
 
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
-const PAGES = readPages();
-
 const TABLE = listRows(sentinel);
 
 /** The rows that only a cluster has, and the shared ones that it revises. */
@@ -57,15 +54,6 @@ replaces one member of every shard at a time. Where a section says to copy the d
 ${cluster.dataTransfer} To turn a \`Redis\` into a \`RedisCluster\`, ${cluster.conversion}`;
 
 const RESTART = 'Steps for a full restart';
-
-/** @param {string} text */
-const withLinks = (text) =>
-  linked(
-    text.replaceAll(
-      /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g,
-      (_, name, id) => `docs/${PAGES[name].path}${id && `#${id}`}`,
-    ),
-  );
 
 /** Breaks lines at 100 columns, but not inside code or a link. @param {string} text */
 function wrapped(text) {
@@ -121,7 +109,7 @@ const overview = (rows) =>
   ].join('\n');
 
 function generate() {
-  const format = (/** @type {string[]} */ texts) => texts.map(withLinks).map(wrapped);
+  const format = (/** @type {string[]} */ texts) => texts.map(withPaths).map(linked).map(wrapped);
   const parts = [
     wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')),
     overview(TABLE),

@@ -2,6 +2,7 @@
 
 const fs = require('node:fs');
 const path = require('node:path');
+const { readPages } = require('./embed');
 
 /** @param {string} title */
 const anchor = (title) =>
@@ -29,4 +30,13 @@ const linked = (text) =>
     (_, target, page, id) => `[${findHeading(page, id)}](../${target})`,
   );
 
-module.exports = { anchor, linked };
+const PAGES = readPages();
+
+/** Replaces each command that prints a page with the page's path. @param {string} text */
+const withPaths = (text) =>
+  text.replaceAll(
+    /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g,
+    (_, name, id) => `docs/${PAGES[name].path}${id && `#${id}`}`,
+  );
+
+module.exports = { anchor, linked, withPaths };

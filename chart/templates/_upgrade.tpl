@@ -28,13 +28,13 @@ the StatefulSet. Takes the chart's context.
   "volume" (pick $claim "storageClassName" "accessModes")
   "runAsUser" (.pod.ids.runAsUser | default 0)
   "network" (list .policy .services | toJson | sha256sum | trunc 8)
-  "pods" (list .configMap .engine.image .resources .pod .placement .labels .annotations .metrics.exporters .storage.emptyDir | toJson | sha256sum | trunc 8)
+  "pods" (list .configMap .engine.image .resources .pod .placement .labels .annotations .auth.passwords .tls .metrics.exporters .metrics.tls .storage.emptyDir | toJson | sha256sum | trunc 8)
 | toJson }}
 {{- end }}
 {{- end }}
 
 {{/*
-The IDs of the rows in files/changes.json that apply, one in each line. Takes (dict old new engines),
+The IDs of the rows in files/changes.json that apply, one in each line. Takes (dict old new facts),
 where a side is a descriptor together with its state.
 */}}
 {{- define "redisha.findChanges" }}
@@ -70,12 +70,12 @@ where a side is a descriptor together with its state.
   {{- $line := regexFind `^\d+\.\d+` $engine.version }}
   {{- $id := print $engine.family "-" $line }}
   {{- $_ := set $lines $side (dict
-    "id" (hasKey $.engines $id | ternary $id (print $engine.family "-99.0"))
+    "id" (hasKey $.facts.engines $id | ternary $id (print $engine.family "-" $.facts.newer))
     "version" (print $line ".0")
     "isRedis8" (and (eq $engine.family "redis") (semverCompare ">=8" $line))
   ) }}
 {{- end }}
-{{- $reads := has $lines.old.id (get .engines $lines.new.id).reads }}
+{{- $reads := has $lines.old.id (get .facts.engines $lines.new.id).reads }}
 {{- $isOlder := semverCompare (print "<" $lines.old.version) $lines.new.version }}
 {{- $resumes := and $new.isDurable (eq $new.persistence "snapshots") (gt (int $new.group.members) 1) }}
 {{- $disables := false }}
@@ -133,13 +133,13 @@ Refuses a change to the installed release that a rolling update can't make. Take
 {{- /* A release that Helm takes over from kubectl has only its descriptor. */}}
 {{- $old := dig "annotations" "cdk8s-redis-ha/chart" $state $installed.metadata | fromJson }}
 {{- include "redisha.add" (list $old (get $installed.spec.template.metadata.annotations "cdk8s-redis-ha/descriptor" | fromJson)) }}
-{{- $engines := ($root.Files.Get "files/facts.json" | fromJson).engines }}
+{{- $facts := $root.Files.Get "files/facts.json" | fromJson }}
 {{- $table := $root.Files.Get "files/changes.json" | fromJson }}
 
 {{- $reasons := list }}
 {{- $steps := list "apply" "wait" }}
 {{- $isPossible := true }}
-{{- range $id := include "redisha.findChanges" (dict "old" $old "new" $new "engines" $engines) | splitList "\n" | compact }}
+{{- range $id := include "redisha.findChanges" (dict "old" $old "new" $new "facts" $facts) | splitList "\n" | compact }}
   {{- $row := get $table.rows $id }}
   {{- $reasons = append $reasons (list (printf "* %s [%s]." $row.title $id) $row.why $row.instead | compact | join "\n  ") }}
   {{- $steps = concat $steps ($row.steps | default list) }}

@@ -3,8 +3,8 @@
 {{- if .auth.isGenerated }}
 {{- /*
 The Secret is a hook, and is rendered only while a password is missing. So Helm never tracks it, and
-no upgrade, rollback or uninstall changes a password. Without a cluster to ask, as in Argo CD, a
-list is nothing at all, and no password is generated.
+no upgrade, rollback or uninstall changes a password. Without a cluster to ask, as in Argo CD,
+`lookup` returns no list at all, not even an empty one, and no password is generated.
 */}}
 {{- $hasCluster := lookup "v1" "Service" .namespace "" }}
 {{- $old := lookup "v1" "Secret" .namespace .name }}

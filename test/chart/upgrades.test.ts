@@ -62,6 +62,10 @@ const PAIRS: [Json, Json][] = [
     { ...CACHE, members: 1 },
     { ...CACHE, members: 1, labels: { a: 'b' } },
   ],
+  [
+    { ...CACHE, members: 1 },
+    { ...CACHE, members: 1, auth: { fromSecret: 'other' } },
+  ],
   [{}, redis('8.2.10')],
   [{}, redis('8.6')],
   [{}, redis('7.4')],

@@ -3,7 +3,7 @@
 
 const { listRows, listSteps } = require('../../build/cli/operations/diff');
 const { sentinel } = require('../../build/cli/topology/sentinel');
-const { readPages } = require('../embed');
+const { withPaths } = require('../links');
 
 const KUBECTL = 'kubectl -n @NAMESPACE@';
 
@@ -27,15 +27,6 @@ const TEXTS = {
     'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`.',
   'delete-members': 'Delete the PVCs of the removed members, unless you need them.',
 };
-
-/** Helm users may not have the command that prints a page. @param {string} text */
-function withPaths(text) {
-  const pages = readPages();
-  return text.replaceAll(
-    /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g,
-    (_, name, id) => `docs/${pages[name].path}${id && `#${id}`}`,
-  );
-}
 
 function describeChanges() {
   const rows = listRows(sentinel).filter(({ steps, instead }) => steps ?? instead);

@@ -62,6 +62,7 @@ const files = {
   'files/facts.json': toJson(describeFacts()),
   'files/directives.json': toJson(describeDirectives()),
   'files/changes.json': toJson(describeChanges()),
+  'files/.shellcheckrc': fs.readFileSync(path.join(__dirname, '../../lib/.shellcheckrc'), 'utf8'),
   ...renderTexts(),
   ...copy('files', 'server/scripts', 'redis.conf'),
   ...copy('files', 'sentinel/scripts', 'sentinel.conf'),

@@ -13,8 +13,8 @@ const { OPTIONAL_COMMANDS } = require('../../build/lib/server/configuration/disa
 const { checkSafe } = require('../../build/lib/server/configuration/unsafe');
 const { closestLines } = require('../../build/lib/server/engine/capabilities');
 const { DIRECTIVES, LINES, VULNERABILITIES } = require('../../build/lib/server/engine/versions');
-const { EXPORTER } = require('../../build/lib/server/pods/resources');
-const { OPTIONS } = require('../../build/lib/server/security/commands');
+const { EXPORTER_RESOURCES } = require('../../build/lib/server/pods/resources');
+const { OPTION_WORDS } = require('../../build/lib/server/security/commands');
 const { clientInfoCommands } = require('../../build/lib/server/security/rules');
 const {
   ALTERNATIVES,
@@ -188,9 +188,13 @@ const describeFacts = () => ({
   vulnerabilities: VULNERABILITIES,
   descriptorVersion: core.DESCRIPTOR_VERSION,
   access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
-  resources: { sentinel: SENTINEL_RESOURCES, exporter: EXPORTER, proxy: proxy.RESOURCES },
+  resources: {
+    sentinel: SENTINEL_RESOURCES,
+    exporter: EXPORTER_RESOURCES,
+    proxy: proxy.PROXY_RESOURCES,
+  },
   proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
-  optionWords: OPTIONS,
+  optionWords: OPTION_WORDS,
   allChannels: APPLICATION_CHANNELS,
   helloChannel: HELLO_CHANNEL,
   runbooks: runbookUrl('{anchor}'),

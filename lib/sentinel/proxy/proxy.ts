@@ -48,7 +48,7 @@ export interface ProxySettings {
 export const PROXY_METRICS_PORT = 8405;
 
 const HAPROXY = defaultImage('haproxy');
-export const RESOURCES: ResourceDefaults = {
+export const PROXY_RESOURCES: ResourceDefaults = {
   cpuRequest: '50m',
   memoryRequest: '64Mi',
   memoryLimit: '128Mi',
@@ -115,7 +115,7 @@ export function resolveProxy(
       allowed: 'true, if the release has both a proxy and client authentication',
       fix: 'leave it out',
     });
-  const memoryLimit = effectiveMemoryLimit('proxy.resources', RESOURCES, props.resources);
+  const memoryLimit = effectiveMemoryLimit('proxy.resources', PROXY_RESOURCES, props.resources);
   // One connection on the write port and one on the read port.
   const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
   const maxConnections = Math.floor(
@@ -128,7 +128,7 @@ export function resolveProxy(
       reason: 'too little memory for ten client connections',
       got: sizeText(memoryLimit),
       allowed: `at least ${minimum}`,
-      fix: `use ${RESOURCES.memoryLimit}`,
+      fix: `use ${PROXY_RESOURCES.memoryLimit}`,
     });
   const replicas = wholeNumber('proxy.replicas', props.replicas ?? 2, { minimum: 1, maximum: 9 });
   if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)
@@ -156,7 +156,7 @@ export function resolveProxy(
     originatesTls,
     login: credentials.logins.proxy,
     encryption,
-    resources: requirements('proxy.resources', RESOURCES, props.resources ?? {}),
+    resources: requirements('proxy.resources', PROXY_RESOURCES, props.resources ?? {}),
     placement: placePods(group, props.placement ?? {}),
   };
 }

@@ -99,7 +99,7 @@ export interface ResourceDefaults {
   readonly memoryLimit: string;
 }
 
-export const EXPORTER: ResourceDefaults = {
+export const EXPORTER_RESOURCES: ResourceDefaults = {
   cpuRequest: '10m',
   memoryRequest: '16Mi',
   memoryLimit: '64Mi',
@@ -124,7 +124,7 @@ export function resolveResources(
   };
   return {
     redis: requirements('resources.redis', defaults, redis),
-    exporter: requirements('resources.exporter', EXPORTER, exporter),
+    exporter: requirements('resources.exporter', EXPORTER_RESOURCES, exporter),
     memoryLimit,
   };
 }

@@ -62,7 +62,7 @@ const MISPARSED = {
   sort: '@write @set @sortedset @list @slow @dangerous',
   xreadgroup: XREADGROUP_CATEGORIES,
 };
-export const OPTIONS = [
+export const OPTION_WORDS = [
   'by',
   'get',
   'limit',
@@ -98,7 +98,7 @@ function matchesOption(rule: string): boolean {
   const [, prefix, rest] = /^(?:%R)?~([^*?[]*)(.*)$/.exec(rule) ?? [];
   if (prefix === undefined || /^%R~\*+$/.test(rule)) return false;
   const start = prefix.toLowerCase();
-  return OPTIONS.some((option) => (rest === '' ? option === start : option.startsWith(start)));
+  return OPTION_WORDS.some((option) => (rest === '' ? option === start : option.startsWith(start)));
 }
 
 /** Warns about commands that get around a user's key patterns, unless its rules name them. */
