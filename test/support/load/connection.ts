@@ -1,4 +1,4 @@
-import { Redis, type RedisOptions } from 'ioredis';
+import { type Cluster, Redis, type RedisOptions } from 'ioredis';
 
 export interface Address {
   readonly host: string;
@@ -80,7 +80,11 @@ export function openPlainWriter(address: Address, options: ConnectionOptions): W
 
 /** A Sentinel client that finds the master by itself and follows it. */
 export function openWriter(options: ConnectionOptions): Writer {
-  const redis = new Redis({
+  return createWriter(followMaster(options));
+}
+
+export function followMaster(options: ConnectionOptions): Redis {
+  return new Redis({
     sentinels: [...options.sentinels],
     name: options.masterName,
     username: options.username,
@@ -97,7 +101,19 @@ export function openWriter(options: ConnectionOptions): Writer {
     sentinelRetryStrategy: retryAfter,
     ...TIMEOUTS,
   });
-  return createWriter(redis);
+}
+
+/** A writer whose writes count only once a replica has confirmed them. */
+export function createWitness(redis: Redis | Cluster): Writer {
+  redis.on('error', () => undefined); // the promise of each command has its error
+  return {
+    write: async (key, value) => {
+      // One pipeline, because WAIT covers only the writes of its own connection.
+      const [set, wait] = (await redis.pipeline().set(key, value).wait(1, 1000).exec()) ?? [];
+      if (set[1] !== 'OK' || !wait[1]) throw set[0] ?? wait[0] ?? new Error('not confirmed');
+    },
+    close: () => redis.disconnect(),
+  };
 }
 
 function createWriter(redis: Redis): Writer {

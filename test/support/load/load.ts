@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { randomBytes } from 'node:crypto';
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,6 +17,13 @@ export interface WriterOptions {
   readonly startMilliseconds?: number;
   /** Makes a connection. @default a client of the topology */
   readonly connect?: () => Writer;
+  /**
+   * Adds a connection that has `WAIT` confirm each write. A crash may lose any write that no
+   * replica has yet, but none of these. It does not count toward stalls.
+   *
+   * @default false
+   */
+  readonly witness?: boolean;
 }
 
 export interface LoadOptions extends ConnectionOptions, WriterOptions {}
@@ -32,7 +40,7 @@ export class Load {
   static async start(options: LoadOptions | ShardsLoadOptions): Promise<Load> {
     const load = new Load(options);
     const begun = await load.until(
-      () => load.writersSince(0) === load.ledger.writers,
+      () => load.writersSince(0) === load.ledger.writers && load.witness?.ledger.acknowledged !== 0,
       options.startMilliseconds ?? 30_000,
     );
     if (!begun) {
@@ -47,6 +55,7 @@ export class Load {
 
   readonly ledger: Ledger;
   private readonly target: Target;
+  private readonly witness?: Load;
   private readonly connections: Writer[];
   private readonly loops: Promise<void>[];
   private readonly delays: IntervalHistogram;
@@ -62,6 +71,13 @@ export class Load {
       'nodes' in options
         ? shardsTarget(options, this.ledger)
         : sentinelTarget(options, this.ledger);
+    if (options.witness)
+      this.witness = new Load({
+        ...options,
+        witness: false,
+        writers: 1,
+        connect: this.target.connectWitness,
+      });
     const connect = options.connect ?? this.target.connect;
     this.connections = Array.from({ length: this.ledger.writers }, (_, writer) => connect(writer));
     this.loops = this.connections.map((connection, writer) =>
@@ -109,7 +125,7 @@ export class Load {
   async stop(): Promise<void> {
     if (this.running) this.ledger.stop();
     this.running = false;
-    await Promise.all(this.loops);
+    await Promise.all([...this.loops, this.witness?.stop()]);
     // Only once: ioredis answers a second disconnect with a timer that nothing clears.
     for (const connection of this.connections.splice(0)) connection.close();
     this.delays.disable();
@@ -119,16 +135,27 @@ export class Load {
   /**
    * Stops, then reads every acknowledged write back from the master and, once they are in sync,
    * from the replicas.
+   *
+   * @throws if a replica differs from the master
    */
   async finish(options: FinishOptions = {}): Promise<LoadReport> {
     await this.stop();
     const { master, replicas, setbacks } = await this.target.collect(this.attempted, options);
+    for (const replica of replicas)
+      deepStrictEqual(
+        replica,
+        master,
+        `a replica lacks ${replica.lost} writes, and its master ${master.lost}`,
+      );
+    const witnessed = await this.witness?.finish(options);
     const writers = Array.from({ length: this.ledger.writers }, (_, writer) => writer);
     return {
       acknowledged: this.ledger.acknowledged,
       lost: master.lost,
       lostPerWriter: master.lostPerWriter,
       lostKeys: master.sample.map(({ key }) => key),
+      confirmed: witnessed?.acknowledged,
+      lostConfirmed: witnessed?.lost,
       setbacks,
       master,
       replicas,

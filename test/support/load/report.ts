@@ -16,6 +16,10 @@ export interface LoadReport {
   readonly lost: number;
   readonly lostPerWriter: readonly number[];
   readonly lostKeys: readonly string[];
+  /** The witness's writes that `WAIT` confirmed. Undefined without a witness. */
+  readonly confirmed?: number;
+  /** Those of them that the final master does not hold. Undefined without a witness. */
+  readonly lostConfirmed?: number;
   /** Counters that went back. Only a load on shards has counters. */
   readonly setbacks: readonly Setback[];
   /** The final master and each replica in sync with it. */
@@ -52,6 +56,7 @@ export function describeReport(name: string, report: LoadReport): string {
     `; the client's own pause ${Math.round(report.longestClientPauseMs)}), ` +
       `acknowledged ${report.acknowledged}, lost ${report.lost}`,
     `, lost on the replicas ${onReplicas}, ${report.seconds.toFixed(1)} s` +
+      (report.confirmed ? `, confirmed ${report.confirmed}, lost ${report.lostConfirmed}` : '') +
       (report.setbacks.length === 0 ? '' : `, ${report.setbacks.length} counters went back`) +
       (errors === '' ? '' : `, errors: ${errors}`),
   ].join('');

@@ -1,5 +1,11 @@
 import type { Cluster } from 'ioredis';
-import { type ConnectionOptions, openWriter, type Writer } from './connection';
+import {
+  type ConnectionOptions,
+  createWitness,
+  followMaster,
+  openWriter,
+  type Writer,
+} from './connection';
 import { type Ledger, now } from './ledger';
 import { type CopyReport, compare, readBack, removeKeys } from './readback';
 import type { Setback } from './report';
@@ -26,6 +32,7 @@ export interface Target {
   /** Whether a writer repeats a write that failed, instead of going on to the next key. */
   readonly repeats: boolean;
   connect(writer: number): Writer;
+  connectWitness(): Writer;
   /** Reads every acknowledged write back, and deletes the keys of the run. */
   collect(attempted: number, options: FinishOptions): Promise<Findings>;
 }
@@ -34,6 +41,7 @@ export function sentinelTarget(connection: ConnectionOptions, ledger: Ledger): T
   return {
     repeats: false,
     connect: () => openWriter(connection),
+    connectWitness: () => createWitness(followMaster(connection)),
     async collect(attempted, options) {
       const { replicas = connection.sentinels.length - 1, deadlineMilliseconds = 60_000 } = options;
       const synced = replicas === 0 ? [] : await inSync(connection, replicas, deadlineMilliseconds);
@@ -81,14 +89,11 @@ export function shardsTarget(connection: ShardsConnection, ledger: Ledger): Targ
         }
         await redis.set(key, value);
       };
-      return {
-        write: (key, value) =>
-          write(key, value).catch((error) => {
-            redis.refreshSlotsCache(); // after a timeout, ioredis would ask the same server again
-            throw error;
-          }),
-        close: () => redis.disconnect(),
-      };
+      return refreshOnError(redis, write);
+    },
+    connectWitness() {
+      const redis = openCluster(connection);
+      return refreshOnError(redis, createWitness(redis).write);
     },
     async collect(attempted, { nodes = connection.nodes, replicas, deadlineMilliseconds }) {
       const current = { ...connection, nodes };
@@ -104,5 +109,17 @@ export function shardsTarget(connection: ShardsConnection, ledger: Ledger): Targ
         return { master, replicas: copies, setbacks };
       });
     },
+  };
+}
+
+/** After a timeout, ioredis would ask the same server again. */
+function refreshOnError(redis: Cluster, write: Writer['write']): Writer {
+  return {
+    write: (key, value) =>
+      write(key, value).catch((error) => {
+        redis.refreshSlotsCache();
+        throw error;
+      }),
+    close: () => redis.disconnect(),
   };
 }
