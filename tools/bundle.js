@@ -13,7 +13,7 @@ function bundle(outfile) {
     entryPoints: ['cli/main.ts'],
     bundle: true,
     platform: 'node',
-    target: 'node22',
+    target: 'node20',
     minify: true,
     keepNames: true, // messages name classes
     metafile: true,
