@@ -1,3 +1,3 @@
 language: typescript
-app: node build/main.js
+app: node tools/build.js && node build/main.js
 output: dist

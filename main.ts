@@ -12,7 +12,7 @@ export class MyChart extends Chart {
   }
 }
 
-// `npm run synth` runs this file, and writes dist/redis.k8s.yaml. A test only imports it.
+// `cdk8s synth` runs this file, and writes dist/redis.k8s.yaml. A test only imports it.
 if (require.main === module) {
   const app = new App();
   new MyChart(app, 'redis');

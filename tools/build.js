@@ -13,7 +13,8 @@ const compiler = path.join(root, 'node_modules', 'typescript7', 'bin', 'tsc');
 fs.rmSync(path.join(root, 'build'), { recursive: true, force: true });
 embed();
 try {
-  execFileSync(process.execPath, [compiler], { cwd: root, stdio: 'inherit' });
+  // The compiler prints errors to stdout, which `cdk8s synth` discards.
+  execFileSync(process.execPath, [compiler], { cwd: root, stdio: ['ignore', 2, 2] });
 } catch {
   process.exit(1); // the compiler has printed the errors
 }
