@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inTerminal } from '../unit/cli/terminal';
@@ -17,10 +17,9 @@ const build = blocks('sh').find((block) => block.startsWith('npm ci')) ?? '';
 const others = blocks('sh').filter((block) => block !== build);
 
 beforeAll(() => {
-  for (const name of ['package.json', 'build', 'chart'])
+  for (const name of ['package.json', 'build', 'chart', 'dist'])
     cpSync(join(root, name), join(clone, name), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
-  writeFileSync(join(clone, 'shop.mts'), blocks('ts').join(''));
 });
 afterAll(() => rmSync(clone, { recursive: true }));
 
@@ -38,7 +37,7 @@ test.each(others)(
     const [, namespace] = / -n (\w+)/.exec(block) ?? [];
     // These are ordinary names, so the test must not touch a namespace that it has not created.
     expect(await kubectl(`get namespace ${namespace} --ignore-not-found`)).toBe('');
-    const keys = block.startsWith('helm') ? [] : [[/Install redis\?/, 'y'] as const];
+    const keys = block.includes('cdk8s-redis-ha apply') ? [[/Install redis\?/, 'y'] as const] : [];
     const options = { cwd: clone, keys, seconds: 240 };
     const result = await inTerminal(['sh', '-ec', block], options).finally(() =>
       kubectl(`delete namespace ${namespace} --ignore-not-found --wait=false`),

@@ -21,7 +21,7 @@ function codeBlocks(page: string): Block[] {
   return [...text.matchAll(/^( *)```ts\n(.*?)^ *```$/gms)].map(({ index, 2: code }) => ({
     page,
     line: text.slice(0, index).split('\n').length + 1,
-    code,
+    code: code.replace(/^(new \w+)\(this,/, '$1(chart,'), // an excerpt from a chart's constructor
   }));
 }
 
