@@ -54,7 +54,6 @@ module.exports = {
       ...common,
       displayName: tier,
       testMatch: [`<rootDir>/test/${tier}/**/*.test.ts`],
-      testPathIgnorePatterns: process.env.CLUSTER_TESTS === 'all' ? [] : ['/test/cluster/slow/'],
     })),
   ],
 };

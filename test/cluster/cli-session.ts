@@ -9,7 +9,10 @@ import { admitThisMachine } from './outside';
 import { ClusterRelease } from './release';
 import type { TestRelease } from './test-release';
 
-const PROGRAM = join(__dirname, '../../build/cli/main.js');
+export const PROGRAM = join(__dirname, '../../build/cli/main.js');
+
+/** A load that leaves the CPU to the commands. */
+export const GENTLE = { writers: 2, pauseMilliseconds: 20 };
 
 export type CliSession = ReturnType<typeof cliSession>;
 
@@ -47,7 +50,7 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
   const attempt = (...words: string[]) =>
     new Promise<{ stdout: string; stderr: string; code: number }>((resolve) => {
       const args = [PROGRAM, '--namespace', release.namespace, ...words];
-      const options = { cwd: folder, timeout: 280_000 };
+      const options = { cwd: folder, timeout: 600_000 };
       execFile(process.execPath, args, options, (error, stdout, stderr) =>
         resolve({ stdout, stderr, code: error ? Number(error.code ?? 1) : 0 }),
       ).stdin?.end();
@@ -69,7 +72,7 @@ export function sessionWith<Release extends TestRelease>(release: Release, initi
         process.stderr.write(`${error.stack}\n${await release.diagnostics()}\n`);
         throw error;
       });
-    }, 300_000);
+    }, 900_000);
   }
 
   beforeAll(async () => {

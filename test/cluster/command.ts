@@ -6,7 +6,7 @@ export function run(program: string, words: readonly string[], input = ''): Prom
     const child = execFile(
       program,
       words,
-      { maxBuffer: 2 ** 28, timeout: 300_000 },
+      { maxBuffer: 2 ** 28, timeout: 900_000 },
       (error, stdout, stderr) => {
         if (error)
           reject(

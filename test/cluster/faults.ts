@@ -1,36 +1,46 @@
+import { rejects } from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type LoadOptions, openPlainWriter } from '../support/load';
+import { asking } from '../support/load/topology';
 import { run } from './command';
 import type { ClusterRelease } from './release';
 import type { TestRelease } from './test-release';
+
+/** What a report under load has after a planned stop of the master. */
+export const HANDOVER = { isMasterNew: true, lost: 0, elections: 0 };
+
+/** The same after a crash, with a witness. */
+const RECOVERY = { isMasterNew: true, lostConfirmed: 0 };
 
 /** Something that happens to a release while clients write. */
 export interface Fault {
   /** As the published table says it. */
   readonly event: string;
   inject(release: TestRelease, master: string): Promise<unknown>;
-  /** What the release promises: writes that each connection may lose. */
-  readonly lost: 0 | 1;
-  /** The longest time without writes that a test allows, in ms. It has room for slow machines. */
-  readonly limit: number;
+  /** What proves that it happened, and what the release promises. */
+  readonly outcome: { isMasterNew?: boolean; lost?: number; lostConfirmed?: number };
 }
 
 const deleted: Fault = {
   event: "the master's pod is deleted",
   inject: (release, master) => release.deletePods([master]),
-  lost: 0,
-  limit: 3500, // Sentinel alone would need more than 4 s
+  outcome: HANDOVER,
 };
 
 const cutOff = (seconds: number): Fault => ({
   event: `the master's node is cut off for ${seconds} s`,
   inject: async (release, master) => {
     const node = await release.field(`pod/${master}`, '.spec.nodeName');
+    const address = { host: await release.address(master), port: 6379 };
+    const ping = () => asking(address, release.connection, (redis) => redis.ping());
     await plug('CLUSTER_CUT_NODE', node);
-    await sleep(seconds * 1000).finally(() => plug('CLUSTER_JOIN_NODE', node));
+    try {
+      await Promise.all([sleep(seconds * 1000), rejects(ping, `${node} is still reachable`)]);
+    } finally {
+      await plug('CLUSTER_JOIN_NODE', node);
+    }
   },
-  lost: 1,
-  limit: 10_000,
+  outcome: RECOVERY,
 });
 
 export const FAULTS = {
@@ -38,14 +48,12 @@ export const FAULTS = {
   killed: {
     event: "the master's Redis is killed",
     inject: (release, master) => release.signal(master, 'kill -KILL $pid'),
-    lost: 1,
-    limit: 3500,
+    outcome: RECOVERY,
   },
   forced: {
     event: "the master's pod is force-deleted",
     inject: (release, master) => release.deletePods([master], '--force'),
-    lost: 0,
-    limit: 3500,
+    outcome: RECOVERY,
   },
   rollout: {
     event: 'rolling update',
@@ -53,30 +61,26 @@ export const FAULTS = {
       await release.kubectl('rollout restart statefulset');
       await release.rolledOut();
     },
-    lost: 0,
-    limit: 3500,
+    outcome: HANDOVER,
   },
   hangs: {
     event: 'the master hangs for 12 s',
     inject: (release, master) =>
       release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
-    lost: 1,
-    limit: 10_000,
+    outcome: RECOVERY,
   },
   unplugged: cutOff(10),
-  // The node returns while the failover is under way.
-  blip: cutOff(5),
+  // The node returns while the failover is under way, or just before it.
+  blip: { ...cutOff(5), outcome: { lostConfirmed: 0 } },
   all: {
     event: 'all pods are deleted at once',
     inject: (release) => release.deletePods(release.members),
-    lost: 0,
-    limit: 40_000,
+    outcome: { isMasterNew: true, lost: 0 },
   },
   'all-forced': {
     event: 'all pods are force-deleted at once',
     inject: (release) => release.deletePods(release.members, '--force'),
-    lost: 1,
-    limit: 40_000,
+    outcome: RECOVERY,
   },
   proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
 } satisfies Record<string, Fault>;

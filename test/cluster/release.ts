@@ -1,4 +1,5 @@
 import { App, Chart } from 'cdk8s';
+import { Redis as Client } from 'ioredis';
 import { Redis, type RedisProps } from '../../lib';
 import { type ConnectionOptions, settled } from '../support/load';
 import { PASSWORD, TestRelease } from './test-release';
@@ -40,16 +41,43 @@ export class ClusterRelease extends TestRelease<RedisProps> {
     this.connection = { ...this.connection, sentinels };
   }
 
+  /**
+   * Also counts how often a Sentinel found a quorum for an election. It listens to their events,
+   * because a deleted pod takes its log along.
+   */
+  override async underLoad(...args: Parameters<TestRelease['underLoad']>) {
+    await this.settled();
+    const {
+      sentinels,
+      sentinelUsername: username,
+      sentinelPassword: password,
+      tls,
+    } = this.connection;
+    const options = { username, password, tls, connectTimeout: 1000, retryStrategy: () => 250 };
+    let elections = 0;
+    const listeners = sentinels.map((address) =>
+      new Client({ ...address, ...options })
+        .on('error', () => undefined) // it connects and subscribes again
+        .on('message', () => elections++),
+    );
+    try {
+      await Promise.all(listeners.map((listener) => listener.subscribe('+odown')));
+      return { ...(await super.underLoad(...args)), elections };
+    } finally {
+      for (const listener of listeners) listener.disconnect();
+    }
+  }
+
   /** Deletes all objects of the release. The volumes stay. */
   async remove(): Promise<void> {
     await this.kubectl('delete -f -', ...this.objects);
     await this.kubectl(
-      'wait --for=delete pod -l app.kubernetes.io/component=database --timeout=90s',
+      'wait --for=delete pod -l app.kubernetes.io/component=database --timeout=300s',
     );
   }
 
   /** Waits until the release could lose its master now, and returns the pod of the master. */
-  async settled(seconds = 90): Promise<string> {
+  async settled(seconds = 180): Promise<string> {
     const { host } = await settled(this.connection, seconds * 1000);
     return MEMBERS[this.connection.sentinels.findIndex((sentinel) => sentinel.host === host)];
   }

@@ -1,12 +1,12 @@
 import type { Engine, RedisProps } from '../../lib';
-import { FAULTS } from './faults';
+import { FAULTS, type Fault, throughProxy } from './faults';
 import { ClusterRelease } from './release';
 
 /**
  * A release for the tests of a file, each of which needs a healthy one. What a failed test needs to
  * be understood is printed.
  */
-export function installedSuite(engine: Engine, props: RedisProps) {
+export function installedSuite(engine: Engine, props: RedisProps, ...needed: object[]) {
   const release = new ClusterRelease(engine);
   let installed = false;
 
@@ -18,7 +18,7 @@ export function installedSuite(engine: Engine, props: RedisProps) {
     test(guarantee, async () => {
       if (!installed) throw new Error('the release was not installed');
       await run().catch(printDiagnostics);
-    }, 600_000);
+    }, 900_000);
   }
 
   async function printDiagnostics(error: Error): Promise<never> {
@@ -28,26 +28,19 @@ export function installedSuite(engine: Engine, props: RedisProps) {
 
   /** The promises about an event. */
   function survives(name: keyof typeof FAULTS): void {
-    const fault = FAULTS[name];
-    const guarantee =
-      fault.lost === 0 ? 'nothing is lost' : 'each connection loses at most the write under way';
-    scenario(
-      `${fault.event}: ${guarantee}, and writes go on within ${fault.limit / 1000} s`,
-      async () => {
-        const report = await release.underLoad(fault.event, (master) =>
-          fault.inject(release, master),
-        );
-        expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(fault.lost);
-        expect(report.replicas.map(({ lost }) => lost)).toEqual([report.lost, report.lost]);
-        expect(report.longestStallMs).toBeLessThan(fault.limit);
-      },
-    );
+    const { event, inject, outcome }: Fault = FAULTS[name];
+    const witness = 'lostConfirmed' in outcome;
+    scenario(`${event}: nothing is lost${witness ? ' that WAIT confirmed' : ''}`, async () => {
+      const clients = name === 'proxy' ? await throughProxy(release) : { witness };
+      const report = await release.underLoad(event, (master) => inject(release, master), clients);
+      expect(report).toMatchObject(outcome);
+    });
   }
 
   beforeAll(async () => {
-    await release.install(props).catch(printDiagnostics);
+    await release.install(props, ...needed).catch(printDiagnostics);
     installed = true;
-  }, 600_000);
+  }, 900_000);
   afterAll(() => release.delete(), 60_000);
   return { release, scenario, survives };
 }

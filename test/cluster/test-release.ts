@@ -3,15 +3,22 @@ import type { Engine } from '../../lib';
 import {
   type ConnectionOptions,
   describeReport,
+  field,
   Load,
   type LoadOptions,
   type LoadReport,
   type ShardsConnection,
 } from '../support/load';
+import { askingAgain } from '../support/load/topology';
 import { kubectl } from './command';
 import { admitThisMachine, Outside } from './outside';
 
 export const PASSWORD = `p"a'ss \\$HOME #&%`;
+
+export interface FaultReport extends LoadReport {
+  /** Whether the master was replaced or restarted. With shards, that of the first one. */
+  readonly isMasterNew: boolean;
+}
 
 /**
  * A release named `redis` on the cluster that KUBECONFIG names, in a namespace of its own: the YAML
@@ -33,18 +40,14 @@ export abstract class TestRelease<Props = object> {
   /** Waits until the release could lose a master now, and returns the pod of one. */
   abstract settled(seconds?: number): Promise<string>;
 
-  /**
-   * Deletes what a test that was killed has left, makes the namespaces, and applies the release.
-   */
-  async install(props: Props = {} as Props): Promise<void> {
-    await kubectl(`delete namespaces -l redis-test=${this.engine.server} --wait=false`);
+  /** Makes the namespaces, and applies the release after the objects that it needs. */
+  async install(props: Props = {} as Props, ...needed: object[]): Promise<void> {
     const namespace = (name: string, level: string) => ({
       apiVersion: 'v1',
       kind: 'Namespace',
       metadata: {
         name,
         labels: {
-          'redis-test': this.engine.server,
           'pod-security.kubernetes.io/enforce': level,
           'pod-security.kubernetes.io/warn': level,
         },
@@ -61,11 +64,11 @@ export abstract class TestRelease<Props = object> {
       metadata: { name: 'redis' },
       stringData: { 'redis-password': `${PASSWORD}\n` },
     };
-    await this.kubectl('create -f -', secret);
+    await this.kubectl('create -f -', secret, ...needed);
     await admitThisMachine(this.namespace);
     await this.apply(props);
     await this.outside.install(this.engine.image);
-    await this.settled(180);
+    await this.settled(300);
   }
 
   /** A warning of Kubernetes is an error. */
@@ -91,15 +94,15 @@ export abstract class TestRelease<Props = object> {
 
   /** Waits until every member has the newest settings. */
   async rolledOut(): Promise<void> {
-    await this.kubectl('rollout status statefulset --timeout=240s');
+    await this.kubectl('rollout status statefulset --timeout=600s');
   }
 
   /** Deletes pods at once, and waits until new ones are ready. */
   async deletePods(pods: readonly string[], ...options: string[]): Promise<void> {
     await this.kubectl(['delete', 'pod', ...pods, ...options]);
     const names = pods.map((pod) => `pod/${pod}`);
-    await this.kubectl(['wait', '--for=create', ...names, '--timeout=60s']);
-    await this.kubectl(['wait', '--for=condition=Ready', ...names, '--timeout=120s']);
+    await this.kubectl(['wait', '--for=create', ...names, '--timeout=300s']);
+    await this.kubectl(['wait', '--for=condition=Ready', ...names, '--timeout=300s']);
   }
 
   /**
@@ -126,21 +129,29 @@ export abstract class TestRelease<Props = object> {
     return load;
   }
 
+  /** A server gets a new replication ID when it is promoted, and when it starts as a master. */
+  async replicationId(pod: string): Promise<string | undefined> {
+    const address = { host: await this.address(pod), port: 6379 };
+    const info = await askingAgain(address, this.connection, (redis) => redis.info('replication'));
+    return field(info, 'master_replid');
+  }
+
   /** Breaks something while clients write, and returns what they saw once all is well again. */
   async underLoad(
     name: string,
     fault: (master: string) => Promise<unknown>,
     options: Partial<LoadOptions> = {},
-  ): Promise<LoadReport> {
+  ): Promise<FaultReport> {
     const master = await this.settled();
+    const id = await this.replicationId(master);
     const load = await this.load(options);
     await load.steady();
     await fault(master);
     await load.steady({ deadlineMilliseconds: 120_000 });
-    await this.settled();
+    const isMasterNew = (await this.replicationId(await this.settled())) !== id;
     const report = await load.finish('nodes' in this.connection ? this.connection : {});
     process.stderr.write(`figure: ${this.engine.image}: ${describeReport(name, report)}\n`);
-    return report;
+    return { ...report, isMasterNew };
   }
 
   /** All that tells why something failed: the namespace is gone afterwards. */

@@ -22,6 +22,7 @@ export async function rollingUpdate(release: ClusterRelease, gigabytes: number) 
   const report = await release.underLoad(`rolling update with ${gigabytes} GB`, update, {
     writers: 1,
   });
+  if (!report.isMasterNew) throw new Error('the rolling update has missed the master');
   return { gigabytes, seconds, stall: report.longestStallMs, lost: report.lost };
 }
 

@@ -1,7 +1,8 @@
+import { strictEqual } from 'node:assert';
 import type { RedisClusterProps } from '../../lib';
 import { FAULTS } from '../cluster/faults';
 import { ShardedRelease } from '../cluster/sharded-release';
-import { OldKeys } from '../support/load';
+import { OldKeys, shardsSettled } from '../support/load';
 import { KEYS } from './page';
 import { atRest } from './rest';
 import { measureThroughput, ROUND_SIZES, THROUGHPUT_SIZES, timeMove, timeRound } from './scale';
@@ -57,6 +58,8 @@ async function measureEvents(
   const scale = async (props: RedisClusterProps) => {
     await release.apply({ ...PROPS, ...props });
     await release.settled(300);
+    const shards = await shardsSettled(release.connection);
+    strictEqual(shards.filter(({ slots }) => slots > 0).length, props.shards ?? 3);
   };
   const inject = {
     added: () => scale({ shards: 4 }),
@@ -64,7 +67,9 @@ async function measureEvents(
   };
   const run = async (name: keyof typeof EVENTS) => {
     const isScaling = name === 'added' || name === 'removed';
-    const fault = isScaling ? { event: EVENTS[name], inject: inject[name] } : FAULTS[name];
+    const fault = isScaling
+      ? { event: EVENTS[name], inject: inject[name], outcome: {} }
+      : FAULTS[name];
     const figures = await measureFault(release, fault);
     const lost = figures.lost + (await old.lost(release.connection)).length;
     if (missing(name) > 0) record(name)({ ...figures, server, lost });

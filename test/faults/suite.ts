@@ -57,7 +57,7 @@ export async function withRelease<Release extends TestRelease>(
 /** Injects a fault while clients write as fast as they can. */
 export async function measureFault(
   release: TestRelease,
-  fault: Pick<Fault, 'event' | 'inject'>,
+  fault: Fault,
   clients: Partial<LoadOptions> = {},
 ) {
   let broken = '';
@@ -66,6 +66,8 @@ export async function measureFault(
     await fault.inject(release, master);
   };
   const report = await release.underLoad(fault.event, inject, { pauseMilliseconds: 0, ...clients });
+  if (fault.outcome.isMasterNew && !report.isMasterNew)
+    throw new Error(`${fault.event}: ${broken} stayed the master, so the fault has missed it`);
   // Kubernetes waits longer before each restart of a container, up to five minutes. A new pod
   // begins anew.
   if (fault === FAULTS.killed) await release.deletePods([broken]);

@@ -1,7 +1,7 @@
-import { Engine } from '../../../lib';
-import { shardsSettled } from '../../support/load';
-import { sessionWith } from '../cli-session';
-import { ShardedRelease } from '../sharded-release';
+import { Engine } from '../../../../lib';
+import { shardsSettled } from '../../../support/load';
+import { sessionWith } from '../../cli-session';
+import { ShardedRelease } from '../../sharded-release';
 
 const { release, edit, command, step } = sessionWith(new ShardedRelease(Engine.valkey('9.1')), {
   kind: 'RedisCluster',

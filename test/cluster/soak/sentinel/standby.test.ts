@@ -1,7 +1,7 @@
-import { until } from '../../servers/poll';
-import { findMaster, type Load, openPlainWriter, readBack } from '../../support/load';
-import { ENTER, inTerminal } from '../../unit/cli/terminal';
-import { cliSession } from '../cli-session';
+import { until } from '../../../servers/poll';
+import { findMaster, type Load, openPlainWriter, readBack } from '../../../support/load';
+import { ENTER, inTerminal } from '../../../unit/cli/terminal';
+import { cliSession, GENTLE } from '../../cli-session';
 
 // The release `redis` is a standby of the release `east`, which is then lost.
 
@@ -24,7 +24,7 @@ step('`apply` installs a primary and its standby', async () => {
   const password = atob(await release.field('secret/east', '.data.redis-password'));
   const address = { host: await release.address('east-0'), port: 6379 };
   const connect = () => openPlainWriter(address, { ...release.connection, password });
-  load = await release.load({ writers: 2, pauseMilliseconds: 20, connect });
+  load = await release.load({ ...GENTLE, connect });
   await load.steady();
 });
 
@@ -61,9 +61,9 @@ step('`apply` without the standby setting loses no write', async () => {
   const report = await release.underLoad(
     'the end of a standby',
     () => command('apply', edit({ standby: undefined }), '--yes'),
-    { writers: 2, pauseMilliseconds: 20 },
+    GENTLE,
   );
-  expect(report.lost).toBe(0);
+  expect(report).toMatchObject({ isMasterNew: true, lost: 0 });
   expect((await attempt('status', 'redis')).code).toBe(0);
   const master = await findMaster(release.connection);
   expect((await readBack(load.ledger, master, release.connection)).lost).toBe(0);

@@ -2,17 +2,17 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { fill, picture } from '../servers/copied-data';
-import { until } from '../servers/poll';
-import { findMaster, readBack } from '../support/load';
-import { asking, inSync } from '../support/load/topology';
-import { CTRL_C, DOWN, ENTER, inTerminal } from '../unit/cli/terminal';
-import { cliSession } from './cli-session';
-import { run } from './command';
-import { FAULTS } from './faults';
-import { MEMBERS } from './release';
-import { s3Store } from './s3';
-import { everyVerb, serviceAccount } from './verbs';
+import { fill, picture } from '../../../servers/copied-data';
+import { until } from '../../../servers/poll';
+import { findMaster, readBack } from '../../../support/load';
+import { asking, inSync } from '../../../support/load/topology';
+import { CTRL_C, DOWN, ENTER, inTerminal } from '../../../unit/cli/terminal';
+import { cliSession, GENTLE } from '../../cli-session';
+import { run } from '../../command';
+import { HANDOVER } from '../../faults';
+import { MEMBERS } from '../../release';
+import { s3Store } from '../s3';
+import { everyVerb, serviceAccount } from '../verbs';
 
 // The life of one release, with one command for each task.
 
@@ -50,10 +50,9 @@ step('`switchover` leads to the named member, and returns when `status` is conte
         readErrors: [],
       });
     },
-    { writers: 2, pauseMilliseconds: 20 },
+    GENTLE,
   );
-  expect(report.lost).toBe(0);
-  expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
+  expect(report).toMatchObject(HANDOVER);
 });
 
 step('`cli` finds the master that has moved, and fails with an error reply', async () => {
@@ -80,7 +79,7 @@ step('every command names the permission that it lacks', async () => {
       await everyVerb(session, 'no permissions', nobody);
       await everyVerb(session, 'read-only', viewer);
     },
-    { writers: 2, pauseMilliseconds: 20 },
+    GENTLE,
   );
   expect(report.lost).toBe(0);
 });
@@ -110,12 +109,11 @@ step('`apply` doubles the memory and the volumes, and loses no write', async () 
   const report = await release.underLoad(
     'twice the memory and the volumes',
     () => command('apply', edit(sized('512Mi', '2Gi')), '--yes'),
-    { writers: 2, pauseMilliseconds: 20 },
+    GENTLE,
   );
   // One for each member. On a slow machine, the old master is back before its PVC is deleted.
   expect((await countPods()) - earlier).toBeLessThanOrEqual(4);
-  expect([report, ...report.replicas].map(({ lost }) => lost)).toEqual([0, 0, 0]);
-  expect(report.longestStallMs).toBeLessThan(3000);
+  expect(report).toMatchObject(HANDOVER);
   expect(await release.field('pvc', '.items[*].status.capacity.storage')).toBe('2Gi 2Gi 2Gi');
   for (const member of MEMBERS)
     expect(
@@ -132,7 +130,7 @@ step('`rollback` repairs an upgrade that is stuck, and loses no write', async ()
       expect(await attempt('apply', bad, '--yes')).toMatchObject({ code: 1 });
       expect(await command('rollback', '--yes')).toMatch(/repaired: redis-2.*9\.1\.999/s);
     },
-    { writers: 2, pauseMilliseconds: 20 },
+    GENTLE,
   );
   expect(report.lost).toBe(0);
   const { number } = JSON.parse(await command('history', '--output=json')).at(-1);
@@ -141,10 +139,8 @@ step('`rollback` repairs an upgrade that is stuck, and loses no write', async ()
 
 async function rotateUnderLoad(...flags: string[]) {
   const rotate = () => command('rotate-password', '--yes', ...flags);
-  const options = { writers: 2, pauseMilliseconds: 20 };
-  const report = await release.underLoad(`rotate-password ${flags}`, rotate, options);
-  expect(report.lost).toBe(0);
-  expect(report.longestStallMs).toBeLessThan(FAULTS.deleted.limit);
+  const report = await release.underLoad(`rotate-password ${flags}`, rotate, GENTLE);
+  expect(report).toMatchObject(HANDOVER);
 }
 
 step('`rotate-password` does not lock out a client that has the old password', async () => {
@@ -161,7 +157,7 @@ step('`rotate-password --finish` locks out only the old password', async () => {
 });
 
 step('`apply` turns on users, and loses no write', async () => {
-  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  const load = await release.load(GENTLE);
   await load.steady();
   await command('apply', edit({ auth: { acl: {} } }), '--yes');
   await load.stop();
@@ -208,7 +204,7 @@ step('`restore` undoes a FLUSHALL, and saves every write that it replaces', asyn
   await command('backup', 'create', '--yes');
   const advice = await attempt('status');
   const [, backup] = /Next: .* restore (\S+)/.exec(advice.stdout) ?? [];
-  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  const load = await release.load(GENTLE);
   const { saved } = await json('restore', backup, '--yes');
   await command('status');
   await load.steady();
@@ -223,16 +219,18 @@ step('`restore` undoes a FLUSHALL, and saves every write that it replaces', asyn
 });
 
 step('Ctrl-C while `restore` replaces the data leaves a master, and the backups on', async () => {
-  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  const load = await release.load(GENTLE);
   await load.steady();
   const { file } = await json('backup', 'download');
+  await command('cli', '--', 'SET', 'newer', 'than the file');
   const saveTo = `--save-to=${join(folder, 'interrupted.rdb')}`;
   const args = ['restore', join(folder, file), saveTo, '--yes', '-n', release.namespace];
   const keys = [[/Replacing the data/, CTRL_C] as const];
   expect(await inTerminal(args, { keys, seconds: 120 })).toMatchObject({ code: 130 });
-  // Without its source, the master would wait for 20 seconds.
-  await load.steady({ deadlineMilliseconds: 12_000 }).finally(() => load.stop());
+  await load.steady().finally(() => load.stop());
   await until('status is healthy', 60, async () => (await attempt('status')).code === 0);
+  // Had its source ended with the command, the master would have given up and kept its data.
+  expect(await onMaster((redis) => redis.get('newer'))).toBeNull();
   await release.kubectl('delete jobs -l app.kubernetes.io/component=helper');
 });
 
@@ -247,7 +245,7 @@ step('`backup download` takes the data home', async () => {
 
 step('`promote` keeps the copy that the user picks when the master is lost for good', async () => {
   const lost = await release.settled();
-  const load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+  const load = await release.load(GENTLE);
   await load.steady();
   await load.stop();
   await inSync(release.connection, 2);

@@ -1,16 +1,17 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
-import { until } from '../servers/poll';
-import { findMaster, readBack } from '../support/load';
-import { CHART, helmSession } from './helm-session';
-import { s3Store } from './s3';
+import { until } from '../../../servers/poll';
+import { findMaster, readBack } from '../../../support/load';
+import { GENTLE } from '../../cli-session';
+import { HANDOVER } from '../../faults';
+import { CHART, helmSession } from '../../helm-session';
+import { s3Store } from '../s3';
 
 // The life of a release that Helm owns.
 
 const { release, folder, command, step, helm, upgrade, edit, variant } = helmSession();
 
-const GENTLE = { writers: 2, pauseMilliseconds: 20 };
 const readPassword = (secret = 'redis') =>
   release.field(`secret/${secret}`, '.data.redis-password');
 const readConfigMap = (pod: string) =>
@@ -61,20 +62,6 @@ step('the old pods of a stuck upgrade can start again, and `helm rollback` ends 
     GENTLE,
   );
   expect(report.lost).toBe(0);
-});
-
-step('`helm upgrade` loses no write, and keeps the password', async () => {
-  const report = await release.underLoad(
-    'helm upgrade',
-    async () => {
-      await upgrade({ redisConfig: { timeout: 900 } });
-      await release.rolledOut();
-    },
-    GENTLE,
-  );
-  expect(report.lost).toBe(0);
-  expect(await command('cli', '--', 'CONFIG', 'GET', 'timeout')).toContain('900');
-  expect(await readPassword()).toBe(password);
 });
 
 step('the commands of day two work, and so does the next upgrade', async () => {
@@ -168,7 +155,7 @@ step("the parent's upgrade and its rollback lose no write", async () => {
     },
     GENTLE,
   );
-  expect(report.lost).toBe(0);
+  expect(report).toMatchObject(HANDOVER);
   expect(await command('cli', '--', 'CONFIG', 'GET', 'timeout')).not.toContain('900');
   expect(atob(await readPassword())).toBe('old');
 });

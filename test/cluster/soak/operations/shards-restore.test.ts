@@ -1,8 +1,8 @@
-import { Engine } from '../../lib';
-import { until } from '../servers/poll';
-import { askingCluster } from '../support/load';
-import { sessionWith } from './cli-session';
-import { ShardedRelease } from './sharded-release';
+import { Engine } from '../../../../lib';
+import { until } from '../../../servers/poll';
+import { askingCluster } from '../../../support/load';
+import { sessionWith } from '../../cli-session';
+import { ShardedRelease } from '../../sharded-release';
 
 // Data moves from a Sentinel release into shards, and outlives the loss of one. Single members keep
 // this short; test/servers/shards-backup.test.ts has replicas, and every type of key.

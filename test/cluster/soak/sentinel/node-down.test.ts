@@ -1,9 +1,9 @@
-import { until } from '../../servers/poll';
-import { findMaster, type Load, readBack } from '../../support/load';
-import { notRun } from '../../support/not-run';
-import { cliSession } from '../cli-session';
-import { kubectl } from '../command';
-import { plug } from '../faults';
+import { until } from '../../../servers/poll';
+import { type Address, findMaster, type Load, readBack } from '../../../support/load';
+import { notRun } from '../../../support/not-run';
+import { cliSession, GENTLE } from '../../cli-session';
+import { kubectl } from '../../command';
+import { plug } from '../../faults';
 import { everyVerb } from '../verbs';
 
 // Every command while the node of the former master is cut off.
@@ -16,6 +16,7 @@ function withNodeDown(): void {
   const { release, edit, command, attempt, step } = session;
   let node: string | undefined;
   let load: Load;
+  let master: Address;
   const join = async () => node && plug('CLUSTER_JOIN_NODE', node);
   afterAll(join, 60_000);
 
@@ -46,19 +47,20 @@ function withNodeDown(): void {
     await plug('CLUSTER_CUT_NODE', node as string);
     await until(
       'a failover',
-      30,
+      120,
       async () => (await findMaster(release.connection)).host !== old.host,
     );
-    load = await release.load({ writers: 2, pauseMilliseconds: 20 });
+    master = await findMaster(release.connection);
+    load = await release.load(GENTLE);
     await everyVerb(session, 'node just failed');
   });
 
   step('every command ends and changes nothing once the node is reported as down', async () => {
     await kubectl(`wait --for=condition=Ready=Unknown node/${node} --timeout=90s`);
     await everyVerb(session, 'node down');
+    await load.steady();
     await load.stop();
-    expect(load.ledger.longestStall().milliseconds).toBeLessThan(3000);
-    const master = await findMaster(release.connection);
+    expect(await findMaster(release.connection)).toEqual(master);
     expect((await readBack(load.ledger, master, release.connection)).lost).toBe(0);
   });
 

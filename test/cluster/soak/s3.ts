@@ -1,5 +1,5 @@
-import { defaultImage } from '../../lib/core/images';
-import type { ClusterRelease } from './release';
+import { defaultImage } from '../../../lib/core/images';
+import type { ClusterRelease } from '../release';
 
 /**
  * Starts the pod `s3` next to a release. It serves /data/backups as a bucket, and checks

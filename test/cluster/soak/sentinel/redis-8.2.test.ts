@@ -1,19 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { JsonPatch } from 'cdk8s';
-import { Engine } from '../../lib';
-import { until } from '../servers/poll';
-import { findMaster, readBack } from '../support/load';
-import { notRun } from '../support/not-run';
-import { run } from './command';
-import { FAULTS, throughProxy } from './faults';
-import { backups } from './scenarios';
-import { installedSuite } from './suite';
+import { BackupStore, Engine } from '../../../../lib';
+import { IMAGES } from '../../../../lib/core/images';
+import { fill, picture } from '../../../servers/copied-data';
+import { until } from '../../../servers/poll';
+import { findMaster, readBack } from '../../../support/load';
+import { asking } from '../../../support/load/topology';
+import { notRun } from '../../../support/not-run';
+import { PROGRAM } from '../../cli-session';
+import { run } from '../../command';
+import { HANDOVER } from '../../faults';
+import { installedSuite } from '../../suite';
 
 // The settings of the release, as they change from test to test.
 let settings = { proxy: {}, redisConfig: { 'slowlog-max-len': 128 } };
-const suite = installedSuite(Engine.redis('8.2.11'), settings);
-const { release, scenario, survives } = suite;
+const { release, scenario, survives } = installedSuite(Engine.redis(IMAGES.redis.tag), settings);
 
 /** The setting that a member runs with. */
 const setting = async (pod: string) =>
@@ -49,19 +51,7 @@ else
       "which the node's name follows",
   );
 
-scenario(
-  'a planned stop leads clients of the proxy to the new master, and loses nothing',
-  async () => {
-    const { event, inject, limit } = FAULTS.proxy;
-    const report = await release.underLoad(
-      event,
-      (master) => inject(release, master),
-      await throughProxy(release),
-    );
-    expect(report.lost).toBe(0);
-    expect(report.longestStallMs).toBeLessThan(limit);
-  },
-);
+survives('proxy');
 
 scenario(
   'a changed setting reaches one pod after the other, and old ConfigMaps can be deleted meanwhile',
@@ -89,8 +79,7 @@ scenario(
       await deleteOldConfigMaps();
       await release.rolledOut();
     });
-    expect(report.lost).toBe(0);
-    expect(report.longestStallMs).toBeLessThan(FAULTS.rollout.limit);
+    expect(report).toMatchObject(HANDOVER);
     expect(await Promise.all(['redis-0', 'redis-1', 'redis-2'].map(setting))).toEqual([
       '256',
       '256',
@@ -102,7 +91,7 @@ scenario(
 
 /** The command of the docs, in the namespace of this test. */
 async function deleteOldConfigMaps(): Promise<void> {
-  const page = readFileSync(join(__dirname, '../../docs/how-to/gitops.md'), 'utf8');
+  const page = readFileSync(join(__dirname, '../../../../docs/how-to/gitops.md'), 'utf8');
   const command = /```sh\n(needed=[\s\S]*?)```/
     .exec(page)?.[1]
     .replaceAll('-n shop', `-n ${release.namespace}`);
@@ -150,4 +139,44 @@ scenario(
   },
 );
 
-backups(suite);
+scenario('a backup disturbs no client, and a Job restores it into a new release', async () => {
+  const onMaster = async <T>(question: Parameters<typeof asking<T>>[2]) =>
+    asking(await findMaster(release.connection), release.connection, question);
+  const readStatus = async () =>
+    JSON.parse(await run('node', [PROGRAM, 'status', '-o', 'json', '-n', release.namespace]));
+  await release.kubectl('create -f -', {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'backups' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  });
+  const store = BackupStore.volume('backups');
+  await release.apply({ ...settings, backup: { schedule: '0 2 29 2 *', to: store } });
+  await release.rolledOut();
+  await release.settled();
+  await onMaster((redis) => redis.flushall());
+  await onMaster((redis) => fill(redis, true));
+  const before = await onMaster(picture);
+
+  const report = await release.underLoad('backup', async () => {
+    await release.kubectl('create job --from=cronjob/redis-backup now');
+    await release.kubectl('wait --for=condition=Complete job/now --timeout=240s');
+  });
+  expect(report).toMatchObject({ isMasterNew: false, lost: 0, errors: 0 });
+  for (const sentinel of release.connection.sentinels)
+    expect(
+      await asking(sentinel, release.connection, (redis) =>
+        redis.call('SENTINEL', 'REPLICAS', 'redis'),
+      ),
+    ).toHaveLength(2);
+  const { keys, file } = (await readStatus()).backups.result;
+
+  await release.remove();
+  await release.kubectl('delete persistentvolumeclaim -l app.kubernetes.io/instance=redis');
+  await release.apply({ restore: { from: store } });
+  await release.kubectl('wait --for=condition=Complete job/redis-restore --timeout=240s');
+  await release.settled();
+  await release.rolledOut();
+  expect(await onMaster(picture)).toMatchObject(before);
+  expect((await readStatus()).restore.result).toBe(`${keys} keys from ${file}`);
+});

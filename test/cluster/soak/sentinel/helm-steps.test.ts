@@ -1,4 +1,4 @@
-import { helmSession } from '../helm-session';
+import { helmSession } from '../../helm-session';
 
 // The steps that a refused `helm upgrade` prints work on a release that Helm owns.
 

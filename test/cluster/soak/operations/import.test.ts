@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { run } from '../../cli';
+import { run } from '../../../../cli';
 
 // `import --helm` with the real Helm, and charts that have only a ConfigMap.
 
