@@ -103,14 +103,21 @@ export function followMaster(options: ConnectionOptions): Redis {
   });
 }
 
-/** A writer whose writes count only once a replica has confirmed them. */
+/**
+ * A writer whose writes count only once the replicas have confirmed them. Sentinel may promote any
+ * replica, so all must that the master had at first. A shard of the tests has one.
+ */
 export function createWitness(redis: Redis | Cluster): Writer {
   redis.on('error', () => undefined); // the promise of each command has its error
+  let replicas = redis.isCluster ? 1 : 0;
   return {
     write: async (key, value) => {
+      replicas ||= (await redis.info('replication')).match(/state=online/g)?.length ?? 1;
       // One pipeline, because WAIT covers only the writes of its own connection.
-      const [set, wait] = (await redis.pipeline().set(key, value).wait(1, 1000).exec()) ?? [];
-      if (set[1] !== 'OK' || !wait[1]) throw set[0] ?? wait[0] ?? new Error('not confirmed');
+      const [set, wait] =
+        (await redis.pipeline().set(key, value).wait(replicas, 1000).exec()) ?? [];
+      if (set[1] !== 'OK' || !(Number(wait[1]) >= replicas))
+        throw set[0] ?? wait[0] ?? new Error('not confirmed');
     },
     close: () => redis.disconnect(),
   };

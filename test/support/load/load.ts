@@ -18,8 +18,8 @@ export interface WriterOptions {
   /** Makes a connection. @default a client of the topology */
   readonly connect?: () => Writer;
   /**
-   * Adds a connection that has `WAIT` confirm each write. A crash may lose any write that no
-   * replica has yet, but none of these. It does not count toward stalls.
+   * Adds a connection that has `WAIT` confirm each write. A crash may lose any write that a
+   * replica lacks, but none of these. It does not count toward stalls.
    *
    * @default false
    */
