@@ -8,7 +8,7 @@
 #   tools/kind.sh join NODE    reconnects it
 #   tools/kind.sh down
 #
-# It needs Linux, docker, kind, kubectl, and root or sudo.
+# It needs Linux, docker, kind, kubectl, a build, and root or sudo.
 set -euo pipefail
 name=redis-ha
 self=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/$(basename "${BASH_SOURCE[0]}")
@@ -18,6 +18,8 @@ as_root() {
 }
 
 up() {
+  local images node pulls=()
+  images=$(node "$(dirname "$self")/images.js")
   kind create cluster --name "$name" --wait 5m --config=- <<'YAML'
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
@@ -30,19 +32,17 @@ nodes:
   - role: worker
     labels: { topology.kubernetes.io/zone: zone-3 }
 YAML
-  local node pulls=()
   for node in $(kind get nodes --name "$name" | grep worker); do
-    pull "$node" &
+    pull "$node" "$images" &
     pulls+=($!)
   done
   for node in "${pulls[@]}"; do wait "$node"; done
 }
 
-# A test that waits for an image measures the registry.
+# pull NODE DEFAULT_IMAGES: a test that waits for an image measures the registry.
 pull() {
   local image
-  for image in $(node "$(dirname "$self")/images.js") docker.io/library/redis:8.2 \
-    docker.io/valkey/valkey:9.1; do
+  for image in $2 docker.io/library/redis:{8.2,8.6} docker.io/valkey/valkey:9.1; do
     docker exec "$1" crictl pull "$image"
   done
 }

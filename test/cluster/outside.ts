@@ -19,7 +19,6 @@ export class Outside {
     const spec = {
       hostPID: true,
       terminationGracePeriodSeconds: 0,
-      tolerations: [{ operator: 'Exists' }],
       containers: [container],
     };
     await kubectl(`apply -n ${this.namespace} -f -`, {
@@ -28,7 +27,7 @@ export class Outside {
       metadata: { name: 'outside' },
       spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
     });
-    await kubectl(`rollout status -n ${this.namespace} daemonset/outside --timeout=120s`);
+    await kubectl(`rollout status -n ${this.namespace} daemonset/outside --timeout=300s`);
   }
 
   /** Runs a script as root on a node, or on any node. */

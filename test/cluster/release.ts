@@ -1,7 +1,9 @@
 import { App, Chart } from 'cdk8s';
 import { Redis as Client } from 'ioredis';
 import { Redis, type RedisProps } from '../../lib';
-import { type ConnectionOptions, settled } from '../support/load';
+import { until } from '../servers/poll';
+import { type ConnectionOptions, field, settled } from '../support/load';
+import { asking } from '../support/load/topology';
 import { PASSWORD, TestRelease } from './test-release';
 
 export const MEMBERS = ['redis-0', 'redis-1', 'redis-2'];
@@ -46,7 +48,7 @@ export class ClusterRelease extends TestRelease<RedisProps> {
    * because a deleted pod takes its log along.
    */
   override async underLoad(...args: Parameters<TestRelease['underLoad']>) {
-    await this.settled();
+    const master = MEMBERS.indexOf(await this.settled());
     const {
       sentinels,
       sentinelUsername: username,
@@ -54,6 +56,10 @@ export class ClusterRelease extends TestRelease<RedisProps> {
       tls,
     } = this.connection;
     const options = { username, password, tls, connectTimeout: 1000, retryStrategy: () => 250 };
+    await until("the master's Sentinel is past WARM_UP_SECONDS", 60, async () => {
+      const info = await asking(sentinels[master], options, (redis) => redis.info('server'));
+      return Number(field(info, 'uptime_in_seconds')) > 5;
+    });
     let elections = 0;
     const listeners = sentinels.map((address) =>
       new Client({ ...address, ...options })
