@@ -77,7 +77,8 @@ test("in a new app with the packed library, an edit of the README's code reaches
   await createApp();
   // Its scripts would rebuild the checkout, which other tests are using.
   await shell(ROOT, `npm pack --ignore-scripts --pack-destination "${tools}"`);
-  await shell(app, `npm install "${tools}"/*.tgz`);
+  // Resolving peers needs a registry. test/package does that.
+  await shell(app, `npm install --legacy-peer-deps "${tools}"/*.tgz`);
   const example = blocks('ts').find((block) => block.includes("from 'cdk8s-redis-ha'"));
   writeFileSync(join(app, 'main.ts'), `${example}export { chart };\n`);
   writeFileSync(join(app, 'main.test.ts'), SNAPSHOT_TEST);

@@ -27,7 +27,12 @@ export function temporaryFolder(): string {
  * registry, so npm gets its packages from the cache that `npm ci` in this checkout has filled.
  */
 export async function shell(cwd: string, script: string): Promise<string> {
-  const offline = ['env', 'npm_config_offline=true', 'CDK8S_CHECK_UPGRADE=false'];
+  const offline = [
+    'env',
+    'npm_config_offline=true',
+    'npm_config_progress=false',
+    'CDK8S_CHECK_UPGRADE=false',
+  ];
   const keys = script.includes('cdk8s-redis-ha apply') ? [[/Install redis\?/, 'y'] as const] : [];
   const options = { cwd, keys, seconds: 600 };
   const { code, screen } = await inTerminal([...offline, 'sh', '-ec', script], options);
