@@ -28,6 +28,7 @@ const common = {
   testEnvironment: 'node',
   moduleFileExtensions: ['ts', 'js', 'mjs', 'json', 'node'],
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/', '<rootDir>/site/'],
+  setupFilesAfterEnv: ['<rootDir>/test/support/setup.ts'],
   moduleNameMapper: { '^cdk8s-redis-ha$': '<rootDir>/lib' },
   // These packages are ES modules, which Jest can't require as they are.
   transformIgnorePatterns: [

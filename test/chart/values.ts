@@ -277,9 +277,9 @@ const EXTRAS = one(
   },
 );
 
-/** `CHART_SEED` and `CHART_RUNS` change the sample. */
+/** `TEST_SEED` and `CHART_RUNS` change the sample. */
 export function sampleValues(runs: number): Fields[] {
   const values = fc.tuple(some(SETTINGS), EXTRAS).map((parts) => Object.assign({}, ...parts));
-  const { CHART_SEED = 1, CHART_RUNS = runs } = process.env;
-  return fc.sample(fc.noBias(values), { seed: Number(CHART_SEED), numRuns: Number(CHART_RUNS) });
+  const { CHART_RUNS = runs } = process.env;
+  return fc.sample(fc.noBias(values), { numRuns: Number(CHART_RUNS) });
 }

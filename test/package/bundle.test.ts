@@ -35,11 +35,11 @@ function bundle(options: BuildOptions): string {
 test('for Node, far from the files of the package', () => {
   expect(expected).toContain('kind: CronJob');
   expect(node(bundle({ bundle: true, platform: 'node' }), tmpdir())).toBe(expected);
-}, 30_000);
+});
 
 test('for a browser, without any module or global of Node', () => {
   let printed = '';
   const log = (text: string) => (printed += `${text}\n`);
   runInNewContext(bundle(browser), { console: { log }, URL, TextEncoder, structuredClone });
   expect(printed).toBe(expected);
-}, 30_000);
+});

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { name, peerDependencies } from '../../package.json';
+import { devDependencies, name, peerDependencies } from '../../package.json';
 import { root, synthesize } from '../manifests/releases';
 
 // The published package: packed, installed in an empty project, compiled and run there.
@@ -28,15 +28,18 @@ const expected = synthesize('minimal', join('examples', 'minimal', 'main')).file
   'redis.k8s.yaml',
 );
 
-beforeAll(() => {
-  mkdirSync(app);
-  const dependencies = { ...peerDependencies, [name]: `file:../${packed.filename}` };
+/** Creates a project that has the package and these versions of its peers. */
+function install(project: string, { cdk8s, constructs }: typeof peerDependencies, cache: string) {
+  mkdirSync(project);
+  const dependencies = { cdk8s, constructs, [name]: `file:../${packed.filename}` };
   writeFileSync(
-    join(app, 'package.json'),
+    join(project, 'package.json'),
     JSON.stringify({ name: 'app', private: true, dependencies }),
   );
-  run(app, 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--ignore-scripts');
-}, 180_000);
+  run(project, 'npm', 'install', cache, '--no-audit', '--no-fund', '--ignore-scripts');
+}
+
+beforeAll(() => install(app, devDependencies, '--prefer-offline'));
 
 test('the tarball has every module, the docs, and nothing else', () => {
   const sources = ['lib', 'imports'].flatMap((from) =>
@@ -81,9 +84,16 @@ test('it brings its peers, and one bundled package without dependencies', () => 
   expect(Object.keys(packages).length).toBeLessThanOrEqual(8);
 });
 
-describe.each(['commonjs', 'module'])('a ten-line app of the type %s', (type) => {
-  test('compiles, and writes the YAML that the repository writes', () => {
-    const home = join(app, type);
+describe.each([
+  ['the pinned peers', app],
+  ['the latest peers @soak', join(folder, 'latest')],
+])('a ten-line app with %s', (_, project) => {
+  beforeAll(() => {
+    if (project !== app) install(project, peerDependencies, '--prefer-online');
+  });
+
+  test.each(['commonjs', 'module'])('compiles as %s, and writes the same YAML', (type) => {
+    const home = join(project, type);
     const compilerOptions = {
       target: 'ES2022',
       lib: ['ES2022', 'DOM'],
@@ -110,7 +120,7 @@ app.synth();
     run(home, process.execPath, join(root, 'node_modules', 'typescript', 'bin', 'tsc'));
     run(home, process.execPath, 'main.js');
     expect(readFileSync(join(home, 'out', 'redis.k8s.yaml'), 'utf8')).toBe(expected);
-  }, 60_000);
+  });
 });
 
 test('its command writes the same YAML of a release file, and can end early', () => {

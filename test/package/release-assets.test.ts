@@ -24,7 +24,7 @@ test('the CLI runs alone, even in a project of ES modules, and writes the attach
     encoding: 'utf8',
   });
   expect(output).toBe(read('redis.k8s.yaml'));
-}, 30_000);
+});
 
 test.each(files.filter((file) => file.endsWith('.yaml')))(
   '%s applies to any namespace of a cluster without CRDs',

@@ -47,7 +47,8 @@ test('acknowledges exactly the stored writes, and never writes a key twice', asy
   const load = await Load.start(options(server));
   for (let round = 0; round < 5; round++) {
     server.answer = round % 2 === 0 ? 'refuse' : 'ok';
-    await sleep(30);
+    const enough = server.asked.length + 20;
+    while (server.asked.length < enough) await sleep(1);
   }
   await load.stop();
   const acknowledged = [...load.ledger.writes()].map(({ writer, sequence }) =>

@@ -221,21 +221,14 @@ describe('the channel that sentinels trust', () => {
         // The rest of the channel's name may be spelled out, so that most patterns come close.
         const long = pattern.replaceAll('a', '__sentinel__:hello');
         if (long === '*') return; // all channels of applications
-        try {
-          channels(long);
-        } catch {
-          return;
-        }
-        expect(stringMatch(long, '__sentinel__:hello')).toBe(false);
+        if (stringMatch(long, '__sentinel__:hello')) expect(() => channels(long)).toThrow();
       }),
       { numRuns: 1000 },
     );
   });
 
-  it('is checked quickly, whatever the pattern', () => {
-    const started = performance.now();
-    channels(`${'*?'.repeat(18)}${'a'.repeat(3000)}`);
-    expect(performance.now() - started).toBeLessThan(1000);
+  it('is checked without backtracking, which would never end for this pattern', () => {
+    expect(() => channels(`${'*?'.repeat(18)}${'a'.repeat(3000)}`)).not.toThrow();
   });
 
   it.each([
