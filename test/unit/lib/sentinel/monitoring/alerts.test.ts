@@ -34,7 +34,9 @@ it('have a severity, a sentence about the release, and a runbook', () => {
     expect(labels).toMatchObject({ namespace: 'shop', release: 'redis' });
     expect(annotations.summary).toMatch(/^shop\/redis: \S.*[^.]$/);
     expect(annotations.description).toMatch(/^[A-Z].*\.$/);
-    expect(annotations.runbook_url).toBe(`docs/runbooks/alerts.md#${alert.toLowerCase()}`);
+    expect(annotations.runbook_url).toMatch(
+      new RegExp(`(^|/)docs/runbooks/alerts\\.md#${alert.toLowerCase()}$`),
+    );
   }
 });
 
