@@ -128,4 +128,4 @@ test('the TypeScript in the documentation, in the docstrings and of imports comp
     formatTypescript([result.release]),
   ]);
   expect(complaints(new Map([...files, ...apps]))).toEqual([]);
-}, 120_000);
+});

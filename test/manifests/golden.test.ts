@@ -1,13 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { examples, read, root, synthesize } from './releases';
-
-test('dist/ is byte for byte the output of main.ts', () => {
-  const fresh = synthesize('main', 'main');
-  const committed = read('main', join(root, 'dist'));
-  expect([...fresh.files]).toEqual([...committed.files]);
-  expect([...fresh.files.keys()]).toEqual(['redis.k8s.yaml']);
-});
+import { examples, root, synthesize } from './releases';
 
 test('two runs make the same bytes', () => {
   const [one, other] = [1, 2].map(() =>

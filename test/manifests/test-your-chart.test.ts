@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transformSync } from '@swc/core';
+import { App, Testing } from 'cdk8s';
 import { root } from './releases';
 
 // Runs the tests of docs/how-to/test-your-chart.md, each block as a separate file.
+
+// The real one leaves a temporary folder behind.
+jest.spyOn(Testing, 'app').mockImplementation(() => new App());
 
 const page = readFileSync(join(root, 'docs/how-to/test-your-chart.md'), 'utf8');
 

@@ -135,8 +135,6 @@ jest.mock('../../../cli/topology/cluster/switchover', () => ({
   switchOver: async (_: unknown, { afterHandover }: Json) => (await afterHandover?.()) ?? {},
 }));
 
-jest.setTimeout(120_000);
-
 const folder = mkdtempSync(join(tmpdir(), 'apply-shards-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 beforeEach(() => {
@@ -206,7 +204,7 @@ test.each<[string, object, object]>([
   ['more shards', {}, { shards: 4 }],
   ['fewer shards', { shards: 4 }, {}],
   ['fewer members', { membersPerShard: 3 }, {}],
-])('%s: continues after an interruption at any write', async (_, from, to) => {
+])('%s: continues after an interruption at any write @gate', async (_, from, to) => {
   await install(from);
   const installed = JSON.stringify({ objects: cluster.objects, slots: cluster.slots });
   const state = () => [

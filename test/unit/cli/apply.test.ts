@@ -37,8 +37,6 @@ jest.mock('../../../cli/topology/sentinel/switchover', () => ({
   },
 }));
 
-jest.setTimeout(120_000);
-
 const folder = mkdtempSync(join(tmpdir(), 'apply-'));
 const file = join(folder, 'release.yaml');
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -323,7 +321,7 @@ const CHANGES: { readonly [name: string]: Change } = {
 };
 
 test.each(Object.keys(CHANGES))(
-  '%s: continues after an interruption at any write',
+  '%s: continues after an interruption at any write @gate',
   async (name) => {
     const { from, to, canExpand = false, check } = CHANGES[name];
     await install(from);
@@ -691,7 +689,7 @@ test.each([
   ['y', 0, ['create', 'create', 'create', 'apply']],
   [ENTER, 1, []],
   [CTRL_C, 130, []],
-])('asks in a terminal, and takes %j for an answer', async (key, code, expected) => {
+])('asks in a terminal, and takes %j for an answer @gate', async (key, code, expected) => {
   writeFileSync(file, stringify(BASE));
   jest.restoreAllMocks(); // this test starts a real process
   cluster.denied = /exec/;
@@ -705,7 +703,7 @@ test.each([
   expect(verbs()).toEqual(expected);
 });
 
-test('shows readable progress in a terminal that reports no width', async () => {
+test('shows readable progress in a terminal that reports no width @gate', async () => {
   writeFileSync(file, stringify(BASE));
   jest.restoreAllMocks();
   cluster.denied = /exec/;
@@ -721,15 +719,21 @@ test('shows readable progress in a terminal that reports no width', async () => 
 test.each([
   ['y', /Install redis\?/, 1],
   [ENTER, /add\s+--checked/, 2],
-])('asks in a terminal about the steps that are up to the user: %j', async (key, next, code) => {
-  await install();
-  cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod'));
-  jest.restoreAllMocks();
-  const keys = [[/Have you done/, key] as const, ...(key === 'y' ? [[next, ENTER] as const] : [])];
-  const result = await inTerminal(['apply', file], { kubectl: cluster.kubectl, keys });
-  expect(result).toMatchObject({ code, screen: expect.stringMatching(next) });
-  expect(cluster.writes).toEqual([]);
-});
+])(
+  'asks in a terminal about the steps that are up to the user: %j @gate',
+  async (key, next, code) => {
+    await install();
+    cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod'));
+    jest.restoreAllMocks();
+    const keys = [
+      [/Have you done/, key] as const,
+      ...(key === 'y' ? [[next, ENTER] as const] : []),
+    ];
+    const result = await inTerminal(['apply', file], { kubectl: cluster.kubectl, keys });
+    expect(result).toMatchObject({ code, screen: expect.stringMatching(next) });
+    expect(cluster.writes).toEqual([]);
+  },
+);
 
 test('more memory and larger volumes restart each pod once', async () => {
   await install();

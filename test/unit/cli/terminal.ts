@@ -10,6 +10,7 @@ import bundle from '../../../tools/bundle';
 import { answer, type Script } from './kubectl';
 
 // The bundled command line in a real pseudo-terminal, with a scripted kubectl in its PATH.
+// It needs Python, which `npm test` must not: give a unit test that uses it the tag @gate.
 
 const folder = mkdtempSync(join(tmpdir(), 'terminal-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -44,7 +45,7 @@ export interface TerminalOptions {
   readonly cwd?: string;
   /** @default 80 */
   readonly columns?: number;
-  /** @default 60 */
+  /** @default 240 */
   readonly seconds?: number;
 }
 
@@ -53,7 +54,7 @@ let sockets = 0;
 /** Runs a command line, and returns all that the terminal got, without escape sequences. */
 export async function inTerminal(
   args: readonly string[],
-  { kubectl, cwd, keys = [], columns = 80, seconds = 60 }: TerminalOptions = {},
+  { kubectl, cwd, keys = [], columns = 80, seconds = 240 }: TerminalOptions = {},
 ): Promise<{ screen: string; code: number }> {
   const program = join(folder, 'main.js');
   if (!cwd && !existsSync(program)) bundle(program);

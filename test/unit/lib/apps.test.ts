@@ -1,4 +1,4 @@
-import { Chart, Cron, Duration, Size, Testing } from 'cdk8s';
+import { App, Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-27';
 import type { Construct } from 'constructs';
 import {
@@ -30,7 +30,7 @@ function expectValid({ objects }: Network): void {
 }
 
 describe('a shop', () => {
-  const app = Testing.app();
+  const app = new App();
   const chart = new Chart(app, 'shop', { namespace: 'shop' });
   const secret = new kplus.Secret(chart, 'password');
   const claim = new kplus.PersistentVolumeClaim(chart, 'backups', { storage: Size.gibibytes(20) });
@@ -140,7 +140,7 @@ describe("a platform team's wrapper on EKS", () => {
     }
   }
 
-  const app = Testing.app();
+  const app = new App();
   new TeamRedis(new Chart(app, 'orders', { namespace: 'orders' }), 'cache', {
     team: 'orders',
     maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU,
@@ -165,7 +165,7 @@ describe("a platform team's wrapper on EKS", () => {
 });
 
 describe('a worker with two releases of one name from another repository', () => {
-  const app = Testing.app();
+  const app = new App();
   const chart = new Chart(app, 'worker', { namespace: 'worker' });
   const queue = Redis.fromReleaseAttributes(chart, 'queue', {
     name: 'redis',

@@ -1,4 +1,4 @@
-import { ApiObject, Chart, Testing } from 'cdk8s';
+import { ApiObject, App, Chart, Testing } from 'cdk8s';
 import * as plus27 from 'cdk8s-plus-27';
 import * as plusNewest from 'cdk8s-plus-34';
 import { Auth, EnvStyle, Peer, Redis, type RedisProps, Tls } from '../../../lib';
@@ -7,7 +7,7 @@ import { type Json, refusal } from '../../support';
 // A release beside other constructs: applications of cdk8s-plus, applications of other apps, and
 // the conventions of cdk8s constructs.
 
-const newChart = (namespace?: string) => new Chart(Testing.app(), 'test', { namespace });
+const newChart = (namespace?: string) => new Chart(new App(), 'test', { namespace });
 const find = (chart: Chart, kind: string, name: string): Json =>
   Testing.synth(chart).find(
     (object: Json) => object.kind === kind && object.metadata.name === name,

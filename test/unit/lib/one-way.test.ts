@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, JsonPatch, Testing } from 'cdk8s';
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { BackupStore, ExternalRedis, Peer, Redis, type RedisProps, Tls } from '../../../lib';
 import { type Json, Rendered, refusal, render } from '../../support';
@@ -127,7 +127,7 @@ test('a patch of the ConfigMap that does not apply gives the error of cdk8s', ()
 });
 
 test.each(['migration', 'standby'])('no application connects to a release with %s', (prop) => {
-  const chart = Testing.chart();
+  const chart = new Chart(new App(), 'test');
   const redis = new Redis(chart, 'redis', { [prop]: { from } });
   const pod = new ApiObject(chart, 'app', {
     apiVersion: 'v1',
@@ -138,7 +138,7 @@ test.each(['migration', 'standby'])('no application connects to a release with %
 });
 
 test('the id of a refused release is free for another attempt', () => {
-  const chart = Testing.chart();
+  const chart = new Chart(new App(), 'test');
   refusal(() => new Redis(chart, 'redis', { backup: { ...backup, retention: 0 } }));
   expect(() => new Redis(chart, 'redis', { backup })).not.toThrow();
 });

@@ -63,14 +63,14 @@ test('a PVC is refused in another namespace', () => {
 });
 
 test('another kind of object is not taken for a Secret', () => {
-  const configMap = new kplus.ConfigMap(Testing.chart(), 'config');
+  const configMap = new kplus.ConfigMap(new Chart(new App(), 'test'), 'config');
   expect(refusal(() => Auth.fromSecret(configMap))).toMatch(
     /^auth.secret: must be the name of a Secret/,
   );
 });
 
 test('cdk8s-plus reads the Secrets of a connection', () => {
-  const chart = Testing.chart();
+  const chart = new Chart(new App(), 'test');
   const { passwordSecret, caSecret } = new Redis(chart, 'redis', { tls: Tls.fromSecret('tls') })
     .connection;
   if (!passwordSecret || !caSecret) throw new Error('the connection has no Secrets');

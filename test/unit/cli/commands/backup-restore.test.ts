@@ -13,8 +13,6 @@ import { CTRL_C, DOWN, ENTER, inTerminal } from '../terminal';
 // backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
 // scripts, and test/cluster the whole commands.
 
-jest.setTimeout(90_000);
-
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new Redis(chart, 'redis', { backup: { schedule: '0 2 * * *', to: BackupStore.volume('store') } });
 const objects: Json[] = chart.toJson();
@@ -277,7 +275,7 @@ describe('restore', () => {
     expect(JSON.stringify(spec)).not.toMatch(/persistentVolumeClaim|podAntiAffinity/);
   });
 
-  it('wants the name typed, and deletes its helper on Ctrl-C', async () => {
+  it('wants the name typed, and deletes its helper on Ctrl-C @gate', async () => {
     for (const [key, code] of [
       [`yes${ENTER}`, 1],
       [CTRL_C, 130],
@@ -292,7 +290,7 @@ describe('restore', () => {
     }
   });
 
-  it('asks which backup "latest" means after a loss', async () => {
+  it('asks which backup "latest" means after a loss @gate', async () => {
     const keys = [[/Which backup/, ENTER] as const];
     const { screen } = await inTerminal([...restore('latest'), '--dry-run'], {
       kubectl: cluster(),
@@ -324,7 +322,7 @@ describe('backup', () => {
     expect(readdirSync(folder)).toEqual(['dump.rdb', 'now.rdb']);
   });
 
-  it('asks in a terminal, and creates no Job without a yes', async () => {
+  it('asks in a terminal, and creates no Job without a yes @gate', async () => {
     const calls: Call[] = [];
     const { screen, code } = await inTerminal(['backup', 'create'], {
       kubectl: cluster({ instead: (call) => void calls.push(call) }),
@@ -444,7 +442,7 @@ describe('promote', () => {
     expect(chosen(calls)).toEqual(['redis-1']);
   });
 
-  it('shows all copies, and promotes the one that the user picks', async () => {
+  it('shows all copies, and promotes the one that the user picks @gate', async () => {
     const calls: Call[] = [];
     const { screen, code } = await inTerminal(['promote'], {
       kubectl: cluster({ isMasterLost: true, instead: (call) => void calls.push(call) }),

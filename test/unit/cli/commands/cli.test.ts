@@ -43,10 +43,10 @@ test.each<[string[], Faults, string]>([
   });
 });
 
-test('in a terminal, it says where it is and passes the terminal on', async () => {
+test('in a terminal, it says where it is and passes the terminal on @gate', async () => {
   const kubectl = cluster({ first: { '--stdin --tty': 'the prompt' } });
   expect(await inTerminal(['cli'], { kubectl })).toEqual({
     screen: 'redis-0, the master, in the namespace shop of prod\nthe prompt',
     code: 0,
   });
-}, 60_000);
+});

@@ -15,8 +15,6 @@ import { ShardedCluster } from '../sharded-cluster';
 // backup download and restore with scripted shards. test/servers/shards-backup.test.ts runs their
 // scripts.
 
-jest.setTimeout(60_000);
-
 const chart = new Chart(new App(), 'test', { namespace: 'shop' });
 new RedisCluster(chart, 'redis', {
   backup: { schedule: '@daily', to: BackupStore.volume('store') },

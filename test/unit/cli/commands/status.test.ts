@@ -323,7 +323,7 @@ test('a full cache is well', async () => {
   expect((await run(['status'])).code).toBe(0);
 });
 
-test('a CA that expires before its certificate is a problem, an unrelated one is not', async () => {
+test('a CA that expires before its certificate is a problem, another is not @gate', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'authority-'));
   const files = new Authority(folder).sign({ name: 'redis', serial: 1, days: 365 });
   const other = new Authority(folder, 'other').certificate;
@@ -482,16 +482,12 @@ test('-A has a line for each release', async () => {
   ).toHaveLength(3);
 });
 
-test.each([80, 120])(
-  'fits %d columns, and leaves nothing out',
-  async (columns) => {
-    const message = `0/3 nodes are available: ${'3 Insufficient memory. '.repeat(8)}`;
-    const broken = {
-      pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message }] } },
-    };
-    const { screen } = await inTerminal(['status'], { kubectl: cluster(broken), columns });
-    expect(screen.split('\n').filter((line) => line.length > columns)).toEqual([]);
-    expect(screen).toMatch(/^cluster +prod$.*RESTARTS.*node-0 +north.*Insufficient/ms);
-  },
-  60_000,
-);
+test.each([80, 120])('fits %d columns, and leaves nothing out @gate', async (columns) => {
+  const message = `0/3 nodes are available: ${'3 Insufficient memory. '.repeat(8)}`;
+  const broken = {
+    pods: { 2: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message }] } },
+  };
+  const { screen } = await inTerminal(['status'], { kubectl: cluster(broken), columns });
+  expect(screen.split('\n').filter((line) => line.length > columns)).toEqual([]);
+  expect(screen).toMatch(/^cluster +prod$.*RESTARTS.*node-0 +north.*Insufficient/ms);
+});

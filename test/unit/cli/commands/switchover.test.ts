@@ -112,19 +112,15 @@ test.each([
   ['y', 0, /redis-2 is the master now/],
   ['\r', 1, /nothing was changed/],
   [CTRL_C, 130, /interrupted/],
-])(
-  'asks in a terminal, and takes %j',
-  async (key, expected, text) => {
-    const { screen, code } = await inTerminal(['switchover', '--to', 'redis-2'], {
-      kubectl: handingOver(),
-      keys: [[/Make redis-2 the master instead of redis-0\?/, key]],
-    });
-    expect([screen, code]).toEqual([expect.stringMatching(text), expected]);
-  },
-  60_000,
-);
+])('asks in a terminal, and takes %j @gate', async (key, expected, text) => {
+  const { screen, code } = await inTerminal(['switchover', '--to', 'redis-2'], {
+    kubectl: handingOver(),
+    keys: [[/Make redis-2 the master instead of redis-0\?/, key]],
+  });
+  expect([screen, code]).toEqual([expect.stringMatching(text), expected]);
+});
 
-test('Ctrl-C during a spinner is no success', async () => {
+test('Ctrl-C during a spinner is no success @gate', async () => {
   const script = handingOver();
   const { screen, code } = await inTerminal(['switchover', '--yes'], {
     kubectl: (call) => (isChange(call) ? new Promise(() => {}) : script(call)),
@@ -132,4 +128,4 @@ test('Ctrl-C during a spinner is no success', async () => {
   });
   expect([screen, code]).toEqual([expect.stringContaining('Run the same command again'), 130]);
   expect(screen).toMatch(/[■x] {2}Interrupted/);
-}, 60_000);
+});

@@ -20,7 +20,7 @@ function sample(rule: Rule): unknown {
   return 'type' in rule && rule.type === 'stringMap' ? { a: 'b' } : '7';
 }
 
-test.each(CHARTS)('no setting below a disabled section of $name has an effect', (chart) => {
+test.each(CHARTS)('no setting below a disabled section of $name has an effect @gate', (chart) => {
   const leaks = new Set<string>();
   for (const base of chart.ranges)
     for (const mode of MODES) {

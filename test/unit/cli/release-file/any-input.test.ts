@@ -46,7 +46,7 @@ describe.each(Object.entries(COMMANDS))('%s', (_, args) => {
     });
   });
 
-  test('answers any sequence of YAML tokens', async () => {
+  test('answers any sequence of YAML tokens @gate', async () => {
     const token = fc.constantFrom(
       ...'name|labels|pod|__proto__|<<|&a |*a|!!set |!x |? |: |- |, |{|}|[|]|"|#|~|.nan|1'.split(
         '|',
@@ -63,7 +63,7 @@ describe.each(Object.entries(COMMANDS))('%s', (_, args) => {
   });
 });
 
-test('synth answers any value at any place', async () => {
+test('synth answers any value at any place @gate', async () => {
   const word = fc.constantFrom(
     'constructor',
     '__proto__',
@@ -90,12 +90,12 @@ test('synth answers any value at any place', async () => {
   );
 });
 
-test("synth takes the names of JavaScript's own properties for ordinary words", async () => {
+test("synth takes the names of JavaScript's own properties for ordinary words @gate", async () => {
   const values = ['constructor', { constructor: 'a' }, JSON.parse('{ "__proto__": "a" }')];
   for (const place of PLACES)
     for (const value of values) await outcome(COMMANDS.synth, JSON.stringify(place.with(value)));
   expect((await outcome(COMMANDS.synth, 'name: constructor')).code).toBe(0);
-}, 60_000);
+});
 
 test('synth refuses two releases that have an object of one name', async () => {
   expect(await outcome(COMMANDS.synth, 'proxy: {}\n---\nname: redis-master')).toEqual({
@@ -115,14 +115,10 @@ test.each(
       `channels: ['${'*?'.repeat(18)}${'a'.repeat(3000)}'] }] } }`,
     'letters in a value': `masterName: ${'a:'.repeat(200_000)}!`,
   }),
-)(
-  'synth is not slowed down by thousands of %s',
-  async (_, text) => {
-    // CPU time, because other tests run beside this one. Each took over 25 seconds, or could.
-    const before = process.cpuUsage();
-    const { stderr } = await outcome(COMMANDS.synth, text);
-    expect(process.cpuUsage(before).user / 1e6).toBeLessThan(8);
-    expect(stderr.length).toBeLessThan(100_000);
-  },
-  60_000,
-);
+)('synth is not slowed down by thousands of %s @soak', async (_, text) => {
+  // CPU time, because other tests run beside this one. Each took over 25 seconds, or could.
+  const before = process.cpuUsage();
+  const { stderr } = await outcome(COMMANDS.synth, text);
+  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(8);
+  expect(stderr.length).toBeLessThan(100_000);
+});

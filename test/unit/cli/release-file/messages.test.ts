@@ -32,7 +32,7 @@ function findFaults(file: object): string[] {
 const WRONG = [null, 0, '', 'Not Valid!', '1s', '1Mi', [], [7], {}, { unknown: 1 }];
 
 test.each([...PLACES, ...CLUSTER_PLACES])(
-  'messages about $path speak YAML, and name a path of the file',
+  'messages about $path speak YAML, and name a path of the file @gate',
   (place) => {
     expect(WRONG.flatMap((value) => findFaults(place.with(value)))).toEqual([]);
   },

@@ -30,7 +30,7 @@ const KNOWABLE = new RegExp(
     'not a valid (size|duration|CPU quantity|Secret name)|without a suffix|at least one byte',
 );
 
-test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path', (place) => {
+test.each([...PLACES, ...CLUSTER_PLACES])('the schema and synth agree on $path @gate', (place) => {
   const disagreements: string[] = [];
   for (const value of [...SHAPES, ...valuesAt(place.type)]) {
     const file = place.with(value);

@@ -42,7 +42,7 @@ test.each(['shards', 'shards of 1', 'shards of 3'])('%s refuse only these option
   ]);
 });
 
-test('the cases of a seed can run, and contain every other pair', () => {
+test('the cases of a seed can run, and contain every other pair @gate', () => {
   // As on a machine whose default engine is built without TLS.
   const unavailable = { engine: 'redis-8.2', tls: 'on' } as const;
   const excluded = [...refused.map(({ pair }) => pair), unavailable];

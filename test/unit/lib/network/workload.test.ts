@@ -1,4 +1,4 @@
-import { ApiObject, type App, Chart, Cron, JsonPatch, Lazy, Testing } from 'cdk8s';
+import { ApiObject, App, Chart, Cron, JsonPatch, Lazy, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import type { IConstruct } from 'constructs';
@@ -10,7 +10,7 @@ const CLOSED: RedisProps = { networkPolicy: { allowFrom: [] } };
 const names = (list: { readonly name: string }[] = []) => list.map(({ name }) => name);
 
 function setUp(props = CLOSED, namespaces: (string | undefined)[] = ['shop', 'shop']) {
-  const app = Testing.app();
+  const app = new App();
   const redis = new Redis(new Chart(app, 'data', { namespace: namespaces[0] }), 'redis', props);
   return { app, redis, chart: new Chart(app, 'app', { namespace: namespaces[1] }) };
 }
@@ -227,7 +227,7 @@ test('allowFrom takes the peers of cdk8s-plus', () => {
 });
 
 test('egress policies have different names without name hashes', () => {
-  const app = Testing.app();
+  const app = new App();
   const data = new Chart(app, 'data', { namespace: 'databases-production' });
   const redis = new Redis(data, 'shop-session-cache', { proxy: {} });
   const chart = new Chart(app, 'shop', { namespace: 'shop', disableResourceNameHashes: true });

@@ -1,4 +1,4 @@
-import { Lazy, Size, Testing } from 'cdk8s';
+import { App, Chart, Lazy, Size } from 'cdk8s';
 import { Auth, Engine, EngineFamily, Peer, Redis, RedisStorage, Tls } from '../../../../../lib';
 import { type Json, refusal, refusalForm, render } from '../../../../support';
 
@@ -57,7 +57,7 @@ test.each<[string, (props: Json) => unknown, Json, string]>([
   ],
   [
     'a release of another app',
-    (props) => Redis.fromReleaseAttributes(Testing.chart(), 'redis', props),
+    (props) => Redis.fromReleaseAttributes(new Chart(new App(), 'test'), 'redis', props),
     { name: 'redis', namespac: 'shop' },
     'namespac.*; write namespace',
   ],

@@ -6,11 +6,11 @@ import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
 import { parse, parseAllDocuments } from 'yaml';
 import { STRUCTS } from '../../imports/props';
 import { Redis } from '../../lib';
+import { reaches } from '../manifests/reachability';
+import { read, root } from '../manifests/releases';
 import { type Json, Rendered, render } from '../support';
 import { notRun } from '../support/not-run';
 import { Network, podSpec } from '../unit/lib/network/network';
-import { reaches } from './reachability';
-import { read, root } from './releases';
 
 // The recipes of docs/how-to/gitops.md and restrict-the-network.md, with the real tools.
 
@@ -65,7 +65,7 @@ app.synth();`,
   const { files, objects } = read('plain', join(folder, 'dist'));
   plain = [...files.values()].join('---\n');
   expected = byName(objects);
-}, 30_000);
+});
 
 test('the releases of these tests set every prop', () => {
   const keys = parseObjects(readFileSync(releases, 'utf8')).flatMap(Object.keys);
@@ -82,7 +82,7 @@ withTool('helm', () => {
     const format = ['--format', 'helm', '--chart-version', '1.0.0', '--output', 'chart'];
     run(cdk8s, 'synth', '--app', `"${process.execPath}" main.js`, '--no-check-upgrade', ...format);
     expectSameObjects('./chart');
-  }, 60_000);
+  });
 
   test('renders the same objects after synth --output into its templates', () => {
     write('direct/Chart.yaml', '{ apiVersion: v2, name: direct, version: 1.0.0 }');
@@ -90,7 +90,7 @@ withTool('helm', () => {
     const cli = join(root, 'build', 'cli', 'main.js');
     run(process.execPath, cli, 'synth', releases, '--output', 'direct/templates/redis.yaml');
     expectSameObjects('./direct');
-  }, 30_000);
+  });
 });
 
 test('a directory named templates is not escaped outside of a Helm chart', () => {
@@ -114,12 +114,12 @@ withTool('kustomize', () => {
   test('builds the same objects', () => {
     const built = build('resources: [dist/redis.k8s.yaml]', plain);
     expect(byName(built)).toEqual(expected);
-  }, 30_000);
+  });
 
   test('adds a readiness probe to every container', () => {
     const patch = recipe('gitops.md', 'yaml', 'readinessProbe');
     expect(withoutReadiness(build(patch, Yaml.stringify(...render().objects)))).toEqual([]);
-  }, 30_000);
+  });
 });
 
 test('a JSON patch adds a readiness probe to every container', () => {
