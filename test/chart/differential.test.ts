@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { parse } from 'yaml';
 import type { Json } from '../support';
 import { notRun } from '../support/not-run';
@@ -24,16 +24,28 @@ test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, program)).toBe('equal');
 });
 
-/** The output of `import` is a values file, unless it has a setting that the chart leaves out. */
-async function expectSameOrLeftOut(file: string): Promise<void> {
-  const values: Json = parse(file) ?? {};
-  const { refusal } = await template(values);
-  if (!/the chart (does not|has only).*`cdk8s-redis-ha apply`/.test(refusal ?? ''))
-    await expectSame({ name: 'redis', ...values });
+/**
+ * The imports that compare no objects: both renderers refuse them until the user edits them, or
+ * they have a setting that the chart leaves out. Real files go by their numbers.
+ */
+const UNCOMPARED = {
+  refused: 'redis-ha-2 03 06 07 08 10 16 25 30 36 37 48 51 52 62 69',
+  'left out': 'bitnami-redis bitnami-redis-cluster valkey-0 19 55 65',
+};
+
+async function expectOutcome(id: string, file: string): Promise<void> {
+  const values: Json = { name: 'redis', ...parse(file) };
+  const [expected = 'equal'] =
+    Object.entries(UNCOMPARED).find(([, ids]) => ids.split(' ').includes(id)) ?? [];
+  if (expected === 'left out')
+    expect((await template(values)).refusal).toMatch(
+      /the chart (does not|has only).*`cdk8s-redis-ha apply`/,
+    );
+  else expect(await expectSame(values)).toBe(expected);
 }
 
-test.concurrent.each(importFixtures())('the import of $file', ({ result }) =>
-  expectSameOrLeftOut(result.file),
+test.concurrent.each(importFixtures())('the import of $file', ({ file, result }) =>
+  expectOutcome(basename(file, '.yaml'), result.file),
 );
 
 // Values files from public repositories, which this one can't include. Their names tell the chart.
@@ -55,6 +67,7 @@ else
       const [chart] = Object.entries(CHARTS).find(([, pattern]) => pattern.test(name)) ?? [];
       const [, at] = /^(redis|valkey|redis-ha):$/m.exec(text) ?? [];
       const isOwnKey = chart === 'redis-ha' && at === 'redis';
-      return expectSameOrLeftOut(imported(text, { chart, at: isOwnKey ? undefined : at }).file);
+      const { file } = imported(text, { chart, at: isOwnKey ? undefined : at });
+      return expectOutcome(name.split('-')[0], file);
     },
   );
