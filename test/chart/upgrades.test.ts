@@ -5,7 +5,7 @@ import type { Json } from '../support';
 import { CHART, synth, template, withChart } from './helm';
 
 // `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
-// StatefulSet comes from a value, and test/cluster has the real `lookup`.
+// StatefulSet comes from a value, and lookup.test.ts has the real `lookup`.
 
 const chart = withChart('.', {
   'templates/probe.yaml': `{{- include "redisha.resolve" . }}
