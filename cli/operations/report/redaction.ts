@@ -51,6 +51,9 @@ const EXPORTER_DEBUG = /(level(?:=|":")(?:debug|trace)"?,? ?"?msg).*/g;
 /** The copy Job's list of keys that differ. A termination message may lack the line's beginning. */
 const DIFFERENT_KEYS = /^.*" \((type here: [^)]*|value|expiry time)\).*/gm;
 
+/** The fields that can quote a log: a termination message, and what the status makes of it. */
+const QUOTING_FIELDS = ['message', 'reason', 'what'];
+
 /** Masks the values of the release's Secrets in any text, and whatever looks like a credential. */
 export class Redaction {
   private readonly forms: string[];
@@ -99,7 +102,7 @@ export class Redaction {
         return each.map((one: Container) => redactContainer(one, isOwn(one)));
       if (/^(initC|c)ontainerStatuses$/.test(key))
         return each.map((one: ContainerStatus) => redactStatus(one, isOwn(one)));
-      if (key === 'message' && typeof each === 'string') return this.log(each);
+      if (QUOTING_FIELDS.includes(key) && typeof each === 'string') return this.log(each);
       return typeof each === 'string' ? this.text(each) : each;
     });
   }

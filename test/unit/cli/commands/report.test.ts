@@ -17,6 +17,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const PASSWORD = 'LEAK "a/b"';
 const LOG = `Ready to accept connections
 login with ${PASSWORD}, ${encodeURIComponent(PASSWORD)} or ${JSON.stringify(PASSWORD)}
+Authorization: ${btoa(PASSWORD)}
+loadmodule /search.so LEAK
+Query buffer during protocol error: 'LEAK'
+Closing client that reached max query buffer length: id=7 (qbuf initial bytes: "LEAK")
+'ERR syntax error' after processing the command 'LEAK'
 pushing to https://jo:LEAK@example.com
 >>> 'tls-key-file-pass LEAK'
 Error running command for key 'LEAK'
@@ -34,6 +39,10 @@ LEAK
 
 ------ STACK TRACE ------
 the stack
+------ CONFIG DEBUG OUTPUT ------
+LEAK
+------ DUMPING CODE AROUND EIP ------
+LEAK
 ------ REGISTERS ------
 LEAK`;
 
@@ -41,15 +50,27 @@ test('collects the diagnostics without passwords or data, and says what is missi
   const env = [{ name: 'TOKEN', value: 'LEAK' }];
   // The library's backup Job has a container of this name too.
   const sidecars = [{ name: 'backup', image: 'mine:1', args: ['LEAK'], env }];
+  const initContainers = [{ name: 'prepare', image: 'mine:1', args: ['LEAK'] }];
   const metrics = { args: ['--check-streams=LEAK', '--check-keys', 'LEAK'] };
-  const props = { pod: { sidecars }, metrics, annotations: { note: 'LEAK' } };
+  const props = { pod: { sidecars, initContainers, env }, metrics, annotations: { note: 'LEAK' } };
   const set = render(props, 'redis', 'shop').object('StatefulSet');
   const containerStatuses = ['redis', 'backup'].map((name) => ({
     name,
-    ready: true,
-    restartCount: 1,
-    state: {},
+    // The sidecar keeps crashing, so the status quotes its log.
+    ready: name === 'redis',
+    restartCount: 2,
+    state: name === 'redis' ? {} : { waiting: { reason: 'CrashLoopBackOff' } },
+    lastState: { terminated: { exitCode: 1, message: name === 'redis' ? LOG : 'LEAK' } },
   }));
+  const job = {
+    name: 'job',
+    labels: { 'app.kubernetes.io/component': 'restore', 'job-name': 'job' },
+  };
+  const terminated = {
+    exitCode: 1,
+    message: "cannot load it: RDB has duplicated key 'LEAK' in DB 0",
+  };
+  const failedRestore = { name: 'restore', state: { terminated } };
   const first = {
     '^api-resources': 'statefulsets.apps\nconfigmaps\n',
     '^version': { serverVersion: { gitVersion: 'v1.36.0' } },
@@ -66,7 +87,9 @@ test('collects the diagnostics without passwords or data, and says what is missi
         spec: set.spec.template.spec,
         status: { phase: 'Running', containerStatuses },
       },
+      { kind: 'Pod', metadata: job, spec: {}, status: { containerStatuses: [failedRestore] } },
     ],
+    '^get jobs': [{ kind: 'Job', metadata: job, status: {} }],
     '^logs .*=backup': 'LEAK',
     '^logs': LOG,
   };
@@ -78,6 +101,7 @@ test('collects the diagnostics without passwords or data, and says what is missi
   expect(tar('-tzf')).toMatch(/\/redis-0\/redis.previous.log$/m);
   const text = tar('-xzOf');
   expect(text.match(/.*LEAK.*/g)).toBeNull();
+  expect(text).not.toContain(btoa(PASSWORD).slice(0, 12));
   for (const part of [
     'v1.36.0',
     'kind: StatefulSet',
