@@ -5,7 +5,7 @@ import { stringify } from 'yaml';
 import { run } from '../../../cli';
 import type { Json } from '../../support';
 import { FakeCluster, isReady } from './cluster';
-import { failed, fakeKubectl } from './kubectl';
+import { failed, fakeKubectl, forbidden } from './kubectl';
 
 const SLOTS = 16384;
 const MIB = 2 ** 20;
@@ -276,6 +276,8 @@ test('diff approves the second commit only once the shard is drained', async () 
   const { code = 0, output } = await run(['diff', write({})]);
   expect([code, output]).toEqual([0, expect.stringContaining('delete statefulset/redis-shard3')]);
   expect(output).not.toContain('The release');
+  cluster.first = { '^get statefulsets.apps --output': forbidden('list', 'statefulsets') };
+  expect((await run(['diff', write({})])).output).toContain('Remove shards that own slots');
 });
 
 test('a rolling update reaches every shard', async () => {

@@ -30,6 +30,7 @@ jest.mock('../../../cli/topology/sentinel/status', () => ({
 jest.mock('../../../cli/topology/sentinel/switchover', () => ({
   planSwitchover: (_: unknown, to: string) => ({ to }),
   switchOver: async (_: unknown, { to, afterHandover }: Json) => {
+    if (cluster.switchoverError) return { problem: cluster.switchoverError };
     cluster.master = to;
     cluster.writes.push(`switchover ${to}`);
     await afterHandover?.();
@@ -59,6 +60,8 @@ const sized = (memoryLimit: string, size: string) => ({
 const BASE = { name: 'redis', engine: { redis: '8.2.11' }, ...sized('256Mi', '1Gi') };
 const DOUBLED = sized('512Mi', '2Gi');
 const USERS = { auth: { acl: {} } };
+const TUNED = { redisConfig: { hz: 20 } };
+const SOURCE = { from: { server: { host: 'redis.example.org' } } };
 
 function apply(settings: object = {}, flags = ['--yes']) {
   writeFileSync(file, stringify({ ...BASE, ...settings }));
@@ -395,6 +398,13 @@ describe('an interruption, and then another file:', () => {
     expect(cluster.writes).toEqual([]);
   });
 
+  test('pods without their StatefulSet do not go on without their master', async () => {
+    await install({ members: 5 });
+    cluster.master = 'redis-4';
+    cluster.remove(...cluster.all('StatefulSet'), ...cluster.all('Pod').slice(3));
+    expect([(await apply()).code, cluster.writes]).toEqual([2, []]);
+  });
+
   test('pods without their StatefulSet get the manual steps, also from diff', async () => {
     await install();
     await interrupt(DOUBLED, /--cascade=orphan/);
@@ -531,6 +541,78 @@ describe('larger volumes after kubectl rollout restart', () => {
   });
 });
 
+test('does not choose between the namespaces of the file and of the command', async () => {
+  const { code } = await apply({ namespace: 'shop' }, ['--yes', '--namespace=staging']);
+  expect([code, cluster.writes]).toEqual([1, []]);
+});
+
+test("prunes nothing that is in use, has an owner, holds data or is another release's", async () => {
+  await install();
+  const labels = { 'cdk8s-redis-ha/release': 'other' };
+  const volumes = [{ configMap: { name: 'redis-backup-0123abcd' } }];
+  const kept = [
+    cluster.add('Job', 'redis-copy', { spec: { template: { spec: { containers: [], volumes } } } }),
+    cluster.add('ConfigMap', 'redis-backup-0123abcd', { data: {} }),
+    cluster.add('Service', 'mirror', { metadata: { ownerReferences: [{}] }, spec: {} }),
+    cluster.add('Service', 'other', { metadata: { labels }, spec: {} }),
+    cluster.add('PersistentVolumeClaim', 'backups', { spec: {} }),
+  ];
+  const unused = cluster.add('Service', 'unused', { spec: {} });
+  await succeed();
+  expect([...kept, unused].filter((each) => cluster.objects.includes(each))).toEqual(kept);
+});
+
+test('removes no member if the master could not hand over', async () => {
+  await install({ members: 5 });
+  Object.assign(cluster, { master: 'redis-4', switchoverError: 'no election' });
+  expect((await apply()).stderr).toContain('no election');
+  expect(cluster.all('Pod')).toHaveLength(5);
+});
+
+test('does not evict an old pod that is unready, but has its data', async () => {
+  await install();
+  await interrupt(TUNED, /^apply/);
+  cluster.haltedPod = 'redis-1';
+  const pod = cluster.find('Pod', 'redis-1');
+  override = () => {
+    pod.status.containerStatuses = [{ name: 'redis', started: true }];
+    return false;
+  };
+  expect((await apply(TUNED)).stderr).toContain('stuck at redis-1');
+  expect(cluster.objects).toContain(pod);
+});
+
+test.each([SNAPSHOTS, { members: 5 }])('replaces no volume until no pod has %j', async (from) => {
+  await install(from);
+  cluster.created.length = 0;
+  await interrupt(DOUBLED, /delete persistentvolumeclaim/);
+  expect(cluster.created).toHaveLength(3);
+});
+
+test.each([
+  ['first', {}, ['0', '1', '2']],
+  ['only once', SNAPSHOTS, ['0', '2']], // the rollout does it
+])('a PVC that is already being deleted is replaced %s', async (_, from, expected) => {
+  await install(from);
+  cluster.find('PersistentVolumeClaim', 'data-redis-1').metadata.deletionTimestamp = 'now';
+  await succeed(DOUBLED);
+  const deleted = cluster.writes.join().match(/(?<=persistentvolumeclaim\/data-redis-)\d/g);
+  expect([deleted?.sort(), cluster.violations]).toEqual([expected, []]);
+});
+
+test.each([
+  ['migration', 'take-over.sh'],
+  ['standby', 'promote.sh'],
+])('a %s ends only after %s has succeeded, or if it has a master', async (source, script) => {
+  cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
+  await install({ [source]: SOURCE });
+  Object.assign(cluster, { master: 'the source', first: { [script]: failed('too far behind') } });
+  expect((await apply()).stderr).toContain('too far behind');
+  expect(verbs()).not.toContain('apply');
+  cluster.master = 'redis-1';
+  await succeed();
+});
+
 test('deletes no further PVC once another member is down', async () => {
   await install();
   override = () => {
@@ -578,7 +660,7 @@ describe('stops with its reason, before it changes anything:', () => {
     cluster.tick();
   };
   const uninstalled = spoiled(() => ['StatefulSet', 'Pod'].map((kind) => without(kind)));
-  const standby = { standby: { from: { server: { host: 'redis.example.org' } } } };
+  const standby = { standby: SOURCE };
   const tracked = { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } };
   const S3 = { s3: { bucket: 'backups', region: 'eu-west-1', secret: 's3' } };
   const moved = { auth: { fromSecret: { secret: 'moved' } } };
@@ -619,6 +701,25 @@ describe('stops with its reason, before it changes anything:', () => {
     [/is not possible/, () => install({ ...standby, members: 5 }), standby],
     [/is not possible/, install, { engine: { valkey: '9.1' } }],
     [/no default StorageClass;/, spoiled(() => without('StorageClass')), DOUBLED],
+    [/Secret redis does not exist/, () => {}, { migration: SOURCE }],
+    [/Secret redis does not exist/, () => install().then(() => without('Secret')), moved],
+    [/no quorum/, spoiled(() => Object.assign(cluster, { obstacle: 'no quorum' })), TUNED],
+    [/redis-1 /, spoiled(() => Object.assign(cluster, { haltedPod: 'redis-1' })), TUNED],
+    [/no master to copy from/, () => install(standby), { ...standby, ...DOUBLED }],
+    [
+      /no provisioner/,
+      spoiled(() =>
+        Object.assign(cluster.all('StorageClass')[0], {
+          provisioner: 'kubernetes.io/no-provisioner',
+        }),
+      ),
+      DOUBLED,
+    ],
+    [
+      /exceeded quota/, // which a new PVC would exceed too
+      spoiled(() => Object.assign(cluster, { first: { '^patch pvc': failed('exceeded quota') } })),
+      DOUBLED,
+    ],
     [/only copy/, () => install({ members: 1 }), { members: 1, ...DOUBLED }],
     [
       /differs/,
@@ -814,6 +915,23 @@ describe('backups', () => {
   );
 });
 
+async function uninstall() {
+  override = () => {
+    if (!cluster.find('StatefulSet', 'redis')) cluster.remove(...cluster.all('Pod'));
+    return false;
+  };
+  expect((await run(['uninstall', '--yes'])).code).toBeUndefined();
+  override = undefined;
+}
+
+test('an uninstall during an update does not vouch for the settings of the data', async () => {
+  await install();
+  await interrupt(SNAPSHOTS, /^apply/);
+  cluster.tick();
+  await uninstall();
+  expect((await apply(SNAPSHOTS)).stderr).toContain('add --checked');
+});
+
 test.each<[object, RegExp | undefined]>([
   [{}, undefined],
   [{ engine: { redis: '8.6.2' }, ...sized('320Mi', '1Gi') }, undefined],
@@ -822,14 +940,12 @@ test.each<[object, RegExp | undefined]>([
   [sized('192Mi', '1Gi'), /maxmemory/],
   [SNAPSHOTS, /persistence: aof/],
   [{ redisConfig: { databases: 4 } }, /databases: 16/],
+  [{ redisConfig: { 'rename-command FLUSHALL': '' } }, /disabled commands/],
+  [{ modules: ['JSON'] }, /modules/],
+  [{ pod: { securityContext: { runAsUser: 1001 } } }, /user ID/],
 ])('a reinstall with %j is compared with the kept data', async (settings, refusal) => {
   await install();
-  override = () => {
-    if (!cluster.find('StatefulSet', 'redis')) cluster.remove(...cluster.all('Pod'));
-    return false;
-  };
-  expect((await run(['uninstall', '--yes'])).code).toBeUndefined();
-  override = undefined;
+  await uninstall();
   const { code, stderr } = await apply(settings);
   expect([code, stderr]).toEqual([refusal && 2, expect.stringMatching(refusal ?? /Install redis/)]);
 });
@@ -851,6 +967,24 @@ describe('the history', () => {
     const stored = JSON.stringify(cluster.all('ConfigMap'));
     for (const password of [secret()['redis-password'], atob(secret()['redis-password'])])
       expect(stored).not.toContain(password);
+  });
+
+  test('leaves out a Secret that is among the manifests', async () => {
+    await install();
+    const metadata = { name: 'own', labels: { 'cdk8s-redis-ha/release': 'redis' } };
+    const own = { apiVersion: 'v1', kind: 'Secret', metadata, data: { key: 'LEAK' } };
+    writeFileSync(file, `${(await run(['synth', file])).output}---\n${stringify(own)}`);
+    await run(['apply', file, '--yes']);
+    const holders = cluster.objects.filter((each) => JSON.stringify(each).includes('LEAK'));
+    expect(holders.map(({ kind }) => kind)).toEqual(['Secret']);
+  });
+
+  test('does not guess which release to roll back', async () => {
+    await install();
+    const metadata = { labels: { 'cdk8s-redis-ha/history': 'other' } };
+    const { data } = cluster.find('ConfigMap', 'redis-revision-1');
+    cluster.add('ConfigMap', 'other-revision-1', { metadata, data });
+    expect((await run(['rollback', '1', '--yes'])).stderr).toContain('redis, other');
   });
 
   test('leads back to the previous revision, or to the one that is named', async () => {
@@ -967,6 +1101,24 @@ describe.each([
 test.each<[RegExp, object, () => unknown]>([
   [/has no password/, { auth: { none: {} } }, () => {}],
   [/specify one of the users default, exporter, app/, USERS, () => {}],
+  [/passwords of its source/, { standby: SOURCE }, () => {}],
+  [/has no key/, {}, () => delete secret()['redis-password']],
+  [
+    /an update/,
+    {},
+    () => {
+      const state = { ...cluster.state, update: {} };
+      jest.spyOn(cluster, 'state', 'get').mockReturnValue(state);
+    },
+  ],
+  [
+    /Argo CD writes the Secret/,
+    {},
+    () =>
+      Object.assign(cluster.find('Secret', 'redis').metadata, {
+        managedFields: [{ manager: 'argocd-controller' }],
+      }),
+  ],
   [/would lose its data/, { members: 1, ...CACHE }, () => {}],
   [/its node b is not responding/, {}, () => Object.assign(cluster, { lostPod: 'redis-1' })],
   [
@@ -982,4 +1134,56 @@ test.each<[RegExp, object, () => unknown]>([
   prepare();
   expect((await run(['rotate-password', '--yes'])).stderr).toMatch(message);
   expect(cluster.writes).toEqual([]);
+});
+
+describe('rotate-password', () => {
+  const rotate = (...flags: string[]) => run(['rotate-password', '--yes', ...flags]);
+  beforeEach(() => install());
+
+  test('changes nothing in a dry run', async () => {
+    expect([(await rotate('--dry-run')).code, cluster.writes]).toEqual([undefined, []]);
+  });
+
+  test('stops once the release is unhealthy, and then revokes nothing', async () => {
+    override = () => {
+      if (verbs().includes('delete')) [cluster.obstacle, clock] = ['no quorum', clock + 3_600_000];
+      return false;
+    };
+    expect([(await rotate()).code, verbs()]).toEqual([2, ['replace', 'delete']]);
+    override = cluster.obstacle = undefined;
+    expect([(await rotate('--finish')).code, verbs()]).toEqual([1, ['replace', 'delete']]);
+  });
+
+  test('does not switch to a password that the new pods do not get', async () => {
+    const old = secret()['redis-password'];
+    cluster.first = { sha256sum: 'outdated' };
+    expect([(await rotate()).code, secret()['redis-password']]).toEqual([2, old]);
+  });
+
+  test('revokes nothing until its own proxies have restarted', async () => {
+    await rotate();
+    cluster.find('Secret', 'redis').metadata.managedFields = [{ time: '2026-12-24T02:00:00Z' }];
+    const pod = {
+      ...cluster.find('Pod', 'redis-0'),
+      metadata: { ownerReferences: [{ kind: 'ReplicaSet' }] },
+      status: {
+        containerStatuses: [{ state: { running: { startedAt: '2026-12-24T01:00:00Z' } } }],
+      },
+    };
+    cluster.first = {
+      '^get deployments': [{ kind: 'Deployment', metadata: { name: 'redis-proxy' } }, pod],
+      '^rollout restart': '',
+      '^rollout status': failed('stuck'),
+    };
+    expect((await rotate('--finish')).stderr).toContain('stuck');
+    expect(secret()).toHaveProperty('redis-password-other');
+  });
+
+  test("lets the API server refuse to overwrite another's change, as apply does", async () => {
+    const { metadata } = cluster.find('Secret', 'redis');
+    metadata.resourceVersion = '7';
+    override = ({ line, input }) =>
+      /^replace/.test(line) && input.includes('"resourceVersion":"7"') && failed('Conflict');
+    expect([(await rotate()).code, (await apply(USERS)).code, verbs()]).toEqual([1, 1, []]);
+  });
 });

@@ -1,5 +1,5 @@
 import { bytes } from '../../../cli/kube';
-import { compare, listRows, listSteps, planChange } from '../../../cli/operations/diff';
+import { compare, listRows, listSteps, planChange, rowVerdict } from '../../../cli/operations/diff';
 import type { Row } from '../../../cli/topology';
 import { cluster } from '../../../cli/topology/cluster';
 import { sentinel } from '../../../cli/topology/sentinel';
@@ -122,9 +122,16 @@ beforeEach(() => {
 });
 const exposedProxy = { proxy: {}, services: { master: { type: RedisServiceType.NODE_PORT } } };
 const clients = (peer: Peer) => ({ networkPolicy: { allowFrom: [peer] } });
-const mutual = {
-  tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
-};
+const certified = (clientAuthentication: ClientAuthentication) => ({
+  tls: Tls.fromSecret('redis-tls', { clientAuthentication }),
+});
+const oneWay = certified(ClientAuthentication.NONE);
+const optional = certified(ClientAuthentication.OPTIONAL);
+const mutual = certified(ClientAuthentication.REQUIRED);
+const reachable = (props: object): RedisProps => ({
+  proxy: {},
+  services: { master: { type: RedisServiceType.LOAD_BALANCER, ...props } },
+});
 const originating = { ...mutual, proxy: { tls: ProxyTls.ORIGINATE } };
 const anywhere = clients(Peer.podsAnywhere({ app: 'shop' }));
 const redis7 = { engine: Engine.redis('7.2') };
@@ -180,6 +187,24 @@ const SIBLINGS: [rows: string, before: RedisProps, after: RedisProps][] = [
   ['exposure password new-secret', { ...open, ...clients(Peer.pods({ app: 'shop' })) }, {}],
   ['exposure tls', {}, { ...issued('one'), ...exposedProxy }],
   ['exposure password', exposedProxy, open],
+  ['exposure client-auth-required', optional, { ...mutual, ...anywhere }],
+  ['exposure discovery', { passwordlessDiscovery: true }, anywhere],
+  [
+    'exposure new-secret tls',
+    reachable({ loadBalancerSourceRanges: ['10.0.0.0/8'] }),
+    { ...oneWay, ...reachable({}) },
+  ],
+  [
+    'exposure new-secret tls',
+    reachable({ annotations: { 'a.io/load-balancer': 'internal' } }),
+    { ...oneWay, ...reachable({}) },
+  ],
+  ['client-auth-switch', oneWay, mutual],
+  ['client-auth-switch', mutual, oneWay],
+  ['', mutual, optional],
+  ['volatile master-name', cache, { ...cache, masterName: 'other' }],
+  ['combined end-standby more-members', standby, { members: 5 }],
+  ['add-restore', {}, restore({})],
   ['proxy-exposure password new-secret', { ...mutual, ...open }, originating],
   ['proxy-exposure password', originating, { ...mutual, ...open }],
   ['proxy-exposure password proxy-tls', originating, { ...mutual, ...open, proxy: {} }],
@@ -287,6 +312,43 @@ test.each<[string, RedisProps, RegExp, string]>([
   const json = JSON.stringify(renderObjects({ ...props, redisConfig: { hz: 20 } }));
   const after = JSON.parse(json.replaceAll(pattern, patch));
   expect(compare(renderObjects(props), after).plans[0].rows).toMatchObject([{ id }]);
+});
+
+test('a release without persistence cannot be scaled to zero', () => {
+  const objects = renderObjects(cache);
+  const stopped = objects.map((each) =>
+    each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, replicas: 0 } } : each,
+  );
+  expect(compare(objects, stopped).plans[0].rows).toMatchObject([{ id: 'volatile' }]);
+});
+
+test("a restart of all pods selects only the release's members", () => {
+  const { matchLabels } = render().statefulSet.selector;
+  const selector = Object.entries(matchLabels).map((label) => label.join('='));
+  expect(plan({}, open).steps.find(({ id }) => id === 'restart-all')?.actions).toMatchObject([
+    { args: ['delete', 'pods', `--selector=${selector}`] },
+  ]);
+});
+
+// That a row is found protects nothing, unless it stops the change or has the step that matters.
+test.each(
+  Object.entries({
+    impossible:
+      'exposure proxy-exposure remove-module volatile combined other-volumes file-owner ' +
+      'add-restore ip-family missing-members selector add-source fewer-members-with-source',
+    'restart-all': 'password acl tls client-auth-switch master-name discovery',
+    'drop-history': 'engine-downgrade engine-hincrbyfloat',
+    'stop-newer-commands': 'engine-downgrade',
+    'stop-hincrbyfloat': 'engine-hincrbyfloat',
+    'avoid-databases': 'more-databases',
+    'check-ca': 'certificate-source',
+    'client-certificates': 'client-auth-required',
+    'update-clients': 'proxy-tls',
+    'check-source': 'other-source',
+  }),
+)('the answer is %s for: %s', (answer, ids) => {
+  const rows = TABLE.filter((row) => [rowVerdict(row), ...(row.steps ?? [])].includes(answer));
+  expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(ids.split(' ')));
 });
 
 test("password-reuse: the release's password does not become an application's", () => {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { findProblems, listPasswords } from '../../../cli/release';
 import { RELEASE_LABEL } from '../../../lib/internal';
 import type { Json } from '../../support';
-import { type Answer, type Call, failed, type Script } from './kubectl';
+import { type Answer, type Call, failed, isSelected, type Script } from './kubectl';
 
 const KINDS = ['configmaps', 'services', 'statefulsets.apps', 'deployments.apps', 'jobs.batch'];
 const KNOWN = [
@@ -12,8 +12,6 @@ const KNOWN = [
   'poddisruptionbudgets.policy',
 ];
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
-
-const HISTORY = 'cdk8s-redis-ha/history';
 
 const hash = (text: string) => createHash('sha256').update(text).digest('hex');
 const isKind = (word: string, { kind }: Json) => {
@@ -40,6 +38,10 @@ export class FakeCluster {
   silentPod?: string;
   /** Its disk is full. */
   fullPod?: string;
+  /** Why the release could not fail over, although all members are ready. */
+  obstacle?: string;
+  /** Why every switchover fails. */
+  switchoverError?: string;
   /** Why every backup fails. */
   backupError?: string;
   /** The names of the pods that were created, in order. */
@@ -123,7 +125,7 @@ export class FakeCluster {
       ...(observed as object),
       master: this.master,
       members,
-      unhealthy: down && `${down.name} is not ready`,
+      unhealthy: down ? `${down.name} is not ready` : this.obstacle,
       problems: findProblems(observed, { blocking: [], replication: () => [], features: [] }),
     };
   }
@@ -314,11 +316,7 @@ export class FakeCluster {
       );
     if (verb === 'get' && words[1]) return named(words[0], words[1]);
     if (flag('--selector=job-name=')) return [this.backupPod()];
-    const label = line.includes(HISTORY) ? HISTORY : RELEASE_LABEL;
-    if (verb === 'get')
-      return ofKinds(words[0]).filter(
-        ({ metadata }) => !flag('--selector=') || metadata.labels[label],
-      );
+    if (verb === 'get') return ofKinds(words[0]).filter((each) => isSelected(call, each));
     if (line.includes('sha256sum'))
       return named('pod', words[0])
         .passwords[String(args.at(-1))].map((each?: string) => hash(atob(each ?? '')))

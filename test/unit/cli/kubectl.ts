@@ -1,6 +1,8 @@
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { Session } from '../../../cli/session';
+import type { Json } from '../../support';
 
 // A scripted stand-in for kubectl.
 
@@ -75,4 +77,25 @@ export function fakeKubectl(script: Script): Call[] {
   };
   jest.spyOn(childProcess, 'spawn').mockImplementation(spawn as never);
   return calls;
+}
+
+/** Whether an object has the labels in a call's `--selector`, if it has one. */
+export function isSelected({ args }: Call, { metadata: { labels = {} } }: Json): boolean {
+  const terms = args.flatMap((each) => /^--selector=(.*)/.exec(each)?.[1].split(',') ?? []);
+  return terms
+    .map((term) => term.split('='))
+    .every(([key, value]) => key in labels && labels[key] === (value ?? labels[key]));
+}
+
+/** Lets the cluster change while the user reads a command's question, and then agrees. */
+export const duringQuestion = (change: () => unknown) =>
+  jest.spyOn(Session.prototype, 'confirm').mockImplementation(async () => {
+    change();
+    return true;
+  });
+
+/** Makes every wait of this test time out after its first check. */
+export function skipWaits(): void {
+  let now = Date.now();
+  jest.spyOn(Date, 'now').mockImplementation(() => (now += 3_600_000));
 }

@@ -1,4 +1,12 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
@@ -7,7 +15,17 @@ import { Kubectl } from '../../../../cli/kube';
 import { tarEntry } from '../../../../cli/tar';
 import { BackupStore, Redis } from '../../../../lib';
 import type { Json } from '../../../support';
-import { type Answer, type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
+import { statefulSet } from '../cluster';
+import {
+  type Answer,
+  type Call,
+  duringQuestion,
+  failed,
+  fakeKubectl,
+  forbidden,
+  type Script,
+  skipWaits,
+} from '../kubectl';
 import { CTRL_C, DOWN, ENTER, inTerminal } from '../terminal';
 
 // backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
@@ -48,13 +66,15 @@ const at = (name: string) => join(folder, name);
 interface Cluster {
   readonly isMasterLost?: boolean;
   readonly isNodeDown?: boolean;
+  /** Changes what a member's probe prints. */
+  readonly probe?: (text: string, pod: string) => string;
   /** The NetworkPolicies, instead of the release's own. */
   readonly policies?: object[];
   /** Answers instead of the cluster, unless it returns undefined. */
   readonly instead?: (call: Call) => Answer | Promise<Answer>;
 }
 
-function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}): Script {
+function cluster({ isMasterLost, isNodeDown, policies, probe, instead }: Cluster = {}): Script {
   let master = 0;
   const info = (ordinal: number) => {
     if (ordinal === 0 && isMasterLost) return '';
@@ -92,18 +112,20 @@ function cluster({ isMasterLost, isNodeDown, policies, instead }: Cluster = {}):
     if (line.includes('rclone cat')) return RDB;
     if (line.includes('/status.sh')) return COPIES;
     if (line.endsWith('/choose-copy.sh')) master = Number(what.at(-1));
-    return `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(what.at(-1)))}
+    const text = `=== members\n${ADDRESSES.join(' ')}\n=== info\n${info(Number(what.at(-1)))}
 === sentinel\nip\n${ADDRESSES[master]}\n=== quorum\nOK 3\n`;
+    return probe?.(text, what) ?? text;
   };
 }
 
 /** Plays replace.sh, and records whether the old data was saved when it got its order. */
-function replaceScript(): { savedAtOrder?: boolean } {
+function replaceScript(canFreeze = true): { savedAtOrder?: boolean } {
   const seen: { savedAtOrder?: boolean } = {};
   const { exec } = Kubectl.prototype;
   jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {
     const [, command, options = {}] = args;
     if (!command.includes('replace.sh')) return exec.apply(this, args);
+    if (!canFreeze) return '';
     options.onLine?.('state=frozen');
     for await (const chunk of options.input as AsyncIterable<Buffer>) {
       if (!chunk.includes('r')) continue;
@@ -135,6 +157,12 @@ const when = (word: string, answer: Answer) => (call: Call) =>
 const exited = (code: number, text = '') =>
   failed(`${text}\ncommand terminated with exit code ${code}\n`);
 
+const unsynced: Cluster = { probe: (text) => text.replace('status:up', 'status:down') };
+const standby: Cluster = {
+  probe: () => `=== members\n${ADDRESSES.join(' ')}
+=== info\nrole:slave\nmaster_host:east.example.com\ndb0:keys=7\n`,
+};
+
 describe('restore', () => {
   it('replaces the data only after it has saved it', async () => {
     const calls = fakeKubectl(cluster());
@@ -143,6 +171,7 @@ describe('restore', () => {
     expect(JSON.parse(result.output as string)).toMatchObject({ keys: 4001, saved: at('old.rdb') });
     expect(seen.savedAtOrder).toBe(true);
     expect(readFileSync(at('old.rdb'))).toEqual(RDB);
+    expect(statSync(at('old.rdb')).mode & 0o077).toBe(0);
     expectNoHelpers(calls);
   });
 
@@ -156,10 +185,14 @@ describe('restore', () => {
     ],
     ['the save fails', { instead: when('dump.sh', exited(1, 'I/O error')) }, /I\/O error/],
     ['the save is cut short', { instead: when('dump.sh', RDB.subarray(0, 15)) }, /transfer failed/],
+    ['the test load says nothing', { instead: when('load.sh', '') }, /did not respond/],
+    ['a replica is not in sync', unsynced, /redis-1 is not ready/],
+    ['it is a standby', standby, /would overwrite/],
     ['a node is down', { isNodeDown: true }, /redis-2 is unavailable \(its node n2/],
     ['an update is under way', { instead: when('statefulsets.apps', [UPDATING]) }, /an update/],
     ['Jobs are forbidden', { instead: when('create', forbidden('create', 'jobs')) }, /create jobs/],
   ])('changes nothing if %s', async (_, state, reason) => {
+    skipWaits();
     const calls = fakeKubectl(cluster(state));
     const seen = replaceScript();
     const { code, stderr } = await run([...restore(), '--yes']);
@@ -180,6 +213,70 @@ describe('restore', () => {
     const wanted = backup.includes('.') ? at(backup) : backup;
     expect((await run([...restore(wanted), ...words, '--yes'])).stderr).toMatch(reason);
     expect(created(calls, 'Job')).toEqual([]);
+  });
+
+  it('saves nothing until writes have stopped', async () => {
+    fakeKubectl(cluster());
+    replaceScript(false);
+    const { code } = await run([...restore(), '--yes']);
+    expect([code, readdirSync(folder)]).toEqual([1, ['dump.rdb']]);
+  });
+
+  it.each([
+    ['the test load', ['--yes']],
+    ['the question', []],
+  ])('changes nothing if a node fails during %s', async (_, words) => {
+    let isNodeDown = false;
+    duringQuestion(() => (isNodeDown = true));
+    fakeKubectl((call) => {
+      isNodeDown ||= words.length > 0 && call.args.includes('load.sh');
+      return cluster({ isNodeDown })(call);
+    });
+    const seen = replaceScript();
+    const { stderr } = await run([...restore(), ...words]);
+    expect([stderr, seen]).toEqual([expect.stringContaining('redis-2 is unavailable'), {}]);
+  });
+
+  it.each<[string, () => string[]]>([
+    ['already exists', () => ['restore', at('dump.rdb'), '--save-to', at('blank')]],
+    ['not an RDB file', () => restore(at('blank'))],
+    ['omit --from', () => [...restore(), '--from=redis']],
+  ])('starts nothing with the wrong file: %s', async (reason, words) => {
+    writeFileSync(at('blank'), '');
+    const calls = fakeKubectl(cluster());
+    const { stderr } = await run([...words(), '--dry-run']);
+    expect([stderr, created(calls, 'Job')]).toEqual([expect.stringContaining(reason), []]);
+  });
+
+  it('does not take a stray file for the latest backup', async () => {
+    writeFileSync(at('latest'), RDB);
+    fakeKubectl(cluster());
+    const cwd = process.cwd();
+    process.chdir(folder);
+    const { stderr } = await run([...restore('latest'), '--dry-run']).finally(() =>
+      process.chdir(cwd),
+    );
+    expect(stderr).toContain('2026-12-24T02-00-10Z');
+  });
+
+  it('leaves the master its source, if the command is interrupted during the sync', async () => {
+    fakeKubectl(cluster());
+    const seen = replaceScript();
+    const cancellations: object[] = [];
+    jest
+      .spyOn(Kubectl.prototype, 'runAtExit')
+      .mockReturnValue((() => cancellations.push({ ...seen })) as never);
+    await run([...restore(), '--yes']);
+    // The helper's deletion at exit is called off before the master gets its order.
+    expect([cancellations[0], seen]).toEqual([{}, { savedAtOrder: true }]);
+  });
+
+  it('lets only the members connect to the helper, which has all data', async () => {
+    const calls = fakeKubectl(cluster());
+    await run([...restore(), '--dry-run']);
+    expect(created(calls, 'NetworkPolicy')[0].spec.ingress).toMatchObject([
+      { from: [{ podSelector: findObject('StatefulSet').spec.selector }] },
+    ]);
   });
 
   it('does not choose between the data before and after a loss', async () => {
@@ -322,6 +419,55 @@ describe('backup', () => {
     expect(readdirSync(folder)).toEqual(['dump.rdb', 'now.rdb']);
   });
 
+  it('does not overwrite a file that appears during the download', async () => {
+    fakeKubectl(cluster({ instead: () => void writeFileSync(at('now.rdb'), 'mine') }));
+    const { code } = await run(['backup', 'download', '--to', at('now.rdb')]);
+    expect([code, readFileSync(at('now.rdb'), 'utf8')]).toEqual([1, 'mine']);
+  });
+
+  /** redis-0 lists redis-1 as its replica. */
+  const listed = (from: string, to: string): Cluster => ({
+    probe: (text) =>
+      text.replace('db0', 'slave0:ip=10.0.0.2,port=6379,offset=0\ndb0').replace(from, to),
+  });
+  it.each<[Cluster, string[]]>([
+    [listed('', ''), ['redis-1']],
+    [listed('status:up', 'status:down'), ['redis-0']],
+    [listed('role:master', 'role:slave'), []],
+    [{ isMasterLost: true }, []],
+    [standby, []],
+  ])('downloads from no replica that may be outdated, case %#', async (state, sources) => {
+    const calls = fakeKubectl(cluster(state));
+    await run(['backup', 'download', '--to', at('now.rdb')]);
+    expect(calls.flatMap(({ args }) => (args.includes('dump.sh') ? args[1] : []))).toEqual(sources);
+  });
+
+  it.each([
+    [[], ['redis-backup']],
+    [['--accept-fewer-keys'], []],
+    [['--accept-fewer-keys', '--dry-run'], []],
+    [['--accept-fewer-keys', '--yes'], ['accept-fewer-keys']],
+  ])('lets good backups be pruned only with consent: %j', async (words, jobs) => {
+    const instead = ({ args }: Call) => (args[1] === 'jobs.batch' ? '' : undefined);
+    const calls = fakeKubectl(cluster({ instead }));
+    await run(['backup', 'create', ...words]);
+    const started = calls.flatMap(({ line }) => /^create job (\S+)-\w+ \S+$/.exec(line)?.[1] ?? []);
+    expect(started).toEqual(jobs);
+  });
+
+  it('does not delete an outdated Job while it runs', async () => {
+    const labels = { 'app.kubernetes.io/component': 'backup', 'job-name': 'redis-backup-1' };
+    const metadata = { name: 'redis-backup-1', labels };
+    const found = [
+      { kind: 'Job', metadata, spec: { template: { spec: {} } } },
+      { kind: 'Pod', metadata, status: { containerStatuses: [{ state: { running: {} } }] } },
+    ];
+    const instead = ({ args }: Call) => ({ 'jobs.batch,pods': found, 'jobs.batch': '' })[args[1]];
+    const calls = fakeKubectl(cluster({ instead }));
+    expect((await run(['backup', 'create'])).stderr).toContain('already running');
+    expect(calls.filter(({ args }) => args[0] === 'delete')).toEqual([]);
+  });
+
   it('asks in a terminal, and creates no Job without a yes @gate', async () => {
     const calls: Call[] = [];
     const { screen, code } = await inTerminal(['backup', 'create'], {
@@ -372,6 +518,8 @@ RequestID: , HostID: , api error Forbidden: Forbidden
 });
 
 describe('promote', () => {
+  const emptied = (pods: RegExp) => (text: string, pod: string) =>
+    pods.test(pod) ? text.replace(/db0.*/, '') : text;
   const chosen = (calls: readonly Call[]) =>
     calls.filter(({ line }) => line.endsWith('/choose-copy.sh')).map(({ args }) => args[1]);
 
@@ -380,6 +528,8 @@ describe('promote', () => {
     [['--to', 'redis-0'], { isMasterLost: true }, 1],
     [['--to', 'redis-1', '--dry-run'], { isMasterLost: true }, undefined],
     [['--to', 'redis-1'], {}, 1],
+    [['--to', 'redis-1'], { isMasterLost: true, probe: emptied(/1/) }, 1],
+    [['--to', 'redis-1'], { isMasterLost: true, probe: emptied(/./) }, 1],
     [[], {}, undefined],
   ])('--yes %j promotes nobody in %j', async (words, state, code) => {
     const calls = fakeKubectl(cluster(state));
@@ -415,14 +565,11 @@ describe('promote', () => {
     ['choice=redis-1', { next: 'redis-1', notes: [] }],
     ['warning=too small', { notes: ['WARNING: too small'] }],
   ])('plans for a standby whose script prints %s', async (last, plan) => {
-    const probe = `=== members\n${ADDRESSES.join(' ')}
-=== info\nrole:slave\nmaster_host:east.example.com\ndb0:keys=7\n`;
-    const instead = ({ args, line }: Call) => {
-      if (!line.endsWith('/promote.sh --two-masters --dry-run'))
-        return args[0] === 'exec' ? probe : undefined;
+    const instead = ({ line }: Call) => {
+      if (!line.endsWith('/promote.sh --two-masters --dry-run')) return undefined;
       return `pod=redis-1 state=synced keys=7 as_of=-\n${last}\n`;
     };
-    fakeKubectl(cluster({ instead }));
+    fakeKubectl(cluster({ ...standby, instead }));
     const { output = '' } = await run('promote --two-masters --dry-run -o json'.split(' '));
     expect(JSON.parse(output)).toEqual({
       ...plan,
@@ -430,6 +577,17 @@ describe('promote', () => {
       candidates: ['redis-0', 'redis-1', 'redis-2'],
       copies: [{ pod: 'redis-1', state: 'synced', keys: 7 }],
     });
+  });
+
+  it.each([
+    ['standby', ['redis-1 --dry-run', 'redis-1']],
+    ['migration', []],
+  ])('allows no second master beside the source of a %s', async (source, runs) => {
+    skipWaits();
+    const instead = when('statefulsets.apps', [statefulSet('shop', {}, { source })]);
+    const calls = fakeKubectl(cluster({ ...standby, instead }));
+    await run(['promote', '--yes', '--to', 'redis-1']);
+    expect(calls.flatMap(({ line }) => /\/promote\.sh (.*)$/.exec(line)?.[1] ?? [])).toEqual(runs);
   });
 
   it('promotes a replica while the first member keeps crashing', async () => {

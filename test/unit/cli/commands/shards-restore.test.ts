@@ -3,13 +3,14 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { App, Chart } from 'cdk8s';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
 import { tarEntry, tarHeader } from '../../../../cli/tar';
 import { BackupStore, RedisCluster } from '../../../../lib';
 import type { Json } from '../../../support';
-import { type Answer, type Call, failed } from '../kubectl';
+import { type Answer, type Call, failed, skipWaits } from '../kubectl';
 import { ShardedCluster } from '../sharded-cluster';
 
 // backup download and restore with scripted shards. test/servers/shards-backup.test.ts runs their
@@ -33,6 +34,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
+/** A gate takes a while to close, so that the command can act too early. */
+const GATE_MS = 50;
+
 const HELPER = {
   metadata: { name: 'helper' },
   status: { podIP: '10.1.0.9', containerStatuses: [{ name: 'helper', state: { running: {} } }] },
@@ -42,7 +46,7 @@ const variable = ({ args }: Call, name: string) =>
   args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
 
 /** Three shards. Records the closed gates and the saved file at the time of each replacement. */
-function shards(instead?: (call: Call) => Answer) {
+function shards(instead?: (call: Call) => Answer, stoppingPod?: string) {
   const fake = new ShardedCluster();
   const closed = new Set<string>();
   const replaced: object[] = [];
@@ -66,8 +70,10 @@ function shards(instead?: (call: Call) => Answer) {
   jest.spyOn(Kubectl.prototype, 'exec').mockImplementation(async function (this: Kubectl, ...args) {
     const [pod, command, { input, onLine } = {}] = args;
     if (!command.includes('gate.sh')) return exec.apply(this, args);
-    closed.add(pod);
+    await sleep(GATE_MS);
     onLine?.('state=closed');
+    if (pod === stoppingPod) return '';
+    closed.add(pod);
     await finished((input as NodeJS.ReadableStream).resume());
     closed.delete(pod);
     return '';
@@ -80,6 +86,11 @@ function loseShard(fake: ShardedCluster): void {
   fake.ghosts = [`${'f'.repeat(40)} :0@0 master,fail,noaddr - 0 0 1 disconnected ${slots}`];
   fake.member(1, 0).slots = '';
   fake.problem = 'lost-shard: shard 1 has lost its volumes';
+}
+
+function moveSlot(fake: ShardedCluster): void {
+  fake.member(0, 0).slots = '0-5461';
+  fake.member(1, 0).slots = '5462-10921';
 }
 
 const restore = (backup: string, ...words: string[]) =>
@@ -171,6 +182,53 @@ describe('restore', () => {
     expect([replaced, closed.size, readdirSync(folder)]).toEqual([[], 0, ['backup']]);
   });
 
+  it('saves no shard while its clients can still write', async () => {
+    const saves: boolean[] = [];
+    const { closed } = shards(({ args }) => {
+      if (args.includes('dump.sh')) saves.push(closed.has(args[1]));
+      return undefined;
+    });
+    await restore(at('backup'));
+    expect(saves).toEqual([true, true, true]);
+  });
+
+  it('changes nothing once a master no longer blocks its clients', async () => {
+    const { replaced } = shards(undefined, 'redis-shard0-0');
+    expect([(await restore(at('backup'))).code, replaced]).toEqual([1, []]);
+  });
+
+  it.each<[string, (fake: ShardedCluster) => unknown]>([
+    ['keys have moved', moveSlot],
+    ['the manager says', (fake) => Object.assign(fake, { problem: 'no-room: shard 0 is full' })],
+    ['redis-shard1-1', (fake) => Object.assign(fake.member(1, 1), { heldBack: true })],
+  ])('checks the shards again after the test load: %s', async (reason, change) => {
+    skipWaits();
+    const { fake, replaced } = shards(({ args }) => {
+      if (args.includes('check')) change(fake);
+      return undefined;
+    });
+    const { stderr } = await restore(at('backup'));
+    expect([stderr, replaced]).toEqual([expect.stringContaining(reason), []]);
+  });
+
+  it('gives no lost slots away while another shard has no master', async () => {
+    skipWaits();
+    const { fake, replaced } = shards();
+    loseShard(fake);
+    fake.member(2, 0).silent = 'dead';
+    const { stderr } = await restore('empty', '--shard=1');
+    expect([stderr, replaced]).toEqual([expect.stringContaining('shard 2 has no master'), []]);
+  });
+
+  it.each([
+    ['notes.txt', HALVES],
+    ['shards.txt', '../dump.rdb 10 0-16383\n'],
+  ])('refuses an archive that begins with %s: %j', async (name, index) => {
+    writeFileSync(at('backup'), tarEntry(name, Buffer.from(index)));
+    const { replaced } = shards();
+    expect([(await restore(at('backup'))).code, replaced]).toEqual([1, []]);
+  });
+
   it('lets clients in again after a failure, and names the saved file', async () => {
     const { closed } = shards(({ args }) => (args.includes('replace') ? failed('EOF') : undefined));
     const { stderr = '', code } = await restore(at('backup'));
@@ -208,19 +266,24 @@ describe('backup download', () => {
   it.each<[string, (fake: ShardedCluster) => void]>([
     ['slots move', (fake) => Object.assign(fake.member(0, 0), { moving: true })],
     ['a shard is lost', loseShard],
-    [
-      'slots have moved',
-      (fake) => {
-        fake.member(0, 0).slots = '0-5461';
-        fake.member(1, 0).slots = '5462-10921';
-      },
-    ],
+    ['slots have moved', moveSlot],
   ])('keeps no file if %s meanwhile', async (_, change) => {
     const { fake } = shards(({ args }) => {
       if (args[1] === 'redis-shard2-1' && args.includes('dump.sh')) change(fake);
       return undefined;
     });
     expect([(await download()).code, readdirSync(folder)]).toEqual([1, ['backup']]);
+  });
+
+  it('writes no file that lacks a shard', async () => {
+    loseShard(shards().fake);
+    expect([(await download()).code, readdirSync(folder)]).toEqual([1, ['backup']]);
+  });
+
+  it('saves the master of a replica that is not in sync', async () => {
+    shards().fake.member(1, 1).heldBack = true;
+    await download();
+    expect(untar('now.tar', 'shard1.rdb')).toContain('redis-shard1-0');
   });
 
   it('writes sizes from 8 GiB on as tar reads them', () => {

@@ -3,9 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
+import { Kubectl } from '../../../../cli/kube';
+import { findRelease } from '../../../../cli/release';
+import { planPromotion } from '../../../../cli/topology/cluster/promotion';
+import { readUndrained } from '../../../../cli/topology/cluster/scaling';
 import type { ClusterStatus } from '../../../../cli/topology/cluster/status';
+import { planSwitchover, switchOver } from '../../../../cli/topology/cluster/switchover';
+import type { Json } from '../../../support';
 import { cluster } from '../cluster';
-import { fakeKubectl } from '../kubectl';
+import { duringQuestion, fakeKubectl, skipWaits } from '../kubectl';
 import { ShardedCluster } from '../sharded-cluster';
 
 async function readStatus(): Promise<ClusterStatus & { code?: number }> {
@@ -154,9 +160,71 @@ describe('switchover', () => {
     const { stderr } = await run(['switchover', '-y', ...(words.match(/\S+/g) ?? [])]);
     expect([stderr, fake.failovers]).toEqual([expect.stringContaining(message), []]);
   });
+
+  it.each<[string, (fake: ShardedCluster) => unknown]>([
+    ['keeps losing its replicas', (fake) => Object.assign(fake, { ages: [1] })],
+    ['slots are moving', (fake) => Object.assign(fake.member(1, 0), { moving: true })],
+    ['no replica is in sync', (fake) => Object.assign(fake.member(1, 1), { heldBack: true })],
+  ])('checks again after its question, even with --force: %s', async (message, change) => {
+    const fake = new ShardedCluster();
+    skipWaits();
+    duringQuestion(() => change(fake));
+    const { stderr } = await run(['switchover', '--shard=1', '--force']);
+    expect([stderr, fake.failovers]).toEqual([expect.stringContaining(message), []]);
+  });
+
+  it('refuses during an update', async () => {
+    new ShardedCluster();
+    const status: Json = { ...(await readStatus()), update: {} };
+    expect(() => planSwitchover(status, 'redis-shard1-1', false)).toThrow('an update');
+  });
+
+  it("leaves the master's volume alone if the replica is not elected", async () => {
+    new ShardedCluster().instead = ({ line }) => (line.includes('FAILOVER') ? '' : undefined);
+    const afterHandover = jest.fn();
+    const plan = { from: 'redis-shard1-0', to: 'redis-shard1-1', force: true, afterHandover };
+    await expect(switchOver(await findRelease(new Kubectl({})), plan)).rejects.toThrow('in time');
+    expect(afterHandover).not.toHaveBeenCalled();
+  });
+});
+
+test.each<[string, (fake: ShardedCluster) => unknown]>([
+  ['it is part of a move', (fake) => Object.assign(fake.member(3, 0), { moving: true })],
+  ['some slots have no owner', (fake) => Object.assign(fake.member(2, 0), { slots: '10922' })],
+  [
+    'it owns a slot, although the manager is ready',
+    (fake) => {
+      fake.problem = '';
+      fake.member(2, 0).slots = '10922-16382';
+      fake.member(3, 0).slots = '16383';
+    },
+  ],
+  ['the manager is starting', (fake) => Object.assign(fake, { problem: 'starting: now' })],
+])('a shard does not count as drained while %s', async (_, change) => {
+  const fake = Object.assign(new ShardedCluster(4, 3, 3), { problem: 'waiting: for a pod' });
+  const read = () => readUndrained(new Kubectl({}), 'redis', 3);
+  expect(await read()).toBeUndefined();
+  change(fake);
+  expect(await read()).toBeDefined();
 });
 
 describe('promote', () => {
+  it('does not replace a master that has returned during the question', async () => {
+    const fake = headless();
+    duringQuestion(() => delete fake.member(1, 0).silent);
+    const { code } = await run(['promote', '--to', 'redis-shard1-1']);
+    expect([code, fake.failovers]).toEqual([1, []]);
+  });
+
+  it('does not prefer an empty replica to one with keys', async () => {
+    headless();
+    const status: Json = await readStatus();
+    const empty = { ...status.members[3], name: 'redis-shard1-2', keys: 0 };
+    status.members.push(empty);
+    const options = { to: empty.name, group: empty.group, twoMasters: false };
+    await expect(planPromotion({} as Json, status, options)).rejects.toThrow(/redis-shard1-1$/);
+  });
+
   it('leaves the choice to a person, even of the only replica', async () => {
     const fake = headless();
     const { stderr, code } = await run(['promote', '--shard', '1', '-y']);

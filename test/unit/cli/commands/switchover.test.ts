@@ -1,6 +1,9 @@
 import { run } from '../../../../cli';
-import { answer, cluster, type Faults } from '../cluster';
-import { type Call, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
+import { Kubectl } from '../../../../cli/kube';
+import { findRelease } from '../../../../cli/release';
+import { switchOver } from '../../../../cli/topology/sentinel/switchover';
+import { answer, cluster, type Faults, statefulSet } from '../cluster';
+import { type Call, duringQuestion, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
 import { CTRL_C, inTerminal } from '../terminal';
 
 const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
@@ -57,6 +60,14 @@ test('a switchover that fails gives the replica its priority back', async () => 
   expect(calls.at(-1)?.line).toMatch(/^exec redis-2 .*configure replica-priority .* 10 100$/s);
 });
 
+const other = {
+  ...statefulSet(),
+  metadata: { name: 'other', labels: { 'cdk8s-redis-ha/release': 'other' } },
+};
+const FORCED = ['-y', '--force'];
+const everywhere = (text: string, replacement: string): Faults => ({
+  answers: [0, 1, 2].map((ordinal) => answer(ordinal).replace(text, replacement)),
+});
 const stale = answer(0).replace('master_repl_offset:100', 'master_repl_offset:99999999');
 
 test.each<[string[], Faults, string, number]>([
@@ -93,6 +104,11 @@ test.each<[string[], Faults, string, number]>([
     'choose redis-2',
     1,
   ],
+  [FORCED, { statefulSets: [statefulSet(), other] }, 'several releases', 1],
+  [FORCED, { spec: { replicas: 1 } }, 'one member', 1],
+  [FORCED, everywhere('OK 3', 'NOQUORUM'), 'cannot elect', 1],
+  [FORCED, everywhere('status:up', 'status:down'), 'no replica is in sync', 1],
+  [FORCED, everywhere('ip\n10.0.0.1', 'ip\n'), 'no master', 1],
   [[], {}, 'cannot prompt without a terminal', 1],
   [['--dry-run', '-y'], {}, 'dry run', 0],
   [['--to', 'redis-0'], {}, 'redis-0 is already the master', 0],
@@ -101,6 +117,25 @@ test.each<[string[], Faults, string, number]>([
   const { output = '', stderr = '', code = 0 } = await run(['switchover', ...words]);
   expect([stderr + output, code]).toEqual([expect.stringContaining(message), expected]);
   expect(calls.filter(isChange)).toEqual([]);
+});
+
+test.each<[string, Faults]>([
+  ['has just changed', { answers: [0, 1, 2].map((ordinal) => answer(ordinal, { master: 1 })) }],
+  ['redis-1 is not running', { pods: { 1: { phase: 'Pending' } } }],
+])('checks again after its question: %s', async (message, later) => {
+  const faults = {};
+  duringQuestion(() => Object.assign(faults, later));
+  const calls = fakeKubectl((call) => cluster(faults)(call));
+  const { stderr } = await run(['switchover', '--to', 'redis-2']);
+  expect([stderr, calls.filter(isChange)]).toEqual([expect.stringContaining(message), []]);
+});
+
+test("leaves the master's volume alone if no other member accepts writes", async () => {
+  fakeKubectl(cluster({ first: { 'CONFIG SET': 'OK\n', 'state=measuring': '' } }));
+  const afterHandover = jest.fn();
+  const plan = { from: 'redis-0', to: 'redis-2', force: true, afterHandover };
+  await expect(switchOver(await findRelease(new Kubectl({})), plan)).rejects.toThrow('no member');
+  expect(afterHandover).not.toHaveBeenCalled();
 });
 
 test('--force goes on although a member is down', async () => {

@@ -1,8 +1,8 @@
 import { run } from '../../../../cli';
 import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../../lib';
 import { type Json, render } from '../../../support';
-import { labels } from '../cluster';
-import { failed, fakeKubectl, forbidden, type Script } from '../kubectl';
+import { labels, statefulSet } from '../cluster';
+import { failed, fakeKubectl, forbidden, isSelected, type Script } from '../kubectl';
 import { ENTER, inTerminal } from '../terminal';
 
 const object = (kind: string, name: string, more: Json = {}) => ({
@@ -23,16 +23,21 @@ function namespace(props: RedisProps = {}, others: Json[] = [], generated = ['se
   ];
   const reference = ({ kind, metadata }: Json) => `${kind.toLowerCase()}/${metadata.name}`;
   const labeled = [...generated];
-  const script: Script = ({ args: [verb, kinds, ...rest], line }) => {
+  const script: Script = (call) => {
+    const {
+      args: [verb, kinds, ...rest],
+      line,
+    } = call;
     if (verb === 'label') labeled.push(kinds);
     if (['api-resources', 'label', 'annotate'].includes(verb)) return '';
     if (kinds === 'secrets')
-      return labeled.filter((each) => objects.map(reference).includes(each)).join('\n');
-    if (kinds === 'pods' || line.includes('/history')) return [];
-    if (verb === 'get')
-      return objects.filter(
-        ({ metadata }) => !line.includes('--selector') || metadata.labels['cdk8s-redis-ha/release'],
-      );
+      return objects
+        .filter(({ kind }) => kind === 'Secret')
+        .filter((each) => labeled.includes(reference(each)) || isSelected(call, each))
+        .map(reference)
+        .join('\n');
+    if (kinds === 'pods') return [];
+    if (verb === 'get') return objects.filter((each) => isSelected(call, each));
     const names = [kinds, ...rest].map((each) => each.replace(/\..*\//, '/'));
     if (!line.includes('--dry-run'))
       objects = objects.filter((each) => !names.includes(reference(each)));
@@ -57,6 +62,46 @@ test('keeps and lists the data and the Secrets, and can delete them later', asyn
     expect(output).toContain(`  ${each}: `);
   await run(['uninstall', '--yes', '--delete-data']);
   expect(left()).toEqual(['secret/tls']);
+});
+
+test("keeps its history until --delete-data, and never touches another release's objects", async () => {
+  const revision = (release: string) =>
+    object('ConfigMap', `${release}-revision-1`, {
+      metadata: { labels: { 'cdk8s-redis-ha/history': release } },
+      data: { 'manifests.json': '[]' },
+    });
+  const metadata = { labels: { 'cdk8s-redis-ha/release': 'other' } };
+  const { script, left } = namespace({}, [
+    ...render({}, 'other', 'shop').objects,
+    object('PersistentVolumeClaim', 'data-other-0', { metadata }),
+    object('Secret', 'other-unused', { metadata }),
+    ...['redis', 'other'].map(revision),
+  ]);
+  const others = left().filter((each) => each.includes('other'));
+  fakeKubectl(script);
+  await run(['uninstall', 'redis', '--yes']);
+  expect(left()).toContain('configmap/redis-revision-1');
+  await run(['uninstall', 'redis', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/tls', ...others]);
+});
+
+test("--delete-data spares a backup PVC that is named like a member's", async () => {
+  const backup = { ...FULL.backup, to: BackupStore.volume('data-redis-shard0-0') };
+  const claim = object('PersistentVolumeClaim', 'data-redis-shard0-0', {
+    metadata: { labels: {} },
+  });
+  const { script, left } = namespace({ backup }, [claim]);
+  fakeKubectl(script);
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/tls', 'persistentvolumeclaim/data-redis-shard0-0']);
+});
+
+test.each(['secrets', 'daemonsets'])('keeps the Secrets if it may not list %s', async (kind) => {
+  const certificate = object('Certificate', 'redis', { spec: { secretName: 'tls' } });
+  const { script, left } = namespace({}, [certificate]);
+  fakeKubectl((call) => (call.args[1].includes(kind) ? forbidden('list', kind) : script(call)));
+  await run(['uninstall', '--yes', '--delete-data']);
+  expect(left()).toEqual(['secret/redis', 'secret/tls']);
 });
 
 test('a PVC that Kubernetes would delete with its owner does not count as kept', async () => {
@@ -149,6 +194,7 @@ const oldPod = object('Pod', 'redis-0', {
   metadata: { labels: { ...labels, 'controller-revision-hash': 'old' } },
   spec: cache.objects.find(({ kind }: Json) => kind === 'StatefulSet').spec.template.spec,
 });
+const newer = { kind: 'StatefulSet', ...statefulSet('shop', {}, { topology: 'ring' }) };
 const doomed = object('PersistentVolumeClaim', 'data-redis-1', {
   metadata: { deletionTimestamp: 'now' },
 });
@@ -160,6 +206,8 @@ test.each<[string[], RedisProps, Json[], string]>([
   [['-y'], { storage: deleting }, [], 'would be lost'],
   [['-y'], { redisConfig: { appendonly: 'no' } }, [], 'would be lost'],
   [['-y'], { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }, [], 'Flux manages redis'],
+  [['-y'], { labels: { 'meta.helm.sh/release-name': 'a' } }, [], 'Helm manages redis'],
+  [['-y', '--delete-data'], {}, [newer], 'ring'],
   [['-y'], {}, [ofCache], 'specify one of redis, cache'],
   [['-y', '--delete-data', '--dry-run'], {}, [], 'dry run'],
   [[], {}, [], 'without a terminal'],
