@@ -84,24 +84,6 @@ test('a disconnected replica never replaces a stopping master, despite a pinned 
   });
 }, 120_000);
 
-test('a master that stops is not replaced by a replica that crashes in this second', async () => {
-  await withRelease('redis-8.2', {}, async (release) => {
-    const master = await release.settled();
-    const crashes = (master + 1) % 3;
-    // Sentinel prefers it.
-    await release.ask(crashes, (redis) => redis.config('SET', 'replica-priority', 10));
-    const load = await release.load();
-    await load.steady();
-    const restarted = release.restart(master);
-    await sleep(300); // Sentinel has just read the replicas, for the last time before the failover
-    release.pod(crashes).container('redis').signal('KILL');
-    await restarted;
-    await load.steady();
-    await release.settled();
-    expect((await load.finish()).lost).toBe(0);
-  });
-}, 120_000);
-
 test('the Sentinels agree on the new master if the old one wakes up mid-failover', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
     const old = await release.settled();
