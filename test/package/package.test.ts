@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { devDependencies, name, peerDependencies } from '../../package.json';
+import { devDependencies, name, overrides, peerDependencies } from '../../package.json';
 import { root, synthesize } from '../manifests/releases';
 
 // The published package: packed, installed in an empty project, compiled and run there.
@@ -34,7 +34,8 @@ function install(project: string, { cdk8s, constructs }: typeof peerDependencies
   const dependencies = { cdk8s, constructs, [name]: `file:../${packed.filename}` };
   writeFileSync(
     join(project, 'package.json'),
-    JSON.stringify({ name: 'app', private: true, dependencies }),
+    // Without the overrides, the oldest cdk8s brings a release tool and its unpinned dependencies.
+    JSON.stringify({ name: 'app', private: true, dependencies, overrides }),
   );
   run(project, 'npm', 'install', cache, '--no-audit', '--no-fund', '--ignore-scripts');
 }
@@ -81,7 +82,8 @@ test('it brings its peers, and one bundled package without dependencies', () => 
   expect(Object.keys(packages[`node_modules/${name}`].dependencies)).toEqual(['cron-validator']);
   const bundled = packages[`node_modules/${name}/node_modules/cron-validator`];
   expect([bundled.inBundle, bundled.dependencies]).toEqual([true, undefined]);
-  expect(Object.keys(packages).length).toBeLessThanOrEqual(8);
+  const { 'node_modules/backport': _emptyOverride, ...real } = packages;
+  expect(Object.keys(real).length).toBeLessThanOrEqual(8);
 });
 
 describe.each([
