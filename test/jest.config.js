@@ -45,6 +45,8 @@ const common = {
 /** @type {import('jest').Config} */
 module.exports = {
   rootDir,
+  // On a busy machine, a worker can need more than the default half second to exit.
+  workerGracefulExitTimeout: 30_000,
   projects: [
     {
       ...common,
