@@ -36,7 +36,7 @@ const VERBS: Record<string, Row> = {
     readOnly: denied('(create|patch)'),
     nodeDown: [2, /nothing was changed, because redis-\d is not/],
   },
-  'diff changed.k8s.yaml': {
+  'diff changed.k8s.yaml --allow-new': {
     noRelease: [0, /^New:/],
     readOnly: denied('(create|patch)'),
     nodeDown: [0, /slowlog-max-len/],
