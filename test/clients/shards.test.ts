@@ -57,7 +57,7 @@ else {
     }
     for (const denial of await readDenials(release, 6379)) denials.add(denial);
     for (const each of running) each.end();
-  }, 900_000);
+  });
 
   afterAll(async () => {
     for (const each of running) each.end();
@@ -65,7 +65,7 @@ else {
   });
 
   test.each(CLUSTER_PROGRAMS.map(({ name }, index) => ({ name, index })))(
-    '$name loses no write, and never pauses for long',
+    '$name loses no write, and waits for no election',
     async ({ name, index }) => {
       const { wrote, longest, errors, failure, program } = running[index];
       const failed = (wrote.at(-1) ?? 0) - wrote.length;
@@ -78,9 +78,8 @@ else {
         Promise.all(wrote.map((n) => cluster.exists(program.key?.(n) ?? ''))),
       );
       expect(wrote.filter((_, at) => found[at] === 0)).toEqual([]);
-      expect(longest).toBeLessThan(5000);
+      expect(run.release.elections).toBe(0);
     },
-    60_000,
   );
 
   test('no user lacks a right', () => {

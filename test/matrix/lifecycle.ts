@@ -40,7 +40,7 @@ const SOURCE = 50;
 /** A key that the release has before its first write, from a restore or from a standby's source. */
 const INHERITED = 'load:inherited';
 
-const answer = <T>(question: () => Promise<T>) => until('an answer', 20, question);
+const answer = <T>(question: () => Promise<T>) => until('an answer', 60, question);
 
 class Lifecycle {
   event = 'synth';
@@ -83,9 +83,7 @@ class Lifecycle {
     this.event = 'crash of the master';
     await this.finish(await this.write());
     await this.expectAllWrites();
-    const crashed = this.release.pod(await this.release.settled()).container('redis');
-    crashed.signal('KILL');
-    await until('the restart of the container', 10, () => crashed.restarts > 0);
+    await this.release.killRedis(await this.release.settled());
     await this.comeBack(!isAlone || hasAof);
     await this.expectAllWrites();
 
@@ -165,7 +163,7 @@ class Lifecycle {
     release.apply(this.synthesized(host)[0].props);
     this.source = this.runSource();
     const login = { password: 'of-the-source' };
-    await until('the source', 20, () =>
+    await until('the source', 60, () =>
       release.askAt(host, 6379, (redis) => redis.set(INHERITED, 'yes'), login),
     );
     this.hasInherited = true;
@@ -254,13 +252,13 @@ class Lifecycle {
     const { release } = this;
     const master = await release.settled(90);
     // On a busy machine, a question can time out. Only answers count.
-    const masters = await until('an answer of the master', 20, async () => {
+    const masters = await until('an answer of the master', 60, async () => {
       const found = await release.masters();
       return found.length > 0 && found;
     });
     deepStrictEqual(masters, [master]);
     const replicas = release.members - 1;
-    await until('all replicas have all writes', 20, () =>
+    await until('all replicas have all writes', 60, () =>
       release.ask(master, async (redis) => {
         await redis.set('load:marker', Date.now());
         return (await redis.wait(replicas, 1000)) >= replicas;

@@ -51,8 +51,6 @@ export interface ScenarioChange {
   /** The steps that are up to a person. */
   readonly manualSteps?: { readonly [id: string]: Hook | undefined };
   readonly check?: Hook;
-  /** The longest pause of writes, in seconds. @default 3, or no limit if all pods are down */
-  readonly pause?: number;
 }
 
 export interface Scenario {
@@ -61,8 +59,8 @@ export interface Scenario {
   readonly props?: ScenarioChange['to'];
   /** Whether the release replicates from servers that the test starts. */
   readonly hasSource?: boolean;
-  /** Whether it runs without `CHANGES=all`. */
-  readonly sample?: boolean;
+  /** Whether it runs in the gate, instead of the soak. */
+  readonly gate?: boolean;
   readonly changes: readonly ScenarioChange[];
 }
 
@@ -148,7 +146,7 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'everyday changes',
     engine: 'redis-8.2',
     props: { auth: Auth.none() },
-    sample: true,
+    gate: true,
     changes: [
       { rows: ['password'], to: { auth: Auth.fromSecret() } },
       {
@@ -170,10 +168,10 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'three and five members',
     engine: 'redis-8.2',
-    sample: true,
+    gate: true,
     changes: [
-      { rows: ['more-members'], to: { members: 5 }, pause: 10 },
-      { rows: ['fewer-members'], to: { members: 3 }, prepare: makeLastMemberMaster, pause: 10 },
+      { rows: ['more-members'], to: { members: 5 } },
+      { rows: ['fewer-members'], to: { members: 3 }, prepare: makeLastMemberMaster },
     ],
   },
   {
@@ -181,9 +179,9 @@ export const SCENARIOS: readonly Scenario[] = [
     engine: 'redis-8.2',
     props: { members: 1 },
     changes: [
-      { rows: ['more-members'], to: { members: 3 }, live: true, pause: 10 },
+      { rows: ['more-members'], to: { members: 3 }, live: true },
       { rows: ['fewer-members'], to: { members: 1 }, prepare: makeLastMemberMaster },
-      { rows: ['more-members'], to: { members: 5 }, live: true, pause: 10 },
+      { rows: ['more-members'], to: { members: 5 }, live: true },
       { rows: ['fewer-members'], to: { members: 1 }, prepare: makeLastMemberMaster },
     ],
   },
@@ -417,9 +415,7 @@ export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'strict failover settings',
     engine: 'redis-8.2',
-    changes: [
-      { rows: ['all-replicas-required'], to: { failover: { minReplicasToWrite: 2 } }, pause: 20 },
-    ],
+    changes: [{ rows: ['all-replicas-required'], to: { failover: { minReplicasToWrite: 2 } } }],
   },
   {
     name: 'Redis versions',
@@ -492,7 +488,7 @@ export const SCENARIOS: readonly Scenario[] = [
     engine: 'redis-8.2',
     props: { storage: RedisStorage.emptyDir(), members: 1 },
     changes: [
-      { rows: ['more-members'], to: { members: 3 }, live: true, pause: 10 },
+      { rows: ['more-members'], to: { members: 3 }, live: true },
       { rows: ['settings'], to: { storage: RedisStorage.emptyDir({ sizeLimit: '20Gi' }) } },
       {
         rows: ['volatile'],
@@ -563,7 +559,6 @@ export const SCENARIOS: readonly Scenario[] = [
         rows: ['end-standby'],
         to: { standby: undefined },
         prepare: (context) => context.stopSource(),
-        pause: Number.POSITIVE_INFINITY,
       },
     ],
   },

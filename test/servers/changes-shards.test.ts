@@ -1,7 +1,5 @@
-/** @engines redis-8.6 valkey-9.1 */
-
 // Runs the table of changes on clusters with old keys, under writes: `diff` must find the rows, and
-// its steps must lose nothing. `npm run changes` runs all scenarios; otherwise a sample runs.
+// its steps must lose nothing.
 
 import { compare, listRows } from '../../cli/operations/diff';
 import { Auth, type RedisClusterProps, Tls } from '../../lib';
@@ -20,7 +18,8 @@ interface Change {
 interface Scenario {
   readonly name: string;
   readonly engine: string;
-  readonly sample?: boolean;
+  /** Whether it runs in the gate, instead of the soak. */
+  readonly gate?: boolean;
   readonly changes: readonly Change[];
 }
 
@@ -28,7 +27,7 @@ const SCENARIOS: readonly Scenario[] = [
   {
     name: 'scaling as `apply` does it',
     engine: 'valkey-9.1',
-    sample: true,
+    gate: true,
     changes: [
       { rows: ['more-shards'], to: { shards: 4 } },
       { rows: ['remove-slots'], to: { shards: 3 } },
@@ -104,9 +103,9 @@ async function makeChange(run: ShardsRun, before: RedisClusterProps, change: Cha
 
 jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
 
-test.each(SCENARIOS.filter(({ sample }) => sample || process.env.CHANGES === 'all'))(
-  '$name',
-  async ({ name, engine, changes }) => {
+test.each(SCENARIOS.map((each) => [`${each.name}${each.gate ? '' : ' @soak'}`, each] as const))(
+  '%s',
+  async (_, { name, engine, changes }) => {
     const run = new ShardsRun({ engine: requireEngine(engine) });
     const { release } = run;
     const certificate = new Authority(release.folder).sign({ name: 'redis.shop.svc', serial: 1 });
@@ -122,5 +121,4 @@ test.each(SCENARIOS.filter(({ sample }) => sample || process.env.CHANGES === 'al
       await release.close();
     }
   },
-  1_200_000,
 );

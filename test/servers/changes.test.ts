@@ -1,8 +1,5 @@
-/** @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-8.1 valkey-9.1 */
-
 // Runs the table of changes on releases with data, under writes, and compares each verdict of
-// `diff` with what happens. `npm run changes` runs all scenarios; otherwise a sample runs, on
-// redis-8.2.
+// `diff` with what happens.
 
 import { compare, listRows, type Plan, planChange, rowVerdict } from '../../cli/operations/diff';
 import { Info } from '../../cli/release';
@@ -26,8 +23,8 @@ import { SourceServers } from './source-servers';
 class ScenarioRun implements ScenarioContext {
   readonly release: LocalRelease;
   readonly controller: Controller;
-  /** Checked at the end, so that a slow change does not hide data loss in a later one. */
-  readonly longPauses: string[] = [];
+  /** Checked at the end, so that an election does not hide data loss in a later one. */
+  readonly neededElection: string[] = [];
   private engine: InstalledEngine;
   private props: RedisProps = {};
   private source?: SourceServers;
@@ -82,6 +79,7 @@ class ScenarioRun implements ScenarioContext {
     }
     const load = this.loads[this.loads.length - 1];
     const begin = now();
+    const { elections, members } = release;
     for (const { id, actions } of plan.steps) {
       if (id === 'restart-all') await (change.atFirstPod ?? stopsAtFirstPod)(this);
       if (id === 'update-clients') this.updateClients();
@@ -97,7 +95,6 @@ class ScenarioRun implements ScenarioContext {
     await this.verify();
     await change.check?.(this);
     const pauses = load.ledger.stalls(200).filter(({ from }) => from > begin);
-    const milliseconds = Math.max(0, ...pauses.map((pause) => pause.milliseconds));
     const figures = pauses.map((pause) => {
       const time = new Date(pause.from).toISOString().slice(11, 19);
       return `${Math.round(pause.milliseconds)} ms at ${time}`;
@@ -106,8 +103,8 @@ class ScenarioRun implements ScenarioContext {
       `figure: ${this.scenario.name}, ${change.rows}: ${load.ledger.acknowledged} writes, ` +
         `pauses: ${figures.join(', ')}\n`,
     );
-    if (!reconnects && release.members > 1 && milliseconds >= (change.pause ?? 3) * 1000) {
-      this.longPauses.push(`${change.rows}: ${Math.round(milliseconds)} ms`);
+    if (!reconnects && Math.min(members, release.members) > 1 && release.elections > elections) {
+      this.neededElection.push(String(change.rows));
       process.stderr.write(`${release.logs()}\n`); // the next change replaces these pods
     }
   }
@@ -186,7 +183,7 @@ class ScenarioRun implements ScenarioContext {
     for (let ordinal = 0; ordinal < this.release.members; ordinal++) {
       const lost = () => this.lostOn(ordinal);
       const describe = async () => `${await lost()} are missing`;
-      await until(`all writes on redis-${ordinal}`, 5, async () => (await lost()) === 0, describe);
+      await until(`all writes on redis-${ordinal}`, 60, async () => (await lost()) === 0, describe);
     }
   }
 
@@ -222,28 +219,26 @@ class ScenarioRun implements ScenarioContext {
   }
 }
 
-const scenarios = SCENARIOS.filter(({ sample }) => sample || process.env.CHANGES === 'all');
-
-test.each(scenarios)(
-  '$name',
-  async (scenario) => {
-    const run = new ScenarioRun(scenario);
-    let current = 'the start';
-    try {
-      await run.start();
-      for (const change of scenario.changes) {
-        current = `change ${scenario.changes.indexOf(change) + 1}, ${change.rows}`;
-        await run.makeChange(change);
-      }
-    } catch (error) {
-      process.stderr.write(
-        `${scenario.name} failed at ${current}: ${error}\n${run.release.logs()}\n`,
-      );
-      throw error;
-    } finally {
-      await run.close();
-    }
-    expect(run.longPauses).toEqual([]);
-  },
-  600_000,
+const scenarios = SCENARIOS.map(
+  (each) => [`${each.name}${each.gate ? '' : ' @soak'}`, each] as const,
 );
+
+test.each(scenarios)('%s', async (_, scenario) => {
+  const run = new ScenarioRun(scenario);
+  let current = 'the start';
+  try {
+    await run.start();
+    for (const change of scenario.changes) {
+      current = `change ${scenario.changes.indexOf(change) + 1}, ${change.rows}`;
+      await run.makeChange(change);
+    }
+  } catch (error) {
+    process.stderr.write(
+      `${scenario.name} failed at ${current}: ${error}\n${run.release.logs()}\n`,
+    );
+    throw error;
+  } finally {
+    await run.close();
+  }
+  expect(run.neededElection).toEqual([]);
+});

@@ -1,5 +1,3 @@
-/** @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-8.1 valkey-9.1 */
-
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -89,9 +87,9 @@ describe.each(ENGINES)('%s', (name) => {
       stdio: 'ignore',
     });
     end = () => child.kill('SIGKILL');
-    await until('the server listens', 30, async () => existsSync(socket));
+    await until('the server listens', 60, async () => existsSync(socket));
     redis = new Client(socket);
-  }, 40_000);
+  });
 
   afterAll(() => {
     redis?.disconnect();
@@ -134,7 +132,7 @@ describe.each(ENGINES)('%s', (name) => {
       return answers[index][0] === null && !/^(|-\d+)$/.test(value);
     });
     expect(wronglyRefused.map(({ line }) => line)).toEqual([]);
-  }, 60_000);
+  });
 
   test('starts as a Sentinel with all that synth accepts in sentinelConfig', async () => {
     const [{ directives }] = closestLines(server.engine).lines;
@@ -168,7 +166,7 @@ describe.each(ENGINES)('%s', (name) => {
       timeout: 20_000,
     });
     expect(`${stdout}${stderr}`).toContain('not listen anywhere');
-  }, 30_000);
+  });
 
   test('confines a user with a key prefix to its keys', async () => {
     const auth = Auth.acl({ users: [{ name: 'shop', keys: ['shop:*'] }] });
@@ -286,7 +284,6 @@ test.each(['redis-7.0', 'redis-8.2', 'valkey-9.1'])(
         expect(await may(user, 'SCRIPT', 'DEBUG', 'SYNC')).toBe(false);
     });
   },
-  90_000,
 );
 
 // The files contain our default first and the user's value last.
@@ -330,5 +327,4 @@ test.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])(
       expect(await release.ask(second, (client) => client.get('key'))).toBe('value');
     });
   },
-  120_000,
 );

@@ -1,5 +1,3 @@
-/** @engines redis-8.2 valkey-9.1 */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from './poll';
 import { type LocalRelease, PASSWORD } from './release';
@@ -23,7 +21,7 @@ test('a sentinel does not count its previous run as one more voter', async () =>
     await sleep(1000);
     expect(await release.askSentinel(1, 'SENTINELS', 'redis')).toHaveLength(2);
   });
-}, 60_000);
+});
 
 test('a stopping master with lagging replicas loses nothing, even if it stalls', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
@@ -57,7 +55,7 @@ test('a stopping master with lagging replicas loses nothing, even if it stalls',
     const next = await release.settled();
     expect(await release.ask(next, (redis) => redis.dbsize())).toBe(80_020);
   });
-}, 120_000);
+});
 
 test('a disconnected replica never replaces a stopping master, despite a pinned peer', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
@@ -77,12 +75,12 @@ test('a disconnected replica never replaces a stopping master, despite a pinned 
     expect(await release.masters()).toEqual([master]); // it waits for one that can take over
     await release.ask(behind, (redis) => redis.config('SET', 'masterauth', PASSWORD));
     await restarted;
-    await until('a new master', 10, async () => (await release.masters()).includes(behind));
+    await until('a new master', 60, async () => (await release.masters()).includes(behind));
     expect(await release.ask(behind, (redis) => redis.get('greeting'))).toBe('hello');
-    await until('the old master is released', 30, () => release.probe(master));
+    await until('the old master is released', 60, () => release.probe(master));
     expect(await release.ask(inSync, (redis) => redis.info())).toContain('slave_priority:0');
   });
-}, 120_000);
+});
 
 test('the Sentinels agree on the new master if the old one wakes up mid-failover', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
@@ -99,12 +97,12 @@ test('the Sentinels agree on the new master if the old one wakes up mid-failover
     const leads = async (ordinal: number) =>
       String(await release.askSentinel(ordinal, 'MASTER', 'redis')).includes('reconf_slaves');
     redis.signal('STOP');
-    await until('the promotion', 30, async () => {
+    await until('the promotion', 60, async () => {
       return (await Promise.all([0, 1, 2].map(leads))).includes(true);
     }).finally(() => redis.signal('CONT'));
     expect(await release.settled(40)).not.toBe(old);
   });
-}, 120_000);
+});
 
 test('a master that comes back from a cut does not win with its old data', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
@@ -122,14 +120,14 @@ test('a master that comes back from a cut does not win with its old data', async
       .container('redis')
       .exec(script("for i = 1, 200 do redis.call('SET', 'cut off', string.rep('x', 100000)) end"));
     const others = [0, 1, 2].filter((ordinal) => ordinal !== old);
-    const master = await until('another master', 20, async () =>
+    const master = await until('another master', 60, async () =>
       (await release.masters()).find((ordinal) => others.includes(ordinal)),
     );
     await copySlowly(release, master);
-    const load = await release.load();
+    const load = await release.load({ witness: true });
     await load.steady();
     release.network.heal();
-    await until('the old master copies the new one', 30, async () =>
+    await until('the old master copies the new one', 60, async () =>
       (await release.ask(old, (redis) => redis.info('replication'))).includes(
         'master_sync_in_progress:1',
       ),
@@ -137,10 +135,9 @@ test('a master that comes back from a cut does not win with its old data', async
     release.pod(master).container('redis').signal('KILL');
     await load.steady({ deadlineMilliseconds: 90_000 });
     await release.settled(90);
-    const report = await load.finish();
-    expect(Math.max(...report.lostPerWriter)).toBeLessThanOrEqual(1);
+    expect((await load.finish()).lostConfirmed).toBe(0);
   });
-}, 180_000);
+});
 
 test.each(['redis-8.2', 'valkey-9.1'])(
   '%s: a master that stops while its replicas are seven seconds behind loses nothing',
@@ -150,14 +147,13 @@ test.each(['redis-8.2', 'valkey-9.1'])(
       for (const ordinal of [0, 1, 2]) if (ordinal !== master) release.network.throttle(ordinal, 8);
       expect(await release.burst(master, 7500)).toBe(7500);
       await release.stop(master);
-      const [next] = await until('a new master', 10, async () => {
+      const [next] = await until('a new master', 60, async () => {
         const masters = await release.masters();
         return masters.length > 0 && masters;
       });
       expect(await release.ask(next, (redis) => redis.dbsize())).toBe(7500);
     });
   },
-  120_000,
 );
 
 test('a master replaced in a partition steps down at once, and is not promoted again', async () => {
@@ -165,18 +161,19 @@ test('a master replaced in a partition steps down at once, and is not promoted a
     const old = await release.settled();
     const others = [0, 1, 2].filter((ordinal) => ordinal !== old);
     release.network.cut(old, others);
-    const { master } = await until('a new master with a replica', 30, async () => {
+    const { master } = await until('a new master with a replica', 60, async () => {
       const master = await release.named(others[0]);
       return master !== old && (await release.burst(master, 100)) === 100 && { master };
     });
     release.network.heal();
-    // Sentinel alone would need eight seconds from here.
-    await until('its Sentinel knows', 20, async () => (await release.named(old)) === master);
-    await until('it steps down', 2, async () => !(await release.masters()).includes(old));
+    await until('its Sentinel knows', 60, async () => (await release.named(old)) === master);
+    await until('it steps down', 60, async () => !(await release.masters()).includes(old));
+    // Sentinel alone would do that too, but only eight seconds later.
+    expect(release.pod(old).container('sentinel').log).toContain('stepping down');
     await Promise.all(others.map((ordinal) => release.restart(ordinal)));
     expect(await release.ask(await release.settled(90), (redis) => redis.dbsize())).toBe(100);
   });
-}, 180_000);
+});
 
 test.each(['redis-8.2', 'valkey-9.1'])(
   '%s: a healthy master is not replaced because the new connections of the Sentinels hang',
@@ -191,5 +188,4 @@ test.each(['redis-8.2', 'valkey-9.1'])(
       expect(await release.settled()).toBe(master);
     });
   },
-  120_000,
 );

@@ -1,5 +1,3 @@
-/** @engines redis-7.0 redis-8.2 valkey-9.1 */
-
 import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
@@ -15,31 +13,27 @@ import { withRelease, withStartingRelease } from './with-release';
 const MEBIBYTE = 1024 * 1024;
 const ONE = { members: 1 };
 
-test.each(['\n', '\r\n', '\nsecond line'])(
-  '%j as second password admits nobody',
-  async (text) => {
-    const secrets = { redis: { 'redis-password': PASSWORD, 'redis-password-other': text } };
-    await withRelease('redis-8.2', { redis: ONE, secrets }, async (release) => {
-      for (const port of [6379, 26379])
-        for (const guess of ['', '\r', text]) {
-          const login = release.askAt(release.network.address(0), port, (client) =>
-            client.auth(guess),
-          );
-          await expect(login).rejects.toThrow('WRONGPASS');
-        }
-    });
-  },
-  60_000,
-);
+test.each(['\n', '\r\n', '\nsecond line'])('%j as second password admits nobody', async (text) => {
+  const secrets = { redis: { 'redis-password': PASSWORD, 'redis-password-other': text } };
+  await withRelease('redis-8.2', { redis: ONE, secrets }, async (release) => {
+    for (const port of [6379, 26379])
+      for (const guess of ['', '\r', text]) {
+        const login = release.askAt(release.network.address(0), port, (client) =>
+          client.auth(guess),
+        );
+        await expect(login).rejects.toThrow('WRONGPASS');
+      }
+  });
+});
 
 test('with a line break as the only password, no server starts', async () => {
   const secrets = { redis: { 'redis-password': '\n' } };
   await withStartingRelease('redis-8.2', { redis: ONE, secrets }, async (release) => {
     const containers = ['redis', 'sentinel'].map((name) => release.pod(0).container(name));
-    await until('both containers fail', 10, () => containers.every(({ restarts }) => restarts > 0));
+    await until('both containers fail', 60, () => containers.every(({ restarts }) => restarts > 0));
     await expect(release.ask(0, (redis) => redis.ping(), { password: '' })).rejects.toThrow();
   });
-}, 60_000);
+});
 
 test('a key pattern in users.acl stays one literal pattern, whatever it contains', async () => {
   const patterns = [
@@ -56,13 +50,13 @@ test('a key pattern in users.acl stays one literal pattern, whatever it contains
     writeFiles(folder, { 'users.acl': `${users}redis    shop ${keys} +get\n` });
     release.pod(0).container('redis').signal('KILL');
     const list = () => release.ask(0, (redis) => redis.call('ACL', 'USERS') as Promise<string[]>);
-    await until('the new user', 20, async () => (await list()).includes('shop'));
+    await until('the new user', 60, async () => (await list()).includes('shop'));
     expect(await list()).toEqual(['default', 'shop']);
     const user = await release.ask(0, (redis) => redis.call('ACL', 'GETUSER', 'shop'));
     expect(user).toContain(keys);
     expect((user as unknown[])[1]).not.toContain('nopass'); // its flags
   });
-}, 60_000);
+});
 
 const bulk = (text: string) => `$${Buffer.byteLength(text)}\r\n${text}\r\n`;
 const command = (...words: string[]) => `*${words.length}\r\n${words.map(bulk).join('')}`;
@@ -134,7 +128,7 @@ test.each([
   ['redis-7.0', Auth.none()],
   ['valkey-9.1', Auth.fromSecret()],
 ])(
-  '%s: client buffers take neither Sentinel nor a full Redis to its default memory limit',
+  '%s: client buffers take neither Sentinel nor a full Redis to its default memory limit @soak',
   async (engine, auth) => {
     const redis = { ...ONE, auth, redisConfig: { appendonly: false } };
     await withRelease(engine, { redis }, async (release) => {
@@ -181,5 +175,4 @@ test.each([
         expect(release.pod(0).container(name).restarts).toBe(0);
     });
   },
-  180_000,
 );

@@ -1,8 +1,3 @@
-/**
- * @engines redis-8.0 redis-8.2 valkey-8.1 valkey-9.1
- * @quick
- */
-
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +27,7 @@ beforeAll(async () => {
   });
   while (!existsSync(socket)) await sleep(20);
   client = new Client(socket);
-}, 30_000);
+});
 
 afterAll(() => {
   client?.disconnect();
@@ -125,4 +120,4 @@ test('an imported user may do no more than before, and less only with a warning'
     { numRuns: Number(process.env.ANY_RUNS ?? 60) },
   );
   expect(kept).toBeGreaterThan(10);
-}, 300_000);
+});

@@ -1,5 +1,3 @@
-/** @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-9.1 */
-
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -18,8 +16,6 @@ import { LocalRelease, type LocalReleaseProps, PASSWORD } from './release';
 
 // The Jobs of a release, each with another engine, shell and login. The source of the copy is
 // another server, which runs beside the release.
-
-jest.setTimeout(60_000);
 
 const folder = mkdtempSync(join(tmpdir(), 'jobs-'));
 const busybox = join(folder, 'busybox');
@@ -245,7 +241,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     await script("for i = 10, 30000 do redis.call('SET', i, 1, 'PX', math.floor(i / 10)) end");
     const { end } = start('copy');
     const hasBegun = async () => (await release.ask(0, (client) => client.llen('queue'))) > 0;
-    await until('the first part of the list', 20, hasBegun, undefined, 10);
+    await until('the first part of the list', 60, hasBegun, undefined, 10);
     await asked((client) => client.pexpire('queue', 1));
     expect(await end()).toEqual(succeeded);
   });
@@ -274,7 +270,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
     const write = (client: Client) =>
       client.pipeline().call('CLUSTER', 'ADDSLOTSRANGE', 0, 8000).set('b', 1).exec();
     try {
-      await until('the shard', 20, async () => {
+      await until('the shard', 60, async () => {
         return (await release.askAt(host, 6379, write))?.[1][1] === 'OK';
       });
       expect((await startJob(release, 'copy', { env: { SOURCE_HOSTS: host } }).ended).code).toBe(3);
@@ -286,7 +282,7 @@ describe.each(cases)('$release, and a copy from $source', (each) => {
   describe('with thousands of keys', () => {
     const size = () => release.ask(0, (client) => client.dbsize());
     const arrives = (count: number) =>
-      until(`${count} keys arrive`, 20, async () => (await size()) > count, undefined, 10);
+      until(`${count} keys arrive`, 60, async () => (await size()) > count, undefined, 10);
 
     beforeAll(async () => {
       await asked((client) => client.flushall());

@@ -91,10 +91,10 @@ export class Pod {
             container.exec(hook),
             sleep(hooksEnd - Date.now(), undefined, { ref: false }),
           ]);
-        container.signal('TERM');
+        container.end('TERM');
         const end = killAt();
         while (container.isUp && Date.now() < end) await sleep(10);
-        container.signal('KILL');
+        container.end('KILL');
         while (container.isUp) await sleep(10);
       }),
     );
@@ -107,7 +107,7 @@ export class Pod {
     for (const container of this.containers) container.shouldRestart = false;
     // A container that is just starting has no process to signal yet.
     while (this.containers.some(({ isUp }) => isUp)) {
-      for (const container of this.containers) container.signal('KILL');
+      for (const container of this.containers) container.end('KILL');
       await sleep(10);
     }
     this.context.network.end();
@@ -212,18 +212,32 @@ export class Container {
     });
   }
 
-  /** TERM and KILL go to the container's first process. STOP and CONT go to its server. */
-  signal(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT'): void {
-    const toServer = signal === 'STOP' || signal === 'CONT';
-    const id = toServer ? this.serverProcessId() : this.mainProcessId();
-    if (id === undefined) return;
+  /** Signals the container's first process, if that runs. */
+  end(signal: 'TERM' | 'KILL'): void {
+    const id = this.mainProcessId();
     try {
-      process.kill(Number(id), `SIG${signal}`);
+      if (id !== undefined) process.kill(Number(id), `SIG${signal}`);
     } catch {} // it has ended meanwhile
   }
 
-  /** The server that the container's shell has started, or else the first process. */
-  serverProcessId(): string | undefined {
+  /**
+   * A fault. TERM and KILL go to the container's first process. STOP and CONT go to its server.
+   *
+   * @throws if that process does not run
+   */
+  signal(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT'): void {
+    const toServer = signal === 'STOP' || signal === 'CONT';
+    const id = toServer ? this.serverProcessId() : this.mainProcessId();
+    if (id === undefined) throw new Error(`${this.pod} ${this.name} does not run`);
+    process.kill(Number(id), `SIG${signal}`);
+  }
+
+  /**
+   * The server, which is the first process or a child of it.
+   *
+   * @throws if none runs
+   */
+  serverProcessId(): string {
     const main = this.mainProcessId();
     const read = (path: string) => {
       try {
@@ -233,7 +247,12 @@ export class Container {
       }
     };
     const children = read(`/proc/${main}/task/${main}/children`).trim().split(' ');
-    return children.find((id) => /-server$/m.test(read(`/proc/${id}/comm`))) ?? main;
+    // Not by `comm`: for a server that a wrapper starts through a loader, that is the loader's name.
+    const server = [main, ...children].find((id) =>
+      read(`/proc/${id}/cmdline`).split(/[ \0]/)[0].endsWith('-server'),
+    );
+    if (server === undefined) throw new Error(`${this.pod} ${this.name} runs no server`);
+    return server;
   }
 
   /** Runs a command as `kubectl exec` does, for at most a minute. */

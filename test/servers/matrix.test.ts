@@ -1,8 +1,3 @@
-/**
- * @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-8.1 valkey-9.1
- * @quick
- */
-
 import { type Case, caseTitle, contains, SIMPLEST } from '../matrix/cases';
 import { runLifecycle } from '../matrix/lifecycle';
 import { unavailableChoices } from '../matrix/setup';

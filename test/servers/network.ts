@@ -157,7 +157,9 @@ function namespace(): Namespace {
   );
   const pid = String(holder.pid);
   // `unshare` has done its part then.
-  while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep'));
+  while (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep'))
+    if (/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, 'utf8')))
+      throw new Error('cannot create a network namespace: these tests need root');
   return { pid, end: () => void holder.kill('SIGKILL') };
 }
 

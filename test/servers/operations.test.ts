@@ -1,5 +1,3 @@
-/** @engines redis-8.2 valkey-9.1 */
-
 import { existsSync, mkdtempSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { helperJob } from '../../cli/operations/backup/helper';
@@ -14,8 +12,6 @@ import { JOB, type LocalRelease } from './release';
 import { withRelease } from './with-release';
 
 // What `restore` and `backup download` run in the pods. test/cluster has the whole commands.
-
-jest.setTimeout(120_000);
 
 let helperPod: Pod | undefined;
 
@@ -42,7 +38,7 @@ async function helperWith(release: LocalRelease, ordinal: number) {
   helperPod = release.run('redis-helper-x7k2p', JOB, spec, volumes);
   const container = helperPod.container('helper');
   container.shouldRestart = false;
-  await until('the helper', 20, async () => (await container.exec(['true'])).code === 0);
+  await until('the helper', 60, async () => (await container.exec(['true'])).code === 0);
   const load = (bytes = statSync(file).size) =>
     container.exec(['sh', '-c', '"$@" < /run/member/taken.rdb', 'sh', ...loadCommand(bytes)]);
   return { file, container, load };
@@ -79,7 +75,7 @@ it('a restore that outlasts down-after keeps the master, and reaches every membe
 
     // The command line ends before it has saved the data.
     const interrupted = replace(release, master, 'until [ -e /data/end ]; do sleep 0.1; done');
-    await until('writes to stop', 20, async () =>
+    await until('writes to stop', 60, async () =>
       /NOREPLICAS/.test(await write(release, master, 'later')),
     );
     await release.pod(master).container('redis').exec(['touch', '/data/end']);
@@ -123,7 +119,7 @@ it('a single member keeps its data until a whole, valid file is served', () => {
     expect(Number(/(\d+)\s*$/.exec(loaded.output)?.[1]) / counted).toBeGreaterThan(0.8);
     expect(await release.ask(0, picture)).toEqual(before);
     release.pod(0).container('redis').signal('KILL');
-    await until('the restart', 30, async () => release.pod(0).container('redis').restarts > 0);
+    await until('the restart', 60, async () => release.pod(0).container('redis').restarts > 0);
     await release.settled();
     expect(await release.ask(0, picture)).toEqual(before);
 
@@ -131,7 +127,7 @@ it('a single member keeps its data until a whole, valid file is served', () => {
     await write(release, 0, 'later');
     await helper.container.exec(['sh', '/etc/redis/cli.sh', ...delay(60)]);
     const abandoned = replace(release, 0, 'printf r', 5);
-    await until('the sync', 20, async () => /READONLY/.test(await write(release, 0, 'later')));
+    await until('the sync', 60, async () => /READONLY/.test(await write(release, 0, 'later')));
     await helperPod?.crash();
     expect(await abandoned).toMatchObject({ code: 1 });
     expect(await release.ask(0, (client) => client.incr('later'))).toBe(2);

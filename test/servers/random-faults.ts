@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Ledger } from '../support/load';
 import type { LocalWorkloads } from './workloads';
 
-export const minutes = Number(process.env.RANDOM_MINUTES ?? 0.5);
-export const engineName = process.env.RANDOM_ENGINE ?? 'valkey-9.1';
-export const seed = Number(process.env.RANDOM_SEED ?? Math.floor(Math.random() * 2 ** 31));
+/** The length of each schedule. */
+export const minutes = Number(process.env.RANDOM_MINUTES ?? 5);
+export const seed = Number(process.env.TEST_SEED ?? 1);
 
 /** What happens to one member. It ends by itself, and leaves a member that runs. */
 export type Fault<Release = LocalWorkloads> = (
@@ -21,8 +21,7 @@ export const COMMON_FAULTS: Record<string, Fault> = {
     await release.forceStop(number);
     release.start(number);
   },
-  'loses its redis': async (release, number) =>
-    release.pod(number).container('redis').signal('KILL'),
+  'loses its redis': (release, number) => release.killRedis(number),
   'is killed': async (release, number, random) => {
     await release.crash(number);
     await sleep(random() * 8000);

@@ -1,9 +1,6 @@
-/** @engines valkey-9.1 */
-
 // Faults in a random order, under load and while the number of shards changes. No old key is lost,
-// and a counter goes back only by what a crash or a cut may lose. The long run has 200,000 old keys:
-//   RANDOM_MINUTES=20 RANDOM_ENGINE=redis-8.6 RANDOM_SEED=7 \
-//     npx jest --selectProjects=servers --testPathPatterns=random-shards
+// and a counter goes back only by what a crash or a cut may lose.
+//   RANDOM_MINUTES=15 TEST_SEED=7 npm run soak -- random
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireEngine } from './engines';
@@ -11,7 +8,6 @@ import {
   AWAY,
   COMMON_FAULTS,
   cutOff,
-  engineName,
   type Fault,
   losesVolume,
   minutes,
@@ -23,7 +19,7 @@ import type { LocalShards } from './shards';
 import { lostCommands, ShardsRun } from './shards-run';
 import { memberNumber, nodeOf } from './workloads';
 
-const OLD_KEYS = process.env.RANDOM_MINUTES ? 200_000 : 3000;
+const OLD_KEYS = 200_000;
 
 const MEMBER_FAULTS: Record<string, Fault> = {
   ...COMMON_FAULTS,
@@ -103,9 +99,9 @@ async function play(run: ShardsRun, { shards, faults }: Round, random: () => num
   await run.apply({ drainingShards: 0 });
 }
 
-test(
-  `${minutes} minutes of random faults lose no old key on ${engineName} (seed ${seed})`,
-  async () => {
+test.each(['valkey-9.1', 'redis-8.6'])(
+  `${minutes} minutes of random faults lose no old key on %s (seed ${seed}) @soak`,
+  async (engineName) => {
     const random = randomNumbers(seed);
     const run = new ShardsRun({ engine: requireEngine(engineName) });
     const { release } = run;

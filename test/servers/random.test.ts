@@ -1,5 +1,3 @@
-/** @engines valkey-9.1 */
-
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,7 +6,6 @@ import { until } from './poll';
 import {
   AWAY,
   COMMON_FAULTS,
-  engineName,
   type Fault,
   losesVolume,
   minutes,
@@ -20,8 +17,7 @@ import { LocalRelease } from './release';
 
 // Faults in a random order, several at once, under load. After each round one master is there, and
 // nothing is lost that was promised.
-//   RANDOM_MINUTES=30 RANDOM_ENGINE=valkey-9.1 RANDOM_SEED=7 \
-//     npx jest --selectProjects=servers --testPathPatterns=random.test
+//   RANDOM_MINUTES=15 TEST_SEED=7 npm run soak -- random
 
 const FAULTS: Record<string, Fault<LocalRelease>> = {
   ...COMMON_FAULTS,
@@ -41,7 +37,7 @@ const FAULTS: Record<string, Fault<LocalRelease>> = {
     // The file can have a gap now, as docs/runbooks/README.md and the README in the pod say, with
     // what to do.
     await release.pod(ordinal).container('redis').exec(['sh', '/etc/redis/cli.sh', 'BGREWRITEAOF']);
-    await until('the file is written anew', 30, async () =>
+    await until('the file is written anew', 60, async () =>
       (await release.ask(ordinal, (redis) => redis.info('persistence'))).includes(
         'aof_rewrite_in_progress:0',
       ),
@@ -66,9 +62,9 @@ async function stopsUnderLag(
 
 const LAG = 'lags while the master stops';
 
-test(
-  `${minutes} minutes of random faults lose nothing on ${engineName} (seed ${seed})`,
-  async () => {
+test.each(['valkey-9.1', 'redis-8.2'])(
+  `${minutes} minutes of random faults lose nothing on %s (seed ${seed}) @soak`,
+  async (engineName) => {
     const random = randomNumbers(seed);
     const release = new LocalRelease({ engine: requireEngine(engineName), volumeMegabytes: 256 });
     const history: string[] = [];

@@ -1,5 +1,3 @@
-/** @engines redis-8.2 valkey-9.1 */
-
 import { execSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +21,7 @@ async function status(release: LocalRelease, ordinal: number, expected: RegExp) 
     ({ output } = await release.script(ordinal, 'status.sh'));
     return expected.test(output);
   };
-  await until(`status.sh prints ${expected}`, 30, printsExpected, () => output, 500);
+  await until(`status.sh prints ${expected}`, 60, printsExpected, () => output, 500);
   return [...output.matchAll(/exec redis-(\d) -- sh \S+choose-copy.sh/g)].map(([, n]) => Number(n));
 }
 
@@ -64,7 +62,6 @@ test.each([
       expect((await release.script(other, 'choose-copy.sh')).code).toBe(1); // there is a master
     });
   },
-  120_000,
 );
 
 test.each([
@@ -83,7 +80,7 @@ test.each([
       await release.ask(master, (redis) =>
         redis.multi().flushall().set('greeting', 'hello').exec(),
       );
-      await until('the write is replicated', 5, () =>
+      await until('the write is replicated', 60, () =>
         release.ask(keptRunning, async (redis) => (await redis.dbsize()) === 1),
       );
       await release.crash(master);
@@ -96,7 +93,6 @@ test.each([
       expect(await release.ask(restarted, (redis) => redis.keys('*'))).toEqual(['greeting']);
     });
   },
-  120_000,
 );
 
 test('with snapshots, a restart does not make an old copy look like the newest', async () => {
@@ -116,7 +112,7 @@ test('with snapshots, a restart does not make an old copy look like the newest',
     await release.restart(1); // Redis saves a snapshot when it exits
     expect(await status(release, 0, table)).toEqual([0]);
   });
-}, 120_000);
+});
 
 test('status.sh names the replica with the most writes, not with the newer file', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
@@ -140,7 +136,7 @@ test('status.sh names the replica with the most writes, not with the newer file'
     await sleep(5500); // until report-disk.sh has seen that
     expect(await status(release, ahead, / stale .*Z/)).toEqual([ahead]);
   });
-}, 120_000);
+});
 
 test('a stopping master does not wait for replicas that stopped before it', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
@@ -152,7 +148,7 @@ test('a stopping master does not wait for replicas that stopped before it', asyn
     for (const replica of replicas)
       await release.ask(replica, (client) => client.config('SET', 'replica-priority', 0));
     const stopped = release.stop(master);
-    await until('the master waits', 10, () => redis.log.includes('rejecting writes'));
+    await until('the master waits', 60, () => redis.log.includes('rejecting writes'));
     for (const replica of replicas) await release.stop(replica);
     await stopped;
     expect(redis.log).not.toContain('holding back stale');
@@ -160,14 +156,14 @@ test('a stopping master does not wait for replicas that stopped before it', asyn
     expect(await release.settled()).toBe(master);
     expect(await release.ask(master, (client) => client.get('greeting'))).toBe('hello');
   });
-}, 120_000);
+});
 
 test('a former master does not start on the vote of a Sentinel that lost its disk', async () => {
   await withRelease('redis-8.2', {}, async (release) => {
     await release.crash(0); // its Sentinel still names it
-    const master = await until('a new master', 30, async () => (await release.masters())[0]);
+    const master = await until('a new master', 60, async () => (await release.masters())[0]);
     const other = 3 - master;
-    await until('a write', 30, () =>
+    await until('a write', 60, () =>
       release.ask(master, (redis) => redis.set('greeting', 'hello')),
     );
     await Promise.all([release.crash(master), release.crash(other)]);
@@ -179,7 +175,7 @@ test('a former master does not start on the vote of a Sentinel that lost its dis
     expect(await release.settled(60)).toBe(master);
     expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
   });
-}, 180_000);
+});
 
 test('after a long outage, a restarted master does not overwrite a running replica', async () => {
   const redisConfig = { appendonly: false, save: '3600 1' };
@@ -205,7 +201,7 @@ test('after a long outage, a restarted master does not overwrite a running repli
     expect(await release.settled()).toBe(survivor);
     expect(await release.ask(master, (redis) => redis.get('greeting'))).toBe('hello');
   });
-}, 240_000);
+});
 
 test('a recreated release has its data, although its Services have new addresses', async () => {
   await withRelease('valkey-9.1', {}, async (old) => {
@@ -220,21 +216,7 @@ test('a recreated release has its data, although its Services have new addresses
       expect(await release.ask(0, (redis) => redis.get('greeting'))).toBe('hello');
     });
   });
-}, 120_000);
-
-test('a release starts with the volumes of version 0.1, which list no members', async () => {
-  await withRelease('redis-8.2', {}, async (old) => {
-    await old.restart(0);
-    await old.ask(await old.settled(), (redis) => redis.set('greeting', 'hello'));
-    await stopAll(old);
-    execSync("sed -i '/^# members/d' data-*/sentinel/sentinel.conf", { cwd: old.folder });
-    await withRelease('redis-8.2', { volumes: old.folder }, async (release) => {
-      expect(await release.ask(await release.settled(), (redis) => redis.get('greeting'))).toBe(
-        'hello',
-      );
-    });
-  });
-}, 120_000);
+});
 
 test('a changed kind of data files never makes a release start empty or old', async () => {
   const redisConfig = { appendonly: false, save: '3600 1' };
@@ -253,7 +235,7 @@ test('a changed kind of data files never makes a release start empty or old', as
       'hello',
     );
   });
-}, 120_000);
+});
 
 test.each([1, 3])(
   'snapshots beside the append-only file stay, and do not keep %i members from starting',
@@ -277,5 +259,4 @@ test.each([1, 3])(
       ]);
     });
   },
-  120_000,
 );

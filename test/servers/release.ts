@@ -27,6 +27,24 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return /sentinel monitor (\S+)/.exec(JSON.stringify(this.manifests))?.[1] ?? 'redis';
   }
 
+  /** How often a Sentinel has found the master down by quorum. An ordered failover skips that. */
+  get elections(): number {
+    return this.logsOf('sentinel').join('').split(' +odown ').length - 1;
+  }
+
+  /** Waits until a member's failover.sh trusts its new Sentinel, and would order a failover. */
+  async warmedUp(ordinal: number): Promise<void> {
+    const isLocked = ['sh', '-c', '. /etc/redis/library.sh; ! flock -n "$ORDER_LOCK" true'];
+    const sentinel = this.pod(ordinal).container('sentinel');
+    await until(
+      'failover.sh',
+      60,
+      async () => (await sentinel.exec(isLocked)).code === 0,
+      undefined,
+      500,
+    );
+  }
+
   /** Starts one proxy. Its program is HAProxy, from `props.programs`. */
   runProxy(): Pod {
     return this.deploy('proxy', PROXY);

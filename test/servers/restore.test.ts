@@ -1,5 +1,3 @@
-/** @engines redis-7.0 redis-8.0 redis-8.2 redis-8.6 valkey-8.1 valkey-9.1 */
-
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,8 +15,6 @@ import { withStartingRelease } from './with-release';
 
 // A new release starts with a backup. The file is in the folder of the Job already: backup.test.ts
 // has the way there.
-
-jest.setTimeout(90_000);
 
 const folder = mkdtempSync(join(tmpdir(), 'restore-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -182,7 +178,7 @@ test('a release that loses its volumes one by one starts from the backup, not em
     release.start(...others);
     await until(
       'the sentinels of the others',
-      10,
+      60,
       async () => (await Promise.all(others.map((each) => release.named(each)))).length > 0,
     );
     release.start(master);
@@ -205,7 +201,7 @@ test('a release that would evict part of the backup starts only when it has room
   await withNewRelease('redis-8.2', { redis: { ...redis, maxmemory: '16Mi' } }, async (release) => {
     const job = startJob(release, 'restore', { volumes: { backup: files }, only: ['restore'] });
     const member = release.pod(0).container('redis');
-    await until('the member exits', 30, () => member.restarts > 0);
+    await until('the member exits', 60, () => member.restarts > 0);
     expect(member.log).toContain('maxmemory is 16 MiB');
     expect(await release.masters()).toEqual([]);
     await job.crash();
@@ -228,7 +224,7 @@ test('the Job serves the backup with the protections of a member, or not at all'
     async function reply(password: string | undefined, ...words: [string, ...string[]]) {
       const job = startJob(release, 'restore', { volumes: { backup: files }, only: ['restore'] });
       const call = (client: Client) => client.call(...words);
-      const outcome = await until('a reply', 20, () =>
+      const outcome = await until('a reply', 60, () =>
         release
           .askAt(release.network.address(JOB), 6379, call, { password })
           .catch((error) =>
@@ -254,6 +250,6 @@ test('without persistence, no file stays that a restart would load', async () =>
     await release.settled();
     expect(await release.ask(0, (client) => client.del('session'))).toBe(1);
     const dump = join(release.pod(0).volume('data'), 'dump.rdb');
-    await until('the file is deleted', 5, () => !existsSync(dump));
+    await until('the file is deleted', 60, () => !existsSync(dump));
   });
 });

@@ -1,5 +1,3 @@
-/** @engines redis-8.2 redis-8.6 valkey-9.1 */
-
 // The scripts of a RedisCluster's backup and restore. test/cluster has the whole commands.
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -23,8 +21,6 @@ import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalShards } from './shards';
 import { JOB, PASSWORD, type WorkloadsProps } from './workloads';
-
-jest.setTimeout(600_000);
 
 const folder = mkdtempSync(join(tmpdir(), 'shards-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -54,7 +50,7 @@ async function startHelper(input: string) {
   spec.containers[0].volumeMounts.push({ name: 'input', mountPath: '/run/input' });
   helper = release.run('redis-helper-x7k2p', JOB, spec, { input });
   const container = helper.container('helper');
-  await until('the helper', 30, async () => (await container.exec(['true'])).code === 0);
+  await until('the helper', 60, async () => (await container.exec(['true'])).code === 0);
   return (task: string, variables: Record<string, string>, file = '') =>
     container.exec([
       ...['sh', '-c', `"$@" < ${file ? `/run/input/${file}` : '/dev/null'}`, 'sh'],

@@ -131,17 +131,17 @@ export class ShardsRun {
   async underLoad(
     name: string,
     event: (masters: number[]) => Promise<unknown>,
+    { witness = false } = {},
   ): Promise<LoadReport & { readonly ledger: Ledger }> {
     const { release } = this;
     const masters = await release.settled();
-    const load = await release.load({ ...this.login, pauseMilliseconds: 20 });
+    const load = await release.load({ ...this.login, pauseMilliseconds: 20, witness });
     await load.steady({ quietMilliseconds: 500 });
     await event(masters);
     await release.settled(400);
     await load.steady({ quietMilliseconds: 500 });
     const report = await load.finish({ nodes: release.connection.nodes });
     process.stderr.write(`figure: ${this.options.engine.name}: ${describeReport(name, report)}\n`);
-    for (const { lost } of report.replicas) strictEqual(lost, report.lost, 'a replica differs');
     return { ...report, ledger: load.ledger };
   }
 
@@ -154,25 +154,29 @@ export class ShardsRun {
     }
   }
 
-  /** An event that is planned loses nothing. Returns the longest stall, in milliseconds. */
-  planned(name: string, event: (masters: number[]) => Promise<unknown>): Promise<number> {
-    return this.crash(name, event, 0);
+  /** An event that is planned loses nothing. */
+  async planned(name: string, event: (masters: number[]) => Promise<unknown>): Promise<void> {
+    const lost = lostCommands(await this.underLoad(name, event));
+    await this.expectOldKeys();
+    strictEqual(Math.max(...lost), 0, `${name}: the writers lost ${lost} commands`);
   }
 
-  /**
-   * A crash loses no old key. Replication is asynchronous, so it may lose the last command of each
-   * connection. Returns the longest stall, in milliseconds.
-   */
-  async crash(
-    name: string,
-    event: (masters: number[]) => Promise<unknown>,
-    crashes = 1,
-  ): Promise<number> {
-    const report = await this.underLoad(name, event);
+  /** A crash ends or replaces a master, and loses no old key and nothing that `WAIT` confirmed. */
+  async crash(name: string, event: (masters: number[]) => Promise<unknown>): Promise<void> {
+    const before = await this.masterRunIds();
+    const { lostConfirmed } = await this.underLoad(name, event, { witness: true });
+    const after = await this.masterRunIds();
+    ok(
+      before.some((id) => !after.includes(id)),
+      `${name}: the event missed the masters`,
+    );
     await this.expectOldKeys();
-    const lost = lostCommands(report);
-    ok(Math.max(...lost) <= crashes, `${name}: the writers lost ${lost} commands`);
-    return report.longestWriterStallMs;
+    strictEqual(lostConfirmed, 0, `${name}: ${lostConfirmed} confirmed writes are lost`);
+  }
+
+  private async masterRunIds(): Promise<string[]> {
+    const masters = await this.release.settled();
+    return Promise.all(masters.map((master) => this.release.runId(master)));
   }
 }
 

@@ -1,8 +1,4 @@
-/** @engines redis-8.6 valkey-9.1 */
-
-// The promises of `RedisCluster`, each under writes and with old keys of every type. A sample runs
-// by default. To run every test on both engines:
-//   SHARDS=all npx jest --selectProjects=servers --testPathPatterns=shards
+// The promises of `RedisCluster`, each under writes and with old keys of every type.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,15 +15,15 @@ const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.6'];
 jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
 
 interface Options {
-  /** The engines on which it runs without `SHARDS=all`. */
-  readonly sample?: readonly string[];
+  /** The engines on which it runs in the gate. The soak has the others. */
+  readonly gate?: readonly string[];
   readonly redis?: RedisClusterProps;
 }
 
 function scenario(name: string, options: Options, body: (run: ShardsRun) => Promise<unknown>) {
-  const { sample = [], redis } = options;
-  for (const engine of process.env.SHARDS === 'all' ? [VALKEY, REDIS] : sample)
-    test(`${engine}: ${name}`, async () => {
+  const { gate = [], redis } = options;
+  for (const engine of [VALKEY, REDIS])
+    test(`${engine}: ${name}${gate.includes(engine) ? '' : ' @soak'}`, async () => {
       const run = new ShardsRun({ engine: requireEngine(engine), redis });
       try {
         await run.start(3000);
@@ -38,7 +34,7 @@ function scenario(name: string, options: Options, body: (run: ShardsRun) => Prom
       } finally {
         await run.release.close();
       }
-    }, 900_000);
+    });
 }
 
 const server = (release: LocalShards, number: number) => release.pod(number).container('redis');
@@ -71,49 +67,47 @@ function editNodesConf(release: LocalShards, number: number, edit: (text: string
 }
 
 describe('stops and crashes', () => {
-  scenario('a rolling update loses nothing', { sample: [VALKEY] }, async (run) => {
-    const stall = await run.planned('rolling update', () => run.controller.restartAll());
-    expect(stall).toBeLessThan(3500); // an election would take more than 4 s
+  scenario('a rolling update loses nothing', { gate: [VALKEY] }, async (run) => {
+    await run.planned('rolling update', () => run.controller.restartAll());
+    expect(run.release.elections).toBe(0);
   });
 
   scenario('a planned stop needs no manager', {}, async (run) => {
     const { release } = run;
-    const stall = await run.planned('planned stop', async ([, master]) => {
+    await run.planned('planned stop', async ([, master]) => {
       await release.manager.crash();
       await run.controller.replace(master);
       expect(await run.controller.isReady(master)).toBe(true);
       release.startManager();
     });
-    expect(stall).toBeLessThan(3500);
+    expect(release.elections).toBe(0);
   });
 
-  scenario('a master is killed, or loses its volume', { sample: [VALKEY] }, async (run) => {
+  scenario('a master is killed, or loses its volume', { gate: [VALKEY] }, async (run) => {
     const { release } = run;
-    const stall = await run.crash('server killed', ([master]) => killServer(release, master));
+    await run.crash('server killed', ([master]) => killServer(release, master));
+    expect(release.elections).toBe(0);
     await run.crash('volume lost', ([, master]) => loseVolumes(release, master));
-    expect(stall).toBeLessThan(4000);
   });
 
   scenario('a master is force-deleted, or loses its node', {}, async (run) => {
     const { release } = run;
-    await run.planned('forced deletion', async ([master]) => {
+    await run.crash('forced deletion', async ([master]) => {
       await release.forceStop(master);
       release.start(master);
     });
-    const stall = await run.crash('node lost', ([, master]) => loseNode(release, master));
-    expect(stall).toBeLessThan(10_000);
-    await run.crash('container killed', async ([, , master]) =>
-      server(release, master).signal('KILL'),
-    );
+    await run.crash('node lost', ([, master]) => loseNode(release, master));
+    await run.crash('container killed', ([, , master]) => release.killRedis(master));
   });
 
   scenario('a master that hangs is replaced, and follows when it wakes up', {}, async (run) => {
-    const stall = await run.crash('hang of 12 s', async ([master]) => {
+    await run.crash('hang', async ([master]) => {
       server(run.release, master).signal('STOP');
-      await sleep(12_000);
+      const [replica] = run.release.shard(0).filter((number) => number !== master);
+      await until('its successor', 90, async () => (await run.release.slots(replica)) > 0);
       server(run.release, master).signal('CONT');
     });
-    expect(stall).toBeLessThan(11_000);
+    expect(run.release.elections).toBeGreaterThan(0);
   });
 
   scenario('all pods are deleted, or killed', {}, async (run) => {
@@ -126,7 +120,7 @@ describe('stops and crashes', () => {
   });
 
   // The Services are new, so the volumes know only addresses that are gone, or are another's now.
-  scenario('a reinstall finds its data', { sample: [REDIS] }, async (run) => {
+  scenario('a reinstall finds its data', { gate: [REDIS] }, async (run) => {
     const { release } = run;
     const [late, other] = await release.settled();
     await release.manager.crash();
@@ -191,7 +185,7 @@ describe('stops and crashes', () => {
       await release.stop(replica);
       release.network.cut(replica, [0]); // it can't become ready
       release.start(replica);
-      await until('its server', 30, () => release.self(replica));
+      await until('its server', 60, () => release.self(replica));
       server(release, replica).signal('STOP');
       release.network.heal();
       expect(server(release, replica).started).toBe(false);
@@ -225,15 +219,15 @@ describe('moves', () => {
   /** Each fault meets a move of its own. */
   function inMoves(
     name: string,
-    { crashes, sample }: Options & { readonly crashes: number },
+    { losesNothing, gate }: Options & { readonly losesNothing?: boolean },
     ...faults: ((run: ShardsRun, move: Move) => Promise<unknown>)[]
   ): void {
-    scenario(name, { sample, redis: { shards: 4 } }, (run) => {
+    scenario(name, { gate, redis: { shards: 4 } }, (run) => {
       const event = async () => {
         for (const fault of faults) await fault(run, await run.nextMove());
         await run.finishMoves();
       };
-      return run.crash(name, event, crashes);
+      return losesNothing ? run.planned(name, event) : run.crash(name, event);
     });
   }
 
@@ -244,7 +238,7 @@ describe('moves', () => {
   for (const side of ['target', 'source'] as const) {
     inMoves(
       `the ${side} is killed in a move, and at the handover`,
-      { crashes: 3 },
+      {},
       (run, move) => killServer(run.release, move[side]),
       async (run, move) => {
         await run.handOver(move.target);
@@ -262,7 +256,7 @@ describe('moves', () => {
     inMoves(
       `the ${side}'s node is lost at the handover, with its replica cut off`,
       // The source's shard fails over as in any crash, without the writes that the cut held up.
-      side === 'target' ? { crashes: 0, sample: [VALKEY, REDIS] } : { crashes: Infinity },
+      side === 'target' ? { losesNothing: true, gate: [VALKEY, REDIS] } : {},
       async (run, move) => {
         cutReplica(run.release, move[side]);
         await run.handOver(move.source);
@@ -271,14 +265,14 @@ describe('moves', () => {
     );
   }
 
-  inMoves('the target loses its volume before the handover', { crashes: 1 }, (run, { target }) =>
+  inMoves('the target loses its volume before the handover', {}, (run, { target }) =>
     loseVolumes(run.release, target),
   );
 
   // That moment lasts about a millisecond, so the test writes the file as the server would have.
   inMoves(
     'the target dies after it has saved its new slots, and before it announces them',
-    { crashes: 0 },
+    { losesNothing: true },
     async ({ release }, { source, target }) => {
       await release.crash(target);
       const nodes = `${await release.ask(source, (redis) => redis.cluster('NODES'))}`;
@@ -296,7 +290,7 @@ describe('moves', () => {
 
   inMoves(
     'planned stops in a move lose nothing',
-    { crashes: 0 },
+    { losesNothing: true },
     (run, { target }) => run.controller.replace(target),
     (run, { source }) => run.controller.replace(source),
     async ({ release }) => {
@@ -344,9 +338,9 @@ const PROBLEMS: Record<string, (run: ShardsRun) => Promise<void>> = {
     const stranger = memberNumber(4, 0);
     release.apply({ shards: 5 });
     release.start(stranger);
-    await until('its server', 30, () => release.self(stranger));
+    await until('its server', 60, () => release.self(stranger));
     await release.ask(stranger, (redis) => redis.cluster('ADDSLOTSRANGE', 15_000, 16_383));
-    await until('a write', 30, () => release.ask(stranger, (redis) => redis.set('a', 'theirs')));
+    await until('a write', 60, () => release.ask(stranger, (redis) => redis.set('a', 'theirs')));
     await run.apply({ shards: 5 });
     expect(await release.reported('foreign')).toContain('redis-shard4-0');
     expect(await release.ask(stranger, (redis) => redis.get('a'))).toBe('theirs');

@@ -46,6 +46,13 @@ export class LocalShards extends LocalWorkloads<RedisClusterProps> {
     return existsSync(file) ? readFileSync(file, 'utf8') : 'starting: no round has ended';
   }
 
+  /** How often a replica has taken over without an order, after the node timeout. */
+  get elections(): number {
+    return this.logsOf('redis')
+      .flatMap((log) => log.split('Failover election won').slice(0, -1))
+      .filter((before) => !before.includes('failover user request accepted')).length;
+  }
+
   /** Waits until the manager reports a state, and returns its text. */
   reported(state: string, seconds = 90): Promise<string> {
     const find = () => this.problem.startsWith(`${state}: `) && this.problem;

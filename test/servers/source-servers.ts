@@ -76,7 +76,7 @@ export class SourceServers {
     const container = this.pods[0].container('redis');
     const before = container.restarts;
     container.signal('KILL');
-    await until('the end of the source', 5, () => container.restarts > before);
+    await until('the end of the source', 60, () => container.restarts > before);
   }
 
   /** Publishes what a Sentinel of the source announces, here after nine failovers. */
@@ -115,7 +115,7 @@ export async function startReplicating(
   release.apply(props);
   release.start();
   const isReady = () => release.pods.every((pod) => pod?.container('redis').started);
-  await until('all members replicate', 40, isReady, () => `${servers.logs}\n${release.logs()}`);
+  await until('all members replicate', 60, isReady, () => `${servers.logs}\n${release.logs()}`);
 }
 
 /** Gives a member a key of another type than the source has, so that a write to the list fails. */

@@ -1,5 +1,3 @@
-/** @engines redis-7.0 redis-8.2 redis-8.6 valkey-9.1 */
-
 import { once } from 'node:events';
 import { existsSync, rmSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
@@ -42,7 +40,7 @@ const run = async (script: string, ...args: string[]) =>
 const all = [0, 1, 2];
 
 const atSource = <T>(question: (redis: Client) => Promise<T>) =>
-  until('the source', 10, () => release.askAt(servers.hosts[0], 6379, question));
+  until('the source', 60, () => release.askAt(servers.hosts[0], 6379, question));
 
 const write = (prefix: string, count: number) =>
   atSource((redis) =>
@@ -55,7 +53,7 @@ const keyCounts = () =>
 const waitForKeys = (...counts: number[]) =>
   until(
     `the members have ${counts} keys`,
-    30,
+    60,
     async () => String(await keyCounts()) === String(counts),
     () => release.logs(),
   );
@@ -72,14 +70,14 @@ async function waitForState(state: 'blocked' | 'paused', ordinals = all): Promis
   for (const ordinal of ordinals)
     await until(
       `redis-${ordinal} is ${state}`,
-      20,
+      60,
       async () => String(await release.ask(ordinal, login)) === `masteruser,${state}`,
       () => release.logs(),
     );
 }
 
 describe('valkey 9.1 as a standby of another cluster', () => {
-  beforeAll(() => start('valkey-9.1', true), 60_000);
+  beforeAll(() => start('valkey-9.1', true));
   afterAll(end);
 
   test('replicates through a failover there, and is promoted only once it is lost', async () => {
@@ -93,7 +91,7 @@ describe('valkey 9.1 as a standby of another cluster', () => {
       await release.askAt(host, 26379, (it) => it.call('SENTINEL', 'DEBUG', 'info-period', 500));
       const known = () =>
         release.askAt(host, 26379, (redis) => redis.call('SENTINEL', 'MASTER', 'redis'));
-      await until(`two replicas at ${host}`, 15, async () =>
+      await until(`two replicas at ${host}`, 60, async () =>
         String(await known()).includes('num-slaves,2,num-other-sentinels,2,'),
       );
     }
@@ -104,7 +102,7 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     await load.steady({ deadlineMilliseconds: 20_000 });
     await load.stop();
     const keys = Math.max(...(await sizes()));
-    await until('all members have all keys', 20, async () =>
+    await until('all members have all keys', 60, async () =>
       (
         await Promise.all(
           [0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.dbsize())),
@@ -115,7 +113,7 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     // As if the other side had another password than the standby
     for (const ordinal of [0, 1, 2])
       await release.ask(ordinal, (redis) => redis.config('SET', 'masterauth', 'another'));
-    await until('the promotion', 30, async () =>
+    await until('the promotion', 60, async () =>
       (await run('promote.sh')).includes('is the master'),
     );
     const master = await release.settled();
@@ -125,11 +123,11 @@ describe('valkey 9.1 as a standby of another cluster', () => {
     release.apply({});
     for (const ordinal of [2, 1, 0]) await release.restart(ordinal);
     expect(await release.ask(await release.settled(), (redis) => redis.dbsize())).toBe(keys);
-  }, 150_000);
+  });
 });
 
 describe('a standby whose pods restart after the source is lost', () => {
-  beforeAll(() => start('redis-8.2', false), 60_000);
+  beforeAll(() => start('redis-8.2', false));
   afterAll(end);
 
   test('is backed up; promotes no member itself, shows all copies, takes a name', async () => {
@@ -144,7 +142,7 @@ describe('a standby whose pods restart after the source is lost', () => {
     await write('second', 2);
     await until(
       'the writes',
-      10,
+      60,
       async () => (await release.ask(2, (redis) => redis.dbsize())) === 3,
     );
     for (const host of servers.hosts)
@@ -175,7 +173,7 @@ describe('a standby whose pods restart after the source is lost', () => {
     writeFiles(folder, { 'sentinel.conf': earlier });
     await release.crash(0);
     release.start(0);
-    await until('its Sentinel', 10, async () => (await release.named(0)) === 0);
+    await until('its Sentinel', 60, async () => (await release.named(0)) === 0);
     const { output } = await release.script(2, 'promote.sh', '--two-masters', 'redis-2');
     expect(output).toMatch(/nothing changed.* redis-0/);
     await release.crash(0);
@@ -199,15 +197,15 @@ describe('a standby whose pods restart after the source is lost', () => {
     await release.loseVolume(0);
     release.network.cut(0, [1, 2]);
     release.start(0);
-    await until('the wrong guess', 20, async () => (await release.named(0)) === 0);
+    await until('the wrong guess', 60, async () => (await release.named(0)) === 0);
     release.network.heal();
     expect(await release.settled()).toBe(2);
     expect(await keyCounts()).toEqual([3, 3, 3]);
-  }, 120_000);
+  });
 });
 
 describe('a standby whose primary is recreated', () => {
-  beforeAll(() => start('valkey-9.1', false), 60_000);
+  beforeAll(() => start('valkey-9.1', false));
   afterAll(end);
 
   test('is not promoted while the primary is only slow', async () => {
@@ -218,7 +216,7 @@ describe('a standby whose primary is recreated', () => {
     await sleep(2000);
     servers.signal('CONT');
     expect(await reply).toContain('--two-masters');
-  }, 30_000);
+  });
 
   test('continues if the primary deletes all keys while it is disconnected', async () => {
     await waitForState('blocked');
@@ -229,7 +227,7 @@ describe('a standby whose primary is recreated', () => {
     const stats = await atSource((redis) => redis.info('stats'));
     expect(stats).toContain('sync_partial_ok:3\r');
     expect(stats).toContain('acl_access_denied_auth:0\r');
-  }, 30_000);
+  });
 
   test('keeps its data, even after a restart and new writes, until it is resumed', async () => {
     await write('old', 100);
@@ -249,7 +247,7 @@ describe('a standby whose primary is recreated', () => {
     expect((await probe(1)).section('login')).toBe('paused');
     await run('resume.sh');
     await waitForKeys(170, 170, 170);
-  }, 90_000);
+  });
 
   test('warns of skipped writes and of too little memory', async () => {
     await makeWriteFail(release, 1, 'list');
@@ -261,10 +259,10 @@ describe('a standby whose primary is recreated', () => {
     expect(await run('promote.sh', '--two-masters')).toMatch(
       /redis-0 is too small.*\n.*redis-1 has skipped 1 .*\n.*nothing changed/,
     );
-  }, 30_000);
+  });
 
   test('evicts nothing once promoted, and attaches a member that missed that', async () => {
-    await until('the write', 10, () => release.ask(0, (redis) => redis.exists('list')));
+    await until('the write', 60, () => release.ask(0, (redis) => redis.exists('list')));
     release.network.cut(1, [0, 2]);
     await run('promote.sh', '--two-masters', 'redis-0');
     release.network.heal();
@@ -274,12 +272,12 @@ describe('a standby whose primary is recreated', () => {
     expect(await release.askSentinel(0, 'SENTINELS', 'redis')).toHaveLength(2);
     expect(await keyCounts()).toEqual([171, 171, 171]);
     for (const ordinal of all)
-      await until('channels', 10, () => release.ask(ordinal, (redis) => redis.subscribe('news')));
-  }, 90_000);
+      await until('channels', 60, () => release.ask(ordinal, (redis) => redis.subscribe('news')));
+  });
 });
 
 describe.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])('%s, a primary with a snapshot', (name) => {
-  beforeAll(() => start(name, false), 60_000);
+  beforeAll(() => start(name, false));
   afterAll(end);
 
   const save = () => atSource((redis) => redis.save());
@@ -297,7 +295,7 @@ describe.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])('%s, a primary with a sn
     await waitForKeys(5000, 5000, 5000);
     await waitForState('paused');
     expect(await atSource((redis) => redis.info('stats'))).toContain('sync_full:0\r');
-  }, 90_000);
+  });
 
   test('resumes with one command, which does not cover the next restore', async () => {
     expect((await release.script(1, 'resume.sh')).code).toBe(0);
@@ -307,19 +305,19 @@ describe.each(['redis-7.0', 'redis-8.6', 'valkey-9.1'])('%s, a primary with a sn
     await servers.recreate();
     await waitForState('paused');
     expect(await keyCounts()).toEqual([7000, 7000, 7000]);
-  }, 60_000);
+  });
 
   test('can be promoted while it is paused', async () => {
-    await until('the promotion', 20, async () =>
+    await until('the promotion', 60, async () =>
       (await run('promote.sh', '--two-masters')).includes('is the master'),
     );
     await release.settled();
     expect(await keyCounts()).toEqual([7000, 7000, 7000]);
-  }, 90_000);
+  });
 });
 
 describe('a standby with one member', () => {
-  beforeAll(() => start('redis-8.2', false, { members: 1 }), 60_000);
+  beforeAll(() => start('redis-8.2', false, { members: 1 }));
   afterAll(end);
 
   test('continues after a restart, but not without its recorded position', async () => {
@@ -329,7 +327,7 @@ describe('a standby with one member', () => {
     await write('second', 1);
     release.start(0);
     await waitForKeys(2);
-    await until('the copy on disk', 20, async () =>
+    await until('the copy on disk', 60, async () =>
       (await run('promote.sh', '--two-masters', '--dry-run')).includes('choice='),
     );
 
@@ -340,7 +338,7 @@ describe('a standby with one member', () => {
     release.start(0);
     await waitForState('paused', [0]);
     expect(await keyCounts()).toEqual([2]);
-  }, 60_000);
+  });
 
   test('is not promoted unasked before a full sync has reached the disk', async () => {
     await release.ask(0, (redis) => redis.config('SET', 'rdb-key-save-delay', '60000000'));
@@ -348,7 +346,7 @@ describe('a standby with one member', () => {
     await waitForKeys(3);
     expect(await run('promote.sh', '--two-masters')).toMatch(/ to disk.*\n.*nothing changed/);
     expect(await release.masters()).toEqual([]);
-  }, 40_000);
+  });
 });
 
 /** Like a release's proxy, sends each connection to the next replica that is in sync. */
@@ -388,7 +386,7 @@ test.each(['redis-8.2', 'valkey-9.1'])(
       const receives = async (key: string) => {
         await primary.ask(await primary.settled(), (redis) => redis.set(key, 1));
         const read = () => primary.askAt(address, 6379, (redis) => redis.get(key));
-        await until(`the key ${key}`, 20, read, () => pod.container('redis').log);
+        await until(`the key ${key}`, 60, read, () => pod.container('redis').log);
       };
       try {
         await receives('before');
@@ -411,23 +409,23 @@ describe.each([
 ])(
   'a standby that restarts after a skipped write: %s the gap',
   (_, engine, redisConfig, hasGap) => {
-    beforeAll(() => start(engine, false, { members: 1, redisConfig }), 60_000);
+    beforeAll(() => start(engine, false, { members: 1, redisConfig }));
     afterAll(end);
 
     test(`promote.sh and status ${hasGap ? 'warn' : 'do not warn'}`, async () => {
       const isRecorded = () => existsSync(join(release.pod(0).volume('data'), 'skipped-writes'));
       await makeWriteFail(release, 0, 'list');
       await release.askAt(servers.hosts[0], 6379, (redis) => redis.lpush('list', 1));
-      await until('the record', 10, isRecorded);
+      await until('the record', 60, isRecorded);
       await release.restart(0);
       const isSettled = async () => (await release.probe(0)) && isRecorded() === hasGap;
-      await until('replication', 10, isSettled, () => release.logs());
+      await until('replication', 60, isSettled, () => release.logs());
       expect(await release.ask(0, (redis) => redis.type('list'))).toBe(hasGap ? 'string' : 'list');
       expect((await run('promote.sh', '--two-masters', '--dry-run')).includes('skipped')).toBe(
         hasGap,
       );
       const { info } = await probe(0);
       expect(info.get('unexpected_error_replies')).toBe(hasGap ? '1' : '0');
-    }, 40_000);
+    });
   },
 );

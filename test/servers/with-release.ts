@@ -12,10 +12,7 @@ export function withRelease(engineName: string, props: Props, body: TestBody): P
   });
 }
 
-/**
- * Runs a test with a release whose pods have just started, and stops the release. If something
- * fails, it prints what the containers logged.
- */
+/** Runs a test with a release whose pods have just started, and stops the release. */
 export async function withStartingRelease(
   engineName: string,
   props: Props,
@@ -24,13 +21,20 @@ export async function withStartingRelease(
   const release = new LocalRelease({ engine: requireEngine(engineName), ...props });
   try {
     release.start();
-    await body(release);
+    await withLogs(release, () => body(release));
+  } finally {
+    await release.close();
+  }
+}
+
+/** If the body fails, prints what the containers logged. */
+export async function withLogs<T>(release: LocalRelease, body: () => Promise<T>): Promise<T> {
+  try {
+    return await body();
   } catch (error) {
     process.stderr.write(
       `${expect.getState().currentTestName} failed: ${error}\n${release.logs()}\n`,
     );
     throw error;
-  } finally {
-    await release.close();
   }
 }

@@ -5,10 +5,17 @@ import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { Redis as Client, type RedisOptions } from 'ioredis';
 import { Auth, type Engine } from '../../lib';
-import { Load, type LoadOptions, type ShardsLoadOptions, type TlsOptions } from '../support/load';
+import {
+  field,
+  Load,
+  type LoadOptions,
+  type ShardsLoadOptions,
+  type TlsOptions,
+} from '../support/load';
 import type { InstalledEngine } from './engines';
 import { type ContainerManifest, Pod, writeFiles } from './kubelet';
 import { Network } from './network';
+import { until } from './poll';
 
 /** Every character that a shell, a conf file or a protocol could read wrong. */
 export const PASSWORD = `p"a'ss \\w$HOME \`x\` #;%s*{}&|<>~!\\n`;
@@ -80,7 +87,8 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   private readonly loads: Load[] = [];
   /** The numbers of all members that have run, by their names. Their volumes outlive them. */
   readonly started = new Map<string, number>();
-  private podCount = 0;
+  /** Every pod that has run, also those that have ended. */
+  private readonly history: Pod[] = [];
   private readonly mounted = new Set<string>();
 
   constructor(private readonly props: WorkloadsProps<Props>) {
@@ -160,13 +168,13 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
    * this machine.
    */
   run(name: string, address: number, spec: PodSpec, claims: Record<string, string> = {}): Pod {
-    const folder = join(this.folder, `${name}.${this.podCount++}`);
+    const folder = join(this.folder, `${name}.${this.history.length}`);
     mkdirSync(folder);
     const volumes = Object.fromEntries(
       spec.volumes.map((volume) => [volume.name, this.volume(volume, join(folder, volume.name))]),
     );
     for (const claim of Object.values(claims)) this.makeVolume(claim);
-    return new Pod(
+    const pod = new Pod(
       name,
       spec.containers.flatMap((container) => {
         if (container.command !== undefined) return [container];
@@ -186,6 +194,8 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
         graceSeconds: spec.terminationGracePeriodSeconds ?? 30,
       },
     );
+    this.history.push(pod);
+    return pod;
   }
 
   /** Starts the one pod of a Deployment. An earlier one must have ended. */
@@ -235,6 +245,14 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   async crash(number: number): Promise<void> {
     await this.pod(number).crash();
     this.pods[number] = undefined;
+  }
+
+  /** Kills the container `redis`, and waits for its end. It starts again by itself. */
+  async killRedis(number: number): Promise<void> {
+    const container = this.pod(number).container('redis');
+    const { restarts } = container;
+    container.signal('KILL');
+    await until('the end of the container', 60, () => container.restarts > restarts);
   }
 
   async loseVolume(number: number): Promise<void> {
@@ -339,6 +357,13 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     }
   }
 
+  /** The ID of a member's server, which is new at each start. */
+  runId(number: number): Promise<string> {
+    const read = async () =>
+      field(await this.ask(number, (redis) => redis.info('server')), 'run_id');
+    return until('the run ID', 60, read);
+  }
+
   /** The members whose redis says that it is master. */
   async masters(): Promise<number[]> {
     const roles = await Promise.all(
@@ -353,6 +378,14 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     const load = await Load.start(options);
     this.loads.push(load);
     return load;
+  }
+
+  /** The whole log of each container with this name that has ever run. */
+  protected logsOf(container: string): string[] {
+    return this.history
+      .flatMap((pod) => pod.containers)
+      .filter(({ name }) => name === container)
+      .map(({ log }) => log);
   }
 
   /** The last lines of all containers. */
