@@ -221,6 +221,7 @@ function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Obs
   const backup = backups?.job;
   const good = parseBackupName(backups?.result?.lastGood ?? '');
   const keys = countKeys(members) ?? Number(backups?.result?.keys);
+  const undeleted = backups?.result?.undeleted ?? 0;
   const isEmpty = members.every((each) => each.keys === 0);
   return [
     [
@@ -251,6 +252,11 @@ function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Obs
       backup?.state === 'under way' && backup.reason !== undefined,
       `the current backup has not succeeded yet: ${backup?.reason}`,
       'alerts/RedisBackupFails',
+    ],
+    [
+      undeleted > 0,
+      `the last backup could not delete ${counted(undeleted, 'old backup')}, so the store grows`,
+      'back-up/create-list-and-download-backups',
     ],
     [backups?.suspended === true, 'the backups are suspended', 'alerts/RedisBackupTooOld'],
   ];

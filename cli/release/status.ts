@@ -100,6 +100,8 @@ export interface BackupResult {
   readonly keys: number;
   readonly bytes: number;
   readonly seconds: number;
+  /** How many backups beyond the retention could not be deleted. */
+  readonly undeleted?: number;
   /** Set if the backup is suspect: it has less than half the keys of this earlier one. */
   readonly lastGood?: string;
 }

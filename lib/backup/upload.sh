@@ -45,17 +45,23 @@ expired_by_suspect() {
   done | tail -n "+$RETENTION"
 }
 
+# delete BACKUP...: prints how many remain. They do not fail the Job, whose retry would add a file.
 delete() {
+  remaining=$#
   for backup in "$@"; do
-    rclone deletefile "$STORE/$backup" && log "deleted $backup"
+    if rclone deletefile "$STORE/$backup" >&2; then
+      log "deleted $backup"
+      remaining=$((remaining - 1))
+    fi
   done
+  echo "$remaining"
 }
 
-# report FILE KEYS SECONDS LAST_GOOD: LAST_GOOD is empty unless the file is suspect.
+# report FILE KEYS SECONDS UNDELETED LAST_GOOD: LAST_GOOD is empty unless the file is suspect.
 report() {
   bytes=$(wc -c < "$DUMP")
-  printf '{"file":"%s","keys":%d,"bytes":%d,"seconds":%d%s}\n' \
-    "$1" "$2" "$bytes" "$3" "${4:+,\"lastGood\":\"$4\"}" | tee "$RESULT"
+  printf '{"file":"%s","keys":%d,"bytes":%d,"seconds":%d,"undeleted":%d%s}\n' \
+    "$1" "$2" "$bytes" "$3" "$4" "${5:+,\"lastGood\":\"$5\"}" | tee "$RESULT"
   if [ -n "${PUSHGATEWAY-}" ]; then
     push_metrics keys "$2" size_bytes "$bytes" duration_seconds "$3" \
       last_success_timestamp_seconds "$(date +%s)" suspect "$(is_suspect "$1" && echo 1 || echo 0)"
@@ -94,10 +100,10 @@ main() {
     sync "$STORE/$file" || fail 'the volume did not accept the file'
   fi
   # shellcheck disable=SC2046 # one name per word
-  delete $(echo "$expired" | grep -vxF "$file")
+  undeleted=$(delete $(echo "$expired" | grep -vxF "$file"))
   log 'the backups of this release, newest first:'
   backups_in "$(list_store)" "$cluster" >&2
-  report "$file" "$keys" $(($(date +%s) - started_at)) "$last_good"
+  report "$file" "$keys" $(($(date +%s) - started_at)) "$undeleted" "$last_good"
 }
 
 main

@@ -1,5 +1,6 @@
 /** @engines redis-8.2 */
 
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -105,6 +106,17 @@ function stores(): void {
     for (const other of others) expect(await restore(other)).toBe(JSON.stringify(other));
     expect(await restore(PROD, 'dump.rdb')).toBe('by hand');
     expect(await restore(PROD, 'dump')).toMatch(/^refused/);
+  });
+
+  test('a backup reports an old one that it cannot delete, and the next deletes it', async () => {
+    const oldest = join(store, (await backUp(PROD, 100, 'first')).file);
+    await backUp(PROD, 100, 'second');
+    // Not even root can delete a mount point.
+    execFileSync('mount', ['--bind', oldest, oldest]);
+    const result = await backUp(PROD, 100, 'third').finally(() => execFileSync('umount', [oldest]));
+    expect([result.undeleted, contents()]).toEqual([1, ['first', 'second', 'third']]);
+    expect(await backUp(PROD, 100, 'fourth')).toMatchObject({ undeleted: 0 });
+    expect(contents()).toEqual(['third', 'fourth']);
   });
 
   test('after the loss of a cluster, the refusal names a file that restores', async () => {

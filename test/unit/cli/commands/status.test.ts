@@ -22,8 +22,10 @@ const backupFile = (day: number, keys: number) =>
   `shop.redis.3f9a1c2e.2026-12-${day}T02-00-09Z.${keys}-keys.rdb`;
 
 /** The last backup has one key, and the one before it this many. */
-function suspect(keys: number): Faults {
-  const result = { file: backupFile(25, 1), keys: 1, bytes: 9, lastGood: backupFile(24, keys) };
+const suspect = (keys: number) => backedUp({ lastGood: backupFile(24, keys) });
+
+function backedUp(details: object): Faults {
+  const result = { file: backupFile(25, 1), keys: 1, bytes: 9, undeleted: 0, ...details };
   const pod = { phase: 'Succeeded', containerStatuses: ended(0, JSON.stringify(result)) };
   return {
     backups: { lastSuccessfulTime: '2026-12-25T02:00:10Z' },
@@ -152,6 +154,7 @@ test.each<[string, Faults, RegExp]>([
     suspect(4001),
     /most keys are gone: the release has 7 keys.*\n {2}Next: .* restore 2026-12-24T02-00-09Z redis/,
   ],
+  ['old backups that remain', backedUp({ undeleted: 2 }), /not delete 2 old backups/],
   [
     'a restore without its Secret',
     {
