@@ -4,7 +4,8 @@
 // - unit/ mirrors the source: unit/lib tests lib/, unit/cli tests cli/, and unit/harness tests the
 //   code in test/ itself.
 // - The tiers below test whole releases, each with the programs that it needs.
-// - The other folders have no tests: support/ is shared code, and matrix/ and faults/ are programs.
+// - The other folders have no tests: support/ is shared code, and run/, matrix/ and faults/ are
+//   programs. run/parts.ts says which tests belong to `npm test`, the gate and the soak.
 
 const path = require('node:path');
 
@@ -14,6 +15,8 @@ require('../tools/embed')();
 
 const tiers = [
   'manifests',
+  'failover',
+  'shell',
   'chart',
   'alerts',
   'package',
@@ -25,6 +28,7 @@ const tiers = [
 
 const common = {
   rootDir,
+  cacheDirectory: '<rootDir>/node_modules/.cache/jest',
   testEnvironment: 'node',
   moduleFileExtensions: ['ts', 'js', 'mjs', 'json', 'node'],
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/build/', '<rootDir>/site/'],

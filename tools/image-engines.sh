@@ -7,9 +7,9 @@
 # The image of HAProxy is copied too, for the tests of the proxy:
 # TEST_HAPROXY=/tmp/engines/haproxy-3.2/bin/haproxy
 #
-# It needs docker. A server runs with the libraries and the dynamic loader of its image, so the C
-# library of this machine does not matter. The images are those on Debian: the scripts run in the
-# shells of this machine.
+# It needs docker and patchelf. A server runs with the libraries and the dynamic loader of its
+# image, so the C library of this machine does not matter. The images are those on Debian: the
+# scripts run in the shells of this machine.
 set -euo pipefail
 [ $# -ge 2 ] || { echo 'usage: image-engines.sh FOLDER IMAGE...' >&2 && exit 2; }
 mkdir -p "$1"
@@ -25,12 +25,11 @@ for program; do
   ldd "$file" | sed -n "s|^[^/]*\(/[^ ]*\) (.*|\1|p" | xargs cp -L -t /out/libraries
 done'
 
-# The process gets the name after -a, by which tests and scripts recognize the servers.
-wrapper() {
-  local at=$1 program=$2 loader
-  loader=$(cd "$at/libraries" && ls ld-*)
-  printf '#!/bin/bash\nexec -a %s %q --library-path %q %q "$@"\n' \
-    "$program" "$at/libraries/$loader" "$at/libraries" "$at/programs/$program" >"$at/bin/$program"
+# A real program, not a wrapper script: a server looks at the name under which it was started.
+link_to_libraries() {
+  local at=$1 program=$2
+  patchelf --set-interpreter "$at"/libraries/ld-* --force-rpath --set-rpath "$at/libraries" \
+    --output "$at/bin/$program" "$at/programs/$program"
   chmod 755 "$at/bin/$program"
 }
 
@@ -42,7 +41,7 @@ for image; do
   [ "$family" != haproxy ] || programs=(haproxy)
   docker run --rm --user 0 --entrypoint sh --volume "$at:/out" "$image" \
     -c "$copy" sh "${programs[@]}" >&2
-  for program in "${programs[@]}"; do wrapper "$at" "$program"; done
+  for program in "${programs[@]}"; do link_to_libraries "$at" "$program"; done
   "$at/bin/${programs[0]}" -v >&2
   [ "$family" = haproxy ] || engines="$engines,$name=$at/bin"
 done

@@ -20,7 +20,7 @@ as_root() {
 up() {
   local images node pulls=()
   images=$(node "$(dirname "$self")/images.js")
-  kind create cluster --name "$name" --wait 5m --config=- <<'YAML'
+  kind create cluster --name "$name" --wait 5m --config=- << 'YAML'
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
 nodes:
@@ -55,7 +55,7 @@ run() {
   config=$(mktemp)
   node=$(docker inspect --format '{{.State.Pid}}' "$name-control-plane")
   kind get kubeconfig --name "$name" --internal |
-    sed 's|^\( *server:\) .*|\1 https://127.0.0.1:6443|' >"$config"
+    sed 's|^\( *server:\) .*|\1 https://127.0.0.1:6443|' > "$config"
   as_root nsenter --target "$node" --net env "KUBECONFIG=$config" \
     "CLUSTER_CUT_NODE='$self' cut" "CLUSTER_JOIN_NODE='$self' join" \
     "KIND_MACHINE=/proc/$$/ns/net" "$@" || status=$?

@@ -17,9 +17,9 @@ import { unavailableChoices } from './setup';
 const HELP = `npm run matrix -- [options]
 
 Runs every pair of options through the whole life of a release, on real servers. It needs what
-npm run test:servers needs, and haproxy, rclone and redis_exporter in PATH.
+the tests in test/servers need, and haproxy, rclone and redis_exporter in PATH.
 
-  --seed N       chooses the cases that cover the pairs (default: a random one)
+  --seed N       chooses the cases that cover the pairs (default: TEST_SEED, or 1)
   --pods N       pods at a time; one with TLS counts twice (default: 7 for each core)
   --case TITLE   runs only this case, as in --case 'members 5, tls on'
   --no-shrink    does not search for the smallest release file that fails`;
@@ -27,7 +27,7 @@ npm run test:servers needs, and haproxy, rclone and redis_exporter in PATH.
 async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
-      seed: { type: 'string', default: String(Math.floor(Math.random() * 1e6)) },
+      seed: { type: 'string', default: process.env.TEST_SEED ?? '1' },
       pods: { type: 'string', default: String(7 * availableParallelism()) },
       case: { type: 'string' },
       'no-shrink': { type: 'boolean' },
@@ -74,6 +74,9 @@ const caseWeight = ({ topology, members, tls }: Case) =>
 function plan(seed: number): Case[] {
   const refused = refusedPairs().map(({ pair }) => pair);
   const lacking = unavailableChoices();
+  // Pairs are left out only for a server that was built without TLS.
+  const missing = lacking.find(({ part }) => Object.keys(part).length === 1);
+  if (missing) throw new Error(`the matrix cannot run: ${missing.reason}`);
   const excluded = [...refused, ...lacking.map(({ part }) => part)];
   const cases = coveringCases(seed, excluded);
 

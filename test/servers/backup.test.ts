@@ -1,5 +1,3 @@
-/** @engines redis-8.2 valkey-9.1 */
-
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -76,7 +74,7 @@ function backups(): void {
     server.stderr?.on('data', (data) => (said += data));
     await until(
       'the store listens',
-      20,
+      60,
       () => said.includes('Starting s3 server'),
       () => said,
     );
@@ -152,7 +150,7 @@ function backups(): void {
       await failsWith(/No backup: a copy/, backUp(release));
       expect(readdirSync(bucket)).toEqual(stored);
     });
-  }, 120_000);
+  });
 
   test('a backup has the newest writes despite a stale replica, and reports metrics', async () => {
     await withStore(async (release) => {
@@ -192,7 +190,7 @@ function backups(): void {
       expect(pushed).toContain('redis_backup_suspect 1\n');
       expect(readdirSync(bucket)).toEqual([file, flushed.file]);
     });
-  }, 120_000);
+  });
 
   test.each(['redis-8.2', 'valkey-9.1'])(
     '%s: a backup copes with vanishing hashes and a stalled source, and Sentinel never sees it',
@@ -216,12 +214,11 @@ function backups(): void {
         if (engine !== 'redis-8.2') return;
 
         const job = startJob(release, 'backup');
-        await until('the sync', 20, () => job.log().includes('copying'));
+        await until('the sync', 60, () => job.log().includes('copying'));
         release.network.cut(JOB, [0]);
         await failsWith(/stopped answering/, job.ended);
       });
     },
-    120_000,
   );
 
   test('a backup of a cache evicts nothing, even if maxmemory was raised at run time', async () => {
@@ -243,7 +240,7 @@ function backups(): void {
         resources: { redis: { memoryLimit: '64Mi' } },
       },
     );
-  }, 60_000);
+  });
 }
 
 if (rclone === undefined) notRun('backups: install rclone 1.65 or newer');

@@ -101,8 +101,6 @@ async function makeChange(run: ShardsRun, before: RedisClusterProps, change: Cha
   return after;
 }
 
-jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
-
 test.each(SCENARIOS.map((each) => [`${each.name}${each.gate ? '' : ' @soak'}`, each] as const))(
   '%s',
   async (_, { name, engine, changes }) => {

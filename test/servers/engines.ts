@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { accessSync, constants, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { Engine } from '../../lib';
 
 /** A folder of real server programs, and the `Engine` of the library for them. */
@@ -13,19 +13,17 @@ export interface InstalledEngine {
   readonly engine: Engine;
 }
 
-/**
- * The engine of that name: from `TEST_ENGINES="redis-7.0=/folder,valkey-8.1=/folder"`, or else the
- * server in PATH if it has that version. Undefined when the engine is not installed.
- */
+/** The engine of that name in `TEST_ENGINES="redis-7.0=/folder,valkey-8.1=/folder"`. */
 export function installedEngine(name: string): InstalledEngine | undefined {
-  const programs = namedFolders().get(name) ?? folderInPath(name);
-  if (programs === undefined) return undefined;
+  const programs = namedFolders().get(name);
+  return programs === undefined ? undefined : describeEngine(name, programs);
+}
+
+/** @throws if the library does not support that version */
+function describeEngine(name: string, programs: string): InstalledEngine {
   const [family, version] = split(name);
-  return {
-    name,
-    programs,
-    engine: family === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
-  };
+  const engine = family === 'valkey' ? Engine.valkey(version) : Engine.redis(version);
+  return { name, programs, engine };
 }
 
 /** @throws if the engine is not installed */
@@ -41,7 +39,8 @@ function split(name: string): [string, string] {
   return [name.slice(0, at), name.slice(at + 1)];
 }
 
-function namedFolders(): Map<string, string> {
+/** The folders of `TEST_ENGINES`, by the names of their engines. */
+export function namedFolders(): Map<string, string> {
   const entries = (process.env.TEST_ENGINES ?? '')
     .split(',')
     .filter((entry) => entry.trim() !== '');
@@ -60,18 +59,19 @@ function namedFolders(): Map<string, string> {
   );
 }
 
-function folderInPath(name: string): string | undefined {
-  const [family] = split(name);
-  return nameInPath(family) === name ? programFolder(`${family}-server`) : undefined;
-}
-
-function nameInPath(family: string): string | undefined {
-  const folder = programFolder(`${family}-server`);
-  if (folder === undefined) return undefined;
-  const text = execFileSync(join(folder, `${family}-server`), ['--version'], { encoding: 'utf8' });
-  // Valkey packages may have the program under redis' name as well, so the version output counts.
-  const version = new RegExp(`^${family}\\b.* v=(\\d+\\.\\d+)`, 'i').exec(text)?.[1];
-  return version === undefined ? undefined : `${family}-${version}`;
+/** A server in this folder that runs, has its client beside it, and is a supported version. */
+export function engineIn(folder: string): InstalledEngine | undefined {
+  const printVersion = (program: string) =>
+    execFileSync(resolve(folder, program), ['--version'], { encoding: 'utf8', stdio: 'pipe' });
+  // Valkey first, because its packages may have the programs under the names of Redis as well.
+  for (const family of ['valkey', 'redis']) {
+    try {
+      printVersion(`${family}-cli`);
+      const version = / v=(\d+\.\d+)/.exec(printVersion(`${family}-server`))?.[1];
+      return describeEngine(`${family}-${version}`, resolve(folder));
+    } catch {} // missing, or not supported
+  }
+  return undefined;
 }
 
 /** The folder in PATH that holds a program. */

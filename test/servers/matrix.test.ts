@@ -51,15 +51,11 @@ const SAMPLE: Partial<Case>[] = [
 ];
 
 const lacking = unavailableChoices();
-jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
 
 for (const choices of SAMPLE.map((part) => ({ ...SIMPLEST, ...part }))) {
   const reason = lacking.find(({ part }) => contains(choices, part))?.reason;
   if (reason) notRun(`${caseTitle(choices)}: ${reason}`);
   else
-    test.concurrent(
-      `${caseTitle(choices)}: passes its whole lifecycle`,
-      () => runLifecycle(choices),
-      300_000,
-    );
+    test.concurrent(`${caseTitle(choices)}: passes its whole lifecycle`, () =>
+      runLifecycle(choices));
 }

@@ -12,8 +12,6 @@ import { memberNumber } from './workloads';
 
 const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.6'];
 
-jest.spyOn(console, 'warn').mockImplementation(); // about engines past their end of life
-
 interface Options {
   /** The engines on which it runs in the gate. The soak has the others. */
   readonly gate?: readonly string[];

@@ -400,7 +400,6 @@ test.each(['redis-8.2', 'valkey-9.1'])(
         await pod.crash();
       }
     }),
-  180_000,
 );
 
 describe.each([

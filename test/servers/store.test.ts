@@ -1,5 +1,3 @@
-/** @engines redis-8.2 */
-
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,8 +11,6 @@ import { LocalRelease } from './release';
 
 // Which files a backup deletes, and which one a restore takes: the containers with rclone alone.
 // The content of a "backup" is a text that says whose it is.
-
-jest.setTimeout(60_000);
 
 interface Owner {
   readonly namespace: string;

@@ -1,15 +1,8 @@
-/** Whether everything must run: a test that could not run then fails. */
-export const strict = process.env.CI === 'true';
-
 /**
- * Reports a test that cannot run on this machine, with the reason. Where everything must run, it
- * fails.
+ * Reports a test that cannot run on this machine, with the reason. test/run/main.ts lists it, and
+ * counts it as failed wherever everything must run.
  */
 export function notRun(why: string): void {
   process.stderr.write(`not run: ${why}\n`);
-  if (strict) {
-    test(`not run: ${why}`, () => {
-      throw new Error(why);
-    });
-  } else test.todo(`not run: ${why}`);
+  test.todo(`not run: ${why}`);
 }

@@ -1,7 +1,7 @@
 // Runs before each test file.
 
 // A timeout only tells a hang from a slow machine.
-jest.setTimeout(300_000);
+jest.setTimeout(900_000);
 
 // Through a factory, so that only the files that use fast-check take the time to load it.
 jest.mock('fast-check', () => {

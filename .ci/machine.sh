@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# Sets up a new Debian machine, as root. The tools beside this repository bring real servers and a
+# real cluster; nothing else in the repository knows of them.
+servers=${here:?}/../shared/servers/servers
+cluster=$here/../shared/cluster/cluster
+programs=${work:?}/programs
+has_cluster=no
+
+install_programs() {
+  tools/test-programs.sh "$programs" "$@" || return
+  export PATH=$programs/bin:$PATH TEST_HELMS=helm,helm3 TEST_VALUES=$here/../shared/values
+}
+
+# The tools of the site need a newer Node.js than the library.
+with_node22() {
+  PATH=$programs/node/bin:$PATH "$@"
+}
+
+# The cluster's images also have HAProxy and the exporter. On a new machine, preparing the cluster
+# takes a quarter of an hour.
+install_servers() {
+  "$servers" prepare &&
+    "$cluster" prepare &&
+    copy_engines &&
+    unpack_program haproxy /usr/sbin/haproxy haproxy &&
+    unpack_program exporter-1.86 /usr/bin/prometheus-redis-exporter redis_exporter &&
+    export TEST_HAPROXY=$programs/bin/haproxy
+}
+
+# TEST_ENGINES: the folders of the servers, by name. Those of the tool are scripts that start the
+# loader. The scripts of a release start redis-cli so often that programs save a tenth of the CPU.
+copy_engines() {
+  local name program loader libraries original
+  TEST_ENGINES=''
+  for name in $("$servers" list all | cut -d: -f1); do
+    mkdir -p "$work/engines/$name"
+    for program in "$("$servers" bin "$name")"/*-{server,cli}; do
+      read -r _ loader _ libraries original _ < <(sed -n 's/^exec -a //p' "$program" | tr -d '"')
+      cp "$original" "$work/engines/$name/${program##*/}" || return
+      patchelf --set-interpreter "$loader" --force-rpath --set-rpath "$libraries" \
+        "$work/engines/$name/${program##*/}" || return
+    done
+    TEST_ENGINES=$TEST_ENGINES${TEST_ENGINES:+,}$name=$work/engines/$name
+  done
+  export TEST_ENGINES
+}
+
+# unpack_program IMAGE PATH NAME: makes a program of one of the cluster's images runnable, for the
+# tests without a cluster. It runs with the libraries of its image.
+unpack_program() {
+  local image=${CLUSTER_HOME:-$HOME/.cache/kube-cluster}/images/$1.tar root=$work/images/$1 layer
+  mkdir -p "$root/image"
+  tar -xf "$image" -C "$root/image" || return
+  for layer in "$root"/image/blobs/sha256/*; do
+    if gzip --test "$layer" 2> /dev/null; then
+      tar -xzf "$layer" -C "$root" --exclude='dev/*' || return
+    fi
+  done
+  printf '#!/bin/sh\nexec %s --library-path %s %s "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" \
+    "$root/lib/x86_64-linux-gnu:$root/usr/lib/x86_64-linux-gnu" "$root$2" > "$programs/bin/$3"
+  chmod 755 "$programs/bin/$3"
+}
+
+# A cluster that somebody left running is not a new one.
+start_cluster() {
+  local image
+  has_cluster=yes
+  stop_cluster
+  "$cluster" up || return
+  # The cluster has one build of each line, which stands in for the pinned patch release.
+  for image in $(node tools/images.js | grep -v redis_exporter); do
+    "$cluster" alias "${image%.*}" "$image" || return
+  done
+  export CLUSTER_EXEC="$cluster exec"
+  export CLUSTER_CUT_NODE="$cluster cut" CLUSTER_JOIN_NODE="$cluster join"
+}
+
+# Its containers live outside this shell.
+stop_cluster() {
+  [ "$has_cluster" = no ] || "$cluster" down > /dev/null 2>&1
+}

@@ -1,0 +1,41 @@
+#!/bin/sh
+# test-programs.sh FOLDER test|soak: installs the programs that the parts of that npm script need.
+# Put FOLDER/bin in PATH afterwards. It is meant for a CI machine: it needs root,
+# Debian or Ubuntu, and micromamba or conda.
+set -eu
+folder=$1
+conda=$(command -v micromamba || command -v conda)
+packages='busybox dash mawk iproute2 openssl patchelf wget'
+if [ "$2" = soak ]; then
+  packages="$packages ruby-sidekiq ruby-activesupport ruby-actioncable"
+  packages="$packages php-cli php-redis php-illuminate-redis"
+  command -v chromium || packages="$packages chromium"
+fi
+
+# create_environment NAME PACKAGE...
+create_environment() {
+  prefix=$folder/$1
+  shift
+  "$conda" create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge "$@"
+}
+
+mkdir -p "$folder/bin"
+cd "$folder"
+apt-get update -qq
+# shellcheck disable=SC2086 # a list of words
+DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends $packages > /dev/null
+
+# Only unpacked: its installation would start a Prometheus. Newer releases have promtool apart.
+apt-get download -qq promtool 2> /dev/null || apt-get download -qq prometheus
+dpkg-deb --extract prom*.deb prometheus
+ln -sf ../prometheus/usr/bin/promtool bin
+
+# Pinned, so that a new version can't fail a commit that passed.
+create_environment main actionlint=1.7.12 go-shfmt=3.13.1 kubernetes-helm=4.2.0 kustomize=5.8.1 \
+  rclone=1.73.3 shellcheck=0.11.0
+create_environment helm3 kubernetes-helm=3.19.0
+create_environment node nodejs=22.22.3
+for program in actionlint helm kustomize rclone shellcheck shfmt; do
+  ln -sf "../main/bin/$program" bin
+done
+ln -sf ../helm3/bin/helm bin/helm3
