@@ -10,8 +10,17 @@ permissions:
   contents: read
 
 jobs:
+  gate:
+    name: Gate
+    uses: ./.github/workflows/ci.yml
+
+  soak:
+    name: Soak
+    uses: ./.github/workflows/soak.yml
+
   pack:
-    name: Test and pack
+    name: Pack
+    needs: [gate, soak]
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     steps:
@@ -35,7 +44,6 @@ jobs:
           test "$GITHUB_REF_NAME" = "v$version"
           grep --quiet --fixed-strings "## [$version]" CHANGELOG.md
       - run: npm ci
-      - run: npm run lint
       # These names depend on who owns the repository. Provenance needs its address too.
       - name: Set the coordinates of the packages
         run: |
@@ -43,10 +51,8 @@ jobs:
           npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git" \
             "jsii.targets.java.maven.groupId=io.github.$owner" \
             "jsii.targets.go.moduleName=github.com/$GITHUB_REPOSITORY-go"
-      - run: npm run test:unit
-      - run: npm run test:manifests
-      - run: npm run test:package
-      - run: npm run build:jsii && npm run compatibility
+      - run: npm test -- unit
+      - run: npm run build:jsii
       - run: npx jsii-pacmak --targets js python java go
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:

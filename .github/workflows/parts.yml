@@ -1,0 +1,85 @@
+# Runs each part of the gate or the soak (test/run/parts.ts) as a job of its own. The servers are
+# those of the official images, and kind makes the cluster.
+name: Parts
+
+on:
+  workflow_call:
+    inputs:
+      script:
+        description: The npm script, test or soak
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash # with pipefail
+
+env:
+  SCRIPT: ${{ inputs.script }}
+
+jobs:
+  list:
+    name: List the parts
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      - id: list
+        run: |
+          parts=$(npm run --silent "$SCRIPT" -- --list |
+            jq --compact-output --raw-input --null-input \
+              '[inputs | capture("(?<part>[^ ]+) +(?<needs>[^ ]+)")]')
+          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+
+  part:
+    name: ${{ matrix.part }}
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 70 # 45 for the part, and its setup
+    strategy:
+      fail-fast: false
+      matrix:
+        include: ${{ fromJSON(needs.list.outputs.parts) }}
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with: { node-version: 24, cache: npm }
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with: { go-version: '1.26', cache: false }
+      - uses: actions/setup-java@be666c2fcd27ec809703dec50e508c2fdc7f6654 # v5.2.0
+        with: { distribution: temurin, java-version: '17' }
+      - run: npm ci && npm run build
+      - name: Install the programs
+        run: |
+          sudo env "PATH=$PATH:$CONDA/bin" tools/test-programs.sh "$RUNNER_TEMP/programs" "$SCRIPT"
+          echo "$RUNNER_TEMP/programs/bin" >> "$GITHUB_PATH"
+      - name: Copy the servers from the official images
+        if: matrix.needs == 'servers'
+        run: |
+          go install github.com/oliver006/redis_exporter@v1.86.0
+          engines=$(tools/image-engines.sh "$RUNNER_TEMP/engines" \
+            redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1} haproxy:3.2)
+          echo "TEST_ENGINES=$engines" >> "$GITHUB_ENV"
+          echo "TEST_HAPROXY=$RUNNER_TEMP/engines/haproxy-3.2/bin/haproxy" >> "$GITHUB_ENV"
+      - name: Create the cluster
+        if: matrix.needs == 'cluster'
+        run: |
+          go install sigs.k8s.io/kind@v0.33.0
+          tools/kind.sh up
+          echo 'CLUSTER_EXEC=tools/kind.sh run' >> "$GITHUB_ENV"
+      # As root, for namespaces. The values files of other projects are not in this repository.
+      - name: Run the part
+        run: sudo -E env "PATH=$PATH" npm run "$SCRIPT" -- "$PART" --excuse TEST_VALUES
+        env:
+          PART: ${{ matrix.part }}
+          TEST_HELMS: helm,helm3
