@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/version: 8.2.11
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-d11ab354
+  name: redis-config-aad1319f
 data:
   README: |
     NO MASTER FOR 2 MINUTES? Add -n NAMESPACE to every command.
@@ -867,7 +867,7 @@ data:
     # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, holds
     #            back replicas that lack some, and tunes its own exit and its Sentinel's INFO period.
     # When Redis has exited, failover.sh has Sentinel promote a replica. A forced deletion cuts this
-    # hook short after a second; Redis then waits for its replicas by itself until it is killed.
+    # hook short after a second; confirm_writes in topology.sh then takes its place.
     . /etc/redis/library.sh
 
     # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
@@ -977,6 +977,7 @@ data:
       if is_master "$(repeat local_info)"; then
         hand_over
       fi
+      echo ended > "$STOPPING" # see confirm_writes
     }
 
     main
@@ -1175,12 +1176,25 @@ data:
       sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
     }
 
+    # Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
+    # forced deletion, the failover needs that second. So this rejects writes, and has WAIT ask the
+    # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
+    confirm_writes() {
+      [ ! -s "$STOPPING" ] || return 0 # the preStop hook has reached its end
+      send \
+        'CONFIG SET min-replicas-to-write 99 hz 100' \
+        'CLIENT UNPAUSE' \
+        'PUBLISH stopping now' \
+        "WAIT $((MEMBER_COUNT - 1)) 0" \
+        'CONFIG SET shutdown-timeout 0'
+    }
+
     # Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
     # would not reap the orphans that BusyBox's `timeout` leaves behind.
     run_redis() {
       sh /etc/redis/reconcile.sh 9>&- &
       "$SERVER" "$REDIS_CONF" &
-      trap 'kill $!; wait $!; exit $?' TERM
+      trap 'confirm_writes; kill $!; wait $!; exit $?' TERM
       wait $!
       exit
     }
@@ -1711,7 +1725,7 @@ spec:
       volumes:
         - configMap:
             defaultMode: 365
-            name: redis-config-d11ab354
+            name: redis-config-aad1319f
           name: config
         - emptyDir:
             medium: Memory

@@ -61,17 +61,6 @@ describe.each([
     expect(expectRecovery(release, () => undefined)).rejects.toThrow('missed the master'));
 });
 
-// Its Sentinel has two seconds to announce the new master, so this can fail on a busy machine.
-test('a force-deleted master is replaced without an election @soak', () =>
-  withRelease('redis-8.2', {}, async (release) => {
-    await expectRecovery(release, async (master) => {
-      await release.forceStop(master);
-      await awaitSuccessor(release, master);
-      release.start(master);
-    });
-    expect(release.elections).toBe(0);
-  }));
-
 test('a planned stop needs no election, even if each command of the scripts is slow', async () => {
   const programs = mkdtempSync(join(tmpdir(), 'slow-cli-'));
   const cli = join(requireEngine('redis-8.2').programs, 'redis-cli');

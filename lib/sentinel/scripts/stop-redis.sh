@@ -3,7 +3,7 @@
 # Changes:   creates STOPPING and holds back this member. A master also stops taking writes, holds
 #            back replicas that lack some, and tunes its own exit and its Sentinel's INFO period.
 # When Redis has exited, failover.sh has Sentinel promote a replica. A forced deletion cuts this
-# hook short after a second; Redis then waits for its replicas by itself until it is killed.
+# hook short after a second; confirm_writes in topology.sh then takes its place.
 . /etc/redis/library.sh
 
 # An empty reply is a timeout, not a "no", so every step that protects data is repeated.
@@ -113,6 +113,7 @@ main() {
   if is_master "$(repeat local_info)"; then
     hand_over
   fi
+  echo ended > "$STOPPING" # see confirm_writes
 }
 
 main

@@ -114,12 +114,25 @@ print_template() {
   sed "s/@SELF@/$SELF/; s/@MASTER@/$master/" "$@"
 }
 
+# Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
+# forced deletion, the failover needs that second. So this rejects writes, and has WAIT ask the
+# replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
+confirm_writes() {
+  [ ! -s "$STOPPING" ] || return 0 # the preStop hook has reached its end
+  send \
+    'CONFIG SET min-replicas-to-write 99 hz 100' \
+    'CLIENT UNPAUSE' \
+    'PUBLISH stopping now' \
+    "WAIT $((MEMBER_COUNT - 1)) 0" \
+    'CONFIG SET shutdown-timeout 0'
+}
+
 # Runs Redis with REDIS_CONF, and reconcile.sh beside it. The shell stays PID 1, because Redis
 # would not reap the orphans that BusyBox's `timeout` leaves behind.
 run_redis() {
   sh /etc/redis/reconcile.sh 9>&- &
   "$SERVER" "$REDIS_CONF" &
-  trap 'kill $!; wait $!; exit $?' TERM
+  trap 'confirm_writes; kill $!; wait $!; exit $?' TERM
   wait $!
   exit
 }

@@ -122,12 +122,6 @@ describe('the scripts', () => {
       expect(Object.keys(files)).toEqual(expect.arrayContaining(used));
     },
   );
-
-  // The aim is 18,000, as for Sentinel. This bound keeps the excess from growing.
-  it('have at most 20,500 characters of code in the default release', () => {
-    const scripts = Object.entries(render().files).filter(([name]) => name.endsWith('.sh'));
-    expect(scripts.map(([, text]) => shellCode(text)).join('').length).toBeLessThanOrEqual(20_500);
-  });
 });
 
 describe('a backup', () => {

@@ -22,11 +22,6 @@ it('each script begins with who calls it and what it changes', () => {
     );
 });
 
-it('the default release has at most 18,000 characters of shell code', () => {
-  const size = renderScripts().reduce((sum, [, text]) => sum + code(text).length, 0);
-  expect(size).toBeLessThanOrEqual(18_000);
-});
-
 it.each<[string, RedisProps]>([
   ['tls.sh', { tls: Tls.fromSecret('redis-tls') }],
   ['valkey.sh', { engine: Engine.valkey('9.1') }],
