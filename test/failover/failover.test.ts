@@ -19,9 +19,8 @@ else
     process.stderr.write(`\nThree members of ${engine}, with the rendered scripts:\n`);
     await withRelease(engine, {}, async (release) => {
       print('planned stop of the master', await expectHandover(release));
-      print(
-        'crash of the master',
-        await expectRecovery(release, (master) => release.killRedis(master)),
-      );
+      const master = await release.settled();
+      print('crash of the master', await expectRecovery(release, () => release.killRedis(master)));
+      expect(await release.settled()).not.toBe(master);
     });
   });

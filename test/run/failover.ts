@@ -10,8 +10,6 @@ import type { JestPart } from './parts';
 
 const CACHE = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'cdk8s-redis-ha');
 const PACKAGE_MANAGERS = ['micromamba', 'mamba', 'conda', 'apt-get'];
-/** For each package manager. Without a network, some wait for minutes. */
-const DOWNLOAD_SECONDS = 45;
 
 const notTested = (reason: string): Result => ({
   passed: 0,
@@ -19,7 +17,8 @@ const notTested = (reason: string): Result => ({
   notRun: [`no failover was tested: ${reason}`],
 });
 
-export async function runFailover(part: JestPart): Promise<Result> {
+/** @param downloadSeconds for each package manager. Without a network, some wait for minutes */
+export async function runFailover(part: JestPart, downloadSeconds: number): Promise<Result> {
   if (process.platform !== 'linux')
     return notTested('it needs Linux. Run npm test in a virtual machine or a privileged container');
   const newRoot = mkdtempSync(join(tmpdir(), 'sandbox-'));
@@ -32,11 +31,12 @@ export async function runFailover(part: JestPart): Promise<Result> {
         `${probe.error?.message ?? probe.stderr.trim()}\n    It needs util-linux, iproute2 and ` +
           'the right to create namespaces: run it as root, or in a privileged container',
       );
-    const server = findServer() ?? downloadServer();
+    const server = findServer() ?? downloadServer(downloadSeconds);
     if (server === undefined)
       return notTested(
         `no server is in PATH, and none of ${PACKAGE_MANAGERS.join(', ')} could download one.\n` +
-          '    Install Valkey, or Redis 7.0 or later, with its command-line client',
+          '    Install Valkey, or Redis 7.0 or later, with its command-line client. On a slow\n' +
+          '    network, npm test -- failover waits longer for the download',
       );
     const TEST_ENGINES = `${server.name}=${server.programs}`;
     return await runJest(part, ['unshare', ...sandbox], { TEST_ENGINES });
@@ -50,16 +50,17 @@ function findServer(): InstalledEngine | undefined {
   return [...(process.env.PATH ?? '').split(delimiter), ...cached].map(engineIn).find(Boolean);
 }
 
-function downloadServer(): InstalledEngine | undefined {
+function downloadServer(seconds: number): InstalledEngine | undefined {
   for (const manager of PACKAGE_MANAGERS.filter(programFolder)) {
     const folder = join(CACHE, manager);
     console.log(`\nUnpacking a server into ${folder}`);
     const script = ['sh', join(__dirname, 'download-server.sh'), manager, folder];
     // Unlike the option of spawnSync, this also ends the script's children.
-    const { stderr } = spawnSync('timeout', ['--signal=KILL', `${DOWNLOAD_SECONDS}`, ...script]);
+    const { stderr, signal } = spawnSync('timeout', ['--signal=KILL', `${seconds}`, ...script]);
     const server = findServer();
     if (server) return server;
-    console.log(`${manager} got no supported server. ${String(stderr).trim().split('\n').at(-1)}`);
+    const reason = signal ? `Gave up after ${seconds} s.` : String(stderr).trim().slice(-300);
+    console.log(`${manager} got no supported server. ${reason}`);
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { runFailover } from './failover';
 import { type Result, root, runJest } from './jest';
@@ -39,8 +40,8 @@ const describeParts = (parts: Record<string, Part>) =>
     .map(([name, { needs = '-', about }]) => `${name.padEnd(19)}${needs.padEnd(9)}${about}`)
     .join('\n');
 
-async function runPart(part: Part): Promise<Result> {
-  if (part === QUICK.failover) return runFailover(QUICK.failover);
+async function runPart(part: Part, isStrict: boolean): Promise<Result> {
+  if (part === QUICK.failover) return runFailover(QUICK.failover, isStrict ? 600 : 45);
   if (part.needs === 'servers' && (process.getuid?.() !== 0 || !process.env.TEST_ENGINES)) {
     const reason = `${part.about}: needs root and TEST_ENGINES; see CONTRIBUTING.md`;
     return { passed: 0, failed: 0, notRun: [reason] };
@@ -57,6 +58,7 @@ async function main(): Promise<void> {
   if (values.list) return console.log(describeParts(values.soak ? SOAK : GATE));
   const known: Record<string, Part> = values.soak ? SOAK : { ...QUICK, ...GATE };
   const isPlain = !values.soak && positionals.length === 0;
+  const isStrict = !isPlain || process.env.TEST_STRICT === 'true';
   const names = positionals.length > 0 ? positionals : Object.keys(isPlain ? QUICK : SOAK);
   const parts = names.map(
     (name) =>
@@ -70,7 +72,16 @@ async function main(): Promise<void> {
   const build = parts.find((part) => part.build)?.build ?? 'build';
   if (!values.built && !succeeds(`npm run --silent ${build}`)) process.exit(1);
   const results: Result[] = [];
-  for (const part of parts) results.push(await runPart(part));
+  // Ctrl-C ends the part's own processes. This one stays to remove the temporary folders.
+  let isInterrupted = false;
+  process.once('SIGINT', () => {
+    isInterrupted = true;
+  });
+  for (const part of parts) {
+    results.push(await runPart(part, isStrict));
+    await sleep(1); // for a signal that came during a synchronous call
+    if (isInterrupted) process.exit(130);
+  }
 
   if (isPlain)
     console.log(
@@ -79,7 +90,6 @@ async function main(): Promise<void> {
   const notRun = results.flatMap((result) => result.notRun);
   if (notRun.length > 0)
     console.log(['\nCould not run on this machine:', ...notRun].join('\n  - '));
-  const isStrict = !isPlain || process.env.TEST_STRICT === 'true';
   const unexcused = notRun.filter(
     (why) => isStrict && !(values.excuse && why.includes(values.excuse)),
   );
