@@ -62,6 +62,9 @@ const SCENARIOS: readonly Scenario[] = [
       {
         rows: ['acl'],
         to: { auth: Auth.acl({ users: [{ name: 'orders', keys: ['orders:*'] }] }) },
+        updateClients: ({ release }) => {
+          release.client.password = release.secrets.redis['internal-password'];
+        },
       },
       {
         rows: ['tls'],
