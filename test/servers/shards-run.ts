@@ -164,14 +164,17 @@ export class ShardsRun {
   /** A crash ends or replaces a master, and loses no old key and nothing that `WAIT` confirmed. */
   async crash(name: string, event: (masters: number[]) => Promise<unknown>): Promise<void> {
     const before = await this.masterRunIds();
-    const { lostConfirmed } = await this.underLoad(name, event, { witness: true });
+    const witness = this.release.shard(0).length > 1;
+    const report = await this.underLoad(name, event, { witness });
     const after = await this.masterRunIds();
     ok(
       before.some((id) => !after.includes(id)),
       `${name}: the event missed the masters`,
     );
     await this.expectOldKeys();
-    strictEqual(lostConfirmed, 0, `${name}: ${lostConfirmed} confirmed writes are lost`);
+    // Without a replica to confirm writes, the append-only file has all but each writer's last.
+    const isKept = witness ? report.lostConfirmed === 0 : Math.max(...lostCommands(report)) <= 1;
+    ok(isKept, describeReport(name, report));
   }
 
   private async masterRunIds(): Promise<string[]> {
