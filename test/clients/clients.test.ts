@@ -43,6 +43,7 @@ if (engine === undefined || haproxy === undefined || missing.length > 0)
 else {
   let release: LocalRelease;
   let running: Running[];
+  let electionsInStop: number;
   const longest = new Map<string, Record<Fault, number>>();
 
   /** The variables of `connection.env()`, with addresses of this machine. */
@@ -95,7 +96,9 @@ else {
     await release.settled();
     running = PROGRAMS.map((program) => new Running(program, environment(program)));
     await Promise.all(running.map((each) => each.writes()));
+    const { elections } = release;
     await injectFault('stop', (master) => release.restart(master));
+    electionsInStop = release.elections - elections;
   });
 
   afterAll(async () => {
@@ -108,7 +111,7 @@ else {
     ({ program, index }) => {
       test('writes again after a planned stop', () => {
         if (running[index].failure) throw running[index].failure;
-        expect(release.elections).toBe(0);
+        expect(electionsInStop).toBe(0);
       });
 
       if (!program.key && !program.work) return; // its sessions and messages don't last
