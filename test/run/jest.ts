@@ -47,7 +47,7 @@ export async function runJest(
     require.resolve('jest/bin/jest'),
     ...['--json', `--outputFile=${reportFile}`, `--maxWorkers=${workers}`],
     ...(titles.source === '^' ? [] : [`--testNamePattern=${titles.source}|not run: `]),
-    ...['--runTestsByPath', ...listTestFiles().filter((file) => files.test(file))],
+    `--testPathPatterns=${files.source}`,
   ];
   const env = { ...process.env, TMPDIR: folder, ...variables };
   try {
