@@ -15,6 +15,8 @@ import { RedisShard } from './shard';
  * its replicas. A small manager without API permissions joins the members and moves slots; failover
  * does not depend on it. Clients must support cluster mode.
  *
+ * Experimental: a minor version may change its props and objects.
+ *
  * The default engine is Valkey 9.1, because Redis 8.2 lacks atomic slot migration.
  *
  * @throws if a prop is invalid or unsafe; the message gives the reason, the value, the allowed

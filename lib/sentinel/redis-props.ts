@@ -187,7 +187,7 @@ export interface RedisProps extends CommonRedisProps {
   /**
    * Makes this release a disaster recovery standby for a primary release in another cluster. While
    * this prop is set, the standby replicates from the primary and has no client Services. Promote
-   * it with the CLI's `promote` command.
+   * it with the CLI's `promote` command. Experimental: a minor version may change it.
    *
    * @default - the release has its own master
    * @constraint incompatible with `migration`, `restore`, `copy` and `verification`
