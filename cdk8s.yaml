@@ -1,3 +1,3 @@
 language: typescript
-app: node tools/build.js && node build/main.js
+app: node tools/run.js tools/package/build.ts && node build/main.js
 output: dist

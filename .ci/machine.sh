@@ -7,7 +7,7 @@ programs=${work:?}/programs
 has_cluster=no
 
 install_programs() {
-  tools/test-programs.sh "$programs" "$@" || return
+  tools/testing/test-programs.sh "$programs" "$@" || return
   export PATH=$programs/bin:$PATH TEST_HELMS=helm,helm3 TEST_VALUES=$here/../shared/values
 }
 
@@ -68,7 +68,7 @@ start_cluster() {
   stop_cluster
   "$cluster" up || return
   # The cluster has one build of each line, which stands in for the pinned patch release.
-  for image in $(node tools/images.js | grep -v redis_exporter); do
+  for image in $(node tools/run.js tools/testing/images.ts | grep -v redis_exporter); do
     "$cluster" alias "${image%.*}" "$image" || return
   done
   export CLUSTER_EXEC="$cluster exec"

@@ -1,4 +1,4 @@
-// The fields of structs that users pass in: made by tools/kubernetes.js from the schema of Kubernetes 1.36.
+// The fields of structs that users pass in: made by tools/import/kubernetes.ts from the schema of Kubernetes 1.36.
 /** By struct, the type of each field: `[]` is a list, `{}` is a map, `!` a required field. */
 export const K8S_FIELDS: { readonly [struct: string]: { readonly [field: string]: string } } = {
   Affinity: {"nodeAffinity":"NodeAffinity","podAffinity":"PodAffinity","podAntiAffinity":"PodAntiAffinity"},

@@ -1,4 +1,4 @@
-// ConfigMap, Deployment, Job, NetworkPolicy, PersistentVolumeClaim, PodDisruptionBudget, Service, StatefulSet: made by tools/kubernetes.js from the schema of Kubernetes 1.36.
+// ConfigMap, Deployment, Job, NetworkPolicy, PersistentVolumeClaim, PodDisruptionBudget, Service, StatefulSet: made by tools/import/kubernetes.ts from the schema of Kubernetes 1.36.
 import { ApiObject, GroupVersionKind } from 'cdk8s';
 import { Construct } from 'constructs';
 

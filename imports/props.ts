@@ -1,4 +1,4 @@
-// The types of the props: made by tools/props-types.js from the interfaces in lib/.
+// The types of the props: made by tools/props/props-types.ts from the interfaces in lib/.
 type Table<T> = { readonly [name: string]: T };
 /** By struct, the type of each field: `[]` is a list, `{}` is a map, `!` a required field. */
 export const STRUCTS: Table<Table<string>> = {

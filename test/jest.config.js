@@ -11,7 +11,7 @@ const path = require('node:path');
 
 const rootDir = path.dirname(__dirname);
 
-require('../tools/embed')();
+require('../tools/run'); // writes the embedded files
 
 const tiers = [
   'manifests',

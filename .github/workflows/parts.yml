@@ -61,13 +61,13 @@ jobs:
       - run: npm ci && npm run build
       - name: Install the programs
         run: |
-          sudo env "PATH=$PATH:$CONDA/bin" tools/test-programs.sh "$RUNNER_TEMP/programs" "$SCRIPT"
+          sudo env "PATH=$PATH:$CONDA/bin" tools/testing/test-programs.sh "$RUNNER_TEMP/programs" "$SCRIPT"
           echo "$RUNNER_TEMP/programs/bin" >> "$GITHUB_PATH"
       - name: Copy the servers from the official images
         if: matrix.needs == 'servers'
         run: |
           go install github.com/oliver006/redis_exporter@v1.86.0
-          engines=$(tools/image-engines.sh "$RUNNER_TEMP/engines" \
+          engines=$(tools/testing/image-engines.sh "$RUNNER_TEMP/engines" \
             redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1} haproxy:3.2)
           echo "TEST_ENGINES=$engines" >> "$GITHUB_ENV"
           echo "TEST_HAPROXY=$RUNNER_TEMP/engines/haproxy-3.2/bin/haproxy" >> "$GITHUB_ENV"
@@ -75,8 +75,8 @@ jobs:
         if: matrix.needs == 'cluster'
         run: |
           go install sigs.k8s.io/kind@v0.33.0
-          tools/kind.sh up
-          echo 'CLUSTER_EXEC=tools/kind.sh run' >> "$GITHUB_ENV"
+          tools/testing/kind.sh up
+          echo 'CLUSTER_EXEC=tools/testing/kind.sh run' >> "$GITHUB_ENV"
       # As root, for namespaces. The values files of other projects are not in this repository.
       - name: Run the part
         run: sudo -E env "PATH=$PATH" npm run "$SCRIPT" -- "$PART" --excuse TEST_VALUES

@@ -8,7 +8,8 @@ const CHART_EXAMPLES = ['bitnami-redis', 'redis-ha'];
 
 /** The library, the importer and the examples, as one ES module for browsers. */
 export function bundle() {
-  require('./tools/embed')();
+  require('./tools/run');
+  require('./tools/package/embed').embed();
   const EXAMPLES = {
     values: Object.fromEntries(
       CHART_EXAMPLES.map((name) => [name, read(`site/playground/examples/${name}.yaml`)]),
@@ -21,7 +22,7 @@ export function bundle() {
     ),
   };
   const { outputFiles, metafile } = require('esbuild').buildSync({
-    ...require('./tools/browser/options'),
+    ...require('./tools/browser/options').BROWSER_OPTIONS,
     absWorkingDir: root,
     entryPoints: ['site/playground/engine.cts'],
     define: { EXAMPLES: JSON.stringify(EXAMPLES) },
@@ -31,5 +32,7 @@ export function bundle() {
     metafile: true,
     write: false,
   });
-  return outputFiles[0].text + require('./tools/bundle').notices(Object.keys(metafile.inputs));
+  return (
+    outputFiles[0].text + require('./tools/package/bundle').notices(Object.keys(metafile.inputs))
+  );
 }

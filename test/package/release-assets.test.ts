@@ -12,7 +12,9 @@ const home = mkdtempSync(join(tmpdir(), 'assets-'));
 const folder = join(home, 'downloads');
 afterAll(() => rmSync(home, { recursive: true }));
 
-execFileSync(process.execPath, [join(root, 'tools', 'release-assets.js'), folder]);
+execFileSync(process.execPath, ['tools/run.js', 'tools/package/release-assets.ts', folder], {
+  cwd: root,
+});
 const files = readdirSync(folder);
 const read = (file: string) => readFileSync(join(folder, file), 'utf8');
 

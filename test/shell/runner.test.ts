@@ -5,7 +5,7 @@ test.each([
   ['sentinel', { TEST_ENGINES: '' }, 'TEST_ENGINES'],
   ['failover', { PATH: '/nonexistent' }, 'no failover was tested'],
 ])('the part %s fails on a machine that cannot run it', (part, variables, reason) => {
-  const args = ['test/support/run-typescript.js', 'test/run/main.ts', '--built', part];
+  const args = ['tools/run.js', 'test/run/main.ts', '--built', part];
   const env = { ...process.env, ...variables };
   const { status, stdout } = spawnSync(process.execPath, args, {
     cwd: root,

@@ -9,7 +9,7 @@ import {
 import type { ServiceSettings } from '../../network';
 import type { ClusterRelease } from '../release';
 import { shardAlerts, slotAlerts } from './alerts';
-import dashboard from './dashboard.json'; // by tools/dashboard.js
+import dashboard from './dashboard.json'; // by tools/monitoring/dashboard.ts
 
 /**
  * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.

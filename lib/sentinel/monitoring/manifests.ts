@@ -9,7 +9,7 @@ import {
 } from '../../metrics';
 import type { ServiceSettings } from '../../network';
 import type { SentinelRelease } from '../release';
-import dashboard from './dashboard.json'; // by tools/dashboard.js
+import dashboard from './dashboard.json'; // by tools/monitoring/dashboard.ts
 import { failoverAlerts, proxyAlert } from './failover-alerts';
 import { replicationAlerts } from './replication-alerts';
 

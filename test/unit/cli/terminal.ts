@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
-import bundle from '../../../tools/bundle';
+import { bundle } from '../../../tools/package/bundle';
 import { answer, type Script } from './kubectl';
 
 // The bundled command line in a real pseudo-terminal, with a scripted kubectl in its PATH.

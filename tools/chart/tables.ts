@@ -1,0 +1,193 @@
+// The library's tables, as the chart's templates read them.
+
+import { ENUMS } from '../../imports/props';
+import { SERVERS } from '../../imports/servers';
+import { AclAccess, Engine } from '../../lib';
+import * as core from '../../lib/core';
+import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
+import * as sentinel from '../../lib/sentinel/configuration';
+import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
+import * as proxy from '../../lib/sentinel/proxy/proxy';
+import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
+import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
+import { checkSafe } from '../../lib/server/configuration/unsafe';
+import { closestLines } from '../../lib/server/engine/capabilities';
+import { DIRECTIVES, LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
+import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
+import { OPTION_WORDS } from '../../lib/server/security/commands';
+import { clientInfoCommands } from '../../lib/server/security/rules';
+import { ALTERNATIVES, CHART_KEYS, CHOICES, LEFT_OUT, SHORTHANDS, TYPES, words } from './subset';
+
+/** @template T @param {string[]} names @param {(name: string) => T} value */
+const byName = (names, value) => Object.fromEntries(names.map((name) => [name, value(name)]));
+
+export function describeTypes() {
+  const chartKeys = byName(Object.keys(CHART_KEYS), () => 'any');
+  return {
+    structs: { ...TYPES, RedisProps: { ...TYPES.RedisProps, ...chartKeys } },
+    choices: CHOICES,
+    shorthands: SHORTHANDS,
+    leftOut: Object.fromEntries(
+      Object.entries(LEFT_OUT).flatMap(([type, names]) =>
+        words(names).map((name) => [
+          `${type}.${name}`,
+          Object(ALTERNATIVES)[`${type}.${name}`] ?? '',
+        ]),
+      ),
+    ),
+    enums: ENUMS,
+  };
+}
+
+/** Stands for the versions that are newer than all that the library knows. */
+const NEWER = '99.0';
+
+function describeEngines() {
+  const names = LINES.map(({ family, major, minor }) => `${family}-${major}.${minor}`);
+  const all = [...names, `redis-${NEWER}`, `valkey-${NEWER}`];
+  const create = (/** @type {string} */ name) =>
+    Engine[name.startsWith('redis') ? 'redis' : 'valkey'](name.split('-')[1]);
+  const probed = names.filter((name) => SERVERS.some(({ lines }) => words(lines).includes(name)));
+  return byName(all, (name) => {
+    /** With its internal members, which the declarations leave out. @type {any} */
+    const engine = create(name);
+    const { fixedIn, securePatch, support } = engine._line ?? { fixedIn: 0 };
+    const { lines } = closestLines(engine);
+    return {
+      // Absent if no patch release has the fix.
+      fixedIn,
+      securePatch: securePatch ?? fixedIn,
+      support,
+      probed: probed.filter((each) => lines.includes(closestLines(create(each)).lines[0])),
+      lacks: Object.keys(DIRECTIVES).filter((directive) => !engine._knows(directive)),
+      hasSetInfo: clientInfoCommands(engine).length > 0,
+      hasModules: lines.some(({ moduleCommands }) => moduleCommands.size > 0),
+      reads: all.filter((other) => engine.canRead(create(other))),
+    };
+  });
+}
+
+const SIZE = '\\d+(b|[kmg]b?)?';
+const WHOLE = '(0|[1-9]\\d{0,8})';
+const SCORE = '(0|-?([1-9]\\d{0,2}|1\\d{3}|2000))';
+const PERCENTILE = '(100|\\d\\d?(\\.\\d+)?)';
+
+/** The directives that take several arguments, or text of a special form. */
+const SPECIAL = {
+  save: [`([1-9]\\d{0,8} ${WHOLE}( |$))*`, "pairs of seconds and changes, like '3600 1 300 100'"],
+  'client-output-buffer-limit': [
+    `(normal|replica|slave|pubsub) ${SIZE} ${SIZE} ${WHOLE}`,
+    "a client class, two limits and the seconds, like 'pubsub 64mb 16mb 60'",
+  ],
+  'oom-score-adj-values': [`${SCORE} ${SCORE} ${SCORE}`, 'three numbers from -2000 to 2000'],
+  'latency-tracking-info-percentiles': [`(${PERCENTILE}( |$))*`, 'numbers from 0 to 100'],
+  'proc-title-template': [
+    '"?([^{]|\\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)\\})+',
+    "text with the server's variables",
+  ],
+  'locale-collate': ['(?-i)(C|C\\.utf-?8|C\\.UTF-?8|POSIX|)', 'C, C.UTF-8, POSIX or ""'],
+};
+
+/** What a directive's arguments must be. @param {string} name @param {string} entry */
+function describeValues(name, entry) {
+  const [kind, ...values] = entry.split(' ');
+  const [pattern, allowed] = Object(SPECIAL)[name] ??
+    {
+      enum: [values.join('|'), values.join(', ')],
+      flags: [`(?-i)[${values[0]}]*`, `any of the characters ${values[0]}`],
+      integer: ['0|-?[1-9]\\d*', `a whole number from ${values.join(' to ')}`],
+      size: [SIZE, `a size from ${values.join(' to ')} bytes`],
+      'size-or-percent': [`${SIZE}|(100|[1-9]?\\d)%`, 'a size or a percentage'],
+    }[kind] ?? ['.*', 'one argument'];
+  return {
+    pattern: `(?i)^(${pattern})$`,
+    allowed,
+    range: /^(integer|size)$/.test(kind) ? values : undefined,
+    isList: (name in SPECIAL && !/^(proc|locale)/.test(name)) || undefined,
+  };
+}
+
+/** The values of each directive that the library refuses or warns of, found by trying them. */
+function findUnsafeValues() {
+  const entries = SERVERS.flatMap(({ directives = {} }) => Object.entries(directives));
+  const numbers = [...Array(100).keys()].map(String);
+  const { warn } = console;
+  /** @type {{ [name: string]: object }} */
+  const found = {};
+  for (const [name, entry] of entries) {
+    const candidates = entry.startsWith('enum') ? words(entry).slice(1) : numbers;
+    /** @type {{ reason?: string, fix?: string, warning?: string }} */
+    let verdict = {};
+    const values = candidates.filter((value) => {
+      const earlier = verdict;
+      console.warn = (text) => {
+        verdict = { warning: text.replace(/^.*?: : /, '') };
+      };
+      try {
+        checkSafe(Object({ release: '' }), Object({ prop: '', name, args: [value] }));
+      } catch (error) {
+        const { reason, fix } = core.findRefusal(error) ?? {};
+        verdict = { reason, fix };
+      }
+      return verdict !== earlier;
+    });
+    const isOpenEnded = values.includes('99');
+    const listed = isOpenEnded ? numbers.filter((each) => !values.includes(each)) : values;
+    if (values.length > 0)
+      found[name] = {
+        ...verdict,
+        pattern: `^(${listed.join('|')})[a-z]*$`,
+        matchIsSafe: isOpenEnded,
+      };
+  }
+  console.warn = warn;
+  return found;
+}
+
+/** @param {readonly import('../../lib/server').Reservation[]} reservations */
+const describeReserved = (reservations) =>
+  reservations.map(({ names, reason, fix = 'leave it out' }) => ({
+    pattern: `^(${names.join('|').replaceAll('*', '.*')})$`,
+    reason,
+    fix,
+  }));
+
+export const describeDirectives = () => ({
+  groups: SERVERS.flatMap(({ lines, directives }) =>
+    directives
+      ? {
+          lines: words(lines),
+          values: byName(Object.keys(directives), (name) => describeValues(name, directives[name])),
+        }
+      : [],
+  ),
+  perMaster: byName([...sentinel.PER_MASTER_DIRECTIVES.keys()], (name) => {
+    const accepts = (/** @type {string} */ value) =>
+      sentinel.PER_MASTER_DIRECTIVES.get(name)?.accepts([value]);
+    const range = `integer ${accepts('0') ? 0 : 1} ${2 ** 31 - 1}`;
+    return describeValues(name, accepts('text') ? 'string' : range);
+  }),
+  reservedInRedis: describeReserved(sentinel.RESERVED_IN_REDIS),
+  reservedInSentinel: describeReserved(sentinel.RESERVED_IN_SENTINEL),
+  unsafe: findUnsafeValues(),
+  optionalCommands: OPTIONAL_COMMANDS,
+});
+
+export const describeFacts = () => ({
+  images: core.IMAGES,
+  engines: describeEngines(),
+  newer: NEWER,
+  vulnerabilities: VULNERABILITIES,
+  descriptorVersion: core.DESCRIPTOR_VERSION,
+  access: byName(Object.keys(TYPES.AclAccess), (name) => Object(AclAccess)[name]()._rights()),
+  resources: {
+    sentinel: SENTINEL_RESOURCES,
+    exporter: EXPORTER_RESOURCES,
+    proxy: proxy.PROXY_RESOURCES,
+  },
+  proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
+  optionWords: OPTION_WORDS,
+  allChannels: APPLICATION_CHANNELS,
+  helloChannel: HELLO_CHANNEL,
+  runbooks: runbookUrl('{anchor}'),
+});

@@ -1,0 +1,91 @@
+// docs/reference/cli.md: the help of every command, as the built command line prints it. Options
+// that several commands share are listed once.
+
+import { execFileSync } from 'node:child_process';
+import { bundle } from '../package/bundle';
+
+const program = `${__dirname}/../../build/cli.js`;
+require('node:fs').mkdirSync(`${__dirname}/../../build`, { recursive: true });
+bundle(program);
+
+const INTRODUCTION = `# Command line
+
+<!-- Generated from the help of the commands by \`npm run generate\`. -->
+
+Run the CLI as \`npx cdk8s-redis-ha\`, or as \`kubectl redis-ha\` after a global install.
+A *release* is one Redis installation, and a *member* is one of its pods. A *release file* holds a
+release's [settings](props.md) as YAML.
+
+Commands that talk to a cluster use your \`kubectl\` and your permissions. Before changing a
+release, a command asks for confirmation.`;
+
+/** Arguments and options that several commands have, by their line in the help. */
+const SHARED = [
+  {
+    line: /^ {2}--checked .*\n.*\n/m,
+    row: '`--checked` | Confirm that you have done the steps marked "Up to you".',
+  },
+  {
+    line: /^ {2}--timeout .*\n.*\n/m,
+    row: '`--timeout <seconds>` | Give up after this long without progress (default: 900).',
+  },
+  {
+    line: /^ {2}name +the release; optional.*\n/m,
+    row: '`[name]` | The release name. Optional if the namespace has only one release.',
+  },
+  { line: /^ {2}-y, --yes .*\n/m, row: '`-y`, `--yes` | Do not ask for confirmation.' },
+  {
+    line: /^ {2}--dry-run .*\n/m,
+    row: '`--dry-run` | Show what would be done, and change nothing.',
+  },
+  {
+    line: /^ {2}-o, --output <format> .*"json"\)\n/m,
+    row: '`-o json`, `--output json` | Print the result as JSON.',
+  },
+];
+
+/**
+ * The help of a command and of its subcommands.
+ *
+ * @param {string[]} words
+ * @returns {{ words: string[], help: string, isGroup: boolean }[]}
+ */
+function commands(words) {
+  const help = execFileSync(process.execPath, [program, ...words, '--help'], { encoding: 'utf8' });
+  const names = [...help.matchAll(/^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm)].map(
+    ([, name]) => name,
+  );
+  return [
+    { words, help, isGroup: names.length > 0 },
+    ...names.flatMap((name) => commands([...words, name])),
+  ];
+}
+
+/** @param {string} text */
+const block = (text) => `\`\`\`text\n${text}\`\`\``;
+
+/** @param {string} help */
+const withoutShared = (help) =>
+  SHARED.reduce((text, { line }) => text.replace(line, ''), help)
+    .replace(/\nGlobal Options:\n( .*\n)*/, '')
+    .replace(/^ {2}-h, --help .*\n/m, '')
+    .replaceAll(/^(Arguments|Options):\n\n/gm, '');
+
+export function renderCli() {
+  const [main, ...rest] = commands([]);
+  const leaves = rest.filter(({ isGroup }) => !isGroup);
+  const rows = SHARED.map(({ line, row }) => {
+    const having = leaves.filter(({ help }) => line.test(help));
+    return `| ${row} | ${having.map(({ words }) => `\`${words.join(' ')}\``).join(', ')} |`;
+  });
+  const parts = [
+    INTRODUCTION,
+    block(main.help),
+    '## Common options',
+    '`-n`, `--context`, `--kubeconfig` and `--help` work with every command. Several commands ' +
+      'also take\nthe following options, which their sections do not repeat:',
+    ['| Option | Meaning | Commands |', '|---|---|---|', ...rows].join('\n'),
+    ...leaves.flatMap(({ words, help }) => [`## ${words.join(' ')}`, block(withoutShared(help))]),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}

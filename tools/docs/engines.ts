@@ -1,0 +1,75 @@
+// Generates docs/reference/engines.md, a row for each release line, from the library's own table.
+
+import { Engine } from '../../lib';
+import { LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
+
+/** @type {{ [family: string]: string }} */
+const TITLES = { redis: 'Redis', valkey: 'Valkey' };
+
+const INTRODUCTION = `# Engine versions
+
+<!-- Generated from lib/server/engine/versions.ts by \`npm run generate\`. -->
+
+Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
+[\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists the sources.`;
+
+const NOTES = `## Data compatibility
+
+You can [change a running release](../how-to/operate.md#change-the-engine) only to a version that
+can read its data.
+
+If you use a version that is newer than those listed, the library assumes that your version can read
+data from all older versions of the same engine, and has no known vulnerabilities.
+
+## Security fixes
+
+When you generate the manifests, the library warns you if your version lacks a security patch or has
+reached its end of support. If TLS is enabled, the library
+[rejects](../how-to/operate.md#security-patches) versions that have one of these remote code
+execution vulnerabilities, unless you set \`acceptRemoteCodeExecution\`:
+
+${Object.entries(VULNERABILITIES)
+  .map(([family, { name, problem }]) => `- ${TITLES[family]}, ${name}: ${problem}.`)
+  .join('\n')}
+
+## Support
+
+Redis 8.8 and later are supported until six months after the next minor version is released, unless
+the vendor announces a later date. For licenses, see
+[Redis or Valkey?](../explanation/choose-an-engine.md)`;
+
+/** @param {string} family @param {string} line */
+const createEngine = (family, line) =>
+  family === 'redis' ? Engine.redis(line) : Engine.valkey(line);
+
+/** The newest lines whose data an engine reads, of each family. @param {Engine} engine */
+function readBy(engine) {
+  return ['redis', 'valkey']
+    .flatMap((family) => {
+      const lines = LINES.filter((line) => line.family === family).map(
+        ({ major, minor }) => `${major}.${minor}`,
+      );
+      const newest = lines.reverse().find((line) => engine.canRead(createEngine(family, line)));
+      return newest === undefined ? [] : [`${TITLES[family]} up to ${newest}`];
+    })
+    .join(', ');
+}
+
+/** @param {import('../../lib/server/engine/versions').EngineLine} line */
+function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }) {
+  const line = `${major}.${minor}`;
+  const fixed = fixedIn === undefined ? 'Not fixed' : `${line}.${fixedIn}`;
+  const until = support === 'ended' ? 'Ended' : (support ?? 'No date published');
+  const patch = securePatch === undefined ? 'No longer patched' : `${line}.${securePatch}`;
+  const reads = readBy(createEngine(family, line));
+  return `| ${TITLES[family]} ${line} | ${reads} | ${fixed} | ${patch} | ${until} |`;
+}
+
+export function renderEngines() {
+  const head = [
+    '| Version | Reads data from | TLS vulnerability (see below) fixed in | Latest security ' +
+      'patch | End of support |',
+    '|---|---|---|---|---|',
+  ];
+  return `${[INTRODUCTION, [...head, ...LINES.map(row)].join('\n'), NOTES].join('\n\n')}\n`;
+}

@@ -1,0 +1,53 @@
+// `npm run generate [-- STAGE...]`: writes all generated files, or those of some stages.
+
+import { embed } from './package/embed';
+import { runOrExit, write } from './repository';
+
+/** In order: a stage reads only the source and what earlier stages wrote. */
+const STAGES: Record<string, () => unknown> = {
+  assembly: () =>
+    runOrExit(
+      'jsii/bin/jsii',
+      '--silence-warnings=reserved-word',
+      '--silence-warnings=JSII5019',
+      '--tsconfig=tsconfig.lib.json',
+      '--validate-tsconfig=minimal',
+      '--compress-assembly',
+    ),
+  async props() {
+    write('imports/props.ts', (await import('./props/props-types')).renderPropsTypes());
+  },
+  async schema() {
+    write('release.schema.json', (await import('./props/release-schema')).renderReleaseSchema());
+  },
+  async dashboards() {
+    const { sentinel, cluster } = await import('./monitoring/dashboard');
+    write('lib/sentinel/monitoring/dashboard.json', sentinel());
+    write('lib/cluster/monitoring/dashboard.json', cluster());
+  },
+  async docs() {
+    write('docs/reference/engines.md', (await import('./docs/engines')).renderEngines());
+    embed(); // the command line contains that page
+    write('docs/reference/props.md', (await import('./docs/props')).renderProps());
+    write('docs/reference/changes.md', (await import('./docs/changes')).renderChanges());
+    write('docs/reference/cli.md', await (await import('./docs/cli')).renderCli());
+  },
+  chart: () => import('./chart/generate'),
+  api: () => runOrExit('jsii-docgen/bin/jsii-docgen', '--submodule=root'),
+};
+
+async function generate(wanted: string[]) {
+  const names = Object.keys(STAGES);
+  const unknown = wanted.find((name) => !names.includes(name));
+  if (unknown) throw new Error(`There is no stage ${unknown}. Stages: ${names.join(', ')}`);
+  for (const name of names.filter((each) => wanted.length === 0 || wanted.includes(each))) {
+    console.time(name);
+    await STAGES[name]();
+    console.timeEnd(name);
+    // The source imports generated files, so the next stage must load it anew.
+    for (const file of Object.keys(require.cache))
+      if (!file.includes('node_modules')) delete require.cache[file];
+  }
+}
+
+generate(process.argv.slice(2));

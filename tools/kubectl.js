@@ -1,9 +1,0 @@
-// Reads from the API server in KUBECONFIG, for the tools that make files of its schema.
-
-const { execFileSync } = require('node:child_process');
-
-/** @param {string} address @returns {any} */
-const getRaw = (address) =>
-  JSON.parse(execFileSync('kubectl', ['get', '--raw', address], { maxBuffer: 2 ** 26 }).toString());
-
-module.exports = { getRaw };

@@ -1,0 +1,46 @@
+// Bundles the command line, with the library and cdk8s, into one file that needs only Node.
+
+import fs from 'node:fs';
+import path from 'node:path';
+import { buildSync } from 'esbuild';
+
+const root = path.join(__dirname, '../..');
+
+/** @param {string} outfile */
+export function bundle(outfile) {
+  const { outputFiles, metafile } = buildSync({
+    absWorkingDir: root,
+    entryPoints: ['cli/main.ts'],
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+    minify: true,
+    keepNames: true, // messages name classes
+    metafile: true,
+    write: false,
+  });
+  fs.writeFileSync(outfile, outputFiles[0].text + notices(Object.keys(metafile.inputs)));
+  fs.chmodSync(outfile, 0o755);
+}
+
+/**
+ * The licenses of the bundled packages, as comments.
+ *
+ * @param {string[]} inputs
+ */
+export function notices(inputs) {
+  const folders = inputs.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
+  return [...new Set(folders)]
+    .sort()
+    .flatMap((folder) =>
+      fs
+        .readdirSync(path.join(root, folder))
+        .filter((name) => /^(licen[cs]e|notice)/i.test(name))
+        .map((name) => {
+          const text = fs.readFileSync(path.join(root, folder, name), 'utf8');
+          const title = folder.replace(/^.*node_modules\//, '');
+          return `\n/* ${title}: ${name}\n\n${text.replaceAll('*/', '* /')}*/\n`;
+        }),
+    )
+    .join('');
+}
