@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
 import addCompletion from '@bomb.sh/tab/commander';
 import { Command as Commander, CommanderError, Option } from 'commander';
-import { PACKAGE } from '../imports/files';
+import { PACKAGE } from '../data/files';
 import { closestMatch } from '../lib/internal';
 import {
   type Command,

@@ -15,7 +15,7 @@ const STAGES: Record<string, () => unknown> = {
       '--compress-assembly',
     ),
   async props() {
-    write('imports/props.ts', (await import('./props/props-types')).renderPropsTypes());
+    write('data/generated/props.json', (await import('./props/props-types')).renderPropsTypes());
   },
   async schema() {
     write('release.schema.json', (await import('./props/release-schema')).renderReleaseSchema());

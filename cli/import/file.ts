@@ -1,5 +1,5 @@
 import * as yaml from 'yaml';
-import { STRUCTS } from '../../imports/props';
+import { STRUCTS } from '../../data/props';
 import { wrap } from '../text';
 import type { Entry } from './conversion';
 import type { Tree } from './tree';

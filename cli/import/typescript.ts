@@ -1,5 +1,4 @@
-import { K8S_FIELDS } from '../../imports/k8s-fields';
-import { CLASSES, ENUMS, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
+import { CLASSES, ENUMS, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
 import { hasParameterNames, positional } from '../release-file';
 import { sortProps } from './file';
 import { isTree, type Tree } from './tree';
@@ -32,7 +31,7 @@ app.synth();
 /**
  * Formats a value as TypeScript.
  *
- * @param type as in `imports/props.ts` and `imports/k8s-fields.ts`
+ * @param type as in `data/props.ts`
  * @param used the names that the app imports
  */
 function formatValue(type: string, value: unknown, used: Set<string>): string {

@@ -1,4 +1,4 @@
-import { STRUCTS } from '../../imports/props';
+import { STRUCTS } from '../../data/props';
 import { Redis, RedisCluster } from '../../lib';
 import { refuse, refuseUnsupported } from '../../lib/internal';
 

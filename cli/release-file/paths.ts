@@ -1,4 +1,4 @@
-import { CLASSES, STRUCTS } from '../../imports/props';
+import { CLASSES, STRUCTS } from '../../data/props';
 import { isMap } from './plain';
 import { splitPath } from './positions';
 

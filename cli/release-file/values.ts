@@ -1,5 +1,4 @@
-import { K8S_FIELDS } from '../../imports/k8s-fields';
-import { CLASSES, ENUMS, EXAMPLES, K8S_SPELLINGS, STRUCTS } from '../../imports/props';
+import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
 import * as library from '../../lib';
 import { checkType, closestMatch, findRefusal, type Refusal, refuse } from '../../lib/internal';
 import { checkKind, propTypes, refuseOtherKind } from './kinds';

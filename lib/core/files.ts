@@ -1,4 +1,4 @@
-import { FILES } from '../../imports/files';
+import { FILES } from '../../data/files';
 
 /**
  * Returns a script or template exactly as it is in the repository. The build embeds these files, so

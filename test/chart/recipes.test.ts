@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
 import { parse, parseAllDocuments } from 'yaml';
-import { STRUCTS } from '../../imports/props';
+import { STRUCTS } from '../../data/props';
 import { Redis } from '../../lib';
 import { reaches } from '../manifests/reachability';
 import { read, root } from '../manifests/releases';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { parse } from 'yaml';
-import { CLASSES, ENUMS } from '../../imports/props';
+import { CLASSES, ENUMS } from '../../data/props';
 import type { Json } from '../support';
 import { comparable, synth, template } from './helm';
 import { sampleValues } from './values';

@@ -6,7 +6,7 @@ import { type Manifest, root } from './releases';
 
 // Made by tools/import/schema.ts from a real API server. Unknown fields are refused everywhere.
 const { kinds, definitions } = JSON.parse(
-  readFileSync(join(__dirname, 'schema', 'kubernetes.json'), 'utf8'),
+  readFileSync(join(root, 'imports', 'k8s.schema.json'), 'utf8'),
 );
 const ajv = new Ajv({ strict: false, allErrors: true });
 

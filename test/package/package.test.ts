@@ -43,7 +43,7 @@ function install(project: string, { cdk8s, constructs }: typeof peerDependencies
 beforeAll(() => install(app, devDependencies, '--prefer-offline'));
 
 test('the tarball has every module, the docs, and nothing else', () => {
-  const sources = ['lib', 'imports'].flatMap((from) =>
+  const sources = ['lib', 'data', 'imports'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, encoding: 'utf8' }).map(
       (file) => `${from}/${file}`,
     ),
@@ -51,7 +51,9 @@ test('the tarball has every module, the docs, and nothing else', () => {
   const modules = sources
     .filter((file) => /(?<!\.d)\.ts$/.test(file))
     .flatMap((file) => ['.js', '.d.ts'].map((end) => `build/${file.replace(/\.ts$/, end)}`));
-  const files = sources.filter((file) => file.endsWith('.json')).map((file) => `build/${file}`);
+  const files = sources
+    .filter((file) => /(?<!\.schema)\.json$/.test(file))
+    .map((file) => `build/${file}`);
   const pages = ['docs', 'examples'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())

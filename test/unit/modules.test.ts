@@ -22,7 +22,7 @@ const imports = files
       return { from, to: files.includes(`${target}.ts`) ? `${target}.ts` : `${target}/index.ts` };
     }),
   )
-  .filter(({ to }) => !to.startsWith('imports/'));
+  .filter(({ to }) => !/^(data|imports)\//.test(to));
 
 /** The two siblings that an import connects, such as `lib/network` and `lib/server`. */
 function findSiblings({ from, to }: (typeof imports)[number]): [string, string] {

@@ -5,26 +5,13 @@ import path from 'node:path';
 import { stringify } from 'yaml';
 import { IMAGES, textFile } from '../../lib/core';
 import { license, repository, version } from '../../package.json';
+import { toJson } from '../json';
 import { describeChanges } from './changes';
 import { describeDirectives, describeFacts, describeTypes } from './tables';
 import { renderTexts } from './texts';
 import { renderReadme, renderSchema, renderValues } from './values';
 
 const chart = path.join(__dirname, '../../chart');
-
-/** JSON with one line for each entry of each table. @param {object} tables */
-function toJson(tables) {
-  const format = (/** @type {any} */ table) => {
-    if (typeof table !== 'object') return JSON.stringify(table);
-    const [open, close] = Array.isArray(table) ? '[]' : '{}';
-    const lines = Object.entries(table).map(
-      ([name, each]) => `    ${open === '{' ? `"${name}": ` : ''}${JSON.stringify(each)}`,
-    );
-    return `${open}\n${lines.join(',\n')}\n  ${close}`;
-  };
-  const entries = Object.entries(tables).map(([name, table]) => `  "${name}": ${format(table)}`);
-  return `{\n${entries.join(',\n')}\n}\n`;
-}
 
 function renderMetadata() {
   const images = Object.entries(IMAGES).map(([name, { repository: image, tag }]) => ({
@@ -49,8 +36,8 @@ function renderMetadata() {
   })}`;
 }
 
-/** @param {string} target @param {string} folder in lib/ @param {string} names */
-const copy = (target, folder, names) =>
+/** @param folder in lib/ */
+const copy = (target: string, folder: string, names: string) =>
   Object.fromEntries(names.split(' ').map((name) => [`${target}/${name}`, textFile(folder, name)]));
 
 const files = {

@@ -1,7 +1,7 @@
 // The settings that the Helm chart has. Every field of every type that the chart reads is in one of
 // the two tables, so a new prop fails `npm run generate` until it is supported or left out.
 
-import { CLASSES, STRUCTS } from '../../imports/props';
+import { CLASSES, STRUCTS } from '../../data/props';
 
 /** @typedef {{ [name: string]: { [field: string]: string } }} Types */
 

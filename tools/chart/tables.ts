@@ -1,7 +1,7 @@
 // The library's tables, as the chart's templates read them.
 
-import { ENUMS } from '../../imports/props';
-import { SERVERS } from '../../imports/servers';
+import { ENUMS } from '../../data/props';
+import { SERVERS } from '../../data/servers';
 import { AclAccess, Engine } from '../../lib';
 import * as core from '../../lib/core';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';

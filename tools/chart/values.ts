@@ -6,7 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { spellings } from '../../cli/release-file/notation';
-import { ENUMS } from '../../imports/props';
+import { ENUMS } from '../../data/props';
 import { CHART_KEYS, elementType, LEFT_OUT, SHORTHANDS, TYPES, words } from './subset';
 
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */

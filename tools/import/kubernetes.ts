@@ -1,6 +1,6 @@
 // Generates imports/k8s.ts from the schema of a running Kubernetes: the kinds that this library
 // renders, with all structs in them. It uses the generator of `cdk8s import`, which itself would
-// download the schema of a Kubernetes version and import all kinds. And imports/k8s-fields.ts: the
+// download the schema of a Kubernetes version and import all kinds. And data/props.ts: the
 // same structs as a table, by which the library checks values of users at run time.
 //
 //   KUBECONFIG=... npm run import:kubernetes

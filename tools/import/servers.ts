@@ -1,4 +1,4 @@
-// `npm run import:servers`: generates imports/servers.ts, the directives, commands and ACL
+// `npm run import:servers`: generates data/servers.ts, the directives, commands and ACL
 // categories of each engine line, by probing the real servers in TEST_ENGINES.
 //
 // A line that is in the table but not in TEST_ENGINES keeps its entries, so adding a line takes

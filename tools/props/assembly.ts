@@ -56,7 +56,7 @@ const TEXTS = {
 export const isText = (type) => Object.values(TEXTS).includes(type);
 
 /**
- * A type as text, like in imports/k8s-fields.ts: `[]` is a list, `{}` is a map.
+ * A type as text, like in data/props.ts: `[]` is a list, `{}` is a map.
  *
  * @param {Item} type
  * @returns {string}

@@ -1,9 +1,10 @@
-// Generates imports/props.ts: the types of the props, by which the library checks JavaScript and
+// Generates props.json: the types of the props, by which the library checks JavaScript and
 // YAML, and the command line makes props from YAML. The interfaces in lib/ are the only place where
 // a prop is declared. `npm run generate` runs this.
 
-import { K8S_FIELDS } from '../../imports/k8s-fields';
+import { toJson } from '../json';
 import { allProps, compactType, factoryMethods, isText, typeNamed, yamlName } from './assembly';
+import { describeKubernetesFields } from './kubernetes-fields';
 
 /** @typedef {import('./assembly').Item} Item */
 
@@ -39,21 +40,13 @@ function exampleCall(type) {
   throw new Error(`${type.name}.${name} has no example`);
 }
 
-/** @param {{ [name: string]: unknown }} table */
-const lines = (table) =>
-  Object.entries(table)
-    .map(
-      ([name, each]) =>
-        `  ${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${JSON.stringify(each)},`,
-    )
-    .join('\n');
-
 export function renderPropsTypes() {
   /** @type {{ [name: string]: any }[]} */
   const [structs, classes, enums, examples] = [{}, {}, {}, {}];
   /** @type {{ [name: string]: any }} */
   const compiled = require('../../lib');
   const names = new Set(STRUCTS);
+  const kubernetesNames = new Set<string>();
   // The iteration reaches the names that it adds.
   for (const name of names) {
     const type = typeNamed(name);
@@ -70,34 +63,20 @@ export function renderPropsTypes() {
     }
     const used =
       JSON.stringify(structs[name] ?? classes[name] ?? {}).match(/(?<=:")[A-Z]\w+/g) ?? [];
-    for (const each of used)
-      if (!isText(each) && !typeNamed(each).fqn.includes('.k8s.')) names.add(each);
+    for (const each of used.filter((other) => !isText(other)))
+      (typeNamed(each).fqn.includes('.k8s.') ? kubernetesNames : names).add(each);
   }
-  const fields = Object.keys(K8S_FIELDS).flatMap((name) => typeNamed(name).properties);
+  const kubernetes = describeKubernetesFields(kubernetesNames);
+  const fields = Object.keys(kubernetes).flatMap((name) => typeNamed(name).properties);
   const spellings = fields
     .filter((field) => yamlName(field) !== field.name)
     .map((field) => [yamlName(field), field.name]);
-  return `// The types of the props: made by tools/props/props-types.ts from the interfaces in lib/.
-type Table<T> = { readonly [name: string]: T };
-/** By struct, the type of each field: \`[]\` is a list, \`{}\` is a map, \`!\` a required field. */
-export const STRUCTS: Table<Table<string>> = {
-${lines(structs)}
-};
-/** By class, its factories, with the type of each parameter. */
-export const CLASSES: Table<Table<Table<string>>> = {
-${lines(classes)}
-};
-/** By enum, its members with their values. */
-export const ENUMS: Table<Table<string>> = {
-${lines(enums)}
-};
-/** Valid values, as a user writes them, by class or by the required field of a struct. */
-export const EXAMPLES: Table<string> = {
-${lines(examples)}
-};
-/** The fields of Kubernetes that cdk8s spells otherwise, by their names in YAML. */
-export const K8S_SPELLINGS: Table<string> = {
-${lines(Object.fromEntries(spellings))}
-};
-`;
+  return toJson({
+    STRUCTS: structs,
+    CLASSES: classes,
+    ENUMS: enums,
+    EXAMPLES: examples,
+    K8S_FIELDS: kubernetes,
+    K8S_SPELLINGS: Object.fromEntries(spellings),
+  });
 }

@@ -3,7 +3,7 @@
 
 import { parse } from 'yaml';
 import { inYaml, spellings } from '../../cli/release-file/notation';
-import { K8S_FIELDS } from '../../imports/k8s-fields';
+import { K8S_FIELDS } from '../../data/props';
 /** @type {{ [name: string]: any }} */
 import * as compiled from '../../lib';
 import {

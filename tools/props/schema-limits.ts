@@ -97,7 +97,7 @@ const CONTAINERS = each(
   ['image'],
 );
 
-/** By the name of a type in imports/props.ts. @type {{ [type: string]: object }} */
+/** By the name of a type in data/props.ts. @type {{ [type: string]: object }} */
 export const TYPES = {
   Size: text(
     /^(?=.*[1-9])(\d+(\.\d+)?([kMGTP]|[KMGTP]i)|\d{7,}(\.\d+)?)$/,

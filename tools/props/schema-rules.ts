@@ -1,7 +1,7 @@
 // The rules of release.schema.json that relate fields to each other. As with the limits, they may
 // be more lenient than synth, never stricter: schema.test.ts compares the two.
 
-import { ENUMS } from '../../imports/props';
+import { ENUMS } from '../../data/props';
 
 /** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
 

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import pages from '../../../imports/docs.json';
+import pages from '../../../data/generated/docs.json';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 

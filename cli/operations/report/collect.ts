@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import { PACKAGE } from '../../../imports/files';
+import { PACKAGE } from '../../../data/files';
 import { formatJson, PROGRAM } from '../../command';
 import {
   containerStatuses,

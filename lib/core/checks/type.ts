@@ -1,5 +1,4 @@
-import { K8S_FIELDS } from '../../../imports/k8s-fields';
-import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../../imports/props';
+import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, STRUCTS } from '../../../data/props';
 import { refuse } from '../refusal';
 import { closestMatch } from './spelling';
 
@@ -11,7 +10,7 @@ interface Given {
 /**
  * Type-checks a value at run time, for JavaScript and YAML users, who have no compiler.
  *
- * @param type a type from the generated `imports/props.ts` or `imports/k8s-fields.ts`: the name of
+ * @param type a type from `data/props.ts`: the name of
  * a struct, class, enum or plain type, with `[]` for a list or `{}` for a map
  * @param path the path of the prop, as the user writes it
  * @throws if the value has another type

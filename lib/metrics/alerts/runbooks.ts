@@ -1,4 +1,4 @@
-import { PACKAGE } from '../../../imports/files';
+import { PACKAGE } from '../../../data/files';
 
 /** The package.json fields that locate this version's sources. */
 interface Package {

@@ -1,4 +1,4 @@
-import { SERVERS } from '../../../imports/servers';
+import { SERVERS } from '../../../data/servers';
 import type { Engine } from './engine';
 
 /** What a real server of one release line accepts. */

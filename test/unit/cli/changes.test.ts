@@ -3,7 +3,7 @@ import { compare, listRows, listSteps, planChange, rowVerdict } from '../../../c
 import type { Row } from '../../../cli/topology';
 import { cluster } from '../../../cli/topology/cluster';
 import { sentinel } from '../../../cli/topology/sentinel';
-import { CLASSES, STRUCTS } from '../../../imports/props';
+import { CLASSES, STRUCTS } from '../../../data/props';
 import {
   AccessMode,
   AntiAffinity,

@@ -1,5 +1,5 @@
 import { readReleases, YamlFileError } from '../../../cli/release-file';
-import { CLASSES, STRUCTS } from '../../../imports/props';
+import { CLASSES, STRUCTS } from '../../../data/props';
 
 // Release files for generated tests, made from the table of the props: a new prop is in them.
 
@@ -21,7 +21,7 @@ export function findProblems(file: string | object): string[] {
 /** A place in a release file. */
 export interface Place {
   readonly path: string;
-  /** As in `imports/props.ts`. */
+  /** As in `data/props.ts`. */
   readonly type: string;
   /** A release that has a value at this place, and whatever else the place requires. */
   with(value: unknown): object;

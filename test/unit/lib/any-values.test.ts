@@ -1,6 +1,6 @@
 import { Lazy } from 'cdk8s';
 import fc from 'fast-check';
-import { STRUCTS } from '../../../imports/props';
+import { STRUCTS } from '../../../data/props';
 import { Engine, type k8s, type RedisProps } from '../../../lib';
 import { faults } from '../../manifests/schema';
 import { refusal, render } from '../../support';

@@ -1,5 +1,5 @@
 import { App, Chart } from 'cdk8s';
-import { CLASSES, ENUMS, STRUCTS } from '../../../imports/props';
+import { CLASSES, ENUMS, STRUCTS } from '../../../data/props';
 import * as library from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
 import type { Json } from '../../support';

@@ -1,4 +1,4 @@
-import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../../imports/props';
+import { CLASSES, ENUMS, EXAMPLES, STRUCTS } from '../../../data/props';
 import * as library from '../../../lib';
 import { type Json, refusal, render } from '../../support';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
-import pages from '../../../../imports/docs.json';
+import pages from '../../../../data/generated/docs.json';
 
 const root = join(__dirname, '../../../..');
 

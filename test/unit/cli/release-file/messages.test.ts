@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { splitPath } from '../../../../cli/release-file';
-import { CLASSES, ENUMS, STRUCTS } from '../../../../imports/props';
+import { CLASSES, ENUMS, STRUCTS } from '../../../../data/props';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];

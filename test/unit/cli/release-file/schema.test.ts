@@ -1,6 +1,6 @@
 import Ajv from 'ajv';
 import { parse } from 'yaml';
-import { ENUMS } from '../../../../imports/props';
+import { ENUMS } from '../../../../data/props';
 import schema from '../../../../release.schema.json';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
 

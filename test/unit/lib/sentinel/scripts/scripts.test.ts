@@ -1,4 +1,4 @@
-import { FILES } from '../../../../../imports/files';
+import { FILES } from '../../../../../data/files';
 import { Engine, type RedisProps, Tls } from '../../../../../lib';
 import { render } from '../../../../support';
 import { checkTiming, shellCode as code } from '../../../../support/scripts';
