@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 import { run } from '.';
 import { stopKubectl } from './kube';
-import { inYaml } from './release-file';
 
 const INTERRUPTED = 130;
 
@@ -9,14 +8,6 @@ const INTERRUPTED = 130;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
-
-// The library's warnings use TypeScript examples, so translate them to YAML.
-const { warn } = console;
-const warned = new Set<string>();
-console.warn = (warning: string) => {
-  if (!warned.has(warning)) warn(inYaml(warning));
-  warned.add(warning);
-};
 
 // The spinner swallows signals, and exits with 0 when it reads Ctrl-C as a keypress.
 let exitCode = INTERRUPTED;

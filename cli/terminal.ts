@@ -48,8 +48,9 @@ export class Terminal {
     );
   }
 
-  public warn(text: string): void {
-    this.info(`Warning: ${text}`);
+  /** Prints each distinct warning. */
+  public warn(...texts: string[]): void {
+    for (const text of new Set(texts)) this.info(`Warning: ${text}`);
   }
 
   /**

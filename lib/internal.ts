@@ -7,6 +7,7 @@ export {
   DESCRIPTOR_VERSION,
   type Descriptor,
   findRefusal,
+  QUIET_CONTEXT,
   RELEASE_LABEL,
   type Refusal,
   refusalParts,

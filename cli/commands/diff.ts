@@ -24,9 +24,10 @@ export const diff: Command = {
     'Compare with the cluster': 'diff release.yaml -n shop',
     'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
   },
-  run: async (files, { allowNew }, { kubectl }) => {
+  run: async (files, { allowNew }, { kubectl, terminal }) => {
     if (files.length < 1 || files.length > 2) throw new CommandError('diff needs one or two files');
     const inputs = files.map((file) => ({ file, ...readManifests(file, kubectl.flags.namespace) }));
+    terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
     const [first, second] = inputs.map(({ manifests }) => manifests);
     const [{ file, sources }] = inputs.slice(-1);
     try {

@@ -14,11 +14,12 @@ export const synth: Command = {
   arguments: { '[file...]': 'a release file, a folder of them, or - for standard input' },
   options: { '-o, --output <file>': 'write to this file instead of stdout' },
   examples: { 'Render a release for Git': 'synth release.yaml --output redis.k8s.yaml' },
-  run: async (files, { output }) => {
+  run: async (files, { output }, { terminal }) => {
     if (files.length === 0)
       throw new CommandError('synth needs a release file; npx cdk8s-redis-ha init creates one');
     const inputs = files.flatMap(releaseFiles);
-    const manifests = renderReleaseFiles(inputs, dirname(String(output ?? '.')));
+    const { manifests, warnings } = renderReleaseFiles(inputs, dirname(String(output ?? '.')));
+    terminal.warn(...warnings);
     if (output === undefined) return { output: manifests };
     writeOutput(String(output), manifests, {
       inputs,

@@ -93,7 +93,7 @@ export function importRelease(source: HelmRelease, options: ImportOptions = {}):
   const file = formatReleaseFile(release, entries, origin);
   const { refusals, warnings, maxmemory } = trySynth(file);
   const steps = [
-    ...warnings,
+    ...warnings.map((text) => `Warning: ${text}`),
     ...conversion.steps,
     describeServerCheck(chart, release, maxmemory),
     describeMove(mode, keepNames),
@@ -116,12 +116,9 @@ const SUBCHART =
 
 /** Runs synth on a release file, and collects what it would print. */
 function trySynth(file: string): { refusals: string[]; warnings: string[]; maxmemory?: string } {
-  const { warn } = console;
-  const warnings: string[] = [];
-  console.warn = (message) => warnings.push(String(message));
   try {
     const app = new App();
-    readReleases(file, 'release.yaml', app);
+    const warnings = readReleases(file, 'release.yaml', app).flatMap((each) => each.warnings);
     const manifests = JSON.stringify(app.charts.flatMap((chart) => chart.toJson()));
     const [, maxmemory] = /\\nmaxmemory (\w+)/.exec(manifests) ?? [];
     return { refusals: [], warnings, maxmemory };
@@ -129,8 +126,6 @@ function trySynth(file: string): { refusals: string[]; warnings: string[]; maxme
     if (!(error instanceof YamlFileError)) throw error;
     const refusals = error.problems.map(({ line, text }) => `Line ${line}: ${text}`);
     return { refusals, warnings: [] };
-  } finally {
-    console.warn = warn;
   }
 }
 

@@ -1,5 +1,5 @@
 import { ApiObject, App, Chart } from 'cdk8s';
-import { type Refusal, refusalParts, refuse } from '../../lib/internal';
+import { QUIET_CONTEXT, type Refusal, refusalParts, refuse } from '../../lib/internal';
 import { type Fault, parseDocuments, type YamlDocument } from './documents';
 import { checkKind, KINDS, type Kind } from './kinds';
 import { inYaml } from './notation';
@@ -18,6 +18,8 @@ export interface FileRelease {
   readonly props: object;
   /** The construct. */
   readonly redis: Release;
+  /** The construct's warnings, with its name and with examples in YAML. The caller shows them. */
+  readonly warnings: readonly string[];
 }
 
 /** An error at a position in a YAML file. */
@@ -138,9 +140,11 @@ function withoutDirective(fields: PlainMap, refusal?: Refusal): PlainMap | undef
 function newRelease(app: App, fields: PlainMap): FileRelease {
   const { kind, namespace, ...props } = fields as PlainMap & { readonly namespace?: string };
   const chart = new Chart(app, `release ${app.node.children.length}`, { namespace });
+  chart.node.setContext(QUIET_CONTEXT, true);
   const redis = new KINDS[checkKind(kind)](chart, 'redis', props);
   checkNamesAreFree(app, redis);
-  return { namespace, props, redis };
+  const warnings = redis.warnings.map((text) => `${redis.name}: ${inYaml(text)}`);
+  return { namespace, props, redis, warnings };
 }
 
 /** The release that owns each of an app's objects. */

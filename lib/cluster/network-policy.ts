@@ -1,5 +1,4 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { warn } from '../core';
 import {
   type Destination,
   egressTo,
@@ -47,11 +46,10 @@ export function warnOfOpenBus(
   release: ClusterRelease,
   network: NetworkSettings,
   encryption: EncryptionSettings,
-): void {
-  if (network.enabled || encryption.enabled) return;
-  warn(
-    release.name,
+): string[] {
+  if (network.enabled || encryption.enabled) return [];
+  return [
     `the cluster bus has no password, so any pod that reaches port ${release.busPort} can take ` +
       'over the cluster; enable networkPolicy or tls, or restrict the port with your own policy',
-  );
+  ];
 }

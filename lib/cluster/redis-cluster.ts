@@ -1,7 +1,13 @@
 import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { RedisJob } from '../backup';
-import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from '../core';
+import {
+  apiObject,
+  optionalObject,
+  printWarnings,
+  refuseConflicts,
+  VersionedConfigMap,
+} from '../core';
 import { type CommonConnectProps, clientService, headlessService, type Peer } from '../network';
 import { ClusterAccess, ClusterConnection, type IClusterConnection } from './connection';
 import { managerDeployment } from './manager';
@@ -33,6 +39,11 @@ export class RedisCluster extends Construct {
   public readonly selectorLabels: { [key: string]: string };
   /** The addresses, environment variables and Secrets that an application needs to connect. */
   public readonly connection: IClusterConnection;
+  /**
+   * Warnings about settings that are accepted, but probably unintended or unsafe. They are also
+   * printed, unless the context key `cdk8s-redis-ha:quiet` is `true`.
+   */
+  public readonly warnings: string[];
 
   /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
   public readonly configMap: ApiObject;
@@ -75,6 +86,7 @@ export class RedisCluster extends Construct {
       optionalObject(this, child, manifest);
 
     this.name = release.name;
+    this.warnings = resolved.warnings;
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new ClusterConnection(this, release, security, manager.pod.ids);
     const clients = network.enabled ? network.clients : undefined;
@@ -114,6 +126,7 @@ export class RedisCluster extends Construct {
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     refuseConflicts(this);
+    printWarnings(this);
   }
 
   /**

@@ -1,12 +1,5 @@
 import type { JobManifests } from '../backup';
-import {
-  checkFiles,
-  checkNamespaces,
-  checkType,
-  type ReplicaGroup,
-  type StringMap,
-  warn,
-} from '../core';
+import { checkFiles, checkNamespaces, checkType, type ReplicaGroup, type StringMap } from '../core';
 import {
   type MetricsSettings,
   type MonitoringManifests,
@@ -52,6 +45,7 @@ export interface ResolvedProps {
   readonly backup?: JobManifests;
   /** The files of the ConfigMap. */
   readonly files: StringMap;
+  readonly warnings: string[];
 }
 
 /**
@@ -69,13 +63,6 @@ export function resolveProps(
   const release = new ClusterRelease(id, namespace, props);
   checkNamespaces(release.namespace, props);
 
-  if (release.shards === 4)
-    warn(
-      release.name,
-      'on three nodes or zones, one has two of the four masters, and all shards stop if it fails. ' +
-        'Use 3 or 5 shards there.',
-    );
-
   // The servers.
   const encryption = resolveEncryption(release, props.tls);
   const { exporter } = props.resources ?? {};
@@ -84,7 +71,7 @@ export function resolveProps(
   const credentials = resolveCredentials(release, props.auth, { components }, metrics.readableKeys);
   const users = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
-  const { settings, storage, resources } = resolveServer(release, props, security, {
+  const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_CLUSTER,
     receivesCopies: true,
   });
@@ -94,7 +81,6 @@ export function resolveProps(
   // How they are reached.
   const jobs = props.backup ? [release.componentLabels('backup')] : [];
   const network = resolveNetwork(metrics.enabled, jobs, props.networkPolicy);
-  warnOfOpenBus(release, network, encryption);
   const monitoring = resolveMonitoring(release, metrics, PLAIN_SERVICE, {
     maxmemoryPolicy: settings.maxmemoryPolicy,
     hasClaims: true,
@@ -138,5 +124,28 @@ export function resolveProps(
   const shared = { pod, placement: manager.placement, security, network, files };
   const dataset = { memoryLimit: resources.memoryLimit, modules: settings.modules, extras };
   const backup = props.backup && resolveClusterBackup(release, shared, props.backup, dataset);
-  return { release, shards, manager, security, network, metrics, monitoring, backup, files };
+  return {
+    release,
+    shards,
+    manager,
+    security,
+    network,
+    metrics,
+    monitoring,
+    backup,
+    files,
+    warnings: [
+      ...warnOfFourShards(release),
+      ...warnings,
+      ...warnOfOpenBus(release, network, encryption),
+    ],
+  };
+}
+
+function warnOfFourShards({ shards }: ClusterRelease): string[] {
+  if (shards !== 4) return [];
+  return [
+    'on three nodes or zones, one has two of the four masters, and all shards stop if it fails. ' +
+      'Use 3 or 5 shards there.',
+  ];
 }

@@ -7,3 +7,4 @@ export * from './ip';
 export * from './kubernetes';
 export * from './refusal';
 export * from './replica-group';
+export * from './warnings';

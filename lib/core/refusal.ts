@@ -83,11 +83,6 @@ export function refuse(given: Refusal): never {
   throw error;
 }
 
-/** Warns about a setting that is accepted but probably unintended or unsafe. */
-export function warn(release: string, text: string): void {
-  console.warn(`[WARNING] ${release}: ${text}`);
-}
-
 /** Formats a refusal: `prop: reason (got ..., allowed: ...); fix`. */
 export function refusalText(refusal: Refusal): string {
   const { where, what } = refusalParts(refusal);

@@ -4,7 +4,6 @@ import {
   type StringMap,
   userAnnotations,
   userLabels,
-  warn,
   wholeNumber,
 } from '../core';
 import { ClientAuthentication, type Release, type SecuritySettings } from '../server';
@@ -78,21 +77,19 @@ const EXTERNAL_TYPES = [RedisServiceType.NODE_PORT, RedisServiceType.LOAD_BALANC
 
 /** Warns about Services that offer a release without authentication to any outside address. */
 export function warnOfOpenServices(
-  release: Release,
   services: { readonly [name: string]: ServiceSettings | undefined },
   { credentials, encryption }: SecuritySettings,
-): void {
+): string[] {
   if (credentials.internal || encryption.clientAuthentication === ClientAuthentication.REQUIRED)
-    return;
-  for (const [name, service] of Object.entries(services)) {
+    return [];
+  return Object.entries(services).flatMap(([name, service]) => {
     const { type, loadBalancerSourceRanges } = service?.spec ?? {};
-    if (!EXTERNAL_TYPES.some((each) => each === type) || loadBalancerSourceRanges) continue;
-    warn(
-      release.name,
+    if (!EXTERNAL_TYPES.some((each) => each === type) || loadBalancerSourceRanges) return [];
+    return [
       `services.${name}: the release has no password, so anyone who reaches this ${type} ` +
         'Service can read and delete all data; set a password in auth',
-    );
-  }
+    ];
+  });
 }
 
 /** The types of Services that each setting needs. */

@@ -116,7 +116,8 @@ export function parseSentinelConfig(
   config: UserDirectives,
   server: Server,
   masterName: string,
-): Directive[] {
+): { directives: Directive[]; warnings: string[] } {
+  const warnings: string[] = [];
   const directives = sortedEntries(config).map(([key, value]) => {
     const prop = `sentinelConfig['${key}']`;
     const name = key.replace(PREFIX, '').trim();
@@ -132,14 +133,15 @@ export function parseSentinelConfig(
     }
     const directive = parseDirective(prop, name, value);
     if (PREFIX.test(key)) checkPerMaster(server, directive);
-    else checkGlobal(server, directive);
+    else warnings.push(...checkGlobal(server, directive));
     return directive;
   });
   checkOnce(directives);
-  return directives.map(({ name, text }) => ({
+  const qualified = directives.map(({ name, text }) => ({
     name: PER_MASTER_DIRECTIVES.has(name) ? `sentinel ${name} ${masterName}` : name,
     text,
   }));
+  return { directives: qualified, warnings };
 }
 
 function checkPerMaster(server: Server, directive: UserDirective): void {
@@ -157,7 +159,8 @@ function checkPerMaster(server: Server, directive: UserDirective): void {
   checkValue(server, directive, type);
 }
 
-function checkGlobal(server: Server, directive: UserDirective): void {
+/** @returns the warnings */
+function checkGlobal(server: Server, directive: UserDirective): string[] {
   const { prop, name, value } = directive;
   checkNotReserved(directive, [...RESERVED_IN_REDIS, ...RESERVED_IN_SENTINEL]);
   if (PER_MASTER_DIRECTIVES.has(name)) {
@@ -169,6 +172,5 @@ function checkGlobal(server: Server, directive: UserDirective): void {
       fix: `write { 'sentinel ${name}': '${value}' }`,
     });
   }
-  checkDirective(server, directive);
-  checkSafe(server, directive);
+  return [...checkDirective(server, directive), ...checkSafe(directive)];
 }

@@ -1,7 +1,13 @@
 import { type ApiObject, type ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { RedisJob } from '../backup';
-import { apiObject, optionalObject, refuseConflicts, VersionedConfigMap } from '../core';
+import {
+  apiObject,
+  optionalObject,
+  printWarnings,
+  refuseConflicts,
+  VersionedConfigMap,
+} from '../core';
 import { clientService, headlessService, memberServices, type Peer } from '../network';
 import { memberDisruptionBudget, statefulSet } from '../server';
 import { Connection, type ConnectProps, type IConnection, SentinelAccess } from './connection';
@@ -39,6 +45,11 @@ export class Redis extends Construct implements IRedis {
   public readonly selectorLabels: { [key: string]: string };
   /** The addresses, environment variables and Secrets that an application needs to connect. */
   public readonly connection: IConnection;
+  /**
+   * Warnings about settings that are accepted, but probably unintended or unsafe. They are also
+   * printed, unless the context key `cdk8s-redis-ha:quiet` is `true`.
+   */
+  public readonly warnings: string[];
 
   /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
   public readonly configMap: ApiObject;
@@ -121,6 +132,7 @@ export class Redis extends Construct implements IRedis {
       optionalObject(this, child, manifest);
 
     this.name = release.name;
+    this.warnings = resolved.warnings;
     this.memberNames = release.memberNames;
     this.selectorLabels = { ...release.selectorLabels };
     this.connection = new Connection(this, release, security, pod.ids, proxy);
@@ -173,6 +185,7 @@ export class Redis extends Construct implements IRedis {
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     refuseConflicts(this);
+    printWarnings(this);
     this.node.defaultChild = this.statefulSet;
   }
 

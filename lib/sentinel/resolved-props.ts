@@ -24,7 +24,7 @@ import {
 } from '../server';
 import { parseSentinelConfig, RESERVED_IN_REDIS } from './configuration';
 import { checkCanEnd, checkNotItself, resolveReplication } from './external-source';
-import { resolveCopy, resolveRestore, resolveVerification } from './jobs';
+import { resolveCopy, resolveRestore, resolveVerification, warnOfUnverifiedSource } from './jobs';
 import { resolveMetrics, resolveMonitoring } from './monitoring';
 import { CONTAINER_NAMES, memberContainers, resolveSentinelResources } from './pods';
 import { type ProxySettings, resolveProxy } from './proxy';
@@ -53,6 +53,7 @@ export interface ResolvedProps {
   readonly verification?: JobManifests;
   /** The files of the members' ConfigMap. */
   readonly files: StringMap;
+  readonly warnings: string[];
 }
 
 /**
@@ -88,14 +89,14 @@ export function resolveProps(
   );
   const users = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
-  const { settings, storage, resources } = resolveServer(release, props, security, {
+  const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_REDIS,
     receivesCopies:
       release.members > 1 || [props.restore, props.migration, props.standby].some(Boolean),
   });
-  const sentinelDirectives = parseSentinelConfig(
+  const sentinelConfig = parseSentinelConfig(
     props.sentinelConfig ?? {},
-    { release: release.name, engine: release.engine, modules: [] },
+    { engine: release.engine, modules: [] },
     release.masterName,
   );
   const sentinelResources = resolveSentinelResources(props.resources?.sentinel);
@@ -104,7 +105,7 @@ export function resolveProps(
     settings,
     security,
     persistent,
-    sentinelDirectives,
+    sentinelDirectives: sentinelConfig.directives,
     sentinelMemoryLimit: sentinelResources.memoryLimit,
     users,
   });
@@ -123,11 +124,6 @@ export function resolveProps(
   const replication = resolveReplication(release, encryption, allServices, props);
   checkCanEnd(release, isDurable({ persistent, settings }));
   const services = replication?.services ?? allServices;
-  warnOfOpenServices(
-    release,
-    { client: services.client, master: services.master, replicas: services.replicas },
-    security,
-  );
   for (const prop of ['migration', 'standby', 'copy'] as const) {
     const source = props[prop]?.from._settings;
     if (source) checkNotItself(`${prop}.from`, source, release, services);
@@ -193,5 +189,15 @@ export function resolveProps(
     copy,
     verification,
     files: checkFiles(Object.assign({}, files, ...parts.map((part) => part.files))),
+    warnings: [
+      ...warnings,
+      ...sentinelConfig.warnings,
+      ...(replication?.warnings ?? []),
+      ...warnOfOpenServices(
+        { client: services.client, master: services.master, replicas: services.replicas },
+        security,
+      ),
+      ...warnOfUnverifiedSource(props.copy),
+    ],
   };
 }

@@ -1,7 +1,7 @@
 import { DESCRIPTOR_VERSION, type Descriptor, type ReplicaGroup } from '../core';
 import type { CommonRedisProps } from './common-props';
 import { checkPolicy, resolveSettings, type ServerProps } from './configuration';
-import { moduleFiles, type RedisModule } from './engine';
+import { engineWarning, moduleFiles, type RedisModule } from './engine';
 import {
   givenSizes,
   type RedisStorage,
@@ -10,7 +10,12 @@ import {
   resolveStorage,
 } from './pods';
 import type { Release } from './release';
-import { checkCommands, checkKnownVulnerability, type SecuritySettings } from './security';
+import {
+  checkCommands,
+  checkKnownVulnerability,
+  type SecuritySettings,
+  warnOfIdleUsers,
+} from './security';
 
 /** Each topology declares the further props itself, because their constraints differ. */
 interface MemberProps extends CommonRedisProps, Pick<ServerProps, 'redisConfig'> {
@@ -30,12 +35,11 @@ export function resolveServer(
   { credentials, encryption }: SecuritySettings,
   topology: Pick<ServerProps, 'reserved' | 'receivesCopies'>,
 ) {
-  const { name, engine } = release;
+  const { engine } = release;
   const { maxmemory, development } = props;
   checkKnownVulnerability(release, encryption);
   const settings = resolveSettings({
     ...topology,
-    release: name,
     engine,
     sizes: { ...givenSizes(props.storage, props.resources?.redis), maxmemory, development },
     maxmemoryPolicy: checkPolicy(engine, props.maxmemoryPolicy),
@@ -44,8 +48,13 @@ export function resolveServer(
   });
   const storage = resolveStorage(props.storage, settings.defaultVolume);
   const resources = resolveResources(props.resources, settings.memoryLimit, development);
-  checkCommands({ release: name, engine, modules: settings.modules }, credentials.users);
-  return { settings, storage, resources };
+  const warnings = [
+    warnOfIdleUsers(credentials.users),
+    engineWarning(engine) ?? [],
+    settings.warnings,
+    checkCommands({ engine, modules: settings.modules }, credentials.users),
+  ].flat();
+  return { settings, storage, resources, warnings };
 }
 
 /** The descriptor of a group's pods. */

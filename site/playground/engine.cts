@@ -32,23 +32,17 @@ interface Result {
 
 /** Converts chart values or a release file. `options` apply only to chart values. */
 export function convert(kind: 'values' | 'release', text: string, options: ImportOptions): Result {
-  const { warn } = console;
-  const warnings: Problem[] = [];
-  // The library reports warnings to the console.
-  console.warn = (message) => warnings.push({ severity: 'warning', text: String(message) });
   try {
-    const { files, problems } = kind === 'values' ? fromValues(text, options) : fromRelease(text);
-    return { files, problems: [...problems, ...warnings] };
+    return kind === 'values' ? fromValues(text, options) : fromRelease(text);
   } catch (error) {
     return { files: {}, problems: listProblems(error) };
-  } finally {
-    console.warn = warn;
   }
 }
 
 function fromValues(text: string, options: ImportOptions): Result {
   const imported = importRelease(readFiles([{ name: 'values.yaml', text }]), options);
   const [document] = parseDocuments(text);
+  const rendered = imported.refusals.length === 0 ? renderManifests(imported.file) : undefined;
   const section = options.at === undefined ? '' : `${options.at}.`;
   return {
     files: {
@@ -56,7 +50,7 @@ function fromValues(text: string, options: ImportOptions): Result {
       'keys.txt': formatReport(imported, true),
       'release.yaml': imported.file,
       'main.ts': formatTypescript([imported.release]),
-      ...(imported.refusals.length === 0 && { 'redis.k8s.yaml': renderManifests(imported.file) }),
+      ...rendered?.files,
     },
     problems: [
       ...imported.refusals.map(
@@ -74,27 +68,31 @@ function fromValues(text: string, options: ImportOptions): Result {
             ...(isChartDefault ? {} : document.findPosition(section + key)),
           }),
         ),
+      ...(rendered?.problems ?? []),
     ],
   };
 }
 
 function fromRelease(text: string): Result {
-  const manifests = renderManifests(text);
+  const { files, problems } = renderManifests(text);
   const releases = parseDocuments(text).map(({ content }) => content as Tree);
   return {
     files: {
-      'redis.k8s.yaml': manifests,
+      ...files,
       'main.ts': formatTypescript(releases),
       'release.yaml': text,
     },
-    problems: [],
+    problems,
   };
 }
 
-function renderManifests(text: string): string {
+function renderManifests(text: string): Result {
   const app = new App({ outdir: '.' });
-  readReleases(text, 'release.yaml', app);
-  return app.synthYaml();
+  const warnings = readReleases(text, 'release.yaml', app).flatMap((each) => each.warnings);
+  return {
+    files: { 'redis.k8s.yaml': app.synthYaml() },
+    problems: warnings.map((warning) => ({ severity: 'warning', text: warning })),
+  };
 }
 
 function listProblems(error: unknown): Problem[] {

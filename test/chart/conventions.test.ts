@@ -143,10 +143,8 @@ test('the notes warn of the same key patterns as the library', async () => {
     keys: [pattern],
   }));
   const values = JSON.stringify({ auth: { acl: { users } } });
-  const warn = jest.spyOn(console, 'warn').mockImplementation();
-  readReleases(values, 'values.yaml');
-  const expected = warn.mock.calls.map(([text]) => text.replace('[WARNING] redis', 'WARNING'));
-  warn.mockRestore();
+  const [{ redis }] = readReleases(values, 'values.yaml');
+  const expected = redis.warnings.map((text) => `WARNING: ${text}`);
   const { stdout } = await helm(['install', 'redis', CHART, '--dry-run=client', '-f-'], values);
   expect(stdout.match(/^WARNING: .*/gm)).toEqual(expected);
 });

@@ -55,16 +55,12 @@ export async function template(
 /** Reads values as a release file. */
 export function synth(values: Json): Outcome {
   const app = new App();
-  const { warn } = console;
-  console.warn = () => undefined;
   try {
     readReleases(JSON.stringify({ namespace: 'shop', ...values }), 'values.yaml', app);
     return { objects: app.charts.flatMap((chart) => chart.toJson()) };
   } catch (error) {
     if (error instanceof YamlFileError) return { refusal: error.message };
     throw error;
-  } finally {
-    console.warn = warn;
   }
 }
 

@@ -173,16 +173,12 @@ export interface Synthesized {
 
 /** The releases of a case, or the message with which synth refuses it. */
 export function synthesize(choices: Case, source?: string): Synthesized[] | string {
-  const { warn } = console;
-  console.warn = () => undefined; // about engines past their end of life
   try {
     const releases = readReleases(releaseFile(choices, source), 'release.yaml');
     const [conflict] = releases[0].redis.node.root.node.validate();
     return conflict ?? releases;
   } catch (error) {
     return (error as Error).message;
-  } finally {
-    console.warn = warn;
   }
 }
 

@@ -35,7 +35,6 @@ async function main(): Promise<void> {
     },
   });
   if (values.help) return console.log(HELP);
-  console.warn = () => undefined; // about engines past their end of life
 
   const waiting = values.case === undefined ? plan(Number(values.seed)) : [parse(values.case)];
   const total = waiting.length;

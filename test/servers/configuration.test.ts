@@ -51,7 +51,6 @@ type CommandInfo = { 0: string; 1: number; 2: string[]; 8: unknown[]; 9: Command
 
 const folder = mkdtempSync(join(tmpdir(), 'configuration-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-beforeAll(() => jest.spyOn(console, 'warn').mockImplementation(() => undefined));
 
 function isAccepted(check: () => unknown): boolean {
   try {
@@ -73,9 +72,9 @@ function firstRejected({ programs, engine }: InstalledEngine, lines: string[]): 
 
 describe.each(ENGINES)('%s', (name) => {
   const installed = installedEngine(name) as InstalledEngine;
-  const server = { release: 'redis', engine: installed.engine, modules: [] };
+  const server = { engine: installed.engine, modules: [] };
   const parse = (directives: Record<string, string>) =>
-    parseRedisConfig(directives, server, RESERVED_IN_REDIS);
+    parseRedisConfig(directives, server, RESERVED_IN_REDIS).directives;
   const socket = join(folder, name);
   let end: () => void;
   let redis: Client;
@@ -142,7 +141,7 @@ describe.each(ENGINES)('%s', (name) => {
       .filter((key) => !OF_THE_BUILD.test(key) && !key.includes('cpulist'))
       .flatMap((key) =>
         ['-1', '1mb', 'yes', '0', '1', '100'].flatMap((value) => {
-          const parsed = () => parseSentinelConfig({ [key]: value }, server, 'redis');
+          const parsed = () => parseSentinelConfig({ [key]: value }, server, 'redis').directives;
           return isAccepted(parsed) ? parsed().map(({ name, text }) => `${name} ${text}`) : [];
         }),
       );

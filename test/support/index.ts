@@ -1,5 +1,6 @@
 import { App, Chart, Testing } from 'cdk8s';
 import { Redis, type RedisProps } from '../../lib';
+import { QUIET_CONTEXT } from '../../lib/internal';
 import type { SentinelReleaseProps } from '../../lib/sentinel/release';
 import { SentinelRelease } from '../../lib/sentinel/release';
 
@@ -60,9 +61,16 @@ export class Rendered {
   }
 }
 
+/** A chart in its own app. Its releases do not print their warnings. */
+export function createChart(namespace?: string): Chart {
+  const chart = new Chart(new App(), 'test', { namespace });
+  chart.node.setContext(QUIET_CONTEXT, true);
+  return chart;
+}
+
 /** A release in a separate chart. */
 export function render(props: RedisProps = {}, id = 'redis', namespace?: string): Rendered {
-  const chart = new Chart(new App(), 'test', { namespace });
+  const chart = createChart(namespace);
   return new Rendered(new Redis(chart, id, props));
 }
 

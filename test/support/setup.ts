@@ -9,11 +9,3 @@ jest.mock('fast-check', () => {
   fc.configureGlobal({ seed: Number(process.env.TEST_SEED || 1) });
   return fc;
 });
-
-// Many tests render releases that the library warns about. Those that test a warning spy on it.
-const { warn } = console;
-console.warn = (...words) => {
-  if (!String(words[0]).startsWith('[WARNING]')) warn(...words);
-};
-
-export {};

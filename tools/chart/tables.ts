@@ -111,7 +111,6 @@ function describeValues(name, entry) {
 function findUnsafeValues() {
   const entries = SERVERS.flatMap(({ directives = {} }) => Object.entries(directives));
   const numbers = [...Array(100).keys()].map(String);
-  const { warn } = console;
   /** @type {{ [name: string]: object }} */
   const found = {};
   for (const [name, entry] of entries) {
@@ -120,11 +119,9 @@ function findUnsafeValues() {
     let verdict = {};
     const values = candidates.filter((value) => {
       const earlier = verdict;
-      console.warn = (text) => {
-        verdict = { warning: text.replace(/^.*?: : /, '') };
-      };
       try {
-        checkSafe(Object({ release: '' }), Object({ prop: '', name, args: [value] }));
+        const [warning] = checkSafe(Object({ prop: '', name, args: [value] }));
+        if (warning) verdict = { warning: warning.replace(': ', '') };
       } catch (error) {
         const { reason, fix } = core.findRefusal(error) ?? {};
         verdict = { reason, fix };
@@ -140,7 +137,6 @@ function findUnsafeValues() {
         matchIsSafe: isOpenEnded,
       };
   }
-  console.warn = warn;
   return found;
 }
 

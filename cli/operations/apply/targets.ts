@@ -15,7 +15,9 @@ export interface Target {
 
 /** The releases in a release file or in manifests. */
 export async function readTargets(file: string, { kubectl, terminal }: Session): Promise<Target[]> {
-  const { manifests, others, sources } = readManifests(file, (await kubectl.target()).namespace);
+  const { namespace } = await kubectl.target();
+  const { manifests, others, sources, warnings } = readManifests(file, namespace);
+  terminal.warn(...warnings);
   if (others.length > 0)
     terminal.info(
       `Skipping ${counted(others.length, 'object')} in ${file}: this command installs only ` +

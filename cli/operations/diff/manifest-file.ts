@@ -14,13 +14,13 @@ const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', lim
 export function readManifests(file: string, namespace: string | undefined) {
   const text = readInput(file);
   if (/^apiVersion:|^\s*\{?\s*"apiVersion":/m.test(text))
-    return { ...parseManifests(file, text, namespace), sources: [] };
+    return { ...parseManifests(file, text, namespace), sources: [], warnings: [] };
   const app = new App();
-  readReleases(text, file, app);
+  const warnings = readReleases(text, file, app).flatMap((release) => release.warnings);
   const documents = parseDocuments(text);
   const sources =
     documents.length === 1 ? [text] : documents.map(({ range }) => text.slice(...(range ?? [])));
-  return { ...parseManifests(file, app.synthYaml(), namespace), sources };
+  return { ...parseManifests(file, app.synthYaml(), namespace), sources, warnings };
 }
 
 /**

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { type Problem, readReleases, YamlFileError } from '../../release-file';
+import { type FileRelease, type Problem, readReleases, YamlFileError } from '../../release-file';
 
 /** The file itself, or the release files in a folder. */
 export function releaseFiles(path: string): string[] {
@@ -17,17 +17,18 @@ export function releaseFiles(path: string): string[] {
 }
 
 /** @param outdir the output directory; manifests for a Helm chart's templates are escaped */
-export function renderReleaseFiles(files: readonly string[], outdir: string): string {
+export function renderReleaseFiles(files: readonly string[], outdir: string) {
   const app = new App({ outdir });
   const problems: Problem[] = [];
+  const releases: FileRelease[] = [];
   for (const file of files) {
     try {
-      readReleases(readInput(file), file, app);
+      releases.push(...readReleases(readInput(file), file, app));
     } catch (error) {
       if (!(error instanceof YamlFileError)) throw error;
       problems.push(...error.problems);
     }
   }
   if (problems.length > 0) throw new YamlFileError(problems);
-  return app.synthYaml();
+  return { manifests: app.synthYaml(), warnings: releases.flatMap((each) => each.warnings) };
 }

@@ -1,5 +1,5 @@
 import type { PodPart } from '../../core';
-import { hasToken, refuse, textFile, warn } from '../../core';
+import { hasToken, refuse, textFile } from '../../core';
 import { egressAnywhere } from '../../network';
 import { ClientAuthentication, cliOptions, type EncryptionSettings } from '../../server';
 import type { MetricsProps } from '../monitoring';
@@ -15,6 +15,7 @@ export interface ReplicationSettings {
   readonly part: PodPart;
   /** The Services that the release has in the meantime. */
   readonly services: ServicesSettings;
+  readonly warnings: string[];
 }
 
 /** The `migration` and `standby` props, and those that require a master. */
@@ -115,15 +116,15 @@ export function resolveReplication(
     'metrics.serviceMonitor': !standby && props.metrics?.serviceMonitor,
     'metrics.alerts': !standby && props.metrics?.alerts,
   }).flatMap(([name, given]) => (given ? [name] : []));
-  if (deferred.length > 0)
-    warn(
-      release.name,
-      `the objects for ${deferred.join(', ')} are omitted until ${prop} is removed`,
-    );
+  const warnings =
+    deferred.length > 0
+      ? [`the objects for ${deferred.join(', ')} are omitted until ${prop} is removed`]
+      : [];
   const { passwordSecret: secret } = source;
   // The proxy of a release in the same cluster serves reads on a separate port.
   const ports = [source.port, release.redisPort, ...(standby ? [release.proxyReplicasPort] : [])];
   return {
+    warnings,
     // Omit client Services while there is no master. A migration's source may also be in this
     // namespace, with Services of the same names and its own alerts.
     services: standby ? { members, ipFamilies, headless, metrics } : { members, ipFamilies },

@@ -4,7 +4,7 @@ import {
   jobManifests,
   RETRY_UNLESS_FATAL,
 } from '../../backup';
-import { isIP, type k8s, refuse, resolveSecretKey, warn } from '../../core';
+import { isIP, type k8s, refuse, resolveSecretKey } from '../../core';
 import { groupDestination } from '../../network';
 import type { SourceSettings } from '../external-source';
 import type { SentinelRelease } from '../release';
@@ -33,13 +33,6 @@ export function resolveCopy(
       allowed: 'a certificate only if the source uses TLS',
       fix: 'set tls: true on the source, or leave caSecret out',
     });
-  if (caSecret === undefined && source.tls)
-    warn(
-      release.name,
-      "copy: the Job cannot verify the source's hostname, so any server with a publicly trusted " +
-        'certificate can impersonate the source and collect its password; set copy.caSecret to ' +
-        'a private CA, or copy over a trusted network with a temporary password',
-    );
   const secrets = [
     ...(source.passwordSecret ? [{ ...source.passwordSecret, path: 'password' }] : []),
     ...(caSecret ? [{ ...caSecret, path: 'ca.crt' }] : []),
@@ -67,6 +60,15 @@ export function resolveCopy(
     mounts: secrets.length > 0 ? [MOUNT] : [],
     traffic: { destinations: [groupDestination(release.group)], anywhere: true },
   });
+}
+
+export function warnOfUnverifiedSource(props?: CopyProps): string[] {
+  if (!props?.from._settings.tls || props.caSecret) return [];
+  return [
+    "copy: the Job cannot verify the source's hostname, so any server with a publicly trusted " +
+      'certificate can impersonate the source and collect its password; set copy.caSecret to ' +
+      'a private CA, or copy over a trusted network with a temporary password',
+  ];
 }
 
 /** The redis-cli options for the source. */

@@ -26,24 +26,20 @@ export function parseRedisConfig(
   config: UserDirectives,
   server: Server,
   reserved: readonly Reservation[],
-): UserDirective[] {
+): { directives: UserDirective[]; warnings: string[] } {
   const directives = sortedEntries(config).map(([key, value]) =>
     parseDirective(`redisConfig['${key}']`, key, value),
   );
   for (const directive of directives) checkNotReserved(directive, reserved);
   checkOnce(directives);
   const withModules = { ...server, modules: [...server.modules, ...loadedModules(directives)] };
-  for (const directive of directives) {
-    if (directive.name === 'rename-command') {
-      checkDisabledCommand(directive);
-    } else if (directive.name === 'loadmodule') {
-      checkModule(server, directive);
-    } else {
-      checkDirective(withModules, directive);
-      checkSafe(server, directive);
-    }
-  }
-  return directives;
+  const warnings = directives.flatMap((directive) => {
+    if (directive.name === 'rename-command') checkDisabledCommand(directive);
+    else if (directive.name === 'loadmodule') checkModule(server, directive);
+    else return [...checkDirective(withModules, directive), ...checkSafe(directive)];
+    return [];
+  });
+  return { directives, warnings };
 }
 
 function checkModule({ modules }: Server, { prop, args: [file] }: UserDirective): void {

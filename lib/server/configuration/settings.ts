@@ -32,6 +32,7 @@ export interface ServerSettings extends Sizes {
   readonly redis: Directive[];
   /** All module files that Redis loads, including those from `loadmodule`. */
   readonly modules: string[];
+  readonly warnings: string[];
 }
 
 /**
@@ -40,7 +41,11 @@ export interface ServerSettings extends Sizes {
  * @throws if the memory or the volume is too small, or the release refuses a directive
  */
 export function resolveSettings(inputs: ServerProps): ServerSettings {
-  const directives = parseRedisConfig(inputs.redisConfig ?? {}, inputs, inputs.reserved);
+  const { directives, warnings } = parseRedisConfig(
+    inputs.redisConfig ?? {},
+    inputs,
+    inputs.reserved,
+  );
   const appendOnly = firstArgument(directives, 'appendonly') !== 'no';
   const snapshots = Boolean(firstArgument(directives, 'save'));
   const sizes = planSizes(inputs.sizes, givenBuffers(directives), {
@@ -62,6 +67,7 @@ export function resolveSettings(inputs: ServerProps): ServerSettings {
     snapshots,
     redis: [...inputs.modules.map((file) => ({ name: 'loadmodule', text: file })), ...directives],
     modules,
+    warnings,
   };
 }
 

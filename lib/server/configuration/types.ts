@@ -120,19 +120,25 @@ function valueType(name: string, entry: string): ValueType {
 /**
  * Checks a directive against what real servers accept.
  *
+ * @returns warnings about what cannot be verified
  * @throws if the server does not know the directive, or would reject its arguments
  */
-export function checkDirective(server: Server, directive: UserDirective): void {
+export function checkDirective(server: Server, directive: UserDirective): string[] {
   const { prop, name, args } = directive;
-  checkKnown(server, { prop, kind: 'directive', name, among: (line) => line.directives.keys() });
+  const warnings = checkKnown(server, {
+    prop,
+    kind: 'directive',
+    name,
+    among: (line) => line.directives.keys(),
+  });
   const types = closestLines(server.engine).lines.flatMap(({ directives }) => {
     const entry = directives.get(name);
     return entry === undefined ? [] : [valueType(name, entry)];
   });
   const rejecting = types.filter((type) => !type.accepts(args));
-  if (rejecting.length === 0) return;
-  if (rejecting.length < types.length) warnUnverified(server, prop, 'this value');
-  else checkValue(server, directive, rejecting[0]);
+  if (rejecting.length === 0) return warnings;
+  if (rejecting.length === types.length) checkValue(server, directive, rejecting[0]);
+  return [...warnings, ...warnUnverified(server, prop, 'this value')];
 }
 
 /**

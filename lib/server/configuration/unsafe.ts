@@ -1,5 +1,4 @@
-import { refuse, warn } from '../../core';
-import type { Server } from '../engine';
+import { refuse } from '../../core';
 import type { UserDirective } from './directives';
 
 /** A value that the server accepts, and that would break the release or undo a protection. */
@@ -60,17 +59,18 @@ const GUARDS = new Map([
 ]);
 
 /**
- * Checks a well-typed directive for unsafe values, and warns if it disables a safeguard.
+ * Checks a well-typed directive for unsafe values.
  *
+ * @returns a warning if it disables a safeguard
  * @throws if the value would break the release or widen the rights of its users
  */
-export function checkSafe({ release }: Server, { prop, name, args }: UserDirective): void {
+export function checkSafe({ prop, name, args }: UserDirective): string[] {
   const value = args[0].toLowerCase();
-  if (GUARDS.has(name) && value !== 'no') warn(release, `${prop}: this lets ${GUARDS.get(name)}`);
+  if (GUARDS.has(name) && value !== 'no') return [`${prop}: this lets ${GUARDS.get(name)}`];
   if (name === 'maxmemory-clients' && /^0+\D*$/.test(value))
-    warn(release, `${prop}: without this limit, clients can get the container OOM-killed`);
+    return [`${prop}: without this limit, clients can get the container OOM-killed`];
   const unsafe = UNSAFE.get(name);
-  if (!unsafe?.is(value)) return;
+  if (!unsafe?.is(value)) return [];
   const { reason, allowed, fix = 'leave it out' } = unsafe;
-  refuse({ prop, reason, got: args[0], allowed, fix });
+  return refuse({ prop, reason, got: args[0], allowed, fix });
 }

@@ -1,12 +1,10 @@
-import { closestMatch, refuse, warn } from '../../core';
+import { closestMatch, refuse } from '../../core';
 import { type Capabilities, closestLines } from './capabilities';
 import type { Engine } from './engine';
 import { mayDefine } from './modules';
 
 /** The server that reads a config file. */
 export interface Server {
-  /** The release name, for warnings. */
-  readonly release: string;
   readonly engine: Engine;
   /** The module files that it loads. */
   readonly modules: readonly string[];
@@ -22,24 +20,23 @@ export interface Named {
 }
 
 /**
- * Checks that a server knows a name. Warns if that is uncertain because its line was not probed.
+ * Checks that a server knows a name.
  *
+ * @returns a warning if that is uncertain because its line was not probed
  * @throws if the name is misspelled, or neither the engine nor a loaded module defines it
  */
-export function checkKnown(server: Server, { prop, kind, name, among }: Named): void {
+export function checkKnown(server: Server, { prop, kind, name, among }: Named): string[] {
   const { engine, modules } = server;
   const { lines, newer } = closestLines(engine);
   const known = lines.map((line) => [...among(line)]);
-  if (known.every((names) => names.includes(name))) return;
+  if (known.every((names) => names.includes(name))) return [];
   const inSome = known.some((names) => names.includes(name));
   // Module names contain a dot and can resemble built-in ones: `ft.info`.
   const near = inSome || name.includes('.') ? undefined : closestMatch(name, known.flat());
-  if (near === undefined && mayDefine(modules, name)) return;
-  if (inSome || (newer && near === undefined && !name.includes('.'))) {
-    warnUnverified(server, prop, `the ${kind} ${name}`);
-    return;
-  }
-  refuse({
+  if (near === undefined && mayDefine(modules, name)) return [];
+  if (inSome || (newer && near === undefined && !name.includes('.')))
+    return warnUnverified(server, prop, `the ${kind} ${name}`);
+  return refuse({
     prop,
     reason: `${engine.family} ${engine.version} has no such ${kind} and would not start`,
     got: name,
@@ -49,10 +46,9 @@ export function checkKnown(server: Server, { prop, kind, name, among }: Named): 
 }
 
 /** Warns of something that only some of the closest probed lines accept. */
-export function warnUnverified({ release, engine }: Server, prop: string, what: string): void {
-  warn(
-    release,
+export function warnUnverified({ engine }: Server, prop: string, what: string): string[] {
+  return [
     `${prop}: cannot verify that ${engine.family} ${engine.version} supports ${what}; if it ` +
       'does not, the pods will not start',
-  );
+  ];
 }

@@ -1,4 +1,4 @@
-import { firstRepeated, refuse, secretKey, secretName, warn } from '../../core';
+import { firstRepeated, refuse, secretKey, secretName } from '../../core';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
 import { globCovers } from './glob';
@@ -215,16 +215,15 @@ function checkNotWritable(prop: string, readable: string[], keys: string[]): voi
  * Warns about users that can log in but access nothing, which is rarely intended. In Python, a dict
  * with the wrong keys produces such a user.
  */
-export function warnOfIdleUsers(release: string, users: readonly ApplicationUser[]): void {
-  for (const { name, onRedis, keyRules, channels } of users) {
+export function warnOfIdleUsers(users: readonly ApplicationUser[]): string[] {
+  return users.flatMap(({ name, onRedis, keyRules, channels }) => {
     // Channels alone are enough for pub/sub.
-    if (!onRedis || keyRules.length + channels.length > 0) continue;
-    warn(
-      release,
+    if (!onRedis || keyRules.length + channels.length > 0) return [];
+    return [
       `the user ${name} has no keys, so it cannot read or write anything; list them, or write ` +
         "keys: ['*']",
-    );
-  }
+    ];
+  });
 }
 
 /**

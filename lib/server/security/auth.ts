@@ -9,7 +9,7 @@ import {
   secretName,
 } from '../../core';
 import type { Release } from '../release';
-import { type ApplicationUser, applicationUsers, warnOfIdleUsers } from './acl';
+import { type ApplicationUser, applicationUsers } from './acl';
 import type { AclProps } from './acl-props';
 import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
@@ -189,7 +189,6 @@ export function resolveCredentials(
       fix: 'leave it out, or use auth: Auth.acl()',
     });
   }
-  warnOfIdleUsers(release.name, credentials.users);
   return credentials;
 }
 

@@ -1,4 +1,3 @@
-import { warn } from '../../core';
 import { checkKnown, closestLines, RedisModule, type Server } from '../engine';
 import { decidingRule, FRAMEWORK_COMMANDS, UNCONFINED, XREADGROUP_CATEGORIES } from './access';
 import type { ApplicationUser } from './acl';
@@ -10,13 +9,14 @@ import { CONNECT } from './rules';
  * Also warns about commands with which a user can lift its own restrictions, or get around its
  * key patterns.
  *
+ * @returns the warnings
  * @throws if the server does not know a command or a category
  */
-export function checkCommands(server: Server, users: readonly ApplicationUser[]): void {
-  users.forEach(({ name: user, listed }, index) => {
-    listed.forEach((rule, at) => {
+export function checkCommands(server: Server, users: readonly ApplicationUser[]): string[] {
+  return users.flatMap((user, index) => {
+    const unverified = user.listed.flatMap((rule, at) => {
       const isCategory = rule[1] === '@';
-      checkKnown(server, {
+      return checkKnown(server, {
         prop: `auth.users[${index}].access.rules[${at}]`,
         kind: isCategory ? 'ACL category' : 'command',
         name: rule.slice(isCategory ? 2 : 1),
@@ -24,28 +24,31 @@ export function checkCommands(server: Server, users: readonly ApplicationUser[])
           isCategory ? ['all', ...categories] : [...commands, ...moduleCommands],
       });
     });
-    warnOfUnconfined(server, users[index]);
-    const granted = grantedDangerous(server, listed);
-    const takeover = granted
-      .filter(({ command, isImplied }) => !isImplied && TAKEOVER.includes(command))
-      .map(({ command }) => command);
-    if (takeover.length > 0)
-      warn(
-        server.release,
-        `the user ${user} can gain full access with ${takeover.join(', ')}, by reading the ` +
-          "release's own password or by setting one; deny these commands unless you trust it " +
-          'with all data',
-      );
-    const implied = granted.filter(({ isImplied }) => isImplied).map(({ command }) => command);
-    if (implied.length === 0) return;
-    const more = implied.length > 8 ? ` and ${implied.length - 8} more` : '';
-    warn(
-      server.release,
-      `categories give the user ${user} dangerous commands: ` +
-        `${implied.slice(0, 8).join(', ')}${more}; add '-@dangerous' after the categories, then ` +
-        'list the commands it needs',
-    );
+    return [...unverified, ...warnOfUnconfined(server, user), ...warnOfDangerous(server, user)];
   });
+}
+
+function warnOfDangerous(server: Server, { name: user, listed }: ApplicationUser): string[] {
+  const warnings: string[] = [];
+  const granted = grantedDangerous(server, listed);
+  const takeover = granted
+    .filter(({ command, isImplied }) => !isImplied && TAKEOVER.includes(command))
+    .map(({ command }) => command);
+  if (takeover.length > 0)
+    warnings.push(
+      `the user ${user} can gain full access with ${takeover.join(', ')}, by reading the ` +
+        "release's own password or by setting one; deny these commands unless you trust it " +
+        'with all data',
+    );
+  const implied = granted.filter(({ isImplied }) => isImplied).map(({ command }) => command);
+  if (implied.length === 0) return warnings;
+  const more = implied.length > 8 ? ` and ${implied.length - 8} more` : '';
+  warnings.push(
+    `categories give the user ${user} dangerous commands: ` +
+      `${implied.slice(0, 8).join(', ')}${more}; add '-@dangerous' after the categories, then ` +
+      'list the commands it needs',
+  );
+  return warnings;
 }
 
 /**
@@ -102,9 +105,10 @@ function matchesOption(rule: string): boolean {
 }
 
 /** Warns about commands that get around a user's key patterns, unless its rules name them. */
-function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
+function warnOfUnconfined({ modules }: Server, user: ApplicationUser): string[] {
   const { name, keyRules, commands, listed } = user;
-  if (keyRules.some((rule) => /^~\*+$/.test(rule))) return;
+  if (keyRules.some((rule) => /^~\*+$/.test(rule))) return [];
+  const warnings: string[] = [];
   const implied = (table: { readonly [command: string]: string }) =>
     Object.keys(table).filter((command) => {
       const rule = decidingRule(commands, command, table[command]);
@@ -112,16 +116,14 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
     });
   const unconfined = implied(UNCONFINED);
   if (unconfined.length > 0)
-    warn(
-      release,
+    warnings.push(
       `categories let the user ${name} change other users' keys, functions or scripts; add ` +
         `${unconfined.map((command) => `'-${command}'`).join(', ')} after the categories, or ` +
         'allow these commands by name',
     );
   const loads = (module: string) => modules.some((file) => file.endsWith(`/${module}.so`));
   if (loads(RedisModule.SEARCH) && implied(OF_SEARCH).length > 0)
-    warn(
-      release,
+    warnings.push(
       `the user ${name} can change or delete other users' keys with search commands such as ` +
         "FT.DEL, which ignore key patterns; use AclAccess.commands() with '-@search' after the " +
         "categories, then list the search commands it needs, like '+ft.search'",
@@ -133,8 +135,7 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
     keyRules.some((rule) => /^(%R)?~/.test(rule)) &&
     !keyRules.some((rule) => /^%R~\*+$/.test(rule));
   if (readers.length > 0 && readsSome)
-    warn(
-      release,
+    warnings.push(
       `the user ${name} can read other users' keys, because key patterns apply only to the first ` +
         `key of ${readers.join(', ')}; set its access to a list of commands with ` +
         `${readers.map((command) => `'-${command}'`).join(', ')} after the categories, or allow ` +
@@ -142,11 +143,11 @@ function warnOfUnconfined({ release, modules }: Server, user: ApplicationUser) {
     );
   const [misparsed, pattern] = [implied(MISPARSED), keyRules.find(matchesOption)];
   if (misparsed.length > 0 && pattern !== undefined)
-    warn(
-      release,
+    warnings.push(
       `the user ${name} can get around the key pattern ${pattern.replace(/^(%R)?~/, '')} with ` +
         `${misparsed.join(' and ')}; begin the pattern with a fixed prefix, like '${name}:'`,
     );
+  return warnings;
 }
 
 /** The dangerous commands that the rules allow, and whether only a broad category does. */

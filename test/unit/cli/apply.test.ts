@@ -45,7 +45,6 @@ beforeEach(() => {
   cluster = new FakeCluster();
   override = undefined;
   jest.spyOn(Date, 'now').mockImplementation(() => clock);
-  jest.spyOn(console, 'warn').mockImplementation(() => {});
   calls = fakeKubectl((call) =>
     cluster.writes.length >= lastWrite
       ? failed('killed')

@@ -117,9 +117,6 @@ const cache = { redisConfig: { appendonly: 'no' } };
 
 const open = { auth: Auth.none() };
 const external = { services: { client: { type: RedisServiceType.NODE_PORT } } };
-beforeEach(() => {
-  jest.spyOn(console, 'warn').mockImplementation(() => {});
-});
 const exposedProxy = { proxy: {}, services: { master: { type: RedisServiceType.NODE_PORT } } };
 const clients = (peer: Peer) => ({ networkPolicy: { allowFrom: [peer] } });
 const certified = (clientAuthentication: ClientAuthentication) => ({

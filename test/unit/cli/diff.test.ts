@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function manifests(name: string, release: string): string {
   const [file, output] = [join(folder, `${name}.yaml`), join(folder, `${name}.k8s.yaml`)];
   writeFileSync(file, release);
-  writeFileSync(output, renderReleaseFiles([file], folder));
+  writeFileSync(output, renderReleaseFiles([file], folder).manifests);
   return output;
 }
 

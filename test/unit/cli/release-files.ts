@@ -5,16 +5,12 @@ import { CLASSES, STRUCTS } from '../../../data/props';
 
 /** The lines of the error of a file; none if it is accepted. Any other error is thrown. */
 export function findProblems(file: string | object): string[] {
-  const { warn } = console;
-  console.warn = () => {};
   try {
     readReleases(typeof file === 'string' ? file : JSON.stringify(file), 'release.yaml');
     return [];
   } catch (error) {
     if (error instanceof YamlFileError) return error.problems.map(({ text }) => text);
     throw error;
-  } finally {
-    console.warn = warn;
   }
 }
 

@@ -1,8 +1,7 @@
-import { App, Chart } from 'cdk8s';
 import { CLASSES, ENUMS, STRUCTS } from '../../../data/props';
 import * as library from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
-import type { Json } from '../../support';
+import { createChart, type Json } from '../../support';
 
 // No setting is ignored: in each of several very different releases, two values of a prop give two
 // different outputs, or one of them is refused. The props come from the generated table of types.
@@ -195,19 +194,18 @@ function made(value: Json): Json {
   return (library as Json)[type][factory](...parameters);
 }
 
-const warnings = jest.spyOn(console, 'warn').mockImplementation();
-
 const CONSTRUCTS = [
   { construct: 'Redis', releases: RELEASES, refused: REFUSED },
   { construct: 'RedisCluster', releases: CLUSTERS, refused: /^storage.emptyDir/ },
 ] as const;
 
 describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
-  /** The manifests of a release; undefined if it is refused, which must leave its chart empty. */
-  function output(props: Json): string | undefined {
-    const chart = new Chart(new App(), 'chart', { namespace: 'shop' });
+  /** A release's output; undefined if it is refused, which must leave its chart empty. */
+  function output(props: Json) {
+    const chart = createChart('shop');
+    let warnings: string[];
     try {
-      new (library as Json)[construct](chart, 'redis', made(props));
+      warnings = new (library as Json)[construct](chart, 'redis', made(props)).warnings;
     } catch (error) {
       if (findRefusal(error) === undefined) throw error;
       expect(chart.node.children).toEqual([]);
@@ -215,12 +213,18 @@ describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
     }
     // What the objects were given: rendering thousands of releases would take twice as long.
     const objects = chart.node.findAll().map((child: Json) => child.props);
-    return JSON.stringify([objects, objects.map((object) => object?.spec?.ingress?.produce())]);
+    return {
+      manifests: JSON.stringify([
+        objects,
+        objects.map((object) => object?.spec?.ingress?.produce()),
+      ]),
+      warnings,
+    };
   }
 
   test('undefined is the default of every prop', () => {
     const nothing = Object.keys(STRUCTS[`${construct}Props`]).map((prop) => [prop, undefined]);
-    expect(output(Object.fromEntries(nothing))).toBe(output({}));
+    expect(output(Object.fromEntries(nothing))).toEqual(output({}));
   });
 
   test.each(Object.keys(releases))('the %s release is valid', (name) => {
@@ -234,11 +238,14 @@ describe.each(CONSTRUCTS)('$construct', ({ construct, releases, refused }) => {
 
   test.each(cases)('$path changes the output or is refused @gate', ({ path, values }) => {
     const verdicts = Object.entries(releases).map(([name, release]) => {
-      warnings.mockClear();
       const outputs = values.flatMap((value) => output(merged(release, value)) ?? []);
-      const isDeferred = warnings.mock.calls.some(([text]) => text.includes('omitted until'));
+      const isDeferred = outputs
+        .flatMap(({ warnings }) => warnings)
+        .some((text) => text.includes('omitted until'));
       const isIgnored =
-        new Set(outputs).size < outputs.length && !isDeferred && !CONSENTS.test(path);
+        new Set(outputs.map(({ manifests }) => manifests)).size < outputs.length &&
+        !isDeferred &&
+        !CONSENTS.test(path);
       return { name, isIgnored, isAccepted: outputs.length > 0 && !isDeferred };
     });
     expect({

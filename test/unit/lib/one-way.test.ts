@@ -1,7 +1,7 @@
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { BackupStore, ExternalRedis, Peer, Redis, type RedisProps, Tls } from '../../../lib';
-import { type Json, Rendered, refusal, render } from '../../support';
+import { createChart, type Json, Rendered, refusal, render } from '../../support';
 
 // Data flows one way, from the props to the objects, and nothing changes an object after it was
 // made.
@@ -58,12 +58,10 @@ function spoil(value: Json): void {
   }
 }
 
-beforeEach(() => void jest.spyOn(console, 'warn').mockImplementation());
 afterEach(() => jest.restoreAllMocks());
 
 describe.each(Object.entries(RELEASES))('a release with %s', (_, props) => {
-  const made = (given = props()) =>
-    new Redis(new Chart(new App(), 'test', { namespace: 'shop' }), 'redis', given);
+  const made = (given = props()) => new Redis(createChart('shop'), 'redis', given);
 
   test('patches, removes and overrides nothing', () => {
     const patch = jest.spyOn(ApiObject.prototype, 'addJsonPatch');

@@ -106,8 +106,6 @@ const NEEDED = new RegExp(
   ].join('|'),
 );
 
-beforeAll(() => void jest.spyOn(console, 'warn').mockImplementation());
-
 const all = cases('', 'RedisProps').filter(([path]) => !path.startsWith('standby.from.sentinel'));
 
 test.each(all)('a token in %s', (path, type, make) => {

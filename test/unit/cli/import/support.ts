@@ -59,13 +59,8 @@ export function dangerousKeys({ entries }: ImportedRelease): string[] {
 
 /** The Kubernetes objects of an imported release. */
 export function synthesize({ file }: ImportedRelease) {
-  const warn = jest.spyOn(console, 'warn').mockImplementation();
   const app = new App();
-  try {
-    readReleases(file, 'release.yaml', app);
-  } finally {
-    warn.mockRestore();
-  }
+  readReleases(file, 'release.yaml', app);
   return app.charts.flatMap((chart) => chart.toJson());
 }
 

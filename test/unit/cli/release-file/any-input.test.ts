@@ -7,7 +7,6 @@ import { PLACES } from '../release-files';
 
 const folder = mkdtempSync(join(tmpdir(), 'any-input-'));
 const file = join(folder, 'input.yaml');
-beforeAll(() => jest.spyOn(console, 'warn').mockImplementation(() => {}));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const COMMANDS = {

@@ -10,18 +10,24 @@ import {
   Tls,
 } from '../../../../lib';
 import { faults } from '../../../manifests/schema';
-import type { Json } from '../../../support';
+import { createChart, type Json } from '../../../support';
 import { checkTiming, shellCode } from '../../../support/scripts';
 
 function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => void) {
-  const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+  const chart = createChart('shop');
   const cluster = new RedisCluster(chart, 'cache', props);
   use?.(cluster);
   const objects: Json[] = Testing.synth(chart);
   const find = (kind: string, name: string) =>
     objects.find((object) => object.kind === kind && object.metadata.name === name);
   const files: Record<string, string> = cluster.configMap.toJson().data;
-  return { objects, find, files, pod: find('StatefulSet', 'cache-shard0').spec.template.spec };
+  return {
+    objects,
+    find,
+    files,
+    warnings: cluster.warnings,
+    pod: find('StatefulSet', 'cache-shard0').spec.template.spec,
+  };
 }
 
 const SECURED = { auth: Auth.acl(), tls: Tls.fromSecret('cache-tls') };
@@ -64,22 +70,14 @@ test('no client, however it is allowed, reaches the bus', () => {
 });
 
 test('synth warns of a bus that nothing protects', () => {
-  const warn = jest.spyOn(console, 'warn').mockImplementation();
   const networkPolicy = { enabled: false };
-  render({ networkPolicy, ...SECURED });
-  expect(warn).not.toHaveBeenCalled();
-  render({ networkPolicy });
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('16379'));
-  warn.mockRestore();
+  expect(render({ networkPolicy, ...SECURED }).warnings).toEqual([]);
+  expect(render({ networkPolicy }).warnings).toEqual([expect.stringContaining('16379')]);
 });
 
 test('synth warns that four shards do not survive the loss of one of three nodes', () => {
-  const warn = jest.spyOn(console, 'warn').mockImplementation();
-  render({ shards: 5 });
-  expect(warn).not.toHaveBeenCalled();
-  render({ shards: 4 });
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('three nodes'));
-  warn.mockRestore();
+  expect(render({ shards: 5 }).warnings).toEqual([]);
+  expect(render({ shards: 4 }).warnings).toEqual([expect.stringContaining('three nodes')]);
 });
 
 test('a connected workload gets a login, waits for the cluster, and is not restarted by scaling', () => {

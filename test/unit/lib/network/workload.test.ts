@@ -257,14 +257,6 @@ test('the init container mounts the certificate from a volume of the pod', () =>
   expect(rendered(app).initContainers[0].volumeMounts).toEqual([certificate]);
 });
 
-test('a referenced release does not warn about users without keys', () => {
-  const { chart } = setUp();
-  const warn = jest.spyOn(console, 'warn').mockClear();
-  const auth = Auth.acl({ users: [{ name: 'shop' }] });
-  Redis.fromReleaseAttributes(chart, 'cache', { name: 'cache', auth });
-  expect(warn).not.toHaveBeenCalled();
-});
-
 test.each([kplus, newest as unknown as typeof kplus])(
   'allowFrom takes Namespaces.all() %#',
   ({ Namespaces, Pods }) => {

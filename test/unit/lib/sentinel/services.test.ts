@@ -88,11 +88,9 @@ describe('services', () => {
 });
 
 test('a Service that exposes a release without authentication causes a warning', () => {
-  const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
   const warns = (services: ServicesProps, props: RedisProps = {}) => {
-    warn.mockClear();
-    render({ auth: Auth.none(), proxy: {}, services, ...props });
-    return warn.mock.calls.some(([text]) => text.includes('no password'));
+    const { redis } = render({ auth: Auth.none(), proxy: {}, services, ...props });
+    return redis.warnings.some((text) => text.includes('no password'));
   };
   const master = { type: RedisServiceType.LOAD_BALANCER };
   const tls = Tls.fromSecret('tls', { clientAuthentication: ClientAuthentication.REQUIRED });

@@ -151,7 +151,6 @@ describe.each<[string, RedisProps]>([
   it.each(['migration', 'standby', 'copy'])('a %s can name any Service but its own', (prop) => {
     const readsFrom = (host: string) =>
       render({ ...props, [prop]: { from: ExternalRedis.server({ host }) } }, 'redis', 'shop');
-    const warn = jest.spyOn(console, 'warn').mockImplementation();
     const own = readsFrom('old')
       .objects.filter(({ kind }) => kind === 'Service')
       .map(({ metadata }) => metadata.name);
@@ -162,7 +161,6 @@ describe.each<[string, RedisProps]>([
           expect(refusal(() => readsFrom(name + domain))).toMatch(`${prop}.from: `);
     }
     readsFrom('redis-0.staging.svc');
-    warn.mockRestore();
   });
 });
 

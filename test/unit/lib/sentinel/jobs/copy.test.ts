@@ -73,9 +73,10 @@ test.each<[boolean, CopyProps['caSecret'], number]>([
   [true, { secret: 'old-ca', key: 'ca.pem' }, 0],
   [false, undefined, 0],
 ])('warns if any public certificate would pass (TLS: %p, CA: %j)', (tls, caSecret, count) => {
-  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
-  copied({ from: ExternalRedis.server({ host: 'old', tls }), caSecret });
-  expect(warn.mock.calls.filter(([text]) => /hostname/.test(text))).toHaveLength(count);
+  const copy = { from: ExternalRedis.server({ host: 'old', tls }), caSecret };
+  expect(render({ copy }).redis.warnings.filter((text) => /hostname/.test(text))).toHaveLength(
+    count,
+  );
 });
 
 test('a release file has the same Job', () => {

@@ -6,19 +6,13 @@ import { render } from '../../../../support';
 // test/servers/configuration.test.ts holds the rest against real servers.
 
 function verdict(props: RedisProps): string {
-  const warn = jest
-    .spyOn(console, 'warn')
-    .mockReset()
-    .mockImplementation(() => undefined);
   try {
-    render(props);
+    const { warnings } = render(props).redis;
+    return warnings.some((text) => /Config\[|auth\.users/.test(text)) ? 'warned' : 'accepted';
   } catch (error) {
     if (!/^(redisConfig|auth\.users)/.test(findRefusal(error)?.prop ?? '')) throw error;
     return 'refused';
   }
-  return warn.mock.calls.some(([text]) => /Config\[|auth\.users/.test(text))
-    ? 'warned'
-    : 'accepted';
 }
 
 test.each([

@@ -63,17 +63,10 @@ describe('Engine', () => {
   });
 
   it('warns of an unknown newer version, which may be of the other family', () => {
-    const warn = jest.spyOn(console, 'warn').mockImplementation();
-    render({ engine: Engine.redis('9.1') });
-    render({ engine: Engine.redis('8.12') });
-    expect(warn.mock.calls).toEqual([
-      [
-        expect.stringMatching(
-          /^\[WARNING\] redis: redis 9\.1 is newer than redis 8\.\d+, the newest/,
-        ),
-      ],
+    expect(render({ engine: Engine.redis('8.12') }).redis.warnings).toEqual([]);
+    expect(render({ engine: Engine.redis('9.1') }).redis.warnings).toEqual([
+      expect.stringMatching(/^redis 9\.1 is newer than redis 8\.\d+, the newest/),
     ]);
-    warn.mockRestore();
   });
 
   it('pins an official image by its digest, and keeps the tag for people', () => {

@@ -26,6 +26,9 @@ function rights(
 const shop = (props: Omit<AclUserProps, 'name'>, server: 'redis' | 'sentinel' = 'redis') =>
   rights(server, 'shop', { users: [{ name: 'shop', ...props }] });
 
+const warningsOf = (props: Omit<AclUserProps, 'name'>) =>
+  render({ auth: Auth.acl({ users: [{ name: 'shop', ...props }] }) }).redis.warnings;
+
 describe('the release itself', () => {
   it('is the user default, with a password that no application has', () => {
     expect(rights('redis', 'default')).toBe('~* &* +@all');
@@ -123,20 +126,15 @@ describe('an application', () => {
   });
 
   it('may send CLIENT SETINFO where the server knows it', () => {
-    // Every 7.0 has a known vulnerability.
-    jest.spyOn(console, 'warn').mockImplementationOnce(() => undefined);
     expect(rights('redis', 'app', {}, Engine.redis('7.0'))).not.toContain('setinfo');
     expect(rights('redis', 'app', {}, Engine.valkey('7.2'))).toContain('+client|setinfo');
   });
 });
 
 test('a user without keys reads and writes nothing, and a warning says so', () => {
-  const warn = jest.spyOn(console, 'warn').mockImplementationOnce(() => undefined);
   expect(shop({})).toMatch(/^\+@all /);
-  expect(warn).toHaveBeenCalledWith(
-    expect.stringMatching(
-      /^\[WARNING\] redis: the user shop has no keys, .* write keys: \['\*'\]$/,
-    ),
+  expect(warningsOf({})).toContainEqual(
+    expect.stringMatching(/^the user shop has no keys, .* write keys: \['\*'\]$/),
   );
 });
 
@@ -153,12 +151,8 @@ test.each([
   [['+get', '+replicaof'], /full access with replicaof,/],
   [['+config', '-config|get', '-config|set'], undefined],
 ])('the rules %p warn of what they allow but do not show: %p', (rules, expected) => {
-  const warn = jest
-    .spyOn(console, 'warn')
-    .mockReset()
-    .mockImplementation(() => undefined);
-  shop({ keys: ['*'], access: AclAccess.commands(rules) });
-  expect(warn.mock.calls).toEqual(expected ? [[expect.stringMatching(expected)]] : []);
+  const warnings = warningsOf({ keys: ['*'], access: AclAccess.commands(rules) });
+  expect(warnings).toEqual(expected ? [expect.stringMatching(expected)] : []);
 });
 
 test.each<[Omit<AclUserProps, 'name' | 'access'>, string[] | undefined, RegExp | undefined]>([
@@ -171,12 +165,8 @@ test.each<[Omit<AclUserProps, 'name' | 'access'>, string[] | undefined, RegExp |
   [{ keys: ['*:shop'] }, ['+@hash', '+xreadgroup'], undefined],
   [{ keys: ['stream:*', 'b'], readableKeys: ['*'] }, undefined, undefined],
 ])('%j with the rules %j warns of ways around the patterns: %p', (user, rules, expected) => {
-  const warn = jest
-    .spyOn(console, 'warn')
-    .mockReset()
-    .mockImplementation(() => undefined);
-  shop({ ...user, access: rules && AclAccess.commands(rules) });
-  expect(warn.mock.calls).toEqual(expected ? [[expect.stringMatching(expected)]] : []);
+  const warnings = warningsOf({ ...user, access: rules && AclAccess.commands(rules) });
+  expect(warnings).toEqual(expected ? [expect.stringMatching(expected)] : []);
 });
 
 test.each<[RedisModule, string, AclAccess, boolean]>([
@@ -187,10 +177,9 @@ test.each<[RedisModule, string, AclAccess, boolean]>([
   [RedisModule.SEARCH, '*', AclAccess.readWrite(), false],
   [RedisModule.JSON, 'shop:*', AclAccess.readWrite(), false],
 ])('warns of search commands that ignore key patterns (%#)', (module, keys, access, expected) => {
-  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
   const users = [{ name: 'shop', keys: [keys], access }];
-  render({ modules: [module], auth: Auth.acl({ users }) });
-  expect(warn.mock.calls.some(([text]) => text.includes('FT.DEL'))).toBe(expected);
+  const { redis } = render({ modules: [module], auth: Auth.acl({ users }) });
+  expect(redis.warnings.some((text) => text.includes('FT.DEL'))).toBe(expected);
 });
 
 test.each<[RedisModule, string[], AclAccess, string | undefined]>([
@@ -205,10 +194,9 @@ test.each<[RedisModule, string[], AclAccess, string | undefined]>([
   [RedisModule.BLOOM, ['shop:*'], AclAccess.readOnly(), undefined],
   [RedisModule.TIME_SERIES, ['shop:*'], AclAccess.readWrite(), undefined],
 ])('warns of module commands that read any key (%#)', (module, keys, access, rules) => {
-  const warn = jest.spyOn(console, 'warn').mockReset().mockImplementation();
   const users = [{ name: 'shop', keys, channels: ['shop:*'], access }];
-  render({ modules: [module], auth: Auth.acl({ users }) });
-  expect(warn.mock.calls).toEqual(rules ? [[expect.stringContaining(rules)]] : []);
+  const { redis } = render({ modules: [module], auth: Auth.acl({ users }) });
+  expect(redis.warnings).toEqual(rules ? [expect.stringContaining(rules)] : []);
 });
 
 describe('the channel that sentinels trust', () => {
