@@ -7,6 +7,7 @@ export {
   DESCRIPTOR_VERSION,
   type Descriptor,
   findRefusal,
+  IMAGES,
   QUIET_CONTEXT,
   RELEASE_LABEL,
   type Refusal,

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { IMAGES } from '../../lib/internal';
 import type { Command } from '../command';
 import { writeOutput } from '../files';
 
@@ -44,8 +45,8 @@ name: redis
 # The pods, each on its own node: 3 survive the loss of one, 5 of two.
 # members: 3
 
-# The server: Redis or Valkey, as in { valkey: '9.1.4' }.
-# engine: { redis: '8.2.11' }
+# The server: Redis or Valkey, as in { valkey: '${IMAGES.valkey.tag}' }.
+# engine: { redis: '${IMAGES.redis.tag}' }
 
 # The Secret with the key redis-password. apply offers to create it.
 # For users with their own permissions, write { acl: {} }.

@@ -1,6 +1,13 @@
 import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, K8S_SPELLINGS, STRUCTS } from '../../data/props';
 import * as library from '../../lib';
-import { checkType, closestMatch, findRefusal, type Refusal, refuse } from '../../lib/internal';
+import {
+  checkType,
+  closestMatch,
+  findRefusal,
+  IMAGES,
+  type Refusal,
+  refuse,
+} from '../../lib/internal';
 import { checkKind, propTypes, refuseOtherKind } from './kinds';
 import { isMap, type PlainMap } from './plain';
 
@@ -193,7 +200,7 @@ const OTHER_NAMES = new Map([
 
 /** Where a release file has what a pod spec or a chart has at these paths. */
 const OTHER_PLACES = new Map([
-  ['image', "engine: { redis: '8.2.11' }, and imageRegistry for a mirror"],
+  ['image', `engine: { redis: '${IMAGES.redis.tag}' }, and imageRegistry for a mirror`],
   ['resources.limits', 'resources.redis.memoryLimit or resources.redis.cpuLimit'],
   ['resources.requests', 'resources.redis.memoryRequest or resources.redis.cpuRequest'],
   ['resources.redis.limits', 'memoryLimit or cpuLimit'],

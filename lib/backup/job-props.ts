@@ -50,7 +50,7 @@ export interface StoreClientProps extends RedisJobProps {
   /**
    * The image of rclone, the tool that uploads and downloads backups.
    *
-   * @default 'docker.io/rclone/rclone:1.75.2'
+   * @default - the rclone image in docs/reference/engines.md#default-images
    */
   readonly image?: string;
 

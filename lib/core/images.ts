@@ -10,7 +10,7 @@ export const IMAGES = {
   rclone: { repository: 'docker.io/rclone/rclone', tag: '1.75.2' },
 } as const;
 
-/** The full reference of a default image: `docker.io/library/haproxy:3.2.27`. */
+/** The full reference of a default image, with its tag. */
 export function defaultImage(name: keyof typeof IMAGES): string {
   return `${IMAGES[name].repository}:${IMAGES[name].tag}`;
 }

@@ -24,7 +24,7 @@ export interface CommonMetricsProps {
    * The exporter image: redis_exporter 1.83 or newer. Older versions expose key values to anyone
    * who can reach the metrics port.
    *
-   * @default 'docker.io/oliver006/redis_exporter:v1.86.0'
+   * @default - the exporter image in docs/reference/engines.md#default-images
    * @constraint a tag that begins with the version, and optionally a digest:
    * `...:v1.86.0@sha256:...`
    */

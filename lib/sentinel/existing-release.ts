@@ -90,7 +90,7 @@ export interface RedisAttributes {
   /**
    * The release's engine. The init container that waits for the master uses its image.
    *
-   * @default Engine.redis('8.2.11')
+   * @default - the Redis version in docs/reference/engines.md#default-images
    */
   readonly engine?: Engine;
 

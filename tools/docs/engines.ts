@@ -1,6 +1,7 @@
 // Generates docs/reference/engines.md, a row for each release line, from the library's own table.
 
 import { Engine } from '../../lib';
+import { IMAGES } from '../../lib/core';
 import { LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
 
 /** @type {{ [family: string]: string }} */
@@ -13,7 +14,13 @@ const INTRODUCTION = `# Engine versions
 Data compatibility, security fixes and support dates for each minor version of Redis and Valkey.
 [\`lib/server/engine/versions.ts\`](../../lib/server/engine/versions.ts) lists the sources.`;
 
-const NOTES = `## Data compatibility
+const NOTES = `## Default images
+
+${Object.values(IMAGES)
+  .map(({ repository, tag }) => `- \`${repository}:${tag}\``)
+  .join('\n')}
+
+## Data compatibility
 
 You can [change a running release](../how-to/operate.md#change-the-engine) only to a version that
 can read its data.

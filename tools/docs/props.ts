@@ -96,7 +96,7 @@ function propRow(prop, index, props) {
   const values = SELF_EXPLANATORY.has(fqn) ? ` Values: ${names(types[fqn].members)}.` : '';
   const constraint = cell(custom?.constraint ?? '');
   const about = description(prop) + values + link;
-  return `| \`${prop.name}\` | ${type} | ${defaultText(prop)} | ${constraint} | ${about} |`;
+  return `| \`${prop.name}\` | ${type} | ${linked(defaultText(prop))} | ${constraint} | ${about} |`;
 }
 
 /** @param {Item} method */

@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { IMAGES } from '../../lib/core';
 
 const root = path.join(__dirname, '../..');
 const cli = path.join(root, 'build', 'cli', 'main.js');
@@ -14,7 +15,7 @@ const cli = path.join(root, 'build', 'cli', 'main.js');
 const SHAPES = {
   development: 'development: true\nauth: { none: {} }',
   redis: 'name: redis',
-  valkey: "engine: { valkey: '9.1.4' }",
+  valkey: `engine: { valkey: '${IMAGES.valkey.tag}' }`,
   'redis-proxy': 'proxy: {}',
   'redis-cache': 'storage: { emptyDir: {} }\nmaxmemoryPolicy: allkeys-lru',
 };

@@ -38,7 +38,7 @@ export interface ProxyProps {
   /**
    * The HAProxy image, version 3.2 or newer.
    *
-   * @default 'docker.io/library/haproxy:3.2.27'
+   * @default - the HAProxy image in docs/reference/engines.md#default-images
    * @constraint a tag, a digest, or both: `...:3.2@sha256:...`
    */
   readonly image?: string;

@@ -18,14 +18,14 @@ export interface ReleaseProps {
    * Redis 8.4), which Redis 8.2 lacks.
    *
    * @constraint when you change the engine, the new one must be able to read the existing data
-   * @default Engine.redis('8.2.11')
+   * @default - the Redis version in docs/reference/engines.md#default-images
    */
   readonly engine?: Engine;
 
   /**
    * A Docker Hub mirror for the release's images, including those of its Jobs. For example,
-   * `registry.example.com/mirror` turns `docker.io/library/redis:8.2.11` into
-   * `registry.example.com/mirror/library/redis:8.2.11`. Images from other registries, and the
+   * `registry.example.com/mirror` turns `docker.io/library/redis` into
+   * `registry.example.com/mirror/library/redis`. Images from other registries, and the
    * images of your own containers, are not affected.
    *
    * @default - docker.io

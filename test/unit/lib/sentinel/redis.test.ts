@@ -1,5 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import type { Redis } from '../../../../lib';
+import { IMAGES } from '../../../../lib/core';
 import { Rendered, render } from '../../../support';
 
 describe('the objects of a release', () => {
@@ -7,7 +8,7 @@ describe('the objects of a release', () => {
     const rendered = render({ labels: { team: 'shop' }, annotations: { note: 'x y' } });
     const labels = {
       ...rendered.redis.selectorLabels,
-      'app.kubernetes.io/version': '8.2.11',
+      'app.kubernetes.io/version': IMAGES.redis.tag,
       team: 'shop',
     };
     for (const { metadata } of [...rendered.objects, rendered.statefulSet.template]) {

@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import { Engine, EngineFamily, type FailoverProps } from '../../../../lib';
+import { IMAGES } from '../../../../lib/core';
 import type { FailoverSettings } from '../../../../lib/sentinel/failover';
 import { SentinelRelease } from '../../../../lib/sentinel/release';
 import { createRelease, render } from '../../../support';
@@ -20,7 +21,10 @@ describe('derived values', () => {
       redisPort: 6379,
       sentinelPort: 26379,
     });
-    expect(createRelease().engine).toMatchObject({ family: EngineFamily.REDIS, version: '8.2.11' });
+    expect(createRelease().engine).toMatchObject({
+      family: EngineFamily.REDIS,
+      version: IMAGES.redis.tag,
+    });
   });
 
   it.each([
@@ -144,7 +148,7 @@ describe('images', () => {
     const engine = Engine.fromImage({
       image: 'registry.example.com/redis:8.0',
       family: EngineFamily.REDIS,
-      version: '8.2.11',
+      version: IMAGES.redis.tag,
     });
     const sidecars = [{ name: 'helper', image: 'busybox:1.36' }];
     const rendered = render({ imageRegistry: 'mirror.example.com', engine, pod: { sidecars } });

@@ -1,4 +1,5 @@
 import { Engine, EngineFamily } from '../../../../../lib';
+import { IMAGES } from '../../../../../lib/core';
 import { refusal, refusalForm, render } from '../../../../support';
 
 const image = 'registry.example.com/redis:8';
@@ -48,9 +49,9 @@ describe('Engine', () => {
   });
 
   it.each([
-    ['valkey', '8.6', "8.1, 9.0, .*use Engine.valkey\\('9.1.4'\\)"],
-    ['valkey', '7.4.2', "7.2, 8.0, .*use Engine.valkey\\('9.1.4'\\)"],
-    ['redis', '8.1-alpine', "8.0, 8.2, .*use Engine.redis\\('8.2.11'\\)"],
+    ['valkey', '8.6', `8.1, 9.0, .*use Engine.valkey\\('${IMAGES.valkey.tag}'\\)`],
+    ['valkey', '7.4.2', `7.2, 8.0, .*use Engine.valkey\\('${IMAGES.valkey.tag}'\\)`],
+    ['redis', '8.1-alpine', `8.0, 8.2, .*use Engine.redis\\('${IMAGES.redis.tag}'\\)`],
   ] as const)('fails for %s %s, which was never released', (family, version, allowed) => {
     const message = refusal(() => Engine[family](version));
     expect(message).toMatch(
