@@ -1,73 +1,12 @@
-// The settings that the Helm chart has. Every field of every type that the chart reads is in one of
-// the two tables, so a new prop fails `npm run generate` until it is supported or left out.
+// The settings that the Helm chart has: every prop that is not left out here.
+// test/chart/effects.test.ts fails for a prop that the templates don't render.
 
 import { CLASSES, STRUCTS } from '../../data/props';
 
-/** @typedef {{ [name: string]: { [field: string]: string } }} Types */
+type Table<T> = { readonly [name: string]: T };
 
-const RESOURCES = 'cpuRequest cpuLimit memoryRequest memoryLimit';
-const SERVICE =
-  'labels annotations type loadBalancerClass loadBalancerSourceRanges externalTrafficPolicy';
-
-/** A choice's arguments are a type of their own, such as `Auth.acl`. @type {Record<string, string>} */
-const SUPPORTED = {
-  RedisProps:
-    'name engine imageRegistry labels annotations development maxmemory maxmemoryPolicy auth tls ' +
-    'pod members masterName failover storage resources redisConfig sentinelConfig ' +
-    'passwordlessDiscovery placement metrics networkPolicy proxy services backup',
-  Engine: 'redis valkey',
-  'Engine.redis': 'version digest',
-  'Engine.valkey': 'version digest',
-  Auth: 'fromSecret acl none',
-  'Auth.fromSecret': 'secret key',
-  'Auth.acl': 'secret internalKey users',
-  AclUserProps: 'name secret key access keys readableKeys channels',
-  AclAccess: 'readWrite readOnly discoveryOnly unrestricted',
-  Tls: 'fromSecret certManager none',
-  'Tls.fromSecret':
-    'secret clientAuthentication acceptRemoteCodeExecution certificateKey privateKeyKey caKey',
-  'Tls.certManager':
-    'issuerRef clientAuthentication acceptRemoteCodeExecution duration renewBefore ' +
-    'clusterDomain dnsNames ipAddresses',
-  IssuerReference: 'name kind group',
-  RedisPodProps:
-    'labels annotations imagePullSecrets imagePullPolicy serviceAccountName securityContext ' +
-    'terminationGracePeriod',
-  SecurityContextProps: 'runAsUser runAsGroup assignedByPlatform',
-  FailoverProps:
-    'quorum downAfter timeout minReplicasToWrite minReplicasMaxLag allowMinorityWrites',
-  RedisStorage: 'persistentVolumeClaim emptyDir',
-  'RedisStorage.persistentVolumeClaim':
-    'size storageClassName accessModes retentionWhenDeleted retentionWhenScaled',
-  'RedisStorage.emptyDir': 'sizeLimit medium',
-  SentinelResourcesProps: 'redis sentinel exporter',
-  RedisContainerResources: RESOURCES,
-  PlacementProps:
-    'antiAffinity zoneSpread topologySpreadConstraints nodeSelector tolerations affinity ' +
-    'priorityClassName',
-  MetricsProps: 'enabled port tls sentinel sentinelPort serviceMonitor alerts dashboard',
-  ServiceMonitorProps: 'enabled labels interval',
-  AlertsProps: 'enabled labels alertLabels scrapeInterval runbooks',
-  DashboardProps: 'enabled labels folder',
-  RedisNetworkPolicyProps: 'enabled allowFrom allowMetricsFrom',
-  Peer: 'pods podsIn podsAnywhere addresses of',
-  'Peer.pods': 'labels',
-  'Peer.podsIn': 'namespace labels',
-  'Peer.podsAnywhere': 'labels',
-  'Peer.addresses': 'cidr',
-  'Peer.of': 'podSelector namespaceSelector',
-  ProxyProps: 'enabled replicas tls resources placement',
-  ServicesProps: 'client master replicas',
-  RedisServiceProps: SERVICE,
-  MasterServiceProps: SERVICE,
-  BackupProps: 'schedule to retention',
-  BackupStore: 's3 volume',
-  'BackupStore.s3': 'bucket prefix endpoint region secret',
-  'BackupStore.volume': 'claim',
-};
-
-/** @type {Record<string, string>} */
-export const LEFT_OUT = {
+/** Fields by their type. A choice's arguments are a type of their own, such as `Auth.acl`. */
+export const LEFT_OUT: Table<string> = {
   RedisProps: 'modules restore copy verification migration standby',
   Engine: 'fromImage',
   AclAccess: 'commands',
@@ -89,7 +28,7 @@ export const LEFT_OUT = {
 };
 
 /** What the chart offers in place of a setting, by its type and name. */
-export const ALTERNATIVES = {
+export const ALTERNATIVES: Table<string> = {
   'RedisProps.restore': 'run `cdk8s-redis-ha restore` after the install',
   'RedisProps.verification': 'run `helm test`',
   'Engine.fromImage': 'set imageRegistry for a mirror',
@@ -101,8 +40,8 @@ export const ALTERNATIVES = {
   'BackupProps.serviceAccountName': 'set pod.serviceAccountName',
 };
 
-/** The fields of a type as a values file has them, with their types. @param {string} type */
-function readFields(type) {
+/** The fields of a type as a values file has them, with their types. */
+function readFields(type: string): Table<string> | undefined {
   const [name, factory] = type.split('.');
   if (factory === undefined && name in CLASSES)
     return Object.fromEntries(Object.keys(CLASSES[name]).map((each) => [each, `${name}.${each}`]));
@@ -112,36 +51,29 @@ function readFields(type) {
   return { ...leading, ...(props && STRUCTS[elementType(props)]) };
 }
 
-/** A type without its marks for required, list and map. @param {string} type */
-export const elementType = (type) => type.replace(/(\[\]|\{\})?!?$/, '');
+/** A type without its marks for required, list and map. */
+export const elementType = (type: string) => type.replace(/(\[\]|\{\})?!?$/, '');
 
-/** @param {string | undefined} text */
-export const words = (text) => text?.split(' ') ?? [];
+export const words = (text?: string) => text?.split(' ') ?? [];
 
-/**
- * The supported fields of a type, and of all types that they lead to.
- *
- * @param {string} type
- * @returns {Types}
- * @throws if a field is in neither table, or a table has a field that does not exist
- */
-function collectTypes(type) {
+/** The supported fields of a type, and of all types that they lead to. */
+function collectTypes(type: string): Table<Table<string>> {
   const all = readFields(type);
   if (all === undefined) return {};
-  const listed = [...words(SUPPORTED[type]), ...words(LEFT_OUT[type])];
-  const names = Object.keys(all);
-  const odd = [...names, ...listed].find((each) => names.includes(each) !== listed.includes(each));
-  if (odd) throw new Error(`tools/chart/subset.ts: support, leave out or remove ${type}.${odd}`);
-  const fields = Object.fromEntries(words(SUPPORTED[type]).map((name) => [name, all[name]]));
-  const nested = Object.values(fields).map((each) => collectTypes(elementType(each)));
-  return Object.assign({ [type]: fields }, ...nested);
+  const leftOut = words(LEFT_OUT[type]);
+  const gone = leftOut.find((name) => !(name in all));
+  if (gone) throw new Error(`tools/chart/subset.ts: ${type}.${gone} does not exist; remove it`);
+  const fields = Object.entries(all).filter(([name]) => !leftOut.includes(name));
+  const nested = fields.map(([, field]) => collectTypes(elementType(field)));
+  return Object.assign({ [type]: Object.fromEntries(fields) }, ...nested);
 }
 
 /** The keys that only a values file has. */
 export const CHART_KEYS = {
   enabled: {
     type: 'boolean',
-    description: "Whether to install the release, for a parent chart's `condition`.",
+    description:
+      "Whether to install the release, for a parent chart's `condition`.\n\nDefault: `true`",
     default: true,
   },
   fullnameOverride: { type: 'string', description: 'The same as `name`.' },

@@ -1,85 +1,12 @@
-import { CLASSES, ENUMS, STRUCTS } from '../../../data/props';
+import { CLASSES, STRUCTS } from '../../../data/props';
 import * as library from '../../../lib';
 import { findRefusal } from '../../../lib/core/refusal';
 import { createChart, type Json } from '../../support';
+import { findSamples } from '../../support/samples';
 
 // No setting is ignored: in each of several very different releases, two values of a prop give two
 // different outputs, or one of them is refused. The props come from the generated table of types.
 // A factory call is written as data here: { 'Auth.acl': { props: { ... } } }.
-
-const digest = (digit: string) => `sha256:${digit.repeat(64)}`;
-const images = ['a', 'b'].map((name) => `example.com/${name}@${digest('1')}`);
-const urls = ['https://a.example.com', 'https://b.example.com'];
-const each = (make: (name: string) => unknown) => ['aaa', 'bbb'].map(make);
-const exporters = each((name) => `example.com/${name}:v1.86.0`);
-const numbers = (...values: number[]) => values.map((value) => [value]);
-
-/** Two valid values, by `Struct.field`, by the name of a field, or by type. */
-const SAMPLES: Record<string, unknown[]> = {
-  string: ['aaa', 'bbb'],
-  Secret: ['aaa', 'bbb'],
-  Claim: ['aaa', 'bbb'],
-  'string{}': each((name) => ({ key: name })),
-  boolean: [true, false],
-  number: [2001, 2002],
-  Size: ['20Gi', '30Gi'],
-  Duration: ['61s', '62s'],
-  Cpu: ['1', '2'],
-  Cron: ['0 1 * * *', '0 2 * * *'],
-  EnvVar: each((name) => ({ name })),
-  Container: each((name) => ({ name, image: 'agent:1' })),
-  Volume: each((name) => ({ name, emptyDir: {} })),
-  VolumeMount: each((name) => ({ name: 'data', mountPath: `/${name}` })),
-  Toleration: each((key) => ({ key, operator: 'Exists' })),
-  NetworkPolicyPeer: each((app) => ({ podSelector: { matchLabels: { app } } })),
-  TopologySpreadConstraint: each((topologyKey) => ({
-    topologyKey,
-    maxSkew: 1,
-    whenUnsatisfiable: 'DoNotSchedule',
-  })),
-  Affinity: each((topologyKey) => ({
-    podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey }] },
-  })),
-  members: [3, 5],
-  shards: [4, 5],
-  drainingShards: [1, 2],
-  membersPerShard: [2, 3],
-  nodeTimeout: ['5s', '6s'],
-  masterName: ['mymaster', 'other'],
-  'ProxyProps.replicas': [2, 3],
-  quorum: [3, 4],
-  minReplicasToWrite: [1, 2],
-  downAfter: ['4s', '5s'],
-  'FailoverProps.timeout': ['6s', '7s'],
-  minReplicasMaxLag: ['4s', '5s'],
-  scrapeTimeout: ['4s', '5s'],
-  duration: ['3000h', '4000h'],
-  renewBefore: ['30h', '40h'],
-  maxmemory: ['30Mi', '40Mi'],
-  memoryLimit: ['1100Mi', '1200Mi'],
-  memoryRequest: ['20Mi', '30Mi'],
-  redisConfig: [{ hz: 11 }, { hz: 12 }],
-  sentinelConfig: [{ loglevel: 'verbose' }, { loglevel: 'debug' }],
-  'Engine.redis.version': ['8.4.9', '8.6.9'],
-  'Engine.valkey.version': ['9.0.9', '9.1.1'],
-  'EngineProps.version': ['8.4.9', '8.4.10'],
-  digest: [digest('1'), digest('2')],
-  image: images,
-  'MetricsProps.image': exporters,
-  'CommonMetricsProps.image': exporters,
-  imageRegistry: ['a.example.com', 'b.example.com'],
-  endpoint: urls,
-  pushgateway: urls,
-  runbooks: urls,
-  roleArn: each((name) => `arn:aws:iam::111122223333:role/${name}`),
-  cidr: ['10.0.0.0/8', '192.0.2.0/24'],
-  loadBalancerSourceRanges: [['10.0.0.0/8'], ['192.0.2.0/24']],
-  ipAddresses: [['10.0.0.1'], ['10.0.0.2']],
-  rules: [['+get'], ['+set']],
-  ports: numbers(80, 443),
-  'IssuerReference.kind': ['Issuer', 'ClusterIssuer'],
-  action: ['keep', 'drop'],
-};
 
 const store = { 'BackupStore.s3': { props: { bucket: 'backups' } } };
 const from = { 'ExternalRedis.server': { props: { host: 'old' } } };
@@ -133,13 +60,11 @@ interface Leaf {
 
 function leaves(written: string, owner: string, field: string): Leaf[] {
   const type = written.replace('!', '');
-  const samples = SAMPLES[`${owner}.${field}`] ?? SAMPLES[field] ?? SAMPLES[type];
+  const samples = findSamples(owner, field, type);
   if (samples) return [{ path: '', values: samples }];
-  if (ENUMS[type]) return [{ path: '', values: Object.values(ENUMS[type]) }];
   if (type.endsWith('[]'))
     return leaves(type.slice(0, -2), '', '').map((leaf) => wrapped(leaf, '', (value) => [value]));
   if (STRUCTS[type]) return fieldLeaves(type, STRUCTS[type]);
-  if (!CLASSES[type]) throw new Error(`add two values of ${owner}.${field} to SAMPLES`);
   return Object.entries(CLASSES[type]).flatMap(([factory, parameters]) =>
     fieldLeaves(`${type}.${factory}`, parameters).map((leaf) =>
       wrapped(leaf, `.${factory}`, (value) => ({ [`${type}.${factory}`]: value })),

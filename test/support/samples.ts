@@ -1,0 +1,90 @@
+// Valid values of the props, for the generated tests that each prop has an effect.
+
+import { CLASSES, ENUMS, STRUCTS } from '../../data/props';
+
+const digest = (digit: string) => `sha256:${digit.repeat(64)}`;
+const images = ['a', 'b'].map((name) => `example.com/${name}@${digest('1')}`);
+const urls = ['https://a.example.com', 'https://b.example.com'];
+const each = (make: (name: string) => unknown) => ['aaa', 'bbb'].map(make);
+const exporters = each((name) => `example.com/${name}:v1.86.0`);
+const numbers = (...values: number[]) => values.map((value) => [value]);
+
+/** Two valid values, by `Struct.field`, by the name of a field, or by type. */
+const SAMPLES: Record<string, unknown[]> = {
+  string: ['aaa', 'bbb'],
+  Secret: ['aaa', 'bbb'],
+  Claim: ['aaa', 'bbb'],
+  'string{}': each((name) => ({ key: name })),
+  boolean: [true, false],
+  number: [2001, 2002],
+  Size: ['20Gi', '30Gi'],
+  Duration: ['61s', '62s'],
+  Cpu: ['1', '2'],
+  Cron: ['0 1 * * *', '0 2 * * *'],
+  EnvVar: each((name) => ({ name })),
+  Container: each((name) => ({ name, image: 'agent:1' })),
+  Volume: each((name) => ({ name, emptyDir: {} })),
+  VolumeMount: each((name) => ({ name: 'data', mountPath: `/${name}` })),
+  Toleration: each((key) => ({ key, operator: 'Exists' })),
+  NetworkPolicyPeer: each((app) => ({ podSelector: { matchLabels: { app } } })),
+  TopologySpreadConstraint: each((topologyKey) => ({
+    topologyKey,
+    maxSkew: 1,
+    whenUnsatisfiable: 'DoNotSchedule',
+  })),
+  Affinity: each((topologyKey) => ({
+    podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey }] },
+  })),
+  podSelector: each((app) => ({ matchLabels: { app } })),
+  namespaceSelector: each((team) => ({ matchLabels: { team } })),
+  members: [3, 5],
+  shards: [4, 5],
+  drainingShards: [1, 2],
+  membersPerShard: [2, 3],
+  nodeTimeout: ['5s', '6s'],
+  masterName: ['mymaster', 'other'],
+  'ProxyProps.replicas': [2, 3],
+  quorum: [3, 4],
+  minReplicasToWrite: [1, 2],
+  downAfter: ['4s', '5s'],
+  'FailoverProps.timeout': ['6s', '7s'],
+  minReplicasMaxLag: ['4s', '5s'],
+  scrapeTimeout: ['4s', '5s'],
+  duration: ['3000h', '4000h'],
+  renewBefore: ['30h', '40h'],
+  maxmemory: ['30Mi', '40Mi'],
+  memoryLimit: ['1100Mi', '1200Mi'],
+  memoryRequest: ['20Mi', '30Mi'],
+  redisConfig: [{ hz: 11 }, { hz: 12 }],
+  sentinelConfig: [{ loglevel: 'verbose' }, { loglevel: 'debug' }],
+  'Engine.redis.version': ['8.4.9', '8.6.9'],
+  'Engine.valkey.version': ['9.0.9', '9.1.1'],
+  'EngineProps.version': ['8.4.9', '8.4.10'],
+  digest: [digest('1'), digest('2')],
+  image: images,
+  'MetricsProps.image': exporters,
+  'CommonMetricsProps.image': exporters,
+  imageRegistry: ['a.example.com', 'b.example.com'],
+  endpoint: urls,
+  pushgateway: urls,
+  runbooks: urls,
+  roleArn: each((name) => `arn:aws:iam::111122223333:role/${name}`),
+  cidr: ['10.0.0.0/8', '192.0.2.0/24'],
+  loadBalancerSourceRanges: [['10.0.0.0/8'], ['192.0.2.0/24']],
+  ipAddresses: [['10.0.0.1'], ['10.0.0.2']],
+  rules: [['+get'], ['+set']],
+  ports: numbers(80, 443),
+  'IssuerReference.kind': ['Issuer', 'ClusterIssuer'],
+  action: ['keep', 'drop'],
+};
+
+/** Different valid values of a field; undefined if they must be made from its own fields. */
+export function findSamples(owner: string, field: string, written: string): unknown[] | undefined {
+  const type = written.replace('!', '');
+  const samples = SAMPLES[`${owner}.${field}`] ?? SAMPLES[field] ?? SAMPLES[type];
+  if (samples) return samples;
+  if (type in ENUMS) return Object.values(ENUMS[type]);
+  if (type in STRUCTS || type in CLASSES) return undefined;
+  if (type.endsWith('[]')) return findSamples('', '', type.slice(0, -2))?.map((value) => [value]);
+  throw new Error(`add two values of the type ${type} to test/support/samples.ts`);
+}
