@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App } from 'cdk8s';
+import { parse } from 'yaml';
 import { readReleases } from '../../cli/release-file';
 import { EnvStyle, type Redis } from '../../lib';
 import { faults } from '../manifests/schema';
 import type { Json } from '../support';
-import { CHART, comparable, HELMS, helm, synth, template, withChart } from './helm';
+import { CHART, comparable, expectSame, HELMS, helm, synth, template, withChart } from './helm';
 
 // What Helm users expect of any chart.
 
@@ -149,10 +150,29 @@ test('the notes warn of the same key patterns as the library', async () => {
   expect(stdout.match(/^WARNING: .*/gm)).toEqual(expected);
 });
 
-test('values.yaml documents every key of the schema', () => {
-  const read = (name: string) => readFileSync(join(CHART, name), 'utf8');
-  const keys = [...read('values.yaml').matchAll(/^# (\w+): #/gm)].map(([, key]) => key);
-  expect(new Set(keys)).toEqual(
-    new Set(Object.keys(JSON.parse(read('values.schema.json')).properties)),
-  );
+describe('values.yaml', () => {
+  const text = readFileSync(join(CHART, 'values.yaml'), 'utf8');
+
+  test("has the library's defaults", () => {
+    const { global: _, ...defaults } = parse(text);
+    expect(synth(defaults)).toEqual(synth({}));
+  });
+
+  test.each(HELMS)('%s: its examples work together', async (program) => {
+    const uncommented = text.replace(/(?<=^\w+:) \{\}$|(?<=^ +)# |^# (?= |\w+:$)/gm, '');
+    const { global, ...examples } = parse(uncommented);
+    expect(Object.keys(examples)).toContain('tls');
+    expect(await expectSame({ ...global, ...examples }, program)).toBe('equal');
+
+    const values = { global, cache: { enabled: false }, queue: { ...examples, name: 'redis' } };
+    const { objects } = await template(values, { chart: parent, program });
+    expect(comparable(objects)).toEqual(comparable(synth({ ...global, ...examples }).objects));
+  });
+
+  test.each(HELMS)('%s: a copy of it works with --set', async (program) => {
+    // Helm can't set anything below a key whose value is null.
+    const flags = ['--skip-tests', '--set=proxy.enabled=true'];
+    const { objects } = await template(parse(text), { flags, program });
+    expect(comparable(objects)).toEqual(comparable(synth({ proxy: {} }).objects));
+  });
 });

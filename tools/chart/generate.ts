@@ -7,9 +7,10 @@ import { IMAGES, textFile } from '../../lib/core';
 import { license, repository, version } from '../../package.json';
 import { toJson } from '../json';
 import { describeChanges } from './changes';
+import { renderReadme } from './readme';
 import { describeDirectives, describeFacts, describeTypes } from './tables';
 import { renderTexts } from './texts';
-import { renderReadme, renderSchema, renderValues } from './values';
+import { renderSchema } from './values';
 
 const chart = path.join(__dirname, '../../chart');
 
@@ -43,7 +44,6 @@ const copy = (target: string, folder: string, names: string) =>
 const files = {
   'Chart.yaml': renderMetadata(),
   'README.md': renderReadme(),
-  'values.yaml': renderValues(),
   'values.schema.json': renderSchema(),
   'files/types.json': toJson(describeTypes()),
   'files/facts.json': toJson(describeFacts()),
