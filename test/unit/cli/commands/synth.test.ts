@@ -82,3 +82,12 @@ test.each<[string, string[], RegExp]>([
     code: 1,
   });
 });
+
+test.each([
+  ['synth', 1],
+  ['diff', 2],
+])('%s shows a warning once, with its example in YAML', async (command, files) => {
+  const old = file('old.yaml', "engine: { redis: '7.0' }");
+  const { stderr } = await run([command, ...Array(files).fill(old)]);
+  expect(stderr).toMatch(/^Warning: redis: (?!.*Engine\.).*\n$/);
+});
