@@ -28,7 +28,7 @@ names and addresses, so review it before you share it.`,
     );
     writeOutput(
       file,
-      createArchive(new Map([...files].map(([path, text]) => [`${folder}/${path}`, text]))),
+      await createArchive(new Map([...files].map(([path, text]) => [`${folder}/${path}`, text]))),
     );
     if (missing > 0)
       terminal.warn(

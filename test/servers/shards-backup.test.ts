@@ -218,7 +218,7 @@ async function restoreLostShard(): Promise<void> {
   expect(String(execFileSync('tar', ['-tf', path]))).toBe(
     'shards.txt\nshard0.rdb\nshard1.rdb\nshard2.rdb\n',
   );
-  const { parts = [], engine } = parseHeader(file, readFileSync(path));
+  const { parts = [], engine } = await parseHeader(file, readFileSync(path));
   expect([engine?.family, parts.map(({ slots }) => slots)]).toEqual(['redis', SLOTS]);
 
   const lost = release.shard(1);

@@ -11,11 +11,11 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { pack } from 'tar-stream';
 import { CommandError } from '../../errors';
 import { partialPath } from '../../files';
 import { explain } from '../../kube';
 import type { InstalledRelease } from '../../release';
-import { TAR_END, tarHeader, tarPadding } from '../../tar';
 import { type Progress, size } from '../../terminal';
 import { type BackupSource, formatIndex } from '../../topology';
 
@@ -110,24 +110,31 @@ export function saveData(
   // A file's header has its size, so each part is saved before it is added.
   const temporary = partialPath(`${file}.${randomBytes(3).toString('hex')}.rdb`);
   const discard = () => rmSync(temporary, { force: true });
-  let total = 0;
-  async function* entries() {
+  const archive = pack();
+  async function addFiles() {
     const index = formatIndex(parts);
-    total += index.length + TAR_END.length;
-    yield index;
+    archive.entry({ name: index.path }, index.content);
     for (const [position, source] of sources.entries()) {
       const bytes = await saveMember(release, source, temporary, () => {});
-      const [header, padding] = [tarHeader(parts[position].file, bytes), tarPadding(bytes)];
-      total += header.length + bytes + padding.length;
-      yield header;
-      yield* createReadStream(temporary);
-      yield padding;
+      const entry = archive.entry({ name: parts[position].file, size: bytes });
+      // Its stream works like Node's, but has another type.
+      await pipeline(createReadStream(temporary), entry as unknown as Writable);
       discard();
     }
-    yield TAR_END;
+    archive.finalize();
   }
+  let total = 0;
+  async function* chunks() {
+    addFiles()
+      .catch((error) => archive.destroy(error))
+      .finally(discard);
+    for await (const chunk of archive as AsyncIterable<Buffer>) {
+      total += chunk.length;
+      yield chunk;
+    }
+  }
+  const read = (output: Writable) => pipeline(chunks, output).then(() => total);
   process.on('exit', discard);
-  const read = (output: Writable) => pipeline(entries, output).then(() => total);
   return saveDump(file, read, progress).finally(() => {
     discard();
     process.off('exit', discard);

@@ -1,17 +1,35 @@
-import { BLOCK, readTarEntry } from '../../tar';
+import { extract } from 'tar-stream';
+import { CommandError } from '../../errors';
 import { type BackupHeader, parseIndex } from '../../topology';
 
 /** How much of a backup `parseHeader` needs. The index of an archive is at most 100 kB. */
 export const HEADER_BYTES = 128 * 1024;
+const TAR_HEADER_BYTES = 512;
 
 /** @throws CommandError for an archive that is not a backup */
-export function parseHeader(name: string, start: Buffer): BackupHeader {
-  const first = readTarEntry(start);
-  if (first === undefined) return parseRdb(start);
-  const parts = parseIndex(name, first);
-  const header = parseRdb(first.rest.subarray(BLOCK));
+export async function parseHeader(name: string, start: Buffer): Promise<BackupHeader> {
+  if (start.toString('latin1', 257, 262) !== 'ustar') return parseRdb(start);
+  const [index, dump] = await readFirstFiles(start).catch((error) => {
+    throw new CommandError(`${name} is a damaged archive: ${error.message}`);
+  });
+  const parts = parseIndex(name, index);
+  const header = parseRdb(dump?.content ?? Buffer.alloc(0));
   const memory = Math.max(header.memory ?? 0, ...parts.map((part) => part.memory));
   return { ...header, memory, parts };
+}
+
+/** The first two files of a tar archive, as far as its start has them. */
+async function readFirstFiles(start: Buffer) {
+  const files: { path: string; content: Buffer }[] = [];
+  for await (const entry of extract().end(start)) {
+    const { name, size } = entry.header;
+    const offset = entry.offset + TAR_HEADER_BYTES;
+    files.push({ path: name, content: start.subarray(offset, offset + size) });
+    if (files.length === 2) break;
+    entry.resume();
+  }
+  if (files.length === 0) throw new Error('it has no files');
+  return files;
 }
 
 /** Reads the auxiliary fields at the beginning of an RDB file. */

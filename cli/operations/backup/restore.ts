@@ -183,7 +183,7 @@ async function localFile(file: string): Promise<Origin | undefined> {
   // A replica may reuse its master's snapshot as the base, which then has no mark in its header.
   if (file.endsWith('.base.rdb')) throw aofBaseError(file);
   return {
-    ...parseHeader(file, await buffer(createReadStream(file, { end: HEADER_BYTES }))),
+    ...(await parseHeader(file, await buffer(createReadStream(file, { end: HEADER_BYTES })))),
     name: file,
     bytes: found.size,
     read: (output, signal) => pipeline(createReadStream(file), output, { signal }),
@@ -206,7 +206,7 @@ async function storedFile(wanted: string, helpers: Helpers, session: Session): P
     buffer(output),
     store.read(backup, output, undefined, HEADER_BYTES),
   ]);
-  return { ...parseHeader(backup.id, start), name: backup.id, bytes: backup.bytes, read };
+  return { ...(await parseHeader(backup.id, start)), name: backup.id, bytes: backup.bytes, read };
 }
 
 /**

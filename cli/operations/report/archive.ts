@@ -1,8 +1,11 @@
+import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
-import { TAR_END, tarEntry } from '../../tar';
+import { pack } from 'tar-stream';
 
 /** Builds a .tar.gz of text files. */
-export function createArchive(files: ReadonlyMap<string, string>): Buffer {
-  const entries = [...files].map(([path, text]) => tarEntry(path, Buffer.from(text)));
-  return gzipSync(Buffer.concat([...entries, TAR_END]));
+export async function createArchive(files: ReadonlyMap<string, string>): Promise<Buffer> {
+  const archive = pack();
+  for (const [name, text] of files) archive.entry({ name }, text);
+  archive.finalize();
+  return gzipSync(await buffer(archive));
 }

@@ -1,15 +1,14 @@
 import { CommandError } from '../../errors';
-import { tarEntry } from '../../tar';
 import type { ArchivePart } from '../topology';
 
 /** The first file of an archive. It has a line for each of the others: FILE USED_MEMORY SLOTS. */
 const INDEX = 'shards.txt';
 const INDEX_LINE = /^(\w+\.rdb) (\d+) ([\d,-]+)$/;
 
-/** The tar entry with which an archive of these parts begins. */
-export function formatIndex(parts: readonly ArchivePart[]): Buffer {
+/** The file with which an archive of these parts begins. */
+export function formatIndex(parts: readonly ArchivePart[]) {
   const lines = parts.map(({ file, memory, slots }) => `${file} ${memory} ${slots}\n`);
-  return tarEntry(INDEX, Buffer.from(lines.join('')));
+  return { path: INDEX, content: lines.join('') };
 }
 
 /** @throws CommandError if the first file of an archive is not its index */

@@ -12,7 +12,6 @@ import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
-import { tarEntry } from '../../../../cli/tar';
 import { BackupStore, Redis } from '../../../../lib';
 import type { Json } from '../../../support';
 import { statefulSet } from '../cluster';
@@ -26,6 +25,7 @@ import {
   type Script,
   skipWaits,
 } from '../kubectl';
+import { createTar } from '../tar';
 import { CTRL_C, DOWN, ENTER, inTerminal } from '../terminal';
 
 // backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
@@ -208,7 +208,7 @@ describe('restore', () => {
     [['latest', '--shard=1'], /has no shards/],
     [['shards.tar'], /backup of a RedisCluster/],
   ])('refuses what is meant for shards: %j', async ([backup, ...words], reason) => {
-    writeFileSync(at('shards.tar'), tarEntry('shards.txt', Buffer.from('a.rdb 1 0-16383\n')));
+    writeFileSync(at('shards.tar'), createTar({ 'shards.txt': 'a.rdb 1 0-16383\n' }));
     const calls = fakeKubectl(cluster());
     const wanted = backup.includes('.') ? at(backup) : backup;
     expect((await run([...restore(wanted), ...words, '--yes'])).stderr).toMatch(reason);

@@ -6,12 +6,14 @@ import { finished } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { App, Chart } from 'cdk8s';
 import { run } from '../../../../cli';
+import { CommandError } from '../../../../cli/errors';
 import { Kubectl } from '../../../../cli/kube';
-import { tarEntry, tarHeader } from '../../../../cli/tar';
+import { HEADER_BYTES, parseHeader } from '../../../../cli/operations/backup/header';
 import { BackupStore, RedisCluster } from '../../../../lib';
 import type { Json } from '../../../support';
 import { type Answer, type Call, failed, skipWaits } from '../kubectl';
 import { ShardedCluster } from '../sharded-cluster';
+import { createTar } from '../tar';
 
 // backup download and restore with scripted shards. test/servers/shards-backup.test.ts runs their
 // scripts.
@@ -30,7 +32,7 @@ let folder: string;
 const at = (name: string) => join(folder, name);
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'shards-'));
-  writeFileSync(at('backup'), tarEntry('shards.txt', Buffer.from(HALVES)));
+  writeFileSync(at('backup'), createTar({ 'shards.txt': HALVES }));
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -224,7 +226,7 @@ describe('restore', () => {
     ['notes.txt', HALVES],
     ['shards.txt', '../dump.rdb 10 0-16383\n'],
   ])('refuses an archive that begins with %s: %j', async (name, index) => {
-    writeFileSync(at('backup'), tarEntry(name, Buffer.from(index)));
+    writeFileSync(at('backup'), createTar({ [name]: index }));
     const { replaced } = shards();
     expect([(await restore(at('backup'))).code, replaced]).toEqual([1, []]);
   });
@@ -286,9 +288,25 @@ describe('backup download', () => {
     expect(untar('now.tar', 'shard1.rdb')).toContain('redis-shard1-0');
   });
 
-  it('writes sizes from 8 GiB on as tar reads them', () => {
-    const input = tarHeader('shard0.rdb', 2 ** 33 + 1);
-    const list = execFileSync('sh', ['-c', 'tar -tvf - 2>&1; true'], { input });
-    expect(String(list)).toContain('8589934593');
+  it('keeps no file if a shard does not send its data', async () => {
+    shards(({ args }) =>
+      args[1] === 'redis-shard1-1' && args.includes('dump.sh') ? failed('gone') : undefined,
+    );
+    expect(await download()).toMatchObject({ code: 1, stderr: expect.stringContaining('gone') });
+    expect(readdirSync(folder)).toEqual(['backup']);
   });
+});
+
+describe('the start of an archive', () => {
+  const dump = `REDIS0012\xfa\x09redis-ver\x058.2.1${'x'.repeat(HEADER_BYTES)}`;
+  const read = (bytes: number) =>
+    parseHeader('backup', createTar({ 'shards.txt': HALVES, 'a.rdb': dump }).subarray(0, bytes));
+
+  it.each([2000, HEADER_BYTES])('tells the engine from %i bytes', async (bytes) => {
+    expect((await read(bytes)).engine).toEqual({ family: 'redis', version: '8.2.1' });
+  });
+
+  it.each([300, 520, 1100])('is refused if it ends after %i bytes', (bytes) =>
+    expect(read(bytes)).rejects.toThrow(CommandError),
+  );
 });
