@@ -1,4 +1,4 @@
-import type { Session } from './session';
+import type { Options, Session } from './session';
 
 /** The program name in help text and messages. */
 export const PROGRAM = 'cdk8s-redis-ha';
@@ -60,11 +60,6 @@ export interface Option {
   readonly choices?: readonly string[];
   /** Whether it can be given several times. Its value is then an array. */
   readonly repeatable?: boolean;
-}
-
-/** The parsed options by camelCase name, including the kubectl flags. */
-export interface Options {
-  readonly [name: string]: unknown;
 }
 
 /** A command's output and exit code. */

@@ -3,13 +3,7 @@ import addCompletion from '@bomb.sh/tab/commander';
 import { Command as Commander, CommanderError, Option } from 'commander';
 import { PACKAGE } from '../data/files';
 import { closestMatch } from '../lib/internal';
-import {
-  type Command,
-  type CommandGroup,
-  type CommandResult,
-  type Options,
-  PROGRAM,
-} from './command';
+import { type Command, type CommandGroup, type CommandResult, PROGRAM } from './command';
 import { apply } from './commands/apply';
 import { backup } from './commands/backup';
 import { cli } from './commands/cli';
@@ -29,7 +23,7 @@ import { synth } from './commands/synth';
 import { uninstall } from './commands/uninstall';
 import { CommandError } from './errors';
 import { YamlFileError } from './release-file';
-import { Session } from './session';
+import { type Options, Session } from './session';
 import { type Streams, Terminal, wrapped } from './terminal';
 
 const COMMANDS: { readonly [heading: string]: readonly (Command | CommandGroup)[] } = {

@@ -1,9 +1,13 @@
-import type { Options } from './command';
 import { CommandError } from './errors';
 import { Kubectl } from './kube';
 import type { Terminal } from './terminal';
 
 const DRY_RUN = 'This was a dry run. To go ahead, run the command without --dry-run.';
+
+/** The parsed options by camelCase name, including the kubectl flags. */
+export interface Options {
+  readonly [name: string]: unknown;
+}
 
 interface Confirmation {
   readonly namespace?: string;

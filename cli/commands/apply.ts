@@ -1,10 +1,4 @@
-import {
-  type Command,
-  type CommandResult,
-  formatJson,
-  JSON_OPTION,
-  type Options,
-} from '../command';
+import { type Command, type CommandResult, formatJson, JSON_OPTION } from '../command';
 import { CommandError } from '../errors';
 import {
   type ApplyResult,
@@ -14,7 +8,7 @@ import {
   type Target,
 } from '../operations/apply';
 import { formatProblems } from '../operations/status';
-import type { Session } from '../session';
+import type { Options, Session } from '../session';
 import { wrapped } from '../terminal';
 
 const TIMEOUT_SECONDS = 900;

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { findRefusal } from '../../lib/internal';
-import type { Command, Options } from '../command';
+import type { Command } from '../command';
 import { CommandError } from '../errors';
 import { checkOutput, readInput, writeOutput } from '../files';
 import {
@@ -14,6 +14,7 @@ import {
   readFiles,
 } from '../import';
 import { type HelmFlags, readHelmRelease } from '../kube';
+import type { Options } from '../session';
 import { printable } from '../text';
 
 /** Converts a Helm release or a chart's values into a release file. */

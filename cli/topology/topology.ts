@@ -1,14 +1,15 @@
 import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type {
+  Descriptor,
   InstalledGroup,
   InstalledRelease,
   MemberStatus,
   Problem,
   ReleaseStatus,
   RenderedRelease,
+  SecretKey,
 } from '../release';
 import type { Progress, Steps } from '../terminal';
-import type { Change, LiveState, Pending, Row, StepType } from './change';
 
 /** A line at the top of `status`. It is left out if it has no text. */
 export type SummaryLine = readonly [title: string, text: string | false | undefined];
@@ -261,4 +262,83 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   accessRequirements(release: RenderedRelease): boolean[];
   /** The settings that clients need, each as a title and a text. */
   describeConnection(release: RenderedRelease): string[][];
+}
+
+/** What only a running release can tell. Anything that could not be read is absent. */
+export interface LiveState {
+  /** The bytes that count toward `maxmemory`. */
+  readonly usedMemory?: number;
+  /** The keys that are known to exist. */
+  readonly secrets?: readonly SecretKey[];
+  /** Whether the groups that the change removes still have data of their own. */
+  readonly removesData?: boolean;
+  /** The `usedMemory` of the fullest group, once it has its part of the data that must move. */
+  readonly memoryAfterMove?: number;
+}
+
+/** What a release still has to do by itself. */
+export interface Pending {
+  /** It changes whenever there is progress. */
+  readonly text: string;
+  /** Whether a person must act first. */
+  readonly isBlocked?: boolean;
+}
+
+/** A release before and after an apply. Rows and steps see it once for each group that stays. */
+export interface Change {
+  readonly before: RenderedRelease;
+  readonly after: RenderedRelease;
+  readonly topology: Topology;
+  readonly live: LiveState;
+}
+
+/** A kind of change, and its verdict. */
+export type Row<StepId extends string = string> = {
+  readonly id: string;
+  readonly title: string;
+  /** The props that can trigger this row, as paths in a release file. `a.{b,c}` is two paths. */
+  readonly props: readonly string[];
+  /** The reason for the verdict, or what to expect. It must hold for every change of this kind. */
+  readonly why: string;
+  /** What only the reference page says. */
+  readonly background?: string;
+  /** For the reference page: whether it restarts no member. */
+  readonly keepsMembers?: boolean;
+  /**
+   * Whether a change is of this kind. A string means yes and gives details. Rows without `when` are
+   * the ordinary case, which `diff` does not comment on.
+   */
+  readonly when?: (change: Change) => boolean | string | undefined;
+  /** The steps besides `apply` and `wait`, which every change has. */
+  readonly steps?: readonly StepId[];
+  /** What to do instead of a change that is impossible. */
+  readonly instead?: string;
+};
+
+/** One operation on a release. `diff` prints it as a command, and `apply` performs it. */
+export type Action =
+  | { readonly kind: 'kubectl'; readonly args: readonly string[] }
+  | { readonly kind: 'apply'; readonly serverSide?: boolean }
+  | { readonly kind: 'switchover'; readonly to: string }
+  /** Waits until nothing is pending. `args` is the kubectl command that comes closest. */
+  | {
+      readonly kind: 'wait';
+      readonly args: readonly string[];
+      readPending(kubectl: Kubectl): Promise<Pending | undefined>;
+    }
+  /** The key must exist, with the value of `sameAs` if that is given. */
+  | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
+
+/** A step that rows can ask for. */
+export interface StepType {
+  readonly text: string;
+  /** Absent for a manual step. A step with nothing to do for a change is left out. */
+  readonly actions?: (change: Change) => Action[];
+  readonly isNeeded?: (change: Change) => boolean;
+  /** Shown while `apply` performs it. */
+  readonly title?: string;
+  /** The required permissions, as arguments for `kubectl auth can-i`. */
+  readonly needs?: readonly string[];
+  /** Set if the step gives the release a master of its own, in place of such a source. */
+  readonly endsSource?: Descriptor['source'];
 }

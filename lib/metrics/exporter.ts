@@ -3,10 +3,10 @@ import {
   containerSecurityContext,
   exporterProbes,
   type Login,
+  type SecretReference,
   type SecuritySettings,
 } from '../server';
-import type { MetricsSettings } from './metrics';
-import type { RelabelingProps } from './service-monitor';
+import type { RelabelingProps } from './relabeling';
 
 // CONFIG GET would reveal the replication password. INFO has the necessary settings too.
 const NO_CONFIG: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
@@ -54,9 +54,20 @@ export interface Exporter {
   readonly metricRelabelings?: RelabelingProps[];
 }
 
+/** A release's exporters, and how they are scraped. */
+export interface ExporterSettings {
+  /** The exporters in each pod; empty if metrics are disabled. */
+  readonly exporters: Exporter[];
+  readonly image: string;
+  /** Whether exporters and proxies serve metrics over HTTPS. */
+  readonly encrypted: boolean;
+  /** The CA of the release's certificate. */
+  readonly authority?: SecretReference;
+}
+
 /** Builds the exporter containers. */
 export function resolveExporters(
-  metrics: MetricsSettings,
+  metrics: ExporterSettings,
   { credentials, encryption }: SecuritySettings,
   resources: k8s.ResourceRequirements,
   imagePullPolicy?: string,

@@ -6,4 +6,5 @@ export { type MetricsSettings, resolveCommonMetrics } from './metrics';
 export type { CommonMetricsProps } from './metrics-props';
 export { metricsService } from './metrics-service';
 export { type MonitoringObjectProps, REDIS_ENDPOINT } from './monitoring-object';
-export { RelabelAction, type RelabelingProps, type ServiceMonitorProps } from './service-monitor';
+export { RelabelAction, type RelabelingProps } from './relabeling';
+export type { ServiceMonitorProps } from './service-monitor';

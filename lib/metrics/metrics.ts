@@ -15,25 +15,17 @@ import {
   type EncryptionSettings,
   type RedisContainerResources,
   type Release,
-  type SecretReference,
 } from '../server';
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
-import type { Exporter } from './exporter';
+import type { Exporter, ExporterSettings } from './exporter';
 import type { CommonMetricsProps } from './metrics-props';
 import { REDIS_ENDPOINT } from './monitoring-object';
 import { type ServiceMonitorProps, scrapeInterval } from './service-monitor';
 
 /** The resolved `metrics` prop. */
-export interface MetricsSettings {
+export interface MetricsSettings extends ExporterSettings {
   readonly enabled: boolean;
-  /** The exporters in each pod; empty if metrics are disabled. */
-  readonly exporters: Exporter[];
-  readonly image: string;
-  /** Whether exporters and proxies serve metrics over HTTPS. */
-  readonly encrypted: boolean;
-  /** The CA of the release's certificate. */
-  readonly authority?: SecretReference;
   /** The keys that the exporter may read; undefined if there is no exporter. */
   readonly readableKeys?: string[];
   /** The exporters' ports; empty if metrics are disabled. */

@@ -2,87 +2,9 @@ import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
 import { durationText, METRICS_LABEL, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
 import type { Release } from '../server';
-import type { MetricsSettings } from './metrics';
+import type { ExporterSettings } from './exporter';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
-
-/** A Prometheus relabeling rule. */
-export interface RelabelingProps {
-  /**
-   * The labels whose values are concatenated.
-   *
-   * @default - none
-   */
-  readonly sourceLabels?: string[];
-
-  /**
-   * The separator between the concatenated values.
-   *
-   * @default ';'
-   */
-  readonly separator?: string;
-
-  /**
-   * The regular expression that the concatenated values must match in full.
-   *
-   * @default '(.*)'
-   */
-  readonly regex?: string;
-
-  /**
-   * The modulus applied to the hash of the concatenated values, for the `hashmod` action.
-   *
-   * @default - none
-   */
-  readonly modulus?: number;
-
-  /**
-   * The label to write the result to.
-   *
-   * @default - none
-   */
-  readonly targetLabel?: string;
-
-  /**
-   * The target label's new value. May refer to capture groups of `regex`.
-   *
-   * @default '$1'
-   */
-  readonly replacement?: string;
-
-  /**
-   * The action to perform.
-   *
-   * @default RelabelAction.REPLACE
-   * @see https://prometheus.io/docs/prometheus/latest/configuration/configuration/#relabel_config
-   */
-  readonly action?: RelabelAction;
-}
-
-/** The action of a relabeling rule. */
-export enum RelabelAction {
-  /** Write `replacement` to the target label if the regex matches. */
-  REPLACE = 'replace',
-  /** Keep only the targets or samples that match. */
-  KEEP = 'keep',
-  /** Drop the targets or samples that match. */
-  DROP = 'drop',
-  /** Keep the targets or samples whose source labels equal the target label. */
-  KEEP_EQUAL = 'keepequal',
-  /** Drop the targets or samples whose source labels equal the target label. */
-  DROP_EQUAL = 'dropequal',
-  /** Write a hash of the source labels, modulo `modulus`, to the target label. */
-  HASH_MOD = 'hashmod',
-  /** Copy the labels whose names match to new names. */
-  LABEL_MAP = 'labelmap',
-  /** Remove the labels whose names match. */
-  LABEL_DROP = 'labeldrop',
-  /** Remove the labels whose names do not match. */
-  LABEL_KEEP = 'labelkeep',
-  /** Write the source labels in lowercase to the target label. */
-  LOWERCASE = 'lowercase',
-  /** Write the source labels in uppercase to the target label. */
-  UPPERCASE = 'uppercase',
-}
+import type { RelabelingProps } from './relabeling';
 
 /**
  * A ServiceMonitor that lets the Prometheus Operator scrape the exporters. Requires the
@@ -140,7 +62,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
 export function serviceMonitor(
   release: Release,
   props: ServiceMonitorProps,
-  { encrypted, authority, exporters }: MetricsSettings,
+  { encrypted, authority, exporters }: ExporterSettings,
 ): ApiObjectProps {
   const interval = durationText(scrapeInterval(props));
   const path = 'metrics.serviceMonitor';

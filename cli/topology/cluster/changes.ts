@@ -5,16 +5,14 @@ import { bytes } from '../../kube';
 import { type RenderedRelease, requestedSize } from '../../release';
 import { size } from '../../terminal';
 import {
-  type Change,
   CONTAINER_PROPS,
   describeLogins,
   differs,
   HEADROOM,
   kubectlAction,
-  type Row,
   replacesPods,
-  type StepType,
 } from '../change';
+import type { Change, Row, StepType } from '../topology';
 import {
   allShards,
   drains,

@@ -12,13 +12,8 @@ import {
 import { counted, type Steps } from '../../terminal';
 import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
 import { SLOT_COUNT, type SlotRange } from './nodes';
-import {
-  type ClusterMember,
-  type ClusterStatus,
-  isMoving,
-  readStatus,
-  type ShardStatus,
-} from './status';
+import type { ClusterMember, ShardStatus } from './observed';
+import { type ClusterStatus, isMoving, readStatus } from './status';
 
 // A helper pod loads one RDB file at a time, and sends each key to the master of its slot. So the
 // backup's shards need not be those of the release, and a plain RDB file is a backup of all slots.

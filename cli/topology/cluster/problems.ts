@@ -2,7 +2,7 @@ import { kubectlLine, ownLine } from '../../command';
 import { type Check, findProblems, isHidden, type Problem } from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
-import type { ClusterObserved, ShardStatus } from './status';
+import type { ClusterObserved, ShardStatus } from './observed';
 
 const NO_MASTER_PAGE = 'operate-shards/a-shard-has-no-master';
 const MANAGER_PAGE = 'operate-shards/the-manager-is-not-ready';

@@ -3,10 +3,12 @@
 import { type Kubectl, unless } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
 import { counted } from '../../terminal';
-import { type Change, type LiveState, listSets, type Pending } from '../change';
+import { listSets } from '../change';
+import type { Change, LiveState, Pending } from '../topology';
 import { isWorking } from './manager';
 import { SLOT_COUNT } from './nodes';
-import { type ClusterStatus, readStatus, type ShardStatus } from './status';
+import type { ShardStatus } from './observed';
+import { type ClusterStatus, readStatus } from './status';
 
 export const managerName = (release: string) => `${release}-manager`;
 

@@ -2,7 +2,8 @@ import { countKeys, formatUsage, isHidden } from '../../release';
 import { counted, size } from '../../terminal';
 import type { Topology } from '../topology';
 import { isBlocked, type ManagerStatus } from './manager';
-import { type ClusterStatus, isOnlyMoving, type ShardStatus } from './status';
+import type { ShardStatus } from './observed';
+import { type ClusterStatus, isOnlyMoving } from './status';
 
 export function summarize(status: ClusterStatus): ReturnType<Topology['summarize']> {
   const { shards, members, manager, slotsToMove, unhealthy } = status;

@@ -14,10 +14,9 @@ import {
   keeps,
   PLACEMENT_PROPS,
   RESTART,
-  type Row,
-  type StepType,
   source,
 } from '../change';
+import type { Row, StepType } from '../topology';
 import { SENTINEL_PORT } from './status';
 
 const masterName = ({ pod, objects }: RenderedRelease) =>

@@ -1,6 +1,6 @@
 import { ownLine } from '../../command';
 import { type Check, findProblems, isHidden, type Problem, scriptCommand } from '../../release';
-import type { SentinelObserved } from './status';
+import type { SentinelObserved } from './observed';
 
 const STANDBY = 'keep-a-standby';
 
