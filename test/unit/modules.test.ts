@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { join } from 'node:path';
 
-// The layout that CONTRIBUTING.md describes: each folder is a module, without cycles, and only a
-// topology's own folder knows that topology.
+// Only a topology's own folder knows that topology. .dependency-cruiser.js checks the imports.
 
 const root = join(__dirname, '..', '..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
@@ -12,44 +11,6 @@ const files = ['lib', 'cli'].flatMap((folder) =>
     .filter((file) => /\.\w+$/.test(file))
     .map((file) => `${folder}/${file}`),
 );
-
-/** Each relative import: the file that has it, and the file that it leads to. */
-const imports = files
-  .filter((file) => file.endsWith('.ts'))
-  .flatMap((from) =>
-    [...read(from).matchAll(/^(?:import|export|\}).* from '(\.[^']*)';/gm)].map(([, path]) => {
-      const target = normalize(join(dirname(from), path));
-      return { from, to: files.includes(`${target}.ts`) ? `${target}.ts` : `${target}/index.ts` };
-    }),
-  )
-  .filter(({ to }) => !/^(data|imports)\//.test(to));
-
-/** The two siblings that an import connects, such as `lib/network` and `lib/server`. */
-function findSiblings({ from, to }: (typeof imports)[number]): [string, string] {
-  const [source, target] = [from.split('/'), to.split('/')];
-  const depth = source.findIndex((name, index) => name !== target[index]) + 1;
-  return [source.slice(0, depth).join('/'), target.slice(0, depth).join('/')];
-}
-
-test('a folder is entered through its index.ts', () => {
-  const bypasses = imports.filter((each) => {
-    const [, target] = findSiblings(each);
-    const doors = [target, `${target}/index.ts`, 'lib/internal.ts'];
-    return files.includes(`${target}/index.ts`) && !doors.includes(each.to);
-  });
-  expect(bypasses).toEqual([]);
-});
-
-test('no folder is part of an import cycle', () => {
-  const edges = imports.map(findSiblings);
-  const leadsBack = (start: string) => {
-    const reached = new Set(edges.filter(([from]) => from === start).map(([, to]) => to));
-    for (const each of reached) for (const [from, to] of edges) if (from === each) reached.add(to);
-    return reached.has(start);
-  };
-  const folders = new Set(edges.flat().filter((name) => !name.endsWith('.ts')));
-  expect([...folders].filter(leadsBack)).toEqual([]);
-});
 
 describe('a shared file', () => {
   /** The topologies, the files that list them, and the importer, which reads other charts. */
@@ -91,15 +52,4 @@ describe('a shared file', () => {
     );
     expect(found).toEqual([]);
   });
-});
-
-test('the library does not import the command line', () => {
-  expect(imports.filter(({ from, to }) => from.startsWith('lib') && to.startsWith('cli'))).toEqual(
-    [],
-  );
-});
-
-test('only its command uses the importer', () => {
-  const users = imports.filter((each) => findSiblings(each)[1] === 'cli/import');
-  expect([...new Set(users.map(({ from }) => from))]).toEqual(['cli/commands/import.ts']);
 });
