@@ -1,7 +1,7 @@
 // `npm run generate [-- STAGE...]`: writes all generated files, or those of some stages.
 
 import { embed } from './package/embed';
-import { runOrExit, write } from './repository';
+import { fail, runOrExit, write } from './repository';
 
 /** In order: a stage reads only the source and what earlier stages wrote. */
 const STAGES: Record<string, () => unknown> = {
@@ -39,7 +39,7 @@ const STAGES: Record<string, () => unknown> = {
 async function generate(wanted: string[]) {
   const names = Object.keys(STAGES);
   const unknown = wanted.find((name) => !names.includes(name));
-  if (unknown) throw new Error(`There is no stage ${unknown}. Stages: ${names.join(', ')}`);
+  if (unknown) fail(`There is no stage ${unknown}. Stages: ${names.join(', ')}`);
   for (const name of names.filter((each) => wanted.length === 0 || wanted.includes(each))) {
     console.time(name);
     await STAGES[name]();

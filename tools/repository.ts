@@ -24,3 +24,8 @@ export function runOrExit(program: string, ...args: string[]) {
   });
   if (status !== 0) process.exit(1);
 }
+
+export function fail(message: string): never {
+  console.error(message);
+  process.exit(1);
+}

@@ -19,7 +19,7 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with: { node-version: 24, cache: npm }
-      - run: npm ci && npm run build
+      - run: npm ci
       - run: node tools/run.js tools/testing/images.ts --behind
 
   newest:

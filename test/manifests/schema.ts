@@ -4,7 +4,7 @@ import Ajv from 'ajv';
 import { parseAllDocuments } from 'yaml';
 import { type Manifest, root } from './releases';
 
-// Made by tools/import/schema.ts from a real API server. Unknown fields are refused everywhere.
+// Made by tools/import/kubernetes.ts from a real API server. Unknown fields are refused everywhere.
 const { kinds, definitions } = JSON.parse(
   readFileSync(join(root, 'imports', 'k8s.schema.json'), 'utf8'),
 );
@@ -42,7 +42,7 @@ function closed(schema: any): any {
 export function faults(object: Manifest): string[] {
   const name = kinds[`${object.apiVersion} ${object.kind}`];
   if (name === undefined)
-    return [`no schema for ${object.apiVersion} ${object.kind}: add it to tools/import/schema.ts`];
+    return [`no schema for ${object.apiVersion} ${object.kind}: add it to tools/import/kubernetes.ts`];
   const validate = ajv.getSchema(
     `kubernetes#/definitions/${encodeURIComponent(name.replaceAll('/', '~1'))}`,
   );

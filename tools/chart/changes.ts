@@ -7,8 +7,10 @@ import { withPaths } from '../docs/links';
 
 const KUBECTL = 'kubectl -n @NAMESPACE@';
 
+type ByStep = Partial<Record<string, string>>;
+
 /** How a step is done without the command line's `apply`. */
-const COMMANDS = {
+const COMMANDS: ByStep = {
   switchover: `Delete the master's pod until \`${KUBECTL} exec @NAME@-0 -- sh /etc/redis/cli.sh ROLE\` says master, or run \`cdk8s-redis-ha switchover @NAME@ -n @NAMESPACE@ --to @NAME@-0\`.`,
   'lower-min-replicas': `\n     for pod in @PODS@; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET min-replicas-to-write @MIN_REPLICAS@; done`,
   'scale-down': `\n     ${KUBECTL} scale statefulset @NAME@ --replicas=@MEMBERS@\n     ${KUBECTL} delete pod @REMOVED_PODS@ --ignore-not-found`,
@@ -20,7 +22,7 @@ const COMMANDS = {
 };
 
 /** The steps that Helm does in another way. */
-const TEXTS = {
+const TEXTS: ByStep = {
   apply: 'Run this `helm upgrade` again, without --wait or --atomic, and add: --set @CONFIRM@',
   'create-secrets': 'If you have named your own Secrets, create the keys that the new pods need.',
   'check-memory':
@@ -31,9 +33,9 @@ const TEXTS = {
 export function describeChanges() {
   const rows = listRows(sentinel).filter(({ steps, instead }) => steps ?? instead);
   const steps = listSteps(sentinel).map(([id, { text }]) => {
-    const command = Object(COMMANDS)[id] ?? '';
+    const command = COMMANDS[id] ?? '';
     const space = /^\w/.test(command) ? ' ' : '';
-    return { id, text: withPaths(`${Object(TEXTS)[id] ?? text}${space}${command}`) };
+    return { id, text: withPaths(`${TEXTS[id] ?? text}${space}${command}`) };
   });
   const entries = rows.map(({ id, title, why, steps: ids, instead }) => [
     id,

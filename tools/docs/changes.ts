@@ -1,6 +1,7 @@
 // Generates docs/reference/changes.md from the table of changes that `diff` uses.
 
 import { listRows, listSteps, ROLLOUT, rowVerdict } from '../../cli/operations/diff';
+import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
 import { anchor, linked, withPaths } from './links';
@@ -32,8 +33,7 @@ In the lists of settings, \`a.{b,c}\` means \`a.b\` and \`a.c\`.
 
 const VERDICTS = { rolls: 'Rolling update', steps: 'Extra steps', impossible: 'Not possible' };
 
-/** @param {Row} row */
-const verdictText = (row) => (row.keepsMembers ? 'No restart' : VERDICTS[rowVerdict(row)]);
+const verdictText = (row: Row) => (row.keepsMembers ? 'No restart' : VERDICTS[rowVerdict(row)]);
 
 const ALL_RESOURCES = /\{cpuRequest,.*\}/;
 
@@ -55,12 +55,11 @@ ${cluster.dataTransfer} To turn a \`Redis\` into a \`RedisCluster\`, ${cluster.c
 
 const RESTART = 'Steps for a full restart';
 
-/** Breaks lines at 100 columns, but not inside code or a link. @param {string} text */
-function wrapped(text) {
+/** Breaks lines at 100 columns, but not inside code or a link. */
+function wrapped(text: string) {
   return text.replaceAll(/^.{101,}$/gm, (line) => {
     const indent = ' '.repeat(/^(\d+\.|-) /.exec(line)?.[0].length ?? 0);
-    /** @type {string[]} */
-    const lines = [];
+    const lines: string[] = [];
     for (const [word] of line.matchAll(/(`[^`]*`|\[[^\]]*\]|\S)+/g)) {
       const last = lines.length - 1;
       if (last >= 0 && lines[last].length + word.length < 100) lines[last] += ` ${word}`;
@@ -70,10 +69,7 @@ function wrapped(text) {
   });
 }
 
-/** @typedef {import('../../cli/topology').Row} Row */
-
-/** @param {Row} row */
-const stepList = (row) =>
+const stepList = (row: Row) =>
   listSteps(TABLE.includes(row) ? sentinel : cluster)
     .filter(([id]) => row.steps && [...row.steps, 'apply', 'wait'].includes(id))
     .map(([, { text }], index) => `${index + 1}. ${text}`)
@@ -84,8 +80,7 @@ const [restartSteps] = TABLE.map(stepList).filter((list) =>
   list.includes(ROLLOUT['restart-all'].text),
 );
 
-/** @param {Row} row */
-function section(row) {
+function section(row: Row) {
   const list = stepList(row);
   const steps =
     list === restartSteps
@@ -100,8 +95,7 @@ function section(row) {
   ].filter((paragraph) => paragraph !== '');
 }
 
-/** @param {Row[]} rows */
-const overview = (rows) =>
+const overview = (rows: Row[]) =>
   [
     '| Change | Verdict |',
     '|---|---|',
@@ -109,7 +103,7 @@ const overview = (rows) =>
   ].join('\n');
 
 export function renderChanges() {
-  const format = (/** @type {string[]} */ texts) => texts.map(withPaths).map(linked).map(wrapped);
+  const format = (texts: string[]) => texts.map(withPaths).map(linked).map(wrapped);
   const parts = [
     wrapped(INTRODUCTION.replaceAll(/(?<=\S)\n(?=\S)/g, ' ')),
     overview(TABLE),

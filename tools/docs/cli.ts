@@ -1,12 +1,7 @@
-// docs/reference/cli.md: the help of every command, as the built command line prints it. Options
+// docs/reference/cli.md: the help of every command, as the command line prints it. Options
 // that several commands share are listed once.
 
-import { execFileSync } from 'node:child_process';
-import { bundle } from '../package/bundle';
-
-const program = `${__dirname}/../../build/cli.js`;
-require('node:fs').mkdirSync(`${__dirname}/../../build`, { recursive: true });
-bundle(program);
+import { run } from '../../cli';
 
 const INTRODUCTION = `# Command line
 
@@ -44,35 +39,32 @@ const SHARED = [
   },
 ];
 
-/**
- * The help of a command and of its subcommands.
- *
- * @param {string[]} words
- * @returns {{ words: string[], help: string, isGroup: boolean }[]}
- */
-function commands(words) {
-  const help = execFileSync(process.execPath, [program, ...words, '--help'], { encoding: 'utf8' });
+interface Help {
+  readonly words: string[];
+  readonly help: string;
+  readonly isGroup: boolean;
+}
+
+/** The help of a command and of its subcommands. */
+async function collectHelp(words: string[]): Promise<Help[]> {
+  const { output: help = '' } = await run([...words, '--help']);
   const names = [...help.matchAll(/^ {2}(?!help |shell )([a-z]+) {2,}[A-Z]/gm)].map(
     ([, name]) => name,
   );
-  return [
-    { words, help, isGroup: names.length > 0 },
-    ...names.flatMap((name) => commands([...words, name])),
-  ];
+  const below = await Promise.all(names.map((name) => collectHelp([...words, name])));
+  return [{ words, help, isGroup: names.length > 0 }, ...below.flat()];
 }
 
-/** @param {string} text */
-const block = (text) => `\`\`\`text\n${text}\`\`\``;
+const block = (text: string) => `\`\`\`text\n${text}\`\`\``;
 
-/** @param {string} help */
-const withoutShared = (help) =>
+const withoutShared = (help: string) =>
   SHARED.reduce((text, { line }) => text.replace(line, ''), help)
     .replace(/\nGlobal Options:\n( .*\n)*/, '')
     .replace(/^ {2}-h, --help .*\n/m, '')
     .replaceAll(/^(Arguments|Options):\n\n/gm, '');
 
-export function renderCli() {
-  const [main, ...rest] = commands([]);
+export async function renderCli() {
+  const [main, ...rest] = await collectHelp([]);
   const leaves = rest.filter(({ isGroup }) => !isGroup);
   const rows = SHARED.map(({ line, row }) => {
     const having = leaves.filter(({ help }) => line.test(help));

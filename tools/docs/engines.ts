@@ -2,10 +2,9 @@
 
 import { Engine } from '../../lib';
 import { IMAGES } from '../../lib/core';
-import { LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
+import { type EngineLine, LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
 
-/** @type {{ [family: string]: string }} */
-const TITLES = { redis: 'Redis', valkey: 'Valkey' };
+const TITLES: { [family: string]: string } = { redis: 'Redis', valkey: 'Valkey' };
 
 const INTRODUCTION = `# Engine versions
 
@@ -45,12 +44,11 @@ Redis 8.8 and later are supported until six months after the next minor version 
 the vendor announces a later date. For licenses, see
 [Redis or Valkey?](../explanation/choose-an-engine.md)`;
 
-/** @param {string} family @param {string} line */
-const createEngine = (family, line) =>
+const createEngine = (family: string, line: string) =>
   family === 'redis' ? Engine.redis(line) : Engine.valkey(line);
 
-/** The newest lines whose data an engine reads, of each family. @param {Engine} engine */
-function readBy(engine) {
+/** The newest lines whose data an engine reads, of each family. */
+function readBy(engine: Engine) {
   return ['redis', 'valkey']
     .flatMap((family) => {
       const lines = LINES.filter((line) => line.family === family).map(
@@ -62,8 +60,7 @@ function readBy(engine) {
     .join(', ');
 }
 
-/** @param {import('../../lib/server/engine/versions').EngineLine} line */
-function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }) {
+function row({ family, major, minor, fixedIn, securePatch = fixedIn, support }: EngineLine) {
   const line = `${major}.${minor}`;
   const fixed = fixedIn === undefined ? 'Not fixed' : `${line}.${fixedIn}`;
   const until = support === 'ended' ? 'Ended' : (support ?? 'No date published');

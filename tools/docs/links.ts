@@ -1,30 +1,22 @@
 // Turns the paths of pages in docstrings and messages into links, for a page in docs/reference/.
 
-import fs from 'node:fs';
-import path from 'node:path';
 import { readPages } from '../package/embed';
+import { read } from '../repository';
 
-/** @param {string} title */
-export const anchor = (title) =>
+export const anchor = (title: string) =>
   title
     .toLowerCase()
     .replaceAll(/[^\w -]/g, '')
     .replaceAll(' ', '-');
 
-/**
- * The heading that has this anchor, or the title of the page.
- *
- * @param {string} page
- * @param {string} [id]
- */
-function findHeading(page, id) {
-  const text = fs.readFileSync(path.join(__dirname, '../..', 'docs', page), 'utf8');
+/** The heading that has this anchor, or the title of the page. */
+function findHeading(page: string, id?: string) {
+  const text = read(`docs/${page}`);
   const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading]) => heading);
   return headings.find((heading) => anchor(heading) === id) ?? headings[0];
 }
 
-/** @param {string} text */
-export const linked = (text) =>
+export const linked = (text: string) =>
   text.replaceAll(
     /docs\/(([\w/-]+\.md)(?:#([\w-]+))?)/g,
     (_, target, page, id) => `[${findHeading(page, id)}](../${target})`,
@@ -32,8 +24,8 @@ export const linked = (text) =>
 
 const PAGES = readPages();
 
-/** Replaces each command that prints a page with the page's path. @param {string} text */
-export const withPaths = (text) =>
+/** Replaces each command that prints a page with the page's path. */
+export const withPaths = (text: string) =>
   text.replaceAll(
     /`npx \S+ docs ([\w-]+)\/?([\w-]*)`/g,
     (_, name, id) => `docs/${PAGES[name].path}${id && `#${id}`}`,

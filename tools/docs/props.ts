@@ -6,10 +6,9 @@
 // Inherited props are listed once, in the section of the base struct. Tags: @default, @constraint,
 // @see.
 
+import type * as spec from '@jsii/spec';
 import { allProps, inSourceOrder, library, types } from '../props/assembly';
 import { linked } from './links';
-
-/** @typedef {import('../props/assembly').Item} Item */
 
 const MAIN = `${library}.RedisProps`;
 const CLUSTER = `${library}.RedisClusterProps`;
@@ -40,20 +39,18 @@ const SELF_EXPLANATORY = new Set(
  */
 const TABLE = /^\|.*/ms;
 
-/**
- * A type as in TypeScript. A type of this library gets a section.
- *
- * @param {Item} type
- * @returns {string}
- */
-function typeText({ primitive, union, collection, fqn = '' }) {
-  if (primitive) return primitive;
-  if (union) return union.types.map(typeText).join(' | ');
-  if (collection?.kind === 'array') {
-    const element = typeText(collection.elementtype);
-    return collection.elementtype.union ? `(${element})[]` : `${element}[]`;
+/** A type as in TypeScript. A type of this library gets a section. */
+function typeText(type: spec.TypeReference): string {
+  if ('primitive' in type) return type.primitive;
+  if ('union' in type) return type.union.types.map(typeText).join(' | ');
+  if ('intersection' in type) return type.intersection.types.map(typeText).join(' & ');
+  if ('collection' in type) {
+    const { kind, elementtype } = type.collection;
+    const element = typeText(elementtype);
+    if (kind === 'map') return `Record<string, ${element}>`;
+    return 'union' in elementtype ? `(${element})[]` : `${element}[]`;
   }
-  if (collection) return `Record<string, ${typeText(collection.elementtype)}>`;
+  const { fqn } = type;
   // The structs of Kubernetes are in a submodule.
   const name = fqn.slice(fqn.indexOf('.') + 1);
   const isOwn = fqn in types && !name.includes('.') && !/^I[A-Z]/.test(name);
@@ -61,58 +58,62 @@ function typeText({ primitive, union, collection, fqn = '' }) {
   return name;
 }
 
-/** The text of a cell of a table, in one line. @param {string} text */
-const cell = (text) =>
+/** The name of a type or of its elements; empty for a primitive or a union. */
+function elementFqn(type: spec.TypeReference): string {
+  if ('collection' in type) return elementFqn(type.collection.elementtype);
+  return 'fqn' in type ? type.fqn : '';
+}
+
+const structOf = (fqn: string) => types[fqn] as spec.InterfaceType;
+
+/** The text of a cell of a table, in one line. */
+const cell = (text: string) =>
   text
     .replace(/\s+/g, ' ')
     .replace(/(?<!\\)\|/g, '\\|')
     .trim();
 
-/** @param {Item} item */
-const description = ({ docs: { summary = '', remarks = '' } }) =>
+const description = ({ docs: { summary = '', remarks = '' } = {} }: spec.Documentable) =>
   linked(cell(`${summary} ${remarks.replace(TABLE, '')}`));
 
-/** @param {Item[]} items */
-const names = (items) => items.map(({ name }) => `\`${name}\``).join(', ');
+const names = (items: { name: string }[]) => items.map(({ name }) => `\`${name}\``).join(', ');
 
-/** @param {string} text @param {string} fqn */
-const linkTo = (text, fqn) => `[\`${text}\`](#${types[fqn].name.toLowerCase()})`;
+const linkTo = (text: string, fqn: string) => `[\`${text}\`](#${types[fqn].name.toLowerCase()})`;
 
-/** The default of a prop: a value, or a dash and a sentence. @param {Item} prop */
-function defaultText({ optional, docs }) {
+/** The default of a prop: a value, or a dash and a sentence. */
+function defaultText({ optional, docs = {} }: spec.Property) {
   if (docs.default === undefined) return optional ? '' : 'required';
   return docs.default.startsWith('- ') ? cell(docs.default.slice(2)) : `\`${cell(docs.default)}\``;
 }
 
-/** @param {Item} prop @param {number} index @param {Item[]} props */
-function propRow(prop, index, props) {
-  const { see, custom } = prop.docs;
+function propRow(prop: spec.Property, index: number, props: spec.Property[]) {
+  const { see, custom } = prop.docs ?? {};
   // A link to the page about the same setting of the server or of Kubernetes, once in each table.
-  const isFirst = props.findIndex(({ docs }) => docs.see === see) === index;
+  const isFirst = props.findIndex(({ docs }) => docs?.see === see) === index;
   const link = see && isFirst ? ` See [${new URL(see).host}](${see}).` : '';
   const text = cell(typeText(prop.type));
-  const { fqn } = prop.type.collection?.elementtype ?? prop.type;
+  const fqn = elementFqn(prop.type);
   const type = sections.has(fqn) ? linkTo(text, fqn) : `\`${text}\``;
-  const values = SELF_EXPLANATORY.has(fqn) ? ` Values: ${names(types[fqn].members)}.` : '';
+  const values = SELF_EXPLANATORY.has(fqn)
+    ? ` Values: ${names((types[fqn] as spec.EnumType).members)}.`
+    : '';
   const constraint = cell(custom?.constraint ?? '');
   const about = description(prop) + values + link;
   return `| \`${prop.name}\` | ${type} | ${linked(defaultText(prop))} | ${constraint} | ${about} |`;
 }
 
-/** @param {Item} method */
-function signature({ name, parameters = [] }) {
+function signature({ name, parameters = [] }: spec.Method) {
   const list = parameters.map(
-    (/** @type {Item} */ each) =>
-      `${each.name}${each.optional ? '?' : ''}: ${cell(typeText(each.type))}`,
+    (each) => `${each.name}${each.optional ? '?' : ''}: ${cell(typeText(each.type))}`,
   );
   return `${name}(${list.join(', ')})`;
 }
 
-/** The props from each struct that this one extends. @param {Item} struct @returns {string[]} */
-function inherited({ interfaces = [] }) {
-  return interfaces.flatMap((/** @type {string} */ fqn) => {
+/** The props from each struct that this one extends. */
+function inherited({ interfaces = [] }: spec.InterfaceType): string[] {
+  return interfaces.flatMap((fqn) => {
     sections.add(fqn);
-    const base = types[fqn];
+    const base = structOf(fqn);
     return [
       `${names(inSourceOrder(base.properties))} (see ${linkTo(base.name, fqn)})`,
       ...inherited(base),
@@ -120,8 +121,7 @@ function inherited({ interfaces = [] }) {
   });
 }
 
-/** @param {Item[]} props */
-const propTable = (props) =>
+const propTable = (props: spec.Property[]) =>
   [
     '| Prop | Type | Default | Constraint | Description |',
     '|---|---|---|---|---|',
@@ -130,9 +130,9 @@ const propTable = (props) =>
 
 /** Only the props whose type or constraint is not already in the main table get a row. */
 function clusterParts() {
-  const [main, all] = [MAIN, CLUSTER].map((fqn) => allProps(types[fqn]));
-  const key = (/** @type {Item} */ { name, type, docs }) =>
-    JSON.stringify([name, type, docs.custom?.constraint]);
+  const [main, all] = [MAIN, CLUSTER].map((fqn) => allProps(structOf(fqn)));
+  const key = ({ name, type, docs }: spec.Property) =>
+    JSON.stringify([name, type, docs?.custom?.constraint]);
   const shared = all.filter((prop) => main.map(key).includes(key(prop)));
   const missing = main.filter(({ name }) => !all.some((prop) => prop.name === name));
   return [
@@ -143,8 +143,7 @@ function clusterParts() {
   ];
 }
 
-/** @param {Item} struct */
-function structParts(struct) {
+function structParts(struct: spec.InterfaceType) {
   if (struct.fqn === CLUSTER) return clusterParts();
   const isMain = struct.fqn === MAIN;
   const props = isMain ? allProps(struct) : inSourceOrder(struct.properties);
@@ -152,25 +151,28 @@ function structParts(struct) {
   return [
     isMain || !struct.interfaces ? '' : `Inherited props: ${inherited(struct).join('; ')}.`,
     table,
-    ...props.map(({ docs }) => TABLE.exec(docs.remarks ?? '')?.[0] ?? ''),
+    ...props.map(({ docs }) => TABLE.exec(docs?.remarks ?? '')?.[0] ?? ''),
   ];
 }
 
-/** @param {Item} type */
-function choiceTable({ name, members, methods = [], properties = [] }) {
-  const factories = [...methods, ...properties].filter((member) => member.static);
-  const rows = (members ?? inSourceOrder(factories)).map((/** @type {Item} */ each) => {
-    const choice = `${name}.${each.returns ? signature(each) : each.name}`;
+function listChoices(type: spec.ClassType | spec.EnumType): (spec.EnumMember | spec.Method)[] {
+  if (type.kind === 'enum') return type.members;
+  const { methods = [], properties = [] } = type;
+  return inSourceOrder([...methods, ...properties].filter((member) => member.static));
+}
+
+function choiceTable(owner: spec.ClassType | spec.EnumType) {
+  const rows = listChoices(owner).map((each: spec.Method) => {
+    const choice = `${owner.name}.${each.returns ? signature(each) : each.name}`;
     const links = (each.parameters ?? [])
-      .filter((/** @type {Item} */ { type }) => sections.has(type.fqn))
-      .map((/** @type {Item} */ { type }) => ` See ${linkTo(typeText(type), type.fqn)}.`);
+      .filter(({ type }) => sections.has(elementFqn(type)))
+      .map(({ type }) => ` See ${linkTo(typeText(type), elementFqn(type))}.`);
     return `| \`${choice}\` | ${description(each)}${links.join('')} |`;
   });
   return ['| Choice | Description |', '|---|---|', ...rows].join('\n');
 }
 
-/** @param {string} fqn */
-function section(fqn) {
+function section(fqn: string) {
   const type = types[fqn];
   const parts = type.kind === 'interface' ? structParts(type) : [choiceTable(type)];
   return [`## ${type.name}`, description(type), ...parts]

@@ -1,24 +1,18 @@
-// Generates test/manifests/schema/kubernetes.json from a running Kubernetes: the schemas of the
-// kinds that the manifests tier checks, with all referenced schemas, without descriptions, and
-// without unknown fields.
-//
-//   KUBECONFIG=... node tools/run.js tools/import/schema.ts
-//
-// Run it by hand for a new kind or a newer Kubernetes. The file is committed, because no npm
-// package contains these schemas.
+// Turns the OpenAPI definitions of Kubernetes into JSON schemas for manifests: without
+// descriptions, and closed to unknown fields.
 
-import fs from 'node:fs';
-import path from 'node:path';
-import { getRaw } from './kubectl';
-
-/** The kinds by their API. */
-const KINDS = {
-  'api/v1': ['ConfigMap', 'Service'],
-  'apis/apps/v1': ['Deployment', 'StatefulSet'],
-  'apis/batch/v1': ['Job'],
-  'apis/networking.k8s.io/v1': ['NetworkPolicy'],
-  'apis/policy/v1': ['PodDisruptionBudget'],
-};
+export interface Schema {
+  $ref?: string;
+  description?: string;
+  type?: string | string[];
+  enum?: string[];
+  oneOf?: { type: string }[];
+  items?: Schema;
+  properties?: Record<string, Schema>;
+  required?: string[];
+  additionalProperties?: Schema | false;
+  'x-kubernetes-group-version-kind'?: { group: string; version: string; kind: string }[];
+}
 
 /** The fields of ObjectMeta that only the cluster writes. A manifest must not contain them. */
 const SERVER_SIDE = [
@@ -31,92 +25,35 @@ const SERVER_SIDE = [
   'uid',
 ];
 
-/** @typedef {{ [key: string]: any }} Schema */
+/** The schemas of these definitions, and of all that they refer to. */
+export function collectSchemas(definitions: Record<string, Schema>, roots: string[]) {
+  const names = new Set(roots);
 
-/** @type {Schema} */
-const source = {};
-/** @type {Schema} */
-const kinds = {};
-for (const [api, wanted] of Object.entries(KINDS)) {
-  const { schemas } = getRaw(`/openapi/v3/${api}`).components;
-  Object.assign(source, schemas);
-  for (const kind of wanted) {
-    const [name, schema] = /** @type {[string, Schema]} */ (
-      Object.entries(schemas).find(
-        ([, { 'x-kubernetes-group-version-kind': [gvk] = [{}] }]) => gvk.kind === kind,
-      )
-    );
-    const { group, version } = schema['x-kubernetes-group-version-kind'][0];
-    kinds[`${group === '' ? '' : `${group}/`}${version} ${kind}`] = name;
+  function close(schema: Schema, unwanted: string[] = []): Schema {
+    const { $ref, type, oneOf, items, additionalProperties, properties, required } = schema;
+    if ($ref) {
+      names.add($ref.replace('#/definitions/', ''));
+      return { $ref };
+    }
+    if (oneOf) return { type: oneOf.map((one) => one.type) };
+    if (items) return { type, items: close(items) };
+    if (additionalProperties) return { type, additionalProperties: close(additionalProperties) };
+    if (!properties) return { type, enum: schema.enum };
+    const fields = Object.entries(properties)
+      .filter(([name]) => !unwanted.includes(name))
+      .map(([name, field]) => [name, close(field)]);
+    return { type, properties: Object.fromEntries(fields), required, additionalProperties: false };
   }
-}
 
-/** @type {Schema} */
-const definitions = {};
-for (const name of Object.values(kinds)) keep(name);
-
-/** @param {string} name */
-function keep(name) {
-  if (name in definitions) return;
-  definitions[name] = {};
-  definitions[name] = strict(source[name], name.split('.').pop());
+  const schemas = new Map<string, Schema>();
+  // The iteration reaches the names that it adds.
+  for (const name of names) {
+    // An object's own status. A pod failure policy has a field of that name, too.
+    const status = definitions[name].properties?.metadata ? ['status'] : [];
+    schemas.set(
+      name,
+      close(definitions[name], name.endsWith('.ObjectMeta') ? SERVER_SIDE : status),
+    );
+  }
+  return Object.fromEntries([...names].sort().map((name) => [name, schemas.get(name)]));
 }
-
-/**
- * The schema of a manifest.
- *
- * @param {Schema} schema
- * @param {string} [kind]
- * @returns {Schema}
- */
-function strict(schema, kind = '') {
-  if (schema.$ref) return reference(schema.$ref);
-  // The schema wraps a reference with a default or a description in allOf.
-  if (schema.allOf) return reference(schema.allOf[0].$ref);
-  if (schema.oneOf) return { type: schema.oneOf.map((/** @type {Schema} */ one) => one.type) };
-  if (schema.type === 'array') return { type: 'array', items: strict(schema.items) };
-  if (schema.type !== 'object')
-    return { type: schema.type, ...(schema.enum && { enum: schema.enum }) };
-  if (schema.additionalProperties)
-    return { type: 'object', additionalProperties: strict(schema.additionalProperties) };
-  if (!schema.properties) return { type: 'object' };
-  const unwanted = new Set(['status', ...(kind === 'ObjectMeta' ? SERVER_SIDE : [])]);
-  const properties = Object.entries(schema.properties).filter(([name]) => !unwanted.has(name));
-  return {
-    type: 'object',
-    properties: Object.fromEntries(properties.map(([name, property]) => [name, strict(property)])),
-    ...(schema.required && { required: schema.required }),
-    additionalProperties: false,
-  };
-}
-
-/** @param {string} ref */
-function reference(ref) {
-  const name = /** @type {string} */ (ref.split('/').pop());
-  keep(name);
-  return { $ref: `#/definitions/${name}` };
-}
-
-const version = getRaw('/version').gitVersion;
-const sorted = Object.fromEntries(
-  Object.entries(definitions).sort(([one], [other]) => (one < other ? -1 : 1)),
-);
-const file = path.join(
-  path.join(__dirname, '../..'),
-  'test',
-  'manifests',
-  'schema',
-  'kubernetes.json',
-);
-const lines = Object.entries(sorted).map(
-  ([name, definition]) => ` ${JSON.stringify(name)}: ${JSON.stringify(definition)}`,
-);
-const text = `{
-"kubernetes": ${JSON.stringify(version)},
-"kinds": ${JSON.stringify(kinds)},
-"definitions": {
-${lines.join(',\n')}
-}
-}
-`;
-fs.writeFileSync(file, text);

@@ -1,4 +1,4 @@
-// `npm run import:servers`: generates data/servers.ts, the directives, commands and ACL
+// `npm run import:servers`: records the directives, commands and ACL
 // categories of each engine line, by probing the real servers in TEST_ENGINES.
 //
 // A line that is in the table but not in TEST_ENGINES keeps its entries, so adding a line takes
@@ -9,11 +9,20 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { SERVERS } from '../../data/servers';
+import { write } from '../repository';
 
-const file = path.join(path.join(__dirname, '../..'), 'imports', 'servers.ts');
+/** By kind and name, a value, which is empty where only the name counts. */
+type Entries = Record<string, Record<string, string>>;
 
-/** @typedef {{ [kind: string]: { [name: string]: string } }} Entries */
-/** @typedef {{ server: string, cli: string, folder: string }} Programs */
+interface Programs {
+  readonly server: string;
+  readonly cli: string;
+  readonly folder: string;
+}
+
+/** The parts of an entry in the reply to COMMAND: name, flags, ACL categories and subcommands. */
+type Command = { 0: string; 2: string[]; 6: string[]; 9: Command[] };
 
 /** The library refuses these families, and which of them exist depends on the build. */
 const LEFT_OUT = /^(tls|cluster|rdma)-/;
@@ -31,25 +40,17 @@ const OBSOLETE = [
 /**
  * The error with which a server rejects one line of its config file; undefined if it accepts it.
  * Without a port, a server exits after it has loaded the file.
- *
- * @param {Programs} programs @param {string} line
  */
-function rejection({ server, folder }, line) {
+function rejection({ server, folder }: Programs, line: string) {
   const input = `port 0\n${line}\n`;
   const run = spawnSync(server, ['-'], { cwd: folder, input, encoding: 'utf8', timeout: 3000 });
   const output = run.stdout + run.stderr;
   return output.includes('not listen anywhere') ? undefined : output;
 }
 
-/**
- * The type of a directive, from the errors for invalid values.
- *
- * @param {Programs} programs
- * @param {string} name
- */
-function probeType(programs, name) {
-  /** @param {string[]} values */
-  const range = (...values) => {
+/** The type of a directive, from the errors for invalid values. */
+function probeType(programs: Programs, name: string) {
+  const range = (...values: string[]) => {
     for (const value of values) {
       const error = rejection(programs, `${name} ${value}`) ?? '';
       const [, minimum, maximum] = /between (-?\d+) and (-?\d+) inclusive/.exec(error) ?? [];
@@ -71,36 +72,33 @@ function probeType(programs, name) {
   return `flags ${letters.filter((each) => !rejection(programs, `${name} ${each}`)).join('')}`;
 }
 
-/** What a running server reports about itself. @param {Programs} programs */
-async function inventory({ server, cli, folder }) {
+/** What a running server reports about itself. */
+async function inventory({ server, cli, folder }: Programs) {
   const socket = path.join(folder, 'socket');
   const child = spawn(server, ['--port', '0', '--unixsocket', socket], {
     cwd: folder,
     stdio: 'ignore',
   });
-  /** @param {string[]} command */
-  const ask = (...command) =>
+  const ask = (...command: string[]) =>
     JSON.parse(execFileSync(cli, ['-s', socket, '-2', '--json', ...command], { encoding: 'utf8' }));
   try {
     for (let tries = 0; !fs.existsSync(socket) && tries < 200; tries += 1) await sleep(50);
     // `*` leaves out hidden directives. They answer to their exact name, which is in the binary.
     const words = fs.readFileSync(server, 'latin1').match(/(?<=\0)[a-z]+(-[a-z0-9]+)+(?=\0)/g);
-    /** @type {string[]} */
-    const settings = ask('CONFIG', 'GET', '*', ...new Set(words));
+    const settings: string[] = ask('CONFIG', 'GET', '*', ...new Set(words));
+    const commands: Command[] = ask('COMMAND');
+    const categories: string[] = ask('ACL', 'CAT');
     return {
       names: settings.filter((_, index) => index % 2 === 0),
-      /** @type {any[][]} */
-      commands: ask('COMMAND').flatMap((/** @type {any[]} */ each) => [each, ...each[9]]),
-      /** @type {string[]} */
-      categories: ask('ACL', 'CAT'),
+      commands: commands.flatMap((each) => [each, ...each[9]]),
+      categories,
     };
   } finally {
     child.kill('SIGKILL');
   }
 }
 
-/** @param {Programs} programs @returns {Promise<Entries>} */
-async function probe(programs) {
+async function probe(programs: Programs): Promise<Entries> {
   const { names, commands, categories } = await inventory(programs);
   const obsolete = OBSOLETE.filter(
     (name) => !names.includes(name) && !rejection(programs, `${name} yes`),
@@ -108,13 +106,12 @@ async function probe(programs) {
   const directives = [...names, ...obsolete].filter(
     (name) => !LEFT_OUT.test(name) && !name.includes('slave'),
   );
-  /** @param {(command: any[]) => boolean} test @param {(command: any[]) => string} value */
-  const table = (test, value = () => '') =>
+  const table = (test: (command: Command) => boolean, value = (_: Command) => '') =>
     Object.fromEntries(commands.filter(test).map((each) => [each[0].toLowerCase(), value(each)]));
   return {
     directives: Object.fromEntries(directives.map((name) => [name, probeType(programs, name)])),
-    commands: table(([, , flags]) => !flags.includes('module')),
-    moduleCommands: table(([, , flags]) => flags.includes('module')),
+    commands: table(({ 2: flags }) => !flags.includes('module')),
+    moduleCommands: table(({ 2: flags }) => flags.includes('module')),
     categories: Object.fromEntries(categories.map((name) => [name, ''])),
     dangerous: table(
       (each) => each[6].includes('@dangerous'),
@@ -123,13 +120,10 @@ async function probe(programs) {
   };
 }
 
-/** The entries of each line in the committed table. @returns {Map<string, Entries>} */
-function committed() {
-  const lines = new Map();
-  const text = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '= [];';
-  for (const { lines: names, ...kinds } of JSON.parse(
-    text.slice(text.indexOf('= [') + 2, text.lastIndexOf(';')),
-  )) {
+/** The entries of each line in the committed table. */
+function readCommitted() {
+  const lines = new Map<string, Entries>();
+  for (const { lines: names, ...kinds } of SERVERS) {
     for (const line of names.split(' ')) {
       const entries = lines.get(line) ?? {};
       for (const [kind, listed] of Object.entries(kinds)) {
@@ -145,51 +139,29 @@ function committed() {
   return lines;
 }
 
-/**
- * Groups the entries by the lines that have them, so that each is written once.
- *
- * @param {Map<string, Entries>} lines
- */
-function grouped(lines) {
-  /** @type {Map<string, string[]>} */
-  const owners = new Map();
+/** Groups the entries by the lines that have them, so that each is written once. */
+function groupByLines(lines: Map<string, Entries>) {
+  const owners: Map<string, string[]> = new Map();
   for (const line of [...lines.keys()].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })))
     for (const [kind, entries] of Object.entries(lines.get(line) ?? {}))
       for (const [name, value] of Object.entries(entries)) {
         const entry = [kind, name, value].join('\t');
         owners.set(entry, [...(owners.get(entry) ?? []), line]);
       }
-  /** @type {Map<string, any>} */
-  const groups = new Map();
+  const groups: Map<string, Record<string, string | object>> = new Map();
   for (const entry of [...owners.keys()].sort()) {
     const [kind, name, value] = entry.split('\t');
     const key = owners.get(entry)?.join(' ') ?? '';
     const group = groups.get(key) ?? { lines: key };
     if (value === '') group[kind] = group[kind] ? `${group[kind]} ${name}` : name;
-    else group[kind] = { ...group[kind], [name]: value };
+    else group[kind] = { ...(group[kind] as object), [name]: value };
     groups.set(key, group);
   }
   return [...groups.keys()].sort().map((key) => groups.get(key));
 }
 
-const HEAD = `// What the real servers accept: generated by tools/import/servers.ts. Do not edit.
-
-/** What some engine lines have in common. Lists are separated by spaces. */
-export interface ServerCapabilities {
-  readonly lines: string;
-  /** The type of each directive, followed by its range or its values. */
-  readonly directives?: { readonly [name: string]: string };
-  readonly commands?: string;
-  /** The commands of built-in modules, which do not exist yet while the config file is read. */
-  readonly moduleCommands?: string;
-  readonly categories?: string;
-  /** The ACL categories of each command in \`@dangerous\`. */
-  readonly dangerous?: { readonly [command: string]: string };
-}
-`;
-
-async function main() {
-  const lines = committed();
+export async function importServers() {
+  const lines = readCommitted();
   for (const entry of (process.env.TEST_ENGINES ?? '').split(',').filter(Boolean)) {
     const [line, from] = entry.split('=').map((part) => part.trim());
     const [family] = line.split('-');
@@ -202,11 +174,5 @@ async function main() {
     }
     console.log(`probed ${line}`);
   }
-  const table = JSON.stringify(grouped(lines), undefined, 2);
-  fs.writeFileSync(
-    file,
-    `${HEAD}\nexport const SERVERS: readonly ServerCapabilities[] = ${table};\n`,
-  );
+  write('data/generated/servers.json', `${JSON.stringify(groupByLines(lines), undefined, 2)}\n`);
 }
-
-main();

@@ -12,7 +12,7 @@ import { SENTINEL_ENDPOINT } from '../../lib/sentinel/monitoring/metrics';
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of Grafana
 const SOURCE = { type: 'prometheus', uid: '${datasource}' };
-const of = (/** @type {string} */ job, /** @type {string} */ endpoint) =>
+const of = (job: string, endpoint: string) =>
   `namespace="$namespace",job="\${release}-${job}",endpoint="${endpoint}"`;
 const REDIS = of('metrics', REDIS_ENDPOINT);
 const SENTINEL = of('metrics', SENTINEL_ENDPOINT);
@@ -20,25 +20,22 @@ const PROXY = of('proxy-metrics', REDIS_ENDPOINT);
 
 const SHARD = `${REDIS},pod=~"\${release}-shard\${shard}-[0-9]+"`;
 
-const rate = (/** @type {string} */ metric, members = REDIS) =>
-  `rate(${metric}{${members}}[$__rate_interval])`;
+const rate = (metric: string, members = REDIS) => `rate(${metric}{${members}}[$__rate_interval])`;
 const HITS = `sum(${rate('redis_keyspace_hits_total')})`;
 const RED = '#c4162a';
 const GREEN = '#37872d';
 const BLUE = '#3274d9';
 
-const query = (/** @type {string} */ expression, legend = '') =>
+const query = (expression: string, legend = '') =>
   new prometheus.DataqueryBuilder().expr(expression).legendFormat(legend).datasource(SOURCE);
 
-/**
- * A panel with lines over time.
- *
- * @param {string} title
- * @param {string} description
- * @param {string} unit
- * @param {[expression: string, legend: string][]} queries
- */
-function lines(title, description, unit, queries) {
+/** A panel with lines over time. */
+function lines(
+  title: string,
+  description: string,
+  unit: string,
+  queries: [expression: string, legend: string][],
+) {
   const panel = new timeseries.PanelBuilder()
     .title(title)
     .description(description)
@@ -53,25 +50,19 @@ function lines(title, description, unit, queries) {
   return panel;
 }
 
-/**
- * The same, as steps: for numbers that change at once.
- *
- * @param {Parameters<typeof lines>} parameters
- */
-const steps = (...parameters) =>
+/** The same, as steps: for numbers that change at once. */
+const steps = (...parameters: Parameters<typeof lines>) =>
   lines(...parameters)
     .lineInterpolation(common.LineInterpolation.StepAfter)
     .decimals(0);
 
-/**
- * One number, with the colors of its ranges.
- *
- * @param {string} title
- * @param {string} description
- * @param {string} expression
- * @param {{ value: number | null, color: string }[]} thresholds
- */
-function figure(title, description, expression, thresholds) {
+/** One number, with the colors of its ranges. */
+function figure(
+  title: string,
+  description: string,
+  expression: string,
+  thresholds: dashboard.Threshold[],
+) {
   return new stat.PanelBuilder()
     .title(title)
     .description(description)
@@ -84,7 +75,7 @@ function figure(title, description, expression, thresholds) {
     .thresholds(
       new dashboard.ThresholdsConfigBuilder()
         .mode(dashboard.ThresholdsMode.Absolute)
-        .steps(/** @type {any} */ (thresholds)),
+        .steps(thresholds),
     )
     .withTarget(query(expression).instant());
 }
@@ -103,9 +94,9 @@ const neutral = [{ value: null, color: BLUE }];
 /**
  * The role of each member over time: 2 for a master, 1 for a replica, 0 if it does not answer.
  *
- * @param {string} members their label matchers
+ * @param members their label matchers
  */
-function roles(members) {
+function roles(members: string) {
   const expression = [
     `2 * max by (pod) (redis_instance_info{${members},role="master"})`,
     `max by (pod) (redis_instance_info{${members},role="slave"})`,
@@ -135,11 +126,9 @@ function roles(members) {
 /**
  * A dashboard without panels.
  *
- * @param {string} description
- * @param {string} tag
- * @param {string} metric one that only this topology has, to list its releases
+ * @param metric one that only this topology has, to list its releases
  */
-function emptyDashboard(description, tag, metric) {
+function emptyDashboard(description: string, tag: string, metric: string) {
   return new dashboard.DashboardBuilder('Redis')
     .description(description)
     .tags(['redis', 'valkey', tag])
@@ -176,17 +165,17 @@ const membersUp = () =>
     neutral,
   );
 
-const timeBehind = (/** @type {string} */ members) =>
+const timeBehind = (members: string) =>
   lines('Time behind', "Time since each replica's last acknowledgement.", 's', [
     [`max by (slave_ip) (redis_connected_slave_lag_seconds{${members}})`, '{{slave_ip}}'],
   ]);
 
-const commands = (/** @type {string} */ members) =>
+const commands = (members: string) =>
   lines('Commands', 'Commands from clients, replicas and the release itself.', 'ops', [
     [`sum by (pod) (${rate('redis_commands_processed_total', members)})`, '{{pod}}'],
   ]);
 
-const timePerCommand = (/** @type {string} */ members) =>
+const timePerCommand = (members: string) =>
   lines('Time per command', 'Mean server time per command, excluding the network.', 's', [
     [
       `sum by (pod) (${rate('redis_commands_duration_seconds_total', members)})` +
@@ -195,12 +184,12 @@ const timePerCommand = (/** @type {string} */ members) =>
     ],
   ]);
 
-const clients = (/** @type {string} */ members) =>
+const clients = (members: string) =>
   lines('Clients', 'Client connections.', 'none', [
     [`max by (pod) (redis_connected_clients{${members}})`, '{{pod}}'],
   ]);
 
-const memory = (/** @type {string} */ members) =>
+const memory = (members: string) =>
   lines('Memory', 'The memory that counts against maxmemory, and maxmemory.', 'bytes', [
     [`max by (pod) (redis_memory_used_bytes{${members}})`, '{{pod}}'],
     [`max(redis_memory_max_bytes{${members}})`, 'maxmemory'],
@@ -389,7 +378,7 @@ export function sentinel() {
 export function cluster() {
   const description = 'A sharded cdk8s-redis-ha release: its slots, and a row for each shard.';
   const masters = `redis_instance_info{${REDIS},role="master"}`;
-  const ofMasters = (/** @type {string} */ samples) =>
+  const ofMasters = (samples: string) =>
     `sum by (shard) (${withShard(`${samples} and on (pod) ${masters}`)})`;
   const json = emptyDashboard(description, 'cluster', 'redis_cluster_state')
     .withVariable(

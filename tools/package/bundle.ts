@@ -3,11 +3,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { buildSync } from 'esbuild';
+import { root } from '../repository';
 
-const root = path.join(__dirname, '../..');
-
-/** @param {string} outfile */
-export function bundle(outfile) {
+export function bundle(outfile: string) {
   const { outputFiles, metafile } = buildSync({
     absWorkingDir: root,
     entryPoints: ['cli/main.ts'],
@@ -23,12 +21,8 @@ export function bundle(outfile) {
   fs.chmodSync(outfile, 0o755);
 }
 
-/**
- * The licenses of the bundled packages, as comments.
- *
- * @param {string[]} inputs
- */
-export function notices(inputs) {
+/** The licenses of the bundled packages, as comments. */
+export function notices(inputs: string[]) {
   const folders = inputs.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
   return [...new Set(folders)]
     .sort()

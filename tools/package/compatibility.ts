@@ -1,16 +1,14 @@
 // Fails if the public API has changed in a way that breaks the users of the baseline: the assembly
-// of the last release, in api/. It needs `npm run build:jsii`.
-//
-//   node tools/run.js tools/package/compatibility.ts            compares, with jsii-diff
-//   node tools/run.js tools/package/compatibility.ts --accept   makes the present API the baseline
+// of the last release, in api/. It needs `npm run generate -- assembly`. With --accept, it makes the
+// present API the baseline instead.
 
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import zlib from 'node:zlib';
+import { root } from '../repository';
 
-const root = path.join(__dirname, '../..');
 const baseline = path.join(root, 'api', 'baseline.jsii.gz');
 
 if (process.argv.includes('--accept')) {

@@ -1,14 +1,14 @@
-// `node tools/run.js tools/package/release-assets.ts DIRECTORY` writes the files that are attached to a GitHub release:
-// the CLI as one file, manifests for the common shapes, the schema, and their checksums.
-// It needs `npm run build`.
+// Writes the files that are attached to a GitHub release into the given directory: the CLI as one
+// file, manifests for the common shapes, the schema, and their checksums. It needs `npm run build`,
+// because the CLI must be the one in the package.
 
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { IMAGES } from '../../lib/core';
+import { root } from '../repository';
 
-const root = path.join(__dirname, '../..');
 const cli = path.join(root, 'build', 'cli', 'main.js');
 
 /** Release files. None has a namespace, so that `kubectl apply --namespace` chooses it. */

@@ -1,14 +1,8 @@
 // The fields of the Kubernetes structs in the props, from the types and the schema in imports/.
 
+import type { Schema } from '../import/schema';
 import { read } from '../repository';
 import { allProps, compactType, typeNamed } from './assembly';
-
-interface Schema {
-  readonly type?: string;
-  readonly enum?: string[];
-  readonly items?: Schema;
-  readonly properties?: Record<string, Schema>;
-}
 
 const definitions: Record<string, Schema> = JSON.parse(read('imports/k8s.schema.json')).definitions;
 
