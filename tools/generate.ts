@@ -41,9 +41,8 @@ async function generate(wanted: string[]) {
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown) fail(`There is no stage ${unknown}. Stages: ${names.join(', ')}`);
   for (const name of names.filter((each) => wanted.length === 0 || wanted.includes(each))) {
-    console.time(name);
+    console.error(`Generating: ${name}`); // `npm pack --json` needs stdout for itself
     await STAGES[name]();
-    console.timeEnd(name);
     // The source imports generated files, so the next stage must load it anew.
     for (const file of Object.keys(require.cache))
       if (!file.includes('node_modules')) delete require.cache[file];

@@ -11,6 +11,7 @@ require.extensions['.ts'] = (module, file) => {
     jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
     module: { type: 'commonjs' },
   });
+  // @ts-expect-error: Node's types leave this method out
   module._compile(code, file);
 };
 

@@ -52,7 +52,7 @@ jobs:
             "jsii.targets.java.maven.groupId=io.github.$owner" \
             "jsii.targets.go.moduleName=github.com/$GITHUB_REPOSITORY-go"
       - run: npm test -- unit
-      - run: npm run build:jsii
+      - run: npm run prepack
       - run: npx jsii-pacmak --targets js python java go
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
@@ -61,7 +61,7 @@ jobs:
           if-no-files-found: error
       - run: node tools/run.js tools/package/release-assets.ts "$RUNNER_TEMP/assets"
       # The chart's links to the runbooks need the repository's address too.
-      - run: node tools/run.js tools/chart/generate.ts && helm package chart --destination "$RUNNER_TEMP/assets"
+      - run: npm run generate -- chart && helm package chart --destination "$RUNNER_TEMP/assets"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: assets

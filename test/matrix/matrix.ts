@@ -14,7 +14,7 @@ import {
 import { runLifecycle } from './lifecycle';
 import { unavailableChoices } from './setup';
 
-const HELP = `npm run matrix -- [options]
+const HELP = `node tools/run.js test/matrix/matrix.ts [options]
 
 Runs every pair of options through the whole life of a release, on real servers. It needs what
 the tests in test/servers need, and haproxy, rclone and redis_exporter in PATH.
@@ -59,7 +59,9 @@ async function main(): Promise<void> {
   if (failed.length > 0) {
     const smallest = values['no-shrink'] ? failed[0] : await shrink(failed[0], fails);
     console.log(`\nThe smallest release file found that fails:\n\n${releaseFile(smallest)}`);
-    console.log(`To run it: npm run matrix -- --case '${caseTitle(smallest)}'`);
+    console.log(
+      `To run it: node tools/run.js test/matrix/matrix.ts --case '${caseTitle(smallest)}'`,
+    );
   }
   console.log(`\n${total - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;

@@ -71,7 +71,7 @@ test('the tarball has every module, the docs, and nothing else', () => {
     'package.json',
     'release.schema.json',
   ];
-  // The assembly is there after `npm run build:jsii`, which `npm pack` runs and this test skips.
+  // The assembly is there after `npm run prepack`, which `npm pack` runs and this test skips.
   const paths = packed.files
     .map(({ path }) => path)
     .filter((path) => !/^(\.jsii|node_modules\/cron-validator\/)/.test(path));

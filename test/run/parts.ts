@@ -86,7 +86,7 @@ export const SOAK: Record<string, Part> = {
   },
   languages: {
     about: 'the Python, Java and Go packages',
-    build: 'build:jsii',
+    build: 'prepack',
     files: /^test\/languages\//,
     workers: 4,
   },
@@ -115,7 +115,11 @@ export const SOAK: Record<string, Part> = {
     files: /^test\/servers\/random/,
     workers: 2,
   },
-  matrix: { about: 'every pair of options', needs: 'servers', command: 'npm run --silent matrix' },
+  matrix: {
+    about: 'every pair of options',
+    needs: 'servers',
+    command: 'node tools/run.js test/matrix/matrix.ts',
+  },
   clients: {
     about: 'the clients of common frameworks',
     needs: 'servers',

@@ -1,8 +1,8 @@
-// `npm run import:servers`: records the directives, commands and ACL
+// `npm run import -- servers`: records the directives, commands and ACL
 // categories of each engine line, by probing the real servers in TEST_ENGINES.
 //
 // A line that is in the table but not in TEST_ENGINES keeps its entries, so adding a line takes
-// only the binary of that line: TEST_ENGINES=redis-8.8=/folder npm run import:servers
+// only the binary of that line: TEST_ENGINES=redis-8.8=/folder npm run import -- servers
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';

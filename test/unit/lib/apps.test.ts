@@ -17,7 +17,7 @@ import { faults } from '../../manifests/schema';
 import type { Json } from '../../support';
 import { Network, podSpec } from './network/network';
 
-// Three apps as users of cdk8s-plus write them. `npm run types` checks them, so they have no casts.
+// Three apps as users of cdk8s-plus write them. `npm run lint` checks them, so they have no casts.
 
 const DNS = { name: 'dns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
 const INTERNET = { name: 'internet', address: '192.0.2.1' };

@@ -9,7 +9,7 @@ import {
   synthesize,
 } from '../../../matrix/cases';
 
-// The synth side of the matrix. test/servers/matrix.test.ts and `npm run matrix` run the cases.
+// The synth side of the matrix. test/servers/matrix.test.ts and the soak run the cases.
 
 const refused = refusedPairs();
 
