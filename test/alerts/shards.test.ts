@@ -1,6 +1,7 @@
-import { App, Chart, Testing } from 'cdk8s';
+import { Testing } from 'cdk8s';
 import { AlertFormat, MaxmemoryPolicy, RedisCluster, type RedisClusterProps } from '../../lib';
 import dashboard from '../../lib/cluster/monitoring/dashboard.json';
+import { createChart } from '../support';
 import { type Samples, type Stretch, toSeries } from './model';
 import { expectAlerts, expectValues } from './promtool';
 
@@ -11,7 +12,7 @@ const SCRAPE_SECONDS = 30;
 const MINUTE = 60 / SCRAPE_SECONDS;
 
 function renderRules(props: RedisClusterProps = {}): string {
-  const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+  const chart = createChart('shop');
   new RedisCluster(chart, 'cache', {
     ...props,
     metrics: { alerts: { format: AlertFormat.CONFIG_MAP } },

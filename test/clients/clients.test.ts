@@ -1,11 +1,11 @@
 import { dirname } from 'node:path';
-import { App, Chart } from 'cdk8s';
 import { Auth, EnvStyle, Redis, type RedisProps, Tls } from '../../lib';
 import { Authority } from '../servers/certificates';
 import { installedEngine } from '../servers/engines';
 import { until } from '../servers/poll';
 import { LocalRelease } from '../servers/release';
 import { withRelease } from '../servers/with-release';
+import { createChart } from '../support';
 import { notRun } from '../support/not-run';
 import { type ClientProgram, install, installJava, missingTools, PROGRAMS } from './programs';
 import { clients, Running, readDenials, resolveEnv } from './running';
@@ -53,7 +53,7 @@ else {
     redis = settings,
   ): Record<string, string> {
     const style = proxy ? EnvStyle.PROXY : spring ? EnvStyle.SPRING : EnvStyle.SENTINEL;
-    const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+    const chart = createChart('shop');
     const env = new Redis(chart, 'redis', redis).connection.env({ user: name, style });
     const address = (text: string) =>
       text

@@ -1,9 +1,9 @@
-import { App, Chart } from 'cdk8s';
 import { Auth, RedisCluster, type RedisClusterProps, Tls } from '../../lib';
 import { folder } from '../languages/packages';
 import { Authority } from '../servers/certificates';
 import { installedEngine } from '../servers/engines';
 import { ShardsRun } from '../servers/shards-run';
+import { createChart } from '../support';
 import { askingCluster } from '../support/load';
 import { notRun } from '../support/not-run';
 import { CLUSTER_PROGRAMS, install, missingTools } from './programs';
@@ -40,7 +40,7 @@ else {
     const { release } = run;
     await run.start(700);
 
-    const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+    const chart = createChart('shop');
     const { connection } = new RedisCluster(chart, 'redis', redis);
     const address = (text: string) => text.replace(SERVER_NAME, release.network.address(0));
     running = CLUSTER_PROGRAMS.map((program) => {

@@ -1,7 +1,7 @@
-import { App, Chart } from 'cdk8s';
 import { Redis as Client } from 'ioredis';
 import { Redis, type RedisProps } from '../../lib';
 import { until } from '../servers/poll';
+import { createChart } from '../support';
 import { type ConnectionOptions, field, settled } from '../support/load';
 import { asking } from '../support/load/topology';
 import { PASSWORD, TestRelease } from './test-release';
@@ -21,7 +21,7 @@ export class ClusterRelease extends TestRelease<RedisProps> {
   private objects: object[] = [];
 
   async apply(props: RedisProps, patch?: (redis: Redis) => void): Promise<void> {
-    const chart = new Chart(new App(), 'redis');
+    const chart = createChart();
     const redis = new Redis(chart, 'redis', { engine: this.engine, ...props });
     patch?.(redis);
     this.objects = chart.toJson();

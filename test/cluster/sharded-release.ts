@@ -1,5 +1,5 @@
-import { App, Chart } from 'cdk8s';
 import { RedisCluster, type RedisClusterProps } from '../../lib';
+import { createChart } from '../support';
 import { type ShardsConnection, shardsSettled } from '../support/load';
 import { PASSWORD, TestRelease } from './test-release';
 
@@ -10,7 +10,7 @@ export class ShardedRelease extends TestRelease<RedisClusterProps> {
 
   /** Like `kubectl apply --prune`, this deletes the shards that the release no longer has. */
   async apply(props: RedisClusterProps): Promise<void> {
-    const chart = new Chart(new App(), 'redis');
+    const chart = createChart();
     const { shards } = new RedisCluster(chart, 'redis', { engine: this.engine, ...props });
     await this.applyObjects(chart.toJson());
     const kept = shards.flatMap(({ memberNames }) => memberNames);

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { App, Chart, Testing } from 'cdk8s';
+import { Testing } from 'cdk8s';
 import { readReleases } from '../../cli/release-file';
 import { MaxmemoryPolicy, RedisCluster, Tls } from '../../lib';
 import { LINES } from '../../lib/server/engine/versions';
 import { scripts } from '../../package.json';
 import { PROGRAMS } from '../clients/programs';
-import { render } from '../support';
+import { createChart, render } from '../support';
 import { markdown, read, root } from './releases';
 
 // Files, commands and names in the documentation must exist.
@@ -110,7 +110,7 @@ test('every alert has a runbook, and every runbook an alert', () => {
     render({ metrics, proxy: {}, tls: Tls.fromSecret('redis-tls') }, 'redis', 'shop'),
     render({ metrics, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU }, 'redis', 'shop'),
   ];
-  const chart = new Chart(new App(), 'test', { namespace: 'shop' });
+  const chart = createChart('shop');
   new RedisCluster(chart, 'cache', { metrics });
   const objects = [...all.flatMap((each) => each.objects), ...Testing.synth(chart)];
   const alerts = [...JSON.stringify(objects).matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name);

@@ -1,5 +1,6 @@
 import { Testing } from 'cdk8s';
 import { Auth, BackupStore, Engine, RedisCluster } from '../../lib';
+import { createChart } from '../support';
 import { requireEngine } from './engines';
 import { until } from './poll';
 import { LocalShards } from './shards';
@@ -18,7 +19,7 @@ import {
 // What the scripts of a RedisCluster refuse to do. stage.ts explains the notation.
 
 function filesFor(engine: Engine) {
-  const chart = Testing.chart();
+  const chart = createChart();
   const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
   new RedisCluster(chart, 'redis', { engine, backup });
   return filesOf(Testing.synth(chart));

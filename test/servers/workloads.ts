@@ -2,9 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { App, Chart } from 'cdk8s';
+import type { Chart } from 'cdk8s';
 import { Redis as Client, type RedisOptions } from 'ioredis';
 import { Auth, type Engine } from '../../lib';
+import { createChart } from '../support';
 import {
   field,
   Load,
@@ -146,7 +147,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
   }
 
   render(redis?: Props): Manifest[] {
-    const chart = new Chart(new App(), 'test', { namespace: this.props.namespace ?? 'shop' });
+    const chart = createChart(this.props.namespace ?? 'shop');
     const jobs = this.props.jobs?.(this.network);
     this.define(chart, { engine: this.engine.engine, ...jobs, ...redis } as Props);
     return JSON.parse(JSON.stringify(chart.toJson()));

@@ -1,13 +1,12 @@
-import { ApiObject, App, Chart, Testing } from 'cdk8s';
+import { ApiObject, type Chart, Testing } from 'cdk8s';
 import * as plus27 from 'cdk8s-plus-27';
 import * as plusNewest from 'cdk8s-plus-34';
 import { Auth, EnvStyle, Peer, Redis, type RedisProps, Tls } from '../../../lib';
-import { type Json, refusal } from '../../support';
+import { createChart, type Json, refusal } from '../../support';
 
 // A release beside other constructs: applications of cdk8s-plus, applications of other apps, and
 // the conventions of cdk8s constructs.
 
-const newChart = (namespace?: string) => new Chart(new App(), 'test', { namespace });
 const find = (chart: Chart, kind: string, name: string): Json =>
   Testing.synth(chart).find(
     (object: Json) => object.kind === kind && object.metadata.name === name,
@@ -19,7 +18,7 @@ describe.each([
   ['the newest cdk8s-plus', plusNewest as unknown as typeof plus27],
 ])('an application of %s', (_, kplus) => {
   function application(props?: RedisProps) {
-    const chart = newChart('shop');
+    const chart = createChart('shop');
     const redis = new Redis(chart, 'redis', props);
     const deployment = new kplus.Deployment(chart, 'shop', {
       metadata: { name: 'shop' },
@@ -57,7 +56,7 @@ describe.each([
 
 describe('Redis.fromReleaseAttributes', () => {
   test('connects as the release itself does, and makes no objects', () => {
-    const there = newChart('data');
+    const there = createChart('data');
     const props = {
       members: 5,
       masterName: 'orders',
@@ -65,7 +64,7 @@ describe('Redis.fromReleaseAttributes', () => {
       tls: Tls.fromSecret('certificates'),
     };
     const { connection } = new Redis(there, 'redis', { name: 'store', ...props });
-    const here = newChart('shop');
+    const here = createChart('shop');
     const existing = Redis.fromReleaseAttributes(here, 'redis', {
       name: 'store',
       namespace: 'data',
@@ -95,7 +94,8 @@ describe('Redis.fromReleaseAttributes', () => {
 
   test('is in the namespace of the chart by default', () => {
     expect(
-      Redis.fromReleaseAttributes(newChart('shop'), 'redis', { name: 'redis' }).connection.address,
+      Redis.fromReleaseAttributes(createChart('shop'), 'redis', { name: 'redis' }).connection
+        .address,
     ).toBe('redis.shop.svc');
   });
 
@@ -113,20 +113,20 @@ describe('Redis.fromReleaseAttributes', () => {
     ],
     ['a password as text', { name: 'redis', auth: 'secret' }, /^auth: must be an instance of Auth/],
   ])('fails for %s', (_, props, message) => {
-    expect(refusal(() => Redis.fromReleaseAttributes(newChart(), 'redis', props as never))).toMatch(
-      message,
-    );
+    expect(
+      refusal(() => Redis.fromReleaseAttributes(createChart(), 'redis', props as never)),
+    ).toMatch(message);
   });
 });
 
 describe('a construct of cdk8s', () => {
   test('has the StatefulSet as its default child', () => {
-    const redis = new Redis(newChart(), 'redis');
+    const redis = new Redis(createChart(), 'redis');
     expect(ApiObject.of(redis)).toBe(redis.statefulSet);
   });
 
   test('takes ids in PascalCase and camelCase', () => {
-    const chart = newChart();
+    const chart = createChart();
     expect([
       new Redis(chart, 'Cache').name,
       new Redis(chart, 'SessionCache').name,
@@ -135,7 +135,7 @@ describe('a construct of cdk8s', () => {
   });
 
   test('accepts an object of another kind, name, or namespace', () => {
-    const chart = newChart();
+    const chart = createChart();
     new Redis(chart, 'redis');
     new ApiObject(chart, 'kind', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'redis' } });
     new ApiObject(chart, 'name', {
