@@ -1,23 +1,14 @@
-import { refuse } from '../core';
+import { fillTemplate, refuse, textFile } from '../core';
 import {
-  ALL_PERMISSIONS,
   type ApplicationUser,
-  allowCommands,
   applicationRules,
   type CredentialSettings,
   exporterRules,
 } from '../server';
 import type { ClusterRelease } from './release';
 
-/** The commands with which clients find a key's shard. */
-const ROUTING = allowCommands([
-  ...['asking', 'readonly', 'readwrite'],
-  ...['info', 'keyslot', 'myid', 'nodes', 'shards', 'slots'].map((name) => `cluster|${name}`),
-]);
-
 /**
- * Renders `users.acl`. Each line has a server, a user and its ACL rules. The scripts add the
- * passwords, and the user `replica`.
+ * Renders `users.acl`.
  *
  * @param exporterKeys the keys that the exporter may read
  * @throws if a user is named `replica`, or may only ask Sentinel
@@ -29,12 +20,13 @@ export function renderUsers(
 ): string {
   users.forEach(checkUser);
   const hasExporter = logins.exporter?.user === 'exporter';
-  const rules = [
-    `default ${mode === 'none' ? 'nopass ' : ''}${ALL_PERMISSIONS}`,
-    ...(hasExporter ? [`exporter ${exporterRules(exporterKeys)} ${ROUTING}`] : []),
-    ...users.map((user) => `${applicationRules(engine, user, ['*'])} ${ROUTING}`),
-  ];
-  return `# Server, user, rights.\n${rules.map((each) => `redis ${each}\n`).join('')}`;
+  return fillTemplate(textFile('cluster/scripts', 'users.acl'), {
+    password: mode !== 'none',
+    users: [
+      ...(hasExporter ? [{ user: 'exporter', rules: exporterRules(exporterKeys) }] : []),
+      ...users.map((user) => ({ user: user.name, rules: applicationRules(engine, user, ['*']) })),
+    ],
+  });
 }
 
 function checkUser({ name, onRedis }: ApplicationUser, index: number): void {

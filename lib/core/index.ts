@@ -7,4 +7,5 @@ export * from './ip';
 export * from './kubernetes';
 export * from './refusal';
 export * from './replica-group';
+export * from './template';
 export * from './warnings';

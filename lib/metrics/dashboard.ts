@@ -35,20 +35,26 @@ export function dashboardConfigMap(
   });
   const { namespace, name } = release;
   const subject = namespace === undefined ? name : `${namespace}/${name}`;
-  const selected: { readonly [variable: string]: string | undefined } = {
-    namespace,
-    release: name,
-  };
+  // Grafana requires unique dashboard UIDs.
+  const uid = createHash('sha256').update(`cdk8s-redis-ha ${subject}`).digest('hex').slice(0, 32);
+  const dashboard = renderDashboard(model, uid, subject, { namespace, release: name });
+  const folder = props.folder && { grafana_folder: props.folder };
+  return k8s.KubeConfigMap.manifest({
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...folder } },
+    data: { [`${subject.replace('/', '-')}.json`]: dashboard },
+  });
+}
+
+/** @param selected the initial values of the dashboard's variables */
+export function renderDashboard(
+  model: DashboardModel,
+  uid: string,
+  subject: string,
+  selected: { readonly [variable: string]: string | undefined },
+): string {
   const list = model.templating.list.map((variable) => {
     const value = selected[variable.name];
     return value === undefined ? variable : { ...variable, current: { text: value, value } };
   });
-  // Grafana requires unique dashboard UIDs.
-  const uid = createHash('sha256').update(`cdk8s-redis-ha ${subject}`).digest('hex').slice(0, 32);
-  const dashboard = { ...model, uid, title: `Redis ${subject}`, templating: { list } };
-  const folder = props.folder && { grafana_folder: props.folder };
-  return k8s.KubeConfigMap.manifest({
-    metadata: { ...metadata, annotations: { ...metadata.annotations, ...folder } },
-    data: { [`${subject.replace('/', '-')}.json`]: JSON.stringify(dashboard) },
-  });
+  return JSON.stringify({ ...model, uid, title: `Redis ${subject}`, templating: { list } });
 }

@@ -1,7 +1,7 @@
 import type { ApiObjectProps } from 'cdk8s';
 import type { ServiceSettings } from '../network';
 import type { Release } from '../server';
-import { type AlertGroups, alertsObject } from './alerts';
+import { type AlertRules, alertsObject } from './alerts';
 import { type DashboardModel, dashboardConfigMap } from './dashboard';
 import type { MetricsSettings } from './metrics';
 import { metricsService } from './metrics-service';
@@ -27,7 +27,7 @@ export function monitoringManifests(
   release: Release,
   metrics: MetricsSettings,
   service: ServiceSettings | undefined,
-  rules: AlertGroups,
+  rules: AlertRules,
   model: DashboardModel,
 ): MonitoringManifests {
   const { serviceMonitor: monitor, alerts, exporters, encrypted } = metrics;

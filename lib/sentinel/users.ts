@@ -1,8 +1,6 @@
-import { refuse } from '../core';
+import { fillTemplate, refuse, textFile } from '../core';
 import {
-  ALL_PERMISSIONS,
   type ApplicationUser,
-  allowCommands,
   applicationRules,
   type CredentialSettings,
   clientInfoCommands,
@@ -11,27 +9,6 @@ import {
   type InternalUsers,
 } from '../server';
 import type { SentinelRelease } from './release';
-
-const subcommands = (...names: string[]) => names.map((name) => `sentinel|${name}`);
-const SUBSCRIBE = ['subscribe', 'psubscribe', 'unsubscribe', 'punsubscribe'];
-
-/** The Sentinel commands that `passwordlessDiscovery` allows: address lookups and subscriptions. */
-const DISCOVERY_COMMANDS = [
-  ...['ping', 'client|setname', ...SUBSCRIBE],
-  ...subcommands('get-master-addr-by-name', 'master', 'masters', 'replicas', 'slaves', 'sentinels'),
-];
-
-/** The read-only commands that clients send to Sentinel. */
-const CLIENT_COMMANDS = [
-  ...DISCOVERY_COMMANDS,
-  ...['role', 'info', 'command', 'client|getname', 'client|id'],
-  ...subcommands('myid', 'ckquorum'),
-];
-
-const EXPORTER_COMMANDS = [
-  ...['ping', 'info', 'client|setname'],
-  ...subcommands('masters', 'ckquorum', 'sentinels', 'slaves'),
-];
 
 /** The channel on which Sentinels announce the master to each other. */
 export const HELLO_CHANNEL = '__sentinel__:hello';
@@ -48,8 +25,7 @@ export function internalUsers(release: SentinelRelease, hasExporter: boolean): I
 }
 
 /**
- * Renders `users.acl`. Each line has a server, a user and its ACL rules. The scripts add the
- * passwords.
+ * Renders `users.acl`.
  *
  * @param exporterKeys the keys that the exporter may read
  * @throws if a user could publish on Sentinel's channel, or `passwordlessDiscovery` has no effect
@@ -68,29 +44,20 @@ export function renderUsers(
       fix: 'leave it out',
     });
   users.forEach(checkChannels);
-  const forClients = (commands: string[]) =>
-    `&* ${allowCommands([...commands, ...clientInfoCommands(engine)])}`;
-  const hasUser = (component: string) => logins[component]?.user === component;
-  const admin = `default ${mode === 'none' ? 'nopass ' : ''}${ALL_PERMISSIONS}`;
-  const members = passwordlessDiscovery && `members ${ALL_PERMISSIONS}`;
-  const redis = [
-    admin,
-    members,
-    hasUser('exporter') && `exporter ${exporterRules(exporterKeys)}`,
-    hasUser('proxy') && 'proxy +info',
-    ...users.map((user) => user.onRedis && applicationRules(engine, user, APPLICATION_CHANNELS)),
-  ];
-  const sentinel = [
-    passwordlessDiscovery ? `default nopass ${forClients(DISCOVERY_COMMANDS)}` : admin,
-    members,
-    hasUser('exporter') && `exporter ${allowCommands(EXPORTER_COMMANDS)}`,
-    ...users.map(({ name }) => `${name} ${forClients(CLIENT_COMMANDS)}`),
-  ];
-  const lines = Object.entries({ redis, sentinel }).flatMap(([server, rules]) =>
-    rules.filter(Boolean).map((each) => `${server.padEnd(8)} ${each}\n`),
-  );
-  const who = mode === 'users' ? 'Members' : 'Members and clients';
-  return `# Server, user, rights. ${who} log in as default.\n${lines.join('')}`;
+  return fillTemplate(textFile('sentinel/scripts', 'users.acl'), {
+    password: mode !== 'none',
+    acl: mode === 'users',
+    discovery: passwordlessDiscovery,
+    exporter: logins.exporter?.user === 'exporter',
+    'exporter-rules': exporterRules(exporterKeys),
+    proxy: logins.proxy?.user === 'proxy',
+    'set-info': clientInfoCommands(engine).length > 0,
+    users: users.map((user) => ({
+      user: user.name,
+      'on-redis': user.onRedis,
+      rules: applicationRules(engine, user, APPLICATION_CHANNELS),
+    })),
+  });
 }
 
 function checkChannels({ channels }: ApplicationUser, user: number): void {

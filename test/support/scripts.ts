@@ -5,8 +5,8 @@ export const shellCode = (text: string) =>
     .replace(/ +# .*$/gm, '')
     .replace(/^\s+/gm, '');
 
-/** Evaluates a release's `timing.sh`: its values, and the "Requires" lines that are false. */
-export function checkTiming(
+/** Evaluates a release's `timing.sh`, and returns the "Requires" lines that are false. */
+export function findUnmetTimings(
   files: Record<string, string>,
   pod: { terminationGracePeriodSeconds: number },
 ) {
@@ -19,5 +19,5 @@ export function checkTiming(
   for (const [, name, value] of assignments) values[name] = evaluate(value);
   const requirements = [...files['timing.sh'].matchAll(/^# Requires: (.*)$/gm)];
   expect(requirements.length).toBeGreaterThan(5);
-  return { values, unmet: requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each])) };
+  return requirements.flatMap(([, each]) => (evaluate(each) ? [] : [each]));
 }

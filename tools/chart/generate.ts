@@ -3,13 +3,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
-import { IMAGES, textFile } from '../../lib/core';
+import { IMAGES } from '../../lib/core';
 import { license, repository, version } from '../../package.json';
 import { toJson } from '../json';
 import { describeChanges } from './changes';
+import { copyLibraryFiles } from './files';
 import { renderReadme } from './readme';
 import { describeDirectives, describeFacts, describeTypes } from './tables';
-import { renderTexts } from './texts';
 import { renderSchema } from './values';
 
 const chart = path.join(__dirname, '../../chart');
@@ -37,10 +37,6 @@ function renderMetadata() {
   })}`;
 }
 
-/** @param folder in lib/ */
-const copy = (target: string, folder: string, names: string) =>
-  Object.fromEntries(names.split(' ').map((name) => [`${target}/${name}`, textFile(folder, name)]));
-
 const files = {
   'Chart.yaml': renderMetadata(),
   'README.md': renderReadme(),
@@ -50,15 +46,10 @@ const files = {
   'files/directives.json': toJson(describeDirectives()),
   'files/changes.json': toJson(describeChanges()),
   'files/.shellcheckrc': fs.readFileSync(path.join(__dirname, '../../lib/.shellcheckrc'), 'utf8'),
-  ...renderTexts(),
-  ...copy('files', 'server/scripts', 'redis.conf'),
-  ...copy('files', 'sentinel/scripts', 'sentinel.conf'),
-  ...copy('files/jobs', 'backup', 'job.sh backup.sh server.sh upload.sh store.sh'),
-  ...copy('files/jobs', 'sentinel/jobs', 'verify.sh'),
+  ...copyLibraryFiles(),
 };
 
-for (const folder of ['files', 'templates/generated'])
-  fs.rmSync(path.join(chart, folder), { recursive: true, force: true });
+fs.rmSync(path.join(chart, 'files'), { recursive: true, force: true });
 for (const [name, text] of Object.entries(files)) {
   fs.mkdirSync(path.dirname(path.join(chart, name)), { recursive: true });
   fs.writeFileSync(path.join(chart, name), text);

@@ -8,14 +8,21 @@ import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
+import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
 import { checkSafe } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
 import { DIRECTIVES, LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
 import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
+import { SHARED_SCRIPTS } from '../../lib/server/scripts/files';
 import { OPTION_WORDS } from '../../lib/server/security/commands';
-import { clientInfoCommands } from '../../lib/server/security/rules';
+import {
+  allowCommands,
+  CONNECT,
+  clientInfoCommands,
+  exporterRules,
+} from '../../lib/server/security/rules';
 import { ALTERNATIVES, CHART_KEYS, CHOICES, LEFT_OUT, SHORTHANDS, TYPES, words } from './subset';
 
 /** @template T @param {string[]} names @param {(name: string) => T} value */
@@ -182,6 +189,9 @@ export const describeFacts = () => ({
     proxy: proxy.PROXY_RESOURCES,
   },
   proxy: { baseBytes: proxy.BASE_BYTES, connectionBytes: proxy.CONNECTION_BYTES },
+  fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
+  connectRules: allowCommands(CONNECT),
+  exporterRules: exporterRules([]),
   optionWords: OPTION_WORDS,
   allChannels: APPLICATION_CHANNELS,
   helloChannel: HELLO_CHANNEL,

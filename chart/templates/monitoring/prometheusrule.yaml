@@ -1,10 +1,59 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
 {{- if .metrics.alerts }}
+{{- $values := dict
+  "name" .name
+  "namespace" .namespace
+  "metrics-service" (print .name "-metrics")
+  "scrape-seconds" .metrics.scrapeSeconds
+  "members" .members
+  "groups" 1
+  "several-groups" false
+  "claims" (and .storage.claim (printf "data-%s-[0-9]+" .name))
+  "evicts" (ne .maxmemoryPolicy "noeviction")
+  "evicts-any-key" (hasPrefix "allkeys-" .maxmemoryPolicy)
+  "password" .auth.secret
+  "certificate" .tls.secret
+  "cert-manager" .tls.issuerRef
+  "replicas" (sub .members 1)
+  "failover-seconds" .failover.electionSeconds
+  "down-after-seconds" (div (add .failover.downAfter 999) 1000)
+  "min-replicas" .failover.minReplicas
+  "max-lag-seconds" .failover.maxLagSeconds
+  "standby" false
+  "proxy" .proxy
+  "proxy-metrics-service" (print .name "-proxy-metrics")
+  "master-service" (print .name "-master")
+}}
+{{- $subject := print .namespace "/" .name }}
+{{- $labels := merge (dict "namespace" .namespace "release" .name) (.metrics.alerts.alertLabels | default dict) | toYaml | nindent 12 }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {{- include "redisha.metadata" (list . .name "database" .metrics.alerts) | nindent 2 }}
 spec:
-  groups: {{- include "redisha.alertGroups" . | indent 4 }}
+  groups:
+    {{- range $group := $.Files.Get "files/alerts.json" | fromJsonArray }}
+    {{- $alerts := list }}
+    {{- range .alerts }}
+      {{- if include "redisha.isSelected" (list . $values) }}{{ $alerts = append $alerts . }}{{ end }}
+    {{- end }}
+    {{- if $alerts }}
+    - name: {{ $subject }} {{ $group.name }}
+      rules:
+        {{- range include "redisha.fillSections" (list (toRawJson $alerts) $values) | mustFromJson }}
+        - alert: {{ .name }}
+          expr: {{ quote .expression }}
+          {{- with .seconds }}
+          for: {{ . }}s
+          {{- end }}
+          labels: {{- $labels }}
+            severity: {{ .severity }}
+          annotations:
+            summary: {{ print $subject ": " .summary | quote }}
+            description: {{ quote .description }}
+            runbook_url: {{ include "redisha.runbook" (list $s .name) | toJson }}
+        {{- end }}
+    {{- end }}
+    {{- end }}
 {{- end }}
 {{- end }}

@@ -32,7 +32,6 @@
 {{- $redis := $given.redisConfig }}
 {{- $data := dict
   "appendOnly" (ne (get $redis "appendonly") "no")
-  "appendFsync" (get $redis "appendfsync" | default "everysec")
   "snapshots" (ne (get $redis "save") "")
   "copies" .s.hasReplicas
   "rewritePercentage" (get $redis "auto-aof-rewrite-percentage" | default "50" | atoi)

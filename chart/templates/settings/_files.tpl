@@ -5,18 +5,22 @@
 {{- $files := dict
   "redis.conf" (include "redisha.redisConf" (list $s ($read.Get "files/redis.conf")))
   "sentinel.conf" (include "redisha.sentinelConf" (list $s ($read.Get "files/sentinel.conf")))
+  "users.acl" (include "redisha.usersAcl" (list $s ($read.Get "files/users.acl") .facts))
 }}
-{{- range $name, $template := dict "README" "onCallCard" "users.acl" "usersAcl" "release.env" "releaseEnv" }}
-  {{- $_ := set $files $name (include (print "redisha." $template) $s | trimPrefix "\n" | printf "%s\n") }}
+{{- $conditions := dict "replicas" $s.hasReplicas "append-only" $s.data.appendOnly "valkey" (eq $s.engine.family "valkey") "tls" $s.tls }}
+{{- $helpers := list }}
+{{- range .facts.fixedFiles }}
+  {{- if include "redisha.isSelected" (list . $conditions) }}
+    {{- $_ := set $files .name ($read.Get (print "files/scripts/" (.source | default .name))) }}
+    {{- if .isHelper }}{{ $helpers = append $helpers .name }}{{ end }}
+  {{- end }}
 {{- end }}
-{{- range $name, $source := include "redisha.scriptNames" $s | fromYaml }}
-  {{- $_ := set $files $name ($read.Get (print "files/scripts/" $source)) }}
-{{- end }}
+{{- $_ := set $files "release.env" (include "redisha.releaseEnv" (list $s ($read.Get "files/release-env.txt") $helpers)) }}
 {{- $_ := set $s "files" $files }}
 {{- $_ := set $s "configMap" (print $s.name "-config-" (toRawJson $files | sha256sum | trunc 8)) }}
 
 {{- with $s.proxy }}
-  {{- $_ := set . "files" (dict "haproxy.cfg" (include "redisha.haproxyCfg" $s | trimPrefix "\n" | printf "%s\n")) }}
+  {{- $_ := set . "files" (dict "haproxy.cfg" (include "redisha.haproxyCfg" (list $s ($read.Get "files/haproxy.cfg")))) }}
   {{- $_ := set . "configMap" (print $s.name "-proxy-" (toRawJson .files | sha256sum | trunc 8)) }}
 {{- end }}
 {{- $_ := set $s "descriptor" (printf
@@ -46,7 +50,7 @@
   "replica-buffer-soft" (div $buffer (mul 2 $Mi) | printf "%dmb")
   "delete-copies" (and (not .data.appendOnly) (not .data.snapshots) "yes")
 }}
-{{- include "redisha.fill" (dict "template" (last $) "values" $values "lacks" .engine.lacks "added" .addedLines.redisConfig) }}
+{{- include "redisha.fillConf" (dict "template" (last $) "values" $values "lacks" .engine.lacks "added" .addedLines.redisConfig) }}
 {{- end }}
 {{- end }}
 
@@ -63,7 +67,73 @@
   "parallel-syncs" (and (gt .members 3) (sub .members 1))
   "sentinel-user" (and .auth.discovery "members")
 }}
-{{- include "redisha.fill" (dict "template" (last $) "values" $values "lacks" list "added" .addedLines.sentinelConfig) }}
+{{- include "redisha.fillConf" (dict "template" (last $) "values" $values "lacks" list "added" .addedLines.sentinelConfig) }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list settings template facts). */}}
+{{- define "redisha.usersAcl" }}
+{{- with first . }}
+{{- $users := list }}
+{{- range .auth.users }}{{ $users = append $users (dict "user" .name "on-redis" .onRedis "rules" .rules) }}{{ end }}
+{{- $isAcl := eq .auth.mode "users" }}
+{{- include "redisha.fill" (list (index $ 1) (dict
+  "password" (ne .auth.mode "none")
+  "acl" $isAcl
+  "discovery" .auth.discovery
+  "exporter" (and $isAcl (not (empty .metrics.exporters)))
+  "exporter-rules" (last $).exporterRules
+  "proxy" (and $isAcl .proxy)
+  "set-info" .engine.hasSetInfo
+  "users" $users
+)) }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list settings template helpers). */}}
+{{- define "redisha.releaseEnv" }}
+{{- with first . }}
+{{- $options := list
+  (and .auth.discovery "--user members")
+  (and .tls "--tls --cacert /run/tls/ca.crt")
+  (and .tls.asksClients "--cert /run/tls/tls.crt --key /run/tls/tls.key")
+}}
+{{- include "redisha.fill" (list (index $ 1) (dict
+  "server" (print .engine.family "-server")
+  "cli" (print .engine.family "-cli")
+  "cli-options" (compact $options | join " ")
+  "append-only" .data.appendOnly
+  "durable" .isDurable
+  "master-name" .masterName
+  "down-after" .failover.downAfter
+  "replicas-for-handover" (min (add1 .failover.minReplicas) (sub .members 1))
+  "helpers" (join " " (last $))
+)) }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list settings template). */}}
+{{- define "redisha.haproxyCfg" }}
+{{- with first . }}
+{{- $members := list }}
+{{- range .memberNames }}{{ $members = append $members (dict "member" . "variable" (upper . | replace "-" "_")) }}{{ end }}
+{{- $user := dig "proxy" "name" "" .auth.logins }}
+{{- include "redisha.fill" (list (last $) (dict
+  "port" 6379
+  "replicas-port" 6380
+  "metrics-port" 8405
+  "ipv6" true
+  "connections" .proxy.maxConnections
+  "down-after" .failover.downAfter
+  "min-replicas" .failover.minReplicas
+  "tls" .tls
+  "client-certificate" .tls.asksClients
+  "originates-tls" .proxy.originatesTls
+  "metrics-tls" .metrics.tls
+  "user" $user
+  "user-length" (len $user)
+  "members" $members
+)) }}
 {{- end }}
 {{- end }}
 
@@ -71,20 +141,20 @@
 Fills a conf template of the library. Takes (dict template values lacks added). A line is dropped if
 it has no value or the engine lacks its directive, and a block if only comments are left.
 */}}
-{{- define "redisha.fill" }}
+{{- define "redisha.fillConf" }}
 {{- $blocks := list }}
 {{- range splitList "\n\n" (trim .template) }}
   {{- $lines := list }}
   {{- range $line := splitList "\n" . }}
-    {{- range $name, $value := $.values }}
-      {{- if $value }}{{ $line = replace (print "{{" $name "}}") (toString $value) $line }}{{ end }}
+    {{- $applies := not (has (splitList " " $line | first) $.lacks) }}
+    {{- if contains "{{" $line }}
+      {{- range regexFindAll `\{\{[a-z-]+\}\}` $line -1 }}{{ $applies = and $applies (get $.values (trimAll "{}" .)) }}{{ end }}
     {{- end }}
-    {{- if not (or (contains "{{" $line) (has (splitList " " $line | first) $.lacks)) }}
-      {{- $lines = append $lines $line }}
-    {{- end }}
+    {{- if $applies }}{{ $lines = append $lines $line }}{{ end }}
   {{- end }}
   {{- if regexMatch "(?m)^[^#]" (join "\n" $lines) }}{{ $blocks = append $blocks (join "\n" $lines) }}{{ end }}
 {{- end }}
+{{- $blocks = list (include "redisha.fillSections" (list (join "\n\n" $blocks) .values)) }}
 {{- with .added }}
   {{- $blocks = append $blocks (prepend . "# Added by the settings of this release. These override the lines above." | join "\n") }}
 {{- end }}

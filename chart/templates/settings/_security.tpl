@@ -94,7 +94,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- end }}
 {{- end }}
 
-{{/* Adds `rules`, `groupReads` and `onRedis` to a user. Takes (dict user path s facts). */}}
+{{/* Adds `rules` and `onRedis` to a user. Takes (dict user path s facts). */}}
 {{- define "redisha.resolveUser" }}
 {{- $user := .user }}
 {{- $access := ($user.access).choice | default "readWrite" }}
@@ -139,7 +139,8 @@ the exporter and the proxy, and `client` the one that applications use by defaul
   {{- $groupReads = print " -xreadgroup" (empty $writable | ternary "" (printf " (%s +xreadgroup)" (join " " $writable))) }}
 {{- end }}
 {{- $rules := concat $reach $rights.rules (ternary $rights.rulesForAllKeys $rights.rulesForSomeKeys $writesAll) }}
-{{- include "redisha.add" (list $user (dict "rules" (join " " $rules) "groupReads" $groupReads "onRedis" $rights.onRedis)) }}
+{{- $rules = concat $rules (list .facts.connectRules) (ternary (list "+client|setinfo") list .s.engine.hasSetInfo) }}
+{{- include "redisha.add" (list $user (dict "rules" (print (join " " $rules) $groupReads) "onRedis" $rights.onRedis)) }}
 {{- end }}
 
 {{/* Takes (dict user path rights hello). */}}

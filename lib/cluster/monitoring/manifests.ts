@@ -1,15 +1,24 @@
 import {
-  exporterAlert,
+  type AlertGroup,
+  EXPORTER_ALERT,
   type MetricsSettings,
   type MonitoringManifests,
   monitoringManifests,
+  SERVER_ALERTS,
   type ServerAlertSettings,
-  serverAlerts,
+  sharedAlertValues,
 } from '../../metrics';
 import type { ServiceSettings } from '../../network';
 import type { ClusterRelease } from '../release';
-import { shardAlerts, slotAlerts } from './alerts';
+import { SHARD_ALERTS, SLOT_ALERTS } from './alerts';
 import dashboard from './dashboard.json'; // by tools/monitoring/dashboard.ts
+
+const ALERTS: AlertGroup[] = [
+  { name: 'slots', alerts: SLOT_ALERTS },
+  { name: 'shards', alerts: SHARD_ALERTS },
+  { name: 'servers', alerts: SERVER_ALERTS },
+  { name: 'reach', alerts: [EXPORTER_ALERT] },
+];
 
 /**
  * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
@@ -22,11 +31,13 @@ export function resolveMonitoring(
   service: ServiceSettings,
   servers: ServerAlertSettings,
 ): MonitoringManifests {
-  const alerts = {
-    slots: slotAlerts(release, metrics.scrapeSeconds),
-    shards: shardAlerts(release),
-    servers: serverAlerts(release, metrics.scrapeSeconds, servers),
-    reach: [exporterAlert(release)],
+  const values = {
+    ...sharedAlertValues(release, metrics.scrapeSeconds, servers),
+    replicas: release.membersPerShard - 1,
+    // One node timeout to notice a failure, and four until a failed election is repeated.
+    'failover-seconds': Math.ceil((5 * release.nodeTimeoutMilliseconds) / 1000),
+    manager: release.managerName,
+    development: release.development,
   };
-  return monitoringManifests(release, metrics, service, alerts, dashboard);
+  return monitoringManifests(release, metrics, service, { groups: ALERTS, values }, dashboard);
 }

@@ -1,7 +1,7 @@
-import { type StringMap, textFile } from '../../core';
+import { fillTemplate, type StringMap, textFile } from '../../core';
 import {
   cliOptions,
-  fillTemplate,
+  fillConf,
   type RuntimeSettings,
   renderRedisConf,
   renderSharedEnv,
@@ -42,19 +42,19 @@ export function clusterFiles(
     }),
     'engine.sh': read(`engine-${release.engine.family}.sh`),
     'redis.conf': renderRedisConf(release, settings, encryption, replication),
-    'cluster.conf': fillTemplate(read('cluster.conf'), {
+    'cluster.conf': fillConf(read('cluster.conf'), {
       'node-timeout': release.nodeTimeoutMilliseconds,
       'full-coverage': release.requireFullCoverage ? 'yes' : 'no',
       tls: encryption.enabled ? 'yes' : undefined,
     }),
     'users.acl': users,
-    'release.env': `${renderSharedEnv(release, runtime, cliOptions(encryption))}\
-RELEASE=${release.name}
-# How long a master may be silent, and how often the data is synced to disk outside of moves.
-NODE_TIMEOUT_MS=${release.nodeTimeoutMilliseconds}
-APPENDFSYNC=${appendFsync ?? 'everysec'}
-# The scripts that run beside the server.
-HELPERS='${helpers.join(' ')}'
-`,
+    'release.env':
+      renderSharedEnv(release, runtime, cliOptions(encryption)) +
+      fillTemplate(read('release.env'), {
+        name: release.name,
+        'node-timeout': release.nodeTimeoutMilliseconds,
+        appendfsync: appendFsync ?? 'everysec',
+        helpers: helpers.join(' '),
+      }),
   };
 }

@@ -1,26 +1,36 @@
-import type { Release } from '../../server';
+import type { Conditional, TemplateValues } from '../../core';
 import { REDIS_ENDPOINT } from '../monitoring-object';
 
-/** An alert of a release. */
-export interface Alert {
+/** An alert and its conditions. Its texts are templates for `fillTemplate()`. */
+export interface Alert extends Conditional {
   /** The name, which is also the title of its section in docs/runbooks/alerts.md. */
   readonly name: string;
   /** `critical`: clients are affected or data is at risk. `warning`: it can wait until morning. */
   readonly severity: 'critical' | 'warning';
   /** The PromQL expression. */
   readonly expression: string;
-  /** The rule's `for` duration. */
-  readonly seconds: number;
+  /** The rule's `for` duration: a number, or a template for one. */
+  readonly seconds: number | `{{${string}}}`;
   /** What is wrong, in a few words. */
   readonly summary: string;
   /** The impact on clients, and what to check first. */
   readonly description: string;
 }
 
-/** A release's alerts, by the name of their rule group. */
-export interface AlertGroups {
-  readonly [name: string]: Alert[];
+/** A rule group. */
+export interface AlertGroup {
+  readonly name: string;
+  readonly alerts: Alert[];
 }
+
+/** A topology's alerts, and a release's values for their conditions and texts. */
+export interface AlertRules {
+  readonly groups: AlertGroup[];
+  readonly values: TemplateValues;
+}
+
+/** How long a failover may take, plus the time to see its end. */
+export const FAILOVER_SECONDS = '{{failover-seconds + 2 * scrape-seconds}}';
 
 /** Returns the PromQL selector for a metric. */
 export type Series = (metric: string, ...matchers: string[]) => string;
@@ -31,9 +41,9 @@ export type Series = (metric: string, ...matchers: string[]) => string;
  *
  * @param endpoint the name of one of its ports; omit to select all
  */
-export function serviceSeries({ namespace }: Release, service: string, endpoint?: string): Series {
+export function serviceSeries(service: string, endpoint?: string): Series {
   const target = [
-    `namespace="${namespace}"`,
+    'namespace="{{namespace}}"',
     `job="${service}"`,
     ...(endpoint ? [`endpoint="${endpoint}"`] : []),
   ];
@@ -41,6 +51,4 @@ export function serviceSeries({ namespace }: Release, service: string, endpoint?
 }
 
 /** Selects the series of the Redis exporters. */
-export function redisSeries(release: Release): Series {
-  return serviceSeries(release, release.metricsServiceName, REDIS_ENDPOINT);
-}
+export const redisSeries = serviceSeries('{{metrics-service}}', REDIS_ENDPOINT);

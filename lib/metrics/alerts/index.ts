@@ -2,3 +2,4 @@ export * from './alert';
 export { AlertFormat, type AlertsProps } from './alerts-props';
 export { alertsObject } from './object';
 export * from './server';
+export * from './values';

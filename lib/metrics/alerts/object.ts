@@ -1,9 +1,9 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
 import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
-import { k8s, refuse, type StringMap } from '../../core';
+import { fillTemplate, k8s, refuse, type StringMap, selectEntries } from '../../core';
 import type { Release } from '../../server';
 import { knownNamespace, monitoringMetadata } from '../monitoring-object';
-import type { Alert, AlertGroups } from './alert';
+import type { Alert, AlertRules } from './alert';
 import { AlertFormat, type AlertsProps } from './alerts-props';
 import { runbookUrl } from './runbooks';
 
@@ -17,7 +17,7 @@ const REASON = 'the alerts would also fire for same-named releases in other name
 export function alertsObject(
   release: Release,
   props: AlertsProps,
-  alerts: AlertGroups,
+  { groups: all, values }: AlertRules,
 ): ApiObjectProps {
   const path = 'metrics.alerts';
   const namespace = knownNamespace(release, path, REASON);
@@ -27,19 +27,23 @@ export function alertsObject(
     release: release.name,
   };
   const subject = `${namespace}/${release.name}`;
+  const fill = (text: string) => fillTemplate(text, values);
   const rule = ({ name, severity, expression, seconds, summary, description }: Alert) => ({
     alert: name,
-    expr: expression,
-    for: seconds === 0 ? undefined : `${seconds}s`,
+    expr: fill(expression),
+    for: seconds === 0 ? undefined : fill(`${seconds}s`),
     labels: { severity, ...labels },
     annotations: {
-      summary: `${subject}: ${summary}`,
-      description,
+      summary: `${subject}: ${fill(summary)}`,
+      description: fill(description),
       runbook_url: runbookUrl(name, props.runbooks),
     },
   });
-  const groups = Object.entries(alerts)
-    .map(([name, group]) => ({ name: `${subject} ${name}`, rules: group.map(rule) }))
+  const groups = all
+    .map(({ name, alerts }) => ({
+      name: `${subject} ${name}`,
+      rules: selectEntries(alerts, values).map(rule),
+    }))
     .filter(({ rules }) => rules.length > 0);
   if (props.format !== AlertFormat.CONFIG_MAP)
     return PrometheusRule.manifest({

@@ -1,17 +1,26 @@
 import {
-  type Alert,
-  exporterAlert,
+  type AlertGroup,
+  EXPORTER_ALERT,
   type MetricsSettings,
   type MonitoringManifests,
   monitoringManifests,
+  SERVER_ALERTS,
   type ServerAlertSettings,
-  serverAlerts,
+  sharedAlertValues,
 } from '../../metrics';
 import type { ServiceSettings } from '../../network';
 import type { SentinelRelease } from '../release';
 import dashboard from './dashboard.json'; // by tools/monitoring/dashboard.ts
-import { failoverAlerts, proxyAlert } from './failover-alerts';
-import { replicationAlerts } from './replication-alerts';
+import { FAILOVER_ALERTS, PROXY_ALERT } from './failover-alerts';
+import { REPLICATION_ALERTS } from './replication-alerts';
+
+/** Every alert that a release can have. The chart reads them too. */
+export const ALERTS: AlertGroup[] = [
+  { name: 'failover', alerts: FAILOVER_ALERTS },
+  { name: 'replication', alerts: REPLICATION_ALERTS },
+  { name: 'servers', alerts: SERVER_ALERTS },
+  { name: 'reach', alerts: [PROXY_ALERT, EXPORTER_ALERT] },
+];
 
 /**
  * Resolves `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
@@ -25,17 +34,19 @@ export function resolveMonitoring(
   service: ServiceSettings | undefined,
   servers: ServerAlertSettings,
 ): MonitoringManifests {
-  const { scrapeSeconds } = metrics;
-  const hasMaster = release.replicatesFrom !== 'standby';
-  const applies = ({ name }: Alert) => hasMaster || name !== 'RedisNoMaster';
-  const alerts = {
-    failover: failoverAlerts(release, scrapeSeconds).filter(applies),
-    replication: replicationAlerts(release, scrapeSeconds),
-    servers: serverAlerts(release, scrapeSeconds, servers),
-    reach: [
-      ...(release.hasProxy && hasMaster ? [proxyAlert(release, scrapeSeconds)] : []),
-      exporterAlert(release),
-    ],
+  const { downAfterMilliseconds, timeoutMilliseconds } = release.failover;
+  const values = {
+    ...sharedAlertValues(release, metrics.scrapeSeconds, servers),
+    replicas: release.members - 1,
+    // Including one election retry.
+    'failover-seconds': Math.ceil((downAfterMilliseconds + 2 * timeoutMilliseconds) / 1000),
+    'down-after-seconds': Math.ceil(downAfterMilliseconds / 1000),
+    'min-replicas': release.failover.minReplicasToWrite,
+    'max-lag-seconds': release.failover.minReplicasMaxLagSeconds,
+    standby: release.replicatesFrom === 'standby',
+    proxy: release.hasProxy,
+    'proxy-metrics-service': release.proxyMetricsServiceName,
+    'master-service': release.masterServiceName,
   };
-  return monitoringManifests(release, metrics, service, alerts, dashboard);
+  return monitoringManifests(release, metrics, service, { groups: ALERTS, values }, dashboard);
 }

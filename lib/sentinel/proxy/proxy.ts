@@ -104,7 +104,7 @@ export function resolveProxy(
       allowed: 'ProxyTls.ORIGINATE with a password, or without required client certificates',
       fix: 'leave it out so that clients present their own certificates, or set a password in auth',
     });
-  // The liveness probe sees the certificate's expiry only over HTTPS: see haproxy-cfg.ts.
+  // The liveness probe sees the certificate's expiry only over HTTPS: see haproxy.cfg.
   if (encryption.clientAuthentication !== ClientAuthentication.NONE && !metricsUseTls)
     refuse({
       prop: 'metrics.tls',

@@ -1,20 +1,18 @@
-import { MEBIBYTE, type StringMap, textFile } from '../../core';
+import { fillTemplate, MEBIBYTE, type StringMap, selectEntries, textFile } from '../../core';
 import {
   cliOptions,
   type Directive,
-  type EncryptionSettings,
-  fillTemplate,
+  type FixedFile,
+  fillConf,
   formatSize,
-  isDurable,
   listenDirectives,
-  persistenceScript,
   type RuntimeSettings,
+  readFiles,
   renderRedisConf,
   renderSharedEnv,
   sharedScripts,
 } from '../../server';
 import type { SentinelRelease } from '../release';
-import { renderReadme } from './readme';
 
 /** What the members' files depend on, besides the release. */
 export interface SentinelRuntimeSettings extends RuntimeSettings {
@@ -26,51 +24,50 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly users: string;
 }
 
-const SCRIPTS = ['topology.sh', 'timing.sh', 'init.sh', 'reconcile.sh', 'ready.sh', 'sentinel.sh'];
+/** A release carries only the files that it uses. A single member has no failover. */
+export const FIXED_FILES: FixedFile[] = [
+  { name: 'README', source: 'readme.txt', when: ['replicas'] },
+  { name: 'README', source: 'readme-single.txt', unless: ['replicas'] },
+  { name: 'disk.sh', source: 'disk-aof.sh', when: ['append-only'] },
+  { name: 'disk.sh', source: 'disk-snapshots.sh', unless: ['append-only'] },
+  { name: 'topology.sh' },
+  { name: 'timing.sh' },
+  { name: 'init.sh' },
+  { name: 'reconcile.sh' },
+  { name: 'ready.sh' },
+  { name: 'sentinel.sh' },
+  { name: 'failover.sh', when: ['replicas'], isHelper: true },
+  { name: 'report-disk.sh', when: ['replicas'], isHelper: true },
+  { name: 'valkey.sh', when: ['replicas', 'valkey'], isHelper: true },
+  { name: 'tls.sh', when: ['tls'], isHelper: true },
+  { name: 'stop-redis.sh', when: ['replicas'] },
+  { name: 'step-down.sh', when: ['replicas'] },
+  { name: 'status.sh', when: ['replicas'] },
+  { name: 'choose-copy.sh', when: ['replicas'] },
+  { name: 'master.conf' },
+  { name: 'replica.conf' },
+];
 
-/** A single member has no failover, and no copies to choose from. */
-const FAILOVER_SCRIPTS = ['stop-redis.sh', 'step-down.sh', 'status.sh', 'choose-copy.sh'];
-
-/** The files of the members' ConfigMap. A release carries only the scripts that it uses. */
+/** The files of the members' ConfigMap. */
 export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSettings): StringMap {
-  const { settings, security } = runtime;
-  const { credentials, encryption } = security;
+  const { settings } = runtime;
+  const { encryption } = runtime.security;
   const replication = release.members > 1 ? release.failover : undefined;
-  const verbatim = [
-    ...SCRIPTS,
-    ...helperScripts(release, encryption),
-    ...(release.members > 1 ? FAILOVER_SCRIPTS : []),
-    'master.conf',
-    'replica.conf',
-  ];
+  const fixed = selectEntries(FIXED_FILES, {
+    replicas: release.members > 1,
+    'append-only': settings.appendOnly,
+    valkey: release.engine.family === 'valkey',
+    tls: encryption.enabled,
+  });
+  const helpers = fixed.filter(({ isHelper }) => isHelper).map(({ name }) => name);
   return {
     ...sharedScripts(settings),
-    README: renderReadme(release, {
-      durable: isDurable(runtime),
-      appendOnly: settings.appendOnly,
-      appendFsync: settings.redis.find(({ name }) => name === 'appendfsync')?.text,
-      password: credentials.users[0]?.secret ?? credentials.internal,
-      sharedLogin: credentials.secret !== undefined,
-    }),
-    'disk.sh': textFile('sentinel/scripts', `disk-${persistenceScript(settings)}.sh`),
+    ...readFiles('sentinel/scripts', fixed),
     'redis.conf': renderRedisConf(release, settings, encryption, replication),
     'sentinel.conf': renderSentinelConf(release, runtime),
     'users.acl': runtime.users,
-    'release.env': renderReleaseEnv(release, runtime),
-    ...Object.fromEntries(verbatim.map((name) => [name, textFile('sentinel/scripts', name)])),
+    'release.env': renderReleaseEnv(release, runtime, helpers),
   };
-}
-
-/** The helper scripts that run alongside Sentinel. */
-function helperScripts(
-  { members, engine }: SentinelRelease,
-  encryption: EncryptionSettings,
-): string[] {
-  return [
-    ...(members > 1 ? ['failover.sh', 'report-disk.sh'] : []),
-    ...(members > 1 && engine.family === 'valkey' ? ['valkey.sh'] : []),
-    ...(encryption.enabled ? ['tls.sh'] : []),
-  ];
 }
 
 function renderSentinelConf(
@@ -90,26 +87,28 @@ function renderSentinelConf(
     // Replicas keep serving their old data while they resync, so all may resync at once.
     'parallel-syncs': release.members > 3 ? release.members - 1 : undefined,
   };
-  return fillTemplate(textFile('sentinel/scripts', 'sentinel.conf'), values, {
+  return fillConf(textFile('sentinel/scripts', 'sentinel.conf'), values, {
     added: sentinelDirectives,
   });
 }
 
 /** Renders `release.env`: the release's settings as shell variables. */
-function renderReleaseEnv(release: SentinelRelease, runtime: SentinelRuntimeSettings): string {
+function renderReleaseEnv(
+  release: SentinelRelease,
+  runtime: SentinelRuntimeSettings,
+  helpers: string[],
+): string {
   const { failover, members } = release;
   const { encryption } = runtime.security;
   const options = [
     ...(release.passwordlessDiscovery ? ['--user', 'members'] : []),
     ...cliOptions(encryption),
   ];
-  return `${renderSharedEnv(release, runtime, options)}\
-# What Sentinel calls the master, and how long it may be silent.
-MASTER_NAME=${release.masterName}
-DOWN_AFTER_MS=${failover.downAfterMilliseconds}
-# The next master, and the replicas that it needs to take writes.
-REPLICAS_FOR_HANDOVER=${Math.min(failover.minReplicasToWrite + 1, members - 1)}
-# The scripts that run beside Sentinel.
-HELPERS='${helperScripts(release, encryption).join(' ')}'
-`;
+  const own = fillTemplate(textFile('sentinel/scripts', 'release.env'), {
+    'master-name': release.masterName,
+    'down-after': failover.downAfterMilliseconds,
+    'replicas-for-handover': Math.min(failover.minReplicasToWrite + 1, members - 1),
+    helpers: helpers.join(' '),
+  });
+  return renderSharedEnv(release, runtime, options) + own;
 }

@@ -1,4 +1,10 @@
-import { type StringMap, textFile } from '../../core';
+import {
+  type Conditional,
+  fillTemplate,
+  type StringMap,
+  selectEntries,
+  textFile,
+} from '../../core';
 import type { ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { SecuritySettings } from '../security';
@@ -17,10 +23,35 @@ export interface RuntimeSettings {
  */
 export const LIBRARY_FILES = ['library.sh', 'topology.sh', 'timing.sh', 'release.env'];
 
+/** A file that the members' ConfigMap carries unchanged. */
+export interface FixedFile extends Conditional {
+  /** Its name in the ConfigMap. */
+  readonly name: string;
+  /** Its name in the repository, if that is another. */
+  readonly source?: string;
+  /** Whether it is a script that runs in the background. */
+  readonly isHelper?: boolean;
+}
+
 /** The scripts that the members of every topology carry. */
-export function sharedScripts(settings: ServerSettings): StringMap {
-  const names = ['library.sh', 'startup.sh', 'cli.sh', `${persistenceScript(settings)}.sh`];
-  return Object.fromEntries(names.map((name) => [name, textFile('server/scripts', name)]));
+export const SHARED_SCRIPTS: FixedFile[] = [
+  { name: 'library.sh' },
+  { name: 'startup.sh' },
+  { name: 'cli.sh' },
+  { name: 'aof.sh', when: ['append-only'] },
+  { name: 'snapshots.sh', unless: ['append-only'] },
+];
+
+/** @param folder the files' folder in `lib/` */
+export function readFiles(folder: string, files: FixedFile[]): StringMap {
+  return Object.fromEntries(
+    files.map(({ name, source = name }) => [name, textFile(folder, source)]),
+  );
+}
+
+/** The shared scripts that a release uses. */
+export function sharedScripts({ appendOnly }: ServerSettings): StringMap {
+  return readFiles('server/scripts', selectEntries(SHARED_SCRIPTS, { 'append-only': appendOnly }));
 }
 
 /**
@@ -33,19 +64,14 @@ export function renderSharedEnv(
   runtime: RuntimeSettings,
   cliOptions: string[],
 ): string {
-  return `# The settings of this release that the scripts need.
-SERVER=${engine.server}
-CLI=${engine.cli}
-CLI_OPTIONS='${cliOptions.join(' ')}'
-# The script that knows the data files, and whether the data outlives a pod.
-PERSISTENCE=${persistenceScript(runtime.settings)}
-DURABLE=${isDurable(runtime) ? 'yes' : 'no'}
-`;
+  return fillTemplate(textFile('server/scripts', 'shared.env'), {
+    server: engine.server,
+    cli: engine.cli,
+    'cli-options': cliOptions.join(' '),
+    'append-only': runtime.settings.appendOnly,
+    durable: isDurable(runtime),
+  });
 }
-
-/** The name of the script that knows the data files, without `.sh`. */
-export const persistenceScript = ({ appendOnly }: ServerSettings) =>
-  appendOnly ? 'aof' : 'snapshots';
 
 /** Whether a member's data survives a restart. */
 export function isDurable({

@@ -1,10 +1,11 @@
+export { fillConf } from './conf';
 export {
+  type FixedFile,
   isDurable,
   LIBRARY_FILES,
-  persistenceScript,
   type RuntimeSettings,
+  readFiles,
   renderSharedEnv,
   sharedScripts,
 } from './files';
 export { formatSize, listenDirectives, renderRedisConf } from './redis-conf';
-export { fillTemplate } from './template';

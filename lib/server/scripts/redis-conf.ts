@@ -2,7 +2,7 @@ import { MEBIBYTE, textFile } from '../../core';
 import { clientMemory, type ServerSettings } from '../configuration';
 import type { Release } from '../release';
 import type { EncryptionSettings } from '../security';
-import { fillTemplate } from './template';
+import { fillConf } from './conf';
 
 /** How a master and its replicas depend on each other. */
 export interface ReplicationSettings {
@@ -40,7 +40,7 @@ export function renderRedisConf(
     'delete-copies': appendOnly || snapshots ? undefined : 'yes',
     'replica-buffer-soft': formatSize(Math.floor(buffer / 2 / MEBIBYTE) * MEBIBYTE),
   };
-  return fillTemplate(textFile('server/scripts', 'redis.conf'), values, {
+  return fillConf(textFile('server/scripts', 'redis.conf'), values, {
     knows: (name) => release.engine._knows(name),
     added: redis,
   });

@@ -15,9 +15,6 @@ export const CONNECT = [
   'client|id',
 ];
 
-/** The ACL rules for all keys, channels and commands. */
-export const ALL_PERMISSIONS = '~* &* +@all';
-
 /** CLIENT SETINFO, which newer clients send. A rule with an unknown command stops the server. */
 export const clientInfoCommands = (engine: Engine) =>
   closestLines(engine).lines.every(({ commands }) => commands.has('client|setinfo'))
@@ -25,18 +22,17 @@ export const clientInfoCommands = (engine: Engine) =>
     : [];
 
 /**
- * The ACL line of an application user, without the password, which the scripts add.
+ * The ACL rules of an application user, without the password, which the scripts add.
  *
  * @param allChannels the patterns that the channel pattern `*` stands for
  */
 export function applicationRules(
   engine: Engine,
-  { name, keyRules, channels, unlimited, commands, listed }: ApplicationUser,
+  { keyRules, channels, unlimited, commands, listed }: ApplicationUser,
   allChannels: string[],
 ): string {
   const patterns = channels.flatMap((channel) => (channel === '*' ? allChannels : [channel]));
   return [
-    name,
     ...keyRules,
     ...(unlimited ? ['*'] : patterns).map((pattern) => `&${pattern}`),
     ...commands,

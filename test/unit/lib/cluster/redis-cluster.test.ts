@@ -11,7 +11,7 @@ import {
 } from '../../../../lib';
 import { faults } from '../../../manifests/schema';
 import { createChart, type Json } from '../../../support';
-import { checkTiming, shellCode } from '../../../support/scripts';
+import { findUnmetTimings, shellCode } from '../../../support/scripts';
 
 function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => void) {
   const chart = createChart('shop');
@@ -106,7 +106,7 @@ describe('the scripts', () => {
     'meet their timing requirements at a nodeTimeout of %s',
     (nodeTimeout) => {
       const { files, pod } = render({ failover: { nodeTimeout } });
-      expect(checkTiming(files, pod).unmet).toEqual([]);
+      expect(findUnmetTimings(files, pod)).toEqual([]);
     },
   );
 

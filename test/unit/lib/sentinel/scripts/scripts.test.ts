@@ -1,7 +1,7 @@
 import { FILES } from '../../../../../data/files';
 import { Engine, type RedisProps, Tls } from '../../../../../lib';
 import { render } from '../../../../support';
-import { checkTiming, shellCode as code } from '../../../../support/scripts';
+import { findUnmetTimings, shellCode as code } from '../../../../support/scripts';
 
 const renderScripts = (props: RedisProps = {}) =>
   Object.entries(render(props).files).filter(([name]) => name.endsWith('.sh'));
@@ -9,8 +9,11 @@ const renderScripts = (props: RedisProps = {}) =>
 const ALL = Object.entries(FILES as Record<string, string>);
 
 it('no script or conf template has a line of more than 100 columns', () => {
-  const long = ALL.filter(([name]) => /\.(sh|conf|lua)$/.test(name)).flatMap(([name, text]) =>
-    text.split('\n').flatMap((line, index) => (line.length > 100 ? [`${name}:${index + 1}`] : [])),
+  const long = ALL.filter(([name]) => /\.(sh|conf|lua|cfg|acl|env)$/.test(name)).flatMap(
+    ([name, text]) =>
+      text
+        .split('\n')
+        .flatMap((line, index) => (line.length > 100 ? [`${name}:${index + 1}`] : [])),
   );
   expect(long).toEqual([]);
 });
@@ -43,9 +46,7 @@ it.each([1, 3])('a release of %i has every script that its pods refer to', (memb
 describe('timing.sh', () => {
   it.each(['4s', '30s'])('meets its own requirements with a downAfter of %s', (downAfter) => {
     const { files, pod } = render({ failover: { downAfter } });
-    const { values, unmet } = checkTiming(files, pod);
-    expect(files.README).toContain(`up to ${values.PROMOTION_SECONDS} s for`);
-    expect(unmet).toEqual([]);
+    expect(findUnmetTimings(files, pod)).toEqual([]);
   });
 
   it('has every wait: no other script of the runtime contains a duration', () => {

@@ -1,20 +1,16 @@
+import { fillTemplate, type TemplateValues } from '../../core';
 import type { Directive } from '../configuration';
-
-/** Template values by name. A line with an undefined value is omitted. */
-export interface TemplateValues {
-  readonly [name: string]: string | number | undefined;
-}
 
 const PLACEHOLDER = /\{\{([a-z-]+)\}\}/g;
 
 /**
- * Renders a config file template. Placeholders like `{{maxmemory}}` are replaced; those like
- * `@SELF@` are left for the pod to fill in. A comment is omitted if all lines below it are.
+ * Fills a server's config file, line by line. A line with an undefined value is omitted, and so is
+ * a comment if all lines below it are. Words like `@SELF@` are left for the pod to fill in.
  *
  * @param knows whether the server version supports a directive
  * @param added the user's directives; they come last, because a server uses the last value
  */
-export function fillTemplate(
+export function fillConf(
   template: string,
   values: TemplateValues,
   {
@@ -32,7 +28,7 @@ export function fillTemplate(
       block
         .split('\n')
         .filter(applies)
-        .map((line) => line.replaceAll(PLACEHOLDER, (_, name) => String(values[name]))),
+        .map((line) => fillTemplate(line, values)),
     );
   blocks.push([
     '# Added by the settings of this release. These override the lines above.',
