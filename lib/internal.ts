@@ -13,7 +13,6 @@ export {
   type Refusal,
   refusalParts,
   refuse,
-  TOPOLOGY_LABEL,
   textFile,
 } from './core';
 export { ORIGINATES_TLS_ANNOTATION } from './sentinel';

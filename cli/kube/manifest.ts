@@ -65,7 +65,7 @@ export function without<T extends KubeObject>(
 }
 
 /** A manifest without a namespace gets one when it is applied, so it matches any namespace. */
-export function inSameNamespace({ metadata: one }: KubeObject, { metadata: other }: KubeObject) {
+function inSameNamespace({ metadata: one }: KubeObject, { metadata: other }: KubeObject) {
   return !one.namespace || !other.namespace || one.namespace === other.namespace;
 }
 

@@ -28,7 +28,7 @@ export const METRICS_LABEL = 'cdk8s-redis-ha/metrics-of';
 export const RELEASE_LABEL = 'cdk8s-redis-ha/release';
 
 /** The label with the release's topology. */
-export const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
+const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
 
 /** What a release's names, labels and annotations are derived from. */
 export interface IdentityInputs {

@@ -35,7 +35,7 @@ export interface Named {
  * The samples of a scrape. Counters do not move but for `differ`, whose value is what a counter
  * gains at each scrape.
  */
-export function scrape({ name, namespace, members }: Named, state: State, number: number): Samples {
+function scrape({ name, namespace, members }: Named, state: State, number: number): Samples {
   const { masters = [0], gone = [], silent = [], unseen = [], epoch = 1 } = state;
   const ordinals = Array.from({ length: members }, (_, ordinal) => ordinal);
   const runs = ordinals.filter((ordinal) => !gone.includes(ordinal));

@@ -21,7 +21,7 @@ export const CLAIM = 'backups';
 /** The file with which a release that has `restore` starts. */
 export const FIRST_BACKUP = 'first.rdb';
 /** The host that a standby follows. A life puts the address of a real server in its place. */
-export const SOURCE_HOST = '192.0.2.1';
+const SOURCE_HOST = '192.0.2.1';
 
 export const DIMENSIONS = {
   topology: {

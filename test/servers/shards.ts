@@ -16,7 +16,7 @@ import { until } from './poll';
 import { LocalWorkloads } from './workloads';
 
 /** The number of the manager's address. */
-export const MANAGER = 98;
+const MANAGER = 98;
 
 /** A `RedisCluster` on this machine. Members have the numbers of `memberNumber`. */
 export class LocalShards extends LocalWorkloads<RedisClusterProps> {

@@ -21,7 +21,11 @@ export function bundle(outfile: string) {
   fs.chmodSync(outfile, 0o755);
 }
 
-/** The licenses of the bundled packages, as comments. */
+/**
+ * The licenses of the bundled packages, as comments.
+ *
+ * @public for the playground, which loads it in a way that Knip cannot follow
+ */
 export function notices(inputs: string[]) {
   const folders = inputs.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
   return [...new Set(folders)]

@@ -47,7 +47,7 @@ export function readUsers(conversion: Conversion): ChartUser[] {
   return users;
 }
 
-export const USER_INPUTS = ['aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'] as const;
+const USER_INPUTS = ['aclUsers', 'aclUserMap', 'aclFile', 'aclSecret'] as const;
 
 /** Parses the `user` lines of redis.conf or of an ACL file. */
 export function parseUsers(lines: readonly Line[]): ChartUser[] {

@@ -1,4 +1,4 @@
-export { checkCanEnd, type ReplicationSettings, resolveReplication } from './replication';
+export { checkCanEnd, resolveReplication } from './replication';
 export type { MigrationProps, StandbyProps } from './replication-props';
 export {
   checkNotItself,

@@ -2,7 +2,7 @@ export * from './containers';
 export * from './disruption';
 export * from './extras';
 export { givenSizes } from './given-sizes';
-export { checkMounts, RESERVED_VOLUMES } from './mounts';
+export { checkMounts } from './mounts';
 export * from './placement';
 export * from './pod';
 export { PullPolicy, type RedisPodProps } from './pod-props';

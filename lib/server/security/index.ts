@@ -10,4 +10,4 @@ export * from './rules';
 export type { SecretReference } from './secret-reference';
 export * from './tls';
 export { ClientAuthentication, type TlsProps } from './tls-props';
-export { type Password, passwordVolume } from './volume';
+export { passwordVolume } from './volume';

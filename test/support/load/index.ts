@@ -28,26 +28,22 @@ export {
   type Address,
   type ConnectionOptions,
   type Credentials,
-  openMember,
   openPlainWriter,
-  openWriter,
   type TlsOptions,
   type Writer,
 } from './connection';
-export { Ledger, type Stall } from './ledger';
-export { Load, type LoadOptions, type ShardsLoadOptions, type WriterOptions } from './load';
+export { Ledger } from './ledger';
+export { Load, type LoadOptions, type ShardsLoadOptions } from './load';
 export { OldKeys } from './old-keys';
-export { type CopyReport, readBack } from './readback';
+export { readBack } from './readback';
 export { describeReport, type LoadReport, summarize } from './report';
 export { settled } from './settled';
 export {
   askingCluster,
   type ClusterNode,
   countSlots,
-  openCluster,
   parseNodes,
-  type Shard,
   type ShardsConnection,
   shardsSettled,
 } from './shards';
-export { field, findMaster, inSync, parseReplicas, type Replica } from './topology';
+export { field, findMaster } from './topology';
