@@ -265,6 +265,24 @@ describe('standby:', () => {
     'the primary has no master': when('source INFO', unlinked()),
   });
 
+  const login = 'self CONFIG SET masteruser  masterauth';
+  const afterLogin = (first: string, later: string) => ({ first, after: login, later });
+  const recreated = master({ master_replid: 'new' });
+  stage(files, 'guard.sh', {
+    before: 'echo ours 100 > source-position',
+    replies: {
+      'self CONFIG GET masteruser': afterLogin('resumed', 'paused'),
+      'source INFO': afterLogin(recreated, master({ master_replid: 'newer' })),
+      '* INFO': copy(),
+    },
+    sleeps: 3,
+  }).unless('stays resumed when another member makes the primary change its ID', [login, login], {
+    'the primary has restarted': when(
+      'source INFO',
+      afterLogin(recreated, master({ master_replid: 'newer', run_id: 'def' })),
+    ),
+  });
+
   const replies = { source: null, '* INFO': copy() };
   stage(files, 'promote.sh', { replies })
     .does(

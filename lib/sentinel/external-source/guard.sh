@@ -37,6 +37,7 @@ continues_history() {
 
 # block_login STATE [REASON]
 block_login() {
+  resumed_from=''
   [ "$*" != "$state" ] && configure $(invalid_login "$1") || return 0
   state=$*
   [ $# = 1 ] || log "$1 (Redis logs \"Unable to AUTH\"): $2"
@@ -53,8 +54,13 @@ allow_login() {
     source_password | redis_ok "$LOCALHOST" -x CONFIG SET masteruser '' masterauth
 }
 
+# is_resumed PRIMARY_INFO: a primary takes a new ID when its first replica connects, which may be
+# another member. So until Redis has connected, resume.sh stands for that process, whatever its ID.
 is_resumed() {
-  [ "${state%% *}" = paused ] && has_login "$LOCALHOST" resumed
+  if [ "${state%% *}" = paused ] && has_login "$LOCALHOST" resumed; then
+    resumed_from=run_id:$(field "$1" run_id)
+  fi
+  has "$1" "$resumed_from"
 }
 
 # print_if_cut_off HOST: prints the host if it has data, and does not replicate.
@@ -75,7 +81,7 @@ check_primary() {
   elif [ "$1" = 0 ] && [ -n "$(in_parallel "$OTHERS" print_if_cut_off)" ]; then
     # If this pod became ready, a rolling update or a drain would go on to the remaining copies.
     block_login waiting 'another member has data and does not replicate'
-  elif [ "$1" = 0 ] || is_resumed; then
+  elif [ "$1" = 0 ] || is_resumed "$primary"; then
     offset=0
     allow_login "$primary"
   elif continues_history "$primary"; then
@@ -116,7 +122,7 @@ finish_promotion() {
 
 main() {
   local info
-  state='' replid='' offset=0
+  state='' resumed_from='' replid='' offset=0
   [ ! -e "$POSITION" ] || read -r replid offset < "$POSITION"
   while true; do
     if ! info=$(local_info); then
