@@ -1,4 +1,4 @@
-import { cronSchedule, envFromField, type k8s, refuse, wholeNumber } from '../core';
+import { cronSchedule, envFromField, type k8s, refuse, type StringMap, wholeNumber } from '../core';
 import { DATA_VOLUME, type Release } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
@@ -6,7 +6,7 @@ import { type BackupStore, checkUrl } from './store';
 import { type Dataset, rclone, storeJob } from './store-job';
 
 const TRIES = 3;
-const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'store.sh'];
+const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'expired.awk', 'store.sh'];
 
 /**
  * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
@@ -18,12 +18,12 @@ const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryL
 export interface BackupMethod {
   readonly env: k8s.EnvVar[];
   /**
-   * A script that runs backup.sh for each group and packs the files into dump.tar, and the members'
-   * files that it needs.
+   * A script that runs backup.sh for each group and packs the files into dump.tar. It is the first
+   * of `files`; `memberFiles` names the members' files that it needs.
    *
    * @default - the backup is the dump.rdb of backup.sh
    */
-  readonly archiver?: { readonly script: string; readonly memberFiles: string[] };
+  readonly archiver?: { readonly files: StringMap; readonly memberFiles: string[] };
 }
 
 /**
@@ -54,8 +54,8 @@ export function resolveBackup(
     schedule,
     files: FILES,
     ...(archiver && {
-      files: ['archive.sh', ...FILES],
-      texts: { 'archive.sh': archiver.script },
+      files: [...Object.keys(archiver.files), ...FILES],
+      texts: archiver.files,
       memberFiles: [...(template.memberFiles ?? []), ...archiver.memberFiles],
     }),
     spec: {

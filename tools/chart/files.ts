@@ -28,7 +28,14 @@ export function copyLibraryFiles(): StringMap {
     ...copy('files', 'sentinel/proxy', ['haproxy.cfg']),
     ...copy('files/scripts', 'server/scripts', listSources(SHARED_SCRIPTS)),
     ...copy('files/scripts', 'sentinel/scripts', listSources(FIXED_FILES)),
-    ...copy('files/jobs', 'backup', ['job.sh', 'backup.sh', 'server.sh', 'upload.sh', 'store.sh']),
+    ...copy('files/jobs', 'backup', [
+      'job.sh',
+      'backup.sh',
+      'server.sh',
+      'upload.sh',
+      'expired.awk',
+      'store.sh',
+    ]),
     ...copy('files/jobs', 'sentinel/jobs', ['verify.sh']),
   };
 }

@@ -27,12 +27,9 @@ has_lost_most_keys() {
   [ -n "$2" ] && [ $(($1 * 2)) -lt "$(keys_in "$2")" ]
 }
 
-# expired_by_good BACKUPS: everything older than the last good backup within RETENTION.
+# expired_by_good BACKUPS: what a good backup replaces.
 expired_by_good() {
-  echo "$1" | awk -v retention="$RETENTION" '
-    BEGIN { kept = 1 }
-    kept >= retention { print; next }
-    !/\.suspect\.[a-z]+$/ { kept++ }'
+  echo "$1" | awk -v retention="$RETENTION" -f /etc/redis/expired.awk
 }
 
 # expired_by_suspect BACKUPS KEYS: a suspect backup replaces only suspect ones of its own size.

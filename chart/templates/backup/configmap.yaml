@@ -5,6 +5,6 @@
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "redisha.metadata" (list . (print .name "-backup") "backup" $unchangedByFlux) | nindent 2 }}
-data: {{- include "redisha.jobFiles" (list $ (list "redis.conf") (list "backup.sh" "server.sh" "upload.sh" "store.sh")) | indent 2 }}
+data: {{- include "redisha.jobFiles" (list $ (list "redis.conf") (list "backup.sh" "server.sh" "upload.sh" "expired.awk" "store.sh")) | indent 2 }}
 {{- end }}
 {{- end }}

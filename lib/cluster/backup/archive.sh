@@ -30,10 +30,8 @@ describe_shard() {
   master=$(MEMBERS=$(members_of "$1") current_master)
   [ -n "$master" ] && is_still "$master" || return
   memory=$(field "$(redis "$master" INFO memory | tr -d '\r')" used_memory)
-  redis "$master" CLUSTER NODES | awk -v start="shard$1.rdb ${memory:-0}" '/myself/ && $9 {
-    for (i = 9; $i ~ /^[0-9]/; i++) start = start (i == 9 ? " " : ",") $i
-    print start
-  }'
+  redis "$master" CLUSTER NODES |
+    awk -v start="shard$1.rdb ${memory:-0}" -f /etc/redis/index-line.awk
 }
 
 # write_index FILE: fails unless each slot is in exactly one shard.

@@ -8,6 +8,8 @@ import {
 import { textFile } from '../../core';
 import type { Release } from '../../server';
 
+const FILES = ['archive.sh', 'index-line.awk'];
+
 /**
  * Builds one CronJob for all shards, so that a backup is one archive and a PVC has one user.
  *
@@ -24,6 +26,9 @@ export function resolveClusterBackup(
   const group = { name, memberNames, selectorLabels, ports: { 'tcp-redis': redisPort } };
   return resolveBackup(release, { ...shared, group }, props, dataset, {
     env: [{ name: 'SHARD_SIZE', value: String(groups[0].memberNames.length) }],
-    archiver: { script: textFile('cluster/backup', 'archive.sh'), memberFiles: ['engine.sh'] },
+    archiver: {
+      files: Object.fromEntries(FILES.map((file) => [file, textFile('cluster/backup', file)])),
+      memberFiles: ['engine.sh', 'state.awk'],
+    },
   });
 }

@@ -11,7 +11,9 @@ import type { ClusterRelease } from '../release';
 
 const SCRIPTS = [
   ...['topology.sh', 'timing.sh', 'init.sh', 'ready.sh', 'stop.sh'],
-  ...['manager.sh', 'move.sh'],
+  ...['state.awk', 'undo-move.awk'],
+  ...['manager.sh', 'view.awk', 'columns.awk', 'overlap.awk', 'spread.awk'],
+  ...['move.sh', 'size-move.awk', 'has-room.awk'],
 ];
 
 const read = (name: string) => textFile('cluster/scripts', name);

@@ -14,27 +14,17 @@ drop_identity_without_data() {
 
 # The target of a move saves its new slots and epoch, and then announces them. If it died in
 # between, the source has gone on taking writes. So if every node answers and none knows that epoch,
-# a released master keeps the slots that it claims: of two lines with one slot, the server takes the
-# first. A silent node may know it, and would make the source delete the last copy.
+# a released master keeps the slots that it claims. A silent node may know it, and would make the
+# source delete the last copy.
 undo_unannounced_move() {
   local host
   grep -qs myself,master,nofailover nodes.conf || return 0
   # shellcheck disable=SC2013 # addresses have no spaces
   for host in $(sed -n 's/^[^ ]* \([^ ]*\):[0-9]*@.*/\1/p' nodes.conf); do
     redis "$host" CLUSTER NODES
-  done | awk -v own="$(grep myself nodes.conf)" '
-    BEGIN { split(own, self) }
-    { slots = $0; sub(/.*connected/, "", slots) }
-    FILENAME != "nodes.conf" {
-      if ($1 == self[1] && $7 > epoch) epoch = $7
-      if (/myself/) answers++
-      if ($3 == "myself,master") claims[$1] = slots
-      next
-    }
-    $3 ~ /^master/ && $1 in claims && claims[$1] != slots { $0 = $0 claims[$1]; differs = 1 }
-    !/myself/ { print; others += /connected/ }
-    END { $0 = own; $7 = epoch + 0; print; exit answers < others || !differs || $7 >= self[7] }
-  ' - nodes.conf > nodes.conf.new && mv nodes.conf.new nodes.conf && log 'undid an unannounced move'
+  done | awk -f /etc/redis/undo-move.awk - nodes.conf > nodes.conf.new &&
+    mv nodes.conf.new nodes.conf &&
+    log 'undid an unannounced move'
   rm -f nodes.conf.new
 }
 

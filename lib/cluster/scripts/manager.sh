@@ -12,23 +12,13 @@ SLOTS=16384
 PROBLEM=/run/redis/problem
 
 # The file "views" has a row for each node that each member knows. "own" has those rows in which a
-# member describes itself. These are the columns, and what follows from them:
-#   shard pod address node zone     the member whose view this is
-#   id announced flags master       the node that it describes; a master has "-" as its master
-#   slots ranges                    how many slots that node owns, and which: ",0-99,200"
-#   known                           that node is a member that answers
-#   low share                       the shard's first slot in a new cluster, and its even share
-COLUMNS='{
-  shard = $1; pod = $2; address = $3; node = $4; zone = $5
-  id = $6; announced = $7; flags = $8; master = $9; slots = $10; ranges = $11
-  known = index(ids, id)
-  low = int(shard * all / count)
-  share = shard < count ? int((shard + 1) * all / count) - low : 0
-}'
+# member describes itself. columns.awk names their columns.
+VIEW_COLUMNS=$(cat /etc/redis/columns.awk)
 
 # pick EXPRESSIONS CONDITION [FILE]: a query in awk, by default on "own".
 pick() {
-  awk -v all="$SLOTS" -v count="$SHARD_COUNT" -v ids="$ids" "$COLUMNS $2 { print $1 }" "${3:-own}"
+  awk -v all_slots="$SLOTS" -v shard_count="$SHARD_COUNT" -v ids="$ids" \
+    "$VIEW_COLUMNS $2 { print $1 }" "${3:-own}"
 }
 
 first() {
@@ -55,17 +45,7 @@ report_any() {
 # read_view HOST SHARD POD
 read_view() {
   printf '%s\n' 'CONFIG GET cluster-announce-human-nodename' 'CLUSTER NODES' | redis "$1" |
-    awk -v member="$2 $3 $1" '
-      NR == 2 { split($0, place, "/") }
-      $8 ~ /connected$/ {
-        slots = ranges = ""
-        for (i = 9; $i ~ /^[0-9]/; i++) {
-          n = split($i, ends, "-")
-          slots += ends[n] - ends[1] + 1
-          ranges = ranges "," $i
-        }
-        print member, place[2], place[3], $1, $2, $3, $4, slots + 0, ranges
-      }'
+    awk -v member="$2 $3 $1" -f /etc/redis/view.awk
 }
 
 # One member at a time, which bounds the memory. A move that ends in between shows in one of the
@@ -116,9 +96,7 @@ introduce() {
 find_conflict() {
   pick '"shard " shard " has two masters with slots"' 'slots && owners[shard]++'
   pick 'ranges, pod' slots | awk -F '[, ]' '{ for (i = 2; i < NF; i++) print $i, $NF }' |
-    sort -n | awk '{ n = split($1, ends, "-") }
-      NR > 1 && ends[1] <= last { print pod, "and", $2, "both claim slot", ends[1]; exit }
-      { last = ends[n]; pod = $2 }'
+    sort -n | awk -f /etc/redis/overlap.awk
 }
 
 # find_orphan SHARD: of the replicas whose master is no member, the one with the most keys. Only one
@@ -206,15 +184,12 @@ is_quiet() {
   [ $(($(now) - epoch_since)) -ge "$QUIET_SECONDS" ]
 }
 
-# A zone or node that has most masters takes the whole cluster down with it. One failover at a time:
-# to a zone with at least two masters fewer, or else to such a node if the zones stay as even.
+# A zone or node that has most masters takes the whole cluster down with it. One failover at a time.
 spread_masters() {
   local replica
   is_quiet || return 0
-  replica=$(pick 'slots, shard, node, zone, address' share | sort -rn | awk '
-    $1 { nodes[node[$2] = $3]++; zones[zone[$2] = $4]++; next }
-    { gain = zone[$2] == $4 ? 0 : zones[zone[$2]] - zones[$4] - 1 }
-    gain > 0 || !gain && nodes[node[$2]] > nodes[$3] + 1 { print $5; exit }')
+  replica=$(pick 'slots, shard, node, zone, address' share | sort -rn |
+    awk -f /etc/redis/spread.awk)
   [ -n "$replica" ] || return 0
   order "$replica" FAILOVER
   epoch=none

@@ -43,18 +43,12 @@ size_move() {
   size=$(($(field "$info" used_memory) / ($(key_count "$info") + 1)))
   redis "$1" CLUSTER SLOT-STATS SLOTSRANGE "$2" "$3" |
     awk '/^key-count$/ { getline; print slot, $0 } { slot = $0 }' | sort -rn |
-    awk -v size="$size" -v most="$MOVE_BYTES" '
-      count && bytes + $2 * size > most { exit }
-      { count++; bytes += $2 * size }
-      END { printf "%d %.0f", count, bytes }'
+    awk -v key_bytes="$size" -v most_bytes="$MOVE_BYTES" -f /etc/redis/size-move.awk
 }
 
-# has_room TARGET BYTES: a cache makes room by itself.
+# has_room TARGET BYTES
 has_room() {
-  read_memory "$1" | awk -F : -v bytes="$2" -v percent="$FULL_PERCENT" '
-    { info[$1] = $2 }
-    /policy:allkeys/ { evicts = 1 }
-    END { exit !evicts && info["used_memory"] + bytes > info["maxmemory"] * percent / 100 }'
+  read_memory "$1" | awk -v bytes="$2" -v percent="$FULL_PERCENT" -f /etc/redis/has-room.awk
 }
 
 # hold_back_shard SHARD: fails unless every member has confirmed it.

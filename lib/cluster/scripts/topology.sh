@@ -25,29 +25,12 @@
 
 RESTORE_LOCK=/run/redis/restore.lock # locked while this master's data is being replaced
 
-# read_state HOST: prints name:value lines from INFO and CLUSTER INFO, and these:
-#   released:1   see above
-#   serving:1    the member or its master owns slots
-#   followed:1   the cluster knows a replica of it
-#   suspects:1   it takes its master for dead
-#   master_id, master_address   its master as the cluster knows it
+# read_state HOST: prints the name:value lines of state.awk.
 # Fails if the server does not answer, or is loading its data.
 read_state() {
   local state
   state=$(printf '%s\n' 'INFO persistence replication' 'CLUSTER INFO' 'CLUSTER NODES' |
-    redis "$1" | tr -d '\r' | awk '
-      NF == 1
-      $9 ~ /^[0-9]/ { owners[$1] }
-      { followed[$4]; sub(/:[0-9]+@.*/, "", $2); address[$1] = $2 }
-      /,fail/ { dead[$1] }
-      /myself/ { id = $1; master = $4; print "released:" !/nofailover/ }
-      END {
-        print "serving:" (id in owners || master in owners)
-        print "followed:" (id in followed)
-        print "suspects:" (master in dead)
-        print "master_id:" master
-        print "master_address:" address[master]
-      }')
+    redis "$1" | tr -d '\r' | awk -f /etc/redis/state.awk)
   echo "$state"
   has "$state" loading:0
 }

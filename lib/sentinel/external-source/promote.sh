@@ -69,24 +69,12 @@ keep_all_keys() {
 
 # certain_choice COPIES: prints a pod, or nothing. Equal IDs and offsets mean identical copies.
 certain_choice() {
-  echo "$1" | sort -k 6,6nr -k 1,1 | awk '
-    NR == 1 { pod = $1; keys = $4; replid = $5 }
-    $3 != "synced" || $5 != replid { doubt = 1 }
-    END { if (!doubt && keys > 0) print pod }'
+  echo "$1" | sort -k 6,6nr -k 1,1 | awk -f /etc/redis/certain-choice.awk
 }
 
-# objection COPIES POD: prints why that pod must not become the master, or nothing.
+# objection COPIES POD
 objection() {
-  echo "$1" | awk -v pod="$2" '
-    $1 == pod { state = $3; keys = $4 }
-    $1 != pod && ($4 > 0 || $3 == "loading") { other = $1 }
-    $1 != pod && $3 == "master" { master = $1 }
-    END {
-      if (master) print master " is already the master"
-      else if (!state) print pod " is not a member"
-      else if (state == "down" || state == "loading") print pod " is " state
-      else if (!keys && other) print pod " has no keys, and would erase the keys on " other
-    }'
+  echo "$1" | awk -v chosen="$2" -f /etc/redis/objection.awk
 }
 
 # attach HOST MASTER

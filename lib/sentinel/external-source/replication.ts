@@ -153,7 +153,7 @@ export function resolveReplication(
           [
             ...SCRIPTS,
             ...(standby
-              ? ['guard.sh', 'resume.sh', 'promote.sh']
+              ? ['guard.sh', 'resume.sh', 'promote.sh', 'certain-choice.awk', 'objection.awk']
               : ['handover.sh', 'take-over.sh', 'go-back.sh']),
           ].map((name) => [name, textFile('sentinel/external-source', name)]),
         ),

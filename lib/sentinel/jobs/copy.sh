@@ -168,14 +168,8 @@ process_all() {
   return "$result"
 }
 
-# Reads INFO keyspace, and prints "DATABASE MIN MAX" for the number of keys that cannot
-# expire. It is a range because a hash with expiring fields may have a TTL of its own too.
 count_lasting_keys() {
-  tr -d '\r' | awk -F '[:=,]' '/^db/ {
-    hashes = 0
-    for (i = 6; i < NF; i += 2) if ($i ~ /subexpiry|volatile/) hashes = $(i + 1)
-    print $1, $3 - $5 - hashes, $3 - $5
-  }'
+  tr -d '\r' | awk -f /etc/redis/lasting-keys.awk
 }
 
 # The comparison misses keys that only the release has, but the key count reveals them.
@@ -183,15 +177,7 @@ print_different_counts() {
   {
     ask_source INFO keyspace | count_lasting_keys | sed 's/^/source /'
     ask_release INFO keyspace | count_lasting_keys | sed 's/^/release /'
-  } | awk '
-    { databases[$2] = 1 }
-    $1 == "source" { source_min[$2] = $3; source[$2] = $4 }
-    $1 == "release" { release_min[$2] = $3; release[$2] = $4 }
-    END {
-      for (db in databases)
-        if (source_min[db] + 0 > release[db] + 0 || release_min[db] + 0 > source[db] + 0)
-          printf "%s: %d in the source, %d in the release. ", db, source[db], release[db]
-    }'
+  } | awk -f /etc/redis/different-counts.awk
 }
 
 evicted_keys() {

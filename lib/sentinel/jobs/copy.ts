@@ -44,7 +44,7 @@ export function resolveCopy(
     component: 'copy',
     props,
     folder: 'sentinel/jobs',
-    files: ['copy.sh', 'copy.lua'],
+    files: ['copy.sh', 'copy.lua', 'lasting-keys.awk', 'different-counts.awk'],
     // After an error or a node failure, the next pod resumes.
     spec: RETRY_UNLESS_FATAL,
     env: [

@@ -43,6 +43,8 @@ export const FIXED_FILES: FixedFile[] = [
   { name: 'stop-redis.sh', when: ['replicas'] },
   { name: 'step-down.sh', when: ['replicas'] },
   { name: 'status.sh', when: ['replicas'] },
+  { name: 'mark-stale.awk', when: ['replicas'] },
+  { name: 'advice.awk', when: ['replicas'] },
   { name: 'choose-copy.sh', when: ['replicas'] },
   { name: 'master.conf' },
   { name: 'replica.conf' },

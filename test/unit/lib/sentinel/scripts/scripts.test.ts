@@ -9,7 +9,7 @@ const renderScripts = (props: RedisProps = {}) =>
 const ALL = Object.entries(FILES as Record<string, string>);
 
 it('no script or conf template has a line of more than 100 columns', () => {
-  const long = ALL.filter(([name]) => /\.(sh|conf|lua|cfg|acl|env)$/.test(name)).flatMap(
+  const long = ALL.filter(([name]) => /\.(sh|awk|conf|lua|cfg|acl|env)$/.test(name)).flatMap(
     ([name, text]) =>
       text
         .split('\n')

@@ -1,0 +1,18 @@
+# Reads:  a master's reply to CLUSTER NODES.
+# Takes:  start, the first words of the line.
+# Prints: "START RANGE,RANGE...", or nothing if the master has no slots.
+
+{
+  flags = $3
+  first_range = $9
+}
+
+flags ~ /myself/ && first_range != "" {
+  line = start
+  separator = " "
+  for (column = 9; $column ~ /^[0-9]/; column++) {
+    line = line separator $column
+    separator = ","
+  }
+  print line
+}
