@@ -1,6 +1,7 @@
 // The types of the props at run time. `npm run generate` derives them from the interfaces in lib/.
 
 import props from './generated/props.json';
+import type { Declaration } from './limit';
 
 type Table<T> = { readonly [name: string]: T };
 
@@ -21,3 +22,6 @@ export const K8S_FIELDS: Table<Table<string>> = props.K8S_FIELDS;
 
 /** The Kubernetes fields that cdk8s spells differently, by their names in YAML. */
 export const K8S_SPELLINGS: Table<string> = props.K8S_SPELLINGS;
+
+/** The `@limit` tags, by `Struct.prop` or `Class.factory.parameter`. */
+export const LIMITS: Table<readonly Declaration[]> = props.LIMITS;

@@ -1,8 +1,8 @@
-import { cronSchedule, envFromField, type k8s, refuse, type StringMap, wholeNumber } from '../core';
+import { envFromField, type k8s, refuse, type StringMap } from '../core';
 import { DATA_VOLUME, type Release } from '../server';
 import { type JobManifests, type JobSettings, jobManifests } from './job';
 import type { BackupProps } from './job-props';
-import { type BackupStore, checkUrl } from './store';
+import type { BackupStore } from './store';
 import { type Dataset, rclone, storeJob } from './store-job';
 
 const TRIES = 3;
@@ -39,12 +39,7 @@ export function resolveBackup(
   { env, archiver }: BackupMethod,
 ): JobManifests {
   const { schedule: cron, to, retention = 14, pushgateway } = props;
-  const schedule = cronSchedule(
-    'backup.schedule',
-    typeof cron === 'string' ? cron : cron.expressionString,
-  );
-  if (pushgateway !== undefined)
-    checkUrl('backup.pushgateway', pushgateway, 'http://pushgateway.monitoring:9091');
+  const schedule = typeof cron === 'string' ? cron : cron.expressionString;
   checkNotOwnVolume(release, to);
   const deadline = deadlineSeconds(dataset.memoryLimit);
   const template = storeJob(release, 'backup', shared, props, to, dataset);
@@ -66,12 +61,7 @@ export function resolveBackup(
       rclone(release, shared, 'backup', to, props, [
         {
           name: 'RETENTION',
-          value: String(
-            wholeNumber('backup.retention', retention, {
-              minimum: 1,
-              below: 'no backup would be kept',
-            }),
-          ),
+          value: String(retention),
         },
         envFromField('NAMESPACE', 'metadata.namespace'),
         { name: 'RELEASE', value: shared.group.name },

@@ -23,6 +23,7 @@ export interface RedisJobProps {
    * The name of an existing ServiceAccount for the Job's pods, for example one with an IAM role.
    *
    * @default - `pod.serviceAccountName`
+   * @limit objectName
    */
   readonly serviceAccountName?: string;
 }
@@ -41,6 +42,7 @@ export interface ScratchVolumeProps {
    * The volume's storage class.
    *
    * @default - the cluster's default storage class
+   * @limit storageClass
    */
   readonly storageClassName?: string;
 }
@@ -51,6 +53,7 @@ export interface StoreClientProps extends RedisJobProps {
    * The image of rclone, the tool that uploads and downloads backups.
    *
    * @default - the rclone image in docs/reference/engines.md#default-images
+   * @limit image
    */
   readonly image?: string;
 
@@ -87,7 +90,7 @@ export interface BackupProps extends StoreClientProps {
    * the backups from before the drop are also kept.
    *
    * @default 14
-   * @constraint at least 1
+   * @limit { minimum: 1, reason: no backup would be kept }
    */
   readonly retention?: number;
 
@@ -96,6 +99,7 @@ export interface BackupProps extends StoreClientProps {
    * `http://pushgateway.monitoring:9091`.
    *
    * @default - none
+   * @limit url
    */
   readonly pushgateway?: string;
 }
@@ -110,6 +114,9 @@ export interface RestoreProps extends StoreClientProps {
    * backup from another Kubernetes cluster, give its filename.
    *
    * @default 'latest'
+   * @limit { pattern: '^\w[\w.:+=@-]*$', reason: not a valid backup file name, allowed: 'latest, or
+   * a name of letters, digits and .:+=@-_, without a directory', fix: "copy the name from a
+   * backup's log; put any directory in the store's prefix" }
    */
   readonly backup?: string;
 
@@ -117,6 +124,7 @@ export interface RestoreProps extends StoreClientProps {
    * The namespace of the release whose latest backup is restored.
    *
    * @default - this release's namespace
+   * @limit namespace
    */
   readonly namespace?: string;
 
@@ -124,6 +132,7 @@ export interface RestoreProps extends StoreClientProps {
    * The name of the release whose latest backup is restored.
    *
    * @default - this release's name
+   * @limit otherRelease
    */
   readonly release?: string;
 }

@@ -1,7 +1,6 @@
 import type { ApiObjectProps } from 'cdk8s';
 import {
   k8s,
-  objectName,
   type ReplicaGroup,
   refuse,
   type StringMap,
@@ -210,10 +209,7 @@ function jobPod(
     nodeSelector,
     tolerations,
     priorityClassName,
-    serviceAccountName:
-      account === undefined
-        ? shared.pod.serviceAccountName
-        : objectName(`${plan.component}.serviceAccountName`, account),
+    serviceAccountName: account ?? shared.pod.serviceAccountName,
     // All but the last are init containers, so they run in sequence.
     initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,
     containers: inOrder.slice(-1),

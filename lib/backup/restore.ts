@@ -1,14 +1,4 @@
-import {
-  dnsLabel,
-  envFromField,
-  hasToken,
-  k8s,
-  namespaceName,
-  type PodPart,
-  type ReplicaGroup,
-  refuse,
-  textFile,
-} from '../core';
+import { envFromField, k8s, type PodPart, type ReplicaGroup, refuse, textFile } from '../core';
 import { egressTo } from '../network';
 import { type Release, serviceAddress } from '../server';
 import {
@@ -72,14 +62,6 @@ function selection(
   { name }: ReplicaGroup,
   { backup = 'latest', release, namespace }: RestoreProps,
 ): k8s.EnvVar[] {
-  if (!/^\w[\w.:+=@-]*$/.test(backup) && !hasToken(backup))
-    refuse({
-      prop: 'restore.backup',
-      reason: 'not a valid backup file name',
-      got: backup,
-      allowed: 'latest, or a name of letters, digits and . : + = @ - _, without a directory',
-      fix: "copy the name from a backup's log; put any directory in the store's prefix",
-    });
   for (const [field, value] of Object.entries({ release, namespace })) {
     if (value !== undefined && backup !== 'latest')
       refuse({
@@ -91,13 +73,11 @@ function selection(
         fix: `remove restore.${field}`,
       });
   }
-  if (release !== undefined && !hasToken(release))
-    dnsLabel('restore.release', release, 63, 'the name of a release');
   return [
     { name: 'BACKUP', value: backup },
     namespace === undefined
       ? envFromField('NAMESPACE', 'metadata.namespace')
-      : { name: 'NAMESPACE', value: namespaceName('restore.namespace', namespace) },
+      : { name: 'NAMESPACE', value: namespace },
     { name: 'RELEASE', value: release ?? name },
   ];
 }

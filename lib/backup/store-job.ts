@@ -1,9 +1,7 @@
 import {
   defaultImage,
   formatBytes,
-  imageReference,
   k8s,
-  objectName,
   type PodPart,
   parseBytes,
   refuse,
@@ -66,7 +64,7 @@ export function storeJob(
     // The Job loads one group at a time, but keeps the files of all.
     const groups = field === 'resources.memoryLimit' ? 1 : release.groups.length;
     const needed = formatBytes(groups * memoryLimit);
-    if (size !== undefined && parseBytes(prop, size) < groups * memoryLimit)
+    if (size !== undefined && parseBytes(size) < groups * memoryLimit)
       refuse({
         prop,
         reason: 'a full dataset may not fit',
@@ -94,7 +92,7 @@ export function storeJob(
     podAnnotations: store.usesPodIdentity ? { 'eks.amazonaws.com/skip-containers': component } : {},
     resources: { cpuRequest: '100m', memoryRequest: memory, memoryLimit: memory },
     volumes: [
-      scratchVolume(component, props),
+      scratchVolume(props),
       // Kubernetes publishes this ConfigMap in every namespace.
       { name: CLUSTER.name, configMap: { name: 'kube-root-ca.crt' } },
       ...store.volumes,
@@ -109,17 +107,12 @@ export function storeJob(
   };
 }
 
-function scratchVolume(
-  component: Component,
-  { scratchVolume: given }: StoreClientProps,
-): k8s.Volume {
+function scratchVolume({ scratchVolume: given }: StoreClientProps): k8s.Volume {
   if (given === undefined) return { name: MOUNT.name, emptyDir: {} };
   const { size, storageClassName } = given;
   const spec = {
     accessModes: ['ReadWriteOnce'],
-    storageClassName:
-      storageClassName &&
-      objectName(`${component}.scratchVolume.storageClassName`, storageClassName),
+    storageClassName,
     resources: { requests: { storage: k8s.Quantity.fromString(sizeText(size)) } },
   };
   return { name: MOUNT.name, ephemeral: { volumeClaimTemplate: { spec } } };
@@ -138,7 +131,7 @@ export function rclone(
   const { env: variables, mounts } = store._settings;
   return {
     name: script,
-    image: release.pulled(imageReference(`${component}.image`, image ?? RCLONE, RCLONE)),
+    image: release.pulled(image ?? RCLONE),
     imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [

@@ -1,10 +1,9 @@
 import {
+  checkArguments,
   checkType,
   envFromSecret,
-  hasToken,
   type INamedSecret,
   type k8s,
-  objectName,
   refuse,
   resolveSecretKey,
   type SecretKeyReference,
@@ -19,13 +18,21 @@ export interface INamedClaim {
 
 /** A bucket in Amazon S3 or an S3-compatible store. Jobs that use it are allowed all egress. */
 export interface S3Props {
-  /** The bucket name. */
+  /**
+   * The bucket name.
+   *
+   * @limit { pattern: '^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$', reason: the Job would not find it,
+   * allowed: '3 to 63 lowercase letters, digits, dots and dashes', fix: write it like 'backups' }
+   */
   readonly bucket: string;
 
   /**
    * The key prefix within the bucket: `redis/shop`.
    *
    * @default - none
+   * @limit { pattern: '^([\w.-]+(/[\w.-]+)*)?$', except: '(^|/)\.\.?(/|$)', reason: the Job would
+   * not find it, allowed: 'names of letters, digits and . - _, with / between them, but not . or
+   * ..', fix: write it like 'redis/shop' }
    */
   readonly prefix?: string;
 
@@ -33,6 +40,7 @@ export interface S3Props {
    * The endpoint URL: `https://minio.example.com`.
    *
    * @default - Amazon S3
+   * @limit url
    */
   readonly endpoint?: string;
 
@@ -40,6 +48,8 @@ export interface S3Props {
    * The bucket's region: `eu-west-1`.
    *
    * @default - the endpoint's default region
+   * @limit { pattern: '^\w[\w.-]*$', reason: the Job would not find it, allowed: 'letters, digits
+   * and . - _', fix: write it like 'eu-west-1' }
    */
   readonly region?: string;
 
@@ -56,6 +66,9 @@ export interface S3Props {
    * webhook injects credentials: on GKE, AKS or any cluster whose OIDC issuer the role trusts.
    *
    * @default - none
+   * @limit { pattern: '^arn:[\w-]+:iam::\w*:role/[\w+=,.@/-]+$', reason: the Job would not find it,
+   * allowed: 'the ARN of an IAM role', fix: write it like
+   * 'arn:aws:iam::111122223333:role/redis-backup' }
    * @constraint only without `secret`
    */
   readonly roleArn?: string;
@@ -98,24 +111,7 @@ export class BackupStore {
   public static s3(props: S3Props): BackupStore {
     checkType('S3Props', 'store', props);
     const { bucket, prefix = '', endpoint, region, caSecret } = props;
-    const authority = caSecret && resolveSecretKey('store.caSecret', caSecret);
-    check(
-      'store.bucket',
-      bucket,
-      /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
-      '3 to 63 lowercase letters, digits, dots and dashes',
-      'backups',
-    );
-    check(
-      'store.prefix',
-      prefix,
-      /^(?!(.*\/)?\.\.?(\/|$))([\w.-]+(\/[\w.-]+)*)?$/,
-      'names of letters, digits and . - _, with / between them, but not . or ..',
-      'redis/shop',
-    );
-    if (region !== undefined)
-      check('store.region', region, /^\w[\w.-]*$/, 'letters, digits and . - _', 'eu-west-1');
-    if (endpoint !== undefined) checkUrl('store.endpoint', endpoint, 'https://minio.example.com');
+    const authority = caSecret && resolveSecretKey(caSecret);
     if (authority && endpoint?.startsWith('http://'))
       refuse({
         prop: 'store.endpoint',
@@ -155,8 +151,8 @@ export class BackupStore {
    * BackupStore.volume('redis-backups');
    */
   public static volume(claim: INamedClaim | string): BackupStore {
-    checkType('Claim', 'store.claim', claim);
-    const claimName = objectName('store.claim', typeof claim === 'string' ? claim : claim.name);
+    checkArguments('BackupStore.volume', 'store', { claim });
+    const claimName = typeof claim === 'string' ? claim : claim.name;
     return new BackupStore(
       { claim },
       {
@@ -190,7 +186,7 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
       fix: 'leave secret out',
     });
   if (secret !== undefined) {
-    const name = secretName('store.secret', secret);
+    const name = secretName(secret);
     const env = [
       envFromSecret('RCLONE_CONFIG_STORE_ACCESS_KEY_ID', name, 'access-key-id'),
       envFromSecret('RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY', name, 'secret-access-key'),
@@ -199,13 +195,6 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
   }
   const fromEnvironment = variable('ENV_AUTH', 'true');
   if (roleArn === undefined) return { env: [fromEnvironment], volumes: [], mounts: [] };
-  check(
-    'store.roleArn',
-    roleArn,
-    /^arn:[\w-]+:iam::\w*:role\/[\w+=,.@/-]+$/,
-    'the ARN of an IAM role',
-    'arn:aws:iam::111122223333:role/redis-backup',
-  );
   const mount = { name: 'token', mountPath: '/run/secrets/token', readOnly: true };
   const serviceAccountToken = { audience: 'sts.amazonaws.com', path: 'token' };
   return {
@@ -218,32 +207,4 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
     volumes: [{ name: mount.name, projected: { sources: [{ serviceAccountToken }] } }],
     mounts: [mount],
   };
-}
-
-/** Requires an HTTP or HTTPS URL without a path. */
-export function checkUrl(prop: string, url: string, example: string): void {
-  check(
-    prop,
-    url,
-    /^https?:\/\/[\w.:[\]-]+$/,
-    'an http:// or https:// URL without a path',
-    example,
-  );
-}
-
-function check(
-  prop: string,
-  value: string,
-  pattern: RegExp,
-  allowed: string,
-  example: string,
-): void {
-  if (pattern.test(value) || hasToken(value)) return;
-  refuse({
-    prop,
-    reason: 'the Job would not find it',
-    got: value,
-    allowed,
-    fix: `write it like '${example}'`,
-  });
 }

@@ -18,7 +18,9 @@ export interface ClusterFailoverProps {
    * if commands or scripts can block a server for seconds.
    *
    * @default '4s'
-   * @constraint from 2s to 30s
+   * @limit { minimum: 2s, reason: a fork or a slow disk would cause a failover },
+   * { maximum: 30s, reason: the liveness probe would restart a hung master before a replica
+   * replaces it, fix: use 30s }
    * @see https://valkey.io/topics/cluster-spec/#failure-detection
    */
   readonly nodeTimeout?: Duration | string;
@@ -42,7 +44,10 @@ export interface RedisClusterProps extends CommonRedisProps {
    * four shards: one would have half of the masters, and its failure would stop all shards.
    *
    * @default 3
-   * @constraint at least 3; at most 32, including `drainingShards`
+   * @limit { minimum: 3, reason: an election needs a majority of the masters, fix: 'choose a number
+   * in this range, and adjust the memory of each member' },
+   * { maximum: 32, reason: larger clusters are not tested }
+   * @constraint the maximum includes `drainingShards`
    */
   readonly shards?: number;
 
@@ -52,6 +57,7 @@ export interface RedisClusterProps extends CommonRedisProps {
    * prop.
    *
    * @default 0
+   * @limit { minimum: 0, fix: set it to the number by which you lower shards }
    */
   readonly drainingShards?: number;
 
@@ -59,7 +65,9 @@ export interface RedisClusterProps extends CommonRedisProps {
    * The number of members in each shard: one master and its replicas.
    *
    * @default 2
-   * @constraint 2 or 3; 1 only with `development`
+   * @limit { minimum: 1, reason: a shard needs a master and a replica },
+   * { maximum: 3, reason: 'further replicas add load to their master, and little safety' }
+   * @constraint 1 only with `development`
    */
   readonly membersPerShard?: number;
 

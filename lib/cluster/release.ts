@@ -1,12 +1,4 @@
-import {
-  dnsLabel,
-  IMAGES,
-  parseDuration,
-  type ReplicaGroup,
-  refuse,
-  SECONDS,
-  wholeNumber,
-} from '../core';
+import { IMAGES, parseDuration, type ReplicaGroup, refuse, wholeNumber } from '../core';
 import { Engine, Release } from '../server';
 import type { RedisClusterProps } from './redis-cluster-props';
 
@@ -14,7 +6,7 @@ import type { RedisClusterProps } from './redis-cluster-props';
 const SHARD_LABEL = 'cdk8s-redis-ha/shard';
 
 /** The manager reads every member's view of every member, so a round grows with the square. */
-export const MOST_SHARDS = 32;
+const MOST_SHARDS = 32;
 
 /** A release with one replica group for each shard, whose masters the servers elect. */
 export class ClusterRelease extends Release {
@@ -32,19 +24,13 @@ export class ClusterRelease extends Release {
   public readonly requireFullCoverage: boolean;
   public readonly development: boolean;
 
-  /** @throws if the name, a label, the engine, a number or the node timeout is invalid */
+  /** @throws if the name is too long, the engine too old, or the numbers conflict */
   public constructor(id: string, namespace: string | undefined, props: RedisClusterProps) {
     const engine = props.engine ?? Engine.valkey(IMAGES.valkey.tag);
     super('cluster', id, namespace, { ...props, engine });
     checkEngine(engine);
-    dnsLabel('name', this.name, 52 - '-shard00'.length, "the names of the shards' StatefulSets");
-    this.shards = wholeNumber('shards', props.shards ?? 3, {
-      minimum: 3,
-      maximum: MOST_SHARDS,
-      below: 'an election needs a majority of the masters',
-      above: 'larger clusters are not tested',
-      fix: 'choose a number in this range, and adjust the memory of each member',
-    });
+    checkNameLength(this.name);
+    this.shards = props.shards ?? 3;
     const draining = wholeNumber('drainingShards', props.drainingShards ?? 0, {
       minimum: 0,
       maximum: MOST_SHARDS - this.shards,
@@ -54,10 +40,9 @@ export class ClusterRelease extends Release {
       minimum: props.development ? 1 : 2,
       maximum: 3,
       below: 'a shard needs a replica to fail over; with development: true, one member is allowed',
-      above: 'further replicas add load to their master, and little safety',
     });
     this.groups = Array.from({ length: this.shards + draining }, (_, shard) => this.shard(shard));
-    this.nodeTimeoutMilliseconds = checkNodeTimeout(props);
+    this.nodeTimeoutMilliseconds = parseDuration(props.failover?.nodeTimeout ?? '4s');
     this.requireFullCoverage = props.requireFullCoverage ?? false;
     this.development = props.development ?? false;
   }
@@ -86,20 +71,14 @@ function checkEngine(engine: Engine): void {
   });
 }
 
-function checkNodeTimeout({ failover }: RedisClusterProps): number {
-  const prop = 'failover.nodeTimeout';
-  const milliseconds = parseDuration(prop, failover?.nodeTimeout ?? '4s', {
-    ...SECONDS,
-    example: '4s',
-    minimum: '2s',
-    below: 'a fork or a slow disk would cause a failover',
-  });
-  if (milliseconds <= 30_000) return milliseconds;
-  return refuse({
-    prop,
-    reason: 'the liveness probe would restart a hung master before a replica replaces it',
-    got: `${milliseconds}ms`,
-    allowed: 'from 2s to 30s',
-    fix: 'use 30s',
+function checkNameLength(name: string): void {
+  const maximum = 52 - '-shard00'.length;
+  if (name.length <= maximum) return;
+  refuse({
+    prop: 'name',
+    reason: `the name has ${name.length} characters, too many for the shards' StatefulSets`,
+    got: name,
+    allowed: `at most ${maximum} characters`,
+    fix: 'set a shorter name',
   });
 }

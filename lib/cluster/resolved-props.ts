@@ -88,7 +88,7 @@ export function resolveProps(
   });
 
   // The pods.
-  const pod = resolvePod(release, props.pod);
+  const pod = resolvePod(props.pod);
   const extras = resolveExtras(props.pod, {
     names: ['redis', 'exporter'],
     ports: [release.redisPort, release.busPort, ...metrics.ports],

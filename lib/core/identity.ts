@@ -1,34 +1,5 @@
-import { checkType } from './checks';
-import { DESCRIPTOR_ANNOTATION } from './descriptor';
-import {
-  dnsLabel,
-  imageRegistry,
-  mirrored,
-  nameFromId,
-  namespaceName,
-  type StringMap,
-  userAnnotations,
-  userLabels,
-} from './kubernetes';
-import { refuse } from './refusal';
-
-/** The annotation that sets the default container for `kubectl logs` and `kubectl exec`. */
-export const DEFAULT_CONTAINER_ANNOTATION = 'kubectl.kubernetes.io/default-container';
-
-/**
- * The label that the ServiceMonitor selects metrics Services by. `app.kubernetes.io/instance` is
- * unsuitable, because Argo CD overwrites it with the Application name.
- */
-export const METRICS_LABEL = 'cdk8s-redis-ha/metrics-of';
-
-/**
- * The label with the release name. It keeps selectors from matching the pods of another chart named
- * `redis`, and the CLI uses it to find releases.
- */
-export const RELEASE_LABEL = 'cdk8s-redis-ha/release';
-
-/** The label with the release's topology. */
-const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
+import { checkFormat, checkType } from './checks';
+import { mirrored, nameFromId, RELEASE_LABEL, type StringMap, TOPOLOGY_LABEL } from './kubernetes';
 
 /** What a release's names, labels and annotations are derived from. */
 export interface IdentityInputs {
@@ -58,10 +29,6 @@ export class ReleaseIdentity {
   public readonly topology: string;
   /** The labels that select all member pods. Immutable after installation. */
   public readonly selectorLabels: StringMap;
-  /** The selector labels and the version. Users cannot set them. */
-  public readonly versionedLabels: StringMap;
-  /** The labels that users cannot set: the selector, version and metrics labels. */
-  public readonly reservedLabels: StringMap;
   /** The labels of every object: the selector labels, the version, and the user's labels. */
   public readonly labels: StringMap;
   /** The annotations of every object. */
@@ -69,21 +36,14 @@ export class ReleaseIdentity {
 
   private readonly registry: string | undefined;
 
-  /** @throws if a name, label or annotation is invalid or reserved */
+  /** @throws if the name or the namespace is invalid */
   public constructor(inputs: IdentityInputs) {
     const { namespace, imageRegistry: registry } = inputs;
-    // The controller-revision-hash label is the StatefulSet name plus 11 characters, and a label
-    // value is limited to 63.
-    this.name = dnsLabel(
-      'name',
-      inputs.name ?? nameFromId(inputs.id),
-      52,
-      'the labels that Kubernetes derives from it',
-    );
-    checkName(this.name);
+    this.name = inputs.name ?? nameFromId(inputs.id);
+    checkFormat('releaseName', 'name', this.name);
     this.namespace = namespace === undefined ? undefined : checkNamespace(namespace);
     this.topology = inputs.topology;
-    this.registry = registry === undefined ? undefined : imageRegistry('imageRegistry', registry);
+    this.registry = registry;
     this.selectorLabels = {
       'app.kubernetes.io/name': 'redis',
       'app.kubernetes.io/instance': this.name,
@@ -91,16 +51,12 @@ export class ReleaseIdentity {
       [RELEASE_LABEL]: this.name,
       [TOPOLOGY_LABEL]: this.topology,
     };
-    this.versionedLabels = { ...this.selectorLabels, 'app.kubernetes.io/version': inputs.version };
-    this.reservedLabels = { ...this.versionedLabels, [METRICS_LABEL]: this.name };
     this.labels = {
-      ...userLabels('labels', inputs.labels ?? {}, this.reservedLabels),
-      ...this.versionedLabels,
+      ...inputs.labels,
+      ...this.selectorLabels,
+      'app.kubernetes.io/version': inputs.version,
     };
-    this.annotations = userAnnotations('annotations', inputs.annotations ?? {}, [
-      DEFAULT_CONTAINER_ANNOTATION,
-      DESCRIPTOR_ANNOTATION,
-    ]);
+    this.annotations = inputs.annotations ?? {};
   }
 
   public get configMapName(): string {
@@ -148,16 +104,6 @@ export class ReleaseIdentity {
 // Hostnames contain the namespace, where a lazy value would become `[object Object]`.
 function checkNamespace(namespace: unknown): string {
   checkType('string', 'namespace', namespace);
-  return namespaceName('namespace', namespace as string);
-}
-
-function checkName(name: string): void {
-  if (name !== 'kubernetes') return;
-  refuse({
-    prop: 'name',
-    reason: 'its Service would override KUBERNETES_SERVICE_HOST in every pod of the namespace',
-    got: name,
-    allowed: 'any other name',
-    fix: "set a name like 'redis'",
-  });
+  checkFormat('namespace', 'namespace', namespace);
+  return namespace as string;
 }

@@ -16,7 +16,8 @@ export interface CommonMetricsProps {
    * The Redis exporter's port.
    *
    * @default 9121
-   * @constraint from 1024 to 65535, not a port that the member listens on
+   * @limit unprivilegedPort
+   * @constraint not a port that the member listens on
    */
   readonly port?: number;
 
@@ -25,6 +26,7 @@ export interface CommonMetricsProps {
    * who can reach the metrics port.
    *
    * @default - the exporter image in docs/reference/engines.md#default-images
+   * @limit image
    * @constraint a tag that begins with the version, and optionally a digest:
    * `...:v1.86.0@sha256:...`
    */
@@ -42,6 +44,7 @@ export interface CommonMetricsProps {
    * Additional environment variables for the Redis exporter, such as `REDIS_EXPORTER_CHECK_KEYS`.
    *
    * @default - none
+   * @limit variables
    * @constraint unique names not set by the release
    */
   readonly env?: k8s.EnvVar[];
@@ -70,7 +73,8 @@ export interface CommonMetricsProps {
    * exporter may read all keys.
    *
    * @default - none: the exporter reads no keys
-   * @constraint only with Auth.acl(); no whitespace or quotes, and no prefix like `%R~`
+   * @limit aclPattern
+   * @constraint only with Auth.acl()
    */
   readonly readableKeys?: string[];
 

@@ -3,19 +3,13 @@ import {
   defaultImage,
   durationText,
   ifEnabled,
-  imageReference,
   parseDuration,
   type Refusal,
   refuse,
-  SECONDS,
-  wholeNumber,
 } from '../core';
-import {
-  checkPatterns,
-  type EncryptionSettings,
-  type RedisContainerResources,
-  type Release,
-} from '../server';
+
+import type { EncryptionSettings, RedisContainerResources, Release } from '../server';
+
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { Exporter, ExporterSettings } from './exporter';
@@ -96,7 +90,7 @@ const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
  *
  * @param encryption whether the release has a certificate
  * @param otherExporters the exporters that run beside the Redis exporter
- * @throws if a port is taken or out of range, the image is invalid, or a flag or environment
+ * @throws if a port is taken, the exporter is too old, or a flag or environment
  * variable is reserved
  */
 export function resolveCommonMetrics(
@@ -154,9 +148,7 @@ export function resolveCommonMetrics(
     image,
     encrypted: encryption.enabled && (props.tls ?? true),
     authority: encryption.authority,
-    readableKeys: enabled
-      ? checkPatterns('metrics.readableKeys', props.readableKeys ?? [])
-      : undefined,
+    readableKeys: enabled ? (props.readableKeys ?? []) : undefined,
     ports: enabled ? exporters.map(({ port }) => port) : [],
     scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
     serviceMonitor,
@@ -167,7 +159,6 @@ export function resolveCommonMetrics(
 
 /** Before 1.83, the `/scrape` endpoint cannot be disabled. */
 function exporterImage(image: string): string {
-  imageReference('metrics.image', image, EXPORTER);
   const [, major, minor] = /:v?(\d+)\.(\d+)[^/]*$/.exec(image.split('@')[0]) ?? [];
   if (Number(major) > 1 || (Number(major) === 1 && Number(minor) >= 83)) return image;
   return refuse({
@@ -184,12 +175,6 @@ function exporterImage(image: string): string {
 function checkPorts({ groups }: Release, exporters: Exporter[]): void {
   const taken = new Set(groups.flatMap(({ ports }) => Object.values(ports)));
   for (const { port, portProp } of exporters) {
-    wholeNumber(portProp, port, {
-      minimum: 1024,
-      maximum: 65535,
-      below: 'an unprivileged process cannot listen on a port below 1024',
-      above: 'not a valid port',
-    });
     if (taken.has(port))
       refuse({
         prop: portProp,
@@ -210,14 +195,11 @@ function refuseOption(prop: string, options: string[], { pattern, ...why }: Opti
 /** The scrape interval that the alerts assume. */
 function scrapeSeconds(serviceMonitor?: ServiceMonitorProps, alerts?: AlertsProps): number {
   if (alerts === undefined) return 30;
-  const [prop, interval] =
-    alerts.scrapeInterval === undefined
-      ? ['metrics.serviceMonitor.interval', scrapeInterval(serviceMonitor)]
-      : ['metrics.alerts.scrapeInterval', alerts.scrapeInterval];
-  const seconds = Math.ceil(parseDuration(prop, interval, SECONDS) / 1000);
+  const interval = alerts.scrapeInterval ?? scrapeInterval(serviceMonitor);
+  const seconds = Math.ceil(parseDuration(interval) / 1000);
   if (seconds <= 120) return seconds;
   return refuse({
-    prop,
+    prop: 'metrics.serviceMonitor.interval',
     reason: 'too long for alerts, because Prometheus treats a sample as stale after five minutes',
     got: durationText(interval),
     allowed: 'at most 2m with alerts',

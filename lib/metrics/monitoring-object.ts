@@ -1,4 +1,4 @@
-import { namespaceName, refuse, type StringMap, userLabels } from '../core';
+import { refuse, type StringMap } from '../core';
 import type { Release } from '../server';
 
 /**
@@ -18,6 +18,7 @@ export interface MonitoringObjectProps {
    * `<release namespace>-<name>`, as in `shop-redis`.
    *
    * @default - the release's namespace
+   * @limit namespace
    * @constraint only if the cdk8s chart or release file also sets its own `namespace`
    */
   readonly namespace?: string;
@@ -26,7 +27,7 @@ export interface MonitoringObjectProps {
    * Labels for Prometheus or Grafana to select the object, often `release: prometheus`.
    *
    * @default - only the release's labels
-   * @constraint not the `app.kubernetes.io/...` labels that the release sets
+   * @limit labels
    */
   readonly labels?: { [key: string]: string };
 }
@@ -37,8 +38,7 @@ export interface MonitoringObjectProps {
  * @param path the path of the prop
  * @param suffix the name suffix
  * @param defaults labels that the user can change
- * @throws if a label or the namespace is invalid, or the namespace of the release is unknown and
- * needed
+ * @throws if the namespace of the release is unknown and needed
  */
 export function monitoringMetadata(
   release: Release,
@@ -47,11 +47,11 @@ export function monitoringMetadata(
   suffix = '',
   defaults: StringMap = {},
 ) {
-  const labels = userLabels(`${path}.labels`, props.labels ?? {}, release.versionedLabels);
+  const labels = props.labels ?? {};
   const metadata = release.metadata(`${release.name}${suffix}`);
   const all = { ...metadata.labels, ...defaults, ...labels };
   if (props.namespace === undefined) return { ...metadata, labels: all };
-  const namespace = namespaceName(`${path}.namespace`, props.namespace);
+  const namespace = props.namespace;
   const releaseNamespace = knownNamespace(
     release,
     `${path}.namespace`,

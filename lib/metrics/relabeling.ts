@@ -25,6 +25,7 @@ export interface RelabelingProps {
    * The modulus applied to the hash of the concatenated values, for the `hashmod` action.
    *
    * @default - none
+   * @limit { minimum: 1 }
    */
   readonly modulus?: number;
 

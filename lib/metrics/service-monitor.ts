@@ -1,6 +1,6 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
-import { durationText, METRICS_LABEL, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
+import { durationText, METRICS_LABEL, parseDuration, refuse } from '../core';
 import type { Release } from '../server';
 import type { ExporterSettings } from './exporter';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
@@ -17,7 +17,6 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
    * The scrape interval.
    *
    * @default - 30s, or `scrapeTimeout` if that is longer
-   * @constraint an integer with ms, s, m or h
    */
   readonly interval?: Duration | string;
 
@@ -25,7 +24,7 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
    * The scrape timeout.
    *
    * @default - 10s, or the interval if that is shorter
-   * @constraint an integer with ms, s, m or h, not longer than `interval`
+   * @constraint not longer than `interval`
    */
   readonly scrapeTimeout?: Duration | string;
 
@@ -56,8 +55,8 @@ export interface ServiceMonitorProps extends MonitoringObjectProps {
  * Builds the `<name>` ServiceMonitor. It selects the release's metrics Services, whose names become
  * the `job` label.
  *
- * @throws if a duration is invalid, the timeout is longer than the interval, a label is invalid or
- * the release sets it, or the namespace of the release is unknown and needed
+ * @throws if the timeout is longer than the interval, or the namespace of the release is unknown
+ * and needed
  */
 export function serviceMonitor(
   release: Release,
@@ -66,11 +65,11 @@ export function serviceMonitor(
 ): ApiObjectProps {
   const interval = durationText(scrapeInterval(props));
   const path = 'metrics.serviceMonitor';
-  const milliseconds = parseDuration(`${path}.interval`, interval, SECONDS);
+  const milliseconds = parseDuration(interval);
   const scrapeTimeout = durationText(
     props.scrapeTimeout ?? (milliseconds < 10_000 ? interval : '10s'),
   );
-  if (parseDuration(`${path}.scrapeTimeout`, scrapeTimeout, SECONDS) > milliseconds) {
+  if (parseDuration(scrapeTimeout) > milliseconds) {
     refuse({
       prop: `${path}.scrapeTimeout`,
       reason: 'longer than the interval, which Prometheus does not accept',
@@ -78,10 +77,6 @@ export function serviceMonitor(
       allowed: `at most the interval, ${interval}`,
       fix: 'lower it, or raise the interval',
     });
-  }
-  for (const list of ['relabelings', 'metricRelabelings'] as const) {
-    for (const [index, { modulus = 1 }] of (props[list] ?? []).entries())
-      wholeNumber(`${path}.${list}[${index}].modulus`, modulus, { minimum: 1 });
   }
   const metadata = monitoringMetadata(release, path, props);
   const { honorLabels, relabelings, metricRelabelings } = props;
@@ -116,8 +111,6 @@ export function scrapeInterval({
   interval,
   scrapeTimeout,
 }: ServiceMonitorProps = {}): Duration | string {
-  const isLonger =
-    scrapeTimeout !== undefined &&
-    parseDuration('metrics.serviceMonitor.scrapeTimeout', scrapeTimeout, SECONDS) > 30_000;
+  const isLonger = scrapeTimeout !== undefined && parseDuration(scrapeTimeout) > 30_000;
   return interval ?? (isLonger ? scrapeTimeout : '30s');
 }

@@ -50,7 +50,7 @@ export interface EgressRule {
   /**
    * The destinations.
    *
-   * @constraint at least one
+   * @limit policyList
    * @example [Peer.podsIn('logging')]
    */
   readonly to: Peer[];
@@ -59,6 +59,7 @@ export interface EgressRule {
    * The destination pods' TCP ports, which can differ from their Service's ports.
    *
    * @default - all ports if `udpPorts` is also unset; otherwise none
+   * @limit policyList, destinationPort
    */
   readonly ports?: number[];
 
@@ -66,6 +67,7 @@ export interface EgressRule {
    * The destination pods' UDP ports.
    *
    * @default - all ports if `ports` is also unset; otherwise none
+   * @limit policyList, destinationPort
    */
   readonly udpPorts?: number[];
 }

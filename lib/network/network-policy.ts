@@ -1,5 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { k8s, lazy, type ReplicaGroup, refuse, type StringMap, wholeNumber } from '../core';
+import { k8s, lazy, type ReplicaGroup, refuse, type StringMap } from '../core';
 import { Clients } from './clients';
 import type { EgressRule, RedisNetworkPolicyProps } from './network-policy-props';
 import { Peer } from './peer';
@@ -19,8 +19,7 @@ export interface NetworkSettings {
  * Resolves the `networkPolicy` prop.
  *
  * @param jobs the pod labels of each Job of the release
- * @throws if there are peers for metrics although metrics are disabled, or an egress rule is
- * invalid
+ * @throws if there are peers for metrics although metrics are disabled
  */
 export function resolveNetwork(
   hasMetrics: boolean,
@@ -47,26 +46,8 @@ export function resolveNetwork(
   };
 }
 
-function userEgress(rule: EgressRule, index: number): k8s.NetworkPolicyEgressRule {
-  const path = `networkPolicy.allowTo[${index}]`;
-  for (const [field, list] of Object.entries(rule))
-    if (list?.length === 0)
-      refuse({
-        prop: `${path}.${field}`,
-        reason: 'in a NetworkPolicy, an empty list allows everything',
-        got: list,
-        allowed: 'at least one element',
-        fix: 'add an element, or remove the rule',
-      });
-  const checked = (field: 'ports' | 'udpPorts') =>
-    (rule[field] ?? []).map((port, at) =>
-      wholeNumber(`${path}.${field}[${at}]`, port, {
-        minimum: 1,
-        maximum: 65535,
-        fix: 'write the port of the destination pods',
-      }),
-    );
-  const ports = [...portRules(checked('ports')), ...portRules(checked('udpPorts'), ['UDP'])];
+function userEgress(rule: EgressRule): k8s.NetworkPolicyEgressRule {
+  const ports = [...portRules(rule.ports ?? []), ...portRules(rule.udpPorts ?? [], ['UDP'])];
   return { to: rule.to.map((peer) => peer._toKube()), ports: ports.length > 0 ? ports : undefined };
 }
 

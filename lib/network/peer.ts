@@ -1,13 +1,12 @@
 import {
+  checkArguments,
+  checkFormat,
   checkType,
   hasToken,
-  isIP,
   type k8s,
-  namespaceName,
   networkPrefix,
   refuse,
   type StringMap,
-  userLabels,
 } from '../core';
 
 /** The label that Kubernetes sets on every namespace. */
@@ -22,28 +21,28 @@ export class Peer {
    * Selects pods in the release's namespace.
    *
    * @param labels labels that a pod must all have; omit to select every pod in the namespace
+   * @limit labels: peerLabels
    * @throws if `labels` is empty, or a label key or value is invalid
    * @example
    * redis.allowFrom(Peer.pods({ app: 'shop' }));
    */
   public static pods(labels?: { [key: string]: string }): Peer {
-    return new Peer({ podSelector: selector('peer.labels', labels) });
+    checkArguments('Peer.pods', 'peer', { labels });
+    return new Peer({ podSelector: selector(labels) });
   }
 
   /**
    * Selects pods in the named namespace.
    *
    * @param labels labels that a pod must all have; omit to select every pod in the namespace
+   * @limit namespace: namespace, labels: peerLabels
    * @throws if `labels` is empty, or the namespace or a label is invalid
    * @example
    * redis.allowFrom(Peer.podsIn('shop', { app: 'checkout' }));
    */
   public static podsIn(namespace: string, labels?: { [key: string]: string }): Peer {
-    checkType('string', 'peer.namespace', namespace);
-    return Peer.podsInNamespaces(
-      { [NAMESPACE_NAME]: namespaceName('peer.namespace', namespace) },
-      labels,
-    );
+    checkArguments('Peer.podsIn', 'peer', { namespace, labels });
+    return Peer.podsInNamespaces({ [NAMESPACE_NAME]: namespace }, labels);
   }
 
   /**
@@ -51,6 +50,7 @@ export class Peer {
    *
    * @param namespaceLabels labels that a namespace must all have
    * @param labels labels that a pod must all have; omit to select every pod in those namespaces
+   * @limit namespaceLabels: peerLabels, labels: peerLabels
    * @throws if either map is empty, or a label key or value is invalid
    * @example
    * redis.allowFrom(Peer.podsInNamespaces({ team: 'shop' }));
@@ -59,10 +59,10 @@ export class Peer {
     namespaceLabels: { [key: string]: string },
     labels?: { [key: string]: string },
   ): Peer {
-    checkType('string{}', 'peer.namespaceLabels', namespaceLabels);
+    checkArguments('Peer.podsInNamespaces', 'peer', { namespaceLabels, labels });
     return new Peer({
-      namespaceSelector: selector('peer.namespaceLabels', namespaceLabels),
-      podSelector: selector('peer.labels', labels),
+      namespaceSelector: selector(namespaceLabels),
+      podSelector: selector(labels),
     });
   }
 
@@ -70,12 +70,14 @@ export class Peer {
    * Selects pods in any namespace.
    *
    * @param labels labels that a pod must all have; omit to select every pod in the cluster
+   * @limit labels: peerLabels
    * @throws if `labels` is empty, or a label key or value is invalid
    * @example
    * redis.allowFrom(Peer.podsAnywhere({ app: 'shop' }));
    */
   public static podsAnywhere(labels?: { [key: string]: string }): Peer {
-    return new Peer({ namespaceSelector: {}, podSelector: selector('peer.labels', labels) });
+    checkArguments('Peer.podsAnywhere', 'peer', { labels });
+    return new Peer({ namespaceSelector: {}, podSelector: selector(labels) });
   }
 
   /**
@@ -84,12 +86,14 @@ export class Peer {
    *
    * @param cidr the range in CIDR notation, `192.0.2.0/24`; use `/32` (`/128` for IPv6) for a
    * single address
+   * @limit cidr: cidr
    * @throws if the range is invalid
    * @example
    * redis.allowFrom(Peer.addresses('192.0.2.0/24'));
    */
   public static addresses(cidr: string): Peer {
-    return new Peer({ ipBlock: { cidr: checkCidr('peer.cidr', cidr) } });
+    checkArguments('Peer.addresses', 'peer', { cidr });
+    return new Peer({ ipBlock: { cidr: checkUnambiguous('peer.cidr', cidr) } });
   }
 
   /**
@@ -147,20 +151,14 @@ export function inNamespace(
   return { namespaceSelector: { matchLabels: { [NAMESPACE_NAME]: namespace } } };
 }
 
-function selector(prop: string, labels?: StringMap): k8s.LabelSelector {
-  if (labels === undefined) return {};
-  checkType('string{}', prop, labels);
-  if (Object.keys(labels).length === 0)
-    refuseEmpty(prop, 'use pods, podsIn or podsAnywhere without labels');
-  return { matchLabels: { ...userLabels(prop, labels, {}) } };
+function selector(labels?: StringMap): k8s.LabelSelector {
+  return labels === undefined ? {} : { matchLabels: { ...labels } };
 }
 
 /** If Kubernetes rejects a policy, `kubectl apply` still creates the pods, without that policy. */
 function checkSelector(prop: string, given?: k8s.LabelSelector): void {
-  userLabels(`${prop}.matchLabels`, given?.matchLabels ?? {}, {});
+  checkFormat('labelSelector', prop, given);
   for (const { key, operator, values = [] } of given?.matchExpressions ?? []) {
-    for (const value of ['', ...values])
-      userLabels(`${prop}.matchExpressions`, { [key]: value }, {});
     const operators = values.length > 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'];
     if (operators.includes(operator)) continue;
     refuse({
@@ -174,9 +172,11 @@ function checkSelector(prop: string, given?: k8s.LabelSelector): void {
 }
 
 function checkIpBlock({ cidr, except = [] }: k8s.IpBlock): void {
-  checkCidr('peer.ipBlock.cidr', cidr);
+  checkFormat('cidr', 'peer.ipBlock.cidr', cidr);
+  checkUnambiguous('peer.ipBlock.cidr', cidr);
   for (const excluded of except) {
-    checkCidr('peer.ipBlock.except', excluded);
+    checkFormat('cidr', 'peer.ipBlock.except', excluded);
+    checkUnambiguous('peer.ipBlock.except', excluded);
     if (hasToken(cidr) || hasToken(excluded)) continue;
     const [outer, inner] = [cidr, excluded].map(networkPrefix);
     if (inner !== outer && inner.startsWith(outer)) continue;
@@ -201,34 +201,9 @@ export function refuseEmpty(prop: string, selectAll: string): never {
   });
 }
 
-/**
- * Checks an IP range in CIDR notation.
- *
- * @throws if the text is not a valid range
- */
-export function checkCidr(prop: string, cidr: string): string {
-  checkType('string', prop, cidr);
-  if (hasToken(cidr)) return cidr;
-  const [address, prefix, ...rest] = cidr.split('/');
-  const maximumPrefix = isIP(address) === 6 ? 128 : 32;
-  if (
-    isIP(address) !== 0 &&
-    rest.length === 0 &&
-    /^(0|[1-9]\d{0,2})$/.test(prefix ?? '') &&
-    Number(prefix) <= maximumPrefix
-  )
-    return checkUnambiguous(prop, cidr);
-  return refuse({
-    prop,
-    reason: 'not a valid CIDR range',
-    got: cidr,
-    allowed: 'an IPv4 or IPv6 address, a slash, and the prefix length',
-    fix: "write it like '192.0.2.0/24', or '192.0.2.7/32' for one address",
-  });
-}
-
 /** Kubernetes 1.36 rejects these ranges. Before that, their meaning depends on the CNI plugin. */
-function checkUnambiguous(prop: string, cidr: string): string {
+export function checkUnambiguous(prop: string, cidr: string): string {
+  if (hasToken(cidr)) return cidr;
   const [address] = cidr.split('/');
   const bits = networkPrefix(`${address}/128`);
   const isMapped = bits.startsWith(networkPrefix('::ffff:0:0/96'));

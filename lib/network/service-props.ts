@@ -40,7 +40,7 @@ export interface RedisServiceProps {
    * Labels for this Service only.
    *
    * @default - only the release's labels
-   * @constraint not the `app.kubernetes.io/...` labels that the release sets
+   * @limit labels
    */
   readonly labels?: { [key: string]: string };
 
@@ -48,6 +48,7 @@ export interface RedisServiceProps {
    * Annotations for this Service only.
    *
    * @default - only the release's annotations
+   * @limit annotations
    */
   readonly annotations?: { [key: string]: string };
 
@@ -73,7 +74,10 @@ export interface RedisServiceProps {
    * The client IP ranges that the load balancer accepts.
    *
    * @default - every address
-   * @constraint only with LOAD_BALANCER; CIDR notation
+   * @limit cidr, { nonEmpty: true, reason: Kubernetes treats an empty list as allowing every
+   * address, allowed: at least one range, fix: "list the clients' CIDR ranges, or write
+   * ['0.0.0.0/0'] to allow every IPv4 address" }
+   * @constraint only with LOAD_BALANCER
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer
    */
   readonly loadBalancerSourceRanges?: string[];
@@ -82,6 +86,7 @@ export interface RedisServiceProps {
    * The node port.
    *
    * @default - Kubernetes chooses one
+   * @limit port
    * @constraint only with NODE_PORT or LOAD_BALANCER and a Service with one port
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport
    */

@@ -1,13 +1,6 @@
-import {
-  type k8s,
-  refuse,
-  type StringMap,
-  userAnnotations,
-  userLabels,
-  wholeNumber,
-} from '../core';
-import { ClientAuthentication, type Release, type SecuritySettings } from '../server';
-import { checkCidr } from './peer';
+import { type k8s, refuse, type StringMap } from '../core';
+import { ClientAuthentication, type SecuritySettings } from '../server';
+import { checkUnambiguous } from './peer';
 import {
   type CommonServicesProps,
   IpFamilyPolicy,
@@ -40,14 +33,13 @@ export interface CommonServicesSettings {
  * @throws as `resolveClientService()` does
  */
 export function resolveCommonServices(
-  release: Release,
   props: CommonServicesProps,
   portCount: number,
 ): CommonServicesSettings {
   const { oneFamily, families } = resolveFamilies(props);
   return {
     ipFamilies: families.ipFamilies,
-    client: resolveClientService(release, props, 'client', portCount, props.client),
+    client: resolveClientService(props, 'client', portCount, props.client),
     headless: { spec: oneFamily },
     members: { spec: oneFamily },
     metrics: { spec: families },
@@ -103,11 +95,9 @@ const REQUIRED_TYPES = {
 /**
  * Resolves the prop `services.<name>` of a client-facing Service.
  *
- * @throws if a label, an annotation, a range or a port is invalid, or a setting needs another type
- * of Service
+ * @throws if a range is ambiguous, or a setting needs another type of Service
  */
 export function resolveClientService(
-  release: Release,
   common: CommonServicesProps,
   name: string,
   portCount: number,
@@ -115,15 +105,6 @@ export function resolveClientService(
 ): ServiceSettings {
   const path = `services.${name}`;
   const type = props.type ?? RedisServiceType.CLUSTER_IP;
-  if (props.loadBalancerSourceRanges?.length === 0) {
-    refuse({
-      prop: `${path}.loadBalancerSourceRanges`,
-      reason: 'Kubernetes treats an empty list as allowing every address',
-      got: [],
-      allowed: 'at least one range',
-      fix: "list the clients' CIDR ranges, or write ['0.0.0.0/0'] to allow every IPv4 address",
-    });
-  }
   for (const [field, types] of Object.entries(REQUIRED_TYPES) as [
     keyof typeof REQUIRED_TYPES,
     RedisServiceType[],
@@ -146,20 +127,17 @@ export function resolveClientService(
       fix: 'leave it out, or set the ports with a JSON patch',
     });
   return {
-    labels: userLabels(`${path}.labels`, props.labels ?? {}, release.reservedLabels),
-    annotations: userAnnotations(`${path}.annotations`, props.annotations ?? {}, []),
+    labels: props.labels ?? {},
+    annotations: props.annotations ?? {},
     spec: {
       ...resolveFamilies(common).families,
       type: props.type,
       loadBalancerClass: props.loadBalancerClass,
       loadBalancerSourceRanges: props.loadBalancerSourceRanges?.map((cidr, index) =>
-        checkCidr(`${path}.loadBalancerSourceRanges[${index}]`, cidr),
+        checkUnambiguous(`${path}.loadBalancerSourceRanges[${index}]`, cidr),
       ),
       externalTrafficPolicy: props.externalTrafficPolicy,
     },
-    nodePort:
-      props.nodePort === undefined
-        ? undefined
-        : wholeNumber(`${path}.nodePort`, props.nodePort, { minimum: 1, maximum: 65535 }),
+    nodePort: props.nodePort,
   };
 }

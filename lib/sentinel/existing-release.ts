@@ -1,6 +1,6 @@
 import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
-import { checkType, ifEnabled, namespaceName } from '../core';
+import { checkType, ifEnabled } from '../core';
 import type { Engine } from '../server';
 import {
   Auth,
@@ -15,7 +15,11 @@ import { SentinelRelease } from './release';
 
 /** A release that applications can connect to, defined in this cdk8s app or in another. */
 export interface IRedis extends IConstruct {
-  /** The release name. */
+  /**
+   * The release name.
+   *
+   * @limit releaseName
+   */
   readonly name: string;
 
   /** The addresses, environment variables and Secrets that an application needs to connect. */
@@ -69,6 +73,7 @@ export interface RedisAttributes {
    * release's password and TLS Secrets.
    *
    * @default - the namespace of the chart
+   * @limit namespace
    */
   readonly namespace?: string;
 
@@ -76,7 +81,7 @@ export interface RedisAttributes {
    * The number of members.
    *
    * @default 3
-   * @constraint 1, 3, 5, 7 or 9
+   * @limit RedisProps.members
    */
   readonly members?: number;
 
@@ -84,6 +89,7 @@ export interface RedisAttributes {
    * The Sentinel master name.
    *
    * @default - the release's name
+   * @limit RedisProps.masterName
    */
   readonly masterName?: string;
 
@@ -98,6 +104,7 @@ export interface RedisAttributes {
    * The Docker Hub mirror to pull the image from.
    *
    * @default - docker.io
+   * @limit registry
    */
   readonly imageRegistry?: string;
 
@@ -147,10 +154,7 @@ export class ExistingRelease extends Construct implements IRedis {
 
   public constructor(scope: Construct, id: string, attributes: RedisAttributes) {
     checkType('RedisAttributes', '', attributes);
-    const namespace =
-      attributes.namespace === undefined
-        ? Chart.of(scope).namespace
-        : namespaceName('namespace', attributes.namespace);
+    const namespace = attributes.namespace ?? Chart.of(scope).namespace;
     const release = new SentinelRelease(id, namespace, attributes);
     const ids = resolveUserIds('securityContext', attributes.securityContext);
     const security = {

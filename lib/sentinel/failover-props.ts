@@ -6,7 +6,9 @@ export interface FailoverProps {
    * The number of Sentinels that must agree that the master is down before a failover starts.
    *
    * @default - a majority of the members: floor(members / 2) + 1
-   * @constraint at least a majority; less than `members`, unless there is only one member
+   * @limit { minimum: 1, allowed: at least a majority of the members, reason: a minority of
+   * Sentinels could declare the master down }
+   * @constraint less than `members`, unless there is only one member
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly quorum?: number;
@@ -16,7 +18,9 @@ export interface FailoverProps {
    * `down-after-milliseconds`.
    *
    * @default - 4s. If you set `minReplicasMaxLag` above 3s, that value plus 1s.
-   * @constraint at least 4s, above `minReplicasMaxLag`
+   * @limit { minimum: 4s, reason: a second failover could start while the one requested by a
+   * stopping master is still running }
+   * @constraint above `minReplicasMaxLag`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly downAfter?: Duration | string;
@@ -36,6 +40,7 @@ export interface FailoverProps {
    * isolated master stops accepting writes before a new master is elected.
    *
    * @default - half of the members, rounded down: 1 with three members, and 2 with five
+   * @limit { minimum: 0 }
    * @constraint less than `members`; a value below the default requires `allowMinorityWrites`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
    */
@@ -47,7 +52,8 @@ export interface FailoverProps {
    * spurious write errors.
    *
    * @default - 3s. If you set `downAfter`, that value minus 1s.
-   * @constraint whole seconds, at least 1s, below `downAfter`
+   * @limit { minimum: 1s, reason: the duration is too short }
+   * @constraint whole seconds, below `downAfter`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
    */
   readonly minReplicasMaxLag?: Duration | string;

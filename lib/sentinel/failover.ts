@@ -1,4 +1,4 @@
-import { durationText, parseDuration, refuse, SECONDS, wholeNumber } from '../core';
+import { durationText, parseDuration, refuse, wholeNumber } from '../core';
 import type { FailoverProps } from './failover-props';
 
 /** The resolved `failover` prop. */
@@ -27,36 +27,21 @@ export function resolveFailover(members: number, props: FailoverProps = {}): Fai
       "too few Sentinels would be left to fail over when the master's pod fails, and that pod " +
       'could return with older data and overwrite the replicas',
   });
-  const downAfterMilliseconds = parseDuration(
-    'failover.downAfter',
-    props.downAfter ?? defaultDownAfter(props),
-    {
-      ...SECONDS,
-      minimum: '4s',
-      below:
-        'a second failover could start while the one requested by a stopping master is still ' +
-        'running',
-    },
-  );
+  const downAfterMilliseconds = parseDuration(props.downAfter ?? defaultDownAfter(props));
   const timeoutMilliseconds = parseDuration(
-    'failover.timeout',
     props.timeout ?? durationText(Math.max(5000, downAfterMilliseconds)),
-    {
-      ...SECONDS,
-      minimum: durationText(downAfterMilliseconds),
-      below: 'a failover would time out before the master counts as down',
-    },
   );
+  if (timeoutMilliseconds < downAfterMilliseconds)
+    refuse({
+      prop: 'failover.timeout',
+      reason: 'a failover would time out before the master counts as down',
+      got: durationText(props.timeout ?? timeoutMilliseconds),
+      allowed: `at least ${durationText(downAfterMilliseconds)}`,
+      fix: 'leave it out',
+    });
   if (members > 1) checkTimeout(timeoutMilliseconds, downAfterMilliseconds);
   const minReplicasToWrite = checkReplicasToWrite(members, props);
-  const lag = parseDuration(
-    'failover.minReplicasMaxLag',
-    props.minReplicasMaxLag ?? defaultLag(downAfterMilliseconds),
-    {
-      ...SECONDS,
-      minimum: '1s',
-    },
-  );
+  const lag = parseDuration(props.minReplicasMaxLag ?? defaultLag(downAfterMilliseconds));
   if (minReplicasToWrite > 0) checkLag(lag, downAfterMilliseconds, props);
   else if (props.minReplicasMaxLag !== undefined)
     refuse({
@@ -93,7 +78,7 @@ function checkTimeout(timeout: number, downAfter: number): void {
 
 function defaultDownAfter({ minReplicasMaxLag }: FailoverProps): string {
   if (minReplicasMaxLag === undefined) return '4s';
-  const lag = parseDuration('failover.minReplicasMaxLag', minReplicasMaxLag, SECONDS);
+  const lag = parseDuration(minReplicasMaxLag);
   return durationText(Math.max(4000, lag + 1000));
 }
 

@@ -41,10 +41,10 @@ export const SENTINEL_RESOURCES: ResourceDefaults = {
  */
 export function resolveSentinelResources(given: RedisContainerResources = {}) {
   const path = 'resources.sentinel';
-  const limit = effectiveMemoryLimit(path, SENTINEL_RESOURCES, given);
+  const limit = effectiveMemoryLimit(SENTINEL_RESOURCES, given);
   return {
     container: requirements(path, SENTINEL_RESOURCES, given),
-    memoryLimit: parseBytes(`${path}.memoryLimit`, limit),
+    memoryLimit: parseBytes(limit),
   };
 }
 

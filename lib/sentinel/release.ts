@@ -1,4 +1,4 @@
-import { ifEnabled, type ObjectMetadata, type ReplicaGroup, refuse } from '../core';
+import { ifEnabled, type ObjectMetadata, type ReplicaGroup } from '../core';
 import { Release, type ReleaseProps } from '../server';
 import { type FailoverSettings, resolveFailover } from './failover';
 import type { FailoverProps } from './failover-props';
@@ -36,16 +36,16 @@ export class SentinelRelease extends Release {
   /** The prop that makes the release replicate from another server, so that it has no master. */
   public readonly replicatesFrom?: 'migration' | 'standby';
 
-  /** @throws if a name, a label, the number of members or a failover setting is invalid */
+  /** @throws if the name or a failover setting is invalid */
   public constructor(id: string, namespace: string | undefined, props: SentinelReleaseProps) {
     super('sentinel', id, namespace, props);
     const { name, selectorLabels } = this;
-    this.members = checkMembers(props.members ?? 3);
+    this.members = props.members ?? 3;
     this.memberNames = Array.from({ length: this.members }, (_, ordinal) => `${name}-${ordinal}`);
     const ports = { 'tcp-redis': this.redisPort, 'tcp-sentinel': this.sentinelPort };
     this.group = { name, memberNames: this.memberNames, selectorLabels, ports };
     this.groups = [this.group];
-    this.masterName = checkMasterName(props.masterName ?? name);
+    this.masterName = props.masterName ?? name;
     this.failover = resolveFailover(this.members, props.failover);
     this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
@@ -88,40 +88,4 @@ export class SentinelRelease extends Release {
   public proxyMetadata(name: string): ObjectMetadata {
     return { ...this.metadata(name), labels: { ...this.labels, ...this.proxyLabels } };
   }
-}
-
-function checkMembers(members: number): number {
-  if (Number.isInteger(members) && members >= 1 && members <= 9 && members % 2 === 1)
-    return members;
-  let reason = 'must be a whole number';
-  if (Number.isInteger(members)) {
-    if (members < 1) reason = 'a release has at least one member';
-    else if (members > 9) reason = 'more than nine Sentinels slow down elections and add no safety';
-    else if (members === 2)
-      reason = 'losing one of two members leaves no majority, so failover is impossible';
-    else
-      reason =
-        `${members} members tolerate no more failures than ${members - 1}: a majority is ` +
-        `${members / 2 + 1}`;
-  }
-  return refuse({
-    prop: 'members',
-    reason,
-    got: members,
-    allowed: '1 (development), 3, 5, 7 or 9',
-    fix: 'use 3, or 5 to tolerate two failures',
-  });
-}
-
-function checkMasterName(name: string): string {
-  // The characters that Sentinel accepts: sentinel.c, createSentinelRedisInstance. The length is a
-  // limit of this library, because every hello message contains the name.
-  if (/^[a-zA-Z0-9._-]{1,63}$/.test(name)) return name;
-  return refuse({
-    prop: 'masterName',
-    reason: 'not a valid Sentinel master name',
-    got: name,
-    allowed: '1 to 63 letters, digits, dots, dashes and underscores',
-    fix: "leave it out to use the release's name",
-  });
 }

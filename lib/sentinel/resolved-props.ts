@@ -74,7 +74,7 @@ export function resolveProps(
 
   // The members.
   const placement = resolvePlacement(release.group, props.placement, props.development);
-  const pod = resolvePod(release, props.pod);
+  const pod = resolvePod(props.pod);
   const { master } = props.services ?? {};
   const serviceNames = proxyProps
     ? release.proxyServiceNames

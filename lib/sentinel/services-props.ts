@@ -7,6 +7,7 @@ export interface MasterServiceProps extends RedisServiceProps {
    * replaces.
    *
    * @default - `<name>-master`
+   * @limit serviceName
    * @constraint only with `members: 1`
    */
   readonly name?: string;

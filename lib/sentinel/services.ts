@@ -1,5 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import { dnsLabel, refuse } from '../core';
+import { refuse } from '../core';
 import {
   type CommonServicesSettings,
   clientPort,
@@ -41,9 +41,9 @@ export function resolveServices(
     });
   }
   return {
-    ...resolveCommonServices(release, props, release.ports.length),
-    master: resolveClientService(release, props, 'master', 1, props.master),
-    replicas: resolveClientService(release, props, 'replicas', 1, props.replicas),
+    ...resolveCommonServices(props, release.ports.length),
+    master: resolveClientService(props, 'master', 1, props.master),
+    replicas: resolveClientService(props, 'replicas', 1, props.replicas),
     directMaster,
   };
 }
@@ -66,7 +66,7 @@ function directMasterName(release: SentinelRelease, { master }: ServicesProps): 
       allowed: `with members: 1, any name except ${taken.join(', ')}`,
       fix: `leave it out, and connect to ${release.masterServiceName}`,
     });
-  return dnsLabel(prop, master.name, 63, 'the name of a Service');
+  return master.name;
 }
 
 /** Builds the write Service of a single-member release, which needs no proxy. */

@@ -8,9 +8,7 @@ import schema from '../../release.schema.json';
 import { refusal } from '../support';
 import { all, examples, root } from './releases';
 
-const validate = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
-  schema,
-);
+const validate = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
 
 /** What an editor underlines. */
 function faults(text: string) {

@@ -42,7 +42,9 @@ function closed(schema: any): any {
 export function faults(object: Manifest): string[] {
   const name = kinds[`${object.apiVersion} ${object.kind}`];
   if (name === undefined)
-    return [`no schema for ${object.apiVersion} ${object.kind}: add it to tools/import/kubernetes.ts`];
+    return [
+      `no schema for ${object.apiVersion} ${object.kind}: add it to tools/import/kubernetes.ts`,
+    ];
   const validate = ajv.getSchema(
     `kubernetes#/definitions/${encodeURIComponent(name.replaceAll('/', '~1'))}`,
   );

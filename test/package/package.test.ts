@@ -72,18 +72,14 @@ test('the tarball has every module, the docs, and nothing else', () => {
     'release.schema.json',
   ];
   // The assembly is there after `npm run prepack`, which `npm pack` runs and this test skips.
-  const paths = packed.files
-    .map(({ path }) => path)
-    .filter((path) => !/^(\.jsii|node_modules\/cron-validator\/)/.test(path));
+  const paths = packed.files.map(({ path }) => path).filter((path) => !path.startsWith('.jsii'));
   expect(paths.sort()).toEqual([...modules, ...files, ...others].sort());
   expect(packed.unpackedSize).toBeLessThan(5_000_000);
 });
 
-test('it brings its peers, and one bundled package without dependencies', () => {
+test('it brings only its peers', () => {
   const { packages } = JSON.parse(readFileSync(join(app, 'package-lock.json'), 'utf8'));
-  expect(Object.keys(packages[`node_modules/${name}`].dependencies)).toEqual(['cron-validator']);
-  const bundled = packages[`node_modules/${name}/node_modules/cron-validator`];
-  expect([bundled.inBundle, bundled.dependencies]).toEqual([true, undefined]);
+  expect(packages[`node_modules/${name}`].dependencies).toBeUndefined();
   const { 'node_modules/backport': _emptyOverride, ...real } = packages;
   expect(Object.keys(real).length).toBeLessThanOrEqual(8);
 });

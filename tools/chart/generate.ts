@@ -9,8 +9,8 @@ import { toJson } from '../json';
 import { describeChanges } from './changes';
 import { copyLibraryFiles } from './files';
 import { renderReadme } from './readme';
+import { renderSchema } from './schema';
 import { describeDirectives, describeFacts, describeTypes } from './tables';
-import { renderSchema } from './values';
 
 const chart = path.join(__dirname, '../../chart');
 

@@ -58,11 +58,13 @@ function renderRow({ name, type, schema }: Key): string {
   const otherwise = paragraphs.find((each) => each.startsWith('Default: ')) ?? '';
   // Further lines are the rows of a table.
   const sentences = about.split('\n')[0].split(/(?<=\.) (?=[A-Z])/);
+  const allowed = paragraphs.filter((each) => each.startsWith('Allowed: '));
+  const hasRange = /^(number|Duration)/.test(type);
   const cells = [
     `\`${name}\``,
     schema.enum?.join(' | ') ?? describeType(type),
     name === 'name' ? NAME_DEFAULT : otherwise.replace('Default: ', ''),
-    sentences.slice(0, 2).join(' '),
+    [...sentences.slice(0, 2), ...(hasRange ? allowed : [])].join(' '),
   ];
   const row = cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ');
   return `| ${linked(row).replaceAll('](../', '](../docs/')} |`;

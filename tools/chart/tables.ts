@@ -1,15 +1,19 @@
 // The library's tables, as the chart's templates read them.
 
-import { ENUMS } from '../../data/props';
+import { inYaml } from '../../cli/release-file/notation';
+import type { Limit } from '../../data/limit';
+import { CLASSES, ENUMS, LIMITS } from '../../data/props';
 import { SERVERS } from '../../data/servers';
 import { AclAccess, Engine } from '../../lib';
 import * as core from '../../lib/core';
+import { readFormat, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
+import type { Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
 import { checkSafe } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
@@ -23,10 +27,42 @@ import {
   clientInfoCommands,
   exporterRules,
 } from '../../lib/server/security/rules';
-import { ALTERNATIVES, CHART_KEYS, CHOICES, LEFT_OUT, SHORTHANDS, TYPES, words } from './subset';
+import {
+  ALTERNATIVES,
+  CHART_KEYS,
+  CHOICES,
+  elementType,
+  LEFT_OUT,
+  SHORTHANDS,
+  TYPES,
+  words,
+} from './subset';
 
-/** @template T @param {string[]} names @param {(name: string) => T} value */
-const byName = (names, value) => Object.fromEntries(names.map((name) => [name, value(name)]));
+const byName = <T>(names: string[], value: (name: string) => T) =>
+  Object.fromEntries(names.map((name) => [name, value(name)]));
+
+/** The names of each key's formats. A key's own limits are a format that is named after it. */
+function describeLimits() {
+  const limits: Record<string, string[]> = { 'RedisProps.fullnameOverride': ['releaseName'] };
+  const formats: Record<string, Limit[]> = byName(['labelSelector'], readFormat);
+  for (const [owner, fields] of Object.entries(TYPES)) {
+    const [choice, factory] = owner.split('.');
+    const struct = elementType(CLASSES[choice]?.[factory]?.props ?? owner);
+    for (const [field, type] of Object.entries(fields)) {
+      const key = `${owner}.${field}`;
+      const {
+        formats: shared,
+        own,
+        all,
+      } = resolveLimits(type, LIMITS[key] ?? LIMITS[`${struct}.${field}`]);
+      const used = { ...byName(shared, readFormat), ...(own.length > 0 && { [key]: own }) };
+      if (all.length > 0) limits[key] = Object.keys(used);
+      Object.assign(formats, used);
+    }
+  }
+  const translate = (limit: Limit) => ({ ...limit, fix: inYaml(limit.fix) });
+  return { limits, formats: byName(Object.keys(formats), (name) => formats[name].map(translate)) };
+}
 
 export function describeTypes() {
   const chartKeys = byName(Object.keys(CHART_KEYS), () => 'any');
@@ -43,6 +79,8 @@ export function describeTypes() {
       ),
     ),
     enums: ENUMS,
+    units: UNITS,
+    ...describeLimits(),
   };
 }
 
@@ -52,11 +90,10 @@ const NEWER = '99.0';
 function describeEngines() {
   const names = LINES.map(({ family, major, minor }) => `${family}-${major}.${minor}`);
   const all = [...names, `redis-${NEWER}`, `valkey-${NEWER}`];
-  const create = (/** @type {string} */ name) =>
+  const create = (name: string) =>
     Engine[name.startsWith('redis') ? 'redis' : 'valkey'](name.split('-')[1]);
   const probed = names.filter((name) => SERVERS.some(({ lines }) => words(lines).includes(name)));
   return byName(all, (name) => {
-    /** With its internal members, which the declarations leave out. @type {any} */
     const engine = create(name);
     const { fixedIn, securePatch, support } = engine._line ?? { fixedIn: 0 };
     const { lines } = closestLines(engine);
@@ -95,8 +132,8 @@ const SPECIAL = {
   'locale-collate': ['(?-i)(C|C\\.utf-?8|C\\.UTF-?8|POSIX|)', 'C, C.UTF-8, POSIX or ""'],
 };
 
-/** What a directive's arguments must be. @param {string} name @param {string} entry */
-function describeValues(name, entry) {
+/** What a directive's arguments must be. */
+function describeValues(name: string, entry: string) {
   const [kind, ...values] = entry.split(' ');
   const [pattern, allowed] = Object(SPECIAL)[name] ??
     {
@@ -118,12 +155,10 @@ function describeValues(name, entry) {
 function findUnsafeValues() {
   const entries = SERVERS.flatMap(({ directives = {} }) => Object.entries(directives));
   const numbers = [...Array(100).keys()].map(String);
-  /** @type {{ [name: string]: object }} */
-  const found = {};
+  const found: { [name: string]: object } = {};
   for (const [name, entry] of entries) {
     const candidates = entry.startsWith('enum') ? words(entry).slice(1) : numbers;
-    /** @type {{ reason?: string, fix?: string, warning?: string }} */
-    let verdict = {};
+    let verdict: { reason?: string; fix?: string; warning?: string } = {};
     const values = candidates.filter((value) => {
       const earlier = verdict;
       try {
@@ -147,8 +182,7 @@ function findUnsafeValues() {
   return found;
 }
 
-/** @param {readonly import('../../lib/server').Reservation[]} reservations */
-const describeReserved = (reservations) =>
+const describeReserved = (reservations: readonly Reservation[]) =>
   reservations.map(({ names, reason, fix = 'leave it out' }) => ({
     pattern: `^(${names.join('|').replaceAll('*', '.*')})$`,
     reason,
@@ -165,8 +199,7 @@ export const describeDirectives = () => ({
       : [],
   ),
   perMaster: byName([...sentinel.PER_MASTER_DIRECTIVES.keys()], (name) => {
-    const accepts = (/** @type {string} */ value) =>
-      sentinel.PER_MASTER_DIRECTIVES.get(name)?.accepts([value]);
+    const accepts = (value: string) => sentinel.PER_MASTER_DIRECTIVES.get(name)?.accepts([value]);
     const range = `integer ${accepts('0') ? 0 : 1} ${2 ** 31 - 1}`;
     return describeValues(name, accepts('text') ? 'string' : range);
   }),

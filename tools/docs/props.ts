@@ -4,10 +4,11 @@
 // row of a table. A struct that a prop or a factory takes gets a separate table, a class with
 // factories (RedisStorage, Engine) a list of its factories, and an enum a list of its members.
 // Inherited props are listed once, in the section of the base struct. Tags: @default, @constraint,
-// @see.
+// @limit, @see.
 
 import type * as spec from '@jsii/spec';
 import { allProps, inSourceOrder, library, types } from '../props/assembly';
+import { describeConstraints } from '../props/limits';
 import { linked } from './links';
 
 const MAIN = `${library}.RedisProps`;
@@ -87,7 +88,7 @@ function defaultText({ optional, docs = {} }: spec.Property) {
 }
 
 function propRow(prop: spec.Property, index: number, props: spec.Property[]) {
-  const { see, custom } = prop.docs ?? {};
+  const { see } = prop.docs ?? {};
   // A link to the page about the same setting of the server or of Kubernetes, once in each table.
   const isFirst = props.findIndex(({ docs }) => docs?.see === see) === index;
   const link = see && isFirst ? ` See [${new URL(see).host}](${see}).` : '';
@@ -97,7 +98,7 @@ function propRow(prop: spec.Property, index: number, props: spec.Property[]) {
   const values = SELF_EXPLANATORY.has(fqn)
     ? ` Values: ${names((types[fqn] as spec.EnumType).members)}.`
     : '';
-  const constraint = cell(custom?.constraint ?? '');
+  const constraint = cell(describeConstraints(prop));
   const about = description(prop) + values + link;
   return `| \`${prop.name}\` | ${type} | ${linked(defaultText(prop))} | ${constraint} | ${about} |`;
 }
@@ -131,8 +132,8 @@ const propTable = (props: spec.Property[]) =>
 /** Only the props whose type or constraint is not already in the main table get a row. */
 function clusterParts() {
   const [main, all] = [MAIN, CLUSTER].map((fqn) => allProps(structOf(fqn)));
-  const key = ({ name, type, docs }: spec.Property) =>
-    JSON.stringify([name, type, docs?.custom?.constraint]);
+  const key = (prop: spec.Property) =>
+    JSON.stringify([prop.name, prop.type, describeConstraints(prop)]);
   const shared = all.filter((prop) => main.map(key).includes(key(prop)));
   const missing = main.filter(({ name }) => !all.some((prop) => prop.name === name));
   return [

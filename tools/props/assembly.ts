@@ -3,47 +3,35 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
+import type * as spec from '@jsii/spec';
 
-/** A type, a member or a reference in the assembly. @typedef {{ [key: string]: any }} Item */
-
-/** @type {{ name: string, types: { [fqn: string]: Item } }} */
-const { name: library, types } = JSON.parse(
+const { name: library, types = {} }: spec.Assembly = JSON.parse(
   zlib.gunzipSync(fs.readFileSync(path.join(__dirname, '../..', '.jsii.gz'))).toString(),
 );
 
-/** The assembly sorts by name. @param {Item[]} [items] */
-export const inSourceOrder = (items = []) =>
-  [...items].sort((one, other) => one.locationInModule.line - other.locationInModule.line);
+/** The assembly sorts by name. */
+export const inSourceOrder = <T extends spec.SourceLocatable>(items: readonly T[] = []) =>
+  [...items].sort(
+    (one, other) => Number(one.locationInModule?.line) - Number(other.locationInModule?.line),
+  );
 
-/**
- * The props of a struct. Inherited props come first, because the base struct is more general.
- *
- * @param {Item} struct
- * @returns {Item[]}
- */
-export const allProps = ({ interfaces = [], properties }) => [
-  ...interfaces.flatMap((/** @type {string} */ base) => allProps(types[base])),
-  ...inSourceOrder(properties),
-];
+/** The props of a struct. Inherited props come first, because the base struct is more general. */
+export function allProps(struct: spec.Type): spec.Property[] {
+  if (struct.kind !== 'interface') return [];
+  const inherited = (struct.interfaces ?? []).flatMap((base) => allProps(types[base]));
+  return [...inherited, ...inSourceOrder(struct.properties)];
+}
 
-/** The factories of a class. @param {Item} type @returns {Item[]} */
-export const factoryMethods = ({ methods }) =>
-  inSourceOrder(methods).filter((method) => method.static);
+/** The factories of a class. */
+export const factoryMethods = (type: spec.Type) =>
+  type.kind === 'class' ? inSourceOrder(type.methods).filter((method) => method.static) : [];
 
-/**
- * A type of this library, or one of Kubernetes, which are in a submodule.
- *
- * @param {string} name
- * @returns {Item}
- */
-export const typeNamed = (name) => types[`${library}.${name}`] ?? types[`${library}.k8s.${name}`];
+/** A type of this library, or one of Kubernetes, which are in a submodule. */
+export const typeNamed = (name: string) =>
+  types[`${library}.${name}`] ?? types[`${library}.k8s.${name}`];
 
-/**
- * The objects that a prop takes in place of a string, and the name of each such union.
- *
- * @type {Item}
- */
-const TEXTS = {
+/** The objects that a prop takes in place of a string, and the name of each such union. */
+const TEXTS: Record<string, string> = {
   'cdk8s.Size': 'Size',
   'cdk8s.Duration': 'Duration',
   'cdk8s.Cron': 'Cron',
@@ -52,22 +40,22 @@ const TEXTS = {
   [`${library}.ICpuAmount`]: 'Cpu',
 };
 
-/** Whether a release file has a string for this type. @param {string} type */
-export const isText = (type) => Object.values(TEXTS).includes(type);
+/** Whether a release file has a string for this type. */
+export const isText = (type: string) => Object.values(TEXTS).includes(type);
 
-/**
- * A type as text, like in data/props.ts: `[]` is a list, `{}` is a map.
- *
- * @param {Item} type
- * @returns {string}
- */
-export function compactType({ primitive, union, collection, fqn }) {
-  if (collection)
-    return `${compactType(collection.elementtype)}${collection.kind === 'array' ? '[]' : '{}'}`;
-  const text = union?.types.find((/** @type {Item} */ each) => each.fqn in TEXTS);
-  if (text) return TEXTS[text.fqn];
-  if (union) return union.types.map(compactType).join(' | ');
-  if (primitive) return primitive;
+/** A type as text, like in data/props.ts: `[]` is a list, `{}` is a map. */
+export function compactType(type: spec.TypeReference): string {
+  if ('primitive' in type) return type.primitive;
+  if ('collection' in type) {
+    const { kind, elementtype } = type.collection;
+    return `${compactType(elementtype)}${kind === 'array' ? '[]' : '{}'}`;
+  }
+  if ('union' in type) {
+    const choices = type.union.types.map(compactType);
+    return choices.find(isText) ?? choices.join(' | ');
+  }
+  const { fqn } = type as spec.NamedTypeReference;
+  if (fqn in TEXTS) return TEXTS[fqn];
   const { name } = types[fqn];
   if (typeNamed(name).fqn !== fqn)
     throw new Error(
@@ -76,6 +64,8 @@ export function compactType({ primitive, union, collection, fqn }) {
   return name;
 }
 
-/** The name of a Kubernetes field in YAML. @param {Item} field @returns {string} */
-export const yamlName = ({ docs }) => docs.custom.schema.replace(/.*#/, '');
+/** The name of a Kubernetes field in YAML. */
+export const yamlName = ({ name, docs }: spec.Property) =>
+  docs?.custom?.schema.split('#')[1] ?? name;
+
 export { library, types };

@@ -1,11 +1,13 @@
 // Generates release.schema.json, by which editors complete and check release files: the types and
 // the docstrings of the props, from the assembly of jsii, and the fields of Kubernetes.
 
+import type * as spec from '@jsii/spec';
+import type { SchemaObject as Schema } from 'ajv';
 import { parse } from 'yaml';
 import { inYaml, spellings } from '../../cli/release-file/notation';
-import { K8S_FIELDS } from '../../data/props';
-/** @type {{ [name: string]: any }} */
-import * as compiled from '../../lib';
+import type { Declaration } from '../../data/limit';
+import { ENUMS, K8S_FIELDS } from '../../data/props';
+import { readFormat, resolveLimits } from '../../lib/core/checks/limits';
 import {
   allProps,
   compactType,
@@ -15,22 +17,29 @@ import {
   typeNamed,
   yamlName,
 } from './assembly';
-import { fieldLimits, TYPES } from './schema-limits';
-import { structRules } from './schema-rules';
+import { describeConstraints, limitSchemas, readLimits } from './limits';
 
-/** @typedef {import('./assembly').Item} Item */
-/** A JSON Schema, draft 7. @typedef {{ [keyword: string]: any }} Schema */
+/** The schemas of the types and formats with a name. */
+const definitions: Record<string, Schema> = {};
 
-/** The schemas of the types with a name. @type {{ [name: string]: Schema }} */
-const definitions = {};
+/** The schema of a prop or a parameter, with its limits. */
+function limitedSchema(type: string, declared: Declaration[]): Schema {
+  const { formats, own } = resolveLimits(type, declared);
+  const references = formats.map((format) => {
+    const name = `${format}${type.endsWith('[]') ? 'List' : ''}Format`;
+    definitions[name] = { allOf: limitSchemas(readFormat(format), type) };
+    return { $ref: `#/definitions/${name}` };
+  });
+  const allOf = [...references, ...limitSchemas(own, type)];
+  return { ...valueSchema(type), allOf: allOf.length > 0 ? allOf : undefined };
+}
 
-/** The schema of a value, by its type as text. @param {string} type @returns {Schema} */
-function valueSchema(type) {
+/** The schema of a value, by its type as text. */
+function valueSchema(type: string): Schema {
   if (type.endsWith('[]')) return { type: 'array', items: valueSchema(type.slice(0, -2)) };
   if (type.endsWith('{}'))
     return { type: 'object', additionalProperties: valueSchema(type.slice(0, -2)) };
   if (type === 'any') return {};
-  if (type in TYPES) return TYPES[type];
   if (isText(type)) return { type: 'string' };
   if (type.startsWith("'")) return { enum: type.split(' | ').map((each) => each.slice(1, -1)) };
   if (type.includes(' | ')) return { type: type.split(' | ') };
@@ -42,64 +51,54 @@ function valueSchema(type) {
   return { $ref: `#/definitions/${type}` };
 }
 
-/** @param {Item} type @returns {Schema} */
-function typeSchema(type) {
+function typeSchema(type: spec.Type): Schema {
   if (type.name in K8S_FIELDS) return k8sSchema(type);
   if (type.kind === 'interface') return structSchema(type);
   if (type.kind === 'enum')
     return {
       description: enumDescription(type),
       enum: [
-        ...new Set([
-          ...spellings(type.name).values(),
-          ...Object.entries(compiled[type.name]).flat(),
-        ]),
+        ...new Set([...spellings(type.name).values(), ...Object.entries(ENUMS[type.name]).flat()]),
       ],
     };
   // Quantity and IntOrString of Kubernetes.
   return type.fqn.includes('.k8s.') ? { type: ['string', 'number'] } : instanceSchema(type);
 }
 
-/** @param {Item} struct @returns {Schema} */
-function structSchema(struct) {
+function structSchema(struct: spec.Type): Schema {
   const props = allProps(struct);
-  const schema = objectSchema(
+  return objectSchema(
     sentences(struct),
     props.map((prop) => [
       prop.name,
       {
-        ...valueSchema(compactType(prop.type)),
-        ...fieldLimits(struct.name, prop.name),
+        ...limitedSchema(compactType(prop.type), readLimits(prop)),
         ...aboutProp(prop),
       },
     ]),
     props.filter(({ optional }) => !optional).map(({ name }) => name),
   );
-  const rules = structRules(struct.name, Object.keys(schema.properties));
-  return rules.length > 0 ? { ...schema, allOf: rules } : schema;
 }
 
-/** A struct of Kubernetes, with its first sentences only. @param {Item} struct @returns {Schema} */
-function k8sSchema(struct) {
+/** A struct of Kubernetes, with its first sentences only. */
+function k8sSchema(struct: spec.Type): Schema {
   const types = K8S_FIELDS[struct.name];
-  const fields = struct.properties.filter((/** @type {Item} */ { name }) => name in types);
+  const fields = allProps(struct).filter(({ name }) => name in types);
   return objectSchema(
-    struct.docs.summary,
-    fields.map((/** @type {Item} */ field) => [
+    struct.docs?.summary,
+    fields.map((field) => [
       yamlName(field),
-      { ...valueSchema(types[field.name].replace('!', '')), description: field.docs.summary },
+      { ...valueSchema(types[field.name].replace('!', '')), description: field.docs?.summary },
     ]),
-    fields.filter((/** @type {Item} */ { name }) => types[name].endsWith('!')).map(yamlName),
+    fields.filter(({ name }) => types[name].endsWith('!')).map(yamlName),
   );
 }
 
-/**
- * @param {string} description
- * @param {[string, Schema][]} properties
- * @param {string[]} required
- * @returns {Schema}
- */
-function objectSchema(description, properties, required) {
+function objectSchema(
+  description: string | undefined,
+  properties: [string, Schema][],
+  required: string[],
+): Schema {
   return {
     description,
     type: 'object',
@@ -112,13 +111,9 @@ function objectSchema(description, properties, required) {
 /**
  * An instance of a class: a map from the name of one factory to its arguments. With `maxProperties`
  * instead of `oneOf`, the YAML language server would suggest no factory.
- *
- * @param {Item} type
- * @returns {Schema}
  */
-function instanceSchema(type) {
-  /** @type {[string, Schema][]} */
-  const factories = factoryMethods(type).map((factory) => [
+function instanceSchema(type: spec.Type): Schema {
+  const factories: [string, Schema][] = factoryMethods(type).map((factory) => [
     factory.name,
     { description: sentences(factory), ...argumentsSchema(factory, type.name !== 'Peer') },
   ]);
@@ -128,25 +123,16 @@ function instanceSchema(type) {
   };
 }
 
-/**
- * Every form of arguments that a release file may have: see cli/release-file/values.ts.
- *
- * @param {Item} factory
- * @param {boolean} mayBeBlank
- * @returns {Schema}
- */
-function argumentsSchema({ name: factory, parameters = [] }, mayBeBlank) {
-  const parameterSchema = (/** @type {Item} */ { name, type }) => ({
-    ...valueSchema(compactType(type)),
-    ...fieldLimits(factory, name),
-  });
+/** Every form of arguments that a release file may have: see cli/release-file/values.ts. */
+function argumentsSchema(factory: spec.Method, mayBeBlank: boolean): Schema {
+  const { parameters = [] } = factory;
+  const parameterSchema = (each: spec.Parameter) =>
+    limitedSchema(compactType(each.type), readLimits(each, factory));
   const [first, ...others] = parameters;
   if (first === undefined) return { type: ['object', 'null'], maxProperties: 0 };
   const type = compactType(first.type);
-  const required = parameters
-    .filter((/** @type {Item} */ { optional }) => !optional)
-    .map((/** @type {Item} */ { name }) => name);
-  const byName = parameters.flatMap((/** @type {Item} */ each) =>
+  const required = parameters.filter(({ optional }) => !optional).map(({ name }) => name);
+  const byName = parameters.flatMap((each): [string, Schema][] =>
     each.name === 'props'
       ? Object.entries(structSchema(typeNamed(compactType(each.type))).properties)
       : [[each.name, { ...parameterSchema(each), description: sentences(each) }]],
@@ -154,40 +140,33 @@ function argumentsSchema({ name: factory, parameters = [] }, mayBeBlank) {
   const isStruct = others.length === 0 && typeNamed(type)?.kind === 'interface';
   // An empty map is read as the names of parameters, and so lacks a required one.
   const size = type.endsWith('{}') && required.length > 0 ? { minProperties: 1 } : {};
-  /** @type {Schema[]} */
-  const forms = [{ ...parameterSchema(first), ...size }];
+  const forms: Schema[] = [{ ...parameterSchema(first), ...size }];
   if (!isStruct) forms.push(objectSchema('', byName, required));
   if (required.length === 0 && mayBeBlank) forms.push({ type: 'null' });
   return forms.length === 1 ? forms[0] : { anyOf: forms };
 }
 
-/** The docstring of an item, with the examples as a release file has them. @param {Item} item */
-const sentences = ({ docs: { summary = '', remarks = '' } = {} }) =>
+/** The docstring of an item, with the examples as a release file has them. */
+const sentences = ({ docs: { summary = '', remarks = '' } = {} }: spec.Documentable) =>
   inYaml(`${summary} ${remarks}`.replace(/\s+/g, ' ').trim());
 
-/** @param {Item} type an enum */
-const enumDescription = (type) =>
+const enumDescription = (type: spec.EnumType) =>
   [
     sentences(type),
     ...type.members.map(
-      (/** @type {Item} */ member) =>
-        `- \`${spellings(type.name).get(member.name)}\`: ${sentences(member)}`,
+      (member) => `- \`${spellings(type.name).get(member.name)}\`: ${sentences(member)}`,
     ),
   ].join('\n');
 
-/**
- * What an editor shows of a prop, and the value that it fills in.
- *
- * @param {Item} prop
- * @returns {Schema}
- */
-function aboutProp(prop) {
-  const { default: otherwise, custom, see } = prop.docs;
+/** What an editor shows of a prop, and the value that it fills in. */
+function aboutProp(prop: spec.Property): Schema {
+  const { default: otherwise, see } = prop.docs ?? {};
+  const allowed = describeConstraints(prop);
   const isValue = otherwise !== undefined && !otherwise.startsWith('- ');
   const paragraphs = [
     sentences(prop),
     otherwise && `Default: ${isValue ? `\`${otherwise}\`` : otherwise.slice(2)}`,
-    custom?.constraint && `Allowed: ${custom.constraint}`,
+    allowed && `Allowed: ${allowed}`,
     see,
   ];
   const description = paragraphs
@@ -207,29 +186,26 @@ export function renderReleaseSchema() {
       default: 'Redis',
     },
     namespace: {
-      ...fieldLimits('RedisProps', 'namespace'),
+      ...limitedSchema('string', ['namespace']),
       description: 'The namespace of the release.\n\nDefault: the namespace of `kubectl apply`',
     },
   };
-  const lines = (/** @type {object} */ table, indent = '    ') =>
+  const lines = (table: object, indent = '    ') =>
     Object.entries(table)
       .map(([name, each]) => `${indent}${JSON.stringify(name)}: ${JSON.stringify(each)}`)
       .join(',\n');
-  const release = (/** @type {string} */ name) => {
-    const { properties, allOf, ...rest } = structSchema(typeNamed(name));
+  const release = (name: string) => {
+    const { properties, ...rest } = structSchema(typeNamed(name));
     return `{
     ${JSON.stringify(rest).slice(1, -1)},
     "properties": {
 ${lines({ kind: {}, namespace: {}, ...properties }, '      ')}
-    },
-    "allOf": [
-${allOf.map((/** @type {Schema} */ rule) => `      ${JSON.stringify(rule)}`).join(',\n')}
-    ]
+    }
   }`;
   };
   return `{
   "$schema": "http://json-schema.org/draft-07/schema#",
-  "$comment": "made by tools/props/release-schema.ts",
+  "$comment": "Generated by npm run generate.",
   "title": "a release of ${library}",
   "type": "object",
   "properties": {

@@ -4,7 +4,6 @@
 {{- $metrics := dict "tls" (and (not (empty .s.tls)) (dig "tls" true $given)) "exporters" list }}
 {{- range $name := list "serviceMonitor" "alerts" "dashboard" }}
   {{- if include "redisha.isOn" (get $given $name) }}
-    {{- include "redisha.checkMetadata" (list (printf "metrics.%s." $name) (get $given $name)) }}
     {{- $_ := set $metrics $name (merge (dict "enabled" true) (get $given $name)) }}
   {{- end }}
 {{- end }}

@@ -24,7 +24,7 @@
   {{- range $field, $default := dict "allowFrom" (dict "choice" "pods") "allowMetricsFrom" $prometheus }}
     {{- $peers := list }}
     {{- range $index, $peer := dig $field (list $default) $given }}
-      {{- $peers = append $peers (include "redisha.peer" (list (printf "networkPolicy.%s[%d]" $field $index) $peer) | fromYaml) }}
+      {{- $peers = append $peers (include "redisha.peer" (list (printf "networkPolicy.%s[%d]" $field $index) $.types $peer) | fromYaml) }}
     {{- end }}
     {{- $_ := set $policy $field $peers }}
   {{- end }}
@@ -38,7 +38,6 @@
 {{- $path := index . 1 }}
 {{- $service := last . }}
 {{- $type := $service.type | default "ClusterIP" }}
-{{- include "redisha.checkMetadata" (list (print $path ".") $service) }}
 {{- range $field, $value := omit $service "type" "labels" "annotations" }}
   {{- if not (or (eq $type "LoadBalancer") (and (eq $type "NodePort") (eq $field "externalTrafficPolicy"))) }}
     {{- include "redisha.refuse" (list (print $path "." $field) $value (print "Kubernetes rejects this setting on a Service of type " $type) "set the type, or leave it out") }}
@@ -52,7 +51,7 @@
 {{- end }}
 {{- end }}
 
-{{/* A peer as a NetworkPolicy has it. Takes (list path peer). */}}
+{{/* A peer as a NetworkPolicy has it. Takes (list path types peer). */}}
 {{- define "redisha.peer" }}
 {{- $path := first . }}
 {{- with last . }}
@@ -68,7 +67,10 @@
   {{- else if not $peer }}
     {{- include "redisha.refuse" (list $path "" "selects no pods" "add a podSelector or a namespaceSelector") }}
   {{- end }}
-  {{- range $peer }}{{ include "redisha.checkSelector" (list $path .) }}{{ end }}
+  {{- range $field, $selector := $peer }}
+    {{- include "redisha.checkFormat" (dict "types" (index $ 1) "format" "labelSelector" "path" (print $path ".of." $field) "value" $selector) }}
+    {{- include "redisha.checkSelector" (list $path $selector) }}
+  {{- end }}
   {{- toYaml $peer }}
 {{- end }}
 {{- end }}
@@ -81,26 +83,18 @@
 {{- if and $selector (not (values $selector | compact)) }}
   {{- include "redisha.refuse" (list $path $selector "an empty selector matches everything" "add a label; to allow all, leave the labels out") }}
 {{- end }}
-{{- $expressions := $selector.matchExpressions | default list }}
-{{- range $key, $value := $selector.matchLabels }}
-  {{- $expressions = append $expressions (dict "key" $key "operator" "In" "values" (list $value)) }}
-{{- end }}
-{{- $word := `[a-zA-Z0-9]([\w.-]{0,61}[a-zA-Z0-9])?` }}
-{{- range $expressions }}
+{{- range $selector.matchExpressions }}
   {{- $operators := empty .values | ternary (list "Exists" "DoesNotExist") (list "In" "NotIn") }}
-  {{- $isValid := and (has .operator $operators) (regexMatch (printf `^([a-z0-9.-]+/)?%s$` $word) .key) }}
-  {{- range .values }}{{ $isValid = and $isValid (regexMatch (printf "^(%s)?$" $word) .) }}{{ end }}
-  {{- if not $isValid }}
-    {{- include "redisha.refuse" (list $path . "Kubernetes would reject this selector" "correct the label, and use In or NotIn with values, or Exists or DoesNotExist without") }}
+  {{- if not (has .operator $operators) }}
+    {{- include "redisha.refuse" (list $path . "Kubernetes would reject this selector" "use In or NotIn with values, or Exists or DoesNotExist without") }}
   {{- end }}
 {{- end }}
 {{- end }}
 
 {{/* Refuses all but the first address of an IPv4 range. Takes (list path cidr). */}}
 {{- define "redisha.checkRange" }}
-{{- $byte := `(25[0-5]|(2[0-4]|1\d|[1-9])?\d)` }}
-{{- if not (regexMatch (printf `^(%s\.){3}%s/(3[0-2]|[12]?\d)$` $byte $byte) (last .)) }}
-  {{- include "redisha.refuse" (list (first .) (last .) "not a valid IPv4 range" "write it like 192.0.2.0/24. For IPv6, install these values as a release file, with `cdk8s-redis-ha apply`") }}
+{{- if contains ":" (last .) }}
+  {{- include "redisha.refuse" (list (first .) (last .) "the chart takes only IPv4" "for IPv6, install these values as a release file, with `cdk8s-redis-ha apply`") }}
 {{- end }}
 {{- $numbers := regexFindAll `\d+` (last .) -1 }}
 {{- $bits := "" }}

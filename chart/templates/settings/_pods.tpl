@@ -1,10 +1,6 @@
 {{- define "redisha.resolve.pods" }}
 {{- $pod := deepCopy (.v.pod | default dict) }}
-{{- include "redisha.checkMetadata" (list "pod." $pod) }}
 {{- $grace := include "redisha.milliseconds" ($pod.terminationGracePeriod | default "60s") | int64 }}
-{{- if lt $grace 60000 }}
-  {{- include "redisha.refuse" (list "pod.terminationGracePeriod" $pod.terminationGracePeriod "the pod would be killed before its replicas catch up, and acknowledged writes would be lost" "use at least 60s") }}
-{{- end }}
 {{- $given := $pod.securityContext | default dict }}
 {{- $user := $given.runAsUser | default 999 }}
 {{- $group := $given.runAsGroup | default $user }}
@@ -49,9 +45,7 @@
 {{- $defaults := last . }}
 {{- $limit := $given.memoryLimit | default $defaults.memoryLimit }}
 {{- $memory := coalesce $given.memoryRequest $defaults.memoryRequest $limit }}
-{{- if lt (include "redisha.bytes" $limit | int64) 16777216 }}
-  {{- include "redisha.refuse" (list (print $path ".memoryLimit") $limit "no process would start with less than 16Mi" (print "use " $defaults.memoryLimit)) }}
-{{- else if gt (include "redisha.bytes" $memory | int64) (include "redisha.bytes" $limit | int64) }}
+{{- if gt (include "redisha.bytes" $memory | int64) (include "redisha.bytes" $limit | int64) }}
   {{- if and $given.memoryRequest $given.memoryLimit }}
     {{- include "redisha.refuse" (list (print $path ".memoryRequest") $memory "the request is larger than the limit" "lower the request or raise the limit") }}
   {{- end }}
@@ -59,8 +53,8 @@
   {{- $memory = $limit }}
 {{- end }}
 {{- $cpu := $given.cpuRequest | default $defaults.cpuRequest }}
-{{- $millicores := include "redisha.millicores" (list (print $path ".cpuRequest") $cpu) | int64 }}
-{{- if and $given.cpuLimit (gt $millicores (include "redisha.millicores" (list (print $path ".cpuLimit") $given.cpuLimit) | int64)) }}
+{{- $millicores := include "redisha.millicores" $cpu | int64 }}
+{{- if and $given.cpuLimit (gt $millicores (include "redisha.millicores" $given.cpuLimit | int64)) }}
   {{- if $given.cpuRequest }}
     {{- include "redisha.refuse" (list (print $path ".cpuRequest") $cpu "the request is larger than the limit" "lower the request or raise the limit") }}
   {{- end }}
@@ -110,9 +104,7 @@ limits:
 {{- $seen := list }}
 {{- range $constraints }}
   {{- $pair := print .topologyKey " " .whenUnsatisfiable }}
-  {{- if lt (int .maxSkew) 1 }}
-    {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") .maxSkew "maxSkew must be at least 1" "write 1") }}
-  {{- else if has $pair $seen }}
+  {{- if has $pair $seen }}
     {{- include "redisha.refuse" (list (print $.path ".topologySpreadConstraints") $pair "two constraints have this topologyKey and whenUnsatisfiable" "remove one, or set zoneSpread: none") }}
   {{- end }}
   {{- $seen = append $seen $pair }}

@@ -9,12 +9,11 @@
 
 {{- $derived := $root.Chart.IsRoot | ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) }}
 {{- $name := coalesce $v.name $v.fullnameOverride (lower $derived) }}
-{{- $longest := $v.backup | empty | ternary (include "redisha.isOn" $v.proxy | empty | ternary 52 49) 45 }}
-{{- if or (gt (len $name) $longest) (not (regexMatch "^[a-z]([-a-z0-9]*[a-z0-9])?$" $name)) (eq $name "kubernetes") }}
-  {{- $problem := printf "must be at most %d lowercase letters, digits and dashes, beginning with a letter, and not kubernetes" $longest }}
-  {{- include "redisha.refuse" (list "name" $name $problem "set another name") }}
-{{- else if gt (len ($v.masterName | default "")) 63 }}
-  {{- include "redisha.refuse" (list "masterName" $v.masterName "must be at most 63 characters" "set a shorter name") }}
+{{- include "redisha.checkFormat" (dict "types" .types "format" "releaseName" "path" "name" "value" $name) }}
+{{- if and $v.backup (gt (len $name) 45) }}
+  {{- include "redisha.refuse" (list "name" $name "must be at most 45 characters with backups" "set a shorter name") }}
+{{- else if and (include "redisha.isOn" $v.proxy) (gt (len $name) 49) }}
+  {{- include "redisha.refuse" (list "name" $name "must be at most 49 characters with a proxy" "set a shorter name") }}
 {{- end }}
 
 {{- $members := $v.members | default 3 | int }}
@@ -30,7 +29,6 @@
     "cdk8s-redis-ha/topology" "sentinel"
   ) }}
 {{- end }}
-{{- include "redisha.checkMetadata" (list "" $v) }}
 {{- include "redisha.add" (list .s (dict
   "name" $name
   "namespace" $root.Release.Namespace
@@ -44,17 +42,6 @@
 )) }}
 {{- end }}
 
-{{/* Refuses the labels and annotations that the release sets. Takes (list pathPrefix given). */}}
-{{- define "redisha.checkMetadata" }}
-{{- range $field, $entries := pick (last . | default dict) "labels" "annotations" }}
-  {{- range $key, $_ := $entries }}
-    {{- if regexMatch "^(cdk8s-redis-ha/(release|topology|metrics-of|descriptor|chart)|kubectl.kubernetes.io/default-container)$" $key }}
-      {{- include "redisha.refuse" (list (print (first $) $field) $key "the release sets this key itself" "use another key") }}
-    {{- end }}
-  {{- end }}
-{{- end }}
-{{- end }}
-
 {{- define "redisha.resolve.engine" }}
 {{- $given := .v.engine | default (dict "choice" "redis" "version" .facts.images.redis.tag) }}
 {{- $family := $given.choice }}
@@ -62,9 +49,7 @@
 {{- $path := print "engine." $family }}
 {{- $line := regexFind `^\d+\.\d+` $version }}
 {{- $patch := regexFind `^\d+\.\d+\.\d+` $version | splitList "." | last }}
-{{- if not (regexMatch `^[1-9]\d?\.(0|[1-9]\d?)(\.\d{1,3})?(-(rc|m)\d+[a-z\d]*)?(-(alpine(\d+\.\d+)?|[a-z]+))?$` $version) }}
-  {{- include "redisha.refuse" (list $path $version "the official image has no such tag" "write a version with an optional suffix, such as -alpine") }}
-{{- else if and $given.digest (not $patch) }}
+{{- if and $given.digest (not $patch) }}
   {{- include "redisha.refuse" (list $path $version "a digest pins one patch release" "add the patch level of that image") }}
 {{- end }}
 
@@ -124,8 +109,6 @@
 
 {{- if or (le $quorum $minority) (gt $quorum (max 1 (sub $members 1))) }}
   {{- include "redisha.refuse" (list "failover.quorum" $quorum "must be a majority of the members that is left when one fails" "leave it out") }}
-{{- else if lt $downAfter 4000 }}
-  {{- include "redisha.refuse" (list "failover.downAfter" $given.downAfter "a second failover could start while the first is still running" "use at least 4s") }}
 {{- else if or (lt $timeout $downAfter) (and .s.hasReplicas (gt $timeout (max 10000 $downAfter))) }}
   {{- include "redisha.refuse" (list "failover.timeout" $given.timeout "must be from downAfter to the larger of downAfter and 10s" "leave it out") }}
 {{- else if ge $minReplicas $members }}
@@ -134,8 +117,8 @@
   {{- include "redisha.refuse" (list "failover.minReplicasToWrite" $minReplicas "a master on the minority side of a network partition would accept writes, and lose them" "leave it out, or set failover.allowMinorityWrites: true to accept the data loss") }}
 {{- else if and $given.minReplicasMaxLag (not $minReplicas) }}
   {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "the master needs no replicas, so their lag would have no effect" "leave it out") }}
-{{- else if or (lt $lag 1000) (ge $lag $downAfter) }}
-  {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "must be at least 1s, and below downAfter, or an isolated master would lose writes" "leave it out") }}
+{{- else if ge $lag $downAfter }}
+  {{- include "redisha.refuse" (list "failover.minReplicasMaxLag" $given.minReplicasMaxLag "must be below downAfter, or an isolated master would lose writes" "leave it out") }}
 {{- end }}
 {{- $_ := set .s "failover" (dict
   "quorum" $quorum

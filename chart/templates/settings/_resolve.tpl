@@ -2,8 +2,9 @@
 Sets `.settings` on the chart's context, once: the values, checked and with their defaults. Every
 object is rendered from it. It is empty if the chart is disabled.
 
-The templates in this folder take (dict s v facts root): the settings so far, the values as
-redisha.read returns them, files/facts.json, and the chart's context. Each adds its part to `s`.
+The templates in this folder take (dict s v types facts root): the settings so far, the values as
+redisha.read returns them, files/types.json, files/facts.json, and the chart's context.
+Each adds its part to `s`.
 */}}
 {{- define "redisha.resolve" }}
 {{- if not (hasKey . "settings") }}
@@ -16,7 +17,7 @@ redisha.read returns them, files/facts.json, and the chart's context. Each adds 
     {{- $read := dict "types" $types "type" "RedisProps" "path" "" "given" (omit .Values "global") }}
     {{- include "redisha.read" $read }}
     {{- $_ := set $s "warnings" list }}
-    {{- $call := dict "s" $s "v" $read.result "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
+    {{- $call := dict "s" $s "v" $read.result "types" $types "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
     {{- range list "identity" "engine" "failover" "tls" "metrics" "auth" "directives" "memory" "pods" "proxy" "network" "backup" "files" }}
       {{- include (print "redisha.resolve." .) $call }}
     {{- end }}

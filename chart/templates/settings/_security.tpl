@@ -22,10 +22,8 @@
   {{- $_ := merge $tls (dict "duration" "2160h" "clusterDomain" "cluster.local") }}
   {{- $duration := include "redisha.milliseconds" $tls.duration | int64 }}
   {{- $renewBefore := include "redisha.milliseconds" $tls.renewBefore | int64 }}
-  {{- if lt $duration 3600000 }}
-    {{- include "redisha.refuse" (list "tls.certManager.duration" $tls.duration "too short for cert-manager" "use at least 1h") }}
-  {{- else if and $renewBefore (or (lt $renewBefore 300000) (ge $renewBefore $duration)) }}
-    {{- include "redisha.refuse" (list "tls.certManager.renewBefore" $tls.renewBefore "must be at least 5m, and less than the duration" "leave it out") }}
+  {{- if ge $renewBefore $duration }}
+    {{- include "redisha.refuse" (list "tls.certManager.renewBefore" $tls.renewBefore "must be less than the duration" "leave it out") }}
   {{- end }}
   {{- range $tls.ipAddresses }}
     {{- include "redisha.checkRange" (list "tls.certManager.ipAddresses" (print . "/32")) }}
@@ -151,9 +149,6 @@ the exporter and the proxy, and `client` the one that applications use by defaul
     {{- include "redisha.refuse" (list $path $patterns "would have no effect with this access" "leave it out, or change the user's access") }}
   {{- end }}
   {{- range $pattern := $patterns }}
-    {{- if or (regexMatch `(?i)^%(R|W|RW|WR)~` .) (contains `\` (regexReplaceAll `\\[\\*?[\]^-]` . "")) }}
-      {{- include "redisha.refuse" (list $path . `has an ACL prefix, or a backslash before another character than \ * ? [ ] ^ -` "write the pattern alone") }}
-    {{- end }}
     {{- if and (eq $field "channels") (ne . "*") }}
       {{- /* A class or an escape counts as anything, which errs on the safe side. */}}
       {{- $glob := regexReplaceAll `[[\\].*` . "*" | regexQuoteMeta | replace `\*` ".*" | replace `\?` "." }}

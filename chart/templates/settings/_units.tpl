@@ -30,11 +30,6 @@
 {{- mul (regexFind "^[0-9]+" $text | atoi) (get $factors (regexFind "[a-z]+$" $text)) }}
 {{- end }}
 
-{{/* Takes (list path quantity). */}}
 {{- define "redisha.millicores" }}
-{{- $millicores := mulf (trimSuffix "m" (last .)) (hasSuffix "m" (last .) | ternary 1 1000) }}
-{{- if or (ne $millicores (floor $millicores)) (ge $millicores 1e5) }}
-  {{- include "redisha.refuse" (list (first .) (last .) "must be whole millicores, and less than 100 CPUs" "write it like '250m' or '2'") }}
-{{- end }}
-{{- int64 $millicores }}
+{{- mulf (trimSuffix "m" .) (hasSuffix "m" . | ternary 1 1000) | int64 }}
 {{- end }}

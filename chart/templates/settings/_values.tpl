@@ -1,5 +1,6 @@
 {{/*
-Reads a value by its type in files/types.json, and sets `.result`. Takes (dict types type path given).
+Reads a value by its type in files/types.json, checks its limits, and sets `.result`.
+Takes (dict types type path given).
 
 The result has no nulls, one spelling of each enum, and whole numbers. A choice such as
 `auth: { fromSecret: redis }` becomes { choice: fromSecret, secret: redis }.
@@ -44,6 +45,9 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
     {{- end }}
     {{- $call := dict "types" $.types "type" (get $fields $key) "path" $path "given" $value }}
     {{- include "redisha.read" $call }}
+    {{- range get $.types.limits (print $.type "." $key) | default list }}
+      {{- include "redisha.checkFormat" (dict "types" $.types "format" . "type" $call.type "path" $path "value" $call.result) }}
+    {{- end }}
     {{- $_ := set $result $key $call.result }}
   {{- else if contains "[" $path }}
     {{- /* Helm does not merge lists, so this null unsets nothing. In a selector, it would select too much. */}}

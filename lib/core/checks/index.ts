@@ -1,4 +1,5 @@
 export { ifEnabled } from './enabled';
+export { checkFormat } from './limits';
 export { checkNamespaces } from './namespaces';
 export { closestMatch } from './spelling';
-export { checkType } from './type';
+export { checkArguments, checkType } from './type';

@@ -1,5 +1,6 @@
-import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, STRUCTS } from '../../../data/props';
+import { CLASSES, ENUMS, EXAMPLES, K8S_FIELDS, LIMITS, STRUCTS } from '../../../data/props';
 import { refuse } from '../refusal';
+import { checkLimits } from './limits';
 import { closestMatch } from './spelling';
 
 /** A user-supplied object. */
@@ -13,7 +14,7 @@ interface Given {
  * @param type a type from `data/props.ts`: the name of
  * a struct, class, enum or plain type, with `[]` for a list or `{}` for a map
  * @param path the path of the prop, as the user writes it
- * @throws if the value has another type
+ * @throws if the value has another type, or a prop in it breaks one of its limits
  */
 export function checkType(type: string, path: string, value: unknown): void {
   if (type === 'any') return;
@@ -29,6 +30,25 @@ export function checkType(type: string, path: string, value: unknown): void {
     if (!Object.values<unknown>(ENUMS[type]).includes(value)) refuseChoice(path, value, choices);
   } else if (Object.hasOwn(CLASSES, type)) checkInstance(type, path, value);
   else checkStruct(type, path, value);
+}
+
+/**
+ * Checks the arguments of a factory, except for its `props`.
+ *
+ * @param factory such as `Peer.podsIn`
+ */
+export function checkArguments(factory: string, path: string, given: Given): void {
+  const [owner, method] = factory.split('.');
+  for (const [name, value] of Object.entries(given)) {
+    const type = CLASSES[owner][method][name];
+    if (value !== undefined || type.endsWith('!'))
+      checkProp(`${factory}.${name}`, type.replace('!', ''), `${path}.${name}`, value);
+  }
+}
+
+function checkProp(key: string, type: string, path: string, value: unknown): void {
+  checkType(type, path, value);
+  checkLimits(type, path, value, LIMITS[key]);
 }
 
 /** A plain type: its check, its description and the suggested fix for a mismatch. */
@@ -216,7 +236,7 @@ function checkStruct(struct: string, path: string, value: unknown): void {
   if (STRUCTS[struct] && given.enabled === false) refuseSettings(path, given);
   for (const [name, written] of Object.entries(fields)) {
     const type = written.replace('!', '');
-    if (given[name] !== undefined) checkType(type, within(name), given[name]);
+    if (given[name] !== undefined) checkProp(`${struct}.${name}`, type, within(name), given[name]);
     else if (type !== written) {
       const example = EXAMPLES[`${struct}.${name}`] ?? exampleValue(type);
       refuse({

@@ -10,5 +10,5 @@ export * from './lazy';
 export * from './names';
 export type { PodPart } from './pod-part';
 export * from './quantity';
-export { cronSchedule } from './schedule';
+export * from './schedule';
 export * from './secret';

@@ -1,39 +1,38 @@
-import { isValidCron } from 'cron-validator';
-import { hasToken, refuse } from '../refusal';
+// The grammar of a CronJob's schedule, as patterns, so that Helm and editors can check it too.
 
-const MACRO = /^@(hourly|daily|midnight|weekly|monthly|yearly|annually)$/;
+const spell = (name: string) => `${name}|${name.toLowerCase()}|${name.toUpperCase()}`;
+const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ').map(spell);
+const WEEKDAYS = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ').map(spell);
 
-/** `@every` and a Go duration. */
-const INTERVAL = /^@every [-+]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/;
+const FIELDS = [
+  '[0-5]?\\d',
+  '[01]?\\d|2[0-3]',
+  '0?[1-9]|[12]\\d|3[01]',
+  `0?[1-9]|1[0-2]|${MONTHS.join('|')}`,
+  `[0-6]|${WEEKDAYS.join('|')}`,
+].map((value) => {
+  const entry = `([*?]|(${value})(-(${value}))?)(/[1-9]\\d?)?`;
+  return `${entry}(,${entry})*`;
+});
 
-/**
- * Checks a CronJob schedule as the API server does.
- *
- * @throws if Kubernetes would reject the schedule
- */
-export function cronSchedule(prop: string, schedule: string): string {
-  if (hasToken(schedule) || MACRO.test(schedule) || INTERVAL.test(schedule)) return schedule;
-  // The cron parser replaces names with digits, so it would read `jan1` as 11.
-  const mixesNames = /[a-z]\d|\d[a-z]|[a-z]{4}/i.test(schedule);
-  if (!mixesNames && isValidCron(standardized(schedule), { alias: true })) return schedule;
-  return refuse({
-    prop,
-    reason: 'not a valid CronJob schedule',
-    got: schedule,
-    allowed:
-      'minute (0-59), hour (0-23), day of month (1-31), month (1-12) and day of week (0-6) ' +
-      'without a time zone, or a macro like @daily',
-    fix: "write it like '0 2 * * *' (daily at 02:00)",
-  });
+const MACRO = '@(hourly|daily|midnight|weekly|monthly|yearly|annually|every (\\d+[smh])+)';
+
+export const SCHEDULE = `^(${MACRO}|${FIELDS.join(' +')})$`;
+
+/** Matches the ranges that start at a number, or its name, and end below it. */
+function matchReversed(start: number): string {
+  const [tens, ones] = [Math.floor(start / 10), start % 10];
+  const names = [MONTHS[start - 1], WEEKDAYS[start]].filter(Boolean);
+  const ends = [
+    ...(tens > 0 ? [`[0-${tens - 1}]?\\d`] : []),
+    ...(ones > 0 ? [`${tens}?[0-${ones - 1}]`] : []),
+    ...(start <= MONTHS.length ? MONTHS.slice(0, start - 1) : []),
+    ...(start < WEEKDAYS.length ? WEEKDAYS.slice(0, start) : []),
+  ];
+  return `(${[`0?${start}`, ...names].join('|')})-(${ends.join('|')})`;
 }
 
-/** Kubernetes reads `?` as `*` in any field, and tolerates stray commas and plus signs. */
-function standardized(schedule: string): string {
-  return schedule.replaceAll(/\S+/g, (field) => {
-    const entries = field.split(',').filter((entry) => entry !== '');
-    const standard = entries.map((entry) =>
-      entry.replace(/^[*?](-[^/]*)?/, '*').replaceAll(/(^|[-/])\+(?=\d)/g, '$1'),
-    );
-    return standard.join(',') || field;
-  });
-}
+const REVERSED = Array.from({ length: 59 }, (_, index) => matchReversed(index + 1));
+
+/** A range such as `22-2`. */
+export const REVERSED_RANGE = `\\b(${REVERSED.join('|')})\\b`;

@@ -1,6 +1,6 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
 import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
-import { fillTemplate, k8s, refuse, type StringMap, selectEntries } from '../../core';
+import { fillTemplate, k8s, selectEntries } from '../../core';
 import type { Release } from '../../server';
 import { knownNamespace, monitoringMetadata } from '../monitoring-object';
 import type { Alert, AlertRules } from './alert';
@@ -12,7 +12,7 @@ const REASON = 'the alerts would also fire for same-named releases in other name
 /**
  * Builds the `<name>` PrometheusRule, or the `<name>-alerts` ConfigMap with the same rules.
  *
- * @throws if a label name is invalid or reserved, or the release's namespace is unknown
+ * @throws if the release's namespace is unknown
  */
 export function alertsObject(
   release: Release,
@@ -22,7 +22,7 @@ export function alertsObject(
   const path = 'metrics.alerts';
   const namespace = knownNamespace(release, path, REASON);
   const labels = {
-    ...alertLabels(`${path}.alertLabels`, props.alertLabels ?? {}),
+    ...props.alertLabels,
     namespace,
     release: release.name,
   };
@@ -57,24 +57,5 @@ export function alertsObject(
         JSON.parse(JSON.stringify({ groups })),
       ),
     },
-  });
-}
-
-function alertLabels(path: string, labels: StringMap): StringMap {
-  const taken = ['alertname', 'namespace', 'release', 'severity'];
-  const wrong = Object.keys(labels).find(
-    (name) => !/^[a-zA-Z_]\w*$/.test(name) || name.startsWith('__') || taken.includes(name),
-  );
-  if (wrong === undefined) return labels;
-  return refuse({
-    prop: `${path}['${wrong}']`,
-    reason: taken.includes(wrong)
-      ? 'the release sets this label itself'
-      : 'not a valid Prometheus label name',
-    got: wrong,
-    allowed:
-      'letters, digits and underscores, not beginning with a digit or __, ' +
-      `and not ${taken.join(', ')}`,
-    fix: "use another name, like 'team'",
   });
 }

@@ -1,12 +1,4 @@
-import {
-  checkType,
-  hasToken,
-  isDnsName,
-  refuse,
-  resolveSecretKey,
-  type SecretKeyReference,
-  wholeNumber,
-} from '../../core';
+import { checkType, refuse, resolveSecretKey, type SecretKeyReference } from '../../core';
 import type { SecretReference } from '../../server';
 import type { SentinelRelease } from '../release';
 import type { ServicesSettings } from '../services';
@@ -17,6 +9,8 @@ export interface ExternalRedisProps {
    * The ACL username.
    *
    * @default - none: the `default` user
+   * @limit { pattern: '^[^\s"''\\]+$', literal: true, reason: not a valid ACL user name, allowed:
+   * 'a name without spaces, quotes or backslashes', fix: write the name that ACL USERS shows }
    */
   readonly username?: string;
   /**
@@ -39,6 +33,7 @@ export interface ExternalServerProps extends ExternalRedisProps {
    * The hostname or IP address. For a Service in another namespace, include the namespace:
    * `redis-master.shop.svc`.
    *
+   * @limit host
    * @example 'redis-master'
    */
   readonly host: string;
@@ -46,6 +41,7 @@ export interface ExternalServerProps extends ExternalRedisProps {
    * The server port.
    *
    * @default 6379
+   * @limit port
    */
   readonly port?: number;
 }
@@ -55,6 +51,8 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
   /**
    * The Sentinels' hostnames or IP addresses.
    *
+   * @limit host, { nonEmpty: true, reason: a Sentinel is needed to find the master, allowed: at
+   * least one host, fix: "write it like hosts: ['redis.shop.svc']" }
    * @example ['old-redis.shop.svc']
    */
   readonly hosts: string[];
@@ -62,12 +60,15 @@ export interface ExternalSentinelProps extends ExternalRedisProps {
    * The Sentinel port.
    *
    * @default 26379
+   * @limit port
    */
   readonly port?: number;
   /**
    * The Sentinel master name.
    *
    * @default 'mymaster'
+   * @limit { pattern: '^[\w.-]+$', reason: not a valid Sentinel master name, allowed: 'letters,
+   * digits, dots, dashes and underscores', fix: write the name that SENTINEL MASTERS shows }
    */
   readonly masterName?: string;
 }
@@ -103,9 +104,9 @@ export class ExternalRedis {
     checkType('ExternalServerProps', 'source', props);
     const { host, port = 6379, ...login } = props;
     return new ExternalRedis(props, {
-      ...checked(login),
-      hosts: [hostName('source.host', host)],
-      port: portNumber(port),
+      ...resolveLogin(login),
+      hosts: [host],
+      port,
     });
   }
 
@@ -122,26 +123,10 @@ export class ExternalRedis {
   public static sentinel(props: ExternalSentinelProps): ExternalRedis {
     checkType('ExternalSentinelProps', 'source', props);
     const { hosts, port = 26379, masterName = 'mymaster', ...login } = props;
-    if (hosts.length === 0)
-      refuse({
-        prop: 'source.hosts',
-        reason: 'a Sentinel is needed to find the master',
-        got: hosts,
-        allowed: 'at least one host',
-        fix: "write it like hosts: ['redis.shop.svc']",
-      });
-    if (!/^[A-Za-z0-9._-]+$/.test(masterName) && !hasToken(masterName))
-      refuse({
-        prop: 'source.masterName',
-        reason: 'not a valid Sentinel master name',
-        got: masterName,
-        allowed: 'letters, digits, dots, dashes and underscores',
-        fix: 'write the name that SENTINEL MASTERS shows',
-      });
     return new ExternalRedis(props, {
-      ...checked(login),
-      hosts: hosts.map((host, index) => hostName(`source.hosts[${index}]`, host)),
-      port: portNumber(port),
+      ...resolveLogin(login),
+      hosts: [...hosts],
+      port,
       masterName,
     });
   }
@@ -191,32 +176,10 @@ export function checkNotItself(
   });
 }
 
-function checked({ username, passwordSecret, tls }: ExternalRedisProps): Login {
-  if (username !== undefined && !/^[^\s"'\\]+$/.test(username))
-    refuse({
-      prop: 'source.username',
-      reason: 'not a valid ACL user name',
-      got: username,
-      allowed: 'a name without spaces, quotes or backslashes',
-      fix: 'write the name that ACL USERS shows',
-    });
+function resolveLogin({ username, passwordSecret, tls }: ExternalRedisProps): Login {
   return {
     username,
     tls,
-    passwordSecret: passwordSecret && resolveSecretKey('source.passwordSecret', passwordSecret),
+    passwordSecret: passwordSecret && resolveSecretKey(passwordSecret),
   };
 }
-
-function hostName(prop: string, host: string): string {
-  if (isDnsName(host) || /^[0-9a-fA-F.:]+$/.test(host)) return host;
-  return refuse({
-    prop,
-    reason: 'not a hostname or an IP address',
-    got: host,
-    allowed: 'a lowercase hostname or an IP address, without a scheme or port',
-    fix: "write it like 'redis-master.shop.svc'",
-  });
-}
-
-const portNumber = (port: number) =>
-  wholeNumber('source.port', port, { minimum: 1, maximum: 65535 });

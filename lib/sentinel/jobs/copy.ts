@@ -24,7 +24,7 @@ export function resolveCopy(
   props: CopyProps,
 ): JobManifests {
   const source = props.from._settings;
-  const caSecret = props.caSecret && resolveSecretKey('copy.caSecret', props.caSecret);
+  const caSecret = props.caSecret && resolveSecretKey(props.caSecret);
   if (caSecret !== undefined && !source.tls)
     refuse({
       prop: 'copy.caSecret',

@@ -8,6 +8,7 @@ export interface VerificationProps extends RedisJobProps {
    * Annotations for the Job, such as a deployment hook: `argocd.argoproj.io/hook: PostSync`.
    *
    * @default - only the release's annotations
+   * @limit annotations
    */
   readonly annotations?: { [key: string]: string };
 }

@@ -1,5 +1,5 @@
 import { type JobManifests, type JobSettings, jobManifests } from '../../backup';
-import { type k8s, userAnnotations } from '../../core';
+import type { k8s } from '../../core';
 import type { MetricsSettings } from '../../metrics';
 import { serviceAddress } from '../../server';
 import { PROXY_METRICS_PORT, type ProxySettings, proxyDestination } from '../proxy';
@@ -26,7 +26,7 @@ export function resolveVerification(
     props,
     folder: 'sentinel/jobs',
     files: ['verify.sh'],
-    annotations: userAnnotations('verification.annotations', props.annotations ?? {}, []),
+    annotations: props.annotations ?? {},
     // A retry would hide the first failure.
     spec: { backoffLimit: 0 },
     env: [{ name: 'WAIT_SECONDS', value: '300' }, ...addresses(release, metrics, proxy)],

@@ -18,7 +18,8 @@ export interface MetricsProps extends CommonMetricsProps {
    * The Sentinel exporter's port.
    *
    * @default 9122
-   * @constraint only with the Sentinel exporter; from 1024 to 65535, not 6379, 26379 or `port`
+   * @limit unprivilegedPort
+   * @constraint only with the Sentinel exporter; not 6379, 26379 or `port`
    */
   readonly sentinelPort?: number;
 }

@@ -31,7 +31,7 @@ export interface ProxyProps {
    * The number of proxy pods.
    *
    * @default 2
-   * @constraint from 1 to 9
+   * @limit { minimum: 1 }, { maximum: 9 }
    */
   readonly replicas?: number;
 
@@ -39,7 +39,7 @@ export interface ProxyProps {
    * The HAProxy image, version 3.2 or newer.
    *
    * @default - the HAProxy image in docs/reference/engines.md#default-images
-   * @constraint a tag, a digest, or both: `...:3.2@sha256:...`
+   * @limit image
    */
   readonly image?: string;
 

@@ -1,14 +1,12 @@
 import {
   defaultImage,
   formatBytes,
-  imageReference,
   type k8s,
   MEBIBYTE,
   parseBytes,
   refuse,
   serviceName,
   sizeText,
-  wholeNumber,
 } from '../../core';
 import type { Destination } from '../../network';
 import {
@@ -61,7 +59,7 @@ export const CONNECTION_BYTES = 40 * 1024;
 /**
  * Resolves the `proxy` prop.
  *
- * @throws if the release has one member, a number is out of range, the image is invalid, the memory
+ * @throws if the release has one member, HAProxy is too old, the memory
  * is too small for the connections, or the TLS settings cannot work with a proxy
  */
 export function resolveProxy(
@@ -115,12 +113,10 @@ export function resolveProxy(
       allowed: 'true, if the release has both a proxy and client authentication',
       fix: 'leave it out',
     });
-  const memoryLimit = effectiveMemoryLimit('proxy.resources', PROXY_RESOURCES, props.resources);
+  const memoryLimit = effectiveMemoryLimit(PROXY_RESOURCES, props.resources);
   // One connection on the write port and one on the read port.
   const eachBytes = 2 * CONNECTION_BYTES * (originatesTls ? 2 : 1);
-  const maxConnections = Math.floor(
-    (parseBytes('proxy.resources.memoryLimit', memoryLimit) - BASE_BYTES) / eachBytes,
-  );
+  const maxConnections = Math.floor((parseBytes(memoryLimit) - BASE_BYTES) / eachBytes);
   const minimum = formatBytes(BASE_BYTES + 10 * eachBytes);
   if (maxConnections < 10)
     refuse({
@@ -130,7 +126,7 @@ export function resolveProxy(
       allowed: `at least ${minimum}`,
       fix: `use ${PROXY_RESOURCES.memoryLimit}`,
     });
-  const replicas = wholeNumber('proxy.replicas', props.replicas ?? 2, { minimum: 1, maximum: 9 });
+  const replicas = props.replicas ?? 2;
   if (props.placement?.antiAffinity === AntiAffinity.REQUIRED)
     refuse({
       prop: 'proxy.placement.antiAffinity',
@@ -166,7 +162,7 @@ export function proxyDestination(release: SentinelRelease): Destination {
   return { labels: release.proxyLabels, ports: [release.redisPort, release.proxyReplicasPort] };
 }
 
-/** Checks the image, and its version if it is a `haproxy` image with a version tag. */
+/** Checks the version of a `haproxy` image with a version tag. */
 function proxyImage(image: string): string {
   const [, major, minor] = /(?:^|\/)haproxy:(\d+)\.(\d+)/.exec(image) ?? [];
   if (major !== undefined && (Number(major) < 3 || (major === '3' && Number(minor) < 2)))
@@ -177,5 +173,5 @@ function proxyImage(image: string): string {
       allowed: 'HAProxy 3.2 or newer',
       fix: `leave it out to use ${HAPROXY}`,
     });
-  return imageReference('proxy.image', image, HAPROXY);
+  return image;
 }

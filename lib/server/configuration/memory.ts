@@ -53,8 +53,7 @@ const COPIED = 0.25;
  */
 export function planMemory(inputs: MemoryProps): MemorySettings {
   const available = inputs.limit - (inputs.volumeInMemory ?? 0);
-  const given =
-    inputs.maxmemory === undefined ? undefined : parseBytes('maxmemory', inputs.maxmemory);
+  const given = inputs.maxmemory === undefined ? undefined : parseBytes(inputs.maxmemory);
   const smallest = smallestMaxmemory(inputs);
   if (given !== undefined && given < smallest) refuseMaxmemory(given, inputs);
   const minimalPlan = memoryPlan(inputs, given ?? smallest);

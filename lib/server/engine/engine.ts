@@ -1,4 +1,4 @@
-import { checkType, imageReference, refuse } from '../../core';
+import { checkType, refuse } from '../../core';
 import { officialImage, PROPOSED } from './official-image';
 import {
   DIRECTIVES,
@@ -23,7 +23,11 @@ export enum EngineFamily {
 
 /** A custom Redis or Valkey image, and the server version in it. */
 export interface EngineProps {
-  /** The image reference, with a tag or digest: `registry.example.com/redis@sha256:...`. */
+  /**
+   * The image reference, with a tag or digest: `registry.example.com/redis@sha256:...`.
+   *
+   * @limit image
+   */
   readonly image: string;
   /** The server in the image. Determines the binary names and the supported directives. */
   readonly family: EngineFamily;
@@ -31,6 +35,7 @@ export interface EngineProps {
    * The server version: `8.2` or `8.2.11`. The generated configuration depends on this version, not
    * on the image tag. A version without a patch level is treated as the latest patch release.
    *
+   * @limit version
    * @constraint Redis 7.0 or newer, Valkey 7.2 or newer
    */
   readonly version: string;
@@ -43,6 +48,7 @@ export class Engine {
    *
    * @param version an image tag that starts with the version: `8.2`, `8.2.11`, `8.2-alpine`
    * @param digest pins the image (`sha256:...`); `version` still determines the available features
+   * @limit version: [version, officialTag], digest: digest
    * @throws if the version is invalid, older than 7.0 or was never released, or if the digest is
    * invalid or is used with a version that has no patch level
    * @example
@@ -61,6 +67,7 @@ export class Engine {
    *
    * @param version an image tag that starts with the version: `9.1`, `9.1.3`, `9.1-alpine`
    * @param digest pins the image (`sha256:...`); `version` still determines the available features
+   * @limit version: [version, officialTag], digest: digest
    * @throws if the version is invalid, older than 7.2 or was never released, or if the digest is
    * invalid or is used with a version that has no patch level
    * @see https://valkey.io/topics/releases/
@@ -109,7 +116,7 @@ export class Engine {
 
   private constructor(props: EngineProps) {
     checkType('EngineProps', 'engine', props);
-    this.image = imageReference('engine.image', props.image);
+    this.image = props.image;
     this.family = props.family;
     this.version = props.version;
     this.server = `${props.family}-server`;
@@ -230,22 +237,16 @@ export class Engine {
 
 function parseVersion(family: string, version: string): Version {
   const [oldest] = familyLines(family);
-  const match =
-    /^(\d{1,3})\.(\d{1,3})(?:\.(\d{1,3}))?(-[a-zA-Z0-9][-.a-zA-Z0-9]{0,38}[a-zA-Z0-9])?$/.exec(
-      version,
-    );
-  const [, major, minor, patch] = match ?? [];
+  const [major, minor, patch] = version.split('-')[0].split('.');
   const parsed = {
     major: Number(major),
     minor: Number(minor),
     patch: patch === undefined ? undefined : Number(patch),
   };
-  if (match && !isOlder(parsed, oldest)) return parsed;
+  if (!isOlder(parsed, oldest)) return parsed;
   return refuse({
     prop: 'engine.version',
-    reason: match
-      ? `${family} ${version} is too old: it cannot wait for its replicas when it stops`
-      : 'not a valid version, and the supported directives depend on it',
+    reason: `${family} ${version} is too old: it cannot wait for its replicas when it stops`,
     got: version,
     allowed:
       `${family} ${oldest.major}.${oldest.minor} or newer, as major.minor with an optional ` +

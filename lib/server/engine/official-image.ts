@@ -1,4 +1,4 @@
-import { checkType, IMAGES, imageDigest, refuse } from '../../core';
+import { checkArguments, IMAGES, refuse } from '../../core';
 import { familyLines, isOlder } from './versions';
 
 /** The engine that errors and warnings suggest for each family. */
@@ -18,11 +18,10 @@ export function officialImage(
   tag: string,
   digest: string | undefined,
 ): string {
-  checkType('string', 'engine.version', tag);
-  const [, major, minor, patch, suffix = ''] = /^(\d+)\.(\d+)(\.\d+)?(-.*)?$/.exec(tag) ?? [];
-  if (major !== undefined) checkReleased(family, Number(major), Number(minor));
-  checkSuffix(tag, suffix);
-  if (digest !== undefined && major !== undefined && patch === undefined)
+  checkArguments(`Engine.${family}`, 'engine', { version: tag, digest });
+  const [major, minor, patch] = tag.split('-')[0].split('.');
+  checkReleased(family, Number(major), Number(minor));
+  if (digest !== undefined && patch === undefined)
     refuse({
       prop: 'engine.version',
       reason:
@@ -32,7 +31,7 @@ export function officialImage(
       fix: `add the patch level that ${family}-server --version shows in that image`,
     });
   const image = `${IMAGES[family].repository}:${tag}`;
-  return digest === undefined ? image : `${image}@${imageDigest('engine.digest', digest)}`;
+  return digest === undefined ? image : `${image}@${digest}`;
 }
 
 /** Rejects a version that was never released, often one from the other family. */
@@ -47,17 +46,5 @@ function checkReleased(family: string, major: number, minor: number): void {
     got: `${major}.${minor}`,
     allowed: `${lines.map((line) => `${line.major}.${line.minor}`).join(', ')} and newer`,
     fix: `use ${PROPOSED[family]}`,
-  });
-}
-
-/** Rejects the tags of other builds, whose images have different binaries and paths. */
-function checkSuffix(tag: string, suffix: string): void {
-  if (/^(-(rc|m)\d+[a-z\d-]*)?(-(alpine(\d+\.\d+)?|[a-z]+))?$/.test(suffix)) return;
-  refuse({
-    prop: 'engine.version',
-    reason: 'the official image has no such tag',
-    got: tag,
-    allowed: 'a version with an optional suffix, such as -alpine, -alpine3.22 or -bookworm',
-    fix: 'use a tag of the official image, or Engine.fromImage() for another image',
   });
 }

@@ -1,17 +1,10 @@
 import { checkNames, firstRepeated, type k8s, type PodPart, refuse } from '../../core';
-import { RESERVED_VOLUMES } from './mounts';
 import type { RedisPodProps } from './pod-props';
 import { restrictedContext } from './security-context';
 
 // Before Kubernetes 1.34, the API server does not validate the pod template of a StatefulSet. It
 // accepts an invalid one, and the rollout deletes a member that it then cannot recreate. That is
 // why this folder repeats checks that Kubernetes makes for a pod.
-
-// Environment variables that the scripts use to identify the members.
-const RESERVED_ENV = ['MEMBERS', 'POD_NAME'];
-// Prefixes of the redis-cli and valkey-cli environment variables. For example, VALKEYCLI_AUTH would
-// override the REDISCLI_AUTH that the scripts set.
-const CLIENT_ENV = ['REDISCLI_', 'VALKEYCLI_'];
 
 /**
  * Resolves the user's environment variables, volumes, mounts and containers. A container without a
@@ -28,15 +21,13 @@ export function resolveExtras(
   const volumes = props.volumes ?? [];
   const initContainers = (props.initContainers ?? []).map(secured);
   const containers = (props.sidecars ?? []).map(secured);
-  checkNames('pod.env', 'variable', props.env ?? [], RESERVED_ENV);
-  checkClientEnv(props.env ?? []);
-  checkNames('pod.volumes', 'volume', volumes, RESERVED_VOLUMES);
+  checkNames('pod.env', 'variable', props.env ?? []);
+  checkNames('pod.volumes', 'volume', volumes);
   checkSources(volumes);
   checkNames('pod.initContainers', 'container', initContainers, reserved.names);
   checkNames('pod.sidecars', 'container', containers, reserved.names);
   checkSidecarNames(containers, initContainers);
   const userContainers = { sidecars: containers, initContainers };
-  checkPortNumbers(userContainers);
   checkPorts(userContainers, reserved.ports);
   checkImages(userContainers);
   return { redisEnv: props.env, redisMounts: mounts, volumes, initContainers, containers };
@@ -74,24 +65,6 @@ function checkImages(containers: UserContainers): void {
   }
 }
 
-function checkClientEnv(variables: k8s.EnvVar[]): void {
-  const wrong = variables.findIndex(({ name }) =>
-    CLIENT_ENV.some((prefix) => name.startsWith(prefix)),
-  );
-  if (wrong < 0) return;
-  refuse({
-    prop: `pod.env[${wrong}].name`,
-    reason:
-      "the release's scripts call the command-line client, which would read this variable and " +
-      'fail to log in',
-    got: variables[wrong].name,
-    allowed: `any name that does not begin with ${CLIENT_ENV.join(' or ')}`,
-    fix:
-      'leave it out, and run authenticated commands with kubectl exec POD -c redis -- sh ' +
-      '/etc/redis/cli.sh COMMAND',
-  });
-}
-
 /** The user's containers, by prop. */
 interface UserContainers {
   readonly sidecars: k8s.Container[];
@@ -113,20 +86,6 @@ function listPorts({ sidecars, initContainers }: UserContainers) {
       protocol,
     })),
   );
-}
-
-function checkPortNumbers(containers: UserContainers): void {
-  const wrong = listPorts(containers).find(
-    ({ containerPort }) => containerPort < 1 || containerPort > 65535,
-  );
-  if (wrong === undefined) return;
-  refuse({
-    prop: wrong.path,
-    reason: 'not a valid port',
-    got: wrong.containerPort,
-    allowed: 'a whole number from 1 to 65535',
-    fix: 'write the port that the container listens on',
-  });
 }
 
 /**

@@ -4,18 +4,14 @@ import type { GivenSizes, GivenVolume } from '../configuration';
 import type { RedisContainerResources } from './resources';
 import type { RedisStorage } from './storage';
 
-/**
- * The sizes that the user has set in `storage` and `resources.redis`.
- *
- * @throws if a quantity is invalid
- */
+/** The sizes that the user has set in `storage` and `resources.redis`. */
 export function givenSizes(
   storage?: RedisStorage,
   redis: RedisContainerResources = {},
 ): GivenSizes {
   return {
-    memoryLimit: bytes('memoryLimit', redis.memoryLimit),
-    memoryRequest: bytes('memoryRequest', redis.memoryRequest),
+    memoryLimit: bytes(redis.memoryLimit),
+    memoryRequest: bytes(redis.memoryRequest),
     volume: storage && givenVolume(storage, redis),
   };
 }
@@ -26,12 +22,12 @@ function givenVolume(
   redis: RedisContainerResources,
 ): GivenVolume | undefined {
   const { size, inMemory, claimTemplate } = storage._volume();
-  const limit = bytes('ephemeralStorageLimit', redis.ephemeralStorageLimit);
+  const limit = bytes(redis.ephemeralStorageLimit);
   if (!inMemory && !claimTemplate && limit !== undefined && (size === undefined || limit < size))
     return { prop: 'resources.redis.ephemeralStorageLimit', size: limit, inMemory };
   return size === undefined ? undefined : { prop: 'storage', size, inMemory };
 }
 
-function bytes(name: string, given: Size | string | undefined): number | undefined {
-  return given === undefined ? undefined : parseBytes(`resources.redis.${name}`, given);
+function bytes(given: Size | string | undefined): number | undefined {
+  return given === undefined ? undefined : parseBytes(given);
 }

@@ -3,9 +3,7 @@ import type { k8s, PodPart } from '../../core';
 import { firstRepeated, refuse } from '../../core';
 import type { RedisPodProps } from './pod-props';
 
-/** The release's own volume names. */
-export const RESERVED_VOLUMES = ['config', 'data', 'run', 'auth', 'tls', 'source'];
-export const RESERVED_PATHS = [
+const RESERVED_PATHS = [
   '/',
   '/data',
   '/etc/redis',

@@ -1,13 +1,4 @@
-import {
-  firstRepeated,
-  type k8s,
-  objectName,
-  type ReplicaGroup,
-  refuse,
-  type StringMap,
-  userLabels,
-  wholeNumber,
-} from '../../core';
+import { firstRepeated, type k8s, type ReplicaGroup, refuse, type StringMap } from '../../core';
 
 /** Whether members may share a node. */
 export enum AntiAffinity {
@@ -56,6 +47,7 @@ export interface PlacementProps {
    * members of this release.
    *
    * @default - none
+   * @limit { field: maxSkew, minimum: 1, allowed: a maxSkew of at least 1, fix: write 1 }
    * @constraint no two constraints with the same `topologyKey` and `whenUnsatisfiable`;
    * `zoneSpread` also counts as a constraint
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
@@ -66,6 +58,7 @@ export interface PlacementProps {
    * The labels that a node must have.
    *
    * @default - any node
+   * @limit nodeLabels
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
    */
   readonly nodeSelector?: { [key: string]: string };
@@ -91,6 +84,7 @@ export interface PlacementProps {
    * The name of the pods' PriorityClass.
    *
    * @default - the cluster's default
+   * @limit objectName
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
    */
   readonly priorityClassName?: string;
@@ -124,7 +118,7 @@ export interface PodGroup {
 /**
  * Resolves the members' `placement` prop.
  *
- * @throws if two constraints are the same, or a label or name is invalid
+ * @throws if two constraints are the same
  */
 export function resolvePlacement(
   { selectorLabels, memberNames }: ReplicaGroup,
@@ -139,7 +133,7 @@ export function resolvePlacement(
 /**
  * Resolves the placement of a group of pods.
  *
- * @throws if two constraints are the same, or a label or name is invalid
+ * @throws if two constraints are the same
  */
 export function placePods(group: PodGroup, props: PlacementProps): PlacementSettings {
   const { path } = group;
@@ -147,12 +141,9 @@ export function placePods(group: PodGroup, props: PlacementProps): PlacementSett
   return {
     affinity: affinity(group, props),
     topologySpreadConstraints: spread(group, props),
-    nodeSelector: props.nodeSelector && userLabels(`${path}.nodeSelector`, props.nodeSelector, {}),
+    nodeSelector: props.nodeSelector,
     tolerations: props.tolerations,
-    priorityClassName:
-      props.priorityClassName === undefined
-        ? undefined
-        : objectName(`${path}.priorityClassName`, props.priorityClassName),
+    priorityClassName: props.priorityClassName,
   };
 }
 
@@ -194,13 +185,8 @@ function spread(
       : [{ maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable, labelSelector, matchLabelKeys }];
   const all = [
     ...zones,
-    ...(props.topologySpreadConstraints ?? []).map((constraint, index) => ({
+    ...(props.topologySpreadConstraints ?? []).map((constraint) => ({
       ...constraint,
-      maxSkew: wholeNumber(
-        `${group.path}.topologySpreadConstraints[${index}].maxSkew`,
-        constraint.maxSkew,
-        { minimum: 1, fix: 'write 1' },
-      ),
       labelSelector: constraint.labelSelector ?? labelSelector,
     })),
   ];

@@ -8,7 +8,7 @@ export interface RedisPodProps {
    * Labels for the pods only.
    *
    * @default - none
-   * @constraint not the `app.kubernetes.io/...` labels that the release sets
+   * @limit labels
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
    */
   readonly labels?: { [key: string]: string };
@@ -17,7 +17,7 @@ export interface RedisPodProps {
    * Annotations for the pods only.
    *
    * @default - none
-   * @constraint not `kubectl.kubernetes.io/default-container`
+   * @limit annotations
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
    */
   readonly annotations?: { [key: string]: string };
@@ -43,6 +43,7 @@ export interface RedisPodProps {
    * mounted, because the release never calls the Kubernetes API.
    *
    * @default - the namespace's `default` ServiceAccount
+   * @limit objectName
    * @see https://kubernetes.io/docs/concepts/security/service-accounts/
    */
   readonly serviceAccountName?: string;
@@ -58,8 +59,8 @@ export interface RedisPodProps {
    * How long a member pod may take to shut down before Kubernetes kills it.
    *
    * @default '60s'
-   * @constraint whole seconds, at least 60s, so that a stopping master has time to hand over to a
-   * replica
+   * @limit { minimum: 60s, reason: 'the pod would be killed before its replicas catch up, and
+   * acknowledged writes would be lost' }
    * @see https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
    */
   readonly terminationGracePeriod?: Duration | string;
@@ -68,7 +69,15 @@ export interface RedisPodProps {
    * Additional environment variables for the `redis` container.
    *
    * @default - none
-   * @constraint unique names not used by the release; no `REDISCLI_` or `VALKEYCLI_` prefix
+   * @limit variables,
+   * { field: name, noneOf: [MEMBERS, POD_NAME], allowed: 'any name except MEMBERS, POD_NAME',
+   * reason: the release already has a variable with this name, fix: give the variable another name
+   * },
+   * { field: name, except: ^(REDIS|VALKEY)CLI_, literal: true, reason: "the release's scripts call
+   * the command-line client, which would read this variable and fail to log in", allowed: any name
+   * that does not begin with REDISCLI_ or VALKEYCLI_, fix: 'leave it out, and run authenticated
+   * commands with kubectl exec POD -c redis -- sh /etc/redis/cli.sh COMMAND' }
+   * @constraint unique names
    * @see https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
    */
   readonly env?: k8s.EnvVar[];
@@ -77,7 +86,11 @@ export interface RedisPodProps {
    * Additional pod volumes.
    *
    * @default - none
-   * @constraint unique names not used by the release
+   * @limit volumes,
+   * { field: name, noneOf: [config, data, run, auth, tls, source], reason: the release already has
+   * a volume with this name, allowed: 'any name except config, data, run, auth, tls, source', fix:
+   * give the volume another name }
+   * @constraint unique names
    * @see https://kubernetes.io/docs/concepts/storage/volumes/
    */
   readonly volumes?: k8s.Volume[];
@@ -96,6 +109,7 @@ export interface RedisPodProps {
    * the `restricted` Pod Security Standard.
    *
    * @default - none
+   * @limit containers
    * @constraint unique names not used by the release
    * @see https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
    */
@@ -106,6 +120,7 @@ export interface RedisPodProps {
    * meets the `restricted` Pod Security Standard.
    *
    * @default - none
+   * @limit containers
    * @constraint unique names not used by the release
    * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
    */

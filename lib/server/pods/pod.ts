@@ -1,16 +1,4 @@
-import {
-  DEFAULT_CONTAINER_ANNOTATION,
-  DESCRIPTOR_ANNOTATION,
-  type k8s,
-  objectName,
-  parseDuration,
-  SECONDS,
-  type StringMap,
-  secretName,
-  userAnnotations,
-  userLabels,
-} from '../../core';
-import type { Release } from '../release';
+import { type k8s, parseDuration, type StringMap, secretName } from '../../core';
 import type { RedisPodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 
@@ -29,34 +17,16 @@ export interface PodSettings {
 /**
  * Resolves the pod-level settings.
  *
- * @throws if a label or annotation is invalid or the release sets it, or another value is invalid
+ * @throws if the user IDs conflict
  */
-export function resolvePod(release: Release, props: RedisPodProps = {}): PodSettings {
-  const gracePeriod = parseDuration(
-    'pod.terminationGracePeriod',
-    props.terminationGracePeriod ?? '60s',
-    {
-      ...SECONDS,
-      minimum: '60s',
-      example: '90s',
-      below:
-        'the pod would be killed before its replicas catch up, and acknowledged writes would ' +
-        'be lost',
-    },
-  );
-  const account = props.serviceAccountName;
+export function resolvePod(props: RedisPodProps = {}): PodSettings {
+  const gracePeriod = parseDuration(props.terminationGracePeriod ?? '60s');
   return {
-    labels: userLabels('pod.labels', props.labels ?? {}, release.versionedLabels),
-    annotations: userAnnotations('pod.annotations', props.annotations ?? {}, [
-      DEFAULT_CONTAINER_ANNOTATION,
-      DESCRIPTOR_ANNOTATION,
-    ]),
+    labels: props.labels ?? {},
+    annotations: props.annotations ?? {},
     imagePullPolicy: props.imagePullPolicy,
-    imagePullSecrets: (props.imagePullSecrets ?? []).map((name, index) =>
-      secretName(`pod.imagePullSecrets[${index}]`, name),
-    ),
-    serviceAccountName:
-      account === undefined ? undefined : objectName('pod.serviceAccountName', account),
+    imagePullSecrets: (props.imagePullSecrets ?? []).map(secretName),
+    serviceAccountName: props.serviceAccountName,
     ids: resolveUserIds('pod.securityContext', props.securityContext),
     terminationGracePeriodSeconds: Math.ceil(gracePeriod / 1000),
   };

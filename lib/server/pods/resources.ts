@@ -40,7 +40,8 @@ export interface RedisContainerResources {
    * derived from it.
    *
    * @default - depends on the container, and is never less than `memoryRequest`
-   * @constraint at least 16Mi; for Redis, at least 61Mi and large enough for `maxmemory`
+   * @limit { minimum: 16Mi, reason: no process would start with so little memory }
+   * @constraint for Redis, at least 61Mi and large enough for `maxmemory`
    * @see https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
    */
   readonly memoryLimit?: Size | string;
@@ -104,13 +105,12 @@ export const EXPORTER_RESOURCES: ResourceDefaults = {
   memoryRequest: '16Mi',
   memoryLimit: '64Mi',
 };
-const SMALLEST_LIMIT = '16Mi';
 
 /**
  * Resolves the `resources` prop.
  *
  * @param memoryLimit the `redis` container's memory limit in bytes, given or derived
- * @throws if a quantity is invalid, or a request is larger than its limit
+ * @throws if a request is larger than its limit
  */
 export function resolveResources(
   props: ResourcesProps | undefined,
@@ -131,38 +131,26 @@ export function resolveResources(
 
 /** A container's memory limit: the user's, or else the larger of the default and the request. */
 export function effectiveMemoryLimit(
-  path: string,
   defaults: ResourceDefaults,
   { memoryLimit, memoryRequest }: RedisContainerResources = {},
 ): Size | string {
   if (memoryLimit !== undefined) return memoryLimit;
   const isLarger =
-    memoryRequest !== undefined &&
-    parseBytes(`${path}.memoryRequest`, memoryRequest) > parseBytes(path, defaults.memoryLimit);
+    memoryRequest !== undefined && parseBytes(memoryRequest) > parseBytes(defaults.memoryLimit);
   return isLarger ? memoryRequest : defaults.memoryLimit;
 }
 
 /**
  * The requests and limits of one container.
  *
- * @throws if a quantity is invalid, or a request is larger than its limit
+ * @throws if a request is larger than its limit
  */
 export function requirements(
   path: string,
   defaults: ResourceDefaults,
   given: RedisContainerResources,
 ): k8s.ResourceRequirements {
-  const memoryLimit = sizeText(effectiveMemoryLimit(path, defaults, given));
-  const limitPath = `${path}.memoryLimit`;
-  if (parseBytes(limitPath, memoryLimit) < parseBytes(path, SMALLEST_LIMIT)) {
-    refuse({
-      prop: limitPath,
-      reason: 'no process would start with so little memory',
-      got: memoryLimit,
-      allowed: `at least ${SMALLEST_LIMIT}`,
-      fix: `use ${defaults.memoryLimit}`,
-    });
-  }
+  const memoryLimit = sizeText(effectiveMemoryLimit(defaults, given));
   const memoryRequest = request(
     `${path}.memory`,
     parseBytes,
@@ -216,14 +204,14 @@ function quantities(given: { readonly [resource: string]: Size | string | undefi
  */
 function request<T extends Size | string>(
   path: string,
-  parse: (prop: string, given: T) => number,
+  parse: (given: T) => number,
   given: T | undefined,
   limit: T | undefined,
   otherwise?: T,
 ): T | undefined {
-  const maximum = limit === undefined ? Number.POSITIVE_INFINITY : parse(`${path}Limit`, limit);
+  const maximum = limit === undefined ? Number.POSITIVE_INFINITY : parse(limit);
   const chosen = given ?? otherwise;
-  if (chosen === undefined || parse(`${path}Request`, chosen) <= maximum) return chosen;
+  if (chosen === undefined || parse(chosen) <= maximum) return chosen;
   if (given === undefined) return limit;
   return refuse({
     prop: `${path}Request`,

@@ -1,5 +1,5 @@
 import type { k8s } from '../../core';
-import { refuse, wholeNumber } from '../../core';
+import { refuse } from '../../core';
 
 /**
  * The user and group that the containers run as. The release's containers meet the `restricted` Pod
@@ -11,7 +11,7 @@ export interface SecurityContextProps {
    * non-root ID works.
    *
    * @default 999
-   * @constraint at least 1
+   * @limit { minimum: 1, reason: running as root violates the restricted Pod Security Standard }
    * @see https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
    */
   readonly runAsUser?: number;
@@ -20,7 +20,7 @@ export interface SecurityContextProps {
    * The group ID of all processes, also used as the volumes' `fsGroup`.
    *
    * @default - the same as `runAsUser`
-   * @constraint at least 1
+   * @limit { minimum: 1, reason: the processes do not need the root group }
    * @see https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
    */
   readonly runAsGroup?: number;
@@ -90,7 +90,7 @@ export function applicationSecurityContext({
  * Resolves the user and group IDs.
  *
  * @param path the path of the prop
- * @throws if an id is 0 or invalid, or set although the platform assigns the ids
+ * @throws if an id is set although the platform assigns the ids
  */
 export function resolveUserIds(path: string, props: SecurityContextProps = {}): UserIds {
   if (props.assignedByPlatform) {
@@ -104,14 +104,6 @@ export function resolveUserIds(path: string, props: SecurityContextProps = {}): 
       fix: `leave ${given} or assignedByPlatform out`,
     });
   }
-  const ids = { minimum: 1, above: 'not a valid ID' };
-  const runAsUser = wholeNumber(`${path}.runAsUser`, props.runAsUser ?? DEFAULT_USER, {
-    ...ids,
-    below: 'running as root violates the restricted Pod Security Standard',
-  });
-  const runAsGroup = wholeNumber(`${path}.runAsGroup`, props.runAsGroup ?? runAsUser, {
-    ...ids,
-    below: 'the processes do not need the root group',
-  });
+  const { runAsUser = DEFAULT_USER, runAsGroup = runAsUser } = props;
   return { runAsUser, runAsGroup, fsGroup: runAsGroup };
 }

@@ -1,5 +1,5 @@
 import type { Size } from 'cdk8s';
-import { checkType, formatBytes, k8s, objectName, parseBytes, refuse, sizeText } from '../../core';
+import { checkType, formatBytes, k8s, parseBytes, refuse, sizeText } from '../../core';
 
 /** What happens to the PVCs of removed members. */
 export enum ClaimRetention {
@@ -37,6 +37,7 @@ export interface VolumeClaimProps {
    * so the PVCs bind only to pre-provisioned volumes.
    *
    * @default - the cluster's default storage class
+   * @limit storageClass
    * @see https://kubernetes.io/docs/concepts/storage/storage-classes/
    */
   readonly storageClassName?: string;
@@ -45,7 +46,8 @@ export interface VolumeClaimProps {
    * The PVCs' access modes. Immutable after installation.
    *
    * @default [AccessMode.READ_WRITE_ONCE]
-   * @constraint at least one
+   * @limit { nonEmpty: true, reason: a PVC needs at least one access mode, allowed: at least one
+   * access mode, fix: 'leave it out, or use AccessMode.READ_WRITE_ONCE' }
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
    */
   readonly accessModes?: AccessMode[];
@@ -115,17 +117,8 @@ export class RedisStorage {
   public static persistentVolumeClaim(props: VolumeClaimProps): RedisStorage {
     checkType('VolumeClaimProps', 'storage', props);
     const accessModes = props.accessModes ?? [AccessMode.READ_WRITE_ONCE];
-    if (accessModes.length === 0) {
-      refuse({
-        prop: 'storage.accessModes',
-        reason: 'a PVC needs at least one access mode',
-        got: accessModes,
-        allowed: 'at least one access mode',
-        fix: 'leave it out, or use AccessMode.READ_WRITE_ONCE',
-      });
-    }
     return new RedisStorage({
-      size: parseBytes('storage.size', props.size),
+      size: parseBytes(props.size),
       inMemory: false,
       claimTemplate: {
         // No labels here: claim templates cannot be changed, and the StatefulSet controller copies
@@ -134,9 +127,7 @@ export class RedisStorage {
         spec: {
           accessModes,
           volumeMode: 'Filesystem',
-          storageClassName: props.storageClassName
-            ? objectName('storage.storageClassName', props.storageClassName)
-            : props.storageClassName,
+          storageClassName: props.storageClassName,
           resources: { requests: { storage: k8s.Quantity.fromString(sizeText(props.size)) } },
         },
       },
@@ -171,8 +162,7 @@ export class RedisStorage {
         fix: "set a sizeLimit like '1Gi', or use StorageMedium.DISK",
       });
     }
-    const size =
-      props.sizeLimit === undefined ? undefined : parseBytes('storage.sizeLimit', props.sizeLimit);
+    const size = props.sizeLimit === undefined ? undefined : parseBytes(props.sizeLimit);
     const sizeLimit =
       props.sizeLimit === undefined
         ? undefined

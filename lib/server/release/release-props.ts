@@ -7,7 +7,7 @@ export interface ReleaseProps {
    *
    * @default - the construct ID (`SessionCache` becomes `session-cache`), or `redis` in a release
    * file
-   * @constraint a DNS label that begins with a letter, at most 52 characters
+   * @limit releaseName
    */
   readonly name?: string;
 
@@ -29,7 +29,7 @@ export interface ReleaseProps {
    * images of your own containers, are not affected.
    *
    * @default - docker.io
-   * @constraint a host with an optional path; no scheme or trailing slash
+   * @limit registry
    * @see https://kubernetes.io/docs/concepts/containers/images/
    */
   readonly imageRegistry?: string;
@@ -38,7 +38,7 @@ export interface ReleaseProps {
    * Labels for all of the release's objects, including pods.
    *
    * @default - only the labels that the release sets
-   * @constraint not the `app.kubernetes.io/...` labels that the release sets
+   * @limit labels
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
    */
   readonly labels?: { [key: string]: string };
@@ -47,6 +47,7 @@ export interface ReleaseProps {
    * Annotations for all of the release's objects, including pods.
    *
    * @default - only the annotations that the release sets
+   * @limit annotations
    * @see https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
    */
   readonly annotations?: { [key: string]: string };

@@ -1,6 +1,4 @@
-import { checkType, refuse } from '../../core';
-
-const RULE = /^[+-](@[a-z]+|[a-z][a-z0-9_.-]*(\|[a-z][a-z0-9_.-]*)?)$/;
+import { checkArguments } from '../../core';
 
 /**
  * Commands outside `@dangerous` that key patterns do not restrict, with their categories. All users
@@ -105,6 +103,7 @@ export class AclAccess {
    *
    * @param rules command rules in ACL syntax, applied in order: `+get`, `+@hash`, `-hgetall`,
    * `+script|load`
+   * @limit rules: aclRule
    * @throws if a rule is not an ACL command rule; the `Redis` constructor throws if the engine does
    * not know a command or category
    * @see https://valkey.io/topics/acl/
@@ -113,20 +112,7 @@ export class AclAccess {
    * new Redis(chart, 'redis', { auth: Auth.acl({ users }) });
    */
   public static commands(rules: string[]): AclAccess {
-    checkType('string[]', 'access.rules', rules);
-    const wrong = rules.findIndex((rule) => !RULE.test(rule));
-    if (wrong >= 0) {
-      refuse({
-        prop: `access.rules[${wrong}]`,
-        reason: 'not a valid ACL command rule, so the server would not start',
-        got: rules[wrong],
-        allowed:
-          'plus or minus, then a command, a command|subcommand, or @ and a category, in lowercase',
-        fix:
-          "write it like '+get', '+@hash' or '+script|load'; set keys and channels in the " +
-          "user's settings",
-      });
-    }
+    checkArguments('AclAccess.commands', 'access', { rules });
     const impliesDebugger =
       rules.some((rule) => /^\+(@all|@scripting|@slow|script)$/.test(rule)) &&
       !rules.includes('+script|debug');

@@ -16,6 +16,7 @@ export interface AclProps {
    * `exporter-password` key for metrics, and a `proxy-password` key for a proxy.
    *
    * @default 'internal-password'
+   * @limit secretKey
    */
   readonly internalKey?: string;
 
@@ -25,7 +26,7 @@ export interface AclProps {
    *
    * @default - one user, `app`, with access to all keys and channels and its password in the
    * `redis-password` key
-   * @constraint unique names; not `default`, `members`, `exporter` or `proxy`
+   * @constraint unique names
    */
   readonly users?: AclUserProps[];
 }
@@ -35,8 +36,12 @@ export interface AclUserProps {
   /**
    * The username.
    *
-   * @constraint lowercase letters, digits and dashes; not `default`, `members`, `exporter` or
-   * `proxy`
+   * @limit { pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$', literal: true, reason: 'not a valid
+   * user name: it is written unquoted into ACL files and scripts', allowed: '1 to 63 lowercase
+   * letters, digits and dashes, beginning and ending with a letter or digit', fix: "use the name of
+   * the application, like 'shop'" },
+   * { noneOf: [default, members, exporter, proxy], reason: the release already has a user with this
+   * name, allowed: 'any name except default, members, exporter, proxy' }
    * @example 'shop'
    */
   readonly name: string;
@@ -53,6 +58,7 @@ export interface AclUserProps {
    * valid password, for rotation.
    *
    * @default - `<username>-password`
+   * @limit secretKey
    * @constraint a key that holds no other password of this release
    */
   readonly key?: string;
@@ -69,8 +75,8 @@ export interface AclUserProps {
    * Glob patterns for the keys that the user may read and write. `*` matches every key.
    *
    * @default - none
-   * @constraint no whitespace or quotes, no prefix like `~`; not with AclAccess.unrestricted() or
-   * AclAccess.discoveryOnly()
+   * @limit aclPattern
+   * @constraint not with AclAccess.unrestricted() or AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly keys?: string[];
@@ -80,8 +86,8 @@ export interface AclUserProps {
    * remains writable.
    *
    * @default - none
-   * @constraint no whitespace or quotes, no prefix like `%R~`; not with AclAccess.unrestricted() or
-   * AclAccess.discoveryOnly()
+   * @limit aclPattern
+   * @constraint not with AclAccess.unrestricted() or AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly readableKeys?: string[];
@@ -93,9 +99,9 @@ export interface AclUserProps {
    * `PSUBSCRIBE orders.*` needs the entry `orders.*`.
    *
    * @default - none
-   * @constraint no whitespace or quotes, no prefix like `&`; except for `*`, no pattern may match a
-   * channel that failover depends on; not with AclAccess.unrestricted() or
-   * AclAccess.discoveryOnly()
+   * @limit aclPattern
+   * @constraint except for `*`, no pattern may match a channel that failover depends on; not with
+   * AclAccess.unrestricted() or AclAccess.discoveryOnly()
    * @see https://valkey.io/topics/acl/
    */
   readonly channels?: string[];

@@ -1,4 +1,4 @@
-import { firstRepeated, refuse, secretKey, secretName } from '../../core';
+import { firstRepeated, refuse, secretName } from '../../core';
 import { AclAccess, type AclRights } from './access';
 import type { AclProps, AclUserProps } from './acl-props';
 import { globCovers } from './glob';
@@ -22,17 +22,13 @@ export interface ApplicationUser {
   readonly listed: string[];
 }
 
-/** The users that a release may define for itself. */
-const RESERVED_USERS = ['default', 'members', 'exporter', 'proxy'];
-
 const HELPER_KEYS = ['exporter-password', 'proxy-password'];
 
 /**
  * Resolves the application users.
  *
  * @param own the key from which the passwords of the release's own users are derived
- * @throws if a name is invalid or exists already, the name of a Secret or a key is invalid, or a
- * key or a pattern is unsafe
+ * @throws if a name is repeated, or a key or a pattern is unsafe
  */
 export function applicationUsers(props: AclProps, own: SecretReference): ApplicationUser[] {
   const users = props.users ?? [
@@ -41,19 +37,18 @@ export function applicationUsers(props: AclProps, own: SecretReference): Applica
   checkRepeated(users.map(({ name }) => name));
   const resolved = users.map((user, index) => {
     const path = `auth.users[${index}]`;
-    checkName(`${path}.name`, user.name);
     const rights = (user.access ?? AclAccess.readWrite())._rights();
     return {
       name: user.name,
       secret: {
-        name: user.secret === undefined ? own.name : secretName(`${path}.secret`, user.secret),
-        key: secretKey(`${path}.key`, user.key ?? `${user.name}-password`),
+        name: user.secret === undefined ? own.name : secretName(user.secret),
+        key: user.key ?? `${user.name}-password`,
       },
       onRedis: rights.onRedis,
       listed: rights.listed,
       unlimited: rights.unlimited,
       keyRules: resolveKeyRules(path, user, rights),
-      channels: checkPatterns(`${path}.channels`, user.channels ?? []),
+      channels: user.channels ?? [],
       commands: [
         ...rights.rules,
         ...(writesAllKeys(user) ? rights.rulesForAllKeys : rights.rulesForSomeKeys),
@@ -148,22 +143,6 @@ function checkKeys(own: SecretReference, users: SecretReference[]): void {
   });
 }
 
-function checkName(prop: string, name: string): void {
-  const isName = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(name);
-  if (isName && !RESERVED_USERS.includes(name)) return;
-  refuse({
-    prop,
-    reason: isName
-      ? 'the release already has a user with this name'
-      : 'not a valid user name: it is written unquoted into ACL files and scripts',
-    got: name,
-    allowed: isName
-      ? `any name except ${RESERVED_USERS.join(', ')}`
-      : '1 to 63 lowercase letters, digits and dashes, beginning and ending with a letter or digit',
-    fix: "use the name of the application, like 'shop'",
-  });
-}
-
 function checkRepeated(names: string[]): void {
   const repeated = firstRepeated(names);
   if (repeated < 0) return;
@@ -185,8 +164,8 @@ function resolveKeyRules(path: string, user: AclUserProps, rights: AclRights): s
     refusePatterns(path, user, rights);
     return rights.unlimited ? ['~*'] : [];
   }
-  const keys = checkPatterns(`${path}.keys`, user.keys ?? []);
-  const readable = checkPatterns(`${path}.readableKeys`, user.readableKeys ?? []);
+  const keys = user.keys ?? [];
+  const readable = user.readableKeys ?? [];
   if (!rights.readsOnly) checkNotWritable(`${path}.readableKeys`, readable, keys);
   const rules = [
     ...keys.map((pattern) => (rights.readsOnly ? `%R~${pattern}` : `~${pattern}`)),
@@ -243,48 +222,4 @@ function refusePatterns(path: string, user: AclUserProps, { unlimited }: AclRigh
     allowed: `${given} with AclAccess.readWrite(), AclAccess.readOnly() or AclAccess.commands()`,
     fix: `leave ${given} out, or change the user's access`,
   });
-}
-
-/** The pattern prefixes in ACL syntax. */
-const PREFIX = /^(?:[~&]|%(?:R|W|RW|WR)~)/i;
-
-/**
- * Checks key or channel patterns.
- *
- * @throws if a pattern is not a single word of an ACL file, or begins like a rule of an ACL file
- */
-export function checkPatterns(prop: string, patterns: string[]): string[] {
-  const rule = patterns.findIndex((pattern) => PREFIX.test(pattern));
-  if (rule >= 0) {
-    const [prefix] = PREFIX.exec(patterns[rule]) ?? [''];
-    refuse({
-      prop: `${prop}[${rule}]`,
-      reason: `begins with ${prefix} like an ACL rule, but the release adds this prefix itself`,
-      got: patterns[rule],
-      allowed: 'patterns that do not begin with ~, &, %R~, %W~ or %RW~',
-      fix: `write the pattern alone: '${patterns[rule].slice(prefix.length) || '*'}'`,
-    });
-  }
-  patterns.forEach((pattern, index) => {
-    // The server writes patterns back to its config file without quoting them.
-    if (!/^[!#-&(-~]+$/.test(pattern)) {
-      refuse({
-        prop: `${prop}[${index}]`,
-        reason: 'not a valid pattern: it must be a single word in an ACL file',
-        got: pattern,
-        allowed: 'one or more printable ASCII characters, without spaces or quotes',
-        fix: 'write a question mark in place of such a character',
-      });
-    }
-    if (pattern.replaceAll(/\\[\\*?[\]^-]/g, '').includes('\\')) {
-      refuse({
-        prop: `${prop}[${index}]`,
-        reason: 'a backslash escapes the next character, so this one would not match a backslash',
-        got: pattern,
-        allowed: 'a backslash before one of \\ * ? [ ] ^ -',
-        fix: 'write two backslashes to match one',
-      });
-    }
-  });
-  return patterns;
 }

@@ -1,11 +1,11 @@
 import {
+  checkArguments,
   checkType,
   type Descriptor,
   type INamedSecret,
   type k8s,
   type PodPart,
   refuse,
-  secretKey,
   secretName,
 } from '../../core';
 import type { Release } from '../release';
@@ -27,6 +27,7 @@ export interface AuthProps {
    * The Secret key that holds the password.
    *
    * @default 'redis-password'
+   * @limit secretKey
    */
   readonly key?: string;
 }
@@ -48,10 +49,10 @@ export class Auth {
    * new Redis(chart, 'redis', { auth: Auth.fromSecret('redis') });
    */
   public static fromSecret(secret?: INamedSecret | string, props: AuthProps = {}): Auth {
-    if (secret !== undefined) checkType('Secret', 'auth.secret', secret);
+    checkArguments('Auth.fromSecret', 'auth', { secret });
     checkType('AuthProps', 'auth', props);
-    const name = secret === undefined ? undefined : secretName('auth.secret', secret);
-    const key = secretKey('auth.key', props.key ?? 'redis-password');
+    const name = secret === undefined ? undefined : secretName(secret);
+    const key = props.key ?? 'redis-password';
     return new Auth(name, key, undefined, { secret });
   }
 
@@ -74,8 +75,8 @@ export class Auth {
    */
   public static acl(props: AclProps = {}): Auth {
     checkType('AclProps', 'auth', props);
-    const name = props.secret === undefined ? undefined : secretName('auth.secret', props.secret);
-    const key = secretKey('auth.internalKey', props.internalKey ?? 'internal-password');
+    const name = props.secret === undefined ? undefined : secretName(props.secret);
+    const key = props.internalKey ?? 'internal-password';
     // The empty name stands in for the release name, which is not known yet.
     applicationUsers(props, { name: name ?? '', key });
     return new Auth(name, key, props, props);

@@ -1,17 +1,6 @@
 import type { ApiObjectProps, Duration } from 'cdk8s';
 import { Certificate } from '../../../imports/cert-manager.io';
-import {
-  checkType,
-  closestMatch,
-  type Durations,
-  durationText,
-  hasToken,
-  isDnsName,
-  isIP,
-  objectName,
-  parseDuration,
-  refuse,
-} from '../../core';
+import { checkType, durationText, parseDuration, refuse } from '../../core';
 import type { Release } from '../release';
 import type { TlsProps } from './tls-props';
 
@@ -20,6 +9,7 @@ export interface IssuerReference {
   /**
    * The issuer's name.
    *
+   * @limit objectName
    * @example 'redis-ca'
    */
   readonly name: string;
@@ -27,6 +17,9 @@ export interface IssuerReference {
    * The issuer's kind: `Issuer`, `ClusterIssuer`, or an external issuer's kind.
    *
    * @default 'Issuer'
+   * @limit { pattern: '^[A-Z][A-Za-z0-9]*$', reason: 'not a valid Kubernetes kind, so cert-manager
+   * would not find the issuer', allowed: 'Issuer, ClusterIssuer, or the kind of an external
+   * issuer', fix: 'write it with capital letters, like ClusterIssuer' }
    */
   readonly kind?: string;
   /**
@@ -51,7 +44,7 @@ export interface CertManagerProps extends TlsProps {
    * The certificate's lifetime, in hours, minutes or seconds.
    *
    * @default '2160h'
-   * @constraint at least 1h
+   * @limit certificateDuration, { minimum: 1h, reason: the duration is too short for cert-manager }
    * @see https://cert-manager.io/docs/usage/certificate/
    */
   readonly duration?: Duration | string;
@@ -60,7 +53,8 @@ export interface CertManagerProps extends TlsProps {
    * How long before expiry cert-manager renews the certificate.
    *
    * @default - a third of the duration
-   * @constraint at least 5m, less than `duration`
+   * @limit certificateDuration, { minimum: 5m, reason: the duration is too short for cert-manager }
+   * @constraint less than `duration`
    * @see https://cert-manager.io/docs/usage/certificate/
    */
   readonly renewBefore?: Duration | string;
@@ -69,7 +63,7 @@ export interface CertManagerProps extends TlsProps {
    * The cluster's DNS domain, used in the certificate's fully qualified names.
    *
    * @default 'cluster.local'
-   * @constraint a DNS name without a wildcard
+   * @limit certificateDomain
    * @see https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
    */
   readonly clusterDomain?: string;
@@ -78,7 +72,7 @@ export interface CertManagerProps extends TlsProps {
    * Additional DNS names (SANs) for the certificate.
    *
    * @default - none
-   * @constraint DNS names, which may begin with `*.`
+   * @limit certificateName
    * @see https://cert-manager.io/docs/usage/certificate/
    */
   readonly dnsNames?: string[];
@@ -89,7 +83,7 @@ export interface CertManagerProps extends TlsProps {
    * of the release, but known only after Kubernetes assigns them.
    *
    * @default - only 127.0.0.1
-   * @constraint IP addresses
+   * @limit ipAddress
    * @see https://cert-manager.io/docs/usage/certificate/
    */
   readonly ipAddresses?: string[];
@@ -97,11 +91,6 @@ export interface CertManagerProps extends TlsProps {
 
 const DURATION = '2160h';
 const CLUSTER_DOMAIN = 'cluster.local';
-const CERT_MANAGER_DURATION: Durations = {
-  units: ['s', 'm', 'h'],
-  below: 'the duration is too short for cert-manager',
-  example: '720h',
-};
 
 /**
  * Checks the settings of a Certificate.
@@ -110,20 +99,9 @@ const CERT_MANAGER_DURATION: Durations = {
  */
 export function checkCertificate(props: CertManagerProps): void {
   checkType('CertManagerProps', 'tls', props);
-  objectName('tls.issuerRef.name', props.issuerRef.name);
-  checkKind(props.issuerRef.kind ?? 'Issuer');
   const duration = props.duration ?? DURATION;
-  const valid = parseDuration('tls.duration', duration, {
-    ...CERT_MANAGER_DURATION,
-    minimum: '1h',
-  });
-  if (
-    props.renewBefore !== undefined &&
-    parseDuration('tls.renewBefore', props.renewBefore, {
-      ...CERT_MANAGER_DURATION,
-      minimum: '5m',
-    }) >= valid
-  ) {
+  const valid = parseDuration(duration);
+  if (props.renewBefore !== undefined && parseDuration(props.renewBefore) >= valid) {
     refuse({
       prop: 'tls.renewBefore',
       reason: 'cert-manager would renew the certificate continuously',
@@ -132,47 +110,6 @@ export function checkCertificate(props: CertManagerProps): void {
       fix: 'leave it out to renew the certificate after two thirds of the duration',
     });
   }
-  const dnsNames = props.dnsNames ?? [];
-  const wrong = dnsNames.findIndex((name) => !isDnsName(name.replace(/^\*\./, '')));
-  if (wrong >= 0) {
-    refuse({
-      prop: `tls.dnsNames[${wrong}]`,
-      reason: 'not a valid DNS name, so no issuer would sign it',
-      got: dnsNames[wrong],
-      allowed: 'lowercase letters, digits, dashes and dots, after an optional *.',
-      fix: "write it like 'redis.example.com'",
-    });
-  }
-  if (!isDnsName(props.clusterDomain ?? CLUSTER_DOMAIN)) {
-    refuse({
-      prop: 'tls.clusterDomain',
-      reason: 'not a valid DNS domain, so no issuer would sign the names in it',
-      got: props.clusterDomain,
-      allowed: 'lowercase letters, digits, dashes and dots, no wildcard',
-      fix: `leave it out to use ${CLUSTER_DOMAIN}`,
-    });
-  }
-  const addresses = props.ipAddresses ?? [];
-  const invalid = addresses.findIndex((address) => isIP(address) === 0 && !hasToken(address));
-  if (invalid < 0) return;
-  refuse({
-    prop: `tls.ipAddresses[${invalid}]`,
-    reason: 'not a valid IP address, so no issuer would sign it',
-    got: addresses[invalid],
-    allowed: 'IPv4 and IPv6 addresses',
-    fix: "write the Service's IP address as kubectl shows it; put names in dnsNames",
-  });
-}
-
-function checkKind(kind: string): void {
-  if (/^[A-Z][A-Za-z\d]*$/.test(kind) || hasToken(kind)) return;
-  refuse({
-    prop: 'tls.issuerRef.kind',
-    reason: 'not a valid Kubernetes kind, so cert-manager would not find the issuer',
-    got: kind,
-    allowed: 'Issuer, ClusterIssuer, or the kind of an external issuer',
-    fix: `write ${closestMatch(kind, ['Issuer', 'ClusterIssuer']) ?? 'it with a capital letter'}`,
-  });
 }
 
 /** Builds the `<name>-tls` Certificate. cert-manager creates a Secret of the same name. */

@@ -1,11 +1,11 @@
 import type { ApiObjectProps } from 'cdk8s';
 import {
+  checkArguments,
   checkType,
   type INamedSecret,
   type k8s,
   type PodPart,
   refuse,
-  secretKey,
   secretName,
 } from '../../core';
 import type { Release } from '../release';
@@ -19,6 +19,7 @@ export interface TlsFromSecretProps extends TlsProps {
    * The Secret key that holds the certificate, including any intermediates.
    *
    * @default 'tls.crt'
+   * @limit secretKey
    */
   readonly certificateKey?: string;
 
@@ -26,6 +27,7 @@ export interface TlsFromSecretProps extends TlsProps {
    * The Secret key that holds the private key.
    *
    * @default 'tls.key'
+   * @limit secretKey
    */
   readonly privateKeyKey?: string;
 
@@ -34,6 +36,7 @@ export interface TlsFromSecretProps extends TlsProps {
    * clients.
    *
    * @default 'ca.crt'
+   * @limit secretKey
    */
   readonly caKey?: string;
 }
@@ -58,13 +61,13 @@ export class Tls {
    * new Redis(chart, 'redis', { tls: Tls.fromSecret('redis-tls') });
    */
   public static fromSecret(secret: INamedSecret | string, props: TlsFromSecretProps = {}): Tls {
-    checkType('Secret', 'tls.secret', secret);
+    checkArguments('Tls.fromSecret', 'tls', { secret });
     checkType('TlsFromSecretProps', 'tls', props);
-    const name = secretName('tls.secret', secret);
+    const name = secretName(secret);
     const keys = [
-      secretKey('tls.certificateKey', props.certificateKey ?? 'tls.crt'),
-      secretKey('tls.privateKeyKey', props.privateKeyKey ?? 'tls.key'),
-      secretKey('tls.caKey', props.caKey ?? 'ca.crt'),
+      props.certificateKey ?? 'tls.crt',
+      props.privateKeyKey ?? 'tls.key',
+      props.caKey ?? 'ca.crt',
     ];
     if (keys[2] === keys[1])
       refuse({

@@ -19,6 +19,8 @@ export interface Place {
   readonly path: string;
   /** As in `data/props.ts`. */
   readonly type: string;
+  /** The struct or factory that has the prop, as in `Auth.acl`; none for an element. */
+  readonly owner?: string;
   /** A release that has a value at this place, and whatever else the place requires. */
   with(value: unknown): object;
 }
@@ -58,11 +60,12 @@ const readFields = ({ props, ...leading }: Types): Types => ({
   ...STRUCTS[props?.replace('!', '')],
 });
 
-function inFields(fields: Types, parent: Place): Place[] {
+function inFields(fields: Types, parent: Place, owner = parent.type): Place[] {
   return Object.entries(fields).flatMap(([name, type]) =>
     below({
       path: `${parent.path}${parent.path && '.'}${name}`,
       type: type.replace('!', ''),
+      owner,
       with: (value) => parent.with({ ...required(fields), [name]: value }),
     }),
   );
@@ -86,7 +89,10 @@ function below(place: Place): Place[] {
   const factories = Object.entries(CLASSES[type]).flatMap(([name, parameters]) => {
     const factory = child(`.${name}`, 'factory', (value) => ({ [name]: value }));
     // `Peer.of()` takes a struct of Kubernetes, without the name of its parameter.
-    return [factory, ...(name === 'of' ? [] : inFields(readFields(parameters), factory))];
+    return [
+      factory,
+      ...(name === 'of' ? [] : inFields(readFields(parameters), factory, `${type}.${name}`)),
+    ];
   });
   return [place, ...factories];
 }

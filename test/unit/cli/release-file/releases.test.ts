@@ -14,9 +14,7 @@ import {
 import schema from '../../../../release.schema.json';
 import { render } from '../../../support';
 
-const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
-  schema,
-);
+const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
 
 /** The props of the one release of a file. */
 const props = (text: string): RedisProps => readReleases(text, 'release.yaml')[0].props;

@@ -4,9 +4,7 @@ import { ENUMS } from '../../../../data/props';
 import schema from '../../../../release.schema.json';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
 
-const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['patternErrorMessage'] }).compile(
-  schema,
-);
+const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
 
 const SHAPES = [null, true, 7, 'shop', 'Not Valid!', [], ['shop'], {}, { name: 'shop' }];
 /** Values around the limits of each type. */
@@ -69,48 +67,10 @@ test.each<object>([
 
 /** Files in which each `<a|b>` stands for both alternatives. */
 const COMBINATIONS = [
-  '<|members: 1,> <|proxy: {},|proxy: { enabled: false },> services: { <master: ' +
-    '{}|master: { name: a }|replicas: {}> }',
-  '<|tls: { none: {} },|tls: { fromSecret: a },> <proxy: { tls: ORIGINATE }|metrics: ' +
-    '{ tls: true }>',
-  '<|tls: { fromSecret: a },> <migration|standby>: { from: { server: { host: a, ' +
-    '<|tls: true|username: a> } } }',
-  'masterName: mymaster, <migration|standby>: { from: { sentinel: { hosts: [a] } } }',
-  '<migration|standby>: { from: { server: { host: a } } }, ' +
-    '<verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
-  '<|members: 1,|members: 5,> failover: { <quorum|minReplicasToWrite>: <1|3>, ' +
-    '<|allowMinorityWrites: true> }',
-  '<|proxy: {},> metrics: { enabled: false }, ' +
-    '<resources: { exporter: {} }|networkPolicy: { allowMetricsFrom: [] }>',
-  '<|namespace: a,> metrics: { <|enabled: false,|sentinel: false,> <alerts: ' +
-    '{}|alerts: { enabled: false }|sentinelPort: 9200> }',
-  '<|auth: { acl: {} },> metrics: { readableKeys: <[]|[a]> }',
-  'auth: { acl: { users: [{ name: a, keys: [a], ' +
-    'access: { <readOnly|unrestricted|discoveryOnly>: {} } }] } }',
-  'engine: { <redis: "8.6"|valkey: "9.1"> }, <modules: [JSON]|maxmemoryPolicy: allkeys-lrm>',
-  'proxy: {}, services: { <client|master>: { <|type: NodePort,|type: LOAD_BALANCER,> ' +
-    '<nodePort: 30000|loadBalancerClass: a> } }',
-  '<|pod: { serviceAccountName: a },> restore: { from: { s3: { bucket: abc, ' +
-    '<|secret: a,> <|roleArn: "arn:aws:iam::1:role/a"> } } }',
-  'restore: { from: { volume: a }, <|backup: latest,|backup: a.rdb,> release: a }',
-  'copy: { from: { server: { host: a, tls: <true|false> } }, caSecret: { secret: a, key: a } }',
-  'pod: { securityContext: { assignedByPlatform: <true|false>, runAsUser: 1 } }',
-  'storage: { emptyDir: { medium: <Memory|DISK> } }',
-  'placement: { <|antiAffinity: NONE,> affinity: { podAntiAffinity: {} } }',
-  `name: ${'a'.repeat(45)}<|a|aaaaa>, ` +
-    '<proxy: {}|verification: {}|backup: { schedule: "@daily", to: { volume: a } }>',
-  '<|members: 1,> failover: { minReplicasMaxLag: 2s }',
   'labels: { app.kubernetes.io/<name|version|part-of>: a }',
   'networkPolicy: { allowFrom: [{ <pods|podsAnywhere>: <null|{}|{ ' +
     'app.kubernetes.io/name: a }> }] }',
-  'pod: { volumeMounts: [{ name: run, mountPath: </|/data|/data/a|/data/../a|/database> }] }',
-  '<redis|sentinel>Config: { <port|tls-port|maxclients>: 1000 }',
-  'sentinelConfig: { <|sentinel ><parallel-syncs|myid>: 1 }',
-  '<|kind: Redis,|kind: RedisCluster,> <shards: 4|members: 5|proxy: {}|storage: { emptyDir: {} }>',
-  'kind: RedisCluster, <|development: true,> membersPerShard: <1|2>',
-  `kind: RedisCluster, name: ${'a'.repeat(44)}<|a>`,
-  'kind: RedisCluster, redisConfig: { <hz|databases|cluster-node-timeout>: 10 }',
-  'kind: RedisCluster, engine: { redis: "8.6" }, modules: [<JSON|SEARCH>]',
+  '<|kind: Redis,|kind: RedisCluster,> <shards: 4|members: 5|proxy: {}>',
 ];
 
 function expanded(text: string): string[] {

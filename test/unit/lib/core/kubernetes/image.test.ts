@@ -1,10 +1,10 @@
-import {
-  imageDigest,
-  imageReference,
-  imageRegistry,
-  mirrored,
-} from '../../../../../lib/core/kubernetes';
+import { mirrored } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
+import { inFormat } from '../formats';
+
+const imageReference = inFormat('image');
+const imageDigest = inFormat('digest');
+const imageRegistry = inFormat('registry');
 
 const digest = `sha256:${'0a'.repeat(32)}`;
 

@@ -1,5 +1,8 @@
-import { userAnnotations, userLabels } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
+import { inFormat } from '../formats';
+
+const userLabels = inFormat('labels');
+const userAnnotations = inFormat('annotations');
 
 describe('userLabels', () => {
   it.each([
@@ -8,7 +11,7 @@ describe('userLabels', () => {
     ['a', ''],
     ['x'.repeat(63), 'y'.repeat(63)],
   ])('takes %p: %p', (key, value) => {
-    expect(userLabels('labels', { [key]: value }, {})).toEqual({ [key]: value });
+    expect(userLabels('labels', { [key]: value })).toEqual({ [key]: value });
   });
 
   it.each([
@@ -22,40 +25,40 @@ describe('userLabels', () => {
     'x'.repeat(64),
     `${'x'.repeat(254)}/a`,
   ])('fails for the key %p', (key) => {
-    const message = refusal(() => userLabels('labels', { [key]: 'x' }, {}));
+    const message = refusal(() => userLabels('labels', { [key]: 'x' }));
     expect(message).toMatch(refusalForm);
     const shown = key.length > 101 ? `${key.slice(0, 100)}...` : key;
     expect(message).toContain(`labels['${shown}']: not a valid label or annotation key`);
   });
 
   it.each(['a b', '-a', 'a-', 'ä', 'x'.repeat(64), 'a\n'])('fails for the value %p', (value) => {
-    expect(refusal(() => userLabels('labels', { team: value }, {}))).toMatch(
+    expect(refusal(() => userLabels('labels', { team: value }))).toMatch(
       /^labels\['team'\]: not a valid label value/,
     );
   });
 
   it('fails for a key that the release sets, with any value', () => {
-    expect(
-      refusal(() => userLabels('podLabels', { reserved: 'same' }, { reserved: 'same' })),
-    ).toMatch(/^podLabels\['.*'\]: the release sets this key itself/);
+    expect(refusal(() => userLabels('podLabels', { 'app.kubernetes.io/name': 'same' }))).toMatch(
+      /^podLabels\['.*'\]: the release sets this key itself/,
+    );
   });
 });
 
 describe('userAnnotations', () => {
   it('takes any value', () => {
     const annotations = { 'example.com/note': 'Any text,\nof any length' };
-    expect(userAnnotations('annotations', annotations, ['checksum/config'])).toEqual(annotations);
+    expect(userAnnotations('annotations', annotations)).toEqual(annotations);
   });
 
   it('fails for an invalid key', () => {
-    expect(refusal(() => userAnnotations('annotations', { 'a b': '' }, []))).toMatch(
+    expect(refusal(() => userAnnotations('annotations', { 'a b': '' }))).toMatch(
       /^annotations\['a b'\]: not a valid label or annotation key/,
     );
   });
 
   it('fails for a key that the release sets', () => {
     expect(
-      refusal(() => userAnnotations('annotations', { 'checksum/config': '' }, ['checksum/config'])),
-    ).toMatch(/allowed: any key except checksum\/config/);
+      refusal(() => userAnnotations('annotations', { 'cdk8s-redis-ha/descriptor': '' })),
+    ).toMatch(/allowed: any key except .*descriptor/);
   });
 });

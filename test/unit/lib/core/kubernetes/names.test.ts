@@ -1,30 +1,29 @@
-import {
-  checkNames,
-  dnsLabel,
-  isDnsName,
-  namespaceName,
-  objectName,
-  secretKey,
-} from '../../../../../lib/core/kubernetes';
+import { checkNames, isDnsName } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
+import { inFormat } from '../formats';
+
+const dnsLabel = inFormat('releaseName');
+const namespaceName = inFormat('namespace');
+const objectName = inFormat('objectName');
+const secretKey = inFormat('secretKey');
 
 describe('dnsLabel', () => {
   it.each(['r', 'redis', 'redis-0', 'a1', 'x'.repeat(52)])('takes %p', (name) => {
-    expect(dnsLabel('name', name, 52, 'labels')).toBe(name);
+    expect(dnsLabel('name', name)).toBe(name);
   });
 
   it.each(['', 'Redis', '0redis', 'redis-', '-redis', 're.dis', 're_dis', 'redis\n', 'rédis'])(
     'fails for %p',
     (name) => {
-      const message = refusal(() => dnsLabel('name', name, 52, 'labels'));
+      const message = refusal(() => dnsLabel('name', name));
       expect(message).toMatch(refusalForm);
       expect(message).toContain('name: not a valid DNS label');
     },
   );
 
-  it('fails for a name that is too long, and says by how much', () => {
-    expect(refusal(() => dnsLabel('name', 'x'.repeat(53), 52, 'labels'))).toMatch(
-      /53 characters, too many for labels .* at most 52 characters/,
+  it('fails for a name that is too long, and says what fits', () => {
+    expect(refusal(() => dnsLabel('name', 'x'.repeat(53)))).toMatch(
+      /too many characters for the labels .* at most 52 characters/,
     );
   });
 });

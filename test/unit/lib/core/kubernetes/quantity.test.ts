@@ -7,6 +7,10 @@ import {
   parseMillicores,
 } from '../../../../../lib/core/kubernetes';
 import { refusal, refusalForm } from '../../../../support';
+import { inFormat } from '../formats';
+
+const checkSize = inFormat('Size');
+const checkCpu = inFormat('Cpu');
 
 describe('parseBytes', () => {
   it.each([
@@ -20,7 +24,7 @@ describe('parseBytes', () => {
     ['0.5Ki', 512],
     ['1.0001Ki', 1024],
   ])('%s is %d bytes', (text, bytes) => {
-    expect(parseBytes('p', text)).toBe(bytes);
+    expect(parseBytes(text)).toBe(bytes);
   });
 
   it.each([
@@ -30,7 +34,7 @@ describe('parseBytes', () => {
     ['9999Pi', 'the size is too large'],
     ['512', 'a number without a suffix means bytes'],
   ])('fails for %p, which is valid and out of range', (text, problem) => {
-    expect(refusal(() => parseBytes('p', text))).toContain(`p: ${problem} (got "${text}"`);
+    expect(refusal(() => checkSize('p', text))).toContain(`p: ${problem} (got "${text}"`);
   });
 
   it.each([
@@ -48,7 +52,7 @@ describe('parseBytes', () => {
     '.5Gi',
     'NaN',
   ])('fails for %p', (text) => {
-    const message = refusal(() => parseBytes('storage.size', text));
+    const message = refusal(() => checkSize('storage.size', text));
     expect(message).toMatch(refusalForm);
     expect(message).toContain(`storage.size: not a valid size (got ${JSON.stringify(text)}`);
   });
@@ -65,7 +69,7 @@ describe('parseBytes', () => {
   it('reads back what formatBytes writes, rounded up to a mebibyte', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 50 }), (bytes) => {
-        const back = parseBytes('p', formatBytes(bytes));
+        const back = parseBytes(formatBytes(bytes));
         expect(back).toBeGreaterThanOrEqual(bytes);
         expect(back).toBeLessThan(bytes + MEBIBYTE);
       }),
@@ -83,7 +87,7 @@ describe('parseBytes', () => {
     );
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1e6 }), suffixes, (number, [suffix, factor]) => {
-        expect(parseBytes('p', `${number}${suffix}`)).toBe(number * (factor as number));
+        expect(parseBytes(`${number}${suffix}`)).toBe(number * (factor as number));
       }),
     );
   });
@@ -98,17 +102,15 @@ describe('parseMillicores', () => {
     ['0.001', 1],
     ['2.3', 2300],
   ])('%s is %d', (text, millicores) => {
-    expect(parseMillicores('p', text)).toBe(millicores);
+    expect(parseMillicores(text)).toBe(millicores);
   });
 
   it.each(['', 'x', '1 ', '-1', '1c', '1M'])('fails for %p', (text) => {
-    expect(refusal(() => parseMillicores('p', text))).toMatch(
-      /^p: not a valid CPU quantity \(got /,
-    );
+    expect(refusal(() => checkCpu('p', text))).toMatch(/^p: not a valid CPU quantity \(got /);
   });
 
   it('fails for 500, which would be whole CPUs', () => {
-    expect(refusal(() => parseMillicores('p', '500'))).toMatch(
+    expect(refusal(() => checkCpu('p', '500'))).toMatch(
       /^p: a number without the m suffix means whole CPUs \(got "500", /,
     );
   });
@@ -116,7 +118,7 @@ describe('parseMillicores', () => {
   it.each(['0', '0m', '0.0001', '1.5m'])(
     'fails for %p, which is not a whole number of thousandths',
     (text) => {
-      expect(refusal(() => parseMillicores('p', text))).toMatch(
+      expect(refusal(() => checkCpu('p', text))).toMatch(
         /^p: must be a whole number of millicores, at least 1m \(got /,
       );
     },

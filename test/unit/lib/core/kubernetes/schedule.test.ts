@@ -1,14 +1,17 @@
-import { cronSchedule } from '../../../../../lib/core/kubernetes';
+import { REVERSED_RANGE } from '../../../../../lib/core';
+import { inFormat } from '../formats';
 
-// The verdicts are those of robfig/cron 3.0.1, the parser of the API server.
+const cronSchedule = inFormat('Cron');
+
+// The verdicts are those of robfig/cron 3.0.1, the parser of the API server, except that it
+// tolerates stray spaces, commas and plus signs.
 
 test.each([
   '0 2 * * *',
   '*/15 0-6,22 1,15 JAN-jun mon-FRI',
   '5/20 2 ? * ?',
   '?/5 * * * *',
-  ' 0  2 * * 0 ',
-  '0, +2 * * *',
+  '0  2 * * 0',
   '*/90 * * * *',
   '@daily',
   '@every 1h30m',
@@ -29,6 +32,10 @@ test.each([
   '0 2 * * monday',
   '0 22-2 * * *',
   '*/0 * * * *',
+  ' 0  2 * * 0 ',
+  '0, +2 * * *',
+  '0 2 * dec-3 *',
+  '0 2 * * FRI-mon',
   '@DAILY',
   '@reboot',
   '@every 1d',
@@ -38,4 +45,13 @@ test.each([
   expect(() => cronSchedule('schedule', schedule)).toThrow(
     /^schedule: not a valid CronJob schedule/,
   );
+});
+
+test('a range is refused if it ends before it starts', () => {
+  const minutes = [...Array(60).keys()];
+  const reversed = new RegExp(REVERSED_RANGE);
+  for (const start of minutes)
+    expect(minutes.filter((end) => reversed.test(`${start}-${end}`))).toEqual(
+      minutes.slice(0, start),
+    );
 });

@@ -1,7 +1,7 @@
 import { FILES } from '../../../../../data/files';
 import { Engine, type RedisProps, Tls } from '../../../../../lib';
 import { render } from '../../../../support';
-import { findUnmetTimings, shellCode as code } from '../../../../support/scripts';
+import { shellCode as code, findUnmetTimings } from '../../../../support/scripts';
 
 const renderScripts = (props: RedisProps = {}) =>
   Object.entries(render(props).files).filter(([name]) => name.endsWith('.sh'));

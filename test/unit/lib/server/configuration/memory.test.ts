@@ -204,10 +204,4 @@ describe('planMemory', () => {
     expect(text).toMatch(/^resources.redis.memoryLimit:/);
     expect(text).toMatch(/\(got "63963135 bytes", allowed: .* \(it is 63963135 bytes\)\)/);
   });
-
-  it('fails for a maxmemory that is invalid', () => {
-    expect(refusal(() => planMemory({ limit: 1024 * MEBIBYTE, maxmemory: '100mb' }))).toMatch(
-      /^maxmemory: not a valid size/,
-    );
-  });
 });

@@ -1,0 +1,66 @@
+{{/*
+Checks a value against limits from files/types.json, as lib/core/checks/limits.ts does. The limits
+are declared beside the library's props. Takes (dict types format path value type); `type` is
+needed only for a value with a unit.
+*/}}
+{{- define "redisha.checkFormat" }}
+{{- $units := get .types.units (regexFind `^\w*` (.type | default "")) }}
+{{- range get .types.formats .format }}
+  {{- include "redisha.checkLimit" (list . $units $.path $.value) }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list limit units path value). */}}
+{{- define "redisha.checkLimit" }}
+{{- $limit := first . }}
+{{- $units := index . 1 }}
+{{- $path := index . 2 }}
+{{- $value := last . }}
+{{- if or (not (has (kindOf $value) (list "map" "slice"))) (and $limit.nonEmpty (not $limit.field)) }}
+  {{- if include "redisha.breaks" . }}
+    {{- /* Messages end up in CI logs, so they show no password, not even in a URL. */}}
+    {{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson $value) "${1}${3}***${2}" | abbrev 103 }}
+    {{- if $limit.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
+    {{- include "redisha.refuse" (list $path "" (printf "%s (got %s, allowed: %s)" $limit.reason $got $limit.allowed) $limit.fix) }}
+  {{- end }}
+{{- else if kindIs "slice" $value }}
+  {{- range $index, $each := $value }}
+    {{- include "redisha.checkLimit" (list $limit $units (printf "%s[%d]" $path $index) $each) }}
+  {{- end }}
+{{- else if $limit.field }}
+  {{- $names := splitList "." $limit.field }}
+  {{- $inner := set (deepCopy $limit) "field" (rest $names | join ".") }}
+  {{- range $name, $each := pick $value (first $names) }}
+    {{- include "redisha.checkLimit" (list $inner $units (print $path "." $name) $each) }}
+  {{- end }}
+{{- else }}
+  {{- range $key, $each := $value }}
+    {{- include "redisha.checkLimit" (list $limit $units (printf "%s['%s']" $path $key) (empty $limit.keys | ternary $each $key)) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Whether one value breaks a limit. Takes (list limit units path value). */}}
+{{- define "redisha.breaks" }}
+{{- $limit := first . }}
+{{- $text := toString (last .) }}
+{{- $numbers := dict }}
+{{- with pick $limit "minimum" "maximum" }}
+  {{- range $name, $each := set . "value" (last $) }}
+    {{- with index $ 1 }}
+      {{- $each = mulf (regexFind "^[0-9.]+" (toString $each)) (get . (regexFind "[a-zA-Z]*$" (toString $each))) }}
+    {{- end }}
+    {{- $_ := set $numbers $name (float64 $each) }}
+  {{- end }}
+{{- end }}
+{{- if or
+  (and $limit.nonEmpty (empty (last .)))
+  (and $limit.pattern (not (mustRegexMatch $limit.pattern $text)))
+  (and $limit.except (mustRegexMatch $limit.except $text))
+  (and $limit.maxLength (gt (len $text) (int $limit.maxLength)))
+  (and (hasKey $limit "minimum") (lt $numbers.value $numbers.minimum))
+  (and (hasKey $limit "maximum") (gt $numbers.value $numbers.maximum))
+  (and $limit.whole (not (regexMatch `^-?\d+$` $text)))
+  (has $text (toStrings $limit.noneOf))
+}}true{{ end }}
+{{- end }}

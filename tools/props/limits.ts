@@ -1,0 +1,82 @@
+// Reads the `@limit` tags of the props, and translates them for editors and for the reference.
+
+import type * as spec from '@jsii/spec';
+import Ajv, { type SchemaObject as Schema } from 'ajv';
+import { parse } from 'yaml';
+import { inYaml } from '../../cli/release-file/notation';
+import type { Declaration, Limit } from '../../data/limit';
+import { K8S_FIELDS } from '../../data/props';
+import { LARGEST } from '../../lib/core';
+import { resolveLimits } from '../../lib/core/checks/limits';
+import { allProps, compactType, typeNamed } from './assembly';
+
+const isLimit = new Ajv({ allowUnionTypes: true }).compile({
+  type: 'object',
+  patternProperties: {
+    '^(field|reason|allowed|fix)$': { type: 'string' },
+    // Go has no lookaround and no backreferences.
+    '^(pattern|except)$': { type: 'string', not: { pattern: /\(\?<?[=!]|\\[1-9k]/.source } },
+    '^(keys|whole|nonEmpty|literal|sensitive)$': { type: 'boolean' },
+    '^(minimum|maximum)$': { type: ['number', 'string'] },
+    '^maxLength$': { type: 'number' },
+    '^noneOf$': { type: 'array' },
+  },
+  additionalProperties: false,
+});
+
+/**
+ * A prop's tag is a YAML list without its brackets, in which `Struct.prop` stands for that prop's
+ * limits. A factory's tag is a map from its parameters to such lists.
+ */
+export function readLimits(item: spec.Parameter, factory?: spec.Method): Declaration[] {
+  const tag = (factory ?? item).docs?.custom?.limit?.replace(/\s+/g, ' ') ?? '';
+  const written = factory ? [parse(`{${tag}}`)[item.name] ?? []].flat() : parse(`[${tag}]`);
+  const declared = written.flatMap((each: Declaration) => {
+    const [struct, name] = typeof each === 'string' ? each.split('.') : [];
+    const other = name && allProps(typeNamed(struct)).find((prop) => prop.name === name);
+    return other ? readLimits(other) : [each];
+  });
+  for (const limit of resolveLimits(compactType(item.type), declared).all)
+    if (!isLimit(JSON.parse(JSON.stringify(limit))))
+      throw new Error(
+        `the @limit of ${item.name} does not fit data/limit.ts (quote text that has a comma): ` +
+          JSON.stringify(isLimit.errors),
+      );
+  return declared;
+}
+
+/** What a prop's limits allow, and its `@constraint` tag, as Markdown. */
+export function describeConstraints(prop: spec.Property): string {
+  const { all } = resolveLimits('', readLimits(prop));
+  const texts = all
+    .filter(({ maximum }) => maximum !== LARGEST)
+    .map(({ allowed }) => allowed.replace(/[\\*_~[\]]/g, '\\$&'));
+  return [...new Set(texts), prop.docs?.custom?.constraint].filter(Boolean).join('; ');
+}
+
+/** JSON Schema cannot compare values with units, so editors do not check those bounds. */
+export const limitSchemas = (limits: readonly Limit[], type: string) =>
+  limits.map((limit) => limitSchema(limit, type));
+
+function limitSchema(limit: Limit, written: string): Schema {
+  const type = written.replace('!', '');
+  const { field, keys, nonEmpty, pattern, except, maxLength, minimum, maximum, noneOf } = limit;
+  // The YAML language server shows this in place of its own message.
+  const errorMessage = inYaml(`${limit.reason} (allowed: ${limit.allowed}); ${limit.fix}`);
+  if (nonEmpty && !field) return { not: { enum: [[], {}] }, errorMessage };
+  if (type.endsWith('[]')) return { type: 'array', items: limitSchema(limit, type.slice(0, -2)) };
+  if (type.endsWith('{}')) {
+    const keyword = keys ? 'propertyNames' : 'additionalProperties';
+    return { type: 'object', [keyword]: limitSchema(limit, 'string') };
+  }
+  if (field) {
+    const [name, ...rest] = field.split('.');
+    const inner = limitSchema({ ...limit, field: rest.join('.') }, K8S_FIELDS[type][name]);
+    return { type: 'object', properties: { [name]: inner } };
+  }
+  const anyOf = [except && { pattern: except }, noneOf && { enum: noneOf }].filter(Boolean);
+  const not = anyOf.length > 0 ? { anyOf } : undefined;
+  return ['number', 'integer'].includes(type)
+    ? { type: limit.whole ? 'integer' : 'number', minimum, maximum, not, errorMessage }
+    : { type: 'string', pattern, maxLength, not, errorMessage };
+}
