@@ -20,4 +20,5 @@ export {
   engineWarning,
   globCovers,
   newestVersion,
+  POD_SPEC_FIELDS,
 } from './server';

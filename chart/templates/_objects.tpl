@@ -45,8 +45,8 @@ annotations:
 {{- define "redisha.podDefaults" -}}
 automountServiceAccountToken: false
 enableServiceLinks: true
-{{- with .pod.serviceAccountName }}
-serviceAccountName: {{ quote . }}
+{{- with .pod.specFields }}
+{{ toYaml . }}
 {{- end }}
 {{- with .pod.imagePullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}

@@ -209,7 +209,7 @@ function jobPod(
     nodeSelector,
     tolerations,
     priorityClassName,
-    serviceAccountName: account ?? shared.pod.serviceAccountName,
+    serviceAccountName: account ?? shared.pod.specFields.serviceAccountName,
     // All but the last are init containers, so they run in sequence.
     initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,
     containers: inOrder.slice(-1),

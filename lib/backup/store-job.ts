@@ -73,7 +73,10 @@ export function storeJob(
         fix: `use ${needed}`,
       });
   }
-  if (store.usesPodIdentity && (props.serviceAccountName ?? pod.serviceAccountName) === undefined)
+  if (
+    store.usesPodIdentity &&
+    (props.serviceAccountName ?? pod.specFields.serviceAccountName) === undefined
+  )
     refuse({
       prop: `${component}.serviceAccountName`,
       reason: 'the store has no Secret with access keys, so it needs a ServiceAccount identity',

@@ -13,7 +13,7 @@ import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
 import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
-import type { Reservation } from '../../lib/server';
+import { POD_SPEC_FIELDS, type Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
 import { checkSafe } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
@@ -225,6 +225,7 @@ export const describeFacts = () => ({
   fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
   connectRules: allowCommands(CONNECT),
   exporterRules: exporterRules([]),
+  podSpecFields: POD_SPEC_FIELDS,
   optionWords: OPTION_WORDS,
   allChannels: APPLICATION_CHANNELS,
   helloChannel: HELLO_CHANNEL,

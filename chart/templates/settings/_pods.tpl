@@ -12,7 +12,12 @@
 {{- range dig "imagePullSecrets" (.root.Values.global).imagePullSecrets $pod }}
   {{- $pullSecrets = append $pullSecrets (kindIs "map" . | ternary . (dict "name" .)) }}
 {{- end }}
+{{- $specFields := dict }}
+{{- range .facts.podSpecFields }}
+  {{- include "redisha.add" (list $specFields (pick $pod .)) }}
+{{- end }}
 {{- include "redisha.add" (list $pod (dict
+  "specFields" $specFields
   "graceSeconds" (div (add $grace 999) 1000)
   "ids" (empty $given.assignedByPlatform | ternary (dict "runAsUser" $user "runAsGroup" $group "fsGroup" $group) dict)
   "imagePullSecrets" $pullSecrets

@@ -2,6 +2,7 @@
 // `diff`, `apply` and docs/reference/changes.md, and test/servers/changes.test.ts exercises its
 // rows. A row with `instead` is impossible, one with `steps` needs those, and any other rolls.
 
+import { POD_SPEC_FIELDS } from '../../../lib/internal';
 import { guide } from '../../command';
 import { isSameRelease, objectNames } from '../../kube';
 import type { RenderedRelease } from '../../release';
@@ -105,7 +106,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'maxmemory',
       `resources.{redis,exporter}.${CONTAINER_PROPS}`,
       'pod.{labels,annotations,imagePullSecrets,imagePullPolicy,terminationGracePeriod}',
-      'pod.{env,volumes,volumeMounts,initContainers,sidecars,serviceAccountName}',
+      'pod.{env,volumes,volumeMounts,initContainers,sidecars}',
+      `pod.{${POD_SPEC_FIELDS.join(',')}}`,
       'pod.securityContext.runAsGroup',
       `placement.${PLACEMENT_PROPS}`,
       'storage.emptyDir.{sizeLimit,medium}',

@@ -5,7 +5,7 @@ export { givenSizes } from './given-sizes';
 export { checkMounts } from './mounts';
 export * from './placement';
 export * from './pod';
-export { PullPolicy, type RedisPodProps } from './pod-props';
+export { POD_SPEC_FIELDS, PullPolicy, type RedisPodProps } from './pod-props';
 export * from './probes';
 export * from './resources';
 export * from './security-context';

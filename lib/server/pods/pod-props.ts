@@ -2,6 +2,9 @@ import type { Duration } from 'cdk8s';
 import type { INamedSecret, k8s } from '../../core';
 import type { SecurityContextProps } from './security-context';
 
+/** The props that the library and the chart copy to the spec of every pod, under the same name. */
+export const POD_SPEC_FIELDS = ['serviceAccountName'] as const;
+
 /** Pod customization: metadata, image pulls, security context, volumes and extra containers. */
 export interface RedisPodProps {
   /**

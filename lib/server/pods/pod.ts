@@ -1,5 +1,5 @@
 import { type k8s, parseDuration, type StringMap, secretName } from '../../core';
-import type { RedisPodProps } from './pod-props';
+import { POD_SPEC_FIELDS, type RedisPodProps } from './pod-props';
 import { podSecurityContext, resolveUserIds, type UserIds } from './security-context';
 
 /** The resolved `pod` prop, shared by member, proxy and Job pods. */
@@ -8,7 +8,7 @@ export interface PodSettings {
   readonly annotations: StringMap;
   readonly imagePullPolicy?: string;
   readonly imagePullSecrets: string[];
-  readonly serviceAccountName?: string;
+  readonly specFields: Pick<k8s.PodSpec, (typeof POD_SPEC_FIELDS)[number]>;
   readonly ids: UserIds;
   /** Applies only to member pods. */
   readonly terminationGracePeriodSeconds: number;
@@ -26,7 +26,7 @@ export function resolvePod(props: RedisPodProps = {}): PodSettings {
     annotations: props.annotations ?? {},
     imagePullPolicy: props.imagePullPolicy,
     imagePullSecrets: (props.imagePullSecrets ?? []).map(secretName),
-    serviceAccountName: props.serviceAccountName,
+    specFields: Object.fromEntries(POD_SPEC_FIELDS.map((name) => [name, props[name]])),
     ids: resolveUserIds('pod.securityContext', props.securityContext),
     terminationGracePeriodSeconds: Math.ceil(gracePeriod / 1000),
   };
@@ -34,11 +34,11 @@ export function resolvePod(props: RedisPodProps = {}): PodSettings {
 
 /** Adds the shared settings to a member, proxy or Job pod spec. */
 export function podSpec(
-  { ids, imagePullSecrets, serviceAccountName }: PodSettings,
+  { ids, imagePullSecrets, specFields }: PodSettings,
   spec: k8s.PodSpec,
 ): k8s.PodSpec {
   return {
-    serviceAccountName,
+    ...specFields,
     automountServiceAccountToken: false,
     // Provides the environment variables with the Services' cluster IPs.
     enableServiceLinks: true,

@@ -338,7 +338,7 @@ test.each([
   ['auth', 'auth: none'],
   ['networkPolicy.allowOthers', 'networkPolicy: { allowOthers: false }'],
   ['configmap', 'configmap: maxmemory 300000000'],
-  ['replica.hostAliases', 'replica: { hostAliases: [{ ip: 10.0.0.1 }] }'],
+  ['replica.persistence.selector', 'replica: { persistence: { selector: { disk: ssd } } }'],
   ['replica.topologySpreadConstraints', 'replica: { topologySpreadConstraints: "- maxSkew: 1" }'],
   ['networkPolicy.extraIngress', 'networkPolicy: { extraIngress: [{ ports: [{ port: 80 }] }] }'],
 ])('%s is dangerous, because no table says that it is harmless', (key, text) => {

@@ -1,5 +1,21 @@
-import { PullPolicy } from '../../../../../lib';
-import { render } from '../../../../support';
+import { STRUCTS } from '../../../../../data/props';
+import { BackupStore, PullPolicy, Redis, RedisCluster } from '../../../../../lib';
+import { POD_SPEC_FIELDS } from '../../../../../lib/server';
+import { createChart, render } from '../../../../support';
+import { findSamples } from '../../../../support/samples';
+
+test.each(POD_SPEC_FIELDS)('pod.%s is in the spec of every pod', (name) => {
+  const [value] = findSamples('RedisPodProps', name, STRUCTS.RedisPodProps[name]) ?? [];
+  const pod = { [name]: value };
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+  const chart = createChart('shop');
+  new Redis(chart, 'redis', { pod, backup, proxy: {}, verification: {} });
+  new RedisCluster(chart, 'shards', { pod, backup });
+  const templates = chart
+    .toJson()
+    .flatMap(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template ?? []);
+  expect(templates).toMatchObject(Array(9).fill({ spec: pod }));
+});
 
 describe('the metadata and policies that users set on the pods', () => {
   it('is on the pods only', () => {
