@@ -3,7 +3,7 @@ import type { INamedSecret, k8s } from '../../core';
 import type { SecurityContextProps } from './security-context';
 
 /** The props that the library and the chart copy to the spec of every pod, under the same name. */
-export const POD_SPEC_FIELDS = ['serviceAccountName'] as const;
+export const POD_SPEC_FIELDS = ['serviceAccountName', 'runtimeClassName'] as const;
 
 /** Pod customization: metadata, image pulls, security context, volumes and extra containers. */
 export interface RedisPodProps {
@@ -50,6 +50,15 @@ export interface RedisPodProps {
    * @see https://kubernetes.io/docs/concepts/security/service-accounts/
    */
   readonly serviceAccountName?: string;
+
+  /**
+   * The name of an existing RuntimeClass for all of the release's pods.
+   *
+   * @default - the cluster's default container runtime
+   * @limit objectName
+   * @see https://kubernetes.io/docs/concepts/containers/runtime-class/
+   */
+  readonly runtimeClassName?: string;
 
   /**
    * The user and group that the containers run as.
