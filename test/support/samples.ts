@@ -25,6 +25,7 @@ const SAMPLES: Record<string, unknown[]> = {
   Container: each((name) => ({ name, image: 'agent:1' })),
   Volume: each((name) => ({ name, emptyDir: {} })),
   VolumeMount: each((name) => ({ name: 'data', mountPath: `/${name}` })),
+  HostAlias: each((name) => ({ ip: '192.0.2.7', hostnames: [name] })),
   Toleration: each((key) => ({ key, operator: 'Exists' })),
   NetworkPolicyPeer: each((app) => ({ podSelector: { matchLabels: { app } } })),
   TopologySpreadConstraint: each((topologyKey) => ({

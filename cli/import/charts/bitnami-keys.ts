@@ -25,7 +25,8 @@ export const POD: Keys = {
   podAntiAffinityPreset: 'antiAffinity',
   ...sameRule('podAffinityPreset nodeAffinityPreset', dangerous('set placement.affinity')),
   spreadConstraints: 'spread',
-  ...sameRule('schedulerName hostAliases dnsPolicy dnsConfig', common.PATCH),
+  hostAliases: list('pod.hostAliases'),
+  ...sameRule('schedulerName dnsPolicy dnsConfig', common.PATCH),
   ...sameRule(
     `updateStrategy minReadySeconds podManagementPolicy revisionHistoryLimit shareProcessNamespace
      kind enableServiceLinks statefulset.updateStrategy statefulset.rollingUpdatePartition`,

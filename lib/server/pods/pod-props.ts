@@ -3,7 +3,7 @@ import type { INamedSecret, k8s } from '../../core';
 import type { SecurityContextProps } from './security-context';
 
 /** The props that the library and the chart copy to the spec of every pod, under the same name. */
-export const POD_SPEC_FIELDS = ['serviceAccountName', 'runtimeClassName'] as const;
+export const POD_SPEC_FIELDS = ['serviceAccountName', 'runtimeClassName', 'hostAliases'] as const;
 
 /** Pod customization: metadata, image pulls, security context, volumes and extra containers. */
 export interface RedisPodProps {
@@ -59,6 +59,17 @@ export interface RedisPodProps {
    * @see https://kubernetes.io/docs/concepts/containers/runtime-class/
    */
   readonly runtimeClassName?: string;
+
+  /**
+   * Additional entries for `/etc/hosts` in all of the release's pods.
+   *
+   * @default - none
+   * @limit { field: ip, format: ipAddress },
+   * { field: hostnames, pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$', reason: not a valid hostname,
+   * allowed: lowercase DNS names, fix: write it like store.example.com }
+   * @see https://kubernetes.io/docs/tasks/network/customize-hosts-file-for-pods/
+   */
+  readonly hostAliases?: k8s.HostAlias[];
 
   /**
    * The user and group that the containers run as.
