@@ -100,7 +100,7 @@ ${[...keys, ...own].map(renderRow).join('\n')}
 ## Settings that the chart does not have
 
 The chart refuses these keys, \`kind: RedisCluster\`, \`loadmodule\`, escapes in directives, and IPv6
-addresses. To use them, install your values as a release file with \`cdk8s-redis-ha apply\`.
+ranges. To use them, install your values as a release file with \`cdk8s-redis-ha apply\`.
 
 ${leftOut.join('\n')}
 `;
