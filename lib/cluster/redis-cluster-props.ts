@@ -57,7 +57,7 @@ export interface RedisClusterProps extends CommonRedisProps {
    * prop.
    *
    * @default 0
-   * @limit { minimum: 0, fix: set it to the number by which you lower shards }
+   * @limit { minimum: 0, fix: set it to the number by which you lower shards }, { maximum: 29 }
    */
   readonly drainingShards?: number;
 
@@ -65,9 +65,9 @@ export interface RedisClusterProps extends CommonRedisProps {
    * The number of members in each shard: one master and its replicas.
    *
    * @default 2
-   * @limit { minimum: 1, reason: a shard needs a master and a replica },
+   * @limit { minimum: 1, reason: a shard needs a replica to fail over, allowed: '2 or 3, or 1 with
+   * development: true' },
    * { maximum: 3, reason: 'further replicas add load to their master, and little safety' }
-   * @constraint 1 only with `development`
    */
   readonly membersPerShard?: number;
 

@@ -90,8 +90,7 @@ const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
  *
  * @param encryption whether the release has a certificate
  * @param otherExporters the exporters that run beside the Redis exporter
- * @throws if a port is taken, the exporter is too old, or a flag or environment
- * variable is reserved
+ * @throws if a port is taken, or a flag or environment variable is reserved
  */
 export function resolveCommonMetrics(
   release: Release,
@@ -102,7 +101,7 @@ export function resolveCommonMetrics(
 ): MetricsSettings {
   const serviceMonitor = ifEnabled(props.serviceMonitor);
   const alerts = ifEnabled(props.alerts);
-  const image = release.pulled(exporterImage(props.image ?? EXPORTER));
+  const image = release.pulled(props.image ?? EXPORTER);
   const enabled = props.enabled ?? true;
   if (!enabled && resources !== undefined)
     refuse({
@@ -155,21 +154,6 @@ export function resolveCommonMetrics(
     alerts,
     dashboard: ifEnabled(props.dashboard),
   };
-}
-
-/** Before 1.83, the `/scrape` endpoint cannot be disabled. */
-function exporterImage(image: string): string {
-  const [, major, minor] = /:v?(\d+)\.(\d+)[^/]*$/.exec(image.split('@')[0]) ?? [];
-  if (Number(major) > 1 || (Number(major) === 1 && Number(minor) >= 83)) return image;
-  return refuse({
-    prop: 'metrics.image',
-    reason:
-      `${major === undefined ? 'no version in the tag, and an exporter' : 'an exporter'} ` +
-      'before 1.83 exposes key values and its password to anyone who can reach the metrics port',
-    got: image,
-    allowed: 'redis_exporter 1.83 or newer, with the version as the tag and optionally a digest',
-    fix: `leave it out, or write it like '${EXPORTER}'`,
-  });
 }
 
 function checkPorts({ groups }: Release, exporters: Exporter[]): void {

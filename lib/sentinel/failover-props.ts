@@ -40,8 +40,9 @@ export interface FailoverProps {
    * isolated master stops accepting writes before a new master is elected.
    *
    * @default - half of the members, rounded down: 1 with three members, and 2 with five
-   * @limit { minimum: 0 }
-   * @constraint less than `members`; a value below the default requires `allowMinorityWrites`
+   * @limit { minimum: 0, allowed: a whole number below the number of members },
+   * { maximum: 8, reason: 'the master would never accept a write: it has fewer replicas' }
+   * @constraint a value below the default requires `allowMinorityWrites`
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
    */
   readonly minReplicasToWrite?: number;

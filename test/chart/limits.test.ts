@@ -7,12 +7,13 @@ import { CLASSES, K8S_FIELDS, LIMITS } from '../../data/props';
 import { meetsLimit, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 import releaseSchema from '../../release.schema.json';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../unit/cli/release-files';
-import { HELMS, helm, template, withChart } from './helm';
+import { CHART, HELMS, helm, template, withChart } from './helm';
 
 // Synth, the schemas and the chart refuse a value that breaks a declared limit, with its hint.
 
 /** If none of these breaks a new pattern, add one that does. */
 const TEXTS = [
+  ...['haproxy:3.1', 'exporter:v1.82.0'],
   ...['Not Valid!', 'shop', '', 'a\n', 'é', 'a=b', '~a', 'a\\b', 'a@b', '..', '__a', 'REDISCLI_A'],
   ...[
     '0',
@@ -149,7 +150,8 @@ test.concurrent.each(chartCases)('the chart: $path: $limit.reason', async (each)
 
 const probe = withChart('.', {
   'templates/probe.yaml':
-    'breaks: [{{ range .Values.global.calls }}{{ include "redisha.breaks" . | default "false" }},{{ end }}]',
+    'breaks: [{{ range .Values.global.calls }}' +
+    '{{ include "redisha.breaks" . | default "false" }},{{ end }}]',
 });
 
 test.each(HELMS)('%s judges all values around each limit as synth does', async (program) => {
@@ -167,3 +169,11 @@ test.each(HELMS)('%s judges all values around each limit as synth does', async (
     ),
   ).toEqual([]);
 });
+
+test.each(HELMS)(
+  '%s lint fails for a value that breaks a limit, with its hint',
+  async (program) => {
+    const { error } = await helm(['lint', CHART, '--set=members=2'], '', program);
+    expect(error).toContain('members: losing one of two');
+  },
+);

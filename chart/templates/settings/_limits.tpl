@@ -22,6 +22,8 @@ needed only for a value with a unit.
     {{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson $value) "${1}${3}***${2}" | abbrev 103 }}
     {{- if $limit.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
     {{- include "redisha.refuse" (list $path "" (printf "%s (got %s, allowed: %s)" $limit.reason $got $limit.allowed) $limit.fix) }}
+    {{- /* `helm lint` only logs a refusal. A missing template makes it fail. */}}
+    {{- include "a value is refused: see above" . }}
   {{- end }}
 {{- else if kindIs "slice" $value }}
   {{- range $index, $each := $value }}

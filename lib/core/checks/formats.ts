@@ -92,7 +92,7 @@ const reserveKeys = (noneOf: string[]) => ({
 const DIGEST = {
   pattern: `^${IMAGE_DIGEST}$`,
   reason: 'not a valid sha256 digest, so no node could pull the image',
-  allowed: 'a digest of sha256: and 64 lowercase hex digits',
+  allowed: 'as a digest, sha256: and 64 lowercase hex digits',
   fix: "copy the digest from the registry, including the 'sha256:' prefix",
 };
 
@@ -213,7 +213,7 @@ export const FORMATS: { readonly [name: string]: Format } = {
     },
   ],
 
-  labels: [LABEL_KEY, reserveKeys(STANDARD_LABELS), reserveKeys(OWN_KEYS), LABEL_VALUE],
+  labels: [LABEL_KEY, reserveKeys([...STANDARD_LABELS, ...OWN_KEYS]), LABEL_VALUE],
   annotations: [LABEL_KEY, reserveKeys(OWN_KEYS)],
   nodeLabels: [LABEL_KEY, LABEL_VALUE],
   peerLabels: [

@@ -59,8 +59,8 @@ export const CONNECTION_BYTES = 40 * 1024;
 /**
  * Resolves the `proxy` prop.
  *
- * @throws if the release has one member, HAProxy is too old, the memory
- * is too small for the connections, or the TLS settings cannot work with a proxy
+ * @throws if the release has one member, the memory is too small for the connections, or
+ * the TLS settings cannot work with a proxy
  */
 export function resolveProxy(
   release: SentinelRelease,
@@ -146,7 +146,7 @@ export function resolveProxy(
   };
   return {
     replicas,
-    image: release.pulled(proxyImage(props.image ?? HAPROXY)),
+    image: release.pulled(props.image ?? HAPROXY),
     maxConnections,
     metricsUseTls,
     originatesTls,
@@ -160,18 +160,4 @@ export function resolveProxy(
 /** The proxies, with their ports for writes and for reads. */
 export function proxyDestination(release: SentinelRelease): Destination {
   return { labels: release.proxyLabels, ports: [release.redisPort, release.proxyReplicasPort] };
-}
-
-/** Checks the version of a `haproxy` image with a version tag. */
-function proxyImage(image: string): string {
-  const [, major, minor] = /(?:^|\/)haproxy:(\d+)\.(\d+)/.exec(image) ?? [];
-  if (major !== undefined && (Number(major) < 3 || (major === '3' && Number(minor) < 2)))
-    refuse({
-      prop: 'proxy.image',
-      reason: 'the proxy configuration needs a newer HAProxy',
-      got: image,
-      allowed: 'HAProxy 3.2 or newer',
-      fix: `leave it out to use ${HAPROXY}`,
-    });
-  return image;
 }
