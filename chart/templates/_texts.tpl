@@ -10,11 +10,12 @@ Takes (list template values).
 {{/* Takes (list text values). */}}
 {{- define "redisha.fillSections" }}
 {{- $values := last . }}
-{{- with $tag := regexFind `\{\{[#^][^}]+\}\}` (first .) }}
+{{- if contains "{{/" (first .) }}
+  {{- $tag := regexFind `\{\{[#^/][^}]+\}\}` (first .) }}
   {{- $name := trimAll "{#^}" $tag }}
   {{- $opened := splitn $tag 2 (first $) }}
   {{- $closed := splitn (print "{{/" $name "}}") 2 $opened._1 }}
-  {{- if eq (len $closed) 1 }}{{ fail (print "a template does not close " $tag) }}{{ end }}
+  {{- if eq (len $closed) 1 }}{{ fail (print "a template has an unpaired " $tag) }}{{ end }}
   {{- $value := get $values $name }}
   {{- template "redisha.requireValue" (list $name $values) }}
   {{- template "redisha.fillValues" (list $opened._0 $values) }}
@@ -35,17 +36,26 @@ Takes (list template values).
 {{- end }}
 {{- end }}
 
-{{/* In one pass, because a value may itself contain braces. Takes (list text values). */}}
+{{/*
+In one pass, because a value may itself contain braces, and without a regular expression, which Helm
+would compile for each call. Takes (list text values).
+*/}}
 {{- define "redisha.fillValues" }}
 {{- $values := last . }}
-{{- $placeholder := `\{\{[^ {}][^{}]*\}\}` }}
-{{- $between := regexSplit $placeholder (first .) -1 }}
-{{- range $index, $tag := regexFindAll $placeholder (first .) -1 }}
-  {{- index $between $index }}
-  {{- $name := trimAll "{}" $tag }}
-  {{- if hasKey $values $name }}{{ get $values $name }}{{ else }}{{ template "redisha.calculate" (list $name $values) }}{{ end }}
+{{- $pieces := splitList "{{" (first .) }}
+{{- first $pieces }}
+{{- range rest $pieces }}
+  {{- $parts := splitn "}}" 2 . }}
+  {{- if hasKey $values $parts._0 }}
+    {{- get $values $parts._0 }}{{ $parts._1 }}
+  {{- else if hasPrefix " " . }}
+    {{- "{{" }}{{ . }}
+  {{- else if hasPrefix "{" . }}
+    {{- "{" }}{{ template "redisha.fillValues" (list (print "{" .) $values) }}
+  {{- else }}
+    {{- template "redisha.calculate" (list $parts._0 $values) }}{{ $parts._1 }}
+  {{- end }}
 {{- end }}
-{{- last $between }}
 {{- end }}
 
 {{/* Takes (list formula values). */}}
