@@ -51,7 +51,8 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisMemoryNearLimit',
     unless: ['evicts-any-key'],
     severity: 'warning',
-    expression: `max(${redis('redis_memory_used_bytes')} / ${redis('redis_memory_max_bytes')}) > 0.9`,
+    expression:
+      `max(${redis('redis_memory_used_bytes')} / ` + `${redis('redis_memory_max_bytes')}) > 0.9`,
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:

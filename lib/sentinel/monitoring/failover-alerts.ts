@@ -10,6 +10,7 @@ import { SENTINEL_ENDPOINT } from './metrics';
 const sentinel = serviceSeries('{{metrics-service}}', SENTINEL_ENDPOINT);
 const proxy = serviceSeries('{{proxy-metrics-service}}');
 
+const STATUS = sentinel('redis_sentinel_master_status');
 const MASTERS = `count(${redis('redis_instance_info', 'role="master"')})`;
 
 /** Alerts for the master and the Sentinels. */
@@ -40,7 +41,7 @@ export const FAILOVER_ALERTS: Alert[] = [
     name: 'RedisSentinelsDisagree',
     when: ['replicas'],
     severity: 'critical',
-    expression: `count(count by (master_address) (${sentinel('redis_sentinel_master_status')})) > 1`,
+    expression: `count(count by (master_address) (${STATUS})) > 1`,
     seconds: 120,
     summary: 'the Sentinels report {{ $value }} different masters',
     description: 'Some clients are sent to a member that rejects writes.',
