@@ -53,6 +53,7 @@ test('the tarball has every module, the docs, and nothing else', () => {
     .flatMap((file) => ['.js', '.d.ts'].map((end) => `build/${file.replace(/\.ts$/, end)}`));
   const files = sources
     .filter((file) => /(?<!\.schema)\.json$/.test(file))
+    .filter((file) => file !== 'data/generated/docs.json') // bundled with the command line
     .map((file) => `build/${file}`);
   const pages = ['docs', 'examples'].flatMap((from) =>
     readdirSync(join(root, from), { recursive: true, withFileTypes: true })
