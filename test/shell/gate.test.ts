@@ -28,6 +28,7 @@ writeFiles(
   {
     'bin/step': STEP,
     'bin/npm': '#!/bin/sh\nexec step npm "$@"\n',
+    'bin/node': '#!/bin/sh\nexec step node "$@"\n',
     '.ci/machine.sh': `${machine}stop_cluster() { true; }\n`,
   },
   0o755,

@@ -7,7 +7,7 @@ import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
 const TYPESCRIPT = new RegExp(
   `\\b(${TYPES.join('|')})\\b|\\bk8s\\.[A-Z]|cdk8s(?!-redis-ha)|\\w\\(\\)|\\bnew [A-Z]|` +
-    '\\b(the class|construct|undefined|props?|charts?)\\b|the result of',
+    '\\b(the class|construct|undefined|props?|(?<!-ha/)charts?)\\b|the result of',
 );
 
 /** What is wrong with the messages about a file. */
