@@ -169,12 +169,17 @@ Refuses a change to the installed release that a rolling update can't make. Take
     "REMOVED_PODS" (join " " $removed)
     "MIN_REPLICAS" $s.failover.minReplicas
     "SIZE" ($s.storage.claim).size
-    "CONFIRM" (printf "%sconfirmRevision=%d" (ternary "" (print $root.Chart.Name ".") $root.Chart.IsRoot) $root.Release.Revision)
+    "CONFIRM" (include "redisha.confirmation" $root)
   }}
     {{- $text = replace (print "@" $name "@") (toString $value) $text }}
   {{- end }}
   {{- fail $text }}
 {{- end }}
+{{- end }}
+
+{{/* The argument of --set that confirms this upgrade. Takes the chart's context. */}}
+{{- define "redisha.confirmation" }}
+{{- if not .Chart.IsRoot }}{{ .Chart.Name }}.{{ end }}confirmRevision={{ .Release.Revision }}
 {{- end }}
 
 {{/* Whether this Helm release owns an object. Takes (list $ object). */}}

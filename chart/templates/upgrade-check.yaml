@@ -7,6 +7,11 @@
   {{- $hasDescriptor := dig "template" "metadata" "annotations" "cdk8s-redis-ha/descriptor" "" .spec }}
   {{- if and $hasDescriptor (or (eq .metadata.name $s.name) $wasRenamed) }}
     {{- include "redisha.checkUpgrade" (list $ .) }}
+  {{- else if eq .metadata.name $s.name }}
+    {{- /* No confirmation helps: Helm would change the Services, and then fail on the selector. */}}
+    {{- $fix := printf "set another name. To keep the clients' address, also set services.master.name: %s, which needs proxy: {} or members: 1" $s.name }}
+    {{- include "redisha.refuse" (list "name" $s.name "a StatefulSet that this chart did not make has this name [name-taken]" $fix) }}
   {{- end }}
 {{- end }}
+{{- include "redisha.checkSwap" $ }}
 {{- end }}

@@ -8,7 +8,7 @@ import { type Outcome, template } from './helm';
 // kinds that the chart looks up. Helm 4 also wants the version, and every kind that is rendered.
 
 const KINDS: { readonly [apiVersion: string]: string[] } = {
-  v1: ['ConfigMap', 'Pod', 'Secret', 'Service', 'ServiceAccount'],
+  v1: ['ConfigMap', 'PersistentVolumeClaim', 'Pod', 'Secret', 'Service', 'ServiceAccount'],
   'apps/v1': ['Deployment', 'StatefulSet'],
   'networking.k8s.io/v1': ['NetworkPolicy'],
   'policy/v1': ['PodDisruptionBudget'],
@@ -58,7 +58,7 @@ function answer(path: string, objects: readonly Json[], forbidden?: string): Jso
 export async function templateOn(
   objects: readonly Json[],
   values: Json,
-  { program, forbidden }: { program: string; forbidden?: string },
+  { program, chart, forbidden }: { program: string; chart?: string; forbidden?: string },
 ): Promise<Outcome> {
   const server = createServer(({ url = '' }, response) => {
     const body = answer(url.split('?')[0], objects, forbidden);
@@ -74,5 +74,5 @@ export async function templateOn(
     '--kubeconfig=/dev/null',
     `--kube-apiserver=http://127.0.0.1:${(server.address() as AddressInfo).port}`,
   ];
-  return template(values, { flags, program }).finally(() => server.close());
+  return template(values, { chart, flags, program }).finally(() => server.close());
 }
