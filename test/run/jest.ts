@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { join, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import type { JestPart } from './parts';
 
 export const root = join(__dirname, '..', '..');
@@ -10,6 +10,8 @@ export const root = join(__dirname, '..', '..');
 export interface Result {
   readonly passed: number;
   readonly failed: number;
+  /** The files with a failed test. */
+  readonly failedFiles?: readonly string[];
   /** What this machine could not run, and why. */
   readonly notRun: readonly string[];
 }
@@ -19,7 +21,11 @@ interface Report {
   readonly numPassedTests: number;
   readonly numFailedTests: number;
   readonly numRuntimeErrorTestSuites: number;
-  readonly testResults: { assertionResults: { status: string; fullName: string }[] }[];
+  readonly testResults: {
+    name: string;
+    status: string;
+    assertionResults: { status: string; fullName: string }[];
+  }[];
 }
 
 export function listTestFiles(): string[] {
@@ -58,6 +64,9 @@ export async function runJest(
     return {
       passed: report.numPassedTests,
       failed: Math.max(failed, code === 0 && report.numPassedTests > 0 ? 0 : 1),
+      failedFiles: report.testResults
+        .filter(({ status }) => status === 'failed')
+        .map(({ name }) => relative(root, name)),
       notRun: report.testResults
         .flatMap(({ assertionResults }) => assertionResults)
         .filter(

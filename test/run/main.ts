@@ -90,6 +90,8 @@ async function main(): Promise<void> {
   const notRun = results.flatMap((result) => result.notRun);
   if (notRun.length > 0)
     console.log(['\nCould not run on this machine:', ...notRun].join('\n  - '));
+  const failedFiles = results.flatMap((result) => result.failedFiles ?? []);
+  if (failedFiles.length > 0) console.log(['\nFailed:', ...failedFiles].join('\n  - '));
   const unexcused = notRun.filter(
     (why) => isStrict && !(values.excuse && why.includes(values.excuse)),
   );
