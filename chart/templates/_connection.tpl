@@ -32,7 +32,7 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 - { name: {{ $prefix }}SENTINEL_MASTER, value: {{ quote $s.masterName }} }
 - { name: {{ $prefix }}SENTINEL_NODES, value: {{ join "," $sentinels | quote }} }
 {{- else if and (eq $style "proxy") $s.proxy -}}
-- { name: {{ $prefix }}HOST, value: {{ $s.name }}-master{{ $domain }} }
+- { name: {{ $prefix }}HOST, value: {{ $s.services.master.name }}{{ $domain }} }
 - { name: {{ $prefix }}PORT, value: "6379" }
 - { name: {{ $prefix }}REPLICAS_HOST, value: {{ $s.name }}-replicas{{ $domain }} }
 - { name: {{ $prefix }}REPLICAS_PORT, value: "6379" }
@@ -64,7 +64,7 @@ For a parent chart: the variables with which a container connects, as a YAML lis
 - name: {{ $prefix }}URL
   value: "redis{{ if $hasTls }}s{{ end }}://
   {{- with $login }}{{ if $s.auth.users }}{{ .name }}{{ end }}:$({{ $prefix }}PASSWORD)@{{ end }}
-  {{- $s.name }}-master{{ $domain }}:6379"
+  {{- $s.services.master.name }}{{ $domain }}:6379"
 {{- end }}
 {{- end }}
 

@@ -10,14 +10,18 @@
 {{- toYaml $labels }}
 {{- end }}
 
-{{/* Takes (list settings name component), and optionally (dict labels annotations). */}}
+{{/*
+Takes (list settings name component), and optionally (dict labels annotations namespace). In another
+namespace, the name begins with the release's.
+*/}}
 {{- define "redisha.metadata" }}
 {{- $s := first . }}
 {{- $own := slice . 3 | first | default dict }}
+{{- $namespace := $own.namespace | default $s.namespace }}
 {{- $annotations := deepCopy $s.annotations }}
 {{- include "redisha.add" (list $annotations ($own.annotations | default dict)) -}}
-name: {{ index . 1 | quote }}
-namespace: {{ quote $s.namespace }}
+name: "{{ if ne $namespace $s.namespace }}{{ $s.namespace }}-{{ end }}{{ index . 1 }}"
+namespace: {{ quote $namespace }}
 labels: {{- include "redisha.labels" (list $s (index . 2) $own.labels) | nindent 2 }}
 {{- with $annotations }}
 annotations: {{- toYaml . | nindent 2 }}

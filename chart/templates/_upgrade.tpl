@@ -10,6 +10,8 @@ the StatefulSet. Takes the chart's context.
 {{- range list "flushall" "flushdb" }}
   {{- if hasKey $.settings.directives (print "rename-command " .) }}{{ $disabled = append $disabled . }}{{ end }}
 {{- end }}
+{{- $modules := list }}
+{{- range .modules }}{{ $modules = append $modules (base .) }}{{ end }}
 {{- $claim := .storage.claim | default dict }}
 {{- dict
   "alias" $.Chart.Name
@@ -23,12 +25,13 @@ the StatefulSet. Takes the chart's context.
   "isDurable" .isDurable
   "databases" (get .directives "databases" | default "16" | atoi)
   "disabled" $disabled
+  "modules" $modules
   "room" (sub .memory.maxmemory (ternary .memory.backlog 0 .hasReplicas))
   "size" (include "redisha.bytes" $claim.size | int64)
   "volume" (pick $claim "storageClassName" "accessModes")
   "runAsUser" (.pod.ids.runAsUser | default 0)
   "network" (list .policy .services | toJson | sha256sum | trunc 8)
-  "pods" (list .configMap .engine.image .resources .pod .placement .labels .annotations .auth.passwords .tls .metrics.exporters .metrics.tls .storage.emptyDir | toJson | sha256sum | trunc 8)
+  "pods" (list .configMap .engine.image (and .metrics.exporters .images.exporter) .resources .pod .placement .labels .annotations .auth.passwords .tls .metrics.exporters .metrics.tls .storage.emptyDir | toJson | sha256sum | trunc 8)
 | toJson }}
 {{- end }}
 {{- end }}
@@ -87,6 +90,8 @@ where a side is a descriptor together with its state.
   "engine-hincrbyfloat" (and $reads (ne $lines.old.isRedis8 $lines.new.isRedis8) (or $lines.old.isRedis8 $resumes))
 }}
 
+{{- $unloads := false }}
+{{- range $old.modules }}{{ $unloads = or $unloads (not (has . $new.modules)) }}{{ end }}
 {{- $isSingle := eq (int $new.group.members) 1 }}
 {{- $scales := ne $old.group.members $new.group.members }}
 {{- $replays := and $old.isDurable (eq $old.persistence "aof") $differs.persistence (not $isSingle) (has true (values $history)) }}
@@ -106,6 +111,7 @@ where a side is a descriptor together with its state.
   "persistence-off" (and $differs.persistence (eq $new.persistence "none"))
   "volatile" (and (not $new.isDurable) (or $restartsAll (and $isSingle $differs.pods)))
   "engine-unreadable" (not $reads)
+  "remove-module" $unloads
   "fewer-members" (lt $new.group.members $old.group.members)
   "combined" (gt (list $scales $differs.persistence $restartsAll $replays | compact | len) 1)
   "larger-volumes" (and $old.size (gt $new.size $old.size))

@@ -2,7 +2,7 @@
 {{- with $s := .settings }}
 {{- if .tls.issuerRef }}
 {{- $hosts := concat (list .name) .memberNames (list (print .name "-headless") (print .name "-metrics")) }}
-{{- range $role, $_ := omit .services "client" }}{{ $hosts = append $hosts (print $s.name "-" $role) }}{{ end }}
+{{- range omit .services "client" }}{{ $hosts = append $hosts .name }}{{ end }}
 {{- if .proxy }}{{ $hosts = append $hosts (print .name "-proxy-metrics") }}{{ end }}
 {{- range .memberNames }}{{ $hosts = append $hosts (print . "." $s.name "-headless") }}{{ end }}
 {{- $names := list }}

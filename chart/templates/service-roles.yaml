@@ -6,11 +6,18 @@
 ---
 apiVersion: v1
 kind: Service
-metadata: {{- include "redisha.metadata" (list $s (print $s.name "-" $role) $component $service) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (list $s .name $component $service) | nindent 2 }}
 spec:
-  {{- with omit $service "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with omit $service "name" "nodePort" "labels" "annotations" }}{{ toYaml . | nindent 2 }}{{ end }}
   selector: {{- get $s.selectors $component | toYaml | nindent 4 }}
   ports:
-    - { name: tcp-redis, port: 6379, targetPort: tcp-{{ empty $s.proxy | ternary "redis" $role }}, protocol: TCP, appProtocol: tcp }
+    - name: tcp-redis
+      port: 6379
+      targetPort: tcp-{{ empty $s.proxy | ternary "redis" $role }}
+      protocol: TCP
+      appProtocol: tcp
+      {{- with .nodePort }}
+      nodePort: {{ . }}
+      {{- end }}
 {{- end }}
 {{- end }}

@@ -27,7 +27,11 @@ spec:
           image: {{ .engine.image }}
           command: [sh, /etc/redis/init.sh]
           {{- include "redisha.containerDefaults" . | nindent 10 }}
-          env: {{- include "redisha.identityEnv" . | nindent 12 }}
+          env:
+            {{- include "redisha.identityEnv" . | nindent 12 }}
+            {{- range .pod.env }}
+            - {{ toJson . }}
+            {{- end }}
           ports:
             - { name: tcp-redis, containerPort: 6379 }
           resources: {{- toYaml .resources.redis | nindent 12 }}
@@ -36,6 +40,7 @@ spec:
             - { name: data, mountPath: /data }
             - { name: run, mountPath: /run/redis, subPath: redis }
             {{- include "redisha.secretMounts" . | indent 12 }}
+            {{- with .pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
           startupProbe:
             exec: { command: [sh, /etc/redis/ready.sh] }
             periodSeconds: 1
@@ -81,7 +86,7 @@ spec:
         {{- range .metrics.exporters }}
         - name: {{ .name }}
           image: {{ $s.images.exporter }}
-          args: [--disable-scrape-endpoint]
+          args: [--disable-scrape-endpoint{{ range .args }}, {{ toJson . }}{{ end }}]
           {{- include "redisha.containerDefaults" $s | nindent 10 }}
           env:
             - { name: REDIS_ADDR, value: "redis{{ if $s.tls }}s{{ end }}://127.0.0.1:{{ .serverPort }}" }
@@ -104,12 +109,18 @@ spec:
             - { name: REDIS_EXPORTER_TLS_SERVER_CERT_FILE, value: /run/tls/tls.crt }
             - { name: REDIS_EXPORTER_TLS_SERVER_KEY_FILE, value: /run/tls/tls.key }
             {{- end }}
+            {{- range .env }}
+            - {{ toJson . }}
+            {{- end }}
           ports:
             - { name: {{ .endpoint }}, containerPort: {{ .port }} }
           resources: {{- toYaml $s.resources.exporter | nindent 12 }}
-          {{- if $s.tls }}
+          {{- if or $s.tls .volumeMounts }}
           volumeMounts:
+            {{- if $s.tls }}
             - { name: tls, mountPath: /run/tls, readOnly: true }
+            {{- end }}
+            {{- with .volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- end }}
           livenessProbe:
             httpGet: { path: /health, port: {{ .endpoint }}{{ if $s.metrics.tls }}, scheme: HTTPS{{ end }} }
@@ -130,6 +141,7 @@ spec:
         {{- end }}
         {{- with .auth.passwords }}{{ include "redisha.passwordVolume" . | nindent 8 }}{{ end }}
         {{- with .tls }}{{ include "redisha.tlsVolume" . | nindent 8 }}{{ end }}
+        {{- with .pod.volumes }}{{ toYaml . | nindent 8 }}{{ end }}
   {{- with .storage.claim }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .retentionWhenDeleted | default "Retain" }}

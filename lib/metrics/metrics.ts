@@ -78,8 +78,14 @@ const OWN_OPTIONS: OptionRule = {
   reserved: true,
 };
 
+/** The rules for the names in `metrics.env`, and for `metrics.args`. */
+export const OPTION_RULES = {
+  env: [LOGIN_OPTIONS],
+  args: [LOGIN_OPTIONS, VARIABLE_OPTIONS, OWN_OPTIONS],
+};
+
 /** `redis.addr` maps to REDIS_ADDR, and `config-command` to REDIS_EXPORTER_CONFIG_COMMAND. */
-const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
+export const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
   `${option.startsWith('redis.') ? '' : 'REDIS_EXPORTER_'}${option}`
     .toUpperCase()
     .replaceAll(/[-.]/g, '_'),
@@ -122,13 +128,9 @@ export function resolveCommonMetrics(
   }
   const env = props.env ?? [];
   checkNames('metrics.env', 'variable', env, RESERVED_ENV);
-  refuseOption(
-    'metrics.env',
-    env.map(({ name }) => name),
-    LOGIN_OPTIONS,
-  );
-  for (const rule of [LOGIN_OPTIONS, VARIABLE_OPTIONS, OWN_OPTIONS])
-    refuseOption('metrics.args', props.args ?? [], rule);
+  const names = env.map(({ name }) => name);
+  for (const rule of OPTION_RULES.env) refuseOption('metrics.env', names, rule);
+  for (const rule of OPTION_RULES.args) refuseOption('metrics.args', props.args ?? [], rule);
   const redisExporter: Exporter = {
     name: 'exporter',
     endpoint: REDIS_ENDPOINT,

@@ -21,6 +21,7 @@ const RELEASES: Json[] = [
     metrics: { sentinel: true },
     services: { client: balanced, master: balanced, replicas: balanced },
   },
+  { members: 1 },
   { engine: { redis: { version: '7.0' } }, storage: { emptyDir: { sizeLimit: '900Mi' } } },
 ];
 
@@ -81,6 +82,7 @@ test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) 
 const OWN_SAMPLES: Json = {
   enabled: false,
   fullnameOverride: 'other',
+  nameOverride: 'other',
   global: { imageRegistry: 'example.com' },
   kind: 'RedisCluster',
   namespace: 'other',

@@ -94,7 +94,7 @@ test.concurrent.each(mutants)('valid values, except that $title', ({ values }) =
 );
 
 test.concurrent.each([
-  [{ modules: ['JSON'] }, /modules: the chart does not have .*`cdk8s-redis-ha apply`/],
+  [{ standby: {} }, /standby: the chart does not have .*`cdk8s-redis-ha apply`/],
   [{ pod: { sidecars: [] } }, /pod\.sidecars: the chart does not have/],
   [{ kind: 'RedisCluster' }, /kind: .*for shards/],
   [{ architecture: 'replication' }, /architecture: unknown key.*another chart/],

@@ -26,8 +26,12 @@ const tls = (clientAuthentication: string, secret = 'tls') => ({
 });
 const users = (...list: object[]) => ({ auth: { acl: { users: list } } });
 const redis = (version: string) => ({ engine: { redis: version } });
+const custom = (family: string, version: string) => ({
+  engine: { fromImage: { image: `example.com/server:${version}`, family, version } },
+});
 const OPEN = { auth: { none: {} } };
 const CACHE = { storage: { emptyDir: {} } };
+const SINGLE = { ...CACHE, members: 1 };
 const SNAPSHOTS = { appendonly: false, save: '60 1' };
 const ORIGINATE = { ...tls('REQUIRED'), proxy: { tls: 'originate' } };
 
@@ -71,6 +75,22 @@ const PAIRS: [Json, Json][] = [
   [{}, redis('7.4')],
   [{}, { engine: { valkey: '9.1' } }],
   [redis('7.2'), { engine: { valkey: '8.1' } }],
+  [{}, custom('redis', '8.2.11')],
+  [{}, custom('redis', '7.4')],
+  [custom('redis', '7.2'), custom('valkey', '8.1')],
+  [{ modules: ['JSON'] }, { modules: ['BLOOM', 'JSON'] }],
+  [{ modules: ['JSON'] }, { redisConfig: { loadmodule: '/opt/rejson.so' } }],
+  [{}, { redisConfig: { loadmodule: '/opt/own.so an-argument' } }],
+  [{ proxy: {} }, { proxy: { image: 'example.com/haproxy:3.2' } }],
+  ...[
+    custom('redis', '8.2.11'),
+    { metrics: { image: 'example.com/exporter:v1.86.0' } },
+    { metrics: { args: ['--debug'] } },
+    { metrics: { serviceMonitor: { namespace: 'monitoring' } } },
+    { pod: { env: [{ name: 'TZ', value: 'UTC' }] } },
+    { pod: { volumes: [{ name: 'more', emptyDir: {} }] } },
+    { services: { master: { name: 'writes', type: 'NodePort', nodePort: 30379 } } },
+  ].map((more): [Json, Json] => [SINGLE, { ...SINGLE, ...more }]),
   [{}, { members: 5 }],
   [{}, { members: 5, masterName: 'other' }],
   [claim('8Gi'), claim('16Gi')],
@@ -90,7 +110,7 @@ const UNCHECKED = {
   'it does not know the size of the data': 'memory-below-data encodings',
   'the API server refuses it': 'load-balancer-class',
   'no values make this change':
-    'kind remove-module stop-deletes-volumes add-restore job ip-family missing-members selector ' +
+    'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +
     'fewer-members-with-source add-source other-source end-migration end-standby',
 };
 const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));

@@ -7,7 +7,7 @@
 import type { SchemaObject as Schema } from 'ajv';
 import { toJson } from '../json';
 import { read } from '../repository';
-import { CHART_KEYS, TYPES } from './subset';
+import { CHART_KEYS, PASSWORD, TYPES } from './subset';
 
 /** In Helm, null unsets a value. */
 const orNull = ({ description, ...schema }: Schema) => ({
@@ -52,6 +52,7 @@ export function renderSchema() {
 
   const { properties } = convert(release.else, 'RedisProps');
   const { description } = CHART_KEYS.fullnameOverride;
+  const { Auth, SecretFormat } = definitions;
   return toJson({
     $schema: release.$schema,
     $comment: release.$comment,
@@ -61,6 +62,11 @@ export function renderSchema() {
       ...mapValues<Schema>(CHART_KEYS, orNull),
       fullnameOverride: { ...properties.name, description },
     },
-    definitions,
+    definitions: {
+      ...definitions,
+      Auth: { ...Auth, properties: { ...Auth.properties, password: orNull(PASSWORD) } },
+      // The name of a Secret may be a template.
+      SecretFormat: { if: { pattern: '[{][{]' }, else: SecretFormat },
+    },
   });
 }

@@ -7,23 +7,17 @@ type Table<T> = { readonly [name: string]: T };
 
 /** Fields by their type. A choice's arguments are a type of their own, such as `Auth.acl`. */
 export const LEFT_OUT: Table<string> = {
-  RedisProps: 'modules restore copy verification migration standby',
-  Engine: 'fromImage',
+  RedisProps: 'restore copy verification migration standby',
   AclAccess: 'commands',
-  RedisPodProps: 'env volumes volumeMounts initContainers sidecars',
+  RedisPodProps: 'initContainers sidecars',
   RedisContainerResources: 'ephemeralStorageRequest ephemeralStorageLimit',
-  MetricsProps: 'image env args volumeMounts readableKeys',
-  ServiceMonitorProps: 'namespace scrapeTimeout honorLabels relabelings metricRelabelings',
-  AlertsProps: 'namespace format',
-  DashboardProps: 'namespace',
+  MetricsProps: 'readableKeys',
+  AlertsProps: 'format',
   RedisNetworkPolicyProps: 'allowTo',
   Peer: 'podsInNamespaces',
   'Peer.of': 'ipBlock',
-  ProxyProps: 'image',
   ServicesProps: 'ipFamilies ipFamilyPolicy',
-  RedisServiceProps: 'nodePort',
-  MasterServiceProps: 'name nodePort',
-  BackupProps: 'image resources rcloneResources scratchVolume pushgateway serviceAccountName',
+  BackupProps: 'resources rcloneResources scratchVolume pushgateway serviceAccountName',
   'BackupStore.s3': 'roleArn caSecret',
 };
 
@@ -31,9 +25,6 @@ export const LEFT_OUT: Table<string> = {
 export const ALTERNATIVES: Table<string> = {
   'RedisProps.restore': 'run `cdk8s-redis-ha restore` after the install',
   'RedisProps.verification': 'run `helm test`',
-  'Engine.fromImage': 'set imageRegistry for a mirror',
-  'MetricsProps.image': 'set imageRegistry for a mirror',
-  'ProxyProps.image': 'set imageRegistry for a mirror',
   'Peer.podsInNamespaces': 'write `of` with a namespaceSelector',
   'Peer.of.ipBlock': 'write `addresses`',
   'RedisNetworkPolicyProps.allowTo': 'add a NetworkPolicy of your own',
@@ -77,11 +68,18 @@ export const CHART_KEYS = {
     default: true,
   },
   fullnameOverride: { type: 'string', description: 'The same as `name`.' },
+  nameOverride: {
+    type: 'string',
+    description:
+      "Makes the default of `name` the Helm release's name, a dash and this text. As in other " +
+      "charts, a Helm release's name that contains the text is used alone.",
+  },
   global: {
     type: 'object',
     description:
-      'The chart reads `global.imageRegistry` and `global.imagePullSecrets`, unless ' +
-      '`imageRegistry` or `pod.imagePullSecrets` is set.',
+      'Its `imageRegistry`, `imagePullSecrets`, and `storageClass` or `defaultStorageClass` are ' +
+      "defaults for the chart's own settings. Its `redis.password` or `valkey.password` must be " +
+      "the release's password.",
   },
   confirmRevision: {
     type: 'integer',
@@ -94,6 +92,14 @@ export const CHART_KEYS = {
     type: 'string',
     description: 'If set, as by `import`, it must be the namespace of the Helm release.',
   },
+};
+
+/** `auth.password`, which only a values file has: the library's manifests contain no password. */
+export const PASSWORD = {
+  type: 'string',
+  description:
+    'The password to use instead of a generated one, for anyone who can read the values to see. ' +
+    'An upgrade cannot change it: see docs/how-to/rotate-passwords.md.',
 };
 
 export const TYPES = collectTypes('RedisProps');

@@ -4,10 +4,11 @@ import { inYaml } from '../../cli/release-file/notation';
 import type { Limit } from '../../data/limit';
 import { CLASSES, ENUMS, LIMITS } from '../../data/props';
 import { SERVERS } from '../../data/servers';
-import { AclAccess, Engine } from '../../lib';
+import { AclAccess, Engine, RedisModule } from '../../lib';
 import * as core from '../../lib/core';
 import { readFormat, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
+import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/metrics';
 import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
@@ -17,7 +18,9 @@ import { POD_SPEC_FIELDS, type Reservation } from '../../lib/server';
 import { OPTIONAL_COMMANDS } from '../../lib/server/configuration/disabled-commands';
 import { checkSafe } from '../../lib/server/configuration/unsafe';
 import { closestLines } from '../../lib/server/engine/capabilities';
+import { moduleFiles, PREFIXES } from '../../lib/server/engine/modules';
 import { DIRECTIVES, LINES, VULNERABILITIES } from '../../lib/server/engine/versions';
+import { RESERVED_PATHS } from '../../lib/server/pods/mounts';
 import { EXPORTER_RESOURCES } from '../../lib/server/pods/resources';
 import { SHARED_SCRIPTS } from '../../lib/server/scripts/files';
 import { OPTION_WORDS } from '../../lib/server/security/commands';
@@ -106,6 +109,7 @@ function describeEngines() {
       lacks: Object.keys(DIRECTIVES).filter((directive) => !engine._knows(directive)),
       hasSetInfo: clientInfoCommands(engine).length > 0,
       hasModules: lines.some(({ moduleCommands }) => moduleCommands.size > 0),
+      bundlesModules: engine._hasModules,
       reads: all.filter((other) => engine.canRead(create(other))),
     };
   });
@@ -209,6 +213,20 @@ export const describeDirectives = () => ({
   optionalCommands: OPTIONAL_COMMANDS,
 });
 
+/** A regular expression in the syntax of Go. */
+const toPattern = ({ ignoreCase, source }: RegExp) => `${ignoreCase ? '(?i)' : ''}${source}`;
+
+function describeModules() {
+  const entries = Object.values(RedisModule).map((name) => {
+    const [file] = moduleFiles(Engine.redis(NEWER), [name]);
+    return [name, { file, directives: toPattern(PREFIXES[name]) }];
+  });
+  return Object.fromEntries(entries);
+}
+
+const describeOptions = (rules: typeof OPTION_RULES.args) =>
+  rules.map(({ pattern, reason, fix }) => ({ pattern: toPattern(pattern), reason, fix }));
+
 export const describeFacts = () => ({
   images: core.IMAGES,
   engines: describeEngines(),
@@ -226,6 +244,13 @@ export const describeFacts = () => ({
   connectRules: allowCommands(CONNECT),
   exporterRules: exporterRules([]),
   podSpecFields: POD_SPEC_FIELDS,
+  reservedPaths: RESERVED_PATHS,
+  modules: describeModules(),
+  exporter: {
+    reservedEnv: RESERVED_ENV,
+    env: describeOptions(OPTION_RULES.env),
+    args: describeOptions(OPTION_RULES.args),
+  },
   optionWords: OPTION_WORDS,
   allChannels: APPLICATION_CHANNELS,
   helloChannel: HELLO_CHANNEL,

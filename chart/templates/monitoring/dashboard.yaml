@@ -1,7 +1,7 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
 {{- if .metrics.dashboard }}
-{{- $own := dict "labels" (dict "grafana_dashboard" "1") "annotations" dict }}
+{{- $own := dict "labels" (dict "grafana_dashboard" "1") "annotations" dict "namespace" .metrics.dashboard.namespace }}
 {{- include "redisha.add" (list $own.labels (.metrics.dashboard.labels | default dict)) }}
 {{- with .metrics.dashboard.folder }}{{ $_ := set $own.annotations "grafana_folder" . }}{{ end }}
 {{- $uid := printf "cdk8s-redis-ha %s/%s" .namespace .name | sha256sum | trunc 32 }}

@@ -23,7 +23,7 @@
   "standby" false
   "proxy" .proxy
   "proxy-metrics-service" (print .name "-proxy-metrics")
-  "master-service" (print .name "-master")
+  "master-service" (.services.master).name
 }}
 {{- $subject := print .namespace "/" .name }}
 {{- $labels := merge (dict "namespace" .namespace "release" .name) (.metrics.alerts.alertLabels | default dict) | toYaml | nindent 12 }}

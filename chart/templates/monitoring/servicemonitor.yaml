@@ -1,19 +1,24 @@
 {{- include "redisha.resolve" . }}
 {{- with $s := .settings }}
 {{- if .metrics.serviceMonitor }}
-{{- $interval := .metrics.interval }}
+{{- $given := .metrics.serviceMonitor }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-metadata: {{- include "redisha.metadata" (list . .name "database" .metrics.serviceMonitor) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (list . .name "database" $given) | nindent 2 }}
 spec:
+  {{- if ne ($given.namespace | default .namespace) .namespace }}
+  namespaceSelector:
+    matchNames: [{{ quote .namespace }}]
+  {{- end }}
   selector:
     matchLabels:
       cdk8s-redis-ha/metrics-of: {{ quote .name }}
   endpoints:
     {{- range .metrics.exporters }}
     - port: {{ .endpoint }}
-      interval: {{ $interval }}
-      scrapeTimeout: {{ lt (include "redisha.milliseconds" $interval | int) 10000 | ternary $interval "10s" }}
+      interval: {{ $s.metrics.interval }}
+      scrapeTimeout: {{ $s.metrics.scrapeTimeout }}
+      {{- with pick $given "honorLabels" "relabelings" }}{{ toYaml . | nindent 6 }}{{ end }}
       {{- if $s.metrics.tls }}
       scheme: https
       tlsConfig:
@@ -26,6 +31,9 @@ spec:
         - sourceLabels: [__name__]
           regex: redis_(up|sentinel_.+|acl_access_denied_auth_total|start_time_seconds)
           action: keep
+        {{- with $given.metricRelabelings }}{{ toYaml . | nindent 8 }}{{ end }}
+      {{- else }}
+      {{- with pick $given "metricRelabelings" }}{{ toYaml . | nindent 6 }}{{ end }}
       {{- end }}
     {{- end }}
 {{- end }}

@@ -11,15 +11,16 @@
   {{- end }}
 {{- end }}
 
-{{- $lines := dict }}
+{{- $loads := list }}
+{{- range .v.modules }}{{ $loads = append $loads (print "loadmodule " (get $.facts.modules .).file) }}{{ end }}
+{{- $lines := dict "redisConfig" $loads "sentinelConfig" list }}
 {{- $given := dict }}
 {{- range $config := list "redisConfig" "sentinelConfig" }}
-  {{- $_ := set $lines $config list }}
   {{- $_ := set $given $config dict }}
   {{- range $key, $value := get $.v $config | default dict }}
     {{- $directive := dict "path" (printf "%s['%s']" $config $key) "key" $key "value" $value "inSentinel" (eq $config "sentinelConfig") }}
     {{- include "redisha.parseDirective" $directive }}
-    {{- include "redisha.checkDirective" (dict "directive" $directive "table" $table "s" $.s) }}
+    {{- include "redisha.checkDirective" (dict "directive" $directive "table" $table "s" $.s "facts" $.facts) }}
     {{- if hasKey (get $given $config) $directive.setting }}
       {{- include "redisha.refuse" (list $directive.path "" (print "another key also sets " $directive.setting) "remove one of them") }}
     {{- end }}
@@ -47,8 +48,8 @@
   {{- include "redisha.refuse" (list "redisConfig['client-output-buffer-limit replica']" 0 "must be a limit above 0, because it counts toward the memory budget" "leave it out") }}
 {{- else if and (not $data.appendOnly) (not $data.snapshots) (eq (get $redis "rdb-del-sync-files") "no") }}
   {{- include "redisha.refuse" (list "redisConfig['rdb-del-sync-files']" "no" "persistence is off, so a restarted member would load outdated data" "leave it out") }}
-{{- else if and $data.appendOnly .s.engine.hasModules (eq (get $redis "aof-use-rdb-preamble") "no") }}
-  {{- include "redisha.refuse" (list "redisConfig['aof-use-rdb-preamble']" "no" "with vector sets, a rewrite of the append-only file could fail" "leave it out") }}
+{{- else if and $data.appendOnly (or .s.modules .s.engine.hasModules) (eq (get $redis "aof-use-rdb-preamble") "no") }}
+  {{- include "redisha.refuse" (list "redisConfig['aof-use-rdb-preamble']" "no" "with modules or vector sets, a rewrite of the append-only file could fail" "leave it out") }}
 {{- end }}
 {{- include "redisha.add" (list .s (dict "maxmemoryPolicy" $policy "data" $data "directives" $redis "addedLines" $lines)) }}
 {{- end }}
@@ -80,7 +81,7 @@ setting (the name, and the first argument if the directive may be repeated), arg
 {{- range regexFindAll $argument $text -1 }}
   {{- $args = append $args (regexReplaceAll `^["'](.*)["']$` . "${1}") }}
 {{- end }}
-{{- $isRepeatable := has $name (list "client-output-buffer-limit" "rename-command") }}
+{{- $isRepeatable := has $name (list "client-output-buffer-limit" "loadmodule" "rename-command") }}
 {{- include "redisha.add" (list . (dict
   "name" $name
   "text" $text
@@ -91,7 +92,7 @@ setting (the name, and the first argument if the directive may be repeated), arg
 )) }}
 {{- end }}
 
-{{/* Takes (dict directive table s). */}}
+{{/* Takes (dict directive table s facts). */}}
 {{- define "redisha.checkDirective" }}
 {{- $table := .table }}
 {{- $engine := .s.engine }}
@@ -103,13 +104,12 @@ setting (the name, and the first argument if the directive may be repeated), arg
   {{- end }}
 {{- end }}
 
-{{- if eq .name "loadmodule" }}
-  {{- include "redisha.refuse" (list .path "" "the chart does not load modules" "install these values as a release file, with `cdk8s-redis-ha apply`") }}
-{{- else if eq .name "rename-command" }}
+{{- $isOfModule := and (not .inSentinel) (include "redisha.isModuleDirective" (list $.s.modules $.facts.modules .name)) }}
+{{- if eq .name "rename-command" }}
   {{- if not (and (has (first .args | upper) $table.optionalCommands) (eq (toJson (rest .args)) `[""]`)) }}
     {{- include "redisha.refuse" (list .path .text (print "can only disable " (join ", " $table.optionalCommands)) "write it like 'rename-command KEYS': '', or use ACL users") }}
   {{- end }}
-{{- else }}
+{{- else if not (or $isOfModule (eq .name "loadmodule")) }}
   {{- /* A version that was not probed lies between two that were, and one of them must accept it. */}}
   {{- $forms := list }}
   {{- range $group := $table.groups }}

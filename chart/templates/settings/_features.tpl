@@ -12,7 +12,11 @@
 {{- $port := $given.port | default 9121 }}
 {{- $sentinelPort := $given.sentinelPort | default 9122 }}
 {{- $ports := concat (list 6379 26379 $port) (ternary (list $sentinelPort) list $hasSentinel) | toStrings }}
-{{- $interval := ($metrics.serviceMonitor).interval | default "30s" }}
+{{- $timeout := ($metrics.serviceMonitor).scrapeTimeout }}
+{{- $timeoutMs := include "redisha.milliseconds" $timeout | int64 }}
+{{- $interval := ($metrics.serviceMonitor).interval | default (gt $timeoutMs 30000 | ternary $timeout "30s") }}
+{{- $intervalMs := include "redisha.milliseconds" $interval | int64 }}
+{{- $_ := set $metrics "scrapeTimeout" ($timeout | default (lt $intervalMs 10000 | ternary $interval "10s")) }}
 {{- $scrape := include "redisha.milliseconds" (($metrics.alerts).scrapeInterval | default $interval) | int64 }}
 
 {{- if and $given.tls (not .s.tls) }}
@@ -23,12 +27,15 @@
   {{- include "redisha.refuse" (list "metrics.sentinelPort" $sentinelPort "there is no Sentinel exporter" "set metrics.sentinel: true, or leave it out") }}
 {{- else if ne (len $ports) (len (uniq $ports)) }}
   {{- include "redisha.refuse" (list "metrics.port" $ports "two containers of a pod would listen on one port" "use another port") }}
+{{- else if gt $timeoutMs $intervalMs }}
+  {{- include "redisha.refuse" (list "metrics.serviceMonitor.scrapeTimeout" $timeout (printf "longer than the interval of %s, which Prometheus does not accept" $interval) "lower it, or raise the interval") }}
 {{- else if and $metrics.alerts (gt $scrape 120000) }}
   {{- include "redisha.refuse" (list "metrics.alerts" "" "the scrape interval is above 2m, so Prometheus could treat samples as stale" "use 30s") }}
 {{- end }}
 
 {{- if dig "enabled" true $given }}
   {{- $exporters := list (dict "name" "exporter" "endpoint" "http-metrics" "port" $port "serverPort" 6379) }}
+  {{- include "redisha.add" (list (first $exporters) (pick $given "env" "args" "volumeMounts")) }}
   {{- if $hasSentinel }}
     {{- $exporters = append $exporters (dict "name" "sentinel-exporter" "endpoint" "http-sentinel" "port" $sentinelPort "serverPort" 26379) }}
   {{- end }}
@@ -95,6 +102,7 @@
   {{- else if and .bucket (not .secret) (not $.s.pod.serviceAccountName) }}
     {{- include "redisha.refuse" (list "backup.to.s3" "" "the store has no Secret with access keys, so it needs a ServiceAccount identity" "set its secret, or pod.serviceAccountName") }}
   {{- end }}
+  {{- include "redisha.checkBackupModules" $.s }}
   {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.s.memory.limit 1073741824))) }}
 {{- end }}
 {{- $_ := set .s "backup" $backup }}

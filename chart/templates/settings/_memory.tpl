@@ -52,6 +52,11 @@
 {{- range until 20 }}{{ if lt $defaultVolume $onDisk }}{{ $defaultVolume = mul $defaultVolume 2 }}{{ end }}{{ end }}
 {{- $isClaim := eq $storage.choice "persistentVolumeClaim" }}
 {{- $claim := merge (deepCopy $storage) (dict "size" (include "redisha.quantity" $defaultVolume) "accessModes" (list "ReadWriteOnce")) }}
+{{- $sharedClass := (.root.Values.global).storageClass | default (.root.Values.global).defaultStorageClass }}
+{{- if and $sharedClass (not (hasKey $claim "storageClassName")) }}
+  {{- /* In other charts, a dash stands for no class. */}}
+  {{- $_ := set $claim "storageClassName" (eq $sharedClass "-" | ternary "" $sharedClass) }}
+{{- end }}
 {{- include "redisha.add" (list .s (dict
   "memory" $memory
   "storage" (ternary (dict "claim" $claim) (dict "emptyDir" $storage) $isClaim)

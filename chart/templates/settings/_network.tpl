@@ -13,6 +13,20 @@
 {{- range $name, $service := $services }}
   {{- include "redisha.checkService" (list $s (print "services." $name) $service) }}
 {{- end }}
+{{- with $services.client.nodePort }}
+  {{- include "redisha.refuse" (list "services.client.nodePort" . "the Service has 2 ports, which cannot share one node port" "leave it out, or set it in services.master") }}
+{{- end }}
+{{- with ($services.master).name }}
+  {{- $taken := concat (list $s.name (print $s.name "-headless") (print $s.name "-metrics")) $s.memberNames }}
+  {{- if $s.hasReplicas }}
+    {{- include "redisha.refuse" (list "services.master.name" . "the name of the proxy's Service is fixed" "leave it out") }}
+  {{- else if has . $taken }}
+    {{- include "redisha.refuse" (list "services.master.name" . "the release already has a Service with this name" "choose another, or give the release another name") }}
+  {{- end }}
+{{- end }}
+{{- range $role, $service := omit $services "client" }}
+  {{- $_ := set $service "name" ($service.name | default (print $s.name "-" $role)) }}
+{{- end }}
 
 {{- $given := .v.networkPolicy | default dict }}
 {{- if and (hasKey $given "allowMetricsFrom") (not $s.metrics.exporters) (not $s.proxy) }}
@@ -38,8 +52,8 @@
 {{- $path := index . 1 }}
 {{- $service := last . }}
 {{- $type := $service.type | default "ClusterIP" }}
-{{- range $field, $value := omit $service "type" "labels" "annotations" }}
-  {{- if not (or (eq $type "LoadBalancer") (and (eq $type "NodePort") (eq $field "externalTrafficPolicy"))) }}
+{{- range $field, $value := omit $service "name" "type" "labels" "annotations" }}
+  {{- if not (or (eq $type "LoadBalancer") (and (eq $type "NodePort") (has $field (list "externalTrafficPolicy" "nodePort")))) }}
     {{- include "redisha.refuse" (list (print $path "." $field) $value (print "Kubernetes rejects this setting on a Service of type " $type) "set the type, or leave it out") }}
   {{- end }}
 {{- end }}

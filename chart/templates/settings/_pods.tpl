@@ -10,7 +10,8 @@
 {{- $pullSecrets := list }}
 {{- /* Other charts accept both `- regcred` and `- name: regcred`. */}}
 {{- range dig "imagePullSecrets" (.root.Values.global).imagePullSecrets $pod }}
-  {{- $pullSecrets = append $pullSecrets (kindIs "map" . | ternary . (dict "name" .)) }}
+  {{- $secret := kindIs "map" . | ternary . (dict "name" .) }}
+  {{- $pullSecrets = append $pullSecrets (dict "name" (include "redisha.secretName" (list $.root $secret.name))) }}
 {{- end }}
 {{- $specFields := dict }}
 {{- range .facts.podSpecFields }}

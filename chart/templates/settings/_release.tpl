@@ -8,6 +8,9 @@
 {{- end }}
 
 {{- $derived := $root.Chart.IsRoot | ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) }}
+{{- with $v.nameOverride }}
+  {{- $derived = contains . $root.Release.Name | ternary $root.Release.Name (print $root.Release.Name "-" .) }}
+{{- end }}
 {{- $name := coalesce $v.name $v.fullnameOverride (lower $derived) }}
 {{- include "redisha.checkFormat" (dict "types" .types "format" "releaseName" "path" "name" "value" $name) }}
 {{- if and $v.backup (gt (len $name) 45) }}
@@ -44,9 +47,9 @@
 
 {{- define "redisha.resolve.engine" }}
 {{- $given := .v.engine | default (dict "choice" "redis" "version" .facts.images.redis.tag) }}
-{{- $family := $given.choice }}
+{{- $family := $given.family | default $given.choice }}
 {{- $version := $given.version }}
-{{- $path := print "engine." $family }}
+{{- $path := print "engine." $given.choice }}
 {{- $line := regexFind `^\d+\.\d+` $version }}
 {{- $patch := regexFind `^\d+\.\d+\.\d+` $version | splitList "." | last }}
 {{- if and $given.digest (not $patch) }}
@@ -79,20 +82,37 @@
   {{- include "redisha.warn" (list .s (printf "%s %s has known vulnerabilities; %s" $family $version $upgrade)) }}
 {{- end }}
 
-{{- $registry := coalesce .v.imageRegistry (.root.Values.global).imageRegistry "docker.io" | trimSuffix "/" }}
-{{- $images := dict }}
-{{- range $name, $image := .facts.images }}
-  {{- $tag := eq $name $family | ternary $version $image.tag }}
-  {{- $_ := set $images $name (print $registry (trimPrefix "docker.io" $image.repository) ":" $tag) }}
-{{- end }}
+{{- $official := list (print (get .facts.images $family).repository ":" $version) $given.digest | compact | join "@" }}
 {{- include "redisha.add" (list $engine (dict
   "id" $id
   "family" $family
   "version" $version
-  "image" (list (get $images $family) $given.digest | compact | join "@")
+  "image" (include "redisha.mirrored" (list . ($given.image | default $official)))
   "isVulnerable" (lt $level (dig "fixedIn" 1000 $engine | int))
 )) }}
-{{- include "redisha.add" (list .s (dict "engine" $engine "images" $images)) }}
+{{- $_ := set .s "engine" $engine }}
+{{- end }}
+
+{{- define "redisha.resolve.images" }}
+{{- $images := dict }}
+{{- range $name, $given := dict "exporter" (.v.metrics).image "haproxy" (.v.proxy).image "rclone" (.v.backup).image }}
+  {{- $default := get $.facts.images $name }}
+  {{- $image := $given | default (print $default.repository ":" $default.tag) }}
+  {{- $_ := set $images $name (include "redisha.mirrored" (list $ $image)) }}
+{{- end }}
+{{- $_ := set .s "images" $images }}
+{{- end }}
+
+{{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (list call image). */}}
+{{- define "redisha.mirrored" }}
+{{- $registry := (first .).v.imageRegistry | default ((first .).root.Values.global).imageRegistry }}
+{{- $host := regexFind `^(localhost|[a-zA-Z0-9-]+[.:][a-zA-Z0-9.:-]+)/` (last .) }}
+{{- $path := trimPrefix $host (last .) }}
+{{- if and $registry (has $host (list "" "docker.io/")) }}
+  {{- trimSuffix "/" $registry }}/{{ if not (contains "/" $path) }}library/{{ end }}{{ $path }}
+{{- else }}
+  {{- last . }}
+{{- end }}
 {{- end }}
 
 {{/* Times are in milliseconds, unless their name says otherwise. */}}

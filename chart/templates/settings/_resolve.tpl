@@ -14,11 +14,17 @@ Each adds its part to `s`.
       {{- include "redisha.refuse" (list "kind" .Values.kind "the chart has only the kind Redis" "for shards, install these values as a release file, with `cdk8s-redis-ha apply`") }}
     {{- end }}
     {{- $types := .Files.Get "files/types.json" | fromJson }}
-    {{- $read := dict "types" $types "type" "RedisProps" "path" "" "given" (omit .Values "global") }}
+    {{- $given := omit .Values "global" }}
+    {{- /* The password is kept from the code that shows values in its messages. */}}
+    {{- if hasKey ($given.auth | default dict) "password" }}
+      {{- $choices := omit $given.auth "password" }}
+      {{- $_ := set $given "auth" (without (values $choices) nil | empty | ternary nil $choices) }}
+    {{- end }}
+    {{- $read := dict "root" . "types" $types "type" "RedisProps" "path" "" "given" $given }}
     {{- include "redisha.read" $read }}
     {{- $_ := set $s "warnings" list }}
     {{- $call := dict "s" $s "v" $read.result "types" $types "facts" (.Files.Get "files/facts.json" | fromJson) "root" . }}
-    {{- range list "identity" "engine" "failover" "tls" "metrics" "auth" "directives" "memory" "pods" "proxy" "network" "backup" "files" }}
+    {{- range list "identity" "engine" "images" "failover" "tls" "metrics" "auth" "password" "modules" "directives" "memory" "pods" "extras" "proxy" "network" "backup" "files" }}
       {{- include (print "redisha.resolve." .) $call }}
     {{- end }}
   {{- end }}

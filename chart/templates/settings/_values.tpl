@@ -1,6 +1,6 @@
 {{/*
 Reads a value by its type in files/types.json, checks its limits, and sets `.result`.
-Takes (dict types type path given).
+Takes (dict root types type path given).
 
 The result has no nulls, one spelling of each enum, and whole numbers. A choice such as
 `auth: { fromSecret: redis }` becomes { choice: fromSecret, secret: redis }.
@@ -17,14 +17,16 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
 {{- if kindIs "slice" $result }}
   {{- $result = list }}
   {{- range $index, $item := .given }}
-    {{- $call := dict "types" $.types "type" (trimSuffix "[]" $type) "path" (printf "%s[%d]" $.path $index) "given" $item }}
+    {{- $call := dict "root" $.root "types" $.types "type" (trimSuffix "[]" $type) "path" (printf "%s[%d]" $.path $index) "given" $item }}
     {{- include "redisha.read" $call }}
     {{- $result = append $result $call.result }}
   {{- end }}
 {{- else if kindIs "map" $result }}
-  {{- $call := dict "types" .types "type" $type "path" .path "given" $result }}
+  {{- $call := dict "root" .root "types" .types "type" $type "path" .path "given" $result }}
   {{- include "redisha.read.map" $call }}
   {{- $result = $call.result }}
+{{- else if eq $type "Secret" }}
+  {{- $result = include "redisha.secretName" (list .root $result) }}
 {{- else if hasKey .types.enums $type }}
   {{- $result = dig $type .given .given .types.enums }}
 {{- else if and (kindIs "float64" $result) (eq $result (floor $result)) }}
@@ -43,7 +45,7 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
     {{- if and $isStruct (not (hasKey $fields $key)) }}
       {{- include "redisha.refuseKey" (list $ $key $path) }}
     {{- end }}
-    {{- $call := dict "types" $.types "type" (get $fields $key) "path" $path "given" $value }}
+    {{- $call := dict "root" $.root "types" $.types "type" (get $fields $key) "path" $path "given" $value }}
     {{- include "redisha.read" $call }}
     {{- range get $.types.limits (print $.type "." $key) | default list }}
       {{- include "redisha.checkFormat" (dict "types" $.types "format" . "type" $call.type "path" $path "value" $call.result) }}
@@ -75,6 +77,11 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
   {{- $result = set (values $result | first) "choice" (keys $result | first) }}
 {{- end }}
 {{- $_ := set . "result" $result }}
+{{- end }}
+
+{{/* A parent chart often names its Secrets after the Helm release. Takes (list $ nameOrTemplate). */}}
+{{- define "redisha.secretName" }}
+{{- if contains "{{" (toString (last .)) }}{{ tpl (last .) (first .) | trim }}{{ else }}{{ last . }}{{ end }}
 {{- end }}
 
 {{/* Takes (list call key path). */}}

@@ -17,7 +17,7 @@ spec:
         - { name: WAIT_SECONDS, value: "240" }
         - { name: CLIENT_SERVICE, value: {{ include "redisha.address" .name }} }
         {{- if .proxy }}
-        - { name: WRITE_PROXY, value: {{ include "redisha.address" (print .name "-master") }} }
+        - { name: WRITE_PROXY, value: {{ include "redisha.address" .services.master.name }} }
         - { name: READ_PROXY, value: {{ include "redisha.address" (print .name "-replicas") }} }
         {{- end }}
         {{- if .proxy.originatesTls }}

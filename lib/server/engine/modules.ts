@@ -39,7 +39,7 @@ export function moduleFiles(engine: Engine, modules: readonly RedisModule[] = []
 }
 
 /** The prefixes of each official module's directives, commands and ACL categories. */
-const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
+export const PREFIXES: { readonly [module in RedisModule]: RegExp } = {
   [RedisModule.JSON]: /^(re)?json\b/,
   [RedisModule.SEARCH]: /^(search|_?ft)\b/,
   [RedisModule.BLOOM]: /^(bf|bloom|cf|cms|cuckoo|tdigest|topk)\b/,

@@ -3,7 +3,7 @@ import type { k8s, PodPart } from '../../core';
 import { firstRepeated, refuse } from '../../core';
 import type { RedisPodProps } from './pod-props';
 
-const RESERVED_PATHS = [
+export const RESERVED_PATHS = [
   '/',
   '/data',
   '/etc/redis',

@@ -1,0 +1,58 @@
+{{/* `modules` has the files that the servers load: those of `modules`, then those of redisConfig. */}}
+{{- define "redisha.resolve.modules" }}
+{{- $engine := .s.engine }}
+{{- if and .v.modules (not $engine.bundlesModules) }}
+  {{- $problem := printf "%s %s does not include the Redis modules" $engine.family $engine.version }}
+  {{- include "redisha.refuse" (list "modules" .v.modules $problem "use Redis 8, or load a file from your image with redisConfig.loadmodule") }}
+{{- end }}
+{{- $files := list }}
+{{- range .v.modules }}{{ $files = append $files (get $.facts.modules .).file }}{{ end }}
+{{- range $key, $value := .v.redisConfig }}
+  {{- $directive := dict "path" (printf "redisConfig['%s']" $key) "key" $key "value" $value "inSentinel" false }}
+  {{- include "redisha.parseDirective" $directive }}
+  {{- if eq $directive.name "loadmodule" }}
+    {{- if not (first $directive.args) }}
+      {{- include "redisha.refuse" (list $directive.path "" "has no file path" "write it like loadmodule: /modules/json.so") }}
+    {{- end }}
+    {{- $files = append $files (first $directive.args) }}
+  {{- end }}
+{{- end }}
+{{- if ne (len $files) (len (uniq $files)) }}
+  {{- include "redisha.refuse" (list "modules" $files "a module would be loaded twice" "remove one of them") }}
+{{- end }}
+
+{{- range $file := $files }}
+  {{- range $.s.auth.users }}
+    {{- $isConfined := and (or .keys .readableKeys) (not (has "*" (.keys | default list))) }}
+    {{- if and $isConfined (has (base $file) (list "rejson.so" "redisbloom.so" "redisearch.so")) }}
+      {{- include "redisha.warn" (list $.s (printf "the user %s may reach other users' keys, because some commands of %s ignore key patterns; give applications that distrust each other their own releases" .name (base $file))) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- $_ := set .s "modules" $files }}
+{{- end }}
+
+{{/*
+Not empty if a loaded module may define a directive. Those of a module that is not official have a
+dot in their names. Takes (list files officialModules name).
+*/}}
+{{- define "redisha.isModuleDirective" }}
+{{- range first . }}
+  {{- $pattern := dig (base . | trimSuffix ".so") "directives" `\.` (index $ 1) }}
+  {{- if regexMatch $pattern (last $) }}true{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* The backup Job loads the modules too, but has none of the members' volumes. Takes the settings. */}}
+{{- define "redisha.checkBackupModules" }}
+{{- $folders := list "/data" }}
+{{- range .pod.volumeMounts }}{{ $folders = append $folders (print "/" .mountPath | clean) }}{{ end }}
+{{- range $file := .modules }}
+  {{- range $folders }}
+    {{- if or (not (isAbs $file)) (hasPrefix (print . "/") (print (clean $file) "/")) }}
+      {{- $fix := "put the module in the image, or install these values as a release file, with `cdk8s-redis-ha apply`" }}
+      {{- include "redisha.refuse" (list "backup" $file "the chart does not give the Job a module from a volume" $fix) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
