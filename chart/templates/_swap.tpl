@@ -160,7 +160,7 @@ Sentinel would call the master {{ $.s.masterName }}, but the clients ask for {{ 
   {{- $fix := print "Set auth: " (dict "fromSecret" (empty $isInheritable | ternary $old (pick $old "key")) | toJson) }}
   {{- $password := "" }}
   {{- if eq $s.auth.mode "password" }}
-    {{- $password = lookup "v1" "Secret" $s.namespace $new.secret | dig "data" $new.key "" }}
+    {{- $password = lookup "v1" "Secret" $s.namespace $new.secret | dig "data" $new.key (b64enc $s.auth.password) }}
   {{- end }}
   {{- if or (not $password) (ne $password (dig "data" $old.key "" $secret)) }}
 The clients' password, {{ $old.key }} in the Secret {{ $old.secret }}, would stop working [password]. {{ $fix }}.

@@ -12,6 +12,7 @@ import {
 import { Connection, type ConnectProps, type IConnection, SentinelAccess } from './connection';
 import { type ProxyProps, resolveProxy } from './proxy';
 import { SentinelRelease } from './release';
+import type { ServicesProps } from './services-props';
 
 /** A release that applications can connect to, defined in this cdk8s app or in another. */
 export interface IRedis extends IConstruct {
@@ -135,6 +136,13 @@ export interface RedisAttributes {
    * @default - none
    */
   readonly proxy?: ProxyProps;
+
+  /**
+   * The release's Services. Needed only if the write Service has another name.
+   *
+   * @default - the write Service is `<name>-master`
+   */
+  readonly services?: ServicesProps;
 
   /**
    * The user and group IDs of the init container that waits for the master.

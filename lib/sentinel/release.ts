@@ -10,6 +10,7 @@ export interface SentinelReleaseProps extends ReleaseProps {
   readonly failover?: FailoverProps;
   readonly passwordlessDiscovery?: boolean;
   readonly proxy?: { readonly enabled?: boolean };
+  readonly services?: { readonly master?: { readonly name?: string } };
   readonly migration?: object;
   readonly standby?: object;
 }
@@ -30,6 +31,8 @@ export class SentinelRelease extends Release {
   public readonly group: ReplicaGroup;
   public readonly groups: readonly ReplicaGroup[];
   public readonly masterName: string;
+  /** The name of the Service for writes. */
+  public readonly masterServiceName: string;
   public readonly failover: FailoverSettings;
   public readonly passwordlessDiscovery: boolean;
   public readonly hasProxy: boolean;
@@ -46,6 +49,7 @@ export class SentinelRelease extends Release {
     this.group = { name, memberNames: this.memberNames, selectorLabels, ports };
     this.groups = [this.group];
     this.masterName = props.masterName ?? name;
+    this.masterServiceName = props.services?.master?.name ?? `${name}-master`;
     this.failover = resolveFailover(this.members, props.failover);
     this.passwordlessDiscovery = props.passwordlessDiscovery ?? false;
     this.hasProxy = ifEnabled(props.proxy) !== undefined;
@@ -67,11 +71,6 @@ export class SentinelRelease extends Release {
 
   public get proxyMetricsServiceName(): string {
     return `${this.proxyName}-metrics`;
-  }
-
-  /** The name of the Service for writes. */
-  public get masterServiceName(): string {
-    return `${this.name}-master`;
   }
 
   /** The name of the Service for reads. */

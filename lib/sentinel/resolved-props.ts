@@ -78,7 +78,7 @@ export function resolveProps(
   const { master } = props.services ?? {};
   const serviceNames = proxyProps
     ? release.proxyServiceNames
-    : master && [master.name ?? release.masterServiceName];
+    : master && [release.masterServiceName];
   const encryption = resolveEncryption(release, props.tls, serviceNames);
   const metrics = resolveMetrics(release, encryption, props.metrics, props.resources?.exporter);
   const credentials = resolveCredentials(

@@ -3,12 +3,11 @@ import type { CommonServicesProps, RedisServiceProps } from '../network';
 /** Settings for the write Service. */
 export interface MasterServiceProps extends RedisServiceProps {
   /**
-   * The Service name. Set it to keep the hostname of a standalone server that this release
-   * replaces.
+   * The Service name. Set it to keep the hostname of a server that this release replaces.
    *
    * @default - `<name>-master`
    * @limit serviceName
-   * @constraint only with `members: 1`
+   * @constraint not the name of another of the release's Services
    */
   readonly name?: string;
 }

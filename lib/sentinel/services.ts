@@ -28,7 +28,10 @@ export function resolveServices(
   release: SentinelRelease,
   props: ServicesProps = {},
 ): ServicesSettings {
-  const directMaster = directMasterName(release, props);
+  checkMasterServiceName(release);
+  // A single member is always the master, so a Service can select it without a proxy.
+  const directMaster =
+    props.master && release.members === 1 ? release.masterServiceName : undefined;
   for (const name of ['master', 'replicas'] as const) {
     if (props[name] === undefined || release.hasProxy) continue;
     if (name === 'master' && directMaster !== undefined) continue;
@@ -48,25 +51,18 @@ export function resolveServices(
   };
 }
 
-/** A single member is always the master, so a Service can select it without a proxy. */
-function directMasterName(release: SentinelRelease, { master }: ServicesProps): string | undefined {
-  const prop = 'services.master.name';
-  if (master?.name === undefined)
-    return master && release.members === 1 ? release.masterServiceName : undefined;
+function checkMasterServiceName(release: SentinelRelease): void {
   const { name, memberNames, headlessServiceName, metricsServiceName } = release;
-  const taken = [name, ...memberNames, headlessServiceName, metricsServiceName];
-  if (release.members > 1 || taken.includes(master.name))
-    refuse({
-      prop,
-      reason:
-        release.members > 1
-          ? "the name of the proxy's Service is fixed"
-          : 'the release already has a Service with this name',
-      got: master.name,
-      allowed: `with members: 1, any name except ${taken.join(', ')}`,
-      fix: `leave it out, and connect to ${release.masterServiceName}`,
-    });
-  return master.name;
+  const ofProxy = [release.replicasServiceName, release.proxyMetricsServiceName];
+  const taken = [name, ...memberNames, headlessServiceName, metricsServiceName, ...ofProxy];
+  if (!taken.includes(release.masterServiceName)) return;
+  refuse({
+    prop: 'services.master.name',
+    reason: 'the release uses this name for another Service',
+    got: release.masterServiceName,
+    allowed: `any name except ${taken.join(', ')}`,
+    fix: 'choose another, or give the release another name',
+  });
 }
 
 /** Builds the write Service of a single-member release, which needs no proxy. */

@@ -21,7 +21,6 @@ const RELEASES: Json[] = [
     metrics: { sentinel: true },
     services: { client: balanced, master: balanced, replicas: balanced },
   },
-  { members: 1 },
   { engine: { redis: { version: '7.0' } }, storage: { emptyDir: { sizeLimit: '900Mi' } } },
 ];
 

@@ -17,11 +17,10 @@
   {{- include "redisha.refuse" (list "services.client.nodePort" . "the Service has 2 ports, which cannot share one node port" "leave it out, or set it in services.master") }}
 {{- end }}
 {{- with ($services.master).name }}
-  {{- $taken := concat (list $s.name (print $s.name "-headless") (print $s.name "-metrics")) $s.memberNames }}
-  {{- if $s.hasReplicas }}
-    {{- include "redisha.refuse" (list "services.master.name" . "the name of the proxy's Service is fixed" "leave it out") }}
-  {{- else if has . $taken }}
-    {{- include "redisha.refuse" (list "services.master.name" . "the release already has a Service with this name" "choose another, or give the release another name") }}
+  {{- $taken := $s.memberNames }}
+  {{- range list "" "-headless" "-metrics" "-replicas" "-proxy-metrics" }}{{ $taken = append $taken (print $s.name .) }}{{ end }}
+  {{- if has . $taken }}
+    {{- include "redisha.refuse" (list "services.master.name" . "the release uses this name for another Service" "choose another, or give the release another name") }}
   {{- end }}
 {{- end }}
 {{- range $role, $service := omit $services "client" }}
