@@ -138,6 +138,22 @@ test("the notes say how to connect, and have the library's warnings", async () =
   ]);
 });
 
+const allowing = (...allowFrom: object[]) => ({ networkPolicy: { allowFrom } });
+
+test.each<[Json, RegExp]>([
+  [{}, /proxy\.enabled.*kv:6379.*READONLY.*namespace shop.*networkPolicy\.allowFrom/s],
+  [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379.*kv:6379.*READONLY/s],
+  [{ members: 1 }, /writes.*kv\.shop\.svc:6379(?!.*READONLY)/s],
+  [allowing({ podsIn: 'billing' }, { addresses: '192.0.2.0/24' }), /billing.*192\.0\.2\.0/s],
+  [allowing({ podsAnywhere: { app: 'till' } }), /till.*any namespace/],
+  [allowing(), /No client/],
+  [{ networkPolicy: { enabled: false } }, /Anyone/],
+])('the notes say which Service takes writes, and who may connect: %j', async (values, facts) => {
+  const words = ['install', 'kv', CHART, '-n', 'shop', '--dry-run=client', '-f-'];
+  const { stdout, error } = await helm(words, JSON.stringify(values));
+  expect(error ?? stdout.slice(stdout.indexOf('\nNOTES:'))).toMatch(facts);
+});
+
 test('the notes warn of the same key patterns as the library', async () => {
   const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) => ({
     name: `user${index}`,

@@ -89,6 +89,22 @@
 {{- end }}
 {{- end }}
 
+{{/* A NetworkPolicy's peer in words. Takes (list namespace peer). */}}
+{{- define "redisha.describePeer" }}
+{{- $peer := last . }}
+{{- $where := print "the namespace " (first .) }}
+{{- if $peer.namespaceSelector }}
+  {{- $where = print "namespaces with " (toJson $peer.namespaceSelector) }}
+{{- else if hasKey $peer "namespaceSelector" }}
+  {{- $where = "any namespace" }}
+{{- end }}
+{{- if $peer.ipBlock -}}
+The addresses {{ $peer.ipBlock.cidr }}
+{{- else -}}
+All pods{{ with $peer.podSelector }} with {{ toJson . }}{{ end }} in {{ $where }}
+{{- end }}
+{{- end }}
+
 {{/* Takes (list path selector). */}}
 {{- define "redisha.checkSelector" }}
 {{- $path := first . }}
