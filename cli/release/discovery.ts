@@ -69,7 +69,7 @@ export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>
 
 /** The releases in the namespace, or with `--all-namespaces` on the cluster. */
 export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
-  const sets = await kubectl.list('statefulsets.apps', ...flags);
+  const sets = await kubectl.list('statefulsets.apps', ...flags, '--show-managed-fields');
   return groupByRelease(sets).map((each) => installedRelease(kubectl, each));
 }
 
@@ -78,7 +78,7 @@ export async function findReleases(kubectl: Kubectl, ...flags: string[]) {
  * @throws CommandError if there is no such release
  */
 export async function findRelease(kubectl: Kubectl, name?: string): Promise<InstalledRelease> {
-  const sets = await kubectl.list('statefulsets.apps');
+  const sets = await kubectl.list('statefulsets.apps', '--show-managed-fields');
   const ours = groupByRelease(sets);
   const found = ours.filter(([set]) => name === undefined || releaseName(set) === name);
   if (found.length === 1) return installedRelease(kubectl, found[0]);

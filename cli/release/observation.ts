@@ -21,7 +21,7 @@ import {
   readLogTail,
   readWarning,
 } from './causes';
-import type { InstalledRelease } from './discovery';
+import { findManager, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, newestFirst } from './jobs';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
 import type { MemberStatus, Observed } from './status';
@@ -110,6 +110,7 @@ export async function observe(
   const observed: Observed = {
     name: release.name,
     namespace: release.namespace,
+    managedBy: findManager(groups[0].statefulSet),
     engine: engines.join(' and ') || undefined,
     members,
     certificateEnds: probes.flatMap((probe) => probe?.certificateEnds ?? []).sort()[0],

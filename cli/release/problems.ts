@@ -60,8 +60,18 @@ export function findProblems(status: Observed, topology: TopologyChecks): Proble
   );
 }
 
+/** The command that undoes the last change. `rollback` knows only the changes of `apply`. */
+export function adviseRollback({ name, namespace, managedBy }: Observed): string {
+  if (managedBy === undefined) return ownLine(namespace, 'rollback', name);
+  return managedBy === 'Helm' ? `helm rollback RELEASE -n ${namespace}` : 'git revert COMMIT';
+}
+
+/** `apply` refuses a release that another tool manages. */
+export const adviseApply = ({ namespace, managedBy }: Observed) =>
+  managedBy === undefined ? ownLine(namespace, 'apply', 'FILE') : undefined;
+
 function checkCauses(status: Observed): Check[] {
-  const { name, namespace, members, update, missingSecrets, smallClaims } = status;
+  const { namespace, members, update, missingSecrets, smallClaims } = status;
   const stuck = members.find((each) => each.name === update?.stuckAt);
   const outdated = members.find(({ hasOldPassword }) => hasOldPassword);
   const [claim] = smallClaims;
@@ -96,7 +106,7 @@ function checkCauses(status: Observed): Check[] {
         logTail: stuck?.logTail,
         risk: stuck?.state === 'node-lost' ? 'node' : 'member',
         subject: stuck?.name,
-        next: outdated ? undefined : ownLine(namespace, 'rollback', name),
+        next: outdated ? undefined : adviseRollback(status),
       },
     ],
     [
@@ -104,7 +114,7 @@ function checkCauses(status: Observed): Check[] {
       `the release requests volumes of ${claim?.wanted}, but ` +
         `${smallClaims.map((each) => `${each.name} has ${each.capacity}`).join(', ')}`,
       'operate/change-the-size',
-      { next: ownLine(namespace, 'apply', 'FILE') },
+      { next: adviseApply(status) },
     ],
   ];
 }

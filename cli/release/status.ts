@@ -5,6 +5,8 @@ import { size } from '../terminal';
 export interface Observed<Member = MemberStatus> {
   readonly name: string;
   readonly namespace: string;
+  /** Argo CD, Flux or Helm, if one of them manages the release. */
+  readonly managedBy?: string;
   /** For example `redis 8.6.6`. */
   readonly engine?: string;
   readonly members: readonly Member[];

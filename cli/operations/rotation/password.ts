@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { RELEASE_LABEL } from '../../../lib/internal';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import type { Kubectl, Resources } from '../../kube';
@@ -8,6 +9,16 @@ import { findManager, isSameKey, type RenderedRelease, randomPassword } from '..
 const ADDED_ANNOTATION = 'cdk8s-redis-ha/added-passwords';
 
 type Secret = Resources['secrets'];
+
+/** The tool that would undo a change to the Secret. */
+function findWriter({ metadata }: Secret): string | undefined {
+  const { ownerReferences, labels, annotations } = metadata;
+  if (ownerReferences?.length) return ownerReferences[0].kind;
+  const manager = findManager({ metadata });
+  // The chart generates passwords in a hook, which Flux labels but never reconciles.
+  const isGenerated = labels?.[RELEASE_LABEL] && annotations?.['helm.sh/hook'];
+  return manager === 'Flux' && isGenerated ? undefined : manager;
+}
 
 /** A user's passwords, as its Secret has them. A step returns the next state. */
 export class Password {
@@ -26,7 +37,7 @@ export class Password {
     const secret = await kubectl.get('secrets', location.secret, '--show-managed-fields');
     if (secret?.data?.[String(location.key)] === undefined)
       throw new CommandError(`the Secret ${location.secret} has no key ${location.key}`);
-    const owner = secret.metadata.ownerReferences?.[0]?.kind ?? findManager(secret);
+    const owner = findWriter(secret);
     if (owner)
       throw new CommandError(
         `${owner} writes the Secret ${location.secret}, so change the password at its source; ` +

@@ -1,5 +1,12 @@
 import { kubectlLine, ownLine } from '../../command';
-import { type Check, findProblems, isHidden, type Problem } from '../../release';
+import {
+  adviseApply,
+  adviseRollback,
+  type Check,
+  findProblems,
+  isHidden,
+  type Problem,
+} from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
 import type { ClusterObserved, ShardStatus } from './observed';
@@ -100,13 +107,13 @@ function findManagerProblem(status: ClusterObserved): Problem[] {
     'removed-shard': {
       what: `${manager.text}. Put it back, and drain it first`,
       risk: 'failover',
-      next: ownLine(namespace, 'rollback', name),
+      next: adviseRollback(status),
     },
     conflict: { risk: 'failover', next: log },
     unowned: { risk: 'failover', next: log },
     'no-room': {
       what: `${manager.text}. Raise the memory, or keep more shards`,
-      next: ownLine(namespace, 'apply', 'FILE'),
+      next: adviseApply(status),
     },
     'move-failing': { next: log },
   };

@@ -1097,6 +1097,19 @@ describe.each([
   });
 });
 
+test.each([
+  ['generates', { 'helm.sh/hook': 'pre-install,pre-upgrade' }, 0],
+  ['renders from values', {}, 2],
+])('under Flux, rotate-password tells a Secret that the chart %s', async (_, annotations, code) => {
+  await install();
+  Object.assign(cluster.find('Secret', 'redis').metadata, {
+    annotations,
+    labels: { 'cdk8s-redis-ha/release': 'redis', 'helm.toolkit.fluxcd.io/name': 'redis' },
+    managedFields: [{ manager: 'helm-controller' }],
+  });
+  expect(await run(['rotate-password', '--yes'])).toMatchObject({ code });
+});
+
 test.each<[RegExp, object, () => unknown]>([
   [/has no password/, { auth: { none: {} } }, () => {}],
   [/specify one of the users default, exporter, app/, USERS, () => {}],

@@ -451,6 +451,22 @@ test.each<[string, Faults, object]>([
   expect([JSON.parse(output).problems, code]).toMatchObject([[problem], 2]);
 });
 
+test.each([
+  [{}, 'cdk8s-redis-ha rollback'],
+  [{ managedFields: [{ manager: 'argocd-controller' }] }, 'git revert'],
+  [{ managedFields: [{ manager: 'helm-controller' }] }, 'git revert'],
+  [{ annotations: { 'meta.helm.sh/release-name': 'shop' } }, 'helm rollback'],
+])('the way back from a stuck update with %j is %s', async (marks, command) => {
+  const { metadata, spec } = statefulSet();
+  kubectl({
+    ...updating,
+    statefulSets: [{ metadata: { ...metadata, ...marks }, spec, status: updating.status }],
+    pods: { 1: notReady({ restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } }) },
+    first: { '^logs': '' },
+  });
+  expect((await run(['status'])).output).toContain(command);
+});
+
 test('without the permission to read Secrets, an event names the cause', async () => {
   const first = {
     '^get secret': forbidden('get', 'secrets'),
