@@ -39,11 +39,29 @@ labels: {{- include "redisha.labels" (list $s (index . 1) $s.pod.labels) | ninde
 annotations: {{- toYaml $annotations | nindent 2 }}
 {{- end }}
 
-{{/* Flux would replace the scripts' variables. Argo CD must keep the old one until the pods are new. */}}
+{{/*
+Flux would replace the scripts' variables. It and Argo CD would also prune a ConfigMap while the old
+pods still need it. The user's own options are kept.
+*/}}
 {{- define "redisha.configMapAnnotations" -}}
 annotations:
   kustomize.toolkit.fluxcd.io/substitute: disabled
-  argocd.argoproj.io/sync-options: PruneLast=true
+  {{- if not (hasKey .annotations "kustomize.toolkit.fluxcd.io/prune") }}
+  kustomize.toolkit.fluxcd.io/prune: disabled
+  {{- end }}
+  {{- range $kind, $option := dict "sync" "Prune=false" "compare" "IgnoreExtraneous" }}
+  {{- $key := printf "argocd.argoproj.io/%s-options" $kind }}
+  {{- $given := get $.annotations $key }}
+  {{- if not (regexMatch (splitList "=" $option | first | printf `\b%s\b`) $given) }}
+  {{ $key }}: {{ list $given $option | compact | join "," | quote }}
+  {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* With label tracking, Argo CD takes the PVCs for its own once their StatefulSet is gone. */}}
+{{- define "redisha.claimAnnotations" -}}
+argocd.argoproj.io/sync-options: Prune=false,Delete=false
+argocd.argoproj.io/compare-options: IgnoreExtraneous
 {{- end }}
 
 {{- define "redisha.podDefaults" -}}

@@ -151,6 +151,7 @@ spec:
       kind: PersistentVolumeClaim
       metadata:
         name: data
+        annotations: {{- include "redisha.claimAnnotations" . | nindent 10 }}
       spec:
         {{- pick . "accessModes" "storageClassName" | toYaml | nindent 8 }}
         volumeMode: Filesystem

@@ -1,4 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
+import { preventPruning } from '../core';
 import {
   type Destination,
   egressTo,
@@ -23,7 +24,9 @@ export function memberNetworkPolicy(
 ): ApiObjectProps | undefined {
   const members = clientDestination(release);
   const peerPorts = [release.redisPort, release.busPort];
-  return serverNetworkPolicy(network, release.metadata(release.name), members, {
+  // Shards outlive a release that is removed from Git, and their bus has no password.
+  const metadata = release.metadata(release.name, preventPruning(release.annotations));
+  return serverNetworkPolicy(network, metadata, members, {
     callers: [release.managerLabels],
     peerPorts,
     metricsPorts,

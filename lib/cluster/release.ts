@@ -1,4 +1,11 @@
-import { IMAGES, parseDuration, type ReplicaGroup, refuse, wholeNumber } from '../core';
+import {
+  IMAGES,
+  parseDuration,
+  preventPruning,
+  type ReplicaGroup,
+  refuse,
+  wholeNumber,
+} from '../core';
 import { Engine, Release } from '../server';
 import type { RedisClusterProps } from './redis-cluster-props';
 
@@ -53,6 +60,8 @@ export class ClusterRelease extends Release {
       name,
       memberNames: Array.from({ length: this.membersPerShard }, (_, at) => `${name}-${at}`),
       selectorLabels: { ...this.selectorLabels, [SHARD_LABEL]: String(number) },
+      // A commit that lowers `shards` must not delete a shard that still owns slots.
+      annotations: number < this.shards ? preventPruning(this.annotations) : undefined,
       ports: { 'tcp-redis': this.redisPort, 'tcp-bus': this.busPort },
     };
   }

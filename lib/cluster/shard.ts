@@ -39,7 +39,7 @@ export class RedisShard extends Construct {
     this.podDisruptionBudget = optionalObject(
       this,
       'PodDisruptionBudget',
-      memberDisruptionBudget(release.metadata(group.name), group),
+      memberDisruptionBudget(release.metadata(group.name, group.annotations), group),
     );
     this.statefulSet = apiObject(this, 'StatefulSet', statefulSet(members, configMap));
     this.node.defaultChild = this.statefulSet;

@@ -87,11 +87,11 @@ export class ReleaseIdentity {
   }
 
   /** The metadata for one of this release's objects. */
-  public metadata(name: string): ObjectMetadata {
+  public metadata(name: string, annotations = this.annotations): ObjectMetadata {
     return {
       name,
       labels: this.labels,
-      annotations: Object.keys(this.annotations).length > 0 ? this.annotations : undefined,
+      annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
     };
   }
 

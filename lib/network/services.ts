@@ -34,7 +34,7 @@ export function memberServices(
   return group.memberNames.map((member) => {
     const selector = { ...group.selectorLabels, 'statefulset.kubernetes.io/pod-name': member };
     const spec = { publishNotReadyAddresses: true, selector, ports: clientPorts(group.ports) };
-    return service(release.metadata(member), spec, settings);
+    return service(release.metadata(member, group.annotations), spec, settings);
   });
 }
 

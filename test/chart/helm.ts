@@ -64,14 +64,11 @@ export function synth(values: Json): Outcome {
   }
 }
 
-/** The two annotations that the chart adds: for its next upgrade, and for Argo CD. */
-const ADDED = ['cdk8s-redis-ha/chart', 'argocd.argoproj.io/sync-options'];
-
-/** Objects by kind and name, without what only the chart adds. */
+/** Objects by kind and name, without the annotation that the chart adds for its next upgrade. */
 export function comparable(objects: Json[] = []): object {
   const entries = JSON.parse(JSON.stringify(objects)).map((object: Json) => {
     const { kind, metadata } = object;
-    for (const key of ADDED) delete metadata.annotations?.[key];
+    delete metadata.annotations?.['cdk8s-redis-ha/chart'];
     if (Object.keys(metadata.annotations ?? {}).length === 0) delete metadata.annotations;
     return [`${kind} ${metadata.name}`, object];
   });

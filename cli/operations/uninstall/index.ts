@@ -1,4 +1,5 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
+import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import {
   filterKind,
@@ -64,7 +65,11 @@ export async function uninstallRelease(
   const sets = filterKind(objects, 'StatefulSet');
   for (const set of sets) {
     const manager = findManager(set);
-    if (manager) throw new CommandError(`${manager} manages ${name}; remove the release there`);
+    if (manager)
+      throw new CommandError(
+        `${manager} manages ${name}; remove the release there. For what remains, see ` +
+          guide('gitops/what-is-never-pruned'),
+      );
     selectTopology(readDescriptor(set)); // a newer release may keep its data elsewhere
   }
   if (!deleteData) checkKeepsData(name, sets, objects);

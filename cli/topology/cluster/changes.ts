@@ -148,7 +148,7 @@ export const changeRows: readonly Row[] = [
     steps: ['drain', 'delete-groups'],
     why:
       '`cdk8s-redis-ha apply` drains them first, which keeps every key. With kubectl, Argo CD or ' +
-      'Flux, you must drain them in a separate change, or their keys become unavailable: ' +
+      'Flux, you must drain them in a separate change: ' +
       `${guide('operate-shards/with-gitops')}.`,
     background:
       'When `diff` compares two files, it assumes that a shard owns slots unless it was draining.',

@@ -6,6 +6,7 @@ import { escapeForHelm, unescapeForHelm } from './helm';
 import { k8s } from './k8s';
 import type { StringMap } from './labels';
 import { lazy } from './lazy';
+import { ignoreLeftover, preventPruning } from './pruning';
 
 /** Stops Flux from substituting `${...}` in scripts. */
 export const UNCHANGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
@@ -40,7 +41,9 @@ export class VersionedConfigMap extends ApiObject {
     const data = Object.fromEntries(
       Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1)),
     );
-    const annotations = { ...metadata.annotations, ...UNCHANGED_BY_FLUX };
+    // Argo CD and Flux prune at once, while the old pods still need their files.
+    const kept = ignoreLeftover(preventPruning(metadata.annotations));
+    const annotations = { ...kept, ...UNCHANGED_BY_FLUX };
     const props = { metadata: { ...metadata, annotations }, immutable: true, data };
     super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
     const hashedName = (content: unknown) =>

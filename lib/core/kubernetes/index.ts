@@ -9,6 +9,7 @@ export * from './labels';
 export * from './lazy';
 export * from './names';
 export type { PodPart } from './pod-part';
+export * from './pruning';
 export * from './quantity';
 export * from './schedule';
 export * from './secret';

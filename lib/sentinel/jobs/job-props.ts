@@ -5,7 +5,7 @@ import type { ExternalRedis } from '../external-source';
 /** Settings for the smoke test Job. */
 export interface VerificationProps extends RedisJobProps {
   /**
-   * Annotations for the Job, such as a deployment hook: `argocd.argoproj.io/hook: PostSync`.
+   * Annotations for the Job, such as one that makes Argo CD or Flux recreate it.
    *
    * @default - only the release's annotations
    * @limit annotations

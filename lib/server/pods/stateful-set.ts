@@ -23,7 +23,7 @@ export interface MemberSettings extends ContainerInputs {
 export function statefulSet(members: MemberSettings, configMapName: string): ApiObjectProps {
   const { release, group, storage } = members;
   const manifest = k8s.KubeStatefulSet.manifest({
-    metadata: release.metadata(group.name),
+    metadata: release.metadata(group.name, group.annotations),
     spec: {
       // The fields down to the selector, and the claim templates, are immutable.
       serviceName: release.headlessServiceName,
@@ -32,8 +32,8 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       selector: { matchLabels: group.selectorLabels },
       persistentVolumeClaimRetentionPolicy: storage.retention,
       replicas: group.memberNames.length,
-      // Without `partition`, an evicted pod can return at the old revision, whose ConfigMap GitOps
-      // tools have pruned.
+      // Without `partition`, an evicted pod can return at the old revision, whose ConfigMap may
+      // have been deleted.
       updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
       // Every other member must have found the restarted member before the next one stops.
       minReadySeconds: 10,

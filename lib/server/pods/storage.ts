@@ -1,5 +1,13 @@
 import type { Size } from 'cdk8s';
-import { checkType, formatBytes, k8s, parseBytes, refuse, sizeText } from '../../core';
+import {
+  CLAIM_ANNOTATIONS,
+  checkType,
+  formatBytes,
+  k8s,
+  parseBytes,
+  refuse,
+  sizeText,
+} from '../../core';
 
 /** What happens to the PVCs of removed members. */
 export enum ClaimRetention {
@@ -123,7 +131,7 @@ export class RedisStorage {
       claimTemplate: {
         // No labels here: claim templates cannot be changed, and the StatefulSet controller copies
         // the selector's labels to the claims.
-        metadata: { name: DATA_VOLUME },
+        metadata: { name: DATA_VOLUME, annotations: CLAIM_ANNOTATIONS },
         spec: {
           accessModes,
           volumeMode: 'Filesystem',

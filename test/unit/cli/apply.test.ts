@@ -1099,7 +1099,7 @@ describe.each([
 
 test.each([
   ['generates', { 'helm.sh/hook': 'pre-install,pre-upgrade' }, 0],
-  ['renders from values', {}, 2],
+  ['has inherited', {}, 2],
 ])('under Flux, rotate-password tells a Secret that the chart %s', async (_, annotations, code) => {
   await install();
   Object.assign(cluster.find('Secret', 'redis').metadata, {

@@ -51,7 +51,13 @@ it('the claim templates', () => {
     {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
-      metadata: { name: 'data' },
+      metadata: {
+        name: 'data',
+        annotations: {
+          'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
+          'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+        },
+      },
       spec: {
         accessModes: ['ReadWriteOnce'],
         volumeMode: 'Filesystem',

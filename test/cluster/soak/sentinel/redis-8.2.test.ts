@@ -63,7 +63,7 @@ scenario(
       kind: 'ConfigMap',
       metadata: {
         name: 'redis-config-00000000',
-        labels: { 'app.kubernetes.io/instance': 'redis' },
+        labels: { 'cdk8s-redis-ha/release': 'redis' },
       },
     };
     await release.kubectl('create -f -', unused);

@@ -41,6 +41,9 @@ it('is exempt from variable substitution by Flux, whatever the annotations', () 
   const annotations = { note: 'x', 'kustomize.toolkit.fluxcd.io/substitute': 'enabled' };
   expect(render({ annotations }).configMap.metadata.annotations).toEqual({
     note: 'x',
+    'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
+    'argocd.argoproj.io/sync-options': 'Prune=false',
+    'kustomize.toolkit.fluxcd.io/prune': 'disabled',
     'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
   });
 });

@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { ARGO_CD_FLAGS } from '../support/gitops';
+import { expectSame, HELMS, template } from './helm';
+
+const page = readFileSync(join(__dirname, '../../docs/how-to/gitops.md'), 'utf8');
+const examples = [...page.matchAll(/^```yaml\n(.*?)^```/gms)].map(([, block]) => parse(block));
+const example = (kind: string) => examples.find((each) => each.kind === kind).spec;
+
+describe.each(HELMS)('Argo CD with %s', (program) => {
+  const render = (values: object) => template(values, { program, flags: ARGO_CD_FLAGS });
+
+  test.each([
+    [{}, /redis-password.*auth\.fromSecret.*Prune=false/s],
+    [{ auth: { acl: {} } }, /internal-password.*auth\.acl\.secret/],
+  ])('is refused %j, which a bare `helm template` renders', async (values, fix) => {
+    expect((await render(values)).refusal).toMatch(fix);
+    expect((await template(values, { program })).refusal).toBeUndefined();
+  });
+
+  test.each([
+    example('Application').source.helm.valuesObject,
+    { auth: { acl: { secret: 'users' } } },
+    { auth: { none: {} } },
+  ])('renders %j, with nothing that makes a sync wait for the pods', async (values) => {
+    const { objects, refusal } = await render(values);
+    expect(refusal).toBeUndefined();
+    expect(JSON.stringify(objects)).not.toMatch(/PruneLast|sync-wave|\/hook"/);
+  });
+});
+
+test.each([
+  example('HelmRelease').values,
+  ...['PruneLast=false', 'Replace=false, Prune=confirm'].map((options) => ({
+    annotations: {
+      'argocd.argoproj.io/sync-options': options,
+      'argocd.argoproj.io/compare-options': 'ServerSideDiff=true',
+      'kustomize.toolkit.fluxcd.io/prune': 'enabled',
+    },
+  })),
+])('the chart equals the library with %j', async (values) => {
+  expect(await expectSame(values)).toBe('equal');
+});
