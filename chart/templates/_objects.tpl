@@ -40,10 +40,10 @@ annotations: {{- toYaml $annotations | nindent 2 }}
 {{- end }}
 
 {{/*
-Flux would replace the scripts' variables. It and Argo CD would also prune a ConfigMap while the old
-pods still need it. The user's own options are kept.
+Flux would replace the scripts' variables. It and Argo CD would also prune a ConfigMap or Secret
+that pods still need. The user's own options are kept.
 */}}
-{{- define "redisha.configMapAnnotations" -}}
+{{- define "redisha.gitOpsAnnotations" -}}
 annotations:
   kustomize.toolkit.fluxcd.io/substitute: disabled
   {{- if not (hasKey .annotations "kustomize.toolkit.fluxcd.io/prune") }}

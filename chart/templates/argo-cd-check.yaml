@@ -6,7 +6,7 @@ Renders nothing. Argo CD adds the cluster's kinds to Helm's built-in API version
 {{- $versions := .Capabilities.APIVersions }}
 {{- $isArgoCd := and ($versions.Has "apps/v1/StatefulSet") ($versions.Has "apps/v1beta1") }}
 {{- with $s := .settings }}
-{{- if and $isArgoCd .auth.isGenerated }}
+{{- if and $isArgoCd .auth.isGenerated (not .auth.password) }}
   {{- $keys := list }}
   {{- range .auth.passwords }}
     {{- if eq .secret $s.auth.secret }}{{ $keys = append $keys .key | uniq }}{{ end }}
@@ -14,6 +14,7 @@ Renders nothing. Argo CD adds the cluster's kinds to Helm's built-in API version
   {{- $setting := eq .auth.mode "users" | ternary "auth.acl.secret" "auth.fromSecret" }}
   {{- $problem := "Argo CD renders without access to the cluster, so the chart can't generate or keep a password" }}
   {{- $create := printf "create a Secret with %s, and set %s to its name" (join ", " $keys) $setting }}
+  {{- if eq .auth.mode "password" }}{{ $create = print $create ", or set auth.password" }}{{ end }}
   {{- $keep := printf "kubectl -n %s annotate secret NAME argocd.argoproj.io/sync-options=Prune=false argocd.argoproj.io/compare-options=IgnoreExtraneous" .namespace }}
   {{- $fix := printf "%s. To use the Secret of a previous chart, first keep Argo CD from pruning it:\n  %s" $create $keep }}
   {{- include "redisha.refuse" (list "auth" "" $problem $fix) }}

@@ -41,6 +41,7 @@ Here the chart can't compare the password with the one that the members run with
 immutable, so that the API server refuses a change instead.
 */}}
 {{- $annotations := dict "helm.sh/resource-policy" "keep" }}
+{{- $annotations = merge $annotations (include "redisha.gitOpsAnnotations" . | fromYaml).annotations }}
 # WARNING: this has the password from auth.password. To change it, see docs/how-to/rotate-passwords.md.
 apiVersion: v1
 kind: Secret

@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { ARGO_CD_FLAGS } from '../support/gitops';
+import { ARGO_CD_FLAGS, PRUNES } from '../support/gitops';
 import { expectSame, HELMS, template } from './helm';
 
 const page = readFileSync(join(__dirname, '../../docs/how-to/gitops.md'), 'utf8');
 const examples = [...page.matchAll(/^```yaml\n(.*?)^```/gms)].map(([, block]) => parse(block));
 const example = (kind: string) => examples.find((each) => each.kind === kind).spec;
+
+const PASSWORD = { auth: { password: 'chosen-in-the-values' } };
 
 describe.each(HELMS)('Argo CD with %s', (program) => {
   const render = (values: object) => template(values, { program, flags: ARGO_CD_FLAGS });
@@ -22,11 +24,17 @@ describe.each(HELMS)('Argo CD with %s', (program) => {
   test.each([
     example('Application').source.helm.valuesObject,
     { auth: { acl: { secret: 'users' } } },
+    PASSWORD,
     { auth: { none: {} } },
   ])('renders %j, with nothing that makes a sync wait for the pods', async (values) => {
     const { objects, refusal } = await render(values);
     expect(refusal).toBeUndefined();
     expect(JSON.stringify(objects)).not.toMatch(/PruneLast|sync-wave|\/hook"/);
+  });
+
+  test('keeps the Secret when the password leaves the values', async () => {
+    const secrets = (await render(PASSWORD)).objects?.filter(({ kind }) => kind === 'Secret');
+    expect(secrets?.map(PRUNES['Argo CD'])).toEqual([false]);
   });
 });
 

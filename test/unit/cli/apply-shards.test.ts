@@ -276,7 +276,9 @@ test('diff approves the second commit only once the shard is drained', async () 
   const { code = 0, output } = await run(['diff', write({})]);
   expect([code, output]).toEqual([0, expect.stringContaining('delete statefulset/redis-shard3')]);
   expect(output).not.toContain('The release');
-  cluster.first = { '^get statefulsets.apps --show-managed-fields': forbidden('list', 'statefulsets') };
+  cluster.first = {
+    '^get statefulsets.apps --show-managed-fields': forbidden('list', 'statefulsets'),
+  };
   expect((await run(['diff', write({})])).output).toContain('Remove shards that own slots');
 });
 
