@@ -62,7 +62,7 @@ A subchart can't see which other subcharts stay. It replaces those whose alias o
 {{- define "redisha.serviceRoles" }}
 {{- $roles := dict (print .name "-headless") "headless" }}
 {{- range $role, $service := .services }}
-  {{- $_ := set $roles ($service.name | default (eq $role "client" | ternary $.name (print $.name "-" $role))) $role }}
+  {{- $_ := set $roles ($service.name | default $.name) $role }}
 {{- end }}
 {{- toJson $roles }}
 {{- end }}
@@ -76,7 +76,7 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
   {{- $call := dict "root" $ "s" $.settings "servers" $servers }}
   {{- $reasons := list }}
   {{- range list "services" "masterName" "password" "data" }}
-    {{- $reasons = concat $reasons (include (print "redisha.swap." .) $call | splitList "\n" | compact | uniq) }}
+    {{- $reasons = concat $reasons (include (print "redisha.swap." .) $call | splitList "\n" | compact) }}
   {{- end }}
   {{- if and $reasons (ne (int $.Values.confirmRevision) $.Release.Revision) }}
     {{- $problem := printf "Nothing was changed. This upgrade would replace %s, and:" (first $servers).metadata.name }}
@@ -114,15 +114,15 @@ The Service {{ $name }} would also lead to replicas, which reject writes [read-o
 {{- end }}
 
 {{- define "redisha.swap.masterName" }}
-{{- range (first .servers).spec.template.spec.volumes }}
-  {{- with .configMap }}
-    {{- range (lookup "v1" "ConfigMap" $.s.namespace .name).data }}
-      {{- $name := regexFind `sentinel down-after-milliseconds [\w.-]+` . | splitList " " | last }}
-      {{- if and $name (ne $name $.s.masterName) }}
-Sentinel would call the master {{ $.s.masterName }}, but the clients ask for {{ $name }} [master-name]. Set masterName: {{ $name }}.
-      {{- end }}
-    {{- end }}
-  {{- end }}
+{{- /* Sentinel's configuration is in a container's command, or in a ConfigMap. */}}
+{{- $pod := (first .servers).spec.template.spec }}
+{{- $texts := list $pod }}
+{{- range $pod.volumes }}
+  {{- with .configMap }}{{ $texts = append $texts (lookup "v1" "ConfigMap" $.s.namespace .name).data }}{{ end }}
+{{- end }}
+{{- $name := toJson $texts | regexFind `sentinel down-after-milliseconds [\w.-]+` | splitList " " | last }}
+{{- if and $name (ne $name .s.masterName) }}
+Sentinel would call the master {{ .s.masterName }}, but the clients ask for {{ $name }} [master-name]. Set masterName: {{ $name }}.
 {{- end }}
 {{- end }}
 

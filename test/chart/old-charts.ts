@@ -1,8 +1,8 @@
 import type { Json } from '../support';
 
-// What other charts leave on a cluster, as far as a swap depends on it. The names, labels, ports and
-// places of passwords are those of bitnami/redis 23.1, bitnami/valkey, CloudPirates' redis 0.34,
-// redis-ha 4.39 and the official Valkey chart 0.11. Each function takes the prefix of the names.
+// What other charts leave on a cluster, as far as a swap depends on it. The names, labels, ports
+// and places of passwords are those of bitnami/redis 23.1, bitnami/valkey, CloudPirates' redis
+// 0.34, redis-ha 4.39 and the official Valkey chart 0.11. `name` is the prefix of all names.
 
 export const PASSWORD = 'the-old-password';
 
@@ -83,12 +83,14 @@ export function bitnami(
   return installed(objects, labelsOf(engine));
 }
 
-export function cloudPirates(name: string): Json[] {
-  const containers = [container('redis', [variable('REDIS_PASSWORD', name, 'redis-password')])];
+export function cloudPirates(name: string, { hasSentinel = false } = {}): Json[] {
+  const env = [variable('REDIS_PASSWORD', name, 'redis-password')];
+  const sentinel = { ...container('sentinel', env, 26379), command: Object.values(SENTINEL_CONF) };
+  const containers = [container('redis', env), ...(hasSentinel ? [sentinel] : [])];
   const objects = [
     statefulSet(name, `${name}-headless`, { containers }),
     object('PersistentVolumeClaim', `data-${name}-0`),
-    service(name),
+    hasSentinel ? service(name, BOTH_PORTS) : service(name),
     service(`${name}-headless`),
     secret(name, 'redis-password'),
   ];

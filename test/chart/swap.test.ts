@@ -7,6 +7,7 @@ import {
   installed,
   object,
   officialValkey,
+  PASSWORD,
   postgresql,
   redisHa,
   secret,
@@ -35,10 +36,15 @@ const CLAIM = object('PersistentVolumeClaim', 'data-old-1');
 
 const ours = (name: string) => installed(synth({ name, proxy: {} }).objects ?? []);
 const kept = (objects: Json[]) => installed(objects, {}, { 'helm.sh/resource-policy': 'keep' });
+const terminating = (each: Json) => ({
+  ...each,
+  metadata: { ...each.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },
+});
 const reading = (secret?: string, key?: string) => ({
   ...SAME,
   auth: { fromSecret: { secret, key } },
 });
+const writingTo = (name: string) => ({ services: { master: { name } } });
 
 type Case = [title: string, objects: Json[], values: Json, objections: string];
 
@@ -58,6 +64,7 @@ const TOP_LEVEL: Case[] = [
   ['no password', bitnami(name, { auth: false }), { ...SAME, auth: { none: {} } }, 'empty'],
   ["the user's Secret, forgotten", OWN_SECRET, SAME, 'password empty'],
   ["the user's Secret, named", OWN_SECRET, reading('own', 'password'), 'empty'],
+  ['the password in the values', OWN_SECRET, { ...SAME, auth: { password: PASSWORD } }, 'empty'],
   ['a copy of the password', [...STANDALONE, secret('a', 'b')], reading('a', 'b'), 'empty'],
   ['another password', [...STANDALONE, secret('a', 'b', 'c')], reading('a', 'b'), 'password empty'],
   ['a Secret that Helm would delete', STANDALONE, reading(name), 'secret empty'],
@@ -65,6 +72,24 @@ const TOP_LEVEL: Case[] = [
   ['a second attempt', [...STANDALONE, CLAIM], SAME, 'stale-volumes'],
   ['a failed rollback', [...STANDALONE, ...ours(name), CLAIM], SAME, 'stale-volumes'],
   ['bitnami/valkey', VALKEY, SAME, 'service password empty'],
+  [
+    'bitnami/valkey, with its Service and key',
+    VALKEY,
+    { ...reading(undefined, 'valkey-password'), ...writingTo('old-primary') },
+    'empty',
+  ],
+  [
+    'CloudPirates, with its Service for writes',
+    kept(cloudPirates(name)),
+    { ...reading(name), name: 'kv', ...writingTo(name) },
+    'empty',
+  ],
+  [
+    'CloudPirates with Sentinel',
+    cloudPirates(name, { hasSentinel: true }),
+    { proxy: {}, ...writingTo(name) },
+    'port master-name password empty',
+  ],
   ['CloudPirates, even if confirmed', cloudPirates(name), { name, ...CONFIRMED }, 'name-taken'],
   ['redis-ha', redisHa(name), SAME, 'service master-name password empty'],
   ['official Valkey', officialValkey(name), SAME, 'read-only password empty'],
@@ -78,6 +103,7 @@ const TOP_LEVEL: Case[] = [
   ['a reinstall on kept PVCs', [CLAIM, secret(name, 'redis-password')], SAME, ''],
   ['servers that an earlier swap kept', [...kept(bitnami('a')), ...ours(name)], SAME, ''],
   ['another release', installed(STANDALONE, {}, { 'meta.helm.sh/release-name': 'a' }), {}, ''],
+  ['servers that are being deleted', STANDALONE.map(terminating), {}, ''],
   ['no Redis', postgresql('db'), {}, ''],
 ];
 
