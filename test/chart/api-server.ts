@@ -10,6 +10,7 @@ import { type Outcome, template } from './helm';
 const KINDS: { readonly [apiVersion: string]: string[] } = {
   v1: ['ConfigMap', 'PersistentVolumeClaim', 'Pod', 'Secret', 'Service', 'ServiceAccount'],
   'apps/v1': ['Deployment', 'StatefulSet'],
+  'batch/v1': ['Job'],
   'networking.k8s.io/v1': ['NetworkPolicy'],
   'policy/v1': ['PodDisruptionBudget'],
 };

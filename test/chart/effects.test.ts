@@ -79,6 +79,7 @@ test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) 
 
 /** For each key that only the chart has, a value that changes the outcome. */
 const OWN_SAMPLES: Json = {
+  adopt: {},
   enabled: false,
   fullnameOverride: 'other',
   nameOverride: 'other',

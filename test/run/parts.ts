@@ -132,6 +132,12 @@ export const SOAK: Record<string, Part> = {
     files: /^test\/cluster\/soak\/sentinel\//,
     workers: 1,
   },
+  'cluster-helm': {
+    about: 'replacing another chart, and GitOps, on Kubernetes',
+    needs: 'cluster',
+    files: /^test\/cluster\/soak\/helm\//,
+    workers: 1,
+  },
   'cluster-operations': {
     about: 'the command line and shards on Kubernetes',
     needs: 'cluster',

@@ -81,6 +81,15 @@ export const CHART_KEYS = {
       "defaults for the chart's own settings. Its `redis.password` or `valkey.password` must be " +
       "the release's password.",
   },
+  adopt: {
+    type: 'object',
+    description:
+      'With `{}`, the upgrade that replaces bitnami/redis or bitnami/valkey keeps the data: see ' +
+      'docs/how-to/move-your-data.md. Its `timeoutSeconds`, 240 by default, limits the copy, and ' +
+      "must be below Helm's `--timeout`.",
+    properties: { timeoutSeconds: { type: 'integer', minimum: 1 } },
+    additionalProperties: false,
+  },
   confirmRevision: {
     type: 'integer',
     description:
