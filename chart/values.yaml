@@ -13,8 +13,15 @@ development: false
 # engine:
 #   valkey: '9.1.4'
 
+# For an image from another repository, write this in engine instead:
+# `fromImage: { image: 'example.com/redis:8.2.11', family: redis, version: '8.2.11' }`.
+
+# Modules of Redis 8: JSON, SEARCH, BLOOM and TIME_SERIES.
+modules: []
+
 # One of fromSecret, acl (users with their own permissions) and none. By default, the chart
-# generates a password, in the Secret named after the release.
+# generates a password, in the Secret named after the release. `password: TEXT` sets that password,
+# for anyone who can read the values to see. A Secret's name may be a template.
 # auth:
 #   fromSecret:
 #     secret: my-redis
@@ -62,6 +69,7 @@ redisConfig: {}
 metrics:
   enabled: true
   # serviceMonitor:
+  #   namespace: monitoring
   #   labels:
   #     release: prometheus
   # alerts: {}
@@ -74,7 +82,7 @@ networkPolicy:
   #   - pods: { app: shop }
   #   - podsIn: billing
 
-# For the Services client, master and replicas.
+# For the Services client, master and replicas. The last two take a nodePort, and master a name.
 services: {}
   # client:
   #   annotations:
@@ -88,10 +96,16 @@ placement: {}
   #   - key: dedicated
   #     operator: Exists
 
-# The pods' metadata, image pulls and security context.
+# The pods' metadata, image pulls, security context, variables and volumes.
 pod:
   terminationGracePeriod: 60s
   # imagePullSecrets: [my-registry]
+  # env:
+  #   - { name: TZ, value: UTC }
+  # volumes:
+  #   - { name: functions, configMap: { name: my-functions } }
+  # volumeMounts:
+  #   - { name: functions, mountPath: /functions }
   # securityContext:
   #   assignedByPlatform: true # for OpenShift
 
@@ -117,3 +131,4 @@ annotations: {}
 # Settings that a parent chart shares with its subcharts.
 global: {}
   # imageRegistry: registry.example.com/mirror
+  # storageClass: fast

@@ -78,6 +78,8 @@ const service = one(
   ),
 );
 
+const named = { name: 'writes', type: 'NodePort', nodePort: 30379 };
+
 const user = (name: string) => {
   const login = { secret: `${name}-login`, key: `${name}-key` };
   return one(
@@ -99,7 +101,28 @@ const clients = {
   clientAuthentication: one('REQUIRED', 'optional', 'NONE'),
   acceptRemoteCodeExecution: true,
 };
-const monitored = { enabled: true, labels: { release: 'prometheus' } };
+const monitored = {
+  enabled: true,
+  labels: { release: 'prometheus' },
+  namespace: one('shop', 'monitoring'),
+};
+
+/** Only those of Docker Hub are pulled from a mirror. */
+const image = (tag: string) =>
+  one(
+    ...['', 'team/', 'docker.io/', 'quay.io/team/', 'localhost/', 'host:5000/'].map(
+      (prefix) => `${prefix}own:${tag}`,
+    ),
+  );
+const env = [
+  { name: 'FROM_SECRET', valueFrom: { secretKeyRef: { name: 'more', key: 'on' } } },
+  { name: 'TEXT', value: '{{ .x }}: <two>\nlines\n' },
+];
+const volumeMounts = [{ name: 'data', mountPath: '/database', readOnly: false }];
+const relabelings = one(
+  [],
+  [{ sourceLabels: ['pod'], action: 'HASH_MOD', modulus: 2e6, targetLabel: 'n' }],
+);
 
 const SETTINGS = {
   name: one('cache', 'shop-sessions', 'r2', 'on'),
@@ -108,6 +131,9 @@ const SETTINGS = {
   masterName: one('mymaster', 'a.b_c', '007'),
   imageRegistry: 'registry.example.com/mirror',
   engine: one(
+    record({
+      fromImage: record({ image: image('1'), family: one('redis', 'VALKEY'), version: '8.0' }),
+    }),
     record({ redis: one('7.0.15', '7.2.16', '7.4', '8.4.6', '8.10.2-alpine', '9.0') }),
     record({
       valkey: one('7.2.14', '8.1', '9.0.5', {
@@ -207,6 +233,9 @@ const SETTINGS = {
     labels: { team: 'pods', mesh: 'off' },
     annotations: { owner: 'pods' },
     imagePullPolicy: one('Always', 'IF_NOT_PRESENT'),
+    env,
+    volumes: [{ name: 'more', configMap: { name: 'more', defaultMode: 288 } }],
+    volumeMounts,
     imagePullSecrets: ['pull'],
     serviceAccountName: 'redis',
     terminationGracePeriod: one('2m', '90500ms'),
@@ -222,7 +251,18 @@ const SETTINGS = {
     ...Array(3).fill(
       some({
         port: 9500,
-        serviceMonitor: some({ ...monitored, interval: one('5s', '1m') }),
+        image: image('v1.90.0'),
+        env,
+        args: ['--check-keys=a,b'],
+        volumeMounts,
+        serviceMonitor: some({
+          ...monitored,
+          interval: one('5s', '1m'),
+          scrapeTimeout: one('3s', '5s', '40s'),
+          honorLabels: fc.boolean(),
+          relabelings,
+          metricRelabelings: relabelings,
+        }),
         alerts: some({
           ...monitored,
           alertLabels: { team: 'shop' },
@@ -248,12 +288,13 @@ const SETTINGS = {
         }),
       ),
     },
-    { retention: 3 },
+    { retention: 3, image: image('1.75') },
   ),
 };
 
 const proxy = some({
   enabled: true,
+  image: image('3.2'),
   replicas: one(1, 4),
   resources: resources(100, 900),
   placement: placement('preferred', 'none'),
@@ -265,12 +306,16 @@ const EXTRAS = one(
   { passwordlessDiscovery: true },
   record({ maxmemory: one(size(20, 250), '100M') }),
   record({ proxy }, { passwordlessDiscovery: true }),
-  record({ proxy, services: some({ master: service, replicas: service }) }),
+  record({ proxy, services: some({ master: one(service, named), replicas: service }) }),
   record({
     proxy: { tls: 'originate' },
     tls: record({ fromSecret: record({ secret: 'tls' }, clients) }),
   }),
-  record({ members: 1, services: record({ master: service }) }),
+  record({ members: 1, services: record({ master: one(service, named) }) }),
+  record(
+    { engine: { redis: '8.4' }, modules: one(['SEARCH', 'JSON'], ['redisearch']) },
+    { redisConfig: some({ 'search-timeout': 100, loadmodule: '/opt/own.so an-argument' }) },
+  ),
   {
     pod: { serviceAccountName: 'backup' },
     backup: { schedule: '@daily', to: { s3: { bucket: 'backups' } } },
