@@ -27,6 +27,8 @@ const resources = (low: number, high: number) =>
   some({
     cpuRequest: one('20m', '0.02'),
     cpuLimit: one('30m', '2'),
+    ephemeralStorageRequest: '50Mi',
+    ephemeralStorageLimit: one('2Gi', '40Gi'),
     memoryRequest: size(low / 2, low),
     memoryLimit: one(size(low, high), size(low * 2, high, 'M')),
   });
@@ -55,6 +57,9 @@ const peers = fc.array(
     record({ pods: one({}, { app: 'shop' }, { labels: { app: 'shop' } }) }),
     record({ podsIn: one('shop', { namespace: 'shop', labels: { app: 'web' } }) }),
     record({ podsAnywhere: one({}, { role: 'client' }) }),
+    record({
+      podsInNamespaces: record({ namespaceLabels: { team: 'a' } }, { labels: { app: 'web' } }),
+    }),
     record({ addresses: one('192.0.2.0/24', { cidr: '0.0.0.0/0' }) }),
     { of: { namespaceSelector: { matchLabels: { team: 'a' } } } },
     { of: { podSelector: { matchExpressions: [{ key: 'a', operator: 'In', values: ['b'] }] } } },

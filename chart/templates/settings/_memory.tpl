@@ -11,6 +11,13 @@
 {{- $inMemory = ternary $volume 0 $inMemory }}
 
 {{- $given := (.v.resources).redis | default dict }}
+{{- /* An emptyDir on disk is ephemeral storage, so that limit applies to it too. */}}
+{{- $volumePath := "storage" }}
+{{- $diskLimit := include "redisha.bytes" $given.ephemeralStorageLimit | int64 }}
+{{- if and $diskLimit (eq $storage.choice "emptyDir") (not $inMemory) (or (not $volume) (lt $diskLimit $volume)) }}
+  {{- $volume = $diskLimit }}
+  {{- $volumePath = "resources.redis.ephemeralStorageLimit" }}
+{{- end }}
 {{- $limit := include "redisha.bytes" $given.memoryLimit | int64 }}
 {{- $defaultLimit := mul $Mi (empty .v.development | ternary 1024 256) }}
 {{- $usual := max $defaultLimit (include "redisha.bytes" $given.memoryRequest) }}
@@ -40,7 +47,7 @@
 {{- else if and $limit (gt $needed $limit) }}
   {{- include "redisha.refuse" (list "resources.redis.memoryLimit" $given.memoryLimit "the container would exceed it" (printf "raise it to at least %s, or lower maxmemory and the buffers" (include "redisha.quantity" $needed))) }}
 {{- else if and $volume (gt $onDisk $volume) }}
-  {{- include "redisha.refuse" (list "storage" ($storage.size | default $storage.sizeLimit) "the volume is too small for the data files, and a full volume makes a member fail" (printf "raise the size to at least %s, or lower maxmemory" (include "redisha.quantity" $onDisk))) }}
+  {{- include "redisha.refuse" (list $volumePath (include "redisha.quantity" $volume) "the volume is too small for the data files, and a full volume makes a member fail" (printf "raise the size to at least %s, or lower maxmemory" (include "redisha.quantity" $onDisk))) }}
 {{- end }}
 
 {{- $roundedUp := div (add $needed (mul 64 $Mi) -1) (mul 64 $Mi) | mul 64 $Mi }}

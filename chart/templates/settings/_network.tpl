@@ -76,6 +76,7 @@
   {{- if ne .choice "of" }}
     {{- $peer = dict "podSelector" (hasKey . "labels" | ternary (dict "matchLabels" .labels) dict) }}
     {{- if eq .choice "podsAnywhere" }}{{ $_ := set $peer "namespaceSelector" dict }}{{ end }}
+    {{- if eq .choice "podsInNamespaces" }}{{ $_ := set $peer "namespaceSelector" (dict "matchLabels" .namespaceLabels) }}{{ end }}
     {{- with .namespace }}{{ $_ := set $peer "namespaceSelector" (dict "matchLabels" (dict "kubernetes.io/metadata.name" .)) }}{{ end }}
   {{- else if not $peer }}
     {{- include "redisha.refuse" (list $path "" "selects no pods" "add a podSelector or a namespaceSelector") }}

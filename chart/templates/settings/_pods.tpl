@@ -66,10 +66,21 @@
   {{- end }}
   {{- $cpu = $given.cpuLimit }}
 {{- end }}
+{{- $disk := $given.ephemeralStorageRequest }}
+{{- $diskLimit := $given.ephemeralStorageLimit }}
+{{- if and $diskLimit (gt (include "redisha.bytes" $disk | int64) (include "redisha.bytes" $diskLimit | int64)) }}
+  {{- include "redisha.refuse" (list (print $path ".ephemeralStorageRequest") $disk "the request is larger than the limit" "lower the request or raise the limit") }}
+{{- end }}
 requests:
   cpu: {{ quote $cpu }}
   memory: {{ quote $memory }}
+  {{- with $disk }}
+  ephemeral-storage: {{ quote . }}
+  {{- end }}
 limits:
+  {{- with $diskLimit }}
+  ephemeral-storage: {{ quote . }}
+  {{- end }}
   memory: {{ quote $limit }}
   {{- with $given.cpuLimit }}
   cpu: {{ quote . }}
