@@ -194,6 +194,6 @@ The clients would need a password, but the old servers read none from a Secret [
   {{- if $adopts }}{{ include "redisha.refuse" (list "adopt" "" $problem $fix) }}{{ end }}
 {{ $problem }}; {{ $fix }}
 {{- else if not $adopts }}
-The release would start without the old data [empty]. To keep it, set adopt: {}, as docs/how-to/move-your-data.md describes.
+The release would start without the old data [empty]. To keep it, see docs/how-to/move-your-data.md: from a Bitnami chart, set adopt: {}.
 {{- end }}
 {{- end }}
