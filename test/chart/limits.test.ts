@@ -6,6 +6,7 @@ import type { Limit } from '../../data/limit';
 import { CLASSES, K8S_FIELDS, LIMITS } from '../../data/props';
 import { meetsLimit, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 import releaseSchema from '../../release.schema.json';
+import { listAround } from '../support/samples';
 import { CLUSTER_PLACES, findProblems, PLACES } from '../unit/cli/release-files';
 import { CHART, HELMS, helm, template, withChart } from './helm';
 
@@ -30,12 +31,7 @@ const TEXTS = [
 
 /** The values on both sides of a limit. */
 function listCandidates({ minimum, maximum, maxLength, whole, noneOf = [] }: Limit): unknown[] {
-  const around = (bound: number | string) =>
-    [-1, -0.5, 0, 1].map((step) =>
-      typeof bound === 'number'
-        ? bound + step
-        : bound.replace(/\d+/, (digits) => `${Number(digits) + step}`),
-    );
+  const around = (bound: number | string) => listAround(bound, [-1, -0.5, 0, 1]);
   const bounds = [minimum, maximum, whole ? 2 : undefined].filter((each) => each !== undefined);
   if (bounds.length > 0)
     return [...bounds.flatMap(around), ...(/\d[sh]$/.test(`${minimum}`) ? ['1s', '1ms'] : [])];

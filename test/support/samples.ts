@@ -1,6 +1,7 @@
 // Valid values of the props, for the generated tests that each prop has an effect.
 
-import { CLASSES, ENUMS, STRUCTS } from '../../data/props';
+import { CLASSES, ENUMS, LIMITS, STRUCTS } from '../../data/props';
+import { meetsLimit, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 
 const digest = (digit: string) => `sha256:${digit.repeat(64)}`;
 const images = ['a', 'b'].map((name) => `example.com/${name}@${digest('1')}`);
@@ -39,20 +40,11 @@ const SAMPLES: Record<string, unknown[]> = {
   podSelector: each((app) => ({ matchLabels: { app } })),
   namespaceSelector: each((team) => ({ matchLabels: { team } })),
   members: [3, 5],
-  shards: [4, 5],
-  drainingShards: [1, 2],
-  membersPerShard: [2, 3],
-  nodeTimeout: ['5s', '6s'],
   masterName: ['mymaster', 'other'],
-  'ProxyProps.replicas': [2, 3],
   quorum: [3, 4],
-  minReplicasToWrite: [1, 2],
-  downAfter: ['4s', '5s'],
   'FailoverProps.timeout': ['6s', '7s'],
-  minReplicasMaxLag: ['4s', '5s'],
   scrapeTimeout: ['4s', '5s'],
   duration: ['3000h', '4000h'],
-  renewBefore: ['30h', '40h'],
   maxmemory: ['30Mi', '40Mi'],
   memoryLimit: ['1100Mi', '1200Mi'],
   memoryRequest: ['20Mi', '30Mi'],
@@ -79,10 +71,40 @@ const SAMPLES: Record<string, unknown[]> = {
   action: ['keep', 'drop'],
 };
 
+/** The values at some distances from a bound, in its unit. */
+export const listAround = (bound: number | string, steps: number[]) =>
+  steps.map((step) =>
+    typeof bound === 'number'
+      ? bound + step
+      : bound.replace(/\d+/, (digits) => `${Number(digits) + step}`),
+  );
+
+/** Two values within a field's declared range, if its type has an order. */
+function pickInRange(owner: string, field: string, type: string, preferred: unknown[] = []) {
+  if (type !== 'number' && !(type in UNITS)) return undefined;
+  const [choice, factory] = owner.split('.');
+  const struct = CLASSES[choice]?.[factory]?.props?.replace('!', '');
+  const declared = LIMITS[`${owner}.${field}`] ?? LIMITS[`${struct}.${field}`];
+  // The bounds of the type itself, such as one byte, make no useful samples.
+  const limits = resolveLimits('', declared).all;
+  const candidates = new Set([
+    ...preferred,
+    ...limits.flatMap(({ minimum }) =>
+      minimum === undefined ? [] : listAround(minimum, [1, 2, 0]),
+    ),
+    ...SAMPLES[type],
+    ...limits.flatMap(({ maximum }) => (maximum === undefined ? [] : listAround(maximum, [0, -1]))),
+  ]);
+  return [...candidates]
+    .filter((value) => limits.every((limit) => meetsLimit(limit, UNITS[type], value)))
+    .slice(0, 2);
+}
+
 /** Different valid values of a field; undefined if they must be made from its own fields. */
 export function findSamples(owner: string, field: string, written: string): unknown[] | undefined {
   const type = written.replace('!', '');
-  const samples = SAMPLES[`${owner}.${field}`] ?? SAMPLES[field] ?? SAMPLES[type];
+  const named = SAMPLES[`${owner}.${field}`] ?? SAMPLES[field];
+  const samples = pickInRange(owner, field, type, named) ?? named ?? SAMPLES[type];
   if (samples) return samples;
   if (type in ENUMS) return Object.values(ENUMS[type]);
   if (type in STRUCTS || type in CLASSES) return undefined;
