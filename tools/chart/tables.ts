@@ -1,12 +1,13 @@
 // The library's tables, as the chart's templates read them.
 
-import { inYaml } from '../../cli/release-file/notation';
+import { inYaml, spellings } from '../../cli/release-file/notation';
 import type { Limit } from '../../data/limit';
 import { CLASSES, ENUMS, LIMITS } from '../../data/props';
 import { SERVERS } from '../../data/servers';
 import { AclAccess, Engine, RedisModule } from '../../lib';
 import * as core from '../../lib/core';
 import { readFormat, resolveLimits, UNITS } from '../../lib/core/checks/limits';
+import { NO_CHOICE, PLAIN } from '../../lib/core/checks/type';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
 import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/metrics';
 import * as sentinel from '../../lib/sentinel/configuration';
@@ -67,8 +68,29 @@ function describeLimits() {
   return { limits, formats: byName(Object.keys(formats), (name) => formats[name].map(translate)) };
 }
 
+/** A value of each scalar kind of Go that Helm reads. */
+const KINDS = Object.entries({ string: '', bool: true, int64: 1, float64: 0.5 });
+
+function describeScalar(type: string) {
+  if (type in ENUMS) {
+    const allowed = [...spellings(type).values()].join(', ');
+    return { kinds: ['string'], oneOf: Object.entries(ENUMS[type]).flat(), allowed, ...NO_CHOICE };
+  }
+  const { accepts, allowed, fix } = PLAIN[type];
+  const kinds = KINDS.filter(([, value]) => accepts(value)).map(([kind]) => kind);
+  return { kinds, allowed, reason: `must be ${allowed}`, fix: fix(undefined) };
+}
+
+/** What each scalar type of the chart accepts, and the library's hint for any other value. */
+export const SCALARS = byName(
+  Object.values(TYPES)
+    .flatMap((fields) => Object.values(fields).map(elementType))
+    .filter((type) => type in PLAIN || type in ENUMS),
+  describeScalar,
+);
+
 export function describeTypes() {
-  const chartKeys = byName(Object.keys(CHART_KEYS), () => 'any');
+  const chartKeys = { ...byName(Object.keys(CHART_KEYS), () => 'any'), fullnameOverride: 'string' };
   return {
     structs: { ...TYPES, RedisProps: { ...TYPES.RedisProps, ...chartKeys } },
     choices: CHOICES,
@@ -81,6 +103,7 @@ export function describeTypes() {
         ]),
       ),
     ),
+    scalars: SCALARS,
     enums: ENUMS,
     units: UNITS,
     ...describeLimits(),

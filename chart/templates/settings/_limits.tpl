@@ -18,12 +18,7 @@ needed only for a value with a unit.
 {{- $value := last . }}
 {{- if or (not (has (kindOf $value) (list "map" "slice"))) (and $limit.nonEmpty (not $limit.field)) }}
   {{- if include "redisha.breaks" . }}
-    {{- /* Messages end up in CI logs, so they show no password, not even in a URL. */}}
-    {{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson $value) "${1}${3}***${2}" | abbrev 103 }}
-    {{- if $limit.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
-    {{- include "redisha.refuse" (list $path "" (printf "%s (got %s, allowed: %s)" $limit.reason $got $limit.allowed) $limit.fix) }}
-    {{- /* `helm lint` only logs a refusal. A missing template makes it fail. */}}
-    {{- include "a value is refused: see above" . }}
+    {{- include "redisha.refuseValue" (list $limit $path $value) }}
   {{- end }}
 {{- else if kindIs "slice" $value }}
   {{- range $index, $each := $value }}
@@ -40,6 +35,17 @@ needed only for a value with a unit.
     {{- include "redisha.checkLimit" (list $limit $units (printf "%s['%s']" $path $key) (empty $limit.keys | ternary $each $key)) }}
   {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* Takes (list hint path value). */}}
+{{- define "redisha.refuseValue" }}
+{{- $hint := first . }}
+{{- /* Messages end up in CI logs, so they show no password, not even in a URL. */}}
+{{- $got := regexReplaceAll `(://).*(@)|(\?[\w-]+=)[^"]+` (toRawJson (last .)) "${1}${3}***${2}" | abbrev 103 }}
+{{- if $hint.sensitive }}{{ $got = "a value that is not shown" }}{{ end }}
+{{- include "redisha.refuse" (list (index . 1) "" (printf "%s (got %s, allowed: %s)" $hint.reason $got $hint.allowed) $hint.fix) }}
+{{- /* `helm lint` only logs a refusal. A missing template makes it fail. */}}
+{{- include "a value is refused: see above" . }}
 {{- end }}
 
 {{/* Whether one value breaks a limit. Takes (list limit units path value). */}}

@@ -63,6 +63,8 @@
 {{- if and $sharedClass (not (hasKey $claim "storageClassName")) }}
   {{- /* In other charts, a dash stands for no class. */}}
   {{- $_ := set $claim "storageClassName" (eq $sharedClass "-" | ternary "" $sharedClass) }}
+  {{- $path := empty .root.Values.global.storageClass | ternary "global.defaultStorageClass" "global.storageClass" }}
+  {{- include "redisha.checkFormat" (dict "types" .types "format" "storageClass" "path" $path "value" $claim.storageClassName) }}
 {{- end }}
 {{- include "redisha.add" (list .s (dict
   "memory" $memory

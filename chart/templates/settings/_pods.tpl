@@ -7,11 +7,20 @@
 {{- if and $given.assignedByPlatform (or $given.runAsUser $given.runAsGroup) }}
   {{- include "redisha.refuse" (list "pod.securityContext" $given "the platform assigns the IDs" "leave the IDs or assignedByPlatform out") }}
 {{- end }}
+{{- $secretNames := $pod.imagePullSecrets | default list }}
+{{- with and (not (hasKey $pod "imagePullSecrets")) (.root.Values.global).imagePullSecrets }}
+  {{- if not (kindIs "slice" .) }}
+    {{- include "redisha.refuse" (list "global.imagePullSecrets" "" "must be a list" "write it like [regcred]") }}
+  {{- end }}
+  {{- /* Other charts accept both `- regcred` and `- name: regcred`. */}}
+  {{- range . }}
+    {{- $secretNames = append $secretNames (kindIs "map" . | ternary . (dict "name" .)).name }}
+  {{- end }}
+  {{- include "redisha.checkGlobal" (list $ "RedisPodProps" "imagePullSecrets" $secretNames) }}
+{{- end }}
 {{- $pullSecrets := list }}
-{{- /* Other charts accept both `- regcred` and `- name: regcred`. */}}
-{{- range dig "imagePullSecrets" (.root.Values.global).imagePullSecrets $pod }}
-  {{- $secret := kindIs "map" . | ternary . (dict "name" .) }}
-  {{- $pullSecrets = append $pullSecrets (dict "name" (include "redisha.secretName" (list $.root $secret.name))) }}
+{{- range $secretNames }}
+  {{- $pullSecrets = append $pullSecrets (dict "name" (include "redisha.secretName" (list $.root .))) }}
 {{- end }}
 {{- $specFields := dict }}
 {{- range .facts.podSpecFields }}

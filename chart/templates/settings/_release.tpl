@@ -105,7 +105,11 @@
 
 {{/* An image of Docker Hub on the mirror, if there is one. Others stay. Takes (list call image). */}}
 {{- define "redisha.mirrored" }}
-{{- $registry := (first .).v.imageRegistry | default ((first .).root.Values.global).imageRegistry }}
+{{- $registry := (first .).v.imageRegistry }}
+{{- with and (not $registry) ((first .).root.Values.global).imageRegistry }}
+  {{- include "redisha.checkGlobal" (list (first $) "RedisProps" "imageRegistry" .) }}
+  {{- $registry = . }}
+{{- end }}
 {{- $host := regexFind `^(localhost|[a-zA-Z0-9-]+[.:][a-zA-Z0-9.:-]+)/` (last .) }}
 {{- $path := trimPrefix $host (last .) }}
 {{- if and $registry (has $host (list "" "docker.io/")) }}

@@ -1,5 +1,5 @@
 {{/*
-Reads a value by its type in files/types.json, checks its limits, and sets `.result`.
+Reads a value by its type in files/types.json, checks type and limits, and sets `.result`.
 Takes (dict root types type path given).
 
 The result has no nulls, one spelling of each enum, and whole numbers. A choice such as
@@ -8,6 +8,13 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
 {{- define "redisha.read" }}
 {{- $type := trimSuffix "!" .type }}
 {{- $result := .given }}
+{{- with get .types.scalars $type }}
+  {{- if or (not (has (kindOf $result) .kinds)) (and .oneOf (not (has $result .oneOf))) }}
+    {{- /* A password may stand where its Secret or key belongs, or anywhere in a map or list. */}}
+    {{- $sensitive := and $result (or (regexMatch "(?i)(secrets?|key)[^a-z]*$" $.path) (has (kindOf $result) (list "map" "slice"))) }}
+    {{- include "redisha.refuseValue" (list (merge (dict "sensitive" $sensitive) .) $.path $result) }}
+  {{- end }}
+{{- end }}
 {{- with get .types.shorthands $type }}
   {{- $isMap := hasPrefix "string{}" (get (get $.types.structs $type) .) }}
   {{- if or (not (kindIs "map" $result)) (and $isMap $result (not (kindIs "map" (get $result .)))) }}
@@ -38,6 +45,7 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
 {{- define "redisha.read.map" }}
 {{- $isStruct := hasKey .types.structs .type }}
 {{- $fields := get .types.structs .type | default dict }}
+{{- $element := hasSuffix "{}" .type | ternary (trimSuffix "{}" .type) "" }}
 {{- $result := dict }}
 {{- range $key, $value := .given }}
   {{- $path := print $.path "." $key | trimPrefix "." }}
@@ -45,7 +53,7 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
     {{- if and $isStruct (not (hasKey $fields $key)) }}
       {{- include "redisha.refuseKey" (list $ $key $path) }}
     {{- end }}
-    {{- $call := dict "root" $.root "types" $.types "type" (get $fields $key) "path" $path "given" $value }}
+    {{- $call := dict "root" $.root "types" $.types "type" (get $fields $key | default $element) "path" $path "given" $value }}
     {{- include "redisha.read" $call }}
     {{- range get $.types.limits (print $.type "." $key) | default list }}
       {{- include "redisha.checkFormat" (dict "types" $.types "format" . "type" $call.type "path" $path "value" $call.result) }}
@@ -82,6 +90,12 @@ The result has no nulls, one spelling of each enum, and whole numbers. A choice 
 {{/* A parent chart often names its Secrets after the Helm release. Takes (list $ nameOrTemplate). */}}
 {{- define "redisha.secretName" }}
 {{- if contains "{{" (toString (last .)) }}{{ tpl (last .) (first .) | trim }}{{ else }}{{ last . }}{{ end }}
+{{- end }}
+
+{{/* Checks a global value like the key that it stands for. Takes (list call type key value). */}}
+{{- define "redisha.checkGlobal" }}
+{{- $call := first . }}
+{{- include "redisha.read" (dict "root" $call.root "types" $call.types "type" (index . 1) "path" "global" "given" (dict (index . 2) (last .))) }}
 {{- end }}
 
 {{/* Takes (list call key path). */}}

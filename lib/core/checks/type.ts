@@ -68,7 +68,7 @@ const isText = (value: unknown, field: string) =>
 const isReference = (kind: string, value: unknown) =>
   isText(value, 'name') && ((Object(value) as Given).kind ?? kind) === kind;
 
-const PLAIN: { readonly [type: string]: Plain } = {
+export const PLAIN: { readonly [type: string]: Plain } = {
   string: {
     allowed: 'a string',
     accepts: (value) => typeof value === 'string',
@@ -147,6 +147,11 @@ function checkPlain({ allowed, accepts, fix }: Plain, path: string, value: unkno
     refuse({ prop: path, reason: `must be ${allowed}`, got: value, allowed, fix: fix(value) });
 }
 
+export const NO_CHOICE = {
+  reason: 'not one of the choices',
+  fix: 'use one of these, or leave it out',
+};
+
 /** @param choices as a user writes them: `'Always'`, `AntiAffinity.REQUIRED` */
 function refuseChoice(path: string, value: unknown, choices: readonly string[]): void {
   const near =
@@ -157,10 +162,10 @@ function refuseChoice(path: string, value: unknown, choices: readonly string[]):
       : undefined;
   refuse({
     prop: path,
-    reason: 'not one of the choices',
+    reason: NO_CHOICE.reason,
     got: value,
     allowed: choices.join(', '),
-    fix: near === undefined ? 'use one of these, or leave it out' : `write ${near}`,
+    fix: near === undefined ? NO_CHOICE.fix : `write ${near}`,
   });
 }
 
