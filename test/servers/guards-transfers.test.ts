@@ -1,4 +1,5 @@
 import { BackupStore, ExternalRedis, type RedisProps } from '../../lib';
+import { textFile } from '../../lib/core';
 import { render } from '../support';
 import {
   EMPTY,
@@ -303,4 +304,61 @@ describe('standby:', () => {
     'the named copy is loading': when('self INFO', copy({ loading: 1 })),
     'the named copy would erase keys': when('self INFO', copy(EMPTY)),
   });
+});
+
+describe('adopt:', () => {
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+  const files = { ...filesWith({ backup }), 'adopt.sh': textFile('sentinel/jobs', 'adopt.sh') };
+  const MINIMUM = 'CONFIG GET min-replicas-to-write';
+  const FENCE = 'peer CONFIG SET min-replicas-to-write 1001';
+  const copy = (changes = {}) => `${replica(changes)}\naof_buffer_length:0`;
+  const onceFenced = (first: string, later: string | null) => ({ first, after: FENCE, later });
+  const copyBecomes = (later: string) => when('private INFO', onceFenced(copy(), later));
+
+  const tests = stage(files, 'adopt.sh', {
+    env: { OLD_SERVERS: 'peer third', ROOM: '2000', FENCE: '1000', LIFT_COMMAND: 'lift' },
+    stubs: 'server() { mkdir appendonlydir; }',
+    replies: {
+      'peer INFO': master(),
+      'third INFO': replica(),
+      'private INFO': copy(),
+      'private SHUTDOWN': '',
+      [`* ${MINIMUM}`]: onceFenced('1', '1001'),
+      '* CONFIG GET min-replicas-max-lag': '10',
+    },
+  })
+    .does('says how to lift the fence first', ['lift', FENCE, 'exit 0', 'file /data/appendonlydir'])
+    .unless('fences', [FENCE], {
+      'the volume has an AOF': { before: WITH_DATA },
+      'the volume has a snapshot': { before: 'touch dump.rdb' },
+      'a member has used the volume': MONITORED,
+      'a server is silent': when('third INFO', null),
+      'there are two masters': when('third INFO', master()),
+      'there is no master': when('peer INFO', replica()),
+      'CONFIG is disabled': when('third CONFIG', 'ERR unknown command'),
+      'the fence would have no effect': when('third CONFIG GET min-replicas-max-lag', '0'),
+      'the copy is not on the disk': when('private INFO', copy({ aof_rewrite_in_progress: 1 })),
+      'the disk is full': when('private INFO', copy({ aof_last_bgrewrite_status: 'err' })),
+      'the data does not fit': when('private INFO', copy({ used_memory: 3000 })),
+    });
+
+  for (const [obstacle, scene] of Object.entries({
+    'a server refuses the fence': when('third CONFIG SET', 'ERR'),
+    'a server loses its fence': when(`third ${MINIMUM}`, '1'),
+    'a second master appears': when('third INFO', onceFenced(replica(), master())),
+    'the last writes do not arrive': when(
+      'peer INFO',
+      onceFenced(master(), master({ master_repl_offset: 101 })),
+    ),
+    'the copy has another history': copyBecomes(copy({ master_replid: 'other' })),
+    'the copy syncs anew': copyBecomes(copy({ aof_rewrite_in_progress: 1 })),
+    'the copy skips a write': copyBecomes(copy({ unexpected_error_replies: 1 })),
+    'a write is not in the AOF': copyBecomes(`${replica()}\naof_buffer_length:9`),
+    'the copy does not shut down': when('private SHUTDOWN', 'ERR'),
+  }))
+    tests.does(
+      `fails and lifts the fence if ${obstacle}`,
+      [FENCE, 'peer CONFIG SET min-replicas-to-write 1$', 'exit 1'],
+      scene,
+    );
 });

@@ -12,7 +12,7 @@ import { JOB, type LocalWorkloads } from './workloads';
 //   expect(await runJob(release, 'backup', { claims })).toMatchObject({ code: 0 });
 //   expect(await runJob(newRelease, 'restore', { claims })).toMatchObject({ code: 0 });
 
-export type Component = 'backup' | 'restore' | 'copy' | 'verification';
+export type Component = 'backup' | 'restore' | 'copy' | 'verification' | 'adopt';
 
 export interface JobOptions {
   /** The folders of PVCs, by claim name. @default - each PVC is empty */

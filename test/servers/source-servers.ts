@@ -67,6 +67,11 @@ export class SourceServers {
     return this.pods.map((pod) => pod.container('redis').log).join('\n');
   }
 
+  /** Runs a command beside each server. */
+  async exec(command: string[]): Promise<void> {
+    await Promise.all(this.pods.map((pod) => pod.container('redis').exec(command)));
+  }
+
   async crash(number: number): Promise<void> {
     await this.pods[number].crash();
   }
@@ -96,14 +101,19 @@ export class SourceServers {
 }
 
 /** Starts the source's servers, beside a release that has not started yet. */
-export function createWithSource(engineName: string, sourceName: string, withSentinels: boolean) {
+export function createWithSource(
+  engineName: string,
+  sourceName: string,
+  withSentinels: boolean,
+  programs?: string,
+) {
   const [engine, sourceEngine] = [engineName, sourceName].map((name) => {
     const found = installedEngine(name);
     if (found === undefined)
       throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
     return found;
   });
-  const release = new LocalRelease({ engine });
+  const release = new LocalRelease({ engine, programs });
   return { release, servers: new SourceServers(release, sourceEngine, withSentinels) };
 }
 

@@ -292,7 +292,7 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
     execFileSync('mount', ['-o', 'remount,abort', this.dataDirectory(number)]);
   }
 
-  private dataDirectory(number: number): string {
+  dataDirectory(number: number): string {
     return join(this.props.volumes ?? this.folder, `data-${number}`);
   }
 

@@ -123,7 +123,7 @@ export function createWitness(redis: Redis | Cluster): Writer {
   };
 }
 
-function createWriter(redis: Redis): Writer {
+export function createWriter(redis: Redis): Writer {
   redis.on('error', () => undefined); // the promise of each command has its error
   return {
     write: async (key, value) => {

@@ -1,6 +1,7 @@
 {{- $family := .Chart.Name }}
 {{- $role := eq $family "valkey" | ternary "primary" "master" }}
 {{- $name := contains $family .Release.Name | ternary .Release.Name (print .Release.Name "-" $family) }}
+{{- $name = .Values.fullnameOverride | default $name }}
 {{- $all := dict "app.kubernetes.io/name" $family "app.kubernetes.io/instance" .Release.Name }}
 {{- $selector := merge (dict "app.kubernetes.io/component" $role) $all | toJson }}
 {{- $labels := merge (dict "helm.sh/chart" (print $family "-" .Chart.Version)) $all | toJson }}

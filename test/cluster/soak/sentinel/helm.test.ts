@@ -1,6 +1,8 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
+import { IMAGES } from '../../../../lib/core/images';
+import { STAND_IN } from '../../../chart/stand-in';
 import { until } from '../../../servers/poll';
 import { findMaster, readBack } from '../../../support/load';
 import { GENTLE } from '../../cli-session';
@@ -115,17 +117,19 @@ step('a reinstall continues with every write, and the password', async () => {
 step('as a subchart, it keeps the password of the chart that it replaces', async () => {
   await uninstall();
   await release.kubectl('delete secret redis');
-  const secret = { metadata: { name: 'redis' }, stringData: { 'redis-password': 'old' } };
+  await release.kubectl('delete pvc -l app.kubernetes.io/component=database');
+  const old = { fullnameOverride: 'redis', image: IMAGES.redis, auth: { password: 'old' } };
   const dependencies = [{ name: 'cdk8s-redis-ha', version: '*', alias: 'redis' }];
   const redis = {
     fullnameOverride: 'redis',
     engine: { valkey: '9.1' },
     development: true,
     proxy: {},
+    confirmRevision: 2, // to start empty
   };
   const files = {
     'old/Chart.yaml': { apiVersion: 'v2', name: 'shop', version: '1.0.0' },
-    'old/templates/secret.yaml': { apiVersion: 'v1', kind: 'Secret', ...secret },
+    'old/values.yaml': { redis: old },
     'new/Chart.yaml': { apiVersion: 'v2', name: 'shop', version: '2.0.0', dependencies },
     'new/values.yaml': { redis },
   };
@@ -133,11 +137,10 @@ step('as a subchart, it keeps the password of the chart that it replaces', async
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), stringify(content));
   }
+  cpSync(STAND_IN, join(folder, 'old/charts/redis'), { recursive: true });
   cpSync(CHART, join(folder, 'new/charts/cdk8s-redis-ha'), { recursive: true });
 
   await helm('install', 'shop', join(folder, 'old'));
-  await helm('upgrade', 'shop', join(folder, 'new'));
-  await helm('rollback', 'shop', '--wait');
   await helm('upgrade', 'shop', join(folder, 'new'), '--wait');
   expect(await helm('test', 'shop', '--logs')).toContain('write through the proxy');
   expect(atob(await readPassword())).toBe('old');
