@@ -42,7 +42,7 @@ immutable, so that the API server refuses a change instead.
 */}}
 {{- $annotations := dict "helm.sh/resource-policy" "keep" }}
 {{- $annotations = merge $annotations (include "redisha.gitOpsAnnotations" . | fromYaml).annotations }}
-# WARNING: this has the password from auth.password. To change it, see docs/how-to/rotate-passwords.md.
+# WARNING: this has the password from auth.password. To change it, see the chart's README.
 apiVersion: v1
 kind: Secret
 metadata: {{- include "redisha.metadata" (list . .name "database" (dict "annotations" $annotations)) | nindent 2 }}

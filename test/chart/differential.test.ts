@@ -29,8 +29,8 @@ test.concurrent.each(HELMS)('%s: no values', async (program) => {
  * they have a setting that the chart leaves out. Real files go by their numbers.
  */
 const UNCOMPARED = {
-  refused: 'redis-ha-2 03 06 07 08 10 16 25 30 36 37 48 51 52 62 69',
-  'left out': 'bitnami-redis bitnami-redis-cluster valkey-0 19 55 65',
+  refused: 'redis-ha-2 03 06 07 08 10 16 19 25 30 36 37 48 51 52 62 65 69',
+  'left out': 'bitnami-redis-cluster valkey-0',
 };
 
 async function expectOutcome(id: string, file: string): Promise<void> {

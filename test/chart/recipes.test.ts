@@ -6,13 +6,14 @@ import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
 import { parse, parseAllDocuments } from 'yaml';
 import { STRUCTS } from '../../data/props';
 import { Redis } from '../../lib';
+import { parseBytes } from '../../lib/core';
 import { reaches } from '../manifests/reachability';
 import { read, root } from '../manifests/releases';
 import { type Json, Rendered, render } from '../support';
 import { notRun } from '../support/not-run';
 import { Network, podSpec } from '../unit/lib/network/network';
 
-// The recipes of docs/how-to/gitops.md and restrict-the-network.md, with the real tools.
+// The recipes of docs/how-to/, with the real tools.
 
 const folder = mkdtempSync(join(tmpdir(), 'tools-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -74,6 +75,21 @@ test('the releases of these tests set every prop', () => {
 });
 
 withTool('helm', () => {
+  test('the small cache requests at most 256Mi, and has the size and host of the guide', () => {
+    const values = recipe('install-with-helm.md', 'yaml', 'cache.yaml');
+    write('cache.yaml', values);
+    const text = run('helm', 'template', 'kv', join(root, 'chart'), '--values=cache.yaml');
+    const objects = parseObjects(text);
+    const requests: number[] = objects
+      .filter(({ spec }) => spec?.replicas)
+      .flatMap((workload) => Array(workload.spec.replicas).fill(podSpec(workload)))
+      .flatMap(({ containers }) => containers)
+      .map(({ resources }) => parseBytes(resources.requests.memory));
+    expect(requests.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(parseBytes('256Mi'));
+    expect(text).toContain(`maxmemory ${/holds (\d+) MiB/.exec(values)?.[1]}mb`);
+    expect(objects.map(({ metadata }) => metadata.name)).toContain('kv-master');
+  });
+
   const expectSameObjects = (chart: string) =>
     expect(byName(parseObjects(run('helm', 'template', chart)))).toEqual(expected);
 

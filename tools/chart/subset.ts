@@ -105,7 +105,8 @@ export const PASSWORD = {
   type: 'string',
   description:
     'The password to use instead of a generated one, for anyone who can read the values to see. ' +
-    'An upgrade cannot change it: see docs/how-to/rotate-passwords.md.',
+    'To change it, rotate it first; with Argo CD or `helm template`, its Secret is immutable, so ' +
+    'name a copy in `auth.fromSecret` and rotate that.',
 };
 
 export const TYPES = collectTypes('RedisProps');
