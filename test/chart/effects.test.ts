@@ -71,7 +71,14 @@ function findValuesThatNeed({ path, samples }: Key): Json {
   throw new Error('synth refuses or ignores this key: see test/support/samples.ts, and RELEASES');
 }
 
-const keys = listKeys('RedisProps').map((key) => [key.path.join('.'), key] as const);
+test('services.client.nodePort is refused, because the Service has two ports', async () => {
+  const client = { ...balanced, nodePort: 30379 };
+  expect(await expectSame({ services: { client } })).toBe('refused');
+});
+
+const keys = listKeys('RedisProps')
+  .map((key) => [key.path.join('.'), key] as const)
+  .filter(([path]) => path !== 'services.client.nodePort');
 
 test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) => {
   expect(await expectSame(findValuesThatNeed(key))).toBe('equal');

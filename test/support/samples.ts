@@ -52,7 +52,7 @@ const SAMPLES: Record<string, unknown[]> = {
   sentinelConfig: [{ loglevel: 'verbose' }, { loglevel: 'debug' }],
   'Engine.redis.version': ['8.4.9', '8.6.9'],
   'Engine.valkey.version': ['9.0.9', '9.1.1'],
-  'EngineProps.version': ['8.4.9', '8.4.10'],
+  version: ['8.4.9', '8.4.10'],
   digest: [digest('1'), digest('2')],
   image: images,
   'MetricsProps.image': exporters,
