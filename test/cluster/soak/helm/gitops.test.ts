@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Engine } from '../../../../lib';
 import { CHART, HELMS, helm, type Outcome, synth, template } from '../../../chart/helm';
 import { until } from '../../../servers/poll';
@@ -11,6 +13,7 @@ import {
 } from '../../../support/gitops';
 import { OldKeys } from '../../../support/load';
 import { cliSession, GENTLE, sessionWith } from '../../cli-session';
+import { run } from '../../command';
 import { ShardedRelease } from '../../sharded-release';
 import type { TestRelease } from '../../test-release';
 
@@ -122,5 +125,14 @@ describe('shards', () => {
     await release.settled(300);
     expect(await listTracked(release, 'statefulsets')).toHaveLength(3);
     expect(await keys.lost(release.connection)).toEqual([]);
+  });
+
+  step("the guide's commands delete what remains of a removed release, but its PVCs", async () => {
+    await deleteAll(release, (await listTracked(release, KINDS)).filter(PRUNES.Flux));
+    const page = readFileSync(join(CHART, '../docs/how-to/gitops.md'), 'utf8');
+    for (const [line] of page.matchAll(/^kubectl -n shop delete .*/gm))
+      await run('sh', ['-c', line.replace('-n shop', `-n ${namespace}`)]);
+    expect(await listTracked(release, KINDS)).toEqual([]);
+    expect(await listTracked(release, 'pvc')).toHaveLength(4);
   });
 });
