@@ -7,7 +7,10 @@ export {
   DESCRIPTOR_VERSION,
   type Descriptor,
   findRefusal,
+  formatBytes,
   IMAGES,
+  MEBIBYTE,
+  parseBytes,
   QUIET_CONTEXT,
   RELEASE_LABEL,
   type Refusal,
@@ -15,10 +18,17 @@ export {
   refuse,
   textFile,
 } from './core';
-export { ORIGINATES_TLS_ANNOTATION } from './sentinel';
+export { ORIGINATES_TLS_ANNOTATION, resolveFailover } from './sentinel';
 export {
+  type Buffers,
+  type DataFiles,
   engineWarning,
   globCovers,
+  memoryNeeded,
+  memoryPlan,
   newestVersion,
   POD_SPEC_FIELDS,
+  planSizes,
+  smallestMaxmemory,
+  volumeNeeded,
 } from './server';

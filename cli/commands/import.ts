@@ -43,6 +43,7 @@ export const importCommand: Command = {
         'with --at, new)',
       choices: ['keep', 'new'],
     },
+    '--adopt': "write values for our Helm chart that take over Bitnami's names and data",
     '--as <form>': { description: 'output format', choices: ['file', 'typescript'] },
     '--accept <key>': { description: 'accept a dangerous key; repeatable', repeatable: true },
     '--verbose': 'report what became of every key',
@@ -56,6 +57,8 @@ export const importCommand: Command = {
       'import app.yaml --at redis --chart redis-20.1.0 --as typescript',
   },
   run: async (files, options) => {
+    if (options.adopt && options.as === 'typescript')
+      throw new CommandError('--adopt writes values for the Helm chart: leave out --as');
     const imported = await readSource(files, options)
       .then((source) =>
         importRelease(source, {

@@ -22,12 +22,12 @@ export interface Setting {
   readonly isChartDefault?: boolean;
 }
 
-/** What became of a key. A dangerous one needs the user's decision. */
+/** What became of a key. An adjusted one had one safe answer; a dangerous one needs a decision. */
 export interface Entry {
   readonly key: string;
   /** A part of the value with its own outcome, such as a redis.conf directive. */
   readonly part?: string;
-  readonly outcome: 'converted' | 'harmless' | 'dangerous' | 'accepted';
+  readonly outcome: 'converted' | 'adjusted' | 'harmless' | 'dangerous' | 'accepted';
   /** The prop that a converted key sets. */
   readonly prop?: Path;
   /** The reason, and what to do instead. */
@@ -40,6 +40,7 @@ type Subject = Pick<Entry, 'key' | 'part' | 'isChartDefault'>;
 
 const UNKNOWN =
   'import does not know this key in this version of the chart: check its spelling and level';
+const STOCK = "a value that restates the chart's default counts as unset";
 const SAME = 'the release does the same by default';
 
 /** The inputs for which a blank value is off, instead of the chart's default. */
@@ -97,7 +98,9 @@ export class Conversion {
       const escaped = path.map((step) => step.replaceAll('.', '\\.'));
       const prefixes = path.map((_, index) => escaped.slice(0, index + 1).join('.'));
       const key = prefixes.filter((prefix) => keys.includes(prefix)).pop();
-      if (key !== undefined) {
+      if (key !== undefined && this.isStock(key, path, value)) {
+        this.omit({ key: path.join('.') }, STOCK);
+      } else if (key !== undefined) {
         const below = path.slice(prefixes.indexOf(key) + 1);
         given.set(key, below.length > 0 ? merge(given.get(key), nest(below, value)) : value);
       } else if (!isEmpty(value)) {
@@ -106,6 +109,16 @@ export class Conversion {
       }
     }
     return given;
+  }
+
+  private isStock(key: string, path: Path, value: unknown): boolean {
+    const isUnread = 'harmless' in Object(this.mode.keys[key]);
+    return (
+      !isUnread &&
+      Object.entries(this.mode.stock ?? {}).some(
+        ([end, stock]) => `.${path.join('.')}`.endsWith(`.${end}`) && `${stock}` === `${value}`,
+      )
+    );
   }
 
   /** Whether the chart has a key for an input, set or not. */
@@ -168,6 +181,22 @@ export class Conversion {
         ? { ...entry, outcome: 'harmless', prop: undefined, why }
         : entry,
     );
+  }
+
+  /** Replaces a prop's value, and tells the user. Undefined selects the release's default. */
+  public adjust(prop: string, value: string | number | undefined, reason: string): void {
+    const change = `${value ?? 'the default'} instead of ${this.get(prop) ?? 'none'}`;
+    put(this.release, toPath(prop), value);
+    // The file must no longer say that this value is the chart's.
+    this.entries = this.entries.filter(
+      (entry) => !(entry.isChartDefault && entry.prop?.join('.') === prop),
+    );
+    this.record({ key: prop }, { outcome: 'adjusted', why: `${change}, because ${reason}` });
+  }
+
+  /** Leaves out a setting that had an effect in the chart, and tells the user. */
+  public omit(subject: Subject, why: string): void {
+    this.record(subject, { outcome: 'adjusted', why });
   }
 
   public ignore(subject: Subject | undefined, why: string): void {

@@ -20,8 +20,6 @@ const ADVICE = Object.entries({
   members: 'A single server has no failover. For that, set members: 3 and proxy: {}.',
   'auth.none': 'Without this setting, clients need a password.',
   'storage.emptyDir': 'The data is lost with its pod. Without this setting, it is on a PVC.',
-  'failover.downAfter': 'Without this setting, a failover starts after 4s.',
-  'failover.nodeTimeout': 'Without this setting, a failover starts after 4s.',
   requireFullCoverage: 'Without this setting, the other shards keep working while one is down.',
   'resources.redis.memoryLimit': 'Without this setting, the limit is 1Gi.',
   'redisConfig.appendonly':

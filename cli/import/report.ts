@@ -39,6 +39,7 @@ export function formatReport(imported: ImportedRelease, isVerbose = false): stri
       'Dangerous: resolve each key, or pass --accept KEY',
       groupByReason(select('dangerous')),
     ),
+    ...section('Changed for you', groupByReason(select('adjusted'))),
     ...section('Before you apply', steps.flatMap(item)),
     ...(isVerbose ? details : ['', 'To see what became of every key, add --verbose.']),
     '',

@@ -13,6 +13,7 @@ export {
   type MigrationProps,
   type StandbyProps,
 } from './external-source';
+export { resolveFailover } from './failover';
 export type { FailoverProps } from './failover-props';
 export type { CopyProps, VerificationProps } from './jobs';
 export type { MetricsProps } from './monitoring';

@@ -17,6 +17,7 @@ const TITLES = {
   'report.txt': 'Report',
   'keys.txt': 'All keys',
   'release.yaml': 'Release file',
+  'values.yaml': 'Helm values',
   'main.ts': 'TypeScript',
   'redis.k8s.yaml': 'Manifests',
 };
@@ -28,6 +29,7 @@ const chart = ref('');
 const version = ref('');
 const section = ref('');
 const namespace = ref('');
+const adopt = ref(false);
 const chosen = ref();
 const status = ref('Loading the library...');
 const copied = ref();
@@ -47,6 +49,7 @@ function convert() {
     chart: chart.value ? `${chart.value}@${version.value}` : undefined,
     at: section.value || undefined,
     namespace: namespace.value || undefined,
+    adopt: adopt.value,
   });
   input.mark(result.value.problems);
   status.value = '';
@@ -63,6 +66,7 @@ function loadExample(exampleKind, name) {
   kind.value = exampleKind;
   [chart.value, version.value] = EXAMPLE_CHARTS[name] ?? ['', ''];
   section.value = '';
+  adopt.value = false;
   input.replace(engine.value.examples[exampleKind][name]);
   convert();
 }
@@ -159,6 +163,10 @@ onUnmounted(() => clearTimeout(timer));
               placeholder="Namespace"
               @input="convertSoon"
             />
+            <label>
+              <input v-model="adopt" type="checkbox" @change="convertSoon" />
+              Keep the names and the data (--adopt)
+            </label>
           </template>
         </fieldset>
         <div ref="inputElement" class="editor"></div>

@@ -42,21 +42,25 @@ export function convert(kind: 'values' | 'release', text: string, options: Impor
 function fromValues(text: string, options: ImportOptions): Result {
   const imported = importRelease(readFiles([{ name: 'values.yaml', text }]), options);
   const [document] = parseDocuments(text);
-  const rendered = imported.refusals.length === 0 ? renderManifests(imported.file) : undefined;
+  const isRenderable = imported.refusals.length === 0 && !options.adopt;
+  const rendered = isRenderable ? renderManifests(imported.file) : undefined;
   const section = options.at === undefined ? '' : `${options.at}.`;
   return {
     files: {
       'report.txt': formatReport(imported),
       'keys.txt': formatReport(imported, true),
-      'release.yaml': imported.file,
-      'main.ts': formatTypescript([imported.release]),
+      ...(options.adopt
+        ? { 'values.yaml': imported.file }
+        : { 'release.yaml': imported.file, 'main.ts': formatTypescript([imported.release]) }),
       ...rendered?.files,
     },
     problems: [
       ...imported.refusals.map(
         (refusal): Problem => ({
           severity: 'error',
-          text: `Select Release file and Edit to get the manifests. ${refusal}`,
+          text: options.adopt
+            ? refusal
+            : `Select Release file and Edit to get the manifests. ${refusal}`,
         }),
       ),
       ...imported.entries

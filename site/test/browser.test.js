@@ -107,13 +107,25 @@ test('imported values get a namespace, and their release file can be edited', as
 });
 
 test("a subchart's refused value has a release file, but no manifests", async () => {
-  await pasteValues('redis: { sentinel: { enabled: true }, replica: { replicaCount: 2 } }\n');
+  await pasteValues('redis: { sentinel: { enabled: true }, replica: { replicaCount: 11 } }\n');
   assert.match(await page.locator('.problems .error').innerText(), /add --at redis/);
   await page.getByRole('textbox', { name: 'Subchart key' }).fill('redis');
   await idle();
   assert.match(await page.locator('.problems .error').innerText(), /members: /);
-  assert.match(await copied('Release file'), /members: 2/);
+  assert.match(await copied('Release file'), /members: 11/);
   assert.equal(await page.getByRole('button', { name: 'Manifests' }).count(), 0);
+});
+
+test('a swap of a subchart gets the same values as import --adopt', async () => {
+  const values = 'redis: { architecture: standalone }\n';
+  await pasteValues(values);
+  await page.getByRole('textbox', { name: 'Subchart key' }).fill('redis');
+  await page.getByRole('textbox', { name: 'Namespace' }).fill('');
+  await page.getByRole('checkbox', { name: 'adopt' }).check();
+  await idle();
+  const { stdout } = cli('values.yaml', values, 'import', ...CHART, '--at=redis', '--adopt');
+  assert.match(stdout, /adopt: \{\}/);
+  assert.equal(await downloaded('Helm values'), stdout);
 });
 
 for (const name of examples)

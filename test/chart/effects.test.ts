@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { CHART_KEYS, CHOICES, elementType, TYPES } from '../../tools/chart/subset';
+import { CHART_KEYS, CHOICES, elementType, TYPES } from '../../data/chart';
 import type { Json } from '../support';
 import { findSamples } from '../support/samples';
 import { expectSame, synth, template } from './helm';

@@ -3,8 +3,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { spellings } from '../../cli/release-file/notation';
-import { ENUMS } from '../../data/props';
-import { linked } from '../docs/links';
 import {
   CHART_KEYS,
   CHOICES,
@@ -14,7 +12,9 @@ import {
   SHORTHANDS,
   TYPES,
   words,
-} from './subset';
+} from '../../data/chart';
+import { ENUMS } from '../../data/props';
+import { linked } from '../docs/links';
 
 /** A part of release.schema.json, which has the docstrings in the notation of YAML. */
 interface Schema {

@@ -7,9 +7,9 @@
 
 import type { SchemaObject as Schema } from 'ajv';
 import { spellings } from '../../cli/release-file/notation';
+import { CHART_KEYS, elementType, PASSWORD, SHORTHANDS, TYPES } from '../../data/chart';
 import { toJson } from '../json';
 import { read } from '../repository';
-import { CHART_KEYS, elementType, PASSWORD, SHORTHANDS, TYPES } from './subset';
 import { SCALARS } from './tables';
 
 /** In Helm, null unsets a value. */

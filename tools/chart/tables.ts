@@ -1,6 +1,16 @@
 // The library's tables, as the chart's templates read them.
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
+import {
+  ALTERNATIVES,
+  CHART_KEYS,
+  CHOICES,
+  elementType,
+  LEFT_OUT,
+  SHORTHANDS,
+  TYPES,
+  words,
+} from '../../data/chart';
 import type { Limit } from '../../data/limit';
 import { CLASSES, ENUMS, LIMITS } from '../../data/props';
 import { SERVERS } from '../../data/servers';
@@ -31,16 +41,6 @@ import {
   clientInfoCommands,
   exporterRules,
 } from '../../lib/server/security/rules';
-import {
-  ALTERNATIVES,
-  CHART_KEYS,
-  CHOICES,
-  elementType,
-  LEFT_OUT,
-  SHORTHANDS,
-  TYPES,
-  words,
-} from './subset';
 
 const byName = <T>(names: string[], value: (name: string) => T) =>
   Object.fromEntries(names.map((name) => [name, value(name)]));

@@ -1,4 +1,4 @@
-import { BEFORE_14, POD, SINCE_14 } from './bitnami-keys';
+import { BEFORE_14, POD, SINCE_14, STOCK } from './bitnami-keys';
 import type { Chart } from './chart';
 import * as common from './common';
 import { MONITOR_LABELS } from './metrics';
@@ -103,5 +103,10 @@ export const BITNAMI_REDIS_CLUSTER: Chart = {
     // Early versions have allowExternal only in a comment.
     { since: '0', keys: KEYS, defaults: { ...DEFAULTS, 'networkPolicy.allowExternal': false } },
   ],
-  selectMode: (range) => ({ ...range, name: 'cluster', renamed: { '-N': '-shardS-M' } }),
+  selectMode: (range) => ({
+    ...range,
+    name: 'cluster',
+    stock: STOCK,
+    renamed: { '-N': '-shardS-M' },
+  }),
 };

@@ -2,6 +2,13 @@ import * as common from './common';
 import { METRICS, MONITOR_LABELS } from './metrics';
 import { dangerous, harmless, type Keys, list, sameRule, seconds, text, underKey } from './rule';
 
+export const STOCK = {
+  ...common.stockIds(1001),
+  terminationGracePeriodSeconds: 30,
+  downAfterMilliseconds: 60000,
+  failoverTimeout: 180000,
+};
+
 /** The server pod's keys, which the chart repeats for each role. */
 export const POD: Keys = {
   ...common.POD,
@@ -20,7 +27,7 @@ export const POD: Keys = {
   ...sameRule('command args preExecCmds lifecycleHooks', common.START),
   extraEnvVars: 'env',
   ...sameRule('extraEnvVarsCM extraEnvVarsSecret', common.ENV_FROM),
-  externalMaster: common.NO_COPY,
+  ...sameRule('externalMaster externalPrimary', common.NO_COPY),
   ...sameRule('containerPorts port', 'port'),
   podAntiAffinityPreset: 'antiAffinity',
   ...sameRule('podAffinityPreset nodeAffinityPreset', dangerous('set placement.affinity')),
@@ -95,9 +102,7 @@ const SHARED: Keys = {
 
 export const SINCE_14: Keys = {
   ...SHARED,
-  'global.compatibility.openshift.adaptSecurityContext': harmless(
-    'on OpenShift, set pod.securityContext.assignedByPlatform',
-  ),
+  'global.compatibility.openshift.adaptSecurityContext': common.OPENSHIFT,
   namespaceOverride: text('namespace'),
   ...sameRule('secretAnnotations serviceBindings', dangerous('the release creates no Secret')),
   extraDeploy: common.OTHER_OBJECTS,

@@ -1,5 +1,5 @@
 import { isEmpty, isOn, type Tree, valueAt } from '../tree';
-import { BEFORE_14, POD, SINCE_14, WORKLOAD } from './bitnami-keys';
+import { BEFORE_14, POD, SINCE_14, STOCK, WORKLOAD } from './bitnami-keys';
 import type { Chart, Mode, VersionRange } from './chart';
 import * as common from './common';
 import {
@@ -41,6 +41,7 @@ function withSentinel(range: VersionRange, { master, replica, count, conf }: Dia
   return {
     ...range,
     name: 'Sentinel',
+    stock: STOCK,
     keys: {
       // The chart prefers this class to a role's, and the first key in the table wins.
       'global.storageClass': 'storageClass',
@@ -107,7 +108,7 @@ function withoutSentinel(range: VersionRange, dialect: Dialect, values: Tree): M
     ...underKey(master, {
       'service.enabled': isStandalone ? switches('services.master') : common.PROXY,
       ...role('master'),
-      count: common.FIXED,
+      ...sameRule(master === 'primary' ? 'count replicaCount' : 'count', common.FIXED),
     }),
     ...underKey(replica, Object.fromEntries(replicaKeys)),
     [count]: 'replicas',
@@ -117,6 +118,7 @@ function withoutSentinel(range: VersionRange, dialect: Dialect, values: Tree): M
   return {
     ...range,
     name: isStandalone ? 'standalone' : 'replication',
+    stock: { ...STOCK, 'replica.replicaCount': 3 },
     keys: withoutSections(keys, unread, 'the chart does not run these pods'),
     defaults: {
       ...range.defaults,
@@ -148,7 +150,6 @@ const APPEND_ONLY = 'appendonly yes\nsave ""';
 
 const DEFAULTS = {
   'sentinel.masterSet': 'mymaster',
-  'sentinel.downAfterMilliseconds': 60000,
   'networkPolicy.enabled': false,
   'networkPolicy.metrics.allowExternal': true,
   'tls.authClients': true,
@@ -170,6 +171,7 @@ export const BITNAMI_REDIS: Chart = {
   uniqueSince: '10',
   family: 'redis',
   secretKey: 'redis-password',
+  isAdoptable: true,
   hasCustomImages: true,
   ranges: [
     // Version 23 has Redis 8.2, and later the tag `latest`.
@@ -194,6 +196,7 @@ export const BITNAMI_VALKEY: Chart = {
   origin: /bitnami/i,
   family: 'valkey',
   secretKey: 'valkey-password',
+  isAdoptable: true,
   hasCustomImages: true,
   ranges: [
     {

@@ -18,6 +18,8 @@ export interface Chart {
   readonly secretKey: string;
   /** Whether the images depend on the chart's scripts. */
   readonly hasCustomImages?: boolean;
+  /** Whether our Helm chart can take its place, and its data, with `adopt`. */
+  readonly isAdoptable?: boolean;
   /** How the chart's NetworkPolicy differs from Bitnami's. */
   readonly policy?: PolicyTraits;
   /** The chart's version ranges, newest first. The last one begins at 0. */
@@ -40,7 +42,7 @@ export interface VersionRange {
   /** The first version, such as `18.11`. */
   readonly since: string;
   readonly keys: Keys;
-  /** The chart's defaults, where the release would otherwise behave differently. */
+  /** The chart's defaults that the clients, the data or the scheduling of pods depend on. */
   readonly defaults: Tree;
   /** Whether the default engine can read the data of these versions' default image. */
   readonly hasOlderServer?: boolean;
@@ -51,6 +53,11 @@ export interface Mode extends VersionRange {
   readonly name: 'standalone' | 'replication' | 'Sentinel' | 'cluster';
   /** The suffixes of the names that clients use, and what they are in a release. */
   readonly renamed: { readonly [suffix: string]: string };
+  /**
+   * The chart's defaults that are nobody's choice, by the end of their keys. Users copy them, and
+   * Helm stores a subchart's defaults mixed with its parent's.
+   */
+  readonly stock?: Tree;
   /** The suffix of the single server's Service, unless it is `-master`. */
   readonly masterSuffix?: string;
   /** Whether the chart's StatefulSet has no name suffix, like a release's. */

@@ -107,10 +107,17 @@ const DEFAULTS = {
   'implied.proxy': true,
 };
 
+const STOCK = {
+  ...common.stockIds(999),
+  terminationGracePeriodSeconds: 30,
+  downAfterMilliseconds: 1500,
+  failoverTimeout: 15000,
+};
+
 /** The chart runs a single server unless `architecture` asks for replicas. */
 function selectMode(range: VersionRange, values: Tree): Mode {
   const isStandalone = values.architecture !== 'replication';
-  const shared = { ...range, hasSameStatefulSet: true };
+  const shared = { ...range, stock: STOCK, hasSameStatefulSet: true };
   if (!isStandalone && isOn(valueAt(values, 'sentinel.enabled')))
     return { ...shared, name: 'Sentinel', renamed: { '-sentinel': '' } };
   const unread = `sentinel auth.sentinel${isStandalone ? ' replicaCount' : ''}`;

@@ -27,6 +27,7 @@ export const SCRIPTS = harmless("the release's scripts do this themselves");
 export const FILES = harmless('passwords are always mounted as files');
 export const BUDGET = harmless('the release has a PodDisruptionBudget: delete any of your own');
 export const DH_PARAMS = harmless('elliptic-curve key exchange needs no DH parameters');
+export const OPENSHIFT = harmless('on OpenShift, set pod.securityContext.assignedByPlatform');
 export const NO_EGRESS = harmless('the members connect only to each other and to DNS');
 
 export const START = dangerous('the release starts and stops its servers with its own scripts');
@@ -50,6 +51,9 @@ export const MOUNTS = list(
 );
 export const RUN_AS_USER = number('pod.securityContext.runAsUser');
 export const RUN_AS_GROUP = number('pod.securityContext.runAsGroup');
+
+/** The user and group of a chart's image. */
+export const stockIds = (id: number) => ({ runAsUser: id, runAsGroup: id, fsGroup: id });
 
 export const PROBES = sameRule(
   `startupProbe livenessProbe readinessProbe

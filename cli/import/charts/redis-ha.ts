@@ -55,7 +55,7 @@ const REDIS: Keys = {
   extraVolumeMounts: common.MOUNTS,
   envFrom: common.ENV_FROM,
   annotations: common.LABELS,
-  updateStrategy: common.FIXED,
+  ...sameRule('updateStrategy minReadySeconds', common.FIXED),
 };
 
 const SENTINEL: Keys = {
@@ -81,7 +81,7 @@ const EXPORTER: Keys = {
     ...MONITOR,
     timeout: MONITOR.scrapeTimeout,
     labels: MONITOR_LABELS,
-    telemetryPath: common.FIXED,
+    ...sameRule('telemetryPath disableAPICheck', common.FIXED),
     ...underKey('endpointAdditionalProperties', ENDPOINT),
   }),
   extraArgs: 'exporterArguments',
@@ -92,6 +92,7 @@ const EXPORTER: Keys = {
 
 const KEYS: Keys = {
   'global.priorityClassName': text('placement.priorityClassName'),
+  'global.compatibility': common.OPENSHIFT,
   'image.repository': 'imageRepository',
   'image.tag': 'imageTag',
   'image.pullPolicy': text('pod.imagePullPolicy'),
@@ -167,7 +168,6 @@ const DEFAULTS = {
   'redis.masterGroupName': 'mymaster',
   'redis.config': { save: '900 1', 'maxmemory-policy': 'volatile-lru', 'min-replicas-max-lag': 5 },
   'redis.disableCommands': ['FLUSHDB', 'FLUSHALL'],
-  'sentinel.config': { 'down-after-milliseconds': 10000 },
   'persistentVolume.size': '10Gi',
   'networkPolicy.enabled': false,
   'haproxy.networkPolicy.enabled': false,
@@ -176,6 +176,16 @@ const DEFAULTS = {
   'sentinel.authClients': 'yes',
   'tls.certFile': 'redis.crt',
   'tls.keyFile': 'redis.key',
+};
+
+const STOCK = {
+  ...common.stockIds(1000),
+  ...DEFAULTS['redis.config'],
+  'min-replicas-to-write': 1,
+  'down-after-milliseconds': 10000,
+  'failover-timeout': 180000,
+  'parallel-syncs': 5,
+  'preStop.exec.command': ['/bin/sh', '/readonly-config/trigger-failover-if-master.sh'],
 };
 
 export const REDIS_HA: Chart = {
@@ -192,6 +202,7 @@ export const REDIS_HA: Chart = {
   selectMode: (range, values) => ({
     ...range,
     name: 'Sentinel',
+    stock: STOCK,
     keys: valueAt(values, 'redis.customConfig')
       ? { ...range.keys, 'redis.config': harmless('redis.customConfig replaces it') }
       : range.keys,

@@ -9,6 +9,8 @@ import { type ChartUser, convertUser, parseUsers, readUsers } from './users';
 export interface ChartSecret {
   readonly name: string;
   readonly key: string;
+  /** Whether our Helm chart takes it over. */
+  readonly isAdopted: boolean;
 }
 
 /**
@@ -92,6 +94,11 @@ function convertAcl(conversion: Conversion, users: ChartUser[], hasPassword: boo
 /** The commands never have a password in an argument. */
 function addSecretStep(conversion: Conversion, old?: ChartSecret): void {
   if (conversion.get('auth.fromSecret.secret') !== undefined) return;
+  if (old?.isAdopted) {
+    // Without existingSecret, the chart ignores a key in the values.
+    conversion.set('auth.fromSecret.key', old.key);
+    return;
+  }
   const name = shellWord(conversion.get('name'));
   const key = shellWord(conversion.get('auth.fromSecret.key') ?? 'redis-password');
   if (old === undefined) {

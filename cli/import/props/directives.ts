@@ -53,6 +53,21 @@ const PROPS = new Map<string, [prop: string, convert: (args: string) => unknown]
   ['cluster-require-full-coverage', ['requireFullCoverage', toScalar]],
 ]);
 
+/**
+ * The lines that a release replaces without harm. Synth refuses its other reserved directives,
+ * because leaving out `bind 127.0.0.1` or `aclfile` would widen access or break clients.
+ */
+const REPLACED = [
+  /^(dir|dbfilename|appendfilename|appenddirname|daemonize|supervised|pidfile|logfile) /,
+  /^(shutdown-timeout|shutdown-on-sig(term|int)|(announce|resolve)-hostnames) /,
+  /^(repl-diskless-load|repl-rdb-channel|dual-channel-replication-enabled) /,
+  /^(replica-read-only|replica-announced|deny-scripts-reconfig) yes$/,
+  /^(protected-mode|cluster-enabled) no$/,
+  /^replica-priority [1-9]/,
+  /^port 2?6379$/,
+  /^bind (0\.0\.0\.0|\*)( |$)/,
+];
+
 /** Converts directives, except passwords and users. The last one wins, as in the files. */
 export function convertDirectives(conversion: Conversion, { redis, sentinel }: Directives): void {
   for (const line of sentinel.filter(({ name }) => name !== 'requirepass')) {
@@ -74,7 +89,9 @@ function convertLine(conversion: Conversion, line: Line, prop: string, name: str
   const own = PROPS.get(line.name);
   const [, first, rest] = /^["']?(\S+?)["']?\s+(.*)$/.exec(line.args) ?? [];
   if (!conversion.mayCopy(line, line.part, line.args)) return;
-  if (own) conversion.set(own[0], own[1](unquote(line.args)), line);
+  if (REPLACED.some((pattern) => pattern.test(`${line.name} ${unquote(line.args)}`)))
+    conversion.omit(line, 'left out, because the release sets this directive itself');
+  else if (own) conversion.set(own[0], own[1](unquote(line.args)), line);
   else if (!/^[a-z]/.test(name) || name in {} || /[$`]/.test(line.args))
     conversion.warn(line, 'import cannot read this directive: write it without variables');
   else if (first && name === 'rename-command')
@@ -142,7 +159,7 @@ function convertModule(conversion: Conversion, line: Line): void {
 const UNITS = new Map(Object.entries({ kb: 'Ki', mb: 'Mi', gb: 'Gi', k: 'k', m: 'M', g: 'G' }));
 
 /** `400mb` is `400Mi`, and `400m` is `400M`. Undefined for 0, which means no limit. */
-function toQuantity(size: string): string | undefined {
+export function toQuantity(size: string): string | undefined {
   const [, digits, unit] = /^(\d+)([a-z]*)$/i.exec(size) ?? [];
   if (digits === undefined) return size;
   if (Number(digits) === 0) return undefined;

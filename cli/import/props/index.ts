@@ -7,9 +7,13 @@ import { convertNames, type Names } from './names';
 import { convertNetwork } from './network';
 import { convertPlacement } from './placement';
 import { convertPods } from './pods';
+import { adjustRanges } from './ranges';
 import { convertShards } from './shards';
+import { adjustSizes } from './sizes';
 import { applyTable } from './table';
 import { convertTls } from './tls';
+
+export { readSize } from './sizes';
 
 /** Converts a chart's settings into props. A later step may read the props of an earlier one. */
 export function convertProps(conversion: Conversion, chart: Chart, names: Names): void {
@@ -23,6 +27,12 @@ export function convertProps(conversion: Conversion, chart: Chart, names: Names)
   const directives = readDirectives(conversion);
   convertDirectives(conversion, directives);
   convertShards(conversion);
-  const secret = { name: `${oldName}${chart.secretSuffix ?? ''}`, key: chart.secretKey };
+  adjustRanges(conversion);
+  adjustSizes(conversion);
+  const secret = {
+    name: `${oldName}${chart.secretSuffix ?? ''}`,
+    key: chart.secretKey,
+    isAdopted: names.adopt,
+  };
   convertAuth(conversion, directives, secret);
 }

@@ -12,6 +12,8 @@ export interface Names {
   readonly section?: string;
   /** Whether to keep the chart's object names, so that applications need no change. */
   readonly keepNames: boolean;
+  /** Whether our Helm chart takes the place of the old one. */
+  readonly adopt: boolean;
 }
 
 /**
@@ -36,8 +38,11 @@ export function convertNames(conversion: Conversion, { helmName }: Chart, names:
       `If the chart's objects are not named ${shellWord(oldName)}..., set fullnameOverride in ` +
         'the values and import again.',
     );
+  const hasProxy = conversion.get('proxy') !== undefined;
+  const proxySuffix = Object.keys(mode.renamed).find((old) => mode.renamed[old] === '-master');
+  const masterSuffix = names.adopt && hasProxy ? proxySuffix : mode.masterSuffix;
   const renamed = Object.entries(mode.renamed)
-    .filter(([, suffix]) => suffix !== '-master' || conversion.get('proxy') !== undefined)
+    .filter(([, suffix]) => suffix !== '-master' || (hasProxy && !names.adopt))
     .map(([oldSuffix, suffix]) => `${oldName}${oldSuffix} -> ${name}${suffix}`);
   if (!names.keepNames) {
     const masterName = conversion.get('masterName');
@@ -46,7 +51,7 @@ export function convertNames(conversion: Conversion, { helmName }: Chart, names:
     conversion.drop('masterName', 'with new names, the master name is the release name');
     if (conversion.get('auth.fromSecret.secret') === undefined)
       conversion.drop('auth.fromSecret.key', 'the release uses a new Secret');
-  } else if (mode.masterSuffix) conversion.set('services.master.name', oldName + mode.masterSuffix);
+  } else if (masterSuffix) conversion.set('services.master.name', oldName + masterSuffix);
   if (renamed.length > 0)
     steps.push(printable(`Update clients that use these names: ${renamed.join(', ')}.`));
   return oldName;

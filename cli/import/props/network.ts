@@ -1,7 +1,7 @@
 import { RELEASE_LABEL } from '../../../lib/internal';
 import type { Chart } from '../charts';
 import type { Conversion, Setting } from '../conversion';
-import { isEmpty, isOn, isTree, leaves, type Tree, trees } from '../tree';
+import { isEmpty, isOn, isTree, leaves, type Tree, trees, valueAt } from '../tree';
 import { toText } from './table';
 
 /** A TCP port, which an ingress rule may give by its number or by a name. */
@@ -91,7 +91,8 @@ function selectPeers(selectors: readonly (Setting | undefined)[]): Tree[] {
       : selector?.value,
   );
   if (namespaceLabels === undefined) return labels ? [{ pods: labels }] : [];
-  return [{ podsInNamespaces: { namespaceLabels, ...(labels ? { labels } : {}) } }];
+  const pods = labels ? { podSelector: { matchLabels: labels } } : {};
+  return [{ of: { namespaceSelector: { matchLabels: namespaceLabels }, ...pods } }];
 }
 
 function findServerPort({ settings }: Conversion): number {
@@ -113,6 +114,12 @@ function opens({ ports }: Tree, { number, names }: Port): boolean {
 /** The peers of an ingress rule, or of redis-ha's `selectors`; undefined if it admits everybody. */
 function listPeers({ from, selectors, ...others }: Tree): Tree[] | undefined {
   const peers = from ?? selectors;
-  if (!isEmpty(peers)) return trees(peers).map((peer) => ({ of: peer }));
+  if (!isEmpty(peers)) return trees(peers).map(toPeer);
   return Object.keys(others).every((key) => key === 'ports') ? undefined : [];
+}
+
+/** Prefers `addresses` to an `ipBlock`, which our Helm chart does not have. */
+function toPeer(peer: Tree): Tree {
+  const cidr = valueAt(peer, 'ipBlock.cidr');
+  return cidr !== undefined && leaves(peer).length === 1 ? { addresses: cidr } : { of: peer };
 }

@@ -71,6 +71,12 @@ function convertExporter(conversion: Conversion): void {
     for (const setting of image)
       conversion.ignore(setting, 'the release has its own exporter: see metrics.image');
 
+  // The Prometheus Operator also accepts `Replace` for `replace`.
+  for (const list of ['relabelings', 'metricRelabelings']) {
+    const prop = `metrics.serviceMonitor.${list}`;
+    const rules = conversion.get(prop);
+    if (Array.isArray(rules)) conversion.set(prop, rules.map(lowercaseAction));
+  }
   for (const setting of conversion.all('exporterEnv'))
     convertEnv(conversion, setting, 'metrics.env');
   for (const setting of conversion.all('exporterArguments'))
@@ -79,6 +85,11 @@ function convertExporter(conversion: Conversion): void {
       if (conversion.mayCopy(setting, name, args))
         conversion.append('metrics.args', [args ? `--${name}=${args}` : `--${name}`], line);
     }
+}
+
+function lowercaseAction(rule: unknown): unknown {
+  if (!isTree(rule) || typeof rule.action !== 'string') return rule;
+  return { ...rule, action: rule.action.toLowerCase() };
 }
 
 /** Converts a list of variables, or a map from names to values. */

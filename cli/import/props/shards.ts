@@ -15,12 +15,9 @@ export function convertShards(conversion: Conversion): void {
   if (Number(nodes?.value) % members > 0)
     conversion.warn(nodes, 'all shards get the same number of members, so there are fewer pods');
 
-  // The defaults of the server, which the chart leaves as they are.
-  for (const [prop, value] of Object.entries({
-    'failover.nodeTimeout': '15s',
-    requireFullCoverage: true,
-  }))
-    if (conversion.get(prop) === undefined) conversion.setDefault(prop, value);
+  // The default of the server, which the chart leaves as it is.
+  if (conversion.get('requireFullCoverage') === undefined)
+    conversion.setDefault('requireFullCoverage', true);
 
   // Not the default engine, because Valkey cannot read the data of Redis 7.4 or later.
   const version = String(conversion.get('engine.redis'));

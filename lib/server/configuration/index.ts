@@ -7,9 +7,10 @@ export {
   type UserDirectives,
 } from './directives';
 export { checkPolicy, MaxmemoryPolicy } from './maxmemory-policy';
-export { clientMemory } from './memory';
+export { type Buffers, clientMemory, memoryNeeded, memoryPlan, smallestMaxmemory } from './memory';
 export { checkNotReserved, RESERVED_DIRECTIVES, type Reservation } from './reserved';
 export * from './settings';
-export type { GivenSizes, GivenVolume } from './sizes';
+export { type GivenSizes, type GivenVolume, planSizes } from './sizes';
 export { checkDirective, checkValue, integerType, TEXT_TYPE } from './types';
 export { checkSafe } from './unsafe';
+export { type DataFiles, volumeNeeded } from './volume';

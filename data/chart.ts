@@ -1,7 +1,7 @@
 // The settings that the Helm chart has: every prop that is not left out here.
 // test/chart/effects.test.ts fails for a prop that the templates don't render.
 
-import { CLASSES, STRUCTS } from '../../data/props';
+import { CLASSES, STRUCTS } from './props';
 
 type Table<T> = { readonly [name: string]: T };
 
@@ -50,7 +50,7 @@ function collectTypes(type: string): Table<Table<string>> {
   if (all === undefined) return {};
   const leftOut = words(LEFT_OUT[type]);
   const gone = leftOut.find((name) => !(name in all));
-  if (gone) throw new Error(`tools/chart/subset.ts: ${type}.${gone} does not exist; remove it`);
+  if (gone) throw new Error(`data/chart.ts: ${type}.${gone} does not exist; remove it`);
   const fields = Object.entries(all).filter(([name]) => !leftOut.includes(name));
   const nested = fields.map(([, field]) => collectTypes(elementType(field)));
   return Object.assign({ [type]: Object.fromEntries(fields) }, ...nested);
