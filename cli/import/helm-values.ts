@@ -1,5 +1,5 @@
 import { elementType, LEFT_OUT, TYPES, words } from '../../data/chart';
-import { type Path, type Tree, trees, valueAt } from './tree';
+import { merge, type Path, type Tree, trees, valueAt } from './tree';
 
 /** The settings of a release that our Helm chart does not have. */
 export function listNotInChart(release: Tree): string[] {
@@ -20,9 +20,14 @@ function listLeftOut(type: string, value: unknown, above: Path): string[] {
 
 /** The settings that the chart has, but refuses together with `adopt`. */
 export function listAdoptObstacles(release: Tree): string[] {
-  return ['storage.emptyDir', 'tls', 'auth.acl']
-    .filter((prop) => valueAt(release, prop) !== undefined)
-    .map((prop) => `adopt does not work with ${prop}: import without it, and migrate instead.`);
+  const { appendonly, save } = merge(release.redisConfig);
+  return Object.entries({
+    'with TLS': release.tls,
+    'without PVCs': valueAt(release, 'storage.emptyDir'),
+    'without persistence': appendonly === false && save === '""',
+  })
+    .filter(([, applies]) => applies)
+    .map(([when]) => `adopt does not work ${when}: import without it, and migrate or start empty.`);
 }
 
 /** Turns a release file into the values for a swap, in a subchart's section if there is one. */

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
+import type { ImportedRelease } from '../../cli/import';
 import type { Json } from '../support';
 import { notRun } from '../support/not-run';
 import { imported, importFixtures } from '../unit/cli/import/support';
@@ -24,29 +25,18 @@ test.concurrent.each(HELMS)('%s: no values', async (program) => {
   expect(await expectSame({}, program)).toBe('equal');
 });
 
-/**
- * The imports that compare no objects: both renderers refuse them until the user edits them, or
- * they have a setting that the chart leaves out. Real files go by their numbers.
- */
-const UNCOMPARED = {
-  refused: 'redis-ha-2 03 06 07 08 10 16 19 25 30 36 37 48 51 52 62 65 69',
-  'left out': 'bitnami-redis-cluster valkey-0',
-};
-
-async function expectOutcome(id: string, file: string): Promise<void> {
+/** Whether the chart renders an import unedited. `import` must have said so. */
+async function renders({ file, refusals, notInChart }: ImportedRelease): Promise<boolean> {
   const values: Json = { name: 'redis', ...parse(file) };
-  const [expected = 'equal'] =
-    Object.entries(UNCOMPARED).find(([, ids]) => ids.split(' ').includes(id)) ?? [];
-  if (expected === 'left out')
-    expect((await template(values)).refusal).toMatch(
-      /the chart (does not|has only).*`cdk8s-redis-ha apply`/,
-    );
-  else expect(await expectSame(values)).toBe(expected);
+  if (notInChart.length > 0)
+    expect((await template(values)).refusal).toMatch(/the chart (does not|has only)/);
+  else expect(await expectSame(values)).toBe(refusals.length > 0 ? 'refused' : 'equal');
+  return refusals.length + notInChart.length === 0;
 }
 
-test.concurrent.each(importFixtures())('the import of $file', ({ file, result }) =>
-  expectOutcome(basename(file, '.yaml'), result.file),
-);
+test.concurrent.each(importFixtures())('the import of $file', async ({ result }) => {
+  await renders(result);
+});
 
 // Values files from public repositories, which this one can't include. Their names tell the chart.
 const folder = process.env.TEST_VALUES;
@@ -58,16 +48,20 @@ const CHARTS = {
   'bitnami/redis': /./,
 };
 
+function importRealFile(path: string): ImportedRelease {
+  const text = readFileSync(path, 'utf8');
+  const [chart] = Object.entries(CHARTS).find(([, pattern]) => pattern.test(basename(path))) ?? [];
+  const [, at] = /^(redis|valkey|redis-ha):$/m.exec(text) ?? [];
+  const isOwnKey = chart === 'redis-ha' && at === 'redis';
+  return imported(text, { chart, at: isOwnKey ? undefined : at, namespace: 'shop' });
+}
+
 if (folder === undefined) notRun('real values files: set TEST_VALUES to their folder');
 else
-  test.concurrent.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))(
-    'the import of the real file %s',
-    (name) => {
-      const text = readFileSync(join(folder, name), 'utf8');
-      const [chart] = Object.entries(CHARTS).find(([, pattern]) => pattern.test(name)) ?? [];
-      const [, at] = /^(redis|valkey|redis-ha):$/m.exec(text) ?? [];
-      const isOwnKey = chart === 'redis-ha' && at === 'redis';
-      const { file } = imported(text, { chart, at: isOwnKey ? undefined : at });
-      return expectOutcome(name.split('-')[0], file);
-    },
-  );
+  test('three of four real values files render unedited', async () => {
+    const names = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
+    const rendered: string[] = [];
+    for (const name of names)
+      if (await renders(importRealFile(join(folder, name)))) rendered.push(name);
+    expect(rendered.length / names.length).toBeGreaterThanOrEqual(3 / 4);
+  }, 600_000);

@@ -118,7 +118,15 @@ function withoutSentinel(range: VersionRange, dialect: Dialect, values: Tree): M
   return {
     ...range,
     name: isStandalone ? 'standalone' : 'replication',
-    stock: { ...STOCK, 'replica.replicaCount': 3 },
+    stock: {
+      ...STOCK,
+      'replica.replicaCount': 3,
+      // These would contradict what the user chose for the other role.
+      'replica.persistence.size': '8Gi',
+      'replica.resourcesPreset': 'nano',
+      'replica.disableCommands': NO_FLUSH,
+      podAntiAffinityPreset: 'soft',
+    },
     keys: withoutSections(keys, unread, 'the chart does not run these pods'),
     defaults: {
       ...range.defaults,

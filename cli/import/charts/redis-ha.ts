@@ -180,7 +180,8 @@ const DEFAULTS = {
 
 const STOCK = {
   ...common.stockIds(1000),
-  ...DEFAULTS['redis.config'],
+  'maxmemory-policy': 'volatile-lru',
+  'min-replicas-max-lag': 5,
   'min-replicas-to-write': 1,
   'down-after-milliseconds': 10000,
   'failover-timeout': 180000,

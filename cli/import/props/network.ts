@@ -91,8 +91,7 @@ function selectPeers(selectors: readonly (Setting | undefined)[]): Tree[] {
       : selector?.value,
   );
   if (namespaceLabels === undefined) return labels ? [{ pods: labels }] : [];
-  const pods = labels ? { podSelector: { matchLabels: labels } } : {};
-  return [{ of: { namespaceSelector: { matchLabels: namespaceLabels }, ...pods } }];
+  return [{ podsInNamespaces: { namespaceLabels, ...(labels ? { labels } : {}) } }];
 }
 
 function findServerPort({ settings }: Conversion): number {

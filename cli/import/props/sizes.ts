@@ -16,7 +16,8 @@ import { toQuantity } from './directives';
 
 const LIMIT = 'resources.redis.memoryLimit';
 const REQUEST = 'resources.redis.memoryRequest';
-const VOLUMES = ['storage.persistentVolumeClaim.size', 'storage.emptyDir.sizeLimit'];
+const CLAIM_SIZE = 'storage.persistentVolumeClaim.size';
+const EMPTY_DIR_SIZES = ['storage.emptyDir.sizeLimit', 'resources.redis.ephemeralStorageLimit'];
 
 /**
  * Raises the memory limit and the volume until the chart's data fits. A chart lets data fill both,
@@ -35,15 +36,17 @@ export function adjustSizes(conversion: Conversion): void {
 
   // Without a limit, the request is the only sign of how much data there is.
   const usual = deriveMaxmemory();
-  const held = maxmemory ?? limit ?? Math.max(request ?? 0, usual);
-  const data = Math.max(roundUp(held, 1), smallestMaxmemory(buffers));
+  const held = maxmemory ?? limit ?? (Number(request) > usual ? request : undefined);
+  const data = held === undefined ? usual : findMaxmemory(held, buffers);
+  if (maxmemory !== undefined && data > maxmemory)
+    conversion.adjust('maxmemory', formatBytes(data), 'it includes a larger replication backlog');
   const needed = roundUp(memoryNeeded(memoryPlan(buffers, data)), 1);
   const isDefaultEnough = limit === undefined && (maxmemory !== undefined || data <= usual);
-  const why = `${formatBytes(data)} of data also need room for saving and replication`;
+  const why = `${formatBytes(held ?? usual)} of data also need room for saving and replication`;
 
-  const planned = maxmemory ?? (isDefaultEnough ? usual : deriveMaxmemory(needed));
+  const planned = maxmemory !== undefined || isDefaultEnough ? data : deriveMaxmemory(needed);
   const volume = volumeNeeded(planned, files);
-  for (const prop of VOLUMES)
+  for (const prop of conversion.get('storage.emptyDir') ? EMPTY_DIR_SIZES : [CLAIM_SIZE])
     if (Number(toBytes(conversion.get(prop))) < volume)
       conversion.adjust(prop, formatBytes(roundUp(volume, 1024)), why);
 
@@ -53,6 +56,15 @@ export function adjustSizes(conversion: Conversion): void {
   // The request would follow the limit, and the pods might no longer fit their nodes.
   if (request === undefined) conversion.set(REQUEST, conversion.get(LIMIT));
   conversion.adjust(LIMIT, formatBytes(total), why);
+}
+
+/** The maxmemory that has room for this much data beside the release's backlog. */
+function findMaxmemory(held: number, buffers: Buffers): number {
+  // A backlog that the user has set took its share in the chart too.
+  const added = (size: number) => memoryPlan(buffers, size).backlog - (buffers.backlog ?? 0);
+  let size = Math.max(roundUp(held, 1), smallestMaxmemory(buffers));
+  while (size - added(size) < held) size += MEBIBYTE;
+  return size;
 }
 
 function readBuffers(config: Tree): Buffers {
@@ -83,7 +95,7 @@ export function readSize(args: unknown): number | undefined {
 /** NaN for anything but a size with a unit. */
 function toBytes(size: unknown): number | undefined {
   if (size === undefined) return undefined;
-  const isSize = /^\d{1,7}(\.\d+)?(k|Ki|[MG]i?)$/.test(String(size));
+  const isSize = /^\d{1,6}(\.\d+)?(k|Ki|[MG]i?)$/.test(String(size));
   return isSize ? parseBytes(String(size)) : Number.NaN;
 }
 

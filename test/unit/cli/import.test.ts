@@ -60,9 +60,9 @@ test('the options name the namespace, and new names', async () => {
 });
 
 test("synth's refusal sets the exit code, and the value is written as given", async () => {
-  const two = file('two.yaml', 'sentinel: { enabled: true }\nreplica: { replicaCount: 2 }');
-  expect(await run(['import', two, ...CHART])).toEqual({
-    output: expect.stringContaining('members: 2\n'),
+  const many = file('two.yaml', 'sentinel: { enabled: true }\nreplica: { replicaCount: 11 }');
+  expect(await run(['import', many, ...CHART])).toEqual({
+    output: expect.stringContaining('members: 11\n'),
     stderr: expect.stringContaining('Line 4: members: '),
     code: 2,
   });

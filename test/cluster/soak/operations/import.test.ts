@@ -14,6 +14,8 @@ const FILES = {
   'values.yaml': 'valkey: { sentinel: { enabled: true, primarySet: parent } }',
   'charts/valkey/Chart.yaml':
     '{ apiVersion: v2, name: valkey, version: 3.0.0, home: "https://bitnami.com" }',
+  'charts/valkey/values.yaml':
+    'sentinel: { terminationGracePeriodSeconds: 30, downAfterMilliseconds: 60000 }',
   'charts/valkey/templates/config.yaml':
     'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}',
 };
@@ -49,7 +51,9 @@ test('an installed release gives its chart, version, name, namespace and values'
 test("a subchart gets its parent's own values", async () => {
   install('shop', '.');
   const subchart = ['--at=valkey', '--chart=bitnami/valkey@3.0.0', '--names=keep'];
-  const { output } = await importHelm('shop', ...subchart);
+  const { output, code } = await importHelm('shop', ...subchart);
   expect(output).toContain('name: shop-valkey\n');
   expect(output).toContain('masterName: parent\n');
+  expect(output).not.toContain('downAfter');
+  expect(code).toBe(0);
 }, 60_000);

@@ -11,7 +11,7 @@ describe('the official Valkey chart', () => {
   test('memory, storage, settings and users are taken over, and default keeps its password', () => {
     expect(imported(old, { chart: 'valkey-io/valkey@0.9.0' }).release).toMatchObject({
       members: 1,
-      resources: { redis: { memoryLimit: '1Gi' } },
+      resources: { redis: { memoryRequest: '1Gi' } },
       storage: { persistentVolumeClaim: { size: '4Gi' } },
       maxmemoryPolicy: 'allkeys-lru',
       auth: {

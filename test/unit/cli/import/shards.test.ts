@@ -8,7 +8,6 @@ test("the chart's defaults are three shards that behave as the chart's did", () 
   const found = from('');
   expect(found.release).toMatchObject({
     kind: 'RedisCluster',
-    failover: { nodeTimeout: '15s' },
     requireFullCoverage: true,
   });
   expect(needsDecision(found)).toBe(false);

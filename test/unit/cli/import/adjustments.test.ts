@@ -1,0 +1,101 @@
+import { parse } from 'yaml';
+import { formatReport, needsDecision } from '../../../../cli/import';
+import { valueAt } from '../../../../cli/import/tree';
+import { bitnami, imported, outcomes, synthesize } from './support';
+
+test.each<[string, string, unknown]>([
+  ['replica: { replicaCount: 2 }', 'members', 3],
+  ['replica: { replicaCount: 4 }', 'members', 5],
+  ['sentinel: { quorum: 1 }', 'failover.quorum', undefined],
+  ['sentinel: { downAfterMilliseconds: 1500 }', 'failover.downAfter', undefined],
+  ['sentinel: { failoverTimeout: 18000 }', 'failover.timeout', undefined],
+  ['sentinel: { terminationGracePeriodSeconds: 10 }', 'pod.terminationGracePeriod', undefined],
+  ['replica: { persistence: { size: 100Mi } }', 'storage.persistentVolumeClaim.size', '2Gi'],
+])('%s has one safe answer, which the report names', (text, prop, value) => {
+  const found = imported([bitnami, text]);
+  expect(valueAt(found.release, prop)).toBe(value);
+  expect(formatReport(found)).toContain(`${prop}: `);
+  expect(needsDecision(found)).toBe(false);
+});
+
+test('timings that the user chose stay if they are in range', () => {
+  const text = 'sentinel: { downAfterMilliseconds: 20000, failoverTimeout: 20000 }';
+  expect(imported([bitnami, text]).release.failover).toEqual({ downAfter: '20s', timeout: '20s' });
+});
+
+test("the chart's defaults are left out, restated or not", () => {
+  const restated = imported([
+    bitnami,
+    `sentinel: { failoverTimeout: 180000, downAfterMilliseconds: 60000 }
+replica: { containerSecurityContext: { runAsUser: 1001 }, configuration: replica-read-only yes }`,
+  ]);
+  expect(restated.release).toEqual(imported(bitnami).release);
+  expect(restated.release).not.toHaveProperty('failover');
+  expect(outcomes(restated, 'sentinel.failoverTimeout')).toEqual(['adjusted']);
+  expect(outcomes(restated, 'replica.configuration')).toEqual(['adjusted']);
+  expect(needsDecision(restated)).toBe(false);
+});
+
+test.each([
+  ...[
+    'bind 127.0.0.1',
+    'protected-mode yes',
+    'aclfile /a',
+    'include /a',
+    'tls-port 6379',
+    'port 0',
+    'replica-read-only no',
+    'min-replicas-to-write 0',
+  ].map((line) => `commonConfiguration: ${line}`),
+  'networkPolicy: { allowExternal: false, ingressNSMatchLabels: shop }',
+  'networkPolicy: { allowExternal: false, ingressNSMatchLabels: { team: null } }',
+])('%s has no safe answer, and is refused', (text) => {
+  expect(imported([bitnami, text]).refusals).not.toEqual([]);
+});
+
+test.each<[string, number]>([
+  ['{}', 192],
+  ['{ resourcesPreset: 2xlarge }', 12288],
+  ['{ resources: { limits: { memory: 32Mi } } }', 32],
+  ['{ resources: { requests: { memory: 2Gi } } }', 2048],
+  ['{ resourcesPreset: small, configuration: maxmemory 700mb }', 700],
+  ['{ persistence: { enabled: false, medium: Memory, sizeLimit: 100Mi } }', 192],
+])('the data that fitted in %s still fits', (replica, mebibytes) => {
+  const manifests = JSON.stringify(synthesize(imported(`${bitnami}replica: ${replica}`)));
+  const read = (name: string) => Number(new RegExp(`n${name} (\\d+)mb`).exec(manifests)?.[1]);
+  expect(read('maxmemory') - read('repl-backlog-size')).toBeGreaterThanOrEqual(mebibytes);
+});
+
+test('the report names a setting that our chart lacks, and offers a swap only without one', () => {
+  const sidecar = imported(`${bitnami}replica: { sidecars: [{ name: a, image: "a:1" }] }`);
+  expect(formatReport(sidecar)).toContain('pod.sidecars');
+  expect(formatReport(sidecar)).not.toContain('--adopt');
+  const monitor = 'metrics: { enabled: true, serviceMonitor: { enabled: true, namespace: a } }';
+  expect(formatReport(imported(bitnami + monitor, { namespace: 'shop' }))).toContain('--adopt');
+});
+
+describe('adopt', () => {
+  test("a subchart keeps its section, its names and its password's key", () => {
+    const text = 'cache: { fullnameOverride: shop }';
+    const found = imported(text, { chart: 'bitnami/valkey', at: 'cache', adopt: true });
+    expect(parse(found.file).cache).toMatchObject({
+      name: 'shop',
+      adopt: {},
+      auth: { fromSecret: { key: 'valkey-password' } },
+      services: { master: { name: 'shop-primary' } },
+    });
+    expect(needsDecision(found)).toBe(false);
+  });
+
+  test.each([
+    'tls: { enabled: true, existingSecret: a }',
+    'master: { persistence: { enabled: false } }',
+    `commonConfiguration: 'save ""'`,
+  ])('is refused with %s', (text) => {
+    expect(imported(text, { adopt: true }).refusals.join()).toContain('adopt');
+  });
+
+  test.each([{ chart: 'redis-ha' }, { keepNames: false }])('is refused with %j', (options) => {
+    expect(() => imported('{}', { ...options, adopt: true })).toThrow('--adopt');
+  });
+});
