@@ -91,6 +91,8 @@ function selectPeers(selectors: readonly (Setting | undefined)[]): Tree[] {
       : selector?.value,
   );
   if (namespaceLabels === undefined) return labels ? [{ pods: labels }] : [];
+  // Below its key, a text would pass for a label named namespaceLabels.
+  if (!isTree(namespaceLabels)) return [{ podsInNamespaces: namespaceLabels }];
   return [{ podsInNamespaces: { namespaceLabels, ...(labels ? { labels } : {}) } }];
 }
 

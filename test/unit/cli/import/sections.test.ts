@@ -30,7 +30,7 @@ test.each(CHARTS)('no setting below a disabled section of $name has an effect @g
           put(values, key.split('.'), value);
         const selected = chart.selectMode(base, values);
         const conversion = new Conversion(selected, values);
-        convertProps(conversion, chart, { keepNames: true });
+        convertProps(conversion, chart, { keepNames: true, adopt: false });
         return { keys: selected.keys, release: JSON.stringify(conversion.release) };
       };
       const { keys } = translate({});
