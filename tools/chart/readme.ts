@@ -19,6 +19,7 @@ import { linked } from '../docs/links';
 /** A part of release.schema.json, which has the docstrings in the notation of YAML. */
 interface Schema {
   readonly $ref?: string;
+  readonly type?: string;
   readonly description?: string;
   readonly enum?: readonly unknown[];
   readonly items?: Schema;

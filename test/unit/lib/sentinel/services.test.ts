@@ -1,8 +1,10 @@
+import { Testing } from 'cdk8s';
 import {
   Auth,
   ClientAuthentication,
   IpFamily,
   IpFamilyPolicy,
+  Redis,
   type RedisProps,
   type RedisServiceProps,
   RedisServiceType,
@@ -100,4 +102,15 @@ test('a Service that exposes a release without authentication causes a warning',
   expect(warns({ master }, { auth: Auth.fromSecret() })).toBe(false);
   expect(warns({ master }, { tls })).toBe(false);
   expect(warns({ master: { ...master, loadBalancerSourceRanges: ['192.0.2.0/24'] } })).toBe(false);
+});
+
+test("nothing refers to the default name of the proxy's write Service if it has another", () => {
+  const props = { proxy: {}, services: { master: { name: 'writes' } } };
+  const { redis, objects } = render({ ...props, verification: {} }, 'kv', 'shop');
+  expect(objects.map(({ metadata }) => metadata.name)).toContain('writes');
+  expect(JSON.stringify(objects)).not.toMatch(/kv.master/i);
+  const attributes = { ...props, name: 'kv', namespace: 'shop' };
+  const existing = Redis.fromReleaseAttributes(Testing.chart(), 'kv', attributes);
+  for (const { connection } of [redis, existing])
+    expect(connection.masterAddress).toBe('writes.shop.svc');
 });
