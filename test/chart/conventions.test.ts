@@ -178,11 +178,13 @@ describe('values.yaml', () => {
     const uncommented = text.replace(/(?<=^\w+:) \{\}$|(?<=^ +)# |^# (?= |\w+:$)/gm, '');
     const { global, ...examples } = parse(uncommented);
     expect(Object.keys(examples)).toContain('tls');
-    expect(await expectSame({ ...global, ...examples }, program)).toBe('equal');
+    // The example of `storage` overrides the global storage class.
+    const release = { imageRegistry: global.imageRegistry, ...examples };
+    expect(await expectSame(release, program)).toBe('equal');
 
     const values = { global, cache: { enabled: false }, queue: { ...examples, name: 'redis' } };
     const { objects } = await template(values, { chart: parent, program });
-    expect(comparable(objects)).toEqual(comparable(synth({ ...global, ...examples }).objects));
+    expect(comparable(objects)).toEqual(comparable(synth(release).objects));
   });
 
   test.each(HELMS)('%s: a copy of it works with --set', async (program) => {
