@@ -189,7 +189,7 @@ The clients would need a password, but the old servers read none from a Secret [
 {{- if $claims }}
   {{- $problem := "The PVCs of an earlier attempt would bring back its data [stale-volumes]" }}
   {{- $command := printf "kubectl -n %s delete --ignore-not-found statefulset/%s job/%s-adopt %s" $s.namespace $s.name $s.name (join " " $claims) }}
-  {{- $fix := print "they have the only copy of what was written to it. To discard that, roll back if you have not yet, and run: " $command }}
+  {{- $fix := print "if its pods ever ran, their writes are only there. To discard them, roll back whatever Helm has applied, and run: " $command }}
   {{- /* No confirmation helps here: the old data could win over the copy. */}}
   {{- if $adopts }}{{ include "redisha.refuse" (list "adopt" "" $problem $fix) }}{{ end }}
 {{ $problem }}; {{ $fix }}
