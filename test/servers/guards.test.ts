@@ -140,7 +140,9 @@ test("distribute.lua leaves out keys beyond a file's slots", async () => {
 /** Runs the body while no replica can connect to the master. */
 async function withoutSyncs(body: () => Promise<void>): Promise<void> {
   await call(master, 'ACL SETUSER default -psync -sync');
-  await body().finally(() => call(master, 'ACL SETUSER default +@all'));
+  // SYNC stays denied. A replica falls back to it after a denied PSYNC, and would then stay
+  // connected without ever acknowledging a write.
+  await body().finally(() => call(master, 'ACL SETUSER default +psync'));
 }
 
 test('the staged replies have only fields that real ones have', async () => {
