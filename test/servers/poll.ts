@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+/** Redis replies null for a missing key. Zero is an answer, such as the ordinal of a master. */
+type NotYet = undefined | null | false;
+
 /**
  * Repeats a query until it returns a value, and returns the value. Fails at the deadline with the
  * last state.
@@ -7,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export async function until<T>(
   what: string,
   seconds: number,
-  question: () => Promise<T | undefined | false> | T | undefined | false,
+  question: () => Promise<T | NotYet> | T | NotYet,
   describe?: () => Promise<string> | string,
   pauseMilliseconds = 100,
 ): Promise<T> {
@@ -20,7 +23,7 @@ export async function until<T>(
         failure = error.message;
         return undefined;
       });
-    if (answer !== undefined && answer !== false) return answer;
+    if (answer !== undefined && answer !== null && answer !== false) return answer;
     await sleep(pauseMilliseconds);
   } while (Date.now() < end);
   const seen = describe === undefined ? '' : await describe();

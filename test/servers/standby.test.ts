@@ -262,7 +262,7 @@ describe('a standby whose primary is recreated', () => {
   });
 
   test('evicts nothing once promoted, and attaches a member that missed that', async () => {
-    await until('the write', 60, () => release.ask(0, (redis) => redis.exists('list')));
+    await until('the write', 60, () => release.ask(0, (redis) => redis.lindex('list', 0)));
     release.network.cut(1, [0, 2]);
     await run('promote.sh', '--two-masters', 'redis-0');
     release.network.heal();
