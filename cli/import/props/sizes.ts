@@ -55,7 +55,9 @@ export function adjustSizes(conversion: Conversion): void {
   if (isDefaultEnough || total <= (limit ?? 0)) return;
   // The request would follow the limit, and the pods might no longer fit their nodes.
   if (request === undefined) conversion.set(REQUEST, conversion.get(LIMIT));
-  conversion.adjust(LIMIT, formatBytes(total), why);
+  const wasReserved = limit !== undefined && (request ?? limit) === limit;
+  const caveat = wasReserved ? '; the request stays, so the QoS class is Burstable' : '';
+  conversion.adjust(LIMIT, formatBytes(total), why + caveat);
 }
 
 /** The maxmemory that has room for this much data beside the release's backlog. */
