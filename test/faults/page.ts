@@ -13,6 +13,8 @@ export interface Figures {
   readonly fault: string;
   /** The longest time without an acknowledged write, in ms. */
   readonly stall?: number;
+  /** The same for each shard. */
+  readonly shardStalls?: readonly number[];
   readonly lost?: number;
   /** The most writes that one connection lost. */
   readonly lostByOne?: number;
@@ -41,7 +43,7 @@ export interface Run extends Figures {
 }
 
 /**
- * An entry of `measurements.json`: all runs of one fault on one engine. `stall` and
+ * An entry of `measurements.json`: all runs of one fault on one engine. `stall`, `shardStalls` and
  * `writesPer100Ms`, which the plots show, are those of the run with the median stall.
  */
 export interface Result extends Omit<Run, 'timeline'> {
@@ -114,11 +116,11 @@ export function renderPage(results: readonly Result[]): string {
   ]);
   const setups = listByCondition(
     results,
-    ({ version, cluster }) => `With the failover scripts of commit ${version}, on ${cluster}:`,
+    ({ version, cluster }) => `With the failover scripts of commit ${version}, on ${cluster}`,
   );
   const notes = listByCondition(
     results,
-    ({ note }) => note && `In the following measurements, ${note}, competing for the CPU:`,
+    ({ note }) => note && `${capitalized(note)}, competing for the CPU`,
   );
   const servers = results.flatMap(({ engine, server }) =>
     server ? [engineTitle(engine.replace(/[\d.]+$/, server))] : [],
@@ -177,13 +179,14 @@ export function downtimeCells(result: Result | undefined): unknown[] {
   return [stalls, runs, lost === 0 ? 0 : `${lost} (${lostByOne})`];
 }
 
-/** Each condition, with the events and engines that it applies to. */
+/** Each condition, with the events and engines that it applies to, unless those are all. */
 function listByCondition(
   results: readonly Result[],
   describe: (result: Result) => string | undefined,
 ): string[] {
   const events = { ...FAULTS, rest: { event: 'an idle pod' }, large: { event: 'large datasets' } };
   return [...new Set(results.flatMap((result) => describe(result) ?? []))].map((condition) => {
+    if (results.every((result) => describe(result) === condition)) return `- ${condition}.`;
     const affected = Object.entries(events).flatMap(([fault, { event }]) => {
       const engines = results
         .filter((result) => result.fault === fault && describe(result) === condition)
@@ -191,7 +194,7 @@ function listByCondition(
       if (engines.length === 0) return [];
       return `\n  - ${capitalized(event)}: ${[...new Set(engines)].sort().join(', ')}`;
     });
-    return `- ${condition}${affected.join('')}`;
+    return `- ${condition}:${affected.join('')}`;
   });
 }
 

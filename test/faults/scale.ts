@@ -62,9 +62,13 @@ async function findFinalMasters({ connection }: ShardedRelease): Promise<Address
   }
 }
 
-/** Those of 20,000 hash tags whose slots a master owns. */
-function findTags(master: Address, credentials: Credentials): Promise<string[]> {
-  const tags = Array.from({ length: 20_000 }, (_, index) => String(index));
+/** Those of so many hash tags whose slots a master owns. */
+export function findTags(
+  master: Address,
+  credentials: Credentials,
+  length = 20_000,
+): Promise<string[]> {
+  const tags = Array.from({ length }, (_, index) => String(index));
   return asking(master, credentials, async (redis) => {
     const owned: string[] = [];
     for (let first = 0; first < tags.length; first += 500) {

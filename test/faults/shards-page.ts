@@ -23,11 +23,13 @@ export function renderShardsPage(results: readonly Result[]): string {
   const rows = (name: string, cells: (result: Result) => unknown[]) =>
     select(name).map((result) => [engineTitle(result.engine), ...cells(result)]);
   const events = Object.entries(EVENTS).flatMap(([name, event]) =>
-    rows(name, (result) => [...downtimeCells(result), result.errors]).map((row) => [
-      capitalized(event),
-      ...row,
-    ]),
+    rows(name, (result) => [
+      ...downtimeCells(result),
+      result.errors,
+      result.shardStalls?.join(', '),
+    ]).map((row) => [capitalized(event), ...row]),
   );
+  const eventColumns = ['Downtime (min / median / max)', 'Runs', 'Lost', 'Errors', 'By shard'];
   const moves = rows('move', ({ seconds, stall, lost }) => [
     `${whole(seconds)} s`,
     `${whole(stall)} ms`,
@@ -56,14 +58,15 @@ export function renderShardsPage(results: readonly Result[]): string {
 ![Writes per second around each event](../pictures/failover-shards.svg)
 
 Three shards of two members hold ${whole(KEYS)} keys of every type. Four ioredis clients write to all
-shards as fast as they can, and repeat a write that fails. *Downtime* is the longest time without an
-acknowledged write, in ms. *Lost* counts acknowledged writes, old keys and counters that went back,
-and *errors* those that reached the application, each summed over all runs.
+shards as fast as they can, and repeat a write that fails. Each shard also has a client of its own,
+which writes about 100 times a second.
 
-A single acknowledged write ends a downtime. After all pods are deleted, a few writes can succeed
-early, so the time until writes flow steadily again can be more than twice the downtime.
+*Downtime* is the longest time without an acknowledged write, in ms, on the worst shard or for the
+four clients together. *By shard* lists it for each shard in the median run; a fault of one master
+hits the first. *Lost* counts acknowledged writes, old keys and counters that went back, and
+*errors* those that reached the four clients, each summed over all runs.
 
-${section(['Event', 'Engine', 'Downtime (min / median / max)', 'Runs', 'Lost', 'Errors'], events)}
+${section(['Event', 'Engine', ...eventColumns], events)}
 
 ## Moving 1 GB
 

@@ -1,11 +1,18 @@
 import { strictEqual } from 'node:assert';
 import type { RedisClusterProps } from '../../lib';
-import { FAULTS } from '../cluster/faults';
+import { FAULTS, type Fault } from '../cluster/faults';
 import { ShardedRelease } from '../cluster/sharded-release';
-import { OldKeys, shardsSettled } from '../support/load';
+import { type Load, OldKeys, shardsSettled } from '../support/load';
 import { KEYS } from './page';
 import { atRest } from './rest';
-import { measureThroughput, ROUND_SIZES, THROUGHPUT_SIZES, timeMove, timeRound } from './scale';
+import {
+  findTags,
+  measureThroughput,
+  ROUND_SIZES,
+  THROUGHPUT_SIZES,
+  timeMove,
+  timeRound,
+} from './scale';
 import { EVENTS, renderShardsPage } from './shards-page';
 import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } from './suite';
 
@@ -70,7 +77,7 @@ async function measureEvents(
     const fault = isScaling
       ? { event: EVENTS[name], inject: inject[name], outcome: {} }
       : FAULTS[name];
-    const figures = await measureFault(release, fault);
+    const figures = await measureEachShard(release, fault);
     const lost = figures.lost + (await old.lost(release.connection)).length;
     if (missing(name) > 0) record(name)({ ...figures, server, lost });
   };
@@ -79,4 +86,35 @@ async function measureEvents(
       // Each of the two undoes the other.
       if (name === 'added' || name === 'removed') await run('added').then(() => run('removed'));
       else await run(name);
+}
+
+/**
+ * Adds a client for each shard that writes only to that shard. For the clients that write to all
+ * shards, a single write to a healthy shard ends a stall while another shard is still down.
+ */
+async function measureEachShard(release: ShardedRelease, fault: Fault) {
+  const probes: Load[] = [];
+  const shards = await shardsSettled(release.connection);
+  const tags = await Promise.all(
+    shards.map(({ master }) => findTags(master, release.connection, 100)),
+  );
+  const figures = await measureFault(release, {
+    ...fault,
+    async inject(_, master) {
+      for (const [hashTag] of tags) probes.push(await release.load({ hashTag, writers: 1 }));
+      await fault.inject(release, master);
+      await Promise.all(probes.map((probe) => probe.steady({ deadlineMilliseconds: 120_000 })));
+      await Promise.all(probes.map((probe) => probe.stop()));
+    },
+  });
+  const reports = await Promise.all(probes.map((probe) => probe.finish(release.connection)));
+  const stalls = reports.map(({ longestStallMs }) => longestStallMs);
+  return {
+    ...figures,
+    // A probe has one slot, so only the other clients notice a pause in the slots that move.
+    stall: Math.max(figures.stall, ...stalls),
+    shardStalls: stalls.map(Math.round),
+    lost: reports.reduce((sum, { lost, setbacks }) => sum + lost + setbacks.length, figures.lost),
+    lostByOne: Math.max(figures.lostByOne, ...reports.map(({ lost }) => lost)),
+  };
 }

@@ -15,6 +15,8 @@ export interface WriterOptions {
   readonly pauseMilliseconds?: number;
   /** The longest time until the first acknowledgement of each writer. @default 30000 */
   readonly startMilliseconds?: number;
+  /** Puts all keys into the slot of this hash tag. @default - keys in all slots */
+  readonly hashTag?: string;
   /** Makes a connection. @default a client of the topology */
   readonly connect?: () => Writer;
   /**
@@ -64,7 +66,8 @@ export class Load {
   private firstFailure?: unknown;
 
   private constructor(private readonly options: LoadOptions | ShardsLoadOptions) {
-    this.ledger = new Ledger(`load:${randomBytes(6).toString('hex')}`, options.writers ?? 4);
+    const tag = options.hashTag === undefined ? '' : `{${options.hashTag}}`;
+    this.ledger = new Ledger(`${tag}load:${randomBytes(6).toString('hex')}`, options.writers ?? 4);
     this.delays = monitorEventLoopDelay({ resolution: 10 });
     this.delays.enable();
     this.target =
