@@ -89,6 +89,7 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
 {{- $s := .s }}
 {{- $roles := include "redisha.serviceRoles" $s | fromJson }}
 {{- $chart := include "redisha.chartOf" (first .servers) }}
+{{- $prefix := (first .servers).spec.serviceName | toString | regexFind `.*-headless$` | trimSuffix "-headless" }}
 {{- range (lookup "v1" "Service" $s.namespace "").items }}
   {{- $name := .metadata.name }}
   {{- $isOld := and (include "redisha.owns" (list $.root .)) (not (include "redisha.isOurs" .)) (eq (include "redisha.chartOf" .) $chart) }}
@@ -103,7 +104,7 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
     {{- $role := get $roles $name }}
     {{- $lost := eq $role "client" | ternary (without $ports 6379 26379) (without $ports 6379) }}
     {{- if not $role }}
-The Service {{ $name }} would be deleted [service]. These values give {{ keys $roles | sortAlpha | join ", " }}. Move its clients, or keep it: name sets the prefix, proxy: {} adds -master and -replicas, and services.master.name names the Service for writes.
+The Service {{ $name }} would be deleted [service]. These values give {{ keys $roles | sortAlpha | join ", " }}. Move its clients, or keep it: name{{ with $prefix }}: {{ . }}{{ end }} sets the prefix, proxy: {} adds -master and -replicas, and services.master.name names the Service for writes.
     {{- else if $lost }}
 The Service {{ $name }} would lose the port {{ join ", " $lost }} [port]. Move its clients to 6379, or to 26379 on {{ $s.name }} for Sentinel.
     {{- else if and (eq $role "client") $s.hasReplicas (not (has 26379 $ports)) }}
@@ -194,6 +195,6 @@ The clients would need a password, but the old servers read none from a Secret [
   {{- if $adopts }}{{ include "redisha.refuse" (list "adopt" "" $problem $fix) }}{{ end }}
 {{ $problem }}; {{ $fix }}
 {{- else if not $adopts }}
-The release would start without the old data [empty]. To keep it, see docs/how-to/move-your-data.md: from a Bitnami chart, set adopt: {}.
+The release would start without the old data [empty]. To keep it, see docs/how-to/move-your-data.md: from a Bitnami chart, put adopt: {} in the values file.
 {{- end }}
 {{- end }}

@@ -53,6 +53,7 @@ describe('a release with 200 MB', () => {
   const values = { development: true, proxy: {}, resources: { redis: { memoryLimit: '1Gi' } } };
   const upgrade = (more: object) =>
     helm('upgrade', 'redis', CHART, '--wait', '-f', variant('new.yaml', { ...values, ...more }));
+  let notes: string;
 
   step('is adopted with its address, its password and every write', async () => {
     const master = { resources: { limits: { memory: '1Gi' } } };
@@ -68,7 +69,7 @@ describe('a release with 200 MB', () => {
 
     const sentinels: Address[] = []; // for the report; they have no addresses yet
     const load = await startWriting(sentinels);
-    await upgrade({ adopt: {} });
+    notes = await upgrade({ adopt: {} });
     await load.steady();
     await release.locate();
     sentinels.push(...release.connection.sentinels);
@@ -82,8 +83,10 @@ describe('a release with 200 MB', () => {
     });
   });
 
-  step('keeps its pods and its PVC when adopt is removed', async () => {
+  step('keeps its pods and its PVC when adopt and its Job are removed', async () => {
     await upgrade({});
+    await run('sh', ['-ec', /kubectl .* delete .*/.exec(notes)?.[0] ?? 'false']);
+    expect(await release.kubectl('get jobs -o name')).toBe('');
     expect(await release.field('statefulset/redis', '.metadata.generation')).toBe('1');
     expect(await release.field('pvc/data-redis-0', '.metadata.deletionTimestamp')).toBe('');
   });
