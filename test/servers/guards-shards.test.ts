@@ -122,6 +122,7 @@ describe('members:', () => {
       'it moves slots': moving('self'),
       'it may be moving slots': when('self CLUSTER GETSLOTMIGRATIONS', null),
       'a restore runs': RESTORING,
+      'it is a replica that has just loaded': cluster(owner('peer'), follower('self', 'peer')),
     })
     .unless('admits replicas', ['self ACL SETUSER replica on'], {
       'it is a new node': cluster(owner('self', '')),

@@ -1,6 +1,7 @@
 // The promises of `RedisCluster`, each under writes and with old keys of every type.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RedisClusterProps } from '../../lib';
@@ -12,6 +13,11 @@ import { memberNumber } from './workloads';
 
 const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.6'];
 
+/** Comes first in the pods' PATH. */
+const programs = mkdtempSync(join(tmpdir(), 'programs-'));
+afterEach(() => rmSync(join(programs, 'timeout'), { force: true }));
+afterAll(() => rmSync(programs, { recursive: true }));
+
 interface Options {
   /** The engines on which it runs in the gate. The soak has the others. */
   readonly gate?: readonly string[];
@@ -22,7 +28,7 @@ function scenario(name: string, options: Options, body: (run: ShardsRun) => Prom
   const { gate = [], redis } = options;
   for (const engine of [VALKEY, REDIS])
     test(`${engine}: ${name}${gate.includes(engine) ? '' : ' @soak'}`, async () => {
-      const run = new ShardsRun({ engine: requireEngine(engine), redis });
+      const run = new ShardsRun({ engine: requireEngine(engine), redis, programs });
       try {
         await run.start(3000);
         await body(run);
@@ -116,6 +122,34 @@ describe('stops and crashes', () => {
       release.start();
     });
   });
+
+  // With this `timeout`, read_state gets the server's very first INFO after loading.
+  const eagerTimeout = `#!/bin/sh
+    case $* in *'-h 127.0.0.1')
+      read -r info
+      (shift; "$@" -r -1 $info) | sed -n '/^loading:0/,$ { p; /^repl_backlog_histlen/q; }' ;;
+    esac
+    exec /usr/bin/timeout "$@"`;
+  const loadsSlowly = { redis: { redisConfig: { 'key-load-delay': 100 } } };
+  scenario('a replica that stops first and starts first does not win', loadsSlowly, (run) =>
+    run.planned('a shard restarts', async ([master]) => {
+      const { release } = run;
+      const [replica] = release.shard(0).filter((number) => number !== master);
+      // A server that loads answers once in 1,024 commands. The key belongs to the first shard.
+      const script = "for i = 1, 25000 do redis.call('INCR', KEYS[1]) end";
+      await release.ask(master, (redis) => redis.eval(script, 1, 'b'));
+      await release.stop(replica);
+      await release.stop(master);
+      writeFileSync(join(programs, 'timeout'), eagerTimeout, { mode: 0o755 });
+      release.start(replica);
+      await until('its reconcile.sh has read the state', 60, () =>
+        release.ask(replica, async (redis) => /user replica on/.test(`${await redis.acl('LIST')}`)),
+      );
+      // The running shells remember the path, so the file must stay.
+      writeFileSync(join(programs, 'timeout'), '#!/bin/sh\nexec /usr/bin/timeout "$@"');
+      release.start(master);
+    }),
+  );
 
   // The Services are new, so the volumes know only addresses that are gone, or are another's now.
   scenario('a reinstall finds its data', { gate: [REDIS] }, async (run) => {

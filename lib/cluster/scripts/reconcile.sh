@@ -32,9 +32,10 @@ has_its_place() {
 
 # is_fit STATE: a restarted master's cluster state is "fail" until it has heard from the others. A
 # replica takes such a master for dead a while longer, and would replace it while it takes writes.
+# Just after loading, a replica's INFO still says master, but the cluster knows whom it follows.
 is_fit() {
   if is_master "$1"; then
-    has "$1" cluster_state:ok && is_still "$LOCALHOST"
+    has "$1" master_id:- && has "$1" cluster_state:ok && is_still "$LOCALHOST"
   else
     find_master "$1" && has "$1" suspects:0 && is_in_sync "$1"
   fi
