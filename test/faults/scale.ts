@@ -53,12 +53,17 @@ export async function timeMove(release: ShardedRelease) {
 }
 
 /** The masters, once the manager has spread them: it moves one after every quiet period. */
-async function findFinalMasters({ connection }: ShardedRelease): Promise<Address[]> {
-  const find = async () => (await shardsSettled(connection)).map(({ master }) => master);
+export async function findFinalMasters(release: ShardedRelease): Promise<Address[]> {
+  const { connection, members } = release;
+  const findNode = (master: Address) =>
+    release.field(`pod/${members[connection.nodes.indexOf(master)]}`, '.spec.nodeName');
+  let [previous, since]: [Address[], number] = [[], 0];
   for (;;) {
-    const masters = await find();
-    await sleep(45_000);
-    if (isDeepStrictEqual(masters, await find())) return masters;
+    const masters = (await shardsSettled(connection)).map(({ master }) => master);
+    if (!isDeepStrictEqual(masters, previous)) [previous, since] = [masters, Date.now()];
+    const nodes = new Set(await Promise.all(masters.map(findNode)));
+    if (nodes.size === masters.length || Date.now() - since > 45_000) return masters;
+    await sleep(2000);
   }
 }
 

@@ -6,6 +6,7 @@ import { type Load, OldKeys, shardsSettled } from '../support/load';
 import { KEYS } from './page';
 import { atRest } from './rest';
 import {
+  findFinalMasters,
   findTags,
   measureThroughput,
   ROUND_SIZES,
@@ -94,10 +95,9 @@ async function measureEvents(
  */
 async function measureEachShard(release: ShardedRelease, fault: Fault) {
   const probes: Load[] = [];
-  const shards = await shardsSettled(release.connection);
-  const tags = await Promise.all(
-    shards.map(({ master }) => findTags(master, release.connection, 100)),
-  );
+  // Otherwise the manager could move the master just before the fault, or one node could have two.
+  const masters = await findFinalMasters(release);
+  const tags = await Promise.all(masters.map((each) => findTags(each, release.connection, 100)));
   const figures = await measureFault(release, {
     ...fault,
     async inject(_, master) {
