@@ -90,6 +90,8 @@ Each redisha.swap.* takes (dict root s servers), and prints its objections, one 
 {{- $roles := include "redisha.serviceRoles" $s | fromJson }}
 {{- $chart := include "redisha.chartOf" (first .servers) }}
 {{- $prefix := (first .servers).spec.serviceName | toString | regexFind `.*-headless$` | trimSuffix "-headless" }}
+{{- /* Our StatefulSet would have that name, and can't take over another chart's. */}}
+{{- if eq $prefix (first .servers).metadata.name }}{{ $prefix = "" }}{{ end }}
 {{- range (lookup "v1" "Service" $s.namespace "").items }}
   {{- $name := .metadata.name }}
   {{- $isOld := and (include "redisha.owns" (list $.root .)) (not (include "redisha.isOurs" .)) (eq (include "redisha.chartOf" .) $chart) }}

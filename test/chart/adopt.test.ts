@@ -53,10 +53,6 @@ describe.each(HELMS)('%s', (program) => {
     expect(refusal).toContain(`[${reason}]`);
   });
 
-  test('with another name, the refusal gives the old one', async () => {
-    expect((await upgrade(old, { name: 'other' })).refusal).toContain('name: redis ');
-  });
-
   test('the Job fences every old pod', async () => {
     const [job] = ofKind((await upgrade(withReplicas({ replicas: 2 }))).objects, 'Job');
     expect(readVariable(job, 'OLD_SERVERS').split(' ')).toEqual(
