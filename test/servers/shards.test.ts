@@ -123,7 +123,8 @@ describe('stops and crashes', () => {
     });
   });
 
-  // With this `timeout`, read_state gets the server's very first INFO after loading.
+  // With this `timeout`, read_state gets the server's very first INFO after loading. Valkey's
+  // says role:master. Redis's was not seen to, so there this only tests the order of the restarts.
   const eagerTimeout = `#!/bin/sh
     case $* in *'-h 127.0.0.1')
       read -r info
