@@ -53,7 +53,6 @@ const SENTINEL: Suite = {
   scripts: 'lib/sentinel/scripts',
   engines: 'redis-8.2,valkey-9.1',
   names: NAMES,
-  atOnce: ['rest', 'hangs'],
   firstEngineOnly: ['large'],
   runs: { rest: MEMBERS.length, large: GIGABYTES.length },
   measure,
@@ -91,7 +90,7 @@ async function main(): Promise<void> {
   });
   if (values.help) return void process.stdout.write(HELP);
   const suite = values.shards ? SHARDS : SENTINEL;
-  const { names, atOnce, firstEngineOnly } = suite;
+  const { names, firstEngineOnly } = suite;
   const only = values.only?.split(',') ?? names;
   const unknown = only.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`--only takes ${names.join(', ')}; got ${unknown}`);
@@ -102,32 +101,22 @@ async function main(): Promise<void> {
   const version = runtimeVersion(suite);
   demandVersion(results(), version);
   mkdirSync(dirname(file), { recursive: true });
-  const measureMissing = async (engine: string, group: readonly string[], note?: string) => {
+  const measureMissing = async (engine: string, group: readonly string[]) => {
     const missing = (fault: string) => {
       const wanted = suite.runs[fault] ?? +values.runs;
       return (
         wanted - results().filter((run) => run.engine === engine && run.fault === fault).length
       );
     };
-    const notes = [note, values.note].filter(Boolean).join('; ') || undefined;
     const cluster = await describeCluster();
     const add = (run: Figures) =>
-      appendFileSync(file, `${JSON.stringify({ ...run, version, cluster, note: notes })}\n`);
+      appendFileSync(file, `${JSON.stringify({ ...run, version, cluster, note: values.note })}\n`);
     const faults = group.filter((fault) => only.includes(fault) && missing(fault) > 0);
     if (faults.length > 0) await suite.measure(engine, faults, missing, add);
   };
   const engines = values.page ? [] : (values.engine ?? suite.engines).split(',');
-  const alone = names.filter((name) => ![...atOnce, ...firstEngineOnly].includes(name));
-  for (const engine of engines) await measureMissing(engine, alone);
-  await Promise.all(
-    engines.map((engine) =>
-      measureMissing(
-        engine,
-        atOnce,
-        engines.length > 1 ? 'both engines ran at the same time' : undefined,
-      ),
-    ),
-  );
+  const onEveryEngine = names.filter((name) => !firstEngineOnly.includes(name));
+  for (const engine of engines) await measureMissing(engine, onEveryEngine);
   for (const engine of engines.slice(0, 1)) await measureMissing(engine, firstEngineOnly);
   const updated = updateResults(JSON.parse(readFileSync(`${published}.json`, 'utf8')), results());
   writeFileSync(`${published}.md`, suite.renderPage(updated));

@@ -31,7 +31,6 @@ export const SHARDS: Suite = {
   scripts: 'lib/cluster/scripts',
   engines: 'valkey-9.1,redis-8.6',
   names: SHARD_NAMES,
-  atOnce: [],
   firstEngineOnly: SIZES,
   runs: { rest: 6, move: 1, throughput: THROUGHPUT_SIZES.length, round: ROUND_SIZES.length },
   renderPage: renderShardsPage,

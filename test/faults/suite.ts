@@ -14,11 +14,6 @@ export interface Suite {
   /** The default of `--engine`. */
   readonly engines: string;
   readonly names: readonly string[];
-  /**
-   * These need little CPU, or a timeout decides how long writes stop, so all engines are measured
-   * at once. Restarts are not among them: a second release's writers would slow them down.
-   */
-  readonly atOnce: readonly string[];
   readonly firstEngineOnly: readonly string[];
   /** The number of runs of those for which `--runs` does not apply. */
   readonly runs: { readonly [name: string]: number | undefined };
