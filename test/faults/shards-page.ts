@@ -59,7 +59,8 @@ export function renderShardsPage(results: readonly Result[]): string {
 
 Three shards of two members hold ${whole(KEYS)} keys of every type. Four ioredis clients write to all
 shards as fast as they can, and repeat a write that fails. Each shard also has a client of its own,
-which writes about 100 times a second.
+which writes about 100 times a second. Each run waits until the manager has spread the masters:
+[losing two at once](sharding.md#what-is-not-promised) stops all shards.
 
 *Downtime* is the longest time without an acknowledged write, in ms, on the worst shard or for the
 four clients together. *By shard* lists it for each shard in the median run; a fault of one master
