@@ -143,13 +143,14 @@ describe.each<[string, string | undefined, Case[]]>([
   });
 });
 
-test.each([
-  ['Bitnami', STANDALONE],
-  ['CloudPirates', cloudPirates(name)],
-])('%s: a refusal suggests the old name if and only if it can be taken', async (_, objects) => {
-  const [program] = HELMS;
-  const { refusal = '' } = await templateOn(objects, { proxy: {} }, { program });
-  const withOldName = await templateOn(objects, { ...SAME, ...CONFIRMED }, { program });
-  expect(refusal).toContain('[service]');
-  expect(refusal.includes(`name: ${name} `)).toBe(withOldName.refusal === undefined);
+describe.each(HELMS)('%s', (program) => {
+  test.each([
+    ['Bitnami', STANDALONE],
+    ['CloudPirates', cloudPirates(name)],
+  ])('%s: a refusal suggests the old name if and only if it can be taken', async (_, objects) => {
+    const { refusal = '' } = await templateOn(objects, { proxy: {} }, { program });
+    const withOldName = await templateOn(objects, { ...SAME, ...CONFIRMED }, { program });
+    expect(refusal).toContain('[service]');
+    expect(refusal.includes(`name: ${name} `)).toBe(withOldName.refusal === undefined);
+  });
 });
