@@ -141,7 +141,7 @@ async function measure(
       return [await measureFault(release, FAULTS[fault as keyof typeof FAULTS], clients)];
     };
     for (const fault of faults) {
-      if (fault.startsWith('all')) await fill(release);
+      if (fault.startsWith('all') || fault === 'proxy') await fill(release);
       if (fault === 'proxy') await release.apply({ proxy: {} });
       while (missing(fault) > 0)
         for (const figures of await runOnce(fault)) add({ engine, server, fault, ...figures });

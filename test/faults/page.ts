@@ -1,7 +1,7 @@
 import { FAULTS } from '../cluster/faults';
 import { summarize } from '../support/load';
 
-/** The keys in Redis when all pods are deleted. */
+/** The keys in Redis when all pods are deleted, or clients use the proxy. */
 export const KEYS = 100_000;
 
 /** What was measured: a fault under load, or a pod at rest. */
@@ -168,7 +168,7 @@ ${table(['Engine', 'CPU, millicores', 'New processes per second'], idle)}
 - Server binaries: ${[...new Set(servers)].join(' and ')}, with the default settings of a release.
 - Four ioredis clients find the master through Sentinel and write as fast as they can. While there
   is no master, they retry every 100 ms.
-- In the runs that delete all pods, Redis was first filled with ${KEYS.toLocaleString('en')} keys.
+- In the runs that delete all pods or use the proxy, Redis held ${KEYS.toLocaleString('en')} other keys.
 ${[...setups, ...notes].join('\n')}
 `;
 }
