@@ -22,7 +22,6 @@ const tiers = [
   'package',
   'languages',
   'servers',
-  'cluster',
   'clients',
 ];
 

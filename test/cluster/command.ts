@@ -23,7 +23,7 @@ export function run(program: string, words: readonly string[], input = ''): Prom
 }
 
 /**
- * Runs kubectl on the cluster that KUBECONFIG names. Objects are its input:
+ * Runs kubectl on the cluster that TEST_KUBECONFIG names. Objects are its input:
  * `kubectl('apply -f -', ...objects)`.
  */
 export function kubectl(words: string | readonly string[], ...objects: object[]): Promise<string> {

@@ -3,7 +3,7 @@ import { createChart } from '../support';
 import { type ShardsConnection, shardsSettled } from '../support/load';
 import { PASSWORD, TestRelease } from './test-release';
 
-/** A release with shards on the cluster that KUBECONFIG names. */
+/** A release with shards on the cluster that TEST_KUBECONFIG names. */
 export class ShardedRelease extends TestRelease<RedisClusterProps> {
   members: readonly string[] = [];
   connection: ShardsConnection = { nodes: [], password: PASSWORD };

@@ -21,7 +21,7 @@ export interface FaultReport extends LoadReport {
 }
 
 /**
- * A release named `redis` on the cluster that KUBECONFIG names, in a namespace of its own: the YAML
+ * A release named `redis` on the cluster that TEST_KUBECONFIG names, in a namespace of its own: the YAML
  * of the library, unchanged.
  */
 export abstract class TestRelease<Props = object> {

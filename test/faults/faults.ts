@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { kubectl } from '../cluster/command';
 import { FAULTS, throughProxy } from '../cluster/faults';
+import useTestCluster from '../cluster/kubeconfig';
 import { ClusterRelease, MEMBERS } from '../cluster/release';
 import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
@@ -25,8 +26,8 @@ import { binaryVersion, engineNamed, measureFault, type Suite, withRelease } fro
 const NAMES = ['rest', ...Object.keys(FAULTS), 'large'];
 const HELP = `npm run faults -- [options]
 
-Injects faults into a release on the cluster that KUBECONFIG names, while four clients write as fast
-as they can. Replaces the figures that it measured in docs/explanation/measurements.md and
+Injects faults into a release on the cluster that TEST_KUBECONFIG names, while four clients write as
+fast as they can. Replaces the figures that it measured in docs/explanation/measurements.md and
 measurements.json. The others stay, and the page says which commit each is from. Run nothing else on
 the machine. Runs are kept in faults-report/, so the same command resumes after an interruption.
 
@@ -89,6 +90,7 @@ async function main(): Promise<void> {
     },
   });
   if (values.help) return void process.stdout.write(HELP);
+  if (!values.page) useTestCluster();
   const suite = values.shards ? SHARDS : SENTINEL;
   const { names, firstEngineOnly } = suite;
   const only = values.only?.split(',') ?? names;

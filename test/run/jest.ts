@@ -41,7 +41,7 @@ export function listTestFiles(): string[] {
  * @param wrapper a command that starts Jest somewhere else, such as in the network of a cluster
  */
 export async function runJest(
-  { files, titles = /^/, workers = availableParallelism() }: JestPart,
+  { files, needs, titles = /^/, workers = availableParallelism() }: JestPart,
   wrapper: readonly string[] = [],
   variables: NodeJS.ProcessEnv = {},
 ): Promise<Result> {
@@ -51,6 +51,7 @@ export async function runJest(
     ...wrapper,
     process.execPath,
     require.resolve('jest/bin/jest'),
+    ...(needs === 'cluster' ? ['--config=test/cluster/jest.config.js'] : []),
     ...['--json', `--outputFile=${reportFile}`, `--maxWorkers=${workers}`],
     ...(titles.source === '^' ? [] : [`--testNamePattern=${titles.source}|not run: `]),
     `--testPathPatterns=${files.source}`,

@@ -3,7 +3,7 @@
 # made by kind.
 #
 #   tools/testing/kind.sh up           creates it, and pulls the images onto its nodes
-#   tools/testing/kind.sh run COMMAND  runs a command in the cluster's network, with KUBECONFIG
+#   tools/testing/kind.sh run COMMAND  runs a command in the cluster's network, with TEST_KUBECONFIG
 #   tools/testing/kind.sh cut NODE     disconnects a node from the network
 #   tools/testing/kind.sh join NODE    reconnects it
 #   tools/testing/kind.sh down
@@ -56,7 +56,7 @@ run() {
   node=$(docker inspect --format '{{.State.Pid}}' "$name-control-plane")
   kind get kubeconfig --name "$name" --internal |
     sed 's|^\( *server:\) .*|\1 https://127.0.0.1:6443|' > "$config"
-  as_root nsenter --target "$node" --net env "KUBECONFIG=$config" \
+  as_root nsenter --target "$node" --net env "TEST_KUBECONFIG=$config" \
     "CLUSTER_CUT_NODE='$self' cut" "CLUSTER_JOIN_NODE='$self' join" \
     "KIND_MACHINE=/proc/$$/ns/net" "$@" || status=$?
   rm -f "$config"
