@@ -14,6 +14,7 @@ export interface DashboardProps extends MonitoringObjectProps {
   readonly folder?: string;
 }
 
+/** A dashboard variable, which Grafana shows as a drop-down list. */
 interface Variable {
   readonly name: string;
   readonly current?: { readonly text: string; readonly value: string };
@@ -34,27 +35,36 @@ export function dashboardConfigMap(
     grafana_dashboard: '1',
   });
   const { namespace, name } = release;
-  const subject = namespace === undefined ? name : `${namespace}/${name}`;
+  const qualifiedName = namespace === undefined ? name : `${namespace}/${name}`;
   // Grafana requires unique dashboard UIDs.
-  const uid = createHash('sha256').update(`cdk8s-redis-ha ${subject}`).digest('hex').slice(0, 32);
-  const dashboard = renderDashboard(model, uid, subject, { namespace, release: name });
-  const folder = props.folder && { grafana_folder: props.folder };
+  const uid = createHash('sha256')
+    .update(`cdk8s-redis-ha ${qualifiedName}`)
+    .digest('hex')
+    .slice(0, 32);
+  const dashboard = renderDashboard(model, uid, qualifiedName, { namespace, release: name });
+  const folderAnnotation = props.folder ? { grafana_folder: props.folder } : undefined;
+  const fileName = `${qualifiedName.replace('/', '-')}.json`;
   return k8s.KubeConfigMap.manifest({
-    metadata: { ...metadata, annotations: { ...metadata.annotations, ...folder } },
-    data: { [`${subject.replace('/', '-')}.json`]: dashboard },
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...folderAnnotation } },
+    data: { [fileName]: dashboard },
   });
 }
 
-/** @param selected the initial values of the dashboard's variables */
+/**
+ * Returns the JSON of one release's dashboard.
+ *
+ * @param qualifiedName the release's `namespace/name`, for the title
+ * @param selected the initial values of the dashboard's variables
+ */
 export function renderDashboard(
   model: DashboardModel,
   uid: string,
-  subject: string,
+  qualifiedName: string,
   selected: { readonly [variable: string]: string | undefined },
 ): string {
   const list = model.templating.list.map((variable) => {
     const value = selected[variable.name];
     return value === undefined ? variable : { ...variable, current: { text: value, value } };
   });
-  return JSON.stringify({ ...model, uid, title: `Redis ${subject}`, templating: { list } });
+  return JSON.stringify({ ...model, uid, title: `Redis ${qualifiedName}`, templating: { list } });
 }

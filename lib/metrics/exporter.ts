@@ -8,30 +8,32 @@ import {
 } from '../server';
 import type { RelabelingProps } from './relabeling';
 
-// CONFIG GET would reveal the replication password. INFO has the necessary settings too.
-const NO_CONFIG: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
+// Stops the exporter from calling CONFIG GET, which would reveal the replication password. The
+// settings that the metrics need are also in INFO.
+const DISABLE_CONFIG_GET: k8s.EnvVar = { name: 'REDIS_EXPORTER_CONFIG_COMMAND', value: '-' };
 
 // The exporter connects over the pod's loopback interface, so it skips certificate verification.
-const TO_MEMBER: k8s.EnvVar[] = [
+const TLS_CLIENT_ENV: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_SKIP_TLS_VERIFICATION', value: 'true' },
   { name: 'REDIS_EXPORTER_TLS_CLIENT_CERT_FILE', value: '/run/tls/tls.crt' },
   { name: 'REDIS_EXPORTER_TLS_CLIENT_KEY_FILE', value: '/run/tls/tls.key' },
 ];
 
-// The exporter reads the files again for each connection.
-const TO_PROMETHEUS: k8s.EnvVar[] = [
+// Serves the metrics over HTTPS. The exporter reads these files for each connection, so a renewed
+// certificate needs no restart.
+const TLS_SERVER_ENV: k8s.EnvVar[] = [
   { name: 'REDIS_EXPORTER_TLS_SERVER_CERT_FILE', value: '/run/tls/tls.crt' },
   { name: 'REDIS_EXPORTER_TLS_SERVER_KEY_FILE', value: '/run/tls/tls.key' },
 ];
 
-// `/scrape` lets any client read keys, or have the password sent to any host. Use a flag rather
-// than an environment variable, so that an exporter older than its tag claims exits instead of
-// ignoring it.
-const NO_OTHER_TARGETS = '--disable-scrape-endpoint';
+// The `/scrape` endpoint lets any client read keys, or have the password sent to any host. This is
+// a flag, not an environment variable, because an exporter that is too old to know the option exits
+// on an unknown flag, but would ignore a variable and leave the endpoint open.
+const DISABLE_SCRAPE_ENDPOINT = '--disable-scrape-endpoint';
 
 // The exporter does little work, so one thread and more frequent garbage collection are enough. A
 // pod's two exporters use 20 MiB with these settings and 23 MiB without.
-const LESS_MEMORY: k8s.EnvVar[] = [
+const LOW_MEMORY_ENV: k8s.EnvVar[] = [
   { name: 'GOGC', value: '20' },
   { name: 'GOMAXPROCS', value: '1' },
 ];
@@ -68,50 +70,53 @@ export interface ExporterSettings {
 /** Builds the exporter containers. */
 export function resolveExporters(
   metrics: ExporterSettings,
-  { credentials, encryption }: SecuritySettings,
+  security: SecuritySettings,
   resources: k8s.ResourceRequirements,
   imagePullPolicy?: string,
 ): PodPart {
-  const scheme = encryption.enabled ? 'rediss' : 'redis';
-  const mounts = encryption.mount ? [encryption.mount] : [];
-  const container = ({
-    name,
-    port,
-    endpoint,
-    serverPort,
-    env = [],
-    args = [],
-    volumeMounts = [],
-  }: Exporter) => ({
+  const containers = metrics.exporters.map((exporter) => ({
     imagePullPolicy,
     resources,
     securityContext: containerSecurityContext(),
-    name,
+    name: exporter.name,
     image: metrics.image,
-    args: [NO_OTHER_TARGETS, ...args],
-    ports: [{ name: endpoint, containerPort: port }],
-    env: [
-      { name: 'REDIS_ADDR', value: `${scheme}://127.0.0.1:${serverPort}` },
-      { name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS', value: `:${port}` },
-      ...LESS_MEMORY,
-      ...login(credentials.logins.exporter),
-      ...(encryption.enabled ? TO_MEMBER : []),
-      ...(metrics.encrypted ? TO_PROMETHEUS : []),
-      ...env,
-    ],
-    volumeMounts:
-      mounts.length + volumeMounts.length > 0 ? [...mounts, ...volumeMounts] : undefined,
-    ...exporterProbes(endpoint, metrics.encrypted ? 'HTTPS' : undefined),
-  });
-  return { containers: metrics.exporters.map(container) };
+    args: [DISABLE_SCRAPE_ENDPOINT, ...(exporter.args ?? [])],
+    ports: [{ name: exporter.endpoint, containerPort: exporter.port }],
+    env: exporterEnv(exporter, metrics, security),
+    volumeMounts: exporterMounts(exporter, security),
+    ...exporterProbes(exporter.endpoint, metrics.encrypted ? 'HTTPS' : undefined),
+  }));
+  return { containers };
 }
 
-function login(exporter: Login | undefined): k8s.EnvVar[] {
-  if (exporter === undefined) return [];
-  const { user, secret } = exporter;
-  return [
-    ...(user === 'default' ? [] : [{ name: 'REDIS_USER', value: user }]),
-    envFromSecret('REDIS_PASSWORD', secret.name, secret.key),
-    NO_CONFIG,
+function exporterEnv(
+  exporter: Exporter,
+  metrics: ExporterSettings,
+  { credentials, encryption }: SecuritySettings,
+): k8s.EnvVar[] {
+  const scheme = encryption.enabled ? 'rediss' : 'redis';
+  const env = [
+    { name: 'REDIS_ADDR', value: `${scheme}://127.0.0.1:${exporter.serverPort}` },
+    { name: 'REDIS_EXPORTER_WEB_LISTEN_ADDRESS', value: `:${exporter.port}` },
+    ...LOW_MEMORY_ENV,
+    ...loginEnv(credentials.logins.exporter),
   ];
+  if (encryption.enabled) env.push(...TLS_CLIENT_ENV);
+  if (metrics.encrypted) env.push(...TLS_SERVER_ENV);
+  return [...env, ...(exporter.env ?? [])];
+}
+
+function exporterMounts(
+  { volumeMounts = [] }: Exporter,
+  { encryption }: SecuritySettings,
+): k8s.VolumeMount[] | undefined {
+  if (encryption.mount) return [encryption.mount, ...volumeMounts];
+  return volumeMounts.length > 0 ? volumeMounts : undefined;
+}
+
+function loginEnv(login: Login | undefined): k8s.EnvVar[] {
+  if (login === undefined) return [];
+  const password = envFromSecret('REDIS_PASSWORD', login.secret.name, login.secret.key);
+  if (login.user === 'default') return [password, DISABLE_CONFIG_GET];
+  return [{ name: 'REDIS_USER', value: login.user }, password, DISABLE_CONFIG_GET];
 }

@@ -16,7 +16,8 @@ export interface MonitoringManifests {
 }
 
 /**
- * Builds the objects for `metrics.serviceMonitor`, `metrics.alerts` and `metrics.dashboard`.
+ * Builds the metrics Service, and the objects for `metrics.serviceMonitor`, `metrics.alerts` and
+ * `metrics.dashboard`.
  *
  * @param service the metrics Service's settings; without them, there is no scraping or alerting
  * @param rules the topology's alerts
@@ -30,24 +31,22 @@ export function monitoringManifests(
   rules: AlertRules,
   model: DashboardModel,
 ): MonitoringManifests {
-  const { serviceMonitor: monitor, alerts, exporters, encrypted } = metrics;
-  const scraping = {
-    serviceMonitor: monitor && serviceMonitor(release, monitor, metrics),
-    alerts: alerts && alertsObject(release, alerts, rules),
-  };
+  const monitor =
+    metrics.serviceMonitor && serviceMonitor(release, metrics.serviceMonitor, metrics);
+  const alerts = metrics.alerts && alertsObject(release, metrics.alerts, rules);
   const dashboard = metrics.dashboard && dashboardConfigMap(release, metrics.dashboard, model);
   if (!metrics.enabled || service === undefined) return { dashboard };
-  const metadata = release.metadata(release.metricsServiceName);
   return {
     service: metricsService(
       release,
-      metadata,
+      release.metadata(release.metricsServiceName),
       release.selectorLabels,
-      exporters,
-      encrypted,
+      metrics.exporters,
+      metrics.encrypted,
       service,
     ),
-    ...scraping,
+    serviceMonitor: monitor,
+    alerts,
     dashboard,
   };
 }

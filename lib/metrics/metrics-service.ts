@@ -1,6 +1,5 @@
 import type { ApiObjectProps } from 'cdk8s';
-import type { k8s, StringMap } from '../core';
-import { METRICS_LABEL } from '../core';
+import { type k8s, METRICS_LABEL, type StringMap } from '../core';
 import { clientPort, type ServiceSettings, service } from '../network';
 import type { Release } from '../server';
 import type { Exporter } from './exporter';

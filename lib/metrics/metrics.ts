@@ -1,18 +1,9 @@
-import {
-  checkNames,
-  defaultImage,
-  durationText,
-  ifEnabled,
-  parseDuration,
-  type Refusal,
-  refuse,
-} from '../core';
-
+import { defaultImage, durationText, ifEnabled, parseDuration, refuse } from '../core';
 import type { EncryptionSettings, RedisContainerResources, Release } from '../server';
-
 import type { AlertsProps } from './alerts';
 import type { DashboardProps } from './dashboard';
 import type { Exporter, ExporterSettings } from './exporter';
+import { checkExporterOptions } from './exporter-options';
 import type { CommonMetricsProps } from './metrics-props';
 import { REDIS_ENDPOINT } from './monitoring-object';
 import { type ServiceMonitorProps, scrapeInterval } from './service-monitor';
@@ -30,66 +21,7 @@ export interface MetricsSettings extends ExporterSettings {
   readonly dashboard?: DashboardProps;
 }
 
-const EXPORTER = defaultImage('exporter');
-
-/** Reserved exporter flags. Each has a matching environment variable. */
-const RESERVED_OPTIONS = [
-  'config-command',
-  'disable-scrape-endpoint',
-  'redis.addr',
-  'redis.password',
-  'redis.password-file',
-  'redis.user',
-  'skip-tls-verification',
-  'tls-client-cert-file',
-  'tls-client-key-file',
-  'tls-server-cert-file',
-  'tls-server-key-file',
-  'web.listen-address',
-];
-
-/** Exporter options that are refused, and why. */
-interface OptionRule extends Omit<Refusal, 'prop' | 'got'> {
-  readonly pattern: RegExp;
-}
-
-/** These require a login or a client certificate on every path, even `/health`. */
-const LOGIN_OPTIONS: OptionRule = {
-  pattern: /^(--?|REDIS_EXPORTER_)(basic.auth.|tls.server.ca.cert.file)/i,
-  reason: 'the exporter would also reject its liveness probe, so the pods would not stay ready',
-  allowed: 'options that require no password or certificate from a scraper',
-  fix: 'leave it out, and restrict the scrapers with networkPolicy.allowMetricsFrom',
-};
-
-/** Kubernetes expands `$(NAME)` in arguments, which could spell any option. */
-const VARIABLE_OPTIONS: OptionRule = {
-  pattern: /^[^=]*\$\(/,
-  reason: 'a variable in an option name could override an option that the release sets',
-  allowed: 'variables in the value only',
-  fix: "write it like '--check-keys=$(KEYS)'",
-};
-
-/** The reserved flags in every form: `--name`, `-name` and `--name=value`. */
-const OWN_OPTIONS: OptionRule = {
-  pattern: new RegExp(`^--?(${RESERVED_OPTIONS.join('|').replaceAll('.', '\\.')})(=|$)`),
-  reason: 'the release sets this option itself',
-  allowed: `any option except ${RESERVED_OPTIONS.map((option) => `--${option}`).join(', ')}`,
-  fix: 'leave it out',
-  reserved: true,
-};
-
-/** The rules for the names in `metrics.env`, and for `metrics.args`. */
-export const OPTION_RULES = {
-  env: [LOGIN_OPTIONS],
-  args: [LOGIN_OPTIONS, VARIABLE_OPTIONS, OWN_OPTIONS],
-};
-
-/** `redis.addr` maps to REDIS_ADDR, and `config-command` to REDIS_EXPORTER_CONFIG_COMMAND. */
-export const RESERVED_ENV = RESERVED_OPTIONS.map((option) =>
-  `${option.startsWith('redis.') ? '' : 'REDIS_EXPORTER_'}${option}`
-    .toUpperCase()
-    .replaceAll(/[-.]/g, '_'),
-);
+const EXPORTER_IMAGE = defaultImage('exporter');
 
 /**
  * Resolves the part of the `metrics` prop that every release has.
@@ -107,7 +39,7 @@ export function resolveCommonMetrics(
 ): MetricsSettings {
   const serviceMonitor = ifEnabled(props.serviceMonitor);
   const alerts = ifEnabled(props.alerts);
-  const image = release.pulled(props.image ?? EXPORTER);
+  const image = release.pulled(props.image ?? EXPORTER_IMAGE);
   const enabled = props.enabled ?? true;
   if (!enabled && resources !== undefined)
     refuse({
@@ -117,7 +49,29 @@ export function resolveCommonMetrics(
       allowed: 'resources.exporter with metrics enabled',
       fix: 'enable metrics, or leave resources.exporter out',
     });
-  if (props.tls && !encryption.enabled) {
+  const encrypted = resolveTls(props, encryption);
+  checkExporterOptions(props);
+  const exporters = [redisExporter(release, props), ...otherExporters];
+  checkPorts(release, exporters);
+  const runningExporters = enabled ? exporters : [];
+  return {
+    enabled,
+    exporters: runningExporters,
+    image,
+    encrypted,
+    authority: encryption.authority,
+    readableKeys: enabled ? (props.readableKeys ?? []) : undefined,
+    ports: runningExporters.map(({ port }) => port),
+    scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
+    serviceMonitor,
+    alerts,
+    dashboard: ifEnabled(props.dashboard),
+  };
+}
+
+/** Whether the metrics are served over HTTPS. */
+function resolveTls({ tls }: CommonMetricsProps, encryption: EncryptionSettings): boolean {
+  if (tls && !encryption.enabled)
     refuse({
       prop: 'metrics.tls',
       reason: 'the release has no certificate',
@@ -125,36 +79,19 @@ export function resolveCommonMetrics(
       allowed: 'true in a release with TLS',
       fix: 'leave it out, or turn on TLS for the release',
     });
-  }
-  const env = props.env ?? [];
-  checkNames('metrics.env', 'variable', env, RESERVED_ENV);
-  const names = env.map(({ name }) => name);
-  for (const rule of OPTION_RULES.env) refuseOption('metrics.env', names, rule);
-  for (const rule of OPTION_RULES.args) refuseOption('metrics.args', props.args ?? [], rule);
-  const redisExporter: Exporter = {
+  return tls ?? encryption.enabled;
+}
+
+function redisExporter(release: Release, props: CommonMetricsProps): Exporter {
+  return {
     name: 'exporter',
     endpoint: REDIS_ENDPOINT,
     port: props.port ?? 9121,
     portProp: 'metrics.port',
     serverPort: release.redisPort,
-    env,
+    env: props.env,
     args: props.args,
     volumeMounts: props.volumeMounts,
-  };
-  const exporters = [redisExporter, ...otherExporters];
-  checkPorts(release, exporters);
-  return {
-    enabled,
-    exporters: enabled ? exporters : [],
-    image,
-    encrypted: encryption.enabled && (props.tls ?? true),
-    authority: encryption.authority,
-    readableKeys: enabled ? (props.readableKeys ?? []) : undefined,
-    ports: enabled ? exporters.map(({ port }) => port) : [],
-    scrapeSeconds: scrapeSeconds(serviceMonitor, alerts),
-    serviceMonitor,
-    alerts,
-    dashboard: ifEnabled(props.dashboard),
   };
 }
 
@@ -171,11 +108,6 @@ function checkPorts({ groups }: Release, exporters: Exporter[]): void {
       });
     taken.add(port);
   }
-}
-
-function refuseOption(prop: string, options: string[], { pattern, ...why }: OptionRule): void {
-  const index = options.findIndex((option) => pattern.test(option));
-  if (index >= 0) refuse({ prop: `${prop}[${index}]`, got: options[index].split('=')[0], ...why });
 }
 
 /** The scrape interval that the alerts assume. */

@@ -1,4 +1,4 @@
-import { refuse, type StringMap } from '../core';
+import { type ObjectMetadata, refuse, type StringMap } from '../core';
 import type { Release } from '../server';
 
 /**
@@ -35,38 +35,39 @@ export interface MonitoringObjectProps {
 /**
  * The metadata of an object for Prometheus or Grafana.
  *
- * @param path the path of the prop
- * @param suffix the name suffix
- * @param defaults labels that the user can change
+ * @param prop the path of the prop that creates the object, such as `metrics.alerts`
+ * @param suffix what follows the release's name in the object's name
+ * @param defaultLabels labels that the user can override
  * @throws if the namespace of the release is unknown and needed
  */
 export function monitoringMetadata(
   release: Release,
-  path: string,
+  prop: string,
   props: MonitoringObjectProps,
   suffix = '',
-  defaults: StringMap = {},
-) {
-  const labels = props.labels ?? {};
+  defaultLabels: StringMap = {},
+): ObjectMetadata & { readonly namespace?: string } {
   const metadata = release.metadata(`${release.name}${suffix}`);
-  const all = { ...metadata.labels, ...defaults, ...labels };
-  if (props.namespace === undefined) return { ...metadata, labels: all };
-  const namespace = props.namespace;
-  const releaseNamespace = knownNamespace(
+  const labels = { ...metadata.labels, ...defaultLabels, ...props.labels };
+  const { namespace } = props;
+  if (namespace === undefined || namespace === release.namespace) return { ...metadata, labels };
+
+  // The prefix keeps apart the objects of same-named releases from different namespaces.
+  const releaseNamespace = requireNamespace(
     release,
-    `${path}.namespace`,
+    `${prop}.namespace`,
     'an object in another namespace must refer to it',
   );
-  if (namespace === releaseNamespace) return { ...metadata, labels: all };
-  return { ...metadata, name: `${releaseNamespace}-${metadata.name}`, namespace, labels: all };
+  return { ...metadata, name: `${releaseNamespace}-${metadata.name}`, namespace, labels };
 }
 
 /**
- * The release's namespace.
+ * Returns the release's namespace, for a prop that cannot work without it.
  *
- * @throws if the chart has none
+ * @param reason why the prop needs the namespace
+ * @throws if the namespace is unknown
  */
-export function knownNamespace(release: Release, prop: string, reason: string): string {
+export function requireNamespace(release: Release, prop: string, reason: string): string {
   if (release.namespace !== undefined) return release.namespace;
   return refuse({
     prop,

@@ -2,9 +2,11 @@ import type { ApiObjectProps, Duration } from 'cdk8s';
 import { ServiceMonitor } from '../../imports/monitoring.coreos.com';
 import { durationText, METRICS_LABEL, parseDuration, refuse } from '../core';
 import type { Release } from '../server';
-import type { ExporterSettings } from './exporter';
+import type { Exporter, ExporterSettings } from './exporter';
 import { type MonitoringObjectProps, monitoringMetadata } from './monitoring-object';
 import type { RelabelingProps } from './relabeling';
+
+const PROP = 'metrics.serviceMonitor';
 
 /**
  * A ServiceMonitor that lets the Prometheus Operator scrape the exporters. Requires the
@@ -64,53 +66,60 @@ export function serviceMonitor(
   { encrypted, authority, exporters }: ExporterSettings,
 ): ApiObjectProps {
   const interval = durationText(scrapeInterval(props));
-  const path = 'metrics.serviceMonitor';
-  const milliseconds = parseDuration(interval);
-  const scrapeTimeout = durationText(
-    props.scrapeTimeout ?? (milliseconds < 10_000 ? interval : '10s'),
-  );
-  if (parseDuration(scrapeTimeout) > milliseconds) {
-    refuse({
-      prop: `${path}.scrapeTimeout`,
-      reason: 'longer than the interval, which Prometheus does not accept',
-      got: scrapeTimeout,
-      allowed: `at most the interval, ${interval}`,
-      fix: 'lower it, or raise the interval',
-    });
-  }
-  const metadata = monitoringMetadata(release, path, props);
-  const { honorLabels, relabelings, metricRelabelings } = props;
-  const serverName = release.hostName(release.name);
-  const endpoint = {
-    interval,
-    scrapeTimeout,
-    // Prometheus connects to pod IPs, which are not in the certificate.
-    ...(encrypted && authority
-      ? { scheme: 'https', tlsConfig: { serverName, ca: { secret: authority } } }
-      : {}),
-    honorLabels,
-    relabelings,
-  };
+  const scrapeTimeout = resolveScrapeTimeout(props, interval);
+  const metadata = monitoringMetadata(release, PROP, props);
+  const isInOtherNamespace = props.namespace !== undefined && props.namespace !== release.namespace;
+  // Prometheus connects to pod IPs, which are not in the certificate, so it needs a name to verify.
+  const tlsConfig = { serverName: release.hostName(release.name), ca: { secret: authority } };
+  const https = encrypted && authority ? { scheme: 'https', tlsConfig } : undefined;
   return ServiceMonitor.manifest({
     metadata,
     spec: {
-      namespaceSelector:
-        'namespace' in metadata ? { matchNames: [release.namespace as string] } : undefined,
+      namespaceSelector: isInOtherNamespace
+        ? { matchNames: [release.namespace as string] }
+        : undefined,
       selector: { matchLabels: { [METRICS_LABEL]: release.name } },
-      endpoints: exporters.map(({ endpoint: port, metricRelabelings: own }) => ({
-        port,
-        ...endpoint,
-        metricRelabelings: own ? [...own, ...(metricRelabelings ?? [])] : metricRelabelings,
+      endpoints: exporters.map((exporter) => ({
+        port: exporter.endpoint,
+        interval,
+        scrapeTimeout,
+        ...https,
+        honorLabels: props.honorLabels,
+        relabelings: props.relabelings,
+        metricRelabelings: metricRelabelings(exporter, props),
       })),
     },
   });
 }
 
-/** The scrape interval. */
-export function scrapeInterval({
-  interval,
-  scrapeTimeout,
-}: ServiceMonitorProps = {}): Duration | string {
-  const isLonger = scrapeTimeout !== undefined && parseDuration(scrapeTimeout) > 30_000;
-  return interval ?? (isLonger ? scrapeTimeout : '30s');
+function resolveScrapeTimeout(props: ServiceMonitorProps, interval: string): string {
+  const intervalMilliseconds = parseDuration(interval);
+  const defaultTimeout = intervalMilliseconds < 10_000 ? interval : '10s';
+  const scrapeTimeout = durationText(props.scrapeTimeout ?? defaultTimeout);
+  if (parseDuration(scrapeTimeout) > intervalMilliseconds)
+    refuse({
+      prop: `${PROP}.scrapeTimeout`,
+      reason: 'longer than the interval, which Prometheus does not accept',
+      got: scrapeTimeout,
+      allowed: `at most the interval, ${interval}`,
+      fix: 'lower it, or raise the interval',
+    });
+  return scrapeTimeout;
+}
+
+/** The exporter's built-in rules, followed by the user's. */
+function metricRelabelings(
+  exporter: Exporter,
+  props: ServiceMonitorProps,
+): RelabelingProps[] | undefined {
+  if (exporter.metricRelabelings === undefined) return props.metricRelabelings;
+  return [...exporter.metricRelabelings, ...(props.metricRelabelings ?? [])];
+}
+
+/** The scrape interval. It defaults to 30s, or to the timeout if that is longer. */
+export function scrapeInterval(props: ServiceMonitorProps = {}): Duration | string {
+  const { interval, scrapeTimeout } = props;
+  if (interval !== undefined) return interval;
+  if (scrapeTimeout !== undefined && parseDuration(scrapeTimeout) > 30_000) return scrapeTimeout;
+  return '30s';
 }

@@ -19,7 +19,7 @@ import * as core from '../../lib/core';
 import { readFormat, resolveLimits, UNITS } from '../../lib/core/checks/limits';
 import { NO_CHOICE, PLAIN } from '../../lib/core/checks/type';
 import { runbookUrl } from '../../lib/metrics/alerts/runbooks';
-import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/metrics';
+import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
 import * as sentinel from '../../lib/sentinel/configuration';
 import { SENTINEL_RESOURCES } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';

@@ -29,25 +29,25 @@ export interface AlertRules {
   readonly values: TemplateValues;
 }
 
-/** How long a failover may take, plus the time to see its end. */
+/** How long a failover may take, plus two scrapes for Prometheus to see that it has ended. */
 export const FAILOVER_SECONDS = '{{failover-seconds + 2 * scrape-seconds}}';
 
-/** Returns the PromQL selector for a metric. */
+/** Returns the PromQL selector for a metric, such as `redis_up{namespace="shop",job="redis"}`. */
 export type Series = (metric: string, ...matchers: string[]) => string;
 
 /**
- * Selects the series that are scraped through one of the release's Services. Its name alone would
- * also match releases in other namespaces.
+ * Selects the series that are scraped through one of the release's Services. It also matches the
+ * namespace, because a release in another namespace may have a Service of the same name.
  *
- * @param endpoint the name of one of its ports; omit to select all
+ * @param endpoint the name of one of the Service's ports; omit to select all
  */
 export function serviceSeries(service: string, endpoint?: string): Series {
-  const target = [
-    'namespace="{{namespace}}"',
-    `job="${service}"`,
-    ...(endpoint ? [`endpoint="${endpoint}"`] : []),
-  ];
-  return (metric, ...matchers) => `${metric}{${[...target, ...matchers].join(',')}}`;
+  const targetMatchers = ['namespace="{{namespace}}"', `job="${service}"`];
+  if (endpoint) targetMatchers.push(`endpoint="${endpoint}"`);
+  return (metric, ...matchers) => {
+    const allMatchers = [...targetMatchers, ...matchers].join(',');
+    return `${metric}{${allMatchers}}`;
+  };
 }
 
 /** Selects the series of the Redis exporters. */

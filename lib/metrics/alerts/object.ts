@@ -1,13 +1,31 @@
 import { type ApiObjectProps, Yaml } from 'cdk8s';
 import { PrometheusRule } from '../../../imports/monitoring.coreos.com';
-import { fillTemplate, k8s, selectEntries } from '../../core';
+import { fillTemplate, k8s, type StringMap, selectEntries, type TemplateValues } from '../../core';
 import type { Release } from '../../server';
-import { knownNamespace, monitoringMetadata } from '../monitoring-object';
+import { monitoringMetadata, requireNamespace } from '../monitoring-object';
 import type { Alert, AlertRules } from './alert';
 import { AlertFormat, type AlertsProps } from './alerts-props';
 import { runbookUrl } from './runbooks';
 
-const REASON = 'the alerts would also fire for same-named releases in other namespaces';
+const PROP = 'metrics.alerts';
+
+/** A Prometheus alerting rule, with the field names of a rule file. */
+interface Rule {
+  readonly alert: string;
+  readonly expr: string;
+  readonly for?: string;
+  readonly labels: StringMap;
+  readonly annotations: StringMap;
+}
+
+/** What all rules of a release have in common. */
+interface RuleSettings {
+  /** The release's `namespace/name`. */
+  readonly qualifiedName: string;
+  readonly labels: StringMap;
+  readonly values: TemplateValues;
+  readonly runbooks?: string;
+}
 
 /**
  * Builds the `<name>` PrometheusRule, or the `<name>-alerts` ConfigMap with the same rules.
@@ -17,45 +35,51 @@ const REASON = 'the alerts would also fire for same-named releases in other name
 export function alertsObject(
   release: Release,
   props: AlertsProps,
-  { groups: all, values }: AlertRules,
+  alertRules: AlertRules,
 ): ApiObjectProps {
-  const path = 'metrics.alerts';
-  const namespace = knownNamespace(release, path, REASON);
-  const labels = {
-    ...props.alertLabels,
-    namespace,
-    release: release.name,
+  const namespace = requireNamespace(
+    release,
+    PROP,
+    'the alerts would also fire for same-named releases in other namespaces',
+  );
+  const settings: RuleSettings = {
+    qualifiedName: `${namespace}/${release.name}`,
+    labels: { ...props.alertLabels, namespace, release: release.name },
+    values: alertRules.values,
+    runbooks: props.runbooks,
   };
-  const subject = `${namespace}/${release.name}`;
-  const fill = (text: string) => fillTemplate(text, values);
-  const rule = ({ name, severity, expression, seconds, summary, description }: Alert) => ({
-    alert: name,
-    expr: fill(expression),
-    for: seconds === 0 ? undefined : fill(`${seconds}s`),
-    labels: { severity, ...labels },
-    annotations: {
-      summary: `${subject}: ${fill(summary)}`,
-      description: fill(description),
-      runbook_url: runbookUrl(name, props.runbooks),
-    },
-  });
-  const groups = all
+  const groups = alertRules.groups
     .map(({ name, alerts }) => ({
-      name: `${subject} ${name}`,
-      rules: selectEntries(alerts, values).map(rule),
+      name: `${settings.qualifiedName} ${name}`,
+      rules: selectEntries(alerts, settings.values).map((alert) => buildRule(alert, settings)),
     }))
     .filter(({ rules }) => rules.length > 0);
-  if (props.format !== AlertFormat.CONFIG_MAP)
-    return PrometheusRule.manifest({
-      metadata: monitoringMetadata(release, path, props),
-      spec: { groups },
+
+  if (props.format === AlertFormat.CONFIG_MAP) {
+    // The round trip through JSON drops the fields that are undefined.
+    const ruleFile = Yaml.stringify(JSON.parse(JSON.stringify({ groups })));
+    return k8s.KubeConfigMap.manifest({
+      metadata: monitoringMetadata(release, PROP, props, '-alerts'),
+      data: { [`${namespace}-${release.name}.rules.yaml`]: ruleFile },
     });
-  return k8s.KubeConfigMap.manifest({
-    metadata: monitoringMetadata(release, path, props, '-alerts'),
-    data: {
-      [`${namespace}-${release.name}.rules.yaml`]: Yaml.stringify(
-        JSON.parse(JSON.stringify({ groups })),
-      ),
-    },
+  }
+  return PrometheusRule.manifest({
+    metadata: monitoringMetadata(release, PROP, props),
+    spec: { groups },
   });
+}
+
+function buildRule(alert: Alert, { qualifiedName, labels, values, runbooks }: RuleSettings): Rule {
+  const fill = (text: string) => fillTemplate(text, values);
+  return {
+    alert: alert.name,
+    expr: fill(alert.expression),
+    for: alert.seconds === 0 ? undefined : fill(`${alert.seconds}s`),
+    labels: { severity: alert.severity, ...labels },
+    annotations: {
+      summary: `${qualifiedName}: ${fill(alert.summary)}`,
+      description: fill(alert.description),
+      runbook_url: runbookUrl(alert.name, runbooks),
+    },
+  };
 }

@@ -1,5 +1,8 @@
 import { PACKAGE } from '../../../data/files';
 
+/** Matches `git+https://github.com/owner/name.git`, and captures the web address in it. */
+const GIT_URL = /^git\+(https:\/\/.+)\.git$/;
+
 /** The package.json fields that locate this version's sources. */
 interface Package {
   readonly version: string;
@@ -19,7 +22,8 @@ export function runbookUrl(
   { version, repository }: Package = PACKAGE,
 ): string {
   if (template !== undefined) return template.replaceAll('{alert}', alert);
-  const [, address] = /^git\+(https:\/\/.+)\.git$/.exec(repository.url) ?? [];
-  const base = address === undefined ? '' : `${address}/blob/v${version}/`;
-  return `${base}docs/runbooks/alerts.md#${alert.toLowerCase()}`;
+  const path = `docs/runbooks/alerts.md#${alert.toLowerCase()}`;
+  const webAddress = GIT_URL.exec(repository.url)?.[1];
+  if (webAddress === undefined) return path;
+  return `${webAddress}/blob/v${version}/${path}`;
 }

@@ -1,16 +1,26 @@
+// The alerts that every topology has. In their texts, `{{name}}` is filled in at synth from
+// values.ts, while `{{ $value }}`, with spaces, is filled in by Prometheus when the alert fires.
+
 import { type Alert, FAILOVER_SECONDS, redisSeries as redis, serviceSeries } from './alert';
 
+/** Selects the series of all exporters in the member pods. */
 const exporters = serviceSeries('{{metrics-service}}');
-const cronJob = (metric: string) =>
-  `max(kube_cronjob_${metric}{namespace="{{namespace}}",cronjob="{{name}}-backup"})`;
 
-/** Four scrapes: a rate needs two samples, and a scrape may fail. */
+/** The value of one of the backup CronJob's metrics in kube-state-metrics. */
+function cronJob(metric: string): string {
+  return `max(kube_cronjob_${metric}{namespace="{{namespace}}",cronjob="{{name}}-backup"})`;
+}
+
+/** The range of a rate, which is four scrapes: a rate needs two samples, and a scrape may fail. */
 const WINDOW = '{{4 * scrape-seconds}}s';
-const ERRORS = redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"');
+const WRITE_ERRORS = redis('redis_errors_total', 'err=~"MISCONF|NOREPLICAS|OOM"');
 const CLAIMS = '{namespace="{{namespace}}",persistentvolumeclaim=~"{{claims}}"}';
 const BACKUP_JOBS = 'namespace="{{namespace}}",job_name=~"{{name}}-backup-[0-9]+"';
+/** When the last backup succeeded or, if none has, when the CronJob was created. */
 const LAST_BACKUP = `(${cronJob('status_last_successful_time')} or ${cronJob('created')})`;
+const TWO_WEEKS_IN_SECONDS = 14 * 24 * 3600;
 
+/** What the two variants of this alert share: one is for cert-manager, one for any other Secret. */
 const CERTIFICATE_EXPIRES = {
   name: 'RedisCertificateExpires',
   severity: 'warning',
@@ -23,7 +33,7 @@ export const SERVER_ALERTS: Alert[] = [
   {
     name: 'RedisWritesRefused',
     severity: 'critical',
-    expression: `sum by (err) (rate(${ERRORS}[${WINDOW}])) > 0`,
+    expression: `sum by (err) (rate(${WRITE_ERRORS}[${WINDOW}])) > 0`,
     // Longer than the window, so that a single burst of errors does not fire.
     seconds: '{{5 * scrape-seconds}}',
     summary: 'the master is rejecting writes with {{ $labels.err }}',
@@ -36,12 +46,10 @@ export const SERVER_ALERTS: Alert[] = [
     name: 'RedisPersistenceFails',
     severity: 'critical',
     expression: [
-      'redis_aof_last_write_status',
-      'redis_aof_last_bgrewrite_status',
-      'redis_rdb_last_bgsave_status',
-    ]
-      .map((metric) => `${redis(metric)} == 0`)
-      .join(' or '),
+      `${redis('redis_aof_last_write_status')} == 0`,
+      `${redis('redis_aof_last_bgrewrite_status')} == 0`,
+      `${redis('redis_rdb_last_bgsave_status')} == 0`,
+    ].join(' or '),
     seconds: 300,
     summary: '{{ $labels.pod }} cannot write its data to disk',
     description: 'If it crashes, it loses the unsaved writes. The usual cause is a full volume.',
@@ -66,7 +74,7 @@ export const SERVER_ALERTS: Alert[] = [
     expression:
       `sum(increase(${redis('redis_evicted_keys_total')}[1h])) > ` +
       `max(sum by (pod) (${redis('redis_db_keys')}))` +
-      // Evictions are counted over all groups, and keys in one.
+      // The evictions are those of all replica groups, but the keys are those of the largest one.
       '{{#several-groups}} * {{groups}}{{/several-groups}}',
     seconds: 600,
     summary: '{{ printf "%.0f" $value }} keys were evicted within an hour, more than are stored',
@@ -122,14 +130,15 @@ export const SERVER_ALERTS: Alert[] = [
     ...CERTIFICATE_EXPIRES,
     when: ['certificate'],
     unless: ['cert-manager'],
-    // From x509-certificate-exporter.
+    // This metric comes from x509-certificate-exporter.
     expression:
       'x509_cert_not_after{secret_namespace="{{namespace}}",secret_name="{{certificate}}"} ' +
-      `- time() < ${14 * 24 * 3600}`,
+      `- time() < ${TWO_WEEKS_IN_SECONDS}`,
     summary:
       'the certificate in the Secret {{certificate}} expires in {{ $value | humanizeDuration }}',
   },
-  // Based on kube-state-metrics and the Pushgateway. These never fire without backups.
+  // The backup alerts use metrics from kube-state-metrics and the Pushgateway. A release without
+  // backups has no such series, so they never fire for it.
   {
     name: 'RedisBackupFails',
     severity: 'warning',
@@ -162,7 +171,7 @@ export const SERVER_ALERTS: Alert[] = [
   },
 ];
 
-/** The alert for a release without any server. */
+/** The alert for a release in which no server responds. */
 export const DOWN_ALERT: Alert = {
   name: 'RedisDown',
   severity: 'critical',
@@ -188,7 +197,7 @@ export const FULL_SYNC_ALERT: Alert = {
     'connection.',
 };
 
-/** The alert for a member that the other alerts cannot see. */
+/** The alert for a member that cannot be scraped, so that no other alert would fire for it. */
 export const EXPORTER_ALERT: Alert = {
   name: 'RedisExporterDown',
   severity: 'warning',

@@ -11,14 +11,16 @@ export interface ServerAlertSettings {
 }
 
 /**
- * The values for the alerts of any topology. The topology adds `replicas`, for each master, and
- * `failover-seconds`, which is how long a failover may take.
+ * The template values for the alerts that every topology has. Each topology adds two more:
+ * `replicas`, the number of replicas of a master, and `failover-seconds`, how long a failover may
+ * take.
  */
 export function sharedAlertValues(
   { name, namespace, groups, metricsServiceName }: Release,
   scrapeSeconds: number,
   { maxmemoryPolicy, hasClaims, security }: ServerAlertSettings,
 ): TemplateValues {
+  const claimPattern = groups.map((group) => `data-${group.name}-[0-9]+`).join('|');
   return {
     name,
     namespace,
@@ -27,7 +29,7 @@ export function sharedAlertValues(
     members: groups.flatMap(({ memberNames }) => memberNames).length,
     groups: groups.length,
     'several-groups': groups.length > 1,
-    claims: hasClaims && groups.map((group) => `data-${group.name}-[0-9]+`).join('|'),
+    claims: hasClaims ? claimPattern : undefined,
     evicts: maxmemoryPolicy !== 'noeviction',
     'evicts-any-key': maxmemoryPolicy.startsWith('allkeys-'),
     password: security.credentials.internal !== undefined,
