@@ -1,29 +1,26 @@
 import { envFromField, type k8s, refuse, type StringMap } from '../core';
 import { DATA_VOLUME, type Release } from '../server';
-import { type JobManifests, type JobSettings, jobManifests } from './job';
+import { type JobManifests, type JobSettings, type JobTemplate, jobManifests } from './job';
 import type { BackupProps } from './job-props';
 import type { BackupStore } from './store';
-import { type Dataset, rclone, storeJob } from './store-job';
+import { type Dataset, rcloneContainer, storeJobTemplate } from './store-job';
 
-const TRIES = 3;
+const ATTEMPTS = 3;
 const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'expired.awk', 'store.sh'];
 
-/**
- * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
- * plus 2 per GiB of the masters' memory limits.
- */
-const deadlineSeconds = (memoryLimit: number) => 1800 + 120 * Math.floor(memoryLimit / 2 ** 30);
+/** A script that runs backup.sh for each replica group, and packs the results into dump.tar. */
+export interface Archiver {
+  /** The script, followed by the files that it needs: their text by name. */
+  readonly files: StringMap;
+  /** The names of the members' files that it needs. */
+  readonly memberFiles: string[];
+}
 
 /** What a topology adds to the backup Job. */
 export interface BackupMethod {
   readonly env: k8s.EnvVar[];
-  /**
-   * A script that runs backup.sh for each group and packs the files into dump.tar. It is the first
-   * of `files`; `memberFiles` names the members' files that it needs.
-   *
-   * @default - the backup is the dump.rdb of backup.sh
-   */
-  readonly archiver?: { readonly files: StringMap; readonly memberFiles: string[] };
+  /** @default - none: the backup is the dump.rdb that backup.sh writes */
+  readonly archiver?: Archiver;
 }
 
 /**
@@ -36,46 +33,72 @@ export function resolveBackup(
   shared: JobSettings,
   props: BackupProps,
   dataset: Dataset,
-  { env, archiver }: BackupMethod,
+  method: BackupMethod,
 ): JobManifests {
-  const { schedule: cron, to, retention = 14, pushgateway } = props;
-  const schedule = typeof cron === 'string' ? cron : cron.expressionString;
-  checkNotOwnVolume(release, to);
-  const deadline = deadlineSeconds(dataset.memoryLimit);
-  const template = storeJob(release, 'backup', shared, props, to, dataset);
+  const { schedule, to: store } = props;
+  checkNotMemberVolume(release, store);
+  const template = storeJobTemplate(release, 'backup', shared, props, store, dataset);
+  const syncTimeoutSeconds = deadlineSeconds(dataset.memoryLimit) / ATTEMPTS;
+  const env = uploadEnv(shared, props, method);
   return jobManifests(release, shared, {
     ...template,
-    env: [{ name: 'SYNC_TIMEOUT_SECONDS', value: String(deadline / TRIES) }, ...env],
-    schedule,
-    files: FILES,
-    ...(archiver && {
-      files: [...Object.keys(archiver.files), ...FILES],
-      texts: archiver.files,
-      memberFiles: [...(template.memberFiles ?? []), ...archiver.memberFiles],
-    }),
+    ...backupFiles(template.memberFiles, method),
+    env: [{ name: 'SYNC_TIMEOUT_SECONDS', value: String(syncTimeoutSeconds) }, ...method.env],
+    schedule: typeof schedule === 'string' ? schedule : schedule.expressionString,
     spec: {
-      backoffLimit: TRIES - 1,
+      backoffLimit: ATTEMPTS - 1,
       activeDeadlineSeconds: deadlineSeconds(dataset.memoryLimit * release.groups.length),
     },
-    after: [
-      rclone(release, shared, 'backup', to, props, [
-        {
-          name: 'RETENTION',
-          value: String(retention),
-        },
-        envFromField('NAMESPACE', 'metadata.namespace'),
-        { name: 'RELEASE', value: shared.group.name },
-        envFromField('POD_NAME', 'metadata.name'),
-        ...(archiver ? [{ name: 'EXTENSION', value: 'tar' }] : []),
-        ...(pushgateway ? [{ name: 'PUSHGATEWAY', value: pushgateway }] : []),
-      ]),
-    ],
+    after: [rcloneContainer(release, shared, 'backup', store, props, env)],
   });
 }
 
-function checkNotOwnVolume({ groups }: Release, { _settings: { volumes } }: BackupStore): void {
-  const claim = volumes[0]?.persistentVolumeClaim?.claimName;
-  if (!groups.some(({ name }) => claim?.replace(/\d+$/, '') === `${DATA_VOLUME}-${name}-`)) return;
+/**
+ * A backup that hangs or never starts would block all later ones, so it times out after 30 minutes
+ * plus 2 minutes for each GiB that it may have to copy.
+ */
+function deadlineSeconds(bytes: number): number {
+  const gibibytes = Math.floor(bytes / 2 ** 30);
+  return 1800 + 120 * gibibytes;
+}
+
+/** The Job's files. An archiver's script comes first, so that it runs in place of backup.sh. */
+function backupFiles(
+  memberFiles: string[] | undefined,
+  { archiver }: BackupMethod,
+): Pick<JobTemplate, 'files' | 'texts' | 'memberFiles'> {
+  if (archiver === undefined) return { files: FILES, memberFiles };
+  return {
+    files: [...Object.keys(archiver.files), ...FILES],
+    texts: archiver.files,
+    memberFiles: [...(memberFiles ?? []), ...archiver.memberFiles],
+  };
+}
+
+/** The environment variables of upload.sh. */
+function uploadEnv(
+  { group }: JobSettings,
+  { retention = 14, pushgateway }: BackupProps,
+  { archiver }: BackupMethod,
+): k8s.EnvVar[] {
+  const env = [
+    { name: 'RETENTION', value: String(retention) },
+    envFromField('NAMESPACE', 'metadata.namespace'),
+    { name: 'RELEASE', value: group.name },
+    envFromField('POD_NAME', 'metadata.name'),
+  ];
+  if (archiver) env.push({ name: 'EXTENSION', value: 'tar' });
+  if (pushgateway) env.push({ name: 'PUSHGATEWAY', value: pushgateway });
+  return env;
+}
+
+function checkNotMemberVolume({ groups }: Release, store: BackupStore): void {
+  const claim = store._settings.volumes[0]?.persistentVolumeClaim?.claimName;
+  if (claim === undefined) return;
+  // A member's PVC has a name like `data-redis-0`.
+  const withoutOrdinal = claim.replace(/\d+$/, '');
+  const isMemberClaim = groups.some(({ name }) => withoutOrdinal === `${DATA_VOLUME}-${name}-`);
+  if (!isMemberClaim) return;
   refuse({
     prop: 'backup.to',
     reason: "this is a member's PVC, so the backups would be deleted with the data",

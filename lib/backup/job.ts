@@ -1,3 +1,6 @@
+// What all of a release's Jobs have in common: a ConfigMap of scripts, a NetworkPolicy, and a pod
+// that runs one script in the members' image.
+
 import type { ApiObjectProps } from 'cdk8s';
 import {
   k8s,
@@ -38,7 +41,7 @@ export interface JobManifests {
 
 /** What the Jobs share with the members. */
 export interface JobSettings {
-  /** The members that the Job works on. It is named after them. */
+  /** The replica group that the Job works on. The Job's name begins with the group's name. */
   readonly group: ReplicaGroup;
   readonly pod: PodSettings;
   readonly placement: PlacementSettings;
@@ -48,31 +51,34 @@ export interface JobSettings {
   readonly files: StringMap;
 }
 
-/** Retries a failed pod, unless its script exits with DO_NOT_RETRY (see job.sh). */
+/** The exit code with which a script says that another attempt would fail too (see job.sh). */
+const DO_NOT_RETRY = 3;
+
+/** Retries a failed pod, unless its script exits with DO_NOT_RETRY. */
 export const RETRY_UNLESS_FATAL: JobTemplate['spec'] = {
   podFailurePolicy: {
-    rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }],
+    rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [DO_NOT_RETRY] } }],
   },
 };
 
 /** What differs between the Jobs. */
 export interface JobTemplate {
-  /** The name of its prop, which is also a label value. */
+  /** The name of the prop that creates the Job, such as `backup`. It is also a label value. */
   readonly component: string;
   /** What the user has set. */
   readonly props: RedisJobProps;
-  /** The folder in `lib/` that has its files. */
+  /** The folder in `lib/` that has the Job's files. */
   readonly folder: string;
-  /** Its files. The first is the script that it runs. */
+  /** The names of the Job's files. The first is the script that the Job runs. */
   readonly files: string[];
   /**
-   * The text of those files that are not in the folder.
+   * The text of any of `files` that is not in `folder`, by name.
    *
    * @default - none
    */
   readonly texts?: StringMap;
   /**
-   * The members' files that it needs, beyond those that every Job gets.
+   * The names of the members' files that the Job needs, beyond those that every Job gets.
    *
    * @default - none
    */
@@ -80,7 +86,7 @@ export interface JobTemplate {
   /**
    * The cron schedule.
    *
-   * @default - once, when it is applied
+   * @default - none: the Job runs once, when it is applied
    */
   readonly schedule?: string;
   /**
@@ -99,7 +105,7 @@ export interface JobTemplate {
   /** Additional volumes and their mounts. */
   readonly volumes?: k8s.Volume[];
   readonly mounts?: k8s.VolumeMount[];
-  /** What it connects to. */
+  /** The connections that the Job's NetworkPolicy allows. */
   readonly traffic: JobTraffic;
 }
 
@@ -111,53 +117,60 @@ export interface JobTemplate {
 export function jobManifests(
   release: Release,
   shared: JobSettings,
-  plan: JobTemplate,
+  job: JobTemplate,
 ): JobManifests {
-  const name = jobName(shared.group, plan);
-  const podLabels = jobLabels(release, shared.group, plan.component);
-  const base = release.metadata(name);
-  const metadata = { ...base, labels: { ...base.labels, ...podLabels } };
-  const memberFiles = [...LIBRARY_FILES, ...(plan.memberFiles ?? [])].map((file) => [
-    file,
-    shared.files[file],
-  ]);
-  const data = Object.fromEntries([
-    ...memberFiles,
-    ...plan.files.map((file) => [file, plan.texts?.[file] ?? textFile(plan.folder, file)]),
-    ['job.sh', textFile('backup', 'job.sh')],
-  ]);
+  const name = jobName(shared.group, job);
+  const podLabels = jobLabels(release, shared.group, job.component);
+  const releaseMetadata = release.metadata(name);
+  const metadata = { ...releaseMetadata, labels: { ...releaseMetadata.labels, ...podLabels } };
   const configMap = k8s.KubeConfigMap.manifest({
     metadata: { ...metadata, annotations: { ...metadata.annotations, ...UNCHANGED_BY_FLUX } },
-    data,
+    data: configMapData(shared, job),
   });
   const networkPolicy = jobNetworkPolicy(
     shared.group,
     shared.network,
     metadata,
     podLabels,
-    plan.traffic,
+    job.traffic,
   );
-  const podAnnotations = { ...plan.podAnnotations, ...shared.pod.annotations };
+  const podAnnotations = { ...job.podAnnotations, ...shared.pod.annotations };
   const template = {
     metadata: {
       labels: { ...metadata.labels, ...shared.pod.labels },
       annotations: Object.keys(podAnnotations).length > 0 ? podAnnotations : undefined,
     },
-    spec: jobPod(release, name, shared, plan),
+    spec: jobPodSpec(release, name, shared, job),
   };
-  const annotations = { ...metadata.annotations, ...plan.annotations };
-  const job = k8s.KubeJob.manifest({
-    metadata: { ...metadata, annotations },
-    spec: { ...plan.spec, template },
+  const manifest = k8s.KubeJob.manifest({
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...job.annotations } },
+    spec: { ...job.spec, template },
   });
-  if (plan.schedule === undefined) return { configMap, networkPolicy, job };
+  if (job.schedule === undefined) return { configMap, networkPolicy, job: manifest };
+  return { configMap, networkPolicy, job: toCronJob(manifest, job.schedule) };
+}
+
+/** Wraps a Job in a CronJob with the same metadata. */
+function toCronJob(job: ApiObjectProps, schedule: string): ApiObjectProps {
   const spec = {
-    schedule: plan.schedule,
+    schedule,
     timeZone: 'Etc/UTC',
     concurrencyPolicy: 'Forbid',
     jobTemplate: { spec: job.spec },
   };
-  return { configMap, networkPolicy, job: { ...job, kind: 'CronJob', spec } };
+  return { ...job, kind: 'CronJob', spec };
+}
+
+function configMapData(shared: JobSettings, job: JobTemplate): StringMap {
+  const data: Record<string, string> = {};
+  for (const file of [...LIBRARY_FILES, ...(job.memberFiles ?? [])]) {
+    data[file] = shared.files[file];
+  }
+  for (const file of job.files) {
+    data[file] = job.texts?.[file] ?? textFile(job.folder, file);
+  }
+  data['job.sh'] = textFile('backup', 'job.sh');
+  return data;
 }
 
 /** The labels that select a Job's pods. */
@@ -167,71 +180,77 @@ export function jobLabels(release: Release, group: ReplicaGroup, component: stri
 
 const RUN_MOUNT: k8s.VolumeMount = { name: 'run', mountPath: '/run/redis' };
 
-function jobPod(
+function jobPodSpec(
   release: Release,
-  configMap: string,
+  configMapName: string,
   shared: JobSettings,
-  plan: JobTemplate,
+  job: JobTemplate,
 ): k8s.PodSpec {
-  const { credentials, encryption } = shared.security;
-  const password =
-    credentials.internal && passwordVolume([{ user: 'default', secret: credentials.internal }]);
-  const script: k8s.Container = {
-    name: plan.component,
-    image: release.image,
-    imagePullPolicy: shared.pod.imagePullPolicy,
-    command: ['sh', `${SCRIPTS_PATH}/${plan.files[0]}`],
-    env: [...identityEnv(shared.group), ...plan.env],
-    resources: requirements(
-      `${plan.component}.resources`,
-      plan.resources,
-      plan.props.resources ?? {},
-    ),
-    securityContext: containerSecurityContext(),
-    volumeMounts: [
-      CONFIG_MOUNT,
-      RUN_MOUNT,
-      ...(password ? [PASSWORD_MOUNT] : []),
-      ...(encryption.mount ? [encryption.mount] : []),
-      ...(plan.mounts ?? []),
-    ],
-  };
-  const { before = [], after = [] } = plan;
-  const account = plan.props.serviceAccountName;
-  const { nodeSelector, tolerations, priorityClassName } = shared.placement;
-  // `status` reads the termination message to explain a failed container.
-  const inOrder = [...before, script, ...after].map((each) => ({
-    ...each,
+  const { before = [], after = [] } = job;
+  const steps = [...before, scriptContainer(release, shared, job), ...after].map((container) => ({
+    ...container,
+    // The `status` command reads the termination message to explain why a container failed.
     terminationMessagePolicy: 'FallbackToLogsOnError',
   }));
+  const { nodeSelector, tolerations, priorityClassName } = shared.placement;
   return podSpec(shared.pod, {
     restartPolicy: 'Never',
     nodeSelector,
     tolerations,
     priorityClassName,
-    serviceAccountName: account ?? shared.pod.specFields.serviceAccountName,
-    // All but the last are init containers, so they run in sequence.
-    initContainers: inOrder.length > 1 ? inOrder.slice(0, -1) : undefined,
-    containers: inOrder.slice(-1),
-    volumes: [
-      { name: CONFIG_MOUNT.name, configMap: { name: configMap } },
-      {
-        name: RUN_MOUNT.name,
-        emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') },
-      },
-      ...(password ? [password] : []),
-      ...(encryption.part.volumes ?? []),
-      ...(plan.volumes ?? []),
-    ],
+    serviceAccountName: job.props.serviceAccountName ?? shared.pod.specFields.serviceAccountName,
+    // All steps but the last are init containers, so that they run one after another.
+    initContainers: steps.length > 1 ? steps.slice(0, -1) : undefined,
+    containers: steps.slice(-1),
+    volumes: [...commonVolumes(configMapName, shared.security), ...(job.volumes ?? [])],
   });
 }
 
+/** The container that runs the Job's script. */
+function scriptContainer(release: Release, shared: JobSettings, job: JobTemplate): k8s.Container {
+  const [script] = job.files;
+  return {
+    name: job.component,
+    image: release.image,
+    imagePullPolicy: shared.pod.imagePullPolicy,
+    command: ['sh', `${SCRIPTS_PATH}/${script}`],
+    env: [...identityEnv(shared.group), ...job.env],
+    resources: requirements(`${job.component}.resources`, job.resources, job.props.resources ?? {}),
+    securityContext: containerSecurityContext(),
+    volumeMounts: [...commonMounts(shared.security), ...(job.mounts ?? [])],
+  };
+}
+
+function commonMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
+  const mounts = [CONFIG_MOUNT, RUN_MOUNT];
+  if (credentials.internal) mounts.push(PASSWORD_MOUNT);
+  if (encryption.mount) mounts.push(encryption.mount);
+  return mounts;
+}
+
+function commonVolumes(
+  configMapName: string,
+  { credentials, encryption }: SecuritySettings,
+): k8s.Volume[] {
+  const volumes: k8s.Volume[] = [
+    { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
+    {
+      name: RUN_MOUNT.name,
+      emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') },
+    },
+  ];
+  if (credentials.internal)
+    volumes.push(passwordVolume([{ user: 'default', secret: credentials.internal }]));
+  return [...volumes, ...(encryption.part.volumes ?? [])];
+}
+
 /**
- * The Job's name. Kubernetes uses it as a label value, limited to 63 characters, and a CronJob
- * appends 11.
+ * The Job's name. Kubernetes uses it as a label value, which has at most 63 characters. A CronJob
+ * appends 11 characters to its own name to name its Jobs.
  */
 function jobName({ name }: ReplicaGroup, { component, schedule }: JobTemplate): string {
-  const maximum = (schedule === undefined ? 62 : 51) - component.length;
+  const maxJobNameLength = schedule === undefined ? 63 : 63 - 11;
+  const maximum = maxJobNameLength - `-${component}`.length;
   if (name.length <= maximum) return `${name}-${component}`;
   return refuse({
     prop: 'name',

@@ -1,7 +1,10 @@
+// The backup and restore Jobs load the data into a temporary server, which needs the same modules
+// as the members. This file finds what the Job's pod must copy from the member pods to have them.
+
 import { posix } from 'node:path';
 import { type k8s, type PodPart, refuse } from '../core';
 
-/** What a Job's own Redis needs to load the modules that the members get from `pod.volumes`. */
+/** What a Job's server needs to load the modules that the members get from `pod.volumes`. */
 export interface ModuleVolumes {
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];
@@ -10,62 +13,81 @@ export interface ModuleVolumes {
 }
 
 /** The volume and container names that backup and restore Jobs already use. */
-const TAKEN = ['backup', 'restore', 'upload', 'download', 'store', 'authority', 'cluster'];
+const RESERVED_NAMES = ['backup', 'restore', 'upload', 'download', 'store', 'authority', 'cluster'];
 
-const contains = (directory: string, file: string) =>
-  !posix.relative(directory, posix.resolve('/data', file)).startsWith('..');
+/** The mount path of a member's data volume. A relative module path starts there. */
+const DATA_PATH = '/data';
 
 /**
  * Selects the user's volumes, mounts and init containers that provide module files.
  *
- * @param files the paths of all modules
+ * @param modulePaths the paths of all modules
  * @param extras what the user adds to the members
  * @throws if a module depends on a volume that only a member has, or a name is taken in the Job
  */
 export function moduleVolumes(
   component: string,
-  files: readonly string[],
+  modulePaths: readonly string[],
   extras: PodPart,
 ): ModuleVolumes {
   const mounts = (extras.redisMounts ?? []).filter(({ mountPath }) =>
-    files.some((file) => contains(mountPath, file)),
+    modulePaths.some((path) => isInDirectory(path, mountPath)),
   );
   const initContainers = (extras.initContainers ?? []).filter(
-    ({ volumeMounts = [], restartPolicy }) =>
-      restartPolicy === undefined &&
-      volumeMounts.some(({ name }) => mounts.some((mount) => mount.name === name)),
+    (container) => !isSidecar(container) && sharesVolume(container, mounts),
   );
-  const needed = [
-    ...mounts,
-    ...initContainers.flatMap(({ volumeMounts = [] }) => volumeMounts),
-  ].map(({ name }) => name);
-  const volumes = (extras.volumes ?? []).filter(({ name }) => needed.includes(name));
+  const initMounts = initContainers.flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const neededVolumes = [...mounts, ...initMounts].map(({ name }) => name);
+  const volumes = (extras.volumes ?? []).filter(({ name }) => neededVolumes.includes(name));
 
-  const isOnDataVolume = (file: string) =>
-    contains('/data', file) && !mounts.some(({ mountPath }) => contains(mountPath, file));
-  const missing = files.some(isOnDataVolume)
-    ? 'data'
-    : needed.find((name) => !volumes.some((volume) => volume.name === name));
-  if (missing !== undefined)
-    refuse({
-      prop: component,
-      reason:
-        "its Job loads the release's modules, and one of them needs a volume that only members " +
-        'have',
-      got: missing,
-      allowed: 'modules in the image, or on a volume from pod.volumes',
-      fix:
-        'put the module on a volume from pod.volumes, ' +
-        'and mount only those in its init container',
-    });
-  const taken = [...volumes, ...initContainers].find(({ name }) => TAKEN.includes(name));
-  if (taken !== undefined)
-    refuse({
-      prop: component,
-      reason: "its Job needs a module's volume or init container, but already uses that name",
-      got: taken.name,
-      allowed: `any name except ${TAKEN.join(', ')}`,
-      fix: 'rename it in pod.volumes or pod.initContainers',
-    });
+  if (modulePaths.some((path) => isOnDataVolume(path, mounts)))
+    refuseMemberVolume(component, 'data');
+  for (const name of neededVolumes) {
+    if (!volumes.some((volume) => volume.name === name)) refuseMemberVolume(component, name);
+  }
+  for (const { name } of [...volumes, ...initContainers]) checkNotReserved(component, name);
   return { volumes, mounts, initContainers };
+}
+
+function isInDirectory(path: string, directory: string): boolean {
+  const absolutePath = posix.resolve(DATA_PATH, path);
+  return !posix.relative(directory, absolutePath).startsWith('..');
+}
+
+/** Whether a file is on a member's data volume, and not on a volume that is mounted within it. */
+function isOnDataVolume(path: string, mounts: k8s.VolumeMount[]): boolean {
+  const isOnOtherVolume = mounts.some(({ mountPath }) => isInDirectory(path, mountPath));
+  return isInDirectory(path, DATA_PATH) && !isOnOtherVolume;
+}
+
+/** An init container with a restart policy keeps running beside the other containers. */
+function isSidecar(initContainer: k8s.Container): boolean {
+  return initContainer.restartPolicy !== undefined;
+}
+
+function sharesVolume({ volumeMounts = [] }: k8s.Container, mounts: k8s.VolumeMount[]): boolean {
+  const volumeNames = mounts.map(({ name }) => name);
+  return volumeMounts.some(({ name }) => volumeNames.includes(name));
+}
+
+function refuseMemberVolume(component: string, volume: string): never {
+  return refuse({
+    prop: component,
+    reason:
+      "its Job loads the release's modules, and one of them needs a volume that only members have",
+    got: volume,
+    allowed: 'modules in the image, or on a volume from pod.volumes',
+    fix: 'put the module on a volume from pod.volumes, and mount only those in its init container',
+  });
+}
+
+function checkNotReserved(component: string, name: string): void {
+  if (!RESERVED_NAMES.includes(name)) return;
+  refuse({
+    prop: component,
+    reason: "its Job needs a module's volume or init container, but already uses that name",
+    got: name,
+    allowed: `any name except ${RESERVED_NAMES.join(', ')}`,
+    fix: 'rename it in pod.volumes or pod.initContainers',
+  });
 }

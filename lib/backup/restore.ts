@@ -9,7 +9,7 @@ import {
   RETRY_UNLESS_FATAL,
 } from './job';
 import type { RestoreProps } from './job-props';
-import { type Dataset, rclone, storeJob } from './store-job';
+import { type Dataset, rcloneContainer, storeJobTemplate } from './store-job';
 
 /** The manifests of a restore, and what the members need to fetch the backup from it. */
 export interface RestoreSettings extends JobManifests {
@@ -28,18 +28,18 @@ export function resolveRestoreJob(
   props: RestoreProps,
   dataset: Dataset,
 ): RestoreSettings {
-  const { from } = props;
-  const template = storeJob(release, 'restore', shared, props, from, dataset);
+  const template = storeJobTemplate(release, 'restore', shared, props, props.from, dataset);
+  checkBackupSelection(props);
+  const env = downloadEnv(shared.group, props);
+  const download = rcloneContainer(release, shared, 'restore', props.from, props, env);
   const manifests = jobManifests(release, shared, {
     ...template,
     env: [],
     files: ['restore.sh', 'server.sh', 'download.sh', 'store.sh'],
     spec: RETRY_UNLESS_FATAL,
-    before: [
-      ...template.before,
-      rclone(release, shared, 'restore', from, props, selection(shared.group, props)),
-    ],
+    before: [...template.before, download],
   });
+  // The first member replicates from the Job's pod through a Service with the Job's name.
   const metadata = manifests.job.metadata as k8s.ObjectMeta;
   const selector = jobLabels(release, shared.group, 'restore');
   const spec = {
@@ -57,27 +57,35 @@ export function resolveRestoreJob(
   };
 }
 
+/** A backup is selected either by its filename, or as the latest one of a release. */
+function checkBackupSelection({ backup = 'latest', release, namespace }: RestoreProps): void {
+  if (backup === 'latest') return;
+  if (release !== undefined) refuseWithFilename('restore.release', release);
+  if (namespace !== undefined) refuseWithFilename('restore.namespace', namespace);
+}
+
+function refuseWithFilename(prop: string, value: string): never {
+  return refuse({
+    prop,
+    reason: "it selects which release's latest backup to restore, but restore.backup names a file",
+    got: value,
+    allowed: `${prop} or restore.backup`,
+    fix: `remove ${prop}`,
+  });
+}
+
 /** The environment variables that tell download.sh which file to fetch. */
-function selection(
-  { name }: ReplicaGroup,
-  { backup = 'latest', release, namespace }: RestoreProps,
+function downloadEnv(
+  group: ReplicaGroup,
+  { backup = 'latest', release = group.name, namespace }: RestoreProps,
 ): k8s.EnvVar[] {
-  for (const [field, value] of Object.entries({ release, namespace })) {
-    if (value !== undefined && backup !== 'latest')
-      refuse({
-        prop: `restore.${field}`,
-        reason:
-          "it selects which release's latest backup to restore, but restore.backup names a file",
-        got: value,
-        allowed: `restore.${field} or restore.backup`,
-        fix: `remove restore.${field}`,
-      });
-  }
-  return [
-    { name: 'BACKUP', value: backup },
+  const namespaceVariable =
     namespace === undefined
       ? envFromField('NAMESPACE', 'metadata.namespace')
-      : { name: 'NAMESPACE', value: namespace },
-    { name: 'RELEASE', value: release ?? name },
+      : { name: 'NAMESPACE', value: namespace };
+  return [
+    { name: 'BACKUP', value: backup },
+    namespaceVariable,
+    { name: 'RELEASE', value: release },
   ];
 }

@@ -1,3 +1,7 @@
+// What the backup and restore Jobs have in common: a temporary server, a scratch volume for the RDB
+// file, and an rclone container that moves the file to or from the store.
+
+import type { Size } from 'cdk8s';
 import {
   defaultImage,
   formatBytes,
@@ -20,16 +24,18 @@ import type { StoreClientProps } from './job-props';
 import { moduleVolumes } from './modules';
 import type { BackupStore } from './store';
 
-// Shared by the backup and restore Jobs.
-
-const MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
-/** The cluster's CA certificate, which store.sh uses to recognize this cluster's backups. */
-const CLUSTER: k8s.VolumeMount = { name: 'cluster', mountPath: '/run/cluster', readOnly: true };
-const RCLONE = defaultImage('rclone');
+const SCRATCH_MOUNT: k8s.VolumeMount = { name: 'backup', mountPath: '/backup' };
+/** The Kubernetes cluster's CA certificate, by which store.sh recognizes this cluster's backups. */
+const CLUSTER_CA_MOUNT: k8s.VolumeMount = {
+  name: 'cluster',
+  mountPath: '/run/cluster',
+  readOnly: true,
+};
+const RCLONE_IMAGE = defaultImage('rclone');
 
 type Component = 'backup' | 'restore';
 
-/** What a Job's own Redis needs to load the members' data. */
+/** What a Job's temporary server needs to load the members' data. */
 export interface Dataset {
   /** The members' Redis memory limit, in bytes. */
   readonly memoryLimit: number;
@@ -39,52 +45,38 @@ export interface Dataset {
   readonly extras: PodPart;
 }
 
+/** The part of a Job's template that is the same for backup and restore. */
+type StoreJobTemplate = Omit<JobTemplate, 'env' | 'files' | 'spec'> & {
+  readonly before: k8s.Container[];
+};
+
 /**
  * The Job template: a temporary server large enough for all data, and a volume for the RDB file.
  *
  * @throws if the data may not fit, or a store without a Secret has no service account
  */
-export function storeJob(
+export function storeJobTemplate(
   release: Release,
   component: Component,
-  { group, pod }: JobSettings,
+  shared: JobSettings,
   props: StoreClientProps & { readonly pushgateway?: string },
-  { _settings: store }: BackupStore,
+  backupStore: BackupStore,
   { memoryLimit, modules, extras }: Dataset,
-): Omit<JobTemplate, 'env' | 'files' | 'spec'> & { readonly before: k8s.Container[] } {
-  const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
-  const { scratchVolume: scratch, resources } = props;
-  const sizes = {
-    'resources.memoryLimit': resources?.memoryLimit,
-    'scratchVolume.size': scratch?.size,
-    'resources.ephemeralStorageLimit': scratch ? undefined : resources?.ephemeralStorageLimit,
-  };
-  for (const [field, size] of Object.entries(sizes)) {
-    const prop = `${component}.${field}`;
-    // The Job loads one group at a time, but keeps the files of all.
-    const groups = field === 'resources.memoryLimit' ? 1 : release.groups.length;
-    const needed = formatBytes(groups * memoryLimit);
-    if (size !== undefined && parseBytes(size) < groups * memoryLimit)
-      refuse({
-        prop,
-        reason: 'a full dataset may not fit',
-        got: sizeText(size),
-        allowed: `at least the Redis memory limit${groups > 1 ? ' of all masters' : ''}, ${needed}`,
-        fix: `use ${needed}`,
-      });
-  }
-  if (
-    store.usesPodIdentity &&
-    (props.serviceAccountName ?? pod.specFields.serviceAccountName) === undefined
-  )
+): StoreJobTemplate {
+  const store = backupStore._settings;
+  checkSizes(release, component, props, memoryLimit);
+  const serviceAccountName = props.serviceAccountName ?? shared.pod.specFields.serviceAccountName;
+  if (store.usesPodIdentity && serviceAccountName === undefined)
     refuse({
       prop: `${component}.serviceAccountName`,
       reason: 'the store has no Secret with access keys, so it needs a ServiceAccount identity',
       allowed: 'the name of a ServiceAccount with access to the bucket',
       fix: 'set it, or give the store a secret',
     });
-  const anywhere = !store.isVolume || props.pushgateway !== undefined;
   const forModules = moduleVolumes(component, modules, extras);
+  const memory = `${Math.ceil(memoryLimit / 2 ** 20)}Mi`;
+  // A NetworkPolicy cannot select a bucket or a Pushgateway by its URL.
+  const needsAllEgress = !store.isVolume || props.pushgateway !== undefined;
   return {
     component,
     folder: 'backup',
@@ -97,32 +89,69 @@ export function storeJob(
     volumes: [
       scratchVolume(props),
       // Kubernetes publishes this ConfigMap in every namespace.
-      { name: CLUSTER.name, configMap: { name: 'kube-root-ca.crt' } },
+      { name: CLUSTER_CA_MOUNT.name, configMap: { name: 'kube-root-ca.crt' } },
       ...store.volumes,
       ...forModules.volumes,
     ],
-    mounts: [MOUNT, ...forModules.mounts],
+    mounts: [SCRATCH_MOUNT, ...forModules.mounts],
     traffic: {
-      destinations: anywhere ? [] : [groupDestination(group)],
-      anywhere,
+      destinations: needsAllEgress ? [] : [groupDestination(shared.group)],
+      anywhere: needsAllEgress,
       ports: component === 'restore' ? [release.redisPort] : [],
     },
   };
 }
 
-function scratchVolume({ scratchVolume: given }: StoreClientProps): k8s.Volume {
-  if (given === undefined) return { name: MOUNT.name, emptyDir: {} };
-  const { size, storageClassName } = given;
+/** The Job holds one replica group at a time in memory, but keeps the files of all on its disk. */
+function checkSizes(
+  release: Release,
+  component: Component,
+  { resources, scratchVolume }: StoreClientProps,
+  memoryLimit: number,
+): void {
+  checkFits(`${component}.resources.memoryLimit`, resources?.memoryLimit, memoryLimit, 1);
+  const groupCount = release.groups.length;
+  if (scratchVolume) {
+    checkFits(`${component}.scratchVolume.size`, scratchVolume.size, memoryLimit, groupCount);
+  } else {
+    const prop = `${component}.resources.ephemeralStorageLimit`;
+    checkFits(prop, resources?.ephemeralStorageLimit, memoryLimit, groupCount);
+  }
+}
+
+/** Refuses a size that cannot hold the data of `groupCount` masters at their memory limit. */
+function checkFits(
+  prop: string,
+  size: Size | string | undefined,
+  memoryLimit: number,
+  groupCount: number,
+): void {
+  const neededBytes = groupCount * memoryLimit;
+  if (size === undefined || parseBytes(size) >= neededBytes) return;
+  const needed = formatBytes(neededBytes);
+  const limit = groupCount > 1 ? 'the Redis memory limit of all masters' : 'the Redis memory limit';
+  refuse({
+    prop,
+    reason: 'a full dataset may not fit',
+    got: sizeText(size),
+    allowed: `at least ${limit}, ${needed}`,
+    fix: `use ${needed}`,
+  });
+}
+
+function scratchVolume(props: StoreClientProps): k8s.Volume {
+  if (props.scratchVolume === undefined) return { name: SCRATCH_MOUNT.name, emptyDir: {} };
+  const { size, storageClassName } = props.scratchVolume;
   const spec = {
     accessModes: ['ReadWriteOnce'],
     storageClassName,
     resources: { requests: { storage: k8s.Quantity.fromString(sizeText(size)) } },
   };
-  return { name: MOUNT.name, ephemeral: { volumeClaimTemplate: { spec } } };
+  return { name: SCRATCH_MOUNT.name, ephemeral: { volumeClaimTemplate: { spec } } };
 }
 
 /** The rclone container, the only one with access to the store. */
-export function rclone(
+export function rcloneContainer(
   release: Release,
   shared: JobSettings,
   component: Component,
@@ -131,19 +160,21 @@ export function rclone(
   env: k8s.EnvVar[],
 ): k8s.Container {
   const script = component === 'backup' ? 'upload' : 'download';
-  const { env: variables, mounts } = store._settings;
   return {
     name: script,
-    image: release.pulled(image ?? RCLONE),
+    image: release.pulled(image ?? RCLONE_IMAGE),
     imagePullPolicy: shared.pod.imagePullPolicy,
     command: ['sh', `${SCRIPTS_PATH}/${script}.sh`],
     env: [
-      { name: 'RCLONE_CONFIG', value: '/dev/null' }, // all settings are in variables
+      // rclone needs no file, because all of its settings are environment variables.
+      { name: 'RCLONE_CONFIG', value: '/dev/null' },
       { name: 'RCLONE_LOW_LEVEL_RETRIES', value: '3' },
-      { name: 'RCLONE_RETRIES', value: '1' }, // Kubernetes tries again
+      // Kubernetes retries a failed pod, so rclone does not repeat the whole transfer.
+      { name: 'RCLONE_RETRIES', value: '1' },
       { name: 'RCLONE_CONTIMEOUT', value: '5s' },
-      { name: 'RCLONE_TIMEOUT', value: '1m' }, // without a byte
-      ...variables,
+      // How long a transfer may be idle, not how long it may take.
+      { name: 'RCLONE_TIMEOUT', value: '1m' },
+      ...store._settings.env,
       ...env,
     ],
     resources: requirements(
@@ -152,7 +183,7 @@ export function rclone(
       rcloneResources,
     ),
     securityContext: containerSecurityContext(),
-    terminationMessagePath: `${MOUNT.mountPath}/result`,
-    volumeMounts: [CONFIG_MOUNT, MOUNT, CLUSTER, ...mounts],
+    terminationMessagePath: `${SCRATCH_MOUNT.mountPath}/result`,
+    volumeMounts: [CONFIG_MOUNT, SCRATCH_MOUNT, CLUSTER_CA_MOUNT, ...store._settings.mounts],
   };
 }

@@ -82,21 +82,25 @@ export interface S3Props {
 }
 
 /** The endpoint's CA certificate. */
-const AUTHORITY: k8s.VolumeMount = {
+const CA_MOUNT: k8s.VolumeMount = {
   name: 'authority',
   mountPath: '/run/secrets/authority',
   readOnly: true,
 };
 
+/** What one aspect of a store, such as its credentials, adds to the rclone container and its pod. */
+interface RclonePart {
+  readonly env: k8s.EnvVar[];
+  readonly volumes: k8s.Volume[];
+  readonly mounts: k8s.VolumeMount[];
+}
+
 /** How the rclone containers access a store. */
-export interface StoreSettings {
+export interface StoreSettings extends RclonePart {
   /** Whether rclone authenticates as the pod's ServiceAccount. */
   readonly usesPodIdentity?: boolean;
   /** Whether the store is a mounted volume, which needs no network access. */
   readonly isVolume?: boolean;
-  readonly env: k8s.EnvVar[];
-  readonly volumes: k8s.Volume[];
-  readonly mounts: k8s.VolumeMount[];
 }
 
 /** A storage location for backups: an S3 bucket or a PVC. */
@@ -110,35 +114,13 @@ export class BackupStore {
    */
   public static s3(props: S3Props): BackupStore {
     checkType('S3Props', 'store', props);
-    const { bucket, prefix = '', endpoint, region, caSecret } = props;
-    const authority = caSecret && resolveSecretKey(caSecret);
-    if (authority && endpoint?.startsWith('http://'))
-      refuse({
-        prop: 'store.endpoint',
-        reason: 'the endpoint does not use TLS, so caSecret would have no effect',
-        got: endpoint,
-        allowed: 'an https:// endpoint with caSecret',
-        fix: 'use https://, or remove caSecret',
-      });
+    const ca = s3CaCertificate(props);
     const login = s3Login(props);
-    const ca = authority && {
-      name: AUTHORITY.name,
-      secret: { secretName: authority.name, items: [{ key: authority.key, path: 'ca.crt' }] },
-    };
     return new BackupStore(props, {
       usesPodIdentity: props.secret === undefined,
-      env: [
-        { name: 'STORE', value: `store:${bucket}${prefix && `/${prefix}`}` },
-        variable('TYPE', 's3'),
-        variable('PROVIDER', endpoint === undefined ? 'AWS' : 'Other'),
-        ...(endpoint === undefined ? [] : [variable('ENDPOINT', endpoint)]),
-        ...(region === undefined ? [] : [variable('REGION', region)]),
-        variable('NO_CHECK_BUCKET', 'true'),
-        ...login.env,
-        ...(authority ? [{ name: 'RCLONE_CA_CERT', value: `${AUTHORITY.mountPath}/ca.crt` }] : []),
-      ],
-      volumes: [...login.volumes, ...(ca ? [ca] : [])],
-      mounts: [...login.mounts, ...(ca ? [AUTHORITY] : [])],
+      env: [...s3LocationEnv(props), ...login.env, ...ca.env],
+      volumes: [...login.volumes, ...ca.volumes],
+      mounts: [...login.mounts, ...ca.mounts],
     });
   }
 
@@ -172,11 +154,47 @@ export class BackupStore {
   ) {}
 }
 
-/** rclone reads the `store` remote's settings from these environment variables. */
-const variable = (name: string, value: string) => ({ name: `RCLONE_CONFIG_STORE_${name}`, value });
+/** One setting of the rclone remote named `store`, as the environment variable that rclone reads. */
+function remoteSetting(name: string, value: string): k8s.EnvVar {
+  return { name: `RCLONE_CONFIG_STORE_${name}`, value };
+}
+
+/** The environment variables that tell rclone where the backups are. */
+function s3LocationEnv({ bucket, prefix, endpoint, region }: S3Props): k8s.EnvVar[] {
+  const path = prefix ? `${bucket}/${prefix}` : bucket;
+  const env = [
+    { name: 'STORE', value: `store:${path}` },
+    remoteSetting('TYPE', 's3'),
+    remoteSetting('PROVIDER', endpoint === undefined ? 'AWS' : 'Other'),
+  ];
+  if (endpoint !== undefined) env.push(remoteSetting('ENDPOINT', endpoint));
+  if (region !== undefined) env.push(remoteSetting('REGION', region));
+  env.push(remoteSetting('NO_CHECK_BUCKET', 'true'));
+  return env;
+}
+
+/** The CA certificate with which rclone verifies the endpoint. */
+function s3CaCertificate({ caSecret, endpoint }: S3Props): RclonePart {
+  if (caSecret === undefined) return { env: [], volumes: [], mounts: [] };
+  const { name, key } = resolveSecretKey(caSecret);
+  if (endpoint?.startsWith('http://'))
+    refuse({
+      prop: 'store.endpoint',
+      reason: 'the endpoint does not use TLS, so caSecret would have no effect',
+      got: endpoint,
+      allowed: 'an https:// endpoint with caSecret',
+      fix: 'use https://, or remove caSecret',
+    });
+  const secret = { secretName: name, items: [{ key, path: 'ca.crt' }] };
+  return {
+    env: [{ name: 'RCLONE_CA_CERT', value: `${CA_MOUNT.mountPath}/ca.crt` }],
+    volumes: [{ name: CA_MOUNT.name, secret }],
+    mounts: [CA_MOUNT],
+  };
+}
 
 /** rclone's credentials: from a Secret, or from the AWS SDK's default credential chain. */
-function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSettings {
+function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): RclonePart {
   if (secret !== undefined && roleArn !== undefined)
     refuse({
       prop: 'store.roleArn',
@@ -193,7 +211,7 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
     ];
     return { env, volumes: [], mounts: [] };
   }
-  const fromEnvironment = variable('ENV_AUTH', 'true');
+  const fromEnvironment = remoteSetting('ENV_AUTH', 'true');
   if (roleArn === undefined) return { env: [fromEnvironment], volumes: [], mounts: [] };
   const mount = { name: 'token', mountPath: '/run/secrets/token', readOnly: true };
   const serviceAccountToken = { audience: 'sts.amazonaws.com', path: 'token' };
@@ -202,7 +220,8 @@ function s3Login({ secret, roleArn, region = 'us-east-1' }: S3Props): StoreSetti
       fromEnvironment,
       { name: 'AWS_ROLE_ARN', value: roleArn },
       { name: 'AWS_WEB_IDENTITY_TOKEN_FILE', value: `${mount.mountPath}/token` },
-      { name: 'AWS_REGION', value: region }, // the SDK finds STS by it
+      // The AWS SDK needs a region to find the STS endpoint.
+      { name: 'AWS_REGION', value: region },
     ],
     volumes: [{ name: mount.name, projected: { sources: [{ serviceAccountToken }] } }],
     mounts: [mount],
