@@ -9,15 +9,16 @@ export const DESCRIPTOR_VERSION = 1;
 
 /**
  * What tools need to know about a release, and cannot read from the fields of its Kubernetes
- * objects. A change restarts the members, so it holds only settings that restart them anyway.
+ * objects. Changing the descriptor restarts the members, so it holds only settings that restart
+ * them anyway.
  */
 export interface Descriptor {
   readonly version: number;
   /** The same as the topology label. */
   readonly topology: string;
   /**
-   * The replica group of these pods. A release's groups are those of its StatefulSets: if each
-   * listed the others, adding a group would restart every member.
+   * The replica group of these pods. To find a release's other groups, list its StatefulSets. They
+   * are not named here, because adding a group would then restart every member.
    */
   readonly group: { readonly name: string; readonly members: number };
   readonly engine: { readonly family: 'redis' | 'valkey'; readonly version: string };

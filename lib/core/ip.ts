@@ -1,13 +1,37 @@
+// IP addresses as regular expressions, so that the JSON schemas and the Helm chart can use them too.
+
+/** A number from 0 to 255, without leading zeros. */
 const BYTE = '(25[0-5]|(2[0-4]|1\\d|[1-9])?\\d)';
+/** `192.0.2.1` */
 export const IPV4 = `(${BYTE}\\.){3}${BYTE}`;
 
-// The grammar of RFC 3986, section 3.2.2: the more groups before `::`, the fewer after it.
+// An IPv6 address has eight groups, and `::` stands for one or more groups of zeros. The patterns
+// follow the grammar in RFC 3986, section 3.2.2.
+
+/** `db8` */
 const GROUP = '[\\da-fA-F]{1,4}';
+
+/** Matches at most `count` groups with colons between them: `2001:db8`. */
+function groupsUpTo(count: number): string {
+  if (count === 0) return '';
+  return `((${GROUP}:){0,${count - 1}}${GROUP})?`;
+}
+
+/** Matches the first six groups with a `::` after at most `before` of them: `2001:db8::1:2:3:`. */
+function shortenedFirstSix(before: number): string {
+  const after = 5 - before;
+  return `${groupsUpTo(before)}::(${GROUP}:){${after}}`;
+}
+
+const SHORTENED_FIRST_SIX = [0, 1, 2, 3, 4, 5].map(shortenedFirstSix).join('|');
+const FIRST_SIX = `((${GROUP}:){6}|${SHORTENED_FIRST_SIX})`;
+/** The last two groups may be written as an IPv4 address. */
 const LAST_TWO = `(${GROUP}:${GROUP}|${IPV4})`;
-const upTo = (groups: number) => (groups > 0 ? `((${GROUP}:){0,${groups - 1}}${GROUP})?` : '');
-const SHORTENED = [0, 1, 2, 3, 4, 5].map((before) => `${upTo(before)}::(${GROUP}:){${5 - before}}`);
-const FIRST_SIX = `((${GROUP}:){6}|${SHORTENED.join('|')})`;
-export const IPV6 = `(${FIRST_SIX}${LAST_TWO}|${upTo(6)}::${GROUP}|${upTo(7)}::)`;
+/** `2001:db8::1` */
+const ONE_GROUP_AFTER_GAP = `${groupsUpTo(6)}::${GROUP}`;
+/** `2001:db8::` */
+const NO_GROUP_AFTER_GAP = `${groupsUpTo(7)}::`;
+export const IPV6 = `(${FIRST_SIX}${LAST_TWO}|${ONE_GROUP_AFTER_GAP}|${NO_GROUP_AFTER_GAP})`;
 
 /**
  * Returns an IP address's version, or 0 for any other text. Like Node's `isIP`, which browsers
@@ -15,25 +39,43 @@ export const IPV6 = `(${FIRST_SIX}${LAST_TWO}|${upTo(6)}::${GROUP}|${upTo(7)}::)
  */
 export function isIP(text: string): 0 | 4 | 6 {
   if (new RegExp(`^${IPV4}$`).test(text)) return 4;
-  return new RegExp(`^${IPV6}$`).test(text) ? 6 : 0;
+  if (new RegExp(`^${IPV6}$`).test(text)) return 6;
+  return 0;
 }
 
-/** The bits that all addresses in a valid CIDR range share, after the IP version: `4:00001010`. */
+/**
+ * The IP version of a valid CIDR range, and the bits that all of its addresses share. For
+ * `10.0.0.0/8`, that is `4:00001010`.
+ */
 export function networkPrefix(cidr: string): string {
-  const [address, length] = cidr.split('/');
+  const [address, prefixLength] = cidr.split('/');
   const version = isIP(address);
-  const bits =
-    version === 4
-      ? address.split('.').map((part) => Number(part).toString(2).padStart(8, '0'))
-      : splitGroups(address).map((group) =>
-          Number.parseInt(group, 16).toString(2).padStart(16, '0'),
-        );
-  return `${version}:${bits.join('').slice(0, Number(length))}`;
+  const bits = version === 4 ? ipv4Bits(address) : ipv6Bits(address);
+  const sharedBits = bits.slice(0, Number(prefixLength));
+  return `${version}:${sharedBits}`;
 }
 
-/** The eight groups of an IPv6 address. `URL` converts an embedded IPv4 address to two groups. */
-function splitGroups(address: string): string[] {
-  const halves = new URL(`http://[${address}]`).hostname.split('::');
-  const [head = [], tail = []] = halves.map((half) => half.match(/\w+/g) ?? []);
-  return [...head, ...Array(8 - head.length - tail.length).fill('0'), ...tail];
+function ipv4Bits(address: string): string {
+  const bytes = address.split('.').map(Number);
+  return bytes.map((byte) => toBinary(byte, 8)).join('');
+}
+
+function ipv6Bits(address: string): string {
+  const groups = expandGroups(address).map((group) => Number.parseInt(group, 16));
+  return groups.map((group) => toBinary(group, 16)).join('');
+}
+
+function toBinary(value: number, digits: number): string {
+  return value.toString(2).padStart(digits, '0');
+}
+
+/** All eight groups of an IPv6 address, including the zeros that `::` stands for. */
+function expandGroups(address: string): string[] {
+  // `URL` converts an embedded IPv4 address to two groups.
+  const normalized = new URL(`http://[${address}]`).hostname;
+  const [beforeGap, afterGap = ''] = normalized.split('::');
+  const head = beforeGap.match(/\w+/g) ?? [];
+  const tail = afterGap.match(/\w+/g) ?? [];
+  const zeros = Array(8 - head.length - tail.length).fill('0');
+  return [...head, ...zeros, ...tail];
 }

@@ -1,3 +1,8 @@
+// A refusal is the error that synth throws for an invalid or unsafe prop. This file throws
+// refusals and formats their messages.
+
+import { describeValue, mayHoldPassword, redactFix, redactProp } from './redaction';
+
 /**
  * A structured validation error. Every refusal has the same fields, so that users can fix the value
  * without the documentation and programs can act on it.
@@ -30,22 +35,13 @@ export interface Refusal {
   readonly reserved?: boolean;
 }
 
-// Messages end up in CI logs, so anything that may be a password is redacted.
+/** The placeholder of a string or a list: `${Token[TOKEN.12]}`, `#{Token[TOKEN.13]}`. */
+const STRING_TOKEN = /[$#]\{Token\[[^\]]+\]\}/;
 
-/** Directives whose value contains a password. It may be in the key too. */
-const SECRET_DIRECTIVE =
-  /^(\w+Config\[' *(?:\w+ +)??(?:requirepass|(?:master|primary)auth|user|[a-z-]+-pass)\b).*/is;
-/** Props where users might mistakenly put a password, or text that contains one. */
-const SECRET_PROP =
-  /(^auth(\.\w+)?(\.users)?|^\w+Config|secrets?|\.(key|env|command))(\[\d+\])?(\.value)?$/i;
-/** Passwords embedded in URLs, flags, directives and ACL rules. */
-const SECRET_PARTS = [
-  /(:\/\/).*(@)/s,
-  /^()[\w:]\S*(@)(?!sha256:)/,
-  /(\?[\w-]+=).+()/s,
-  /((?:pass(?:word)?|pwd|secret|token|(?:master|primary)auth)[= ]+).+()/is,
-  /((?:^|\s)[<>])\S+()/g,
-];
+/** The placeholder of a number is a huge negative number, such as -1.888154589708815e289. */
+function isNumberToken(value: number): boolean {
+  return value > -2e289 && value < -1e289;
+}
 
 /**
  * Whether a value contains an AWS CDK token: a placeholder for a string, list or number that is
@@ -53,22 +49,24 @@ const SECRET_PARTS = [
  */
 export function hasToken(value: unknown): boolean {
   if (Array.isArray(value)) return value.some(hasToken);
-  if (typeof value === 'number') return value < -1e289 && value > -2e289;
-  return typeof value === 'string' && /[$#]\{Token\[[^\]]+\]\}/.test(value);
+  if (typeof value === 'number') return isNumberToken(value);
+  return typeof value === 'string' && STRING_TOKEN.test(value);
 }
 
 /** Replaces a check's own message, which would describe only the token's placeholder. */
-const TOKEN = {
+const TOKEN_MESSAGE = {
   reason: 'an AWS CDK token is resolved at deployment, but this value is needed at synth',
   allowed: 'a literal value',
   fix: 'write the value itself, or share a constant with the construct that produces the token',
 };
 
-const refusals = new WeakMap<object, Refusal>();
+/** Kept apart from the errors, because logging an error would print the unredacted value. */
+const refusalsByError = new WeakMap<object, Refusal>();
 
 /** Returns the refusal behind one of this library's errors; undefined for other errors. */
 export function findRefusal(error: unknown): Refusal | undefined {
-  return refusals.get(Object(error));
+  if (typeof error !== 'object' || error === null) return undefined;
+  return refusalsByError.get(error);
 }
 
 /**
@@ -77,9 +75,9 @@ export function findRefusal(error: unknown): Refusal | undefined {
  * @throws always
  */
 export function refuse(given: Refusal): never {
-  const refusal = hasToken(given.got) ? { ...given, ...TOKEN } : given;
+  const refusal = hasToken(given.got) ? { ...given, ...TOKEN_MESSAGE } : given;
   const error = new Error(refusalText(refusal));
-  refusals.set(error, refusal);
+  refusalsByError.set(error, refusal);
   throw error;
 }
 
@@ -94,27 +92,13 @@ export function refusalParts({ prop, reason, got, sensitive, allowed, fix }: Ref
   readonly where: string;
   readonly what: string;
 } {
-  const [, directive] = SECRET_DIRECTIVE.exec(prop) ?? [];
-  const where =
-    directive === undefined
-      ? prop.replaceAll(/\['(.*?)'\](?=[.[]|$)/gs, (_, key) => `['${shortened(masked(key))}']`)
-      : `${directive}']`;
-  // For an object, the message shows only the keys.
-  const hasText = typeof got !== 'object' ? got !== undefined : Array.isArray(got);
-  const isSecret = directive !== undefined || (sensitive ?? (SECRET_PROP.test(prop) && hasText));
-  const text = typeof got === 'string' || typeof got === 'number' ? String(got) : '';
-  const advice = fix
-    .split(`'${text}'`)
-    .join(`'${isSecret && text ? '...' : shortened(masked(text))}'`);
-  const value = isSecret ? 'a value that is not shown' : show(got);
+  const isSecret = mayHoldPassword(prop, got, sensitive);
+  const shownValue = isSecret ? 'a value that is not shown' : describeValue(got);
+  const shownFix = redactFix(fix, got, isSecret);
   return {
-    where: where.length > 3 * LONGEST ? shortened(where) : where,
-    what: `${reason} (got ${value}, allowed: ${allowed}); ${advice}`,
+    where: redactProp(prop),
+    what: `${reason} (got ${shownValue}, allowed: ${allowed}); ${shownFix}`,
   };
-}
-
-function masked(text: string): string {
-  return SECRET_PARTS.reduce((each, part) => each.replace(part, '$1***$2'), text.slice(0, 1000));
 }
 
 /** The integer range that a prop accepts, and why other values are rejected. */
@@ -143,52 +127,37 @@ export const LARGEST = 2 ** 31 - 1;
  * @returns the value
  * @throws if the value is not an integer from `minimum` to `maximum`, with the reason that applies
  */
-export function wholeNumber(
-  prop: string,
-  value: number,
-  { minimum, maximum = LARGEST, below, above, fix }: WholeNumbers,
-): number {
+export function wholeNumber(prop: string, value: number, range: WholeNumbers): number {
+  const { minimum, maximum = LARGEST } = range;
   if (Number.isInteger(value) && value >= minimum && value <= maximum) return value;
-  let reason = 'must be a whole number';
-  if (Number.isInteger(value))
-    reason =
-      value < minimum ? (below ?? 'the number is too small') : (above ?? 'the number is too large');
   return refuse({
     prop,
-    reason,
+    reason: explainRejectedNumber(value, range),
     got: value,
-    allowed:
-      maximum > LARGEST / 2 && !(value > maximum)
-        ? `a whole number of at least ${minimum}`
-        : `a whole number from ${minimum} to ${maximum}`,
-    fix: fix ?? 'leave it out to use the default',
+    allowed: describeRange(value, minimum, maximum),
+    fix: range.fix ?? 'leave it out to use the default',
   });
+}
+
+function explainRejectedNumber(value: number, { minimum, below, above }: WholeNumbers): string {
+  if (!Number.isInteger(value)) return 'must be a whole number';
+  if (value < minimum) return below ?? 'the number is too small';
+  return above ?? 'the number is too large';
+}
+
+/** A maximum in the billions would only distract, so it appears only if the value exceeds it. */
+function describeRange(value: number, minimum: number, maximum: number): string {
+  const showsMaximum = maximum <= LARGEST / 2 || value > maximum;
+  if (showsMaximum) return `a whole number from ${minimum} to ${maximum}`;
+  return `a whole number of at least ${minimum}`;
 }
 
 /** The index of the first value that repeats an earlier one; -1 if every value occurs once. */
 export function firstRepeated(values: (string | number)[]): number {
   const seen = new Set<string | number>();
-  return values.findIndex((value) => seen.size === seen.add(value).size);
+  for (const [index, value] of values.entries()) {
+    if (seen.has(value)) return index;
+    seen.add(value);
+  }
+  return -1;
 }
-
-/** The maximum length of a value in an error message. */
-const LONGEST = 100;
-
-/** Formats and truncates a value. Strings are quoted to make empty strings and spaces visible. */
-function show(value: unknown): string {
-  if (typeof value === 'string') return shortened(JSON.stringify(masked(value)));
-  if (Array.isArray(value))
-    return shortened(
-      `[${value.slice(0, 10).map(show).join(', ')}${value.length > 10 ? ', ...' : ''}]`,
-    );
-  if (typeof value === 'function') return 'a function';
-  if (value === undefined) return 'nothing';
-  if (typeof value !== 'object' || value === null) return shortened(String(value));
-  // Show field names only, because the values may be passwords.
-  const keys = Object.keys(value);
-  return keys.length === 0
-    ? '{}'
-    : shortened(`an object with ${keys.slice(0, 20).map(masked).join(', ')}`);
-}
-
-const shortened = (text: string) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}...` : text);

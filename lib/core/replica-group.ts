@@ -8,7 +8,7 @@ export interface ReplicaGroup {
   readonly memberNames: readonly string[];
   /** The labels that select the group's pods. Immutable after installation. */
   readonly selectorLabels: StringMap;
-  /** The annotations of its StatefulSet, Services and budget, if not those of the release. */
+  /** Replaces the release's annotations on the StatefulSet, Services and PodDisruptionBudget. */
   readonly annotations?: StringMap;
   /** The ports on which the members talk to each other, by port name. */
   readonly ports: { readonly [name: string]: number };

@@ -1,5 +1,5 @@
-// The texts and lists that the library shares with the Helm chart. chart/templates/_texts.tpl has
-// the same functions.
+// Fills the text templates, such as redis.conf, that the library shares with the Helm chart.
+// chart/templates/_texts.tpl implements the same functions for Helm, so change both together.
 
 /** The named values of a template. As a condition, 0, '' and an empty list are false. */
 export interface TemplateValues {
@@ -14,9 +14,15 @@ export interface Conditional {
   readonly unless?: string[];
 }
 
+/** A comment such as `{{! why }}` with its line break, or a backslash at the end of a line. */
 const COMMENT_OR_LINE_BREAK = /\{\{![\s\S]*?\}\}\n|\\\n/g;
+/** `{{#tls}}`, `{{^tls}}` or `{{/tls}}` on a line of its own, which leaves no empty line. */
 const TAG_ON_OWN_LINE = /^(\{\{[#^/][a-z0-9-]+\}\})\n/gm;
-const SECTION_OR_VALUE = /\{\{([#^])([a-z0-9-]+)\}\}([\s\S]*?)\{\{\/\2\}\}|\{\{([^ {}][^{}]*)\}\}/g;
+/** `{{#tls}}text{{/tls}}`. Captures the sign (`#` or `^`), the name and the body. */
+const SECTION = /\{\{([#^])([a-z0-9-]+)\}\}([\s\S]*?)\{\{\/\2\}\}/;
+/** `{{port}}` or `{{2 * timeout}}`. Captures the expression. */
+const VALUE = /\{\{([^ {}][^{}]*)\}\}/;
+const SECTION_OR_VALUE = new RegExp(`${SECTION.source}|${VALUE.source}`, 'g');
 
 /**
  * Fills a template, which is a subset of Mustache with arithmetic:
@@ -36,35 +42,59 @@ export function fillTemplate(template: string, values: TemplateValues): string {
 
 /** The entries whose conditions hold. */
 export function selectEntries<T extends Conditional>(entries: T[], values: TemplateValues): T[] {
-  const isTrue = (name: string) => listScopes(name, values).length > 0;
-  return entries.filter(({ when = [], unless = [] }) => when.every(isTrue) && !unless.some(isTrue));
+  const holds = (name: string) => isTrue(lookUp(name, values));
+  return entries.filter(({ when = [], unless = [] }) => when.every(holds) && !unless.some(holds));
 }
 
 function expand(text: string, values: TemplateValues): string {
-  return text.replaceAll(SECTION_OR_VALUE, (_, sign, name, body, formula) => {
-    if (formula)
-      return String(formula.includes(' ') ? calculate(formula, values) : lookUp(formula, values));
-    const scopes = listScopes(name, values);
-    if (sign === '^') return scopes.length === 0 ? expand(body, values) : '';
-    return scopes.map((scope) => expand(body, scope)).join('');
+  return text.replaceAll(SECTION_OR_VALUE, (_, sign, name, body, expression) => {
+    if (expression !== undefined) return expandValue(expression, values);
+    if (sign === '^') return expandInvertedSection(name, body, values);
+    return expandSection(name, body, values);
   });
 }
 
-/** The values for each time that a section appears. */
-function listScopes(name: string, values: TemplateValues): TemplateValues[] {
+function expandValue(expression: string, values: TemplateValues): string {
+  const isFormula = expression.includes(' ');
+  if (isFormula) return String(calculateSum(expression, values));
+  return String(lookUp(expression, values));
+}
+
+function expandSection(name: string, body: string, values: TemplateValues): string {
   const value = lookUp(name, values);
-  if (Array.isArray(value)) return value.map((entry) => ({ ...values, ...entry }));
-  return value ? [values] : [];
+  if (Array.isArray(value)) {
+    return value.map((entry) => expand(body, { ...values, ...entry })).join('');
+  }
+  return isTrue(value) ? expand(body, values) : '';
 }
 
-function calculate(formula: string, values: TemplateValues): number {
-  const read = (word: string) => Number(/^\d+$/.test(word) ? word : lookUp(word, values));
-  const terms = formula.split(' + ').map((term) => {
-    const [factors, ...divisors] = term.split(' / ');
-    const product = factors.split(' * ').reduce((result, word) => result * read(word), 1);
-    return divisors.reduce((result, word) => Math.floor(result / read(word)), product);
-  });
-  return terms.reduce((sum, term) => sum + term);
+function expandInvertedSection(name: string, body: string, values: TemplateValues): string {
+  return isTrue(lookUp(name, values)) ? '' : expand(body, values);
+}
+
+function isTrue(value: TemplateValues[string]): boolean {
+  return Array.isArray(value) ? value.length > 0 : Boolean(value);
+}
+
+/** Calculates a formula such as `2 * timeout + 100`. */
+function calculateSum(formula: string, values: TemplateValues): number {
+  let sum = 0;
+  for (const term of formula.split(' + ')) sum += calculateTerm(term, values);
+  return sum;
+}
+
+/** Calculates a term such as `3 * timeout / 1000`. Its divisions follow its multiplications. */
+function calculateTerm(term: string, values: TemplateValues): number {
+  const [product, ...divisors] = term.split(' / ');
+  let result = 1;
+  for (const factor of product.split(' * ')) result *= readOperand(factor, values);
+  for (const divisor of divisors) result = Math.floor(result / readOperand(divisor, values));
+  return result;
+}
+
+function readOperand(operand: string, values: TemplateValues): number {
+  const isLiteral = /^\d+$/.test(operand);
+  return Number(isLiteral ? operand : lookUp(operand, values));
 }
 
 function lookUp(name: string, values: TemplateValues): TemplateValues[string] {

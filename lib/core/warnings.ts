@@ -1,19 +1,20 @@
 import type { IConstruct } from 'constructs';
 
-/** The context key with which an app that reads `warnings` itself keeps them from being printed. */
+/** Set this context key to `true` to print no warnings, in an app that reads `warnings` itself. */
 export const QUIET_CONTEXT = 'cdk8s-redis-ha:quiet';
 
-/** A release's warnings about settings that are accepted, but probably unintended or unsafe. */
-interface Warned {
+/** A release with its warnings about settings that are accepted, but probably unintended or unsafe. */
+interface HasWarnings {
   readonly name: string;
   readonly warnings: readonly string[];
 }
 
 /**
- * cdk8s has no warning API, but it prints the app's stderr. A warning is a plain line there, so
- * `NODE_OPTIONS` cannot suppress it and it appears even if the app exits early.
+ * Prints a release's warnings to stderr. cdk8s has no warning API, but it shows the app's stderr.
+ * Unlike `process.emitWarning()`, a plain line cannot be suppressed by `NODE_OPTIONS`, and appears
+ * even if the app exits early.
  */
-export function printWarnings({ node, name, warnings }: IConstruct & Warned): void {
+export function printWarnings({ node, name, warnings }: IConstruct & HasWarnings): void {
   if (node.tryGetContext(QUIET_CONTEXT) === true) return;
   for (const warning of warnings) console.warn(`[WARNING] ${name}: ${warning}`);
 }

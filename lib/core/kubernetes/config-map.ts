@@ -17,8 +17,9 @@ export const UNCHANGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/substitute': 'di
  * @throws if one has an AWS CDK token: its value could change without changing the hash
  */
 export function checkFiles(files: StringMap): StringMap {
-  const [name, text] = Object.entries(files).find(([, each]) => hasToken(each)) ?? [];
-  if (text === undefined) return files;
+  const fileWithToken = Object.entries(files).find(([, text]) => hasToken(text));
+  if (fileWithToken === undefined) return files;
+  const [name, text] = fileWithToken;
   return refuse({
     prop: `configMap['${name}']`,
     reason: 'the content is not known at synth',
@@ -38,32 +39,38 @@ export class VersionedConfigMap extends ApiObject {
   public readonly reference: string = lazy(() => this.toJson().metadata.name);
 
   public constructor(scope: Construct, id: string, metadata: k8s.ObjectMeta, files: StringMap) {
-    const data = Object.fromEntries(
-      Object.entries(files).sort(([one], [other]) => (one < other ? -1 : 1)),
-    );
-    // Argo CD and Flux prune at once, while the old pods still need their files.
-    const kept = ignoreLeftover(preventPruning(metadata.annotations));
-    const annotations = { ...kept, ...UNCHANGED_BY_FLUX };
+    const data = sortByName(files);
+    // Argo CD and Flux would delete the previous ConfigMap while the old pods still need it.
+    const keepAfterUpdate = ignoreLeftover(preventPruning(metadata.annotations));
+    const annotations = { ...keepAfterUpdate, ...UNCHANGED_BY_FLUX };
     const props = { metadata: { ...metadata, annotations }, immutable: true, data };
     super(scope, id, escapeForHelm(scope, k8s.KubeConfigMap.manifest(props)));
-    const hashedName = (content: unknown) =>
-      `${metadata.name}-${createHash('sha256')
-        .update(unescapeForHelm(JSON.stringify(content ?? {})))
-        .digest('hex')
-        .slice(0, 8)}`;
-    // Patches can change the files, so the name depends on the rendered object, which in turn
-    // contains the name.
+
+    // JSON patches can change the files, so the hash is taken from the rendered object. Rendering
+    // reads the name again; that inner call uses the unpatched files, which ends the recursion.
     let isRendering = false;
-    const get = () => {
-      if (isRendering) return hashedName(data);
+    const getName = () => {
+      if (isRendering) return appendHash(metadata.name, data);
       isRendering = true;
       try {
-        return hashedName(this.toJson().data);
+        return appendHash(metadata.name, this.toJson().data);
       } finally {
         isRendering = false;
       }
     };
     // Getters instead of a Lazy, because apps and cdk8s itself read both names as strings.
-    for (const owner of [this, this.metadata]) Object.defineProperty(owner, 'name', { get });
+    Object.defineProperty(this, 'name', { get: getName });
+    Object.defineProperty(this.metadata, 'name', { get: getName });
   }
+}
+
+function sortByName(files: StringMap): StringMap {
+  const names = Object.keys(files).sort();
+  return Object.fromEntries(names.map((name) => [name, files[name]]));
+}
+
+function appendHash(name: string | undefined, files: StringMap | undefined): string {
+  const content = unescapeForHelm(JSON.stringify(files ?? {}));
+  const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
+  return `${name}-${hash}`;
 }

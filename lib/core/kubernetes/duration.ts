@@ -1,6 +1,7 @@
 import type { Duration } from 'cdk8s';
 import { measure } from './quantity';
 
+/** The milliseconds in each unit. */
 export const DURATION_UNITS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 /** The milliseconds of a valid duration, such as `30s`. */
@@ -8,11 +9,17 @@ export function parseDuration(given: Duration | string): number {
   return measure(durationText(given), DURATION_UNITS);
 }
 
-/** Formats a duration in the largest unit that divides it evenly: `30s`. */
+/**
+ * Formats a duration in the largest unit that divides it evenly: `30s`.
+ *
+ * @param given a number is in milliseconds, and a string is returned as it is
+ */
 export function durationText(given: Duration | string | number): string {
   if (typeof given === 'string') return given;
-  const duration = typeof given === 'number' ? given : given.toMilliseconds();
-  const unit =
-    (['h', 'm', 's'] as const).find((each) => duration % DURATION_UNITS[each] === 0) ?? 'ms';
-  return `${duration / DURATION_UNITS[unit]}${unit}`;
+  const milliseconds = typeof given === 'number' ? given : given.toMilliseconds();
+  for (const unit of ['h', 'm', 's'] as const) {
+    const factor = DURATION_UNITS[unit];
+    if (milliseconds % factor === 0) return `${milliseconds / factor}${unit}`;
+  }
+  return `${milliseconds}ms`;
 }

@@ -1,28 +1,47 @@
+// With `cdk8s synth --format helm`, the manifests become a chart's templates. Helm would then
+// evaluate the `{{ ... }}` in alerts and dashboards, which are meant for Prometheus and Grafana.
+
 import { type ApiObjectProps, App } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 /** The Helm template that prints two opening braces. It has no quotes, which YAML might escape. */
-const BRACES = '{{`{{`}}';
+const ESCAPED_BRACES = '{{`{{`}}';
 
-/** Escapes a manifest's Prometheus, Grafana and other templates if the app is a Helm chart. */
+/** A directory named `templates`. Captures its parent: `dist/` in `dist/templates`. */
+const TEMPLATES_DIRECTORY = /^(.*[\\/]|)templates[\\/]?$/;
+
+/** Escapes every `{{` in a manifest if the app is synthesized as a Helm chart. */
 export function escapeForHelm(scope: Construct, manifest: ApiObjectProps): ApiObjectProps {
-  return isHelmTemplates(App.of(scope).outdir) ? (escaped(manifest) as ApiObjectProps) : manifest;
-}
-
-function escaped(value: unknown): unknown {
-  if (typeof value === 'string') return value.replaceAll('{{', BRACES);
-  if (Array.isArray(value)) return value.map(escaped);
-  if (value?.constructor !== Object) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, escaped(each)]));
+  if (!isHelmTemplates(App.of(scope).outdir)) return manifest;
+  return escapeBraces(manifest) as ApiObjectProps;
 }
 
 /** Returns the text as Helm will render it. */
-export const unescapeForHelm = (text: string) => text.replaceAll(BRACES, '{{');
+export function unescapeForHelm(text: string): string {
+  return text.replaceAll(ESCAPED_BRACES, '{{');
+}
 
-/** `cdk8s synth --format helm` tells an app nothing but its output directory. */
+function escapeBraces(value: unknown): unknown {
+  if (typeof value === 'string') return value.replaceAll('{{', ESCAPED_BRACES);
+  if (Array.isArray(value)) return value.map(escapeBraces);
+  if (!isPlainObject(value)) return value;
+  const entries = Object.entries(value).map(([key, field]) => [key, escapeBraces(field)]);
+  return Object.fromEntries(entries);
+}
+
+function isPlainObject(value: unknown): value is object {
+  return value?.constructor === Object;
+}
+
+/**
+ * Whether the output directory is the `templates` directory of a chart. That is the only way for
+ * an app to tell that it runs under `cdk8s synth --format helm`.
+ */
 function isHelmTemplates(outdir: string): boolean {
-  const chart = /^(.*[\\/]|)templates[\\/]?$/.exec(outdir)?.[1];
-  // Not imported, so that the library can be bundled for a browser.
+  const chartDirectory = TEMPLATES_DIRECTORY.exec(outdir)?.[1];
+  if (chartDirectory === undefined) return false;
+  // `node:fs` is not imported, so that the library can be bundled for a browser.
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
-  return chart !== undefined && fs?.existsSync(`${chart}Chart.yaml`) === true;
+  if (fs === undefined) return false;
+  return fs.existsSync(`${chartDirectory}Chart.yaml`);
 }

@@ -1,24 +1,43 @@
-// The OCI distribution grammar (reference/reference.go): a host has a dot or a port, or is
-// localhost. Anything else is a path.
+// The grammar of image references, from the OCI distribution project (reference/reference.go).
+
 const LABEL = '[a-zA-Z0-9-]+';
+/** `localhost`, `docker.io` or `registry:5000`. Any other name without a dot is part of the path. */
 const HOST = `(?:localhost|${LABEL}(?:\\.${LABEL})+|${LABEL}(?:\\.${LABEL})*:[0-9]+)`;
+/** `redis` or `redis_exporter` */
 const WORD = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
+/** `library/redis` */
 const PATH = `${WORD}(?:/${WORD})*`;
+/** `8.2-alpine` */
 const TAG = '[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127}';
 export const IMAGE_DIGEST = 'sha256:[0-9a-f]{64}';
 
+/** `docker.io/library/redis:8.2`, with an optional digest. Captures the host and the path. */
 export const IMAGE_REFERENCE = `^(?:(${HOST})/)?(${PATH})(?::${TAG})?(?:@${IMAGE_DIGEST})?$`;
+/** `registry.example.com/mirror` */
 export const IMAGE_REGISTRY = `^${HOST}(?:/${PATH})?$`;
+
+/**
+ * Splits `valkey/valkey:9.1` into `valkey/valkey` and `:9.1`. It accepts any text as the tag and the
+ * digest, because they may be AWS CDK tokens.
+ */
+const NAME_AND_VERSION = /^(.*?)((?::[^/]*)?(?:@.*)?)$/;
 
 /** The registry of an image without a host. */
 const DOCKER_HUB = 'docker.io';
 
 /** Rewrites a Docker Hub image to use the mirror, if there is one. Other images are unchanged. */
 export function mirrored(registry: string | undefined, image: string): string {
-  // Only the part before a token is known. The token may be the tag or the digest.
-  const [, name, version] = /^(.*?)((?::[^/]*)?(?:@.*)?)$/.exec(image) ?? [];
-  const [, host = DOCKER_HUB, path] = name?.match(IMAGE_REFERENCE) ?? [];
-  if (registry === undefined || path === undefined || host !== DOCKER_HUB) return image;
-  // Unqualified Docker Hub images live under `library`.
-  return `${registry}/${path.includes('/') ? path : `library/${path}`}${version}`;
+  if (registry === undefined) return image;
+  const nameAndVersion = NAME_AND_VERSION.exec(image);
+  if (nameAndVersion === null) return image;
+  const [, name, version] = nameAndVersion;
+
+  const hostAndPath = name.match(IMAGE_REFERENCE);
+  if (hostAndPath === null) return image;
+  const [, host = DOCKER_HUB, path] = hostAndPath;
+  if (host !== DOCKER_HUB) return image;
+
+  // On Docker Hub, `redis` is short for `library/redis`.
+  const fullPath = path.includes('/') ? path : `library/${path}`;
+  return `${registry}/${fullPath}${version}`;
 }

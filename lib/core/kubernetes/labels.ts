@@ -16,11 +16,13 @@ export const RELEASE_LABEL = 'cdk8s-redis-ha/release';
 /** The label with the release's topology. */
 export const TOPOLOGY_LABEL = 'cdk8s-redis-ha/topology';
 
-/** The pattern of a label's value, and of its key without the prefix. */
+/** The pattern of a label's value, and of its key without the prefix: `my-app_1.0`. */
 export const LABEL_WORD = '[a-zA-Z0-9]([\\w.-]{0,61}[a-zA-Z0-9])?';
 
 /** Labels or annotations as in `metadata`. */
 export type StringMap = { [key: string]: string };
 
 /** Whether a string is a valid label value. */
-export const isLabelValue = (value: string) => new RegExp(`^(${LABEL_WORD})?$`).test(value);
+export function isLabelValue(value: string): boolean {
+  return new RegExp(`^(${LABEL_WORD})?$`).test(value);
+}

@@ -1,19 +1,28 @@
 import { firstRepeated, hasToken, refuse } from '../refusal';
 
+/** A lowercase DNS name: `redis` or `redis.shop.svc`. */
 export const DNS_NAME = '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*';
 
+const MAX_DNS_NAME_LENGTH = 253;
+const MAX_SERVICE_NAME_LENGTH = 63;
+
+/** The start of a word within a camel case name: `nC` in `SessionCache`. */
+const WORD_BOUNDARY = /([a-z0-9])([A-Z])/g;
+
 /**
- * `SessionCache` and `sessionCache` become `session-cache`: names in Kubernetes are in lower case.
+ * Turns a construct ID into a Kubernetes name: `SessionCache` and `sessionCache` become
+ * `session-cache`. An ID with anything but letters and digits is returned as it is.
  */
 export function nameFromId(id: string): string {
-  return /^[A-Za-z0-9]+$/.test(id)
-    ? id.replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase()
-    : id;
+  const isAlphanumeric = /^[A-Za-z0-9]+$/.test(id);
+  if (!isAlphanumeric) return id;
+  return id.replaceAll(WORD_BOUNDARY, '$1-$2').toLowerCase();
 }
 
 /** Whether a name is a lowercase DNS subdomain (RFC 1123) of at most 253 characters. */
 export function isDnsName(name: string): boolean {
-  return (new RegExp(`^${DNS_NAME}$`).test(name) && name.length <= 253) || hasToken(name);
+  if (hasToken(name)) return true;
+  return new RegExp(`^${DNS_NAME}$`).test(name) && name.length <= MAX_DNS_NAME_LENGTH;
 }
 
 /**
@@ -23,12 +32,12 @@ export function isDnsName(name: string): boolean {
  */
 export function serviceName(release: string, suffix: string): string {
   const name = release + suffix;
-  if (name.length <= 63) return name;
+  if (name.length <= MAX_SERVICE_NAME_LENGTH) return name;
   return refuse({
     prop: 'name',
     reason: `the Service name ${name} has ${name.length} characters, too many for Kubernetes`,
     got: release,
-    allowed: `at most ${63 - suffix.length} characters with this Service`,
+    allowed: `at most ${MAX_SERVICE_NAME_LENGTH - suffix.length} characters with this Service`,
     fix: 'set a shorter name',
   });
 }

@@ -1,5 +1,6 @@
-// Annotations that keep GitOps tools from deleting what a release still needs. Argo CD's
-// `PruneLast` is no alternative: its sync waits for healthy pods, so a revert is never applied.
+// Annotations that keep Argo CD and Flux from deleting (pruning) objects that a release still needs.
+// Argo CD's `PruneLast` is not used: it makes a sync wait for healthy pods, so after a bad change
+// the sync that would revert it never starts.
 
 import type { StringMap } from './labels';
 
@@ -7,8 +8,9 @@ const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const COMPARE_OPTIONS = 'argocd.argoproj.io/compare-options';
 
 /**
- * For a claim template, which is immutable. With label tracking, Argo CD takes the PVCs for its own
- * once their StatefulSet is gone. Flux deletes only what it has applied.
+ * Keeps Argo CD from deleting the members' PVCs. When it tracks objects by label, it treats the PVCs
+ * as its own once their StatefulSet is gone. Flux needs no annotation, because it deletes only what
+ * it has applied. These are part of the claim template, which is immutable, so never change them.
  */
 export const CLAIM_ANNOTATIONS: StringMap = {
   [SYNC_OPTIONS]: 'Prune=false,Delete=false',
@@ -23,15 +25,17 @@ export function preventPruning(annotations: StringMap = {}): StringMap {
   };
 }
 
-/** Keeps an Argo CD Application Synced although such an object remains. */
+/** Makes Argo CD report Synced even though an object that has left the manifests still exists. */
 export function ignoreLeftover(annotations: StringMap): StringMap {
   return addOption(annotations, COMPARE_OPTIONS, 'IgnoreExtraneous');
 }
 
-/** Adds to a comma-separated list, unless the user has set that option. */
+/** Adds an option to an annotation with a comma-separated list, unless the user has set it. */
 function addOption(annotations: StringMap, key: string, option: string): StringMap {
-  const given = annotations[key] ?? '';
-  const [name] = option.split('=');
-  if (new RegExp(`\\b${name}\\b`).test(given)) return annotations;
-  return { ...annotations, [key]: given ? `${given},${option}` : option };
+  const options = annotations[key];
+  if (!options) return { ...annotations, [key]: option };
+  const [optionName] = option.split('=');
+  const isAlreadySet = new RegExp(`\\b${optionName}\\b`).test(options);
+  if (isAlreadySet) return annotations;
+  return { ...annotations, [key]: `${options},${option}` };
 }

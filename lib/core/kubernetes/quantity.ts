@@ -6,7 +6,7 @@ export const MEBIBYTE = 1024 * 1024;
 /** The factor of each suffix. */
 export type Units = { readonly [suffix: string]: number };
 
-// Kubernetes quantity suffixes: apimachinery/pkg/api/resource/suffix.go
+/** The bytes in each suffix of a Kubernetes quantity (apimachinery/pkg/api/resource/suffix.go). */
 export const SIZE_UNITS = {
   '': 1,
   k: 1e3,
@@ -20,11 +20,14 @@ export const SIZE_UNITS = {
   Ti: 2 ** 40,
   Pi: 2 ** 50,
 };
+
+/** The millicores in each suffix. */
 export const CPU_UNITS = { '': 1000, m: 1 };
 
-/** Multiplies a number by the factor of its suffix. */
+/** Converts a number with a suffix to the base unit: `2Ki` is 2048 with `SIZE_UNITS`. */
 export function measure(text: string, units: Units): number {
-  return Number.parseFloat(text) * units[text.replace(/^[\d.]+/, '')];
+  const suffix = text.replace(/^[\d.]+/, '');
+  return Number.parseFloat(text) * units[suffix];
 }
 
 /** The whole bytes of a valid size: `512Mi`, `1.5Gi`, `8G`, `1048576`. */
@@ -41,7 +44,8 @@ export function parseMillicores(text: string): number {
 export function sizeText(given: Size | string): string {
   if (typeof given === 'string') return given;
   const kibibytes = given.toKibibytes();
-  return kibibytes % 1024 === 0 ? formatBytes(kibibytes * 1024) : `${kibibytes}Ki`;
+  const isWholeMebibytes = kibibytes % 1024 === 0;
+  return isWholeMebibytes ? formatBytes(kibibytes * 1024) : `${kibibytes}Ki`;
 }
 
 /** Formats bytes without rounding: `512Mi`, or `8 bytes`. */
@@ -52,5 +56,6 @@ export function exactBytes(bytes: number): string {
 /** Formats bytes as in `512Mi`, rounding up so that a suggested minimum is large enough. */
 export function formatBytes(bytes: number): string {
   const mebibytes = Math.ceil(bytes / MEBIBYTE);
-  return mebibytes % 1024 === 0 && mebibytes > 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;
+  const isWholeGibibytes = mebibytes > 0 && mebibytes % 1024 === 0;
+  return isWholeGibibytes ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;
 }

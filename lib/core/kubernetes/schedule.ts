@@ -1,38 +1,71 @@
 // The grammar of a CronJob's schedule, as patterns, so that Helm and editors can check it too.
 
-const spell = (name: string) => `${name}|${name.toLowerCase()}|${name.toUpperCase()}`;
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ').map(spell);
-const WEEKDAYS = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ').map(spell);
-
-const FIELDS = [
-  '[0-5]?\\d',
-  '[01]?\\d|2[0-3]',
-  '0?[1-9]|[12]\\d|3[01]',
-  `0?[1-9]|1[0-2]|${MONTHS.join('|')}`,
-  `[0-6]|${WEEKDAYS.join('|')}`,
-].map((value) => {
-  const entry = `([*?]|(${value})(-(${value}))?)(/[1-9]\\d?)?`;
-  return `${entry}(,${entry})*`;
-});
-
-const MACRO = '@(hourly|daily|midnight|weekly|monthly|yearly|annually|every (\\d+[smh])+)';
-
-export const SCHEDULE = `^(${MACRO}|${FIELDS.join(' +')})$`;
-
-/** Matches the ranges that start at a number, or its name, and end below it. */
-function matchReversed(start: number): string {
-  const [tens, ones] = [Math.floor(start / 10), start % 10];
-  const names = [MONTHS[start - 1], WEEKDAYS[start]].filter(Boolean);
-  const ends = [
-    ...(tens > 0 ? [`[0-${tens - 1}]?\\d`] : []),
-    ...(ones > 0 ? [`${tens}?[0-${ones - 1}]`] : []),
-    ...(start <= MONTHS.length ? MONTHS.slice(0, start - 1) : []),
-    ...(start < WEEKDAYS.length ? WEEKDAYS.slice(0, start) : []),
-  ];
-  return `(${[`0?${start}`, ...names].join('|')})-(${ends.join('|')})`;
+/** Matches the usual spellings of a name: `Jan`, `jan` or `JAN`. */
+function anySpelling(name: string): string {
+  return `${name}|${name.toLowerCase()}|${name.toUpperCase()}`;
 }
 
-const REVERSED = Array.from({ length: 59 }, (_, index) => matchReversed(index + 1));
+/** A schedule numbers the months from 1. */
+const MONTH_NAMES = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ').map(anySpelling);
+/** A schedule numbers the weekdays from 0. */
+const WEEKDAY_NAMES = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ').map(anySpelling);
 
-/** A range such as `22-2`. */
-export const REVERSED_RANGE = `\\b(${REVERSED.join('|')})\\b`;
+/** 0 to 59 */
+const MINUTE = '[0-5]?\\d';
+/** 0 to 23 */
+const HOUR = '[01]?\\d|2[0-3]';
+/** 1 to 31 */
+const DAY = '0?[1-9]|[12]\\d|3[01]';
+/** 1 to 12, or a name */
+const MONTH = `0?[1-9]|1[0-2]|${MONTH_NAMES.join('|')}`;
+/** 0 to 6, or a name */
+const WEEKDAY = `[0-6]|${WEEKDAY_NAMES.join('|')}`;
+
+/** Matches a field: a list of wildcards, values and ranges with optional steps, like `0,8-18/2`. */
+function fieldPattern(value: string): string {
+  const valueOrRange = `(${value})(-(${value}))?`;
+  const optionalStep = '(/[1-9]\\d?)?';
+  const entry = `([*?]|${valueOrRange})${optionalStep}`;
+  return `${entry}(,${entry})*`;
+}
+
+/** `30 2 * * Mon-Fri` */
+const FIVE_FIELDS = [MINUTE, HOUR, DAY, MONTH, WEEKDAY].map(fieldPattern).join(' +');
+/** `@daily` or `@every 1h30m` */
+const MACRO = '@(hourly|daily|midnight|weekly|monthly|yearly|annually|every (\\d+[smh])+)';
+
+export const SCHEDULE = `^(${MACRO}|${FIVE_FIELDS})$`;
+
+/** The ways to write a number: 1 is also `01`, `Jan` and `Mon`. */
+function patternsEqualTo(value: number): string[] {
+  const patterns = [`0?${value}`];
+  if (value <= MONTH_NAMES.length) patterns.push(MONTH_NAMES[value - 1]);
+  if (value < WEEKDAY_NAMES.length) patterns.push(WEEKDAY_NAMES[value]);
+  return patterns;
+}
+
+/** The ways to write all smaller numbers. For 23, one pattern for 0 to 19 and one for 20 to 22. */
+function patternsBelow(value: number): string[] {
+  const tens = Math.floor(value / 10);
+  const ones = value % 10;
+  const patterns: string[] = [];
+  if (tens > 0) patterns.push(`[0-${tens - 1}]?\\d`);
+  if (ones > 0) patterns.push(`${tens}?[0-${ones - 1}]`);
+  if (value <= MONTH_NAMES.length) patterns.push(...MONTH_NAMES.slice(0, value - 1));
+  if (value < WEEKDAY_NAMES.length) patterns.push(...WEEKDAY_NAMES.slice(0, value));
+  return patterns;
+}
+
+/** A pattern cannot compare two numbers, so this lists every start with the ends below it. */
+function reversedRanges(): string {
+  const ranges: string[] = [];
+  for (let start = 1; start <= 59; start++) {
+    const starts = patternsEqualTo(start).join('|');
+    const ends = patternsBelow(start).join('|');
+    ranges.push(`(${starts})-(${ends})`);
+  }
+  return ranges.join('|');
+}
+
+/** A range that ends before it starts, which Kubernetes rejects: `22-2` or `Fri-Mon`. */
+export const REVERSED_RANGE = `\\b(${reversedRanges()})\\b`;

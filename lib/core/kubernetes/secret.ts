@@ -31,6 +31,9 @@ export function secretName(secret: INamedSecret | string): string {
 }
 
 /** Resolves a Secret key reference to its name and key. */
-export function resolveSecretKey({ secret, key }: SecretKeyReference) {
+export function resolveSecretKey({ secret, key }: SecretKeyReference): {
+  name: string;
+  key: string;
+} {
   return { name: secretName(secret), key };
 }
