@@ -33,7 +33,9 @@ export const apply: Command = {
     'first backup.\n\nIf it ' +
     'is interrupted, run it again to continue. To undo it, run rollback. It does not change a ' +
     'release that Argo CD, Flux or Helm manages.',
-  arguments: { '[file]': 'a release file, or manifests from synth or cdk8s' },
+  arguments: {
+    '[file]': 'a release file, manifests from synth or cdk8s, or a directory of either',
+  },
   takesFiles: true,
   usage: '[options] <file>',
   options: {
@@ -44,11 +46,13 @@ export const apply: Command = {
   examples: {
     'Install a release, or change it after editing the file': 'apply release.yaml -n shop',
     'Show the changes and their steps': 'apply release.yaml -n shop --dry-run',
-    'Apply the output of a cdk8s app in a pipeline': 'apply dist/redis.k8s.yaml --yes',
+    'Apply the output of a cdk8s app in a pipeline': 'apply dist --yes',
   },
   run: async (files, options, session) => {
     if (files.length !== 1 || files[0] === '-')
-      throw new CommandError('apply needs one file; init writes a release file to start with');
+      throw new CommandError(
+        'apply needs one file or directory; init writes a release file to start with',
+      );
     return applyAll(await readTargets(files[0], session), options, session);
   },
 };

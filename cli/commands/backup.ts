@@ -3,7 +3,7 @@ import {
   type CommandGroup,
   formatJson,
   JSON_OPTION,
-  PROGRAM,
+  ownLine,
   RELEASE_ARGUMENT,
 } from '../command';
 import {
@@ -62,11 +62,13 @@ pod reads the backup bucket or PVC, so you need no direct access to that storage
   options: { '--all': 'include the files of other releases and clusters', ...JSON_OPTION },
   examples: { 'Find the backup to restore': 'backup list -n shop' },
   run: async ([name], { all, output }, { kubectl, terminal }) => {
-    const backups = await listBackups(await findRelease(kubectl, name), terminal);
+    const release = await findRelease(kubectl, name);
+    const backups = await listBackups(release, terminal);
     const shown = backups.filter(({ own }) => own || all);
     if (output) return { output: formatJson(shown) };
     const hidden = backups.length - shown.length;
-    if (shown.length === 0) terminal.info(`No backups yet: run ${PROGRAM} backup create.`);
+    const create = ownLine(release.namespace, 'backup', 'create', release.name);
+    if (shown.length === 0) terminal.info(`No backups yet: run \`${create}\`.`);
     if (hidden > 0) terminal.info(`--all shows ${counted(hidden, 'other file')} in the store.`);
     const rows = shown.map(({ id, keys, bytes, suspect }) => [
       id,

@@ -1,6 +1,13 @@
 import type { Command } from '../command';
 import { CommandError } from '../errors';
-import { diffCluster, diffFiles, formatDiff, onlyRolls, readManifests } from '../operations/diff';
+import {
+  describeInput,
+  diffCluster,
+  diffFiles,
+  formatDiff,
+  onlyRolls,
+  readManifests,
+} from '../operations/diff';
 
 /** Shows what an apply would do. */
 export const diff: Command = {
@@ -14,14 +21,15 @@ export const diff: Command = {
   usage: '[options] [old] <new>',
   arguments: {
     '[files...]':
-      'release files or manifests: two to compare (old, then new), or one to compare with the ' +
-      'cluster',
+      'release files, manifests, or directories of either: two to compare (old, then new), or ' +
+      'one to compare with the cluster',
   },
   options: {
     '--allow-new': 'confirm a first install, which diff cannot tell apart from a renamed release',
   },
   examples: {
     'Compare with the cluster': 'diff release.yaml -n shop',
+    'Compare the output of a cdk8s app with the cluster': 'diff dist',
     'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
   },
   run: async (files, { allowNew }, { kubectl, terminal }) => {
@@ -29,14 +37,14 @@ export const diff: Command = {
     const inputs = files.map((file) => ({ file, ...readManifests(file, kubectl.flags.namespace) }));
     terminal.warn(...inputs.flatMap(({ warnings }) => warnings));
     const [first, second] = inputs.map(({ manifests }) => manifests);
-    const [{ file, sources }] = inputs.slice(-1);
+    const newest = inputs[inputs.length - 1];
     try {
       const { changes, risks } = second
         ? diffFiles(first, second)
         : await diffCluster(kubectl, first, allowNew === true);
       const isSafe = onlyRolls(changes) && changes.taken.length + risks.length === 0;
       return {
-        output: formatDiff(changes, { file, isReleaseFile: sources.length > 0 }, risks),
+        output: formatDiff(changes, describeInput(newest.file, newest), risks),
         code: isSafe ? 0 : 2,
       };
     } catch (error) {

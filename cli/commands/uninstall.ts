@@ -1,5 +1,6 @@
 import { type Command, formatJson, JSON_OPTION, RELEASE_ARGUMENT } from '../command';
 import { uninstallRelease } from '../operations/uninstall';
+import { hasHistory } from '../release';
 import { counted, wrapped } from '../terminal';
 
 /** Removes a release. */
@@ -23,12 +24,13 @@ created, or Secrets that another workload in the namespace uses.`,
     const result = await uninstallRelease(given, deleteData === true, session);
     const { name, deleted, kept, outcome } = result;
     if (output) return { output: formatJson({ deleted, kept, dryRun: session.dryRun }) };
+    const seeHistory = (await hasHistory(session.kubectl, name)) ? '; see history' : '';
     const lines = {
       absent: [`${name} is already uninstalled.`],
       planned: [],
       uninstalled: [
         `${name} is uninstalled: ${counted(deleted.length, 'object')} deleted.`,
-        ...(deleteData ? [] : ['To bring it back with its data, apply its file; see history.']),
+        ...(deleteData ? [] : [`To bring it back with its data, apply its file${seeHistory}.`]),
       ],
     }[outcome];
     const list = kept.map(({ object, reason }) => `  ${object}: ${reason}`);

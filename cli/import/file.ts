@@ -15,7 +15,7 @@ const ORDER = [
   ...Object.keys(STRUCTS.RedisClusterProps),
 ];
 
-/** Why a user might remove a line that keeps a chart's default, by the start of the prop's path. */
+/** Why a user might remove a line that keeps a chart's default, by the path of a prop or its parent. */
 const ADVICE = Object.entries({
   members: 'A single server has no failover. For that, set members: 3 and proxy: {}.',
   'auth.none': 'Without this setting, clients need a password.',
@@ -48,7 +48,8 @@ export function formatReleaseFile(
     if (!isChartDefault || prop === undefined) continue;
     const parent = document.getIn(prop.slice(0, -1), true);
     const pair = yaml.isMap(parent) && parent.items.find(({ key }) => `${key}` === prop.at(-1));
-    const [, advice = ''] = ADVICE.find(([start]) => prop.join('.').startsWith(start)) ?? [];
+    const [, advice = ''] =
+      ADVICE.find(([path]) => `${prop.join('.')}.`.startsWith(`${path}.`)) ?? [];
     const lines = wrap(`As in the chart. ${advice}`, 80 - 2 * prop.length);
     if (pair && yaml.isScalar(pair.key)) pair.key.commentBefore = ` ${lines.join('\n ')}`;
   }

@@ -1,4 +1,4 @@
-import { ownLine } from '../command';
+import { guide, ownLine } from '../command';
 import {
   findCondition,
   isLost,
@@ -24,6 +24,7 @@ import {
 import { findManager, type InstalledRelease } from './discovery';
 import { jobResult, jobStatus, newestFirst } from './jobs';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
+import { canRollBack } from './revisions';
 import type { MemberStatus, Observed } from './status';
 
 const LOADING_FIELDS = ['loading', 'master_sync_in_progress', 'aof_rewrite_in_progress'];
@@ -107,10 +108,13 @@ export async function observe(
   const lastBackup = jobResult(newestFirst('backup', pods));
   const result = lastBackup ? JSON.parse(lastBackup) : undefined;
   const [claimTemplate] = groups[0].statefulSet.spec.volumeClaimTemplates ?? [];
+  const update = updateStatus(byGroup.flat(), members);
   const observed: Observed = {
     name: release.name,
     namespace: release.namespace,
     managedBy: findManager(groups[0].statefulSet),
+    canRollBack: update?.stuckAt ? await canRollBack(kubectl, release.name) : undefined,
+    hasSource: release.descriptor.source ? true : undefined,
     engine: engines.join(' and ') || undefined,
     members,
     certificateEnds: probes.flatMap((probe) => probe?.certificateEnds ?? []).sort()[0],
@@ -124,7 +128,7 @@ export async function observe(
     },
     restore: newestJob('restore', jobs, pods),
     waitsForBackup: probes.some((probe) => probe?.section('restore') === 'waits'),
-    update: updateStatus(byGroup.flat(), members),
+    update,
     missingSecrets,
     volumeSize: claimTemplate?.spec?.resources?.requests?.storage,
     smallClaims: groups.flatMap((group) => findSmallClaims(group, claims)),
@@ -136,7 +140,7 @@ export async function observe(
 
 /** An old password stays valid for as long as nobody finishes its rotation. */
 function rotationWarnings(
-  { name, namespace }: InstalledRelease,
+  { name, namespace, descriptor }: InstalledRelease,
   probes: (MemberProbe | undefined)[],
 ) {
   const users = probes.flatMap((probe) => probe?.section('rotating').match(/\S+/g) ?? []);
@@ -144,7 +148,12 @@ function rotationWarnings(
     .filter((user) => user !== 'members') // another name for `default`
     .map((user) => {
       const command = ownLine(namespace, 'rotate-password', user, '--release', name, '--finish');
-      return `the user ${user} has two passwords; to revoke the old one, run \`${command}\``;
+      const atSource = guide('rotate-passwords/rotate-a-synced-secret');
+      // `rotate-password` refuses to change passwords that come from elsewhere.
+      const advice = descriptor.source
+        ? `see ${atSource}`
+        : `run \`${command}\`, or if another tool writes the Secret, see ${atSource}`;
+      return `the user ${user} has two passwords; to revoke the old one, ${advice}`;
     });
 }
 

@@ -61,9 +61,16 @@ export function findProblems(status: Observed, topology: TopologyChecks): Proble
 }
 
 /** The command that undoes the last change. `rollback` knows only the changes of `apply`. */
-export function adviseRollback({ name, namespace, managedBy }: Observed): string {
-  if (managedBy === undefined) return ownLine(namespace, 'rollback', name);
-  return managedBy === 'Helm' ? `helm rollback RELEASE -n ${namespace}` : 'git revert COMMIT';
+export function adviseRollback({ name, namespace, managedBy, canRollBack }: Observed): string {
+  if (managedBy === 'Helm') return `helm rollback RELEASE -n ${namespace}`;
+  if (managedBy !== undefined) return 'git revert COMMIT';
+  if (canRollBack) return ownLine(namespace, 'rollback', name);
+  return kubectlLine(namespace, 'apply', '-f', 'PREVIOUS_MANIFESTS');
+}
+
+/** `restore` refuses a release whose source would overwrite the restored data. */
+function adviseRestore({ name, namespace, hasSource }: Observed, backup: string) {
+  return hasSource ? undefined : ownLine(namespace, 'restore', backup, name);
 }
 
 /** `apply` refuses a release that another tool manages. */
@@ -227,7 +234,8 @@ export function countKeys(members: readonly MemberStatus[]): number | undefined 
   return counts.includes(-1) ? undefined : counts.reduce((sum, each) => sum + each, 0);
 }
 
-function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Observed): Check[] {
+function checkUpkeep(status: Observed): Check[] {
+  const { name, namespace, members, certificateEnds, backups } = status;
   const backup = backups?.job;
   const good = parseBackupName(backups?.result?.lastGood ?? '');
   const keys = countKeys(members) ?? Number(backups?.result?.keys);
@@ -243,14 +251,14 @@ function checkUpkeep({ name, namespace, members, certificateEnds, backups }: Obs
       isEmpty && !good && !!backups?.last && !backups.isBeforeRestore && backups.result?.keys !== 0,
       'the release has no keys, but it has a backup',
       'back-up/restore',
-      { next: ownLine(namespace, 'restore', 'latest', name) },
+      { next: adviseRestore(status, 'latest') },
     ],
     [
       good !== undefined && !backups?.isBeforeRestore && 2 * keys < good.keys,
       `most keys are gone: the release has ${counted(keys, 'key')}, and the backup ${good?.id} ` +
         `has ${good?.keys}. If you deleted them on purpose, run backup create --accept-fewer-keys`,
       'back-up/suspect-backups',
-      { next: ownLine(namespace, 'restore', String(good?.id), name) },
+      { next: adviseRestore(status, String(good?.id)) },
     ],
     [
       backup?.state === 'failed',

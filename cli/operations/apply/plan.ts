@@ -125,7 +125,7 @@ export async function planApply(
 
   const reuse = plan
     ? []
-    : [...reuseTasks(context, objects), ...(await foreignClaimTasks(context))];
+    : [...(await reuseTasks(context, objects)), ...(await foreignClaimTasks(context))];
   const kept = plan ? splitByGroup(plan.change) : [];
   const groups = installed.map((each) => observeGroup(context, each, kept, after));
   const [secrets, references, volumes, minReplicas] = await Promise.all([

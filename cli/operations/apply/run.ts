@@ -1,6 +1,6 @@
 import { kubectlLine, ownLine } from '../../command';
 import { CommandError } from '../../errors';
-import type { Problem } from '../../release';
+import { canRollBack, type Problem } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
 import { formatCost, formatSummary, numberedStep } from '../diff';
@@ -125,7 +125,7 @@ async function confirmPlan(
 }
 
 async function runTasks(
-  { release: { name, namespace } }: Context,
+  context: Context,
   tasks: readonly Task[],
   isChange: boolean,
   { terminal }: Session,
@@ -135,10 +135,23 @@ async function runTasks(
       await (run ? terminal.step(title, run) : terminal.info(`Up to you: ${text}`));
   } catch (error) {
     if (!(error instanceof StuckError)) throw error;
-    const wayBack = ownLine(namespace, isChange ? 'rollback' : 'uninstall', name);
+    const wayBack = isChange ? await adviseRevert(context) : adviseUninstall(context);
     throw new CommandError(
       `${error.message}\nTo continue, fix the cause and run this command again.\n` +
-        `To go back: \`${wayBack}\``,
+        `To go back: ${wayBack}`,
     );
   }
+}
+
+async function adviseRevert({ kubectl, release: { name, namespace } }: Context): Promise<string> {
+  if (await canRollBack(kubectl, name)) return `\`${ownLine(namespace, 'rollback', name)}\``;
+  return `apply the previous file; the history of ${name} has no earlier revision that worked`;
+}
+
+/** Without --delete-data, `uninstall` refuses a release whose data it cannot keep. */
+function adviseUninstall({ release }: Context): string {
+  const retention = release.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
+  const keepsData = release.isDurable && retention?.whenDeleted !== 'Delete';
+  const flags = keepsData ? [] : ['--delete-data'];
+  return `\`${ownLine(release.namespace, 'uninstall', release.name, ...flags)}\``;
 }

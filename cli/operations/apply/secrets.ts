@@ -128,8 +128,8 @@ function checkDistinct(
       if (other && other.user !== user)
         throw new CommandError(
           `${formatKey(key)} has the same password as ${formatKey(other.key)}, so the users ` +
-            `${user} and ${other.user} can log in as each other; change one with ` +
-            'rotate-password, or use --force',
+            `${user} and ${other.user} can log in as each other; change one in its Secret ` +
+            '(with rotate-password, if running pods use it), or use --force',
         );
       if (password.trim() !== '') seen.set(password, { user, key });
     }

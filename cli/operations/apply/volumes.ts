@@ -9,7 +9,7 @@ import {
   objectNames,
   unless,
 } from '../../kube';
-import { claimName, compareWithKeptData, requestedSize } from '../../release';
+import { claimName, compareWithKeptData, hasHistory, requestedSize } from '../../release';
 import type { Progress } from '../../terminal';
 import { EXEC } from '../../topology';
 import { resizePatch } from '../diff';
@@ -123,7 +123,11 @@ async function replaceVolumes(context: Context, claims: readonly Claim[], progre
  * @throws CommandError if the install would overwrite their data, start from only some copies,
  * or might not load them
  */
-export function reuseTasks({ release, force }: Context, objects: readonly KubeObject[]): Task[] {
+export async function reuseTasks(
+  context: Context,
+  objects: readonly KubeObject[],
+): Promise<Task[]> {
+  const { kubectl, release, force } = context;
   const { groups } = release;
   const { source } = release.descriptor;
   const kept = release.filterAllClaims(objects);
@@ -140,13 +144,17 @@ export function reuseTasks({ release, force }: Context, objects: readonly KubeOb
   if (danger) throw new CommandError(`an earlier install left ${names}, and ${danger}`, 2);
   const mismatches = kept.map((claim) => compareWithKeptData(release, claim));
   const settings = [...new Set(mismatches.flatMap((each) => each ?? []))].join('; ');
-  if (settings && !force)
+  if (settings && !force) {
+    const history = ownLine(release.namespace, 'history', release.name);
+    const hint = (await hasHistory(kubectl, release.name))
+      ? `. \`${history}\` has the earlier files`
+      : '';
     throw new CommandError(
       `the data on ${names} was written with other settings (${settings}). Install with those, ` +
-        `and change them afterward. \`${ownLine(release.namespace, 'history', release.name)}\` ` +
-        'has the earlier files',
+        `and change them afterward${hint}`,
       2,
     );
+  }
   if (!mismatches.includes(undefined)) return [];
   return [
     prerequisite(

@@ -112,11 +112,10 @@ async function chooseMember(release: InstalledRelease, { group, wantsReplica }: 
     if (first instanceof KubectlError && first.failure === 'forbidden') throw first;
     if (first && errors.every(Boolean))
       throw new CommandError(`no member is responding (${first.message}); run status to see why`);
-    throw new CommandError(
-      wantsReplica
-        ? `no replica of ${name} is ready; run status to see why`
-        : `${name} has no ready master; run status to see why, or use --replica`,
-    );
+    if (wantsReplica)
+      throw new CommandError(`no replica of ${name} is ready; run status to see why`);
+    const alternative = pods.length > 1 ? ', or use --replica' : '';
+    throw new CommandError(`${name} has no ready master; run status to see why${alternative}`);
   } finally {
     abort.abort();
   }

@@ -1,48 +1,171 @@
+// The input of `diff` and `apply`: manifests or release files, in one file or in a directory.
+
+import { readdirSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { App } from 'cdk8s';
 import { CommandError } from '../../errors';
 import { readInput } from '../../files';
-import { isOfRelease, type KubeObject } from '../../kube';
+import { isOfRelease, type KubeObject, objectTitle } from '../../kube';
 import { parseDocuments, readReleases, YamlFileError } from '../../release-file';
 
 const WORDS = { kind: 'a manifest file', empty: 'the file has no manifests', limit: 50_000_000 };
 
-/**
- * Reads manifests, or a release file, which it renders.
- *
- * @returns also the YAML of each release of a release file, in the order of the manifests
- */
-export function readManifests(file: string, namespace: string | undefined) {
-  const text = readInput(file);
-  if (/^apiVersion:|^\s*\{?\s*"apiVersion":/m.test(text))
-    return { ...parseManifests(file, text, namespace), sources: [], warnings: [] };
-  const app = new App();
-  const warnings = readReleases(text, file, app).flatMap((release) => release.warnings);
-  const documents = parseDocuments(text);
-  const sources =
-    documents.length === 1 ? [text] : documents.map(({ range }) => text.slice(...(range ?? [])));
-  return { ...parseManifests(file, app.synthYaml(), namespace), sources, warnings };
+/** A line that only manifests have: `apiVersion: v1` in YAML, or `{ "apiVersion": "v1"` in JSON. */
+const API_VERSION_LINE = /^apiVersion:|^\s*\{?\s*"apiVersion":/m;
+
+/** The files that `kubectl apply` reads from a directory. */
+const MANIFEST_EXTENSION = /\.(yaml|yml|json)$/;
+
+/** What cdk8s writes beside the manifests with `recordConstructMetadata`. */
+const CONSTRUCT_METADATA = 'construct-metadata.json';
+
+interface InputFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** What a file or a directory declares. */
+export interface Manifests {
+  /** The objects that belong to a release. They lack the fields that the API server fills in. */
+  readonly manifests: KubeObject[];
+  /** All other objects. */
+  readonly others: KubeObject[];
+  /** For release files, the YAML of each release, in the order of the manifests. */
+  readonly sources: string[];
+  readonly warnings: string[];
+}
+
+export function isDirectory(path: string): boolean {
+  return path !== '-' && statSync(path).isDirectory();
 }
 
 /**
- * Parses a file into the objects that belong to a release, and all others. The manifests lack the
- * fields that the API server fills in.
+ * Reads manifests, or release files, which it renders.
  *
+ * @param path a file, `-` for standard input, or a directory, which is read recursively
  * @param namespace for the manifests that do not set one
  */
-function parseManifests(file: string, text: string, namespace: string | undefined) {
+export function readManifests(path: string, namespace: string | undefined): Manifests {
+  const files = isDirectory(path) ? readDirectory(path) : [{ path, text: readInput(path) }];
+  if (files.some(hasManifests))
+    return { ...splitObjects(path, parseFiles(files), namespace), sources: [], warnings: [] };
+
+  const app = new App();
+  const releases = files.flatMap((file) => readReleases(file.text, file.path, app));
+  const objects = parseObjects({ path, text: app.synthYaml() });
+  return {
+    ...splitObjects(path, objects, namespace),
+    sources: files.flatMap(splitDocuments),
+    warnings: releases.flatMap((release) => release.warnings),
+  };
+}
+
+const hasManifests = ({ text }: InputFile) => API_VERSION_LINE.test(text);
+
+function splitDocuments({ text }: InputFile): string[] {
+  const documents = parseDocuments(text);
+  if (documents.length === 1) return [text];
+  return documents.map(({ range }) => text.slice(...(range ?? [])));
+}
+
+/** @throws CommandError unless the directory has only manifests, or only release files */
+function readDirectory(directory: string): InputFile[] {
+  // cdk8s writes an empty file for a chart that has only nested charts.
+  const files = listFiles(directory)
+    .map((path) => ({ path, text: readInput(path) }))
+    .filter(({ text }) => text.trim() !== '');
+  if (files.length === 0) throw new CommandError(`${directory} has no YAML or JSON files`);
+  if (files.some(({ path }) => basename(path) === 'Chart.yaml'))
+    throw new CommandError(`${directory} has a Helm chart; render it with helm template first`);
+  const manifestFile = files.find(hasManifests);
+  const otherFile = files.find((file) => !hasManifests(file));
+  if (manifestFile && otherFile)
+    throw new CommandError(
+      `${manifestFile.path} has manifests, but ${otherFile.path} does not; specify one file, or a ` +
+        'directory with only manifests, such as the output of cdk8s synth',
+    );
+  return files;
+}
+
+/** In the order of their names, in which cdk8s puts a chart after those that it depends on. */
+function listFiles(directory: string): string[] {
+  const entries = readdirSync(directory, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .sort((left, right) => compareNames(left.name, right.name));
+  const files: string[] = [];
+  for (const entry of entries) {
+    const path = join(directory, entry.name);
+    if (entry.isDirectory()) files.push(...listFiles(path));
+    else if (MANIFEST_EXTENSION.test(entry.name) && entry.name !== CONSTRUCT_METADATA)
+      files.push(path);
+  }
+  return files;
+}
+
+/** Puts `redis-shard2` before `redis-shard10`. */
+const compareNames = (left: string, right: string) =>
+  left.localeCompare(right, 'en', { numeric: true });
+
+function parseFiles(files: readonly InputFile[]): KubeObject[] {
+  const parsed = files.map((file) => ({ path: file.path, objects: parseObjects(file) }));
+  checkDeclaredOnce(parsed);
+  const objects = parsed.flatMap((file) => file.objects);
+  const isFilePerObject = parsed.every((file) => file.objects.length === 1);
+  return isFilePerObject ? restoreOrder(objects) : objects;
+}
+
+function parseObjects({ path, text }: InputFile): KubeObject[] {
   const objects = parseDocuments(text, WORDS).flatMap(({ content, fault }): KubeObject[] => {
-    if (fault) throw new YamlFileError([{ file, ...fault }]);
+    if (fault) throw new YamlFileError([{ file: path, ...fault }]);
     const { kind, items } = Object(content);
     return kind === 'List' ? items : [content as KubeObject];
   });
-  const manifests = objects.filter(isOfRelease).map((each) => {
-    const { name } = each.metadata;
-    if (typeof each.kind !== 'string' || typeof name !== 'string')
-      throw new CommandError(`${file}: an object has no kind or no name`);
-    if (each.kind === 'StatefulSet' && each.spec?.replicas > 1000)
-      throw new CommandError(`${file}: ${name} has ${each.spec.replicas} replicas`);
-    return { ...each, metadata: Object.assign({ namespace }, each.metadata) } as KubeObject;
+  for (const object of objects.filter(isOfRelease)) {
+    const { name } = object.metadata;
+    if (typeof object.kind !== 'string' || typeof name !== 'string')
+      throw new CommandError(`${path}: an object has no kind or no name`);
+    if (object.kind === 'StatefulSet' && object.spec?.replicas > 1000)
+      throw new CommandError(`${path}: ${name} has ${object.spec.replicas} replicas`);
+  }
+  return objects.filter(Boolean);
+}
+
+/** @throws CommandError if two files declare an object of a release, as when one is outdated */
+function checkDeclaredOnce(files: readonly { path: string; objects: KubeObject[] }[]): void {
+  const declaredIn = new Map<string, string>();
+  for (const { path, objects } of files) {
+    for (const object of objects.filter(isOfRelease)) {
+      const key = `${object.metadata.namespace} ${objectTitle(object)}`;
+      const earlierPath = declaredIn.get(key) ?? path;
+      if (earlierPath !== path)
+        throw new CommandError(
+          `${earlierPath} and ${path} both have the ${objectTitle(object)}; delete the file ` +
+            'that is outdated',
+        );
+      declaredIn.set(key, path);
+    }
+  }
+}
+
+const WORKLOAD_KINDS = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
+
+/**
+ * With a file for each object, the order of synth is lost. The workloads go last again, because a
+ * container gets environment variables only for the Services that exist when it starts.
+ */
+function restoreOrder(objects: readonly KubeObject[]): KubeObject[] {
+  const isWorkload = ({ kind }: KubeObject) => WORKLOAD_KINDS.includes(kind);
+  const nameOf = (object: KubeObject) => String(object.metadata?.name);
+  const byName = [...objects].sort((left, right) => compareNames(nameOf(left), nameOf(right)));
+  return [...byName.filter((object) => !isWorkload(object)), ...byName.filter(isWorkload)];
+}
+
+/** Separates the objects of releases from all others. */
+function splitObjects(path: string, objects: readonly KubeObject[], namespace: string | undefined) {
+  const manifests = objects.filter(isOfRelease).map((object) => {
+    const metadata = Object.assign({ namespace }, object.metadata);
+    return { ...object, metadata } as KubeObject;
   });
-  if (manifests.length === 0) throw new CommandError(`${file} has no manifests of a release`);
-  return { manifests, others: objects.filter((each) => each && !isOfRelease(each)) };
+  if (manifests.length === 0) throw new CommandError(`${path} has no manifests of a release`);
+  return { manifests, others: objects.filter((object) => !isOfRelease(object)) };
 }

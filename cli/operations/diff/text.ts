@@ -1,9 +1,10 @@
 import { kubectlLine, ownLine } from '../../command';
 import { filterKind, type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
-import type { RenderedRelease, SecretKey } from '../../release';
+import { findManager, type RenderedRelease, type SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
 import { type Action, replacesPods } from '../../topology';
 import type { Effect } from './effects';
+import { isDirectory, type Manifests } from './manifest-file';
 import { type Changes, type Plan, restartsAll } from './plan';
 import { stopsAll } from './table';
 
@@ -11,6 +12,19 @@ import { stopsAll } from './table';
 interface Input {
   readonly file: string;
   readonly isReleaseFile: boolean;
+  readonly isDirectory: boolean;
+  /** `kubectl apply` and `apply` refuse `--namespace` if an object is in another namespace. */
+  readonly spansNamespaces: boolean;
+}
+
+export function describeInput(file: string, { manifests, others, sources }: Manifests): Input {
+  const namespaces = [...manifests, ...others].map((object) => object.metadata?.namespace);
+  return {
+    file,
+    isReleaseFile: sources.length > 0,
+    isDirectory: isDirectory(file),
+    spansNamespaces: new Set(namespaces.filter(Boolean)).size > 1,
+  };
 }
 
 /** Wraps text, indenting its later lines by `hanging`. */
@@ -140,9 +154,10 @@ function formatNext(plan: Plan, input: Input, risks: readonly string[]): string 
   const { verdict, steps, change } = plan;
   if (verdict === 'impossible') return '';
   const subject = describeRelease(change.before);
-  const apply = ownLine(change.after.namespace, 'apply', input.file);
+  const apply = adviseApply(plan, input);
   if (verdict === 'rolls' && risks.length > 0) return formatCost(plan);
-  const enough = `For ${subject}, kubectl apply or a GitOps sync is enough. Or run:\n  ${apply}`;
+  const alternative = apply === undefined ? '' : ` Or run:\n  ${apply}`;
+  const enough = `For ${subject}, kubectl apply or a GitOps sync is enough.${alternative}`;
   if (verdict === 'rolls') return `${formatCost(plan)}\n${enough}`.trim();
   const lines = steps.flatMap(({ text, actions }, index) => [
     numberedStep(text, index),
@@ -151,30 +166,42 @@ function formatNext(plan: Plan, input: Input, risks: readonly string[]): string 
   return paragraphs(
     formatCost(plan),
     section(`For ${subject}, kubectl apply is not enough. Do this instead:`, lines),
-    section('Unless Argo CD or Flux manages the release, one command performs these steps:', [
-      `  ${apply}`,
-    ]),
+    section(
+      'Unless Argo CD, Flux or Helm manages the release, one command does all this:',
+      apply === undefined ? [] : [`  ${apply}`],
+    ),
   );
+}
+
+/** The `apply` command for the input. Undefined if another tool is known to manage the release. */
+function adviseApply({ change }: Plan, input: Input): string | undefined {
+  if (findManager(change.before.statefulSet) !== undefined) return undefined;
+  const namespace = input.spansNamespaces ? undefined : change.after.namespace;
+  // `apply` does not read standard input, which it needs for its questions.
+  return ownLine(namespace, 'apply', input.file === '-' ? 'FILE' : input.file);
+}
+
+function formatKubectlApply(input: Input, namespace: string | undefined, flags: readonly string[]) {
+  const scope = input.spansNamespaces ? undefined : namespace;
+  if (input.isReleaseFile) {
+    const synth = ownLine(undefined, 'synth', input.file);
+    return `${synth} | ${kubectlLine(scope, 'apply', ...flags, '-f', '-')}`;
+  }
+  const recursive = input.isDirectory ? ['-R'] : [];
+  return kubectlLine(scope, 'apply', ...flags, ...recursive, '-f', input.file);
 }
 
 export const formatKey = ({ secret, key }: SecretKey) =>
   key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`;
 
 /** Formats an action as a shell command. */
-function formatAction(
-  action: Action,
-  { name, namespace }: RenderedRelease,
-  { file, isReleaseFile }: Input,
-): string {
+function formatAction(action: Action, { name, namespace }: RenderedRelease, input: Input): string {
   switch (action.kind) {
     case 'kubectl':
     case 'wait':
       return kubectlLine(namespace, ...action.args);
-    case 'apply': {
-      const flags = [...(action.serverSide ? SERVER_SIDE : []), '-f', isReleaseFile ? '-' : file];
-      const synth = isReleaseFile ? `${ownLine(undefined, 'synth', file)} | ` : '';
-      return synth + kubectlLine(namespace, 'apply', ...flags);
-    }
+    case 'apply':
+      return formatKubectlApply(input, namespace, action.serverSide ? SERVER_SIDE : []);
     case 'switchover':
       return ownLine(namespace, 'switchover', name, '--to', action.to, '--yes');
     case 'secret':

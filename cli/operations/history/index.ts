@@ -4,8 +4,8 @@
 import { stringify } from 'yaml';
 import { CommandError } from '../../errors';
 import { type Kubectl, type KubeObject, objectReference, unless } from '../../kube';
+import { HISTORY_LABEL } from '../../release';
 
-const HISTORY_LABEL = 'cdk8s-redis-ha/history';
 const KEPT_REVISIONS = 10;
 
 /** A state to apply. */

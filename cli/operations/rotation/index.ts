@@ -101,7 +101,7 @@ export async function rotate(
 
 function chooseUser({ name, descriptor, passwords }: RenderedRelease, given?: string): string {
   if (descriptor.auth === 'none')
-    throw new CommandError(`${name} has no password; to add one, set "auth" and run apply`);
+    throw new CommandError(`${name} has no password; to add one, set "auth" and apply the change`);
   const user = given ?? (descriptor.auth === 'password' ? 'default' : undefined);
   if (user !== undefined && passwords.has(user)) return user;
   const users = [...passwords.keys()].filter((each) => each !== 'members').join(', ');

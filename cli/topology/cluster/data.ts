@@ -97,9 +97,10 @@ export function findRestoreObstacle(status: ClusterStatus, scope: RestoreScope) 
   if (chosen.some(({ slots }) => slots)) {
     const lost = shards.filter(({ slots, draining }) => !slots && !draining);
     const option = `--shard=${lost.map(({ shard }) => shard)}`;
+    const backup = status.backups ? 'latest' : 'FILE';
     throw new CommandError(
       `nothing was changed: ${manager.text}. Restore only what is lost first: ` +
-        `\`${ownLine(namespace, 'restore', 'latest', name, option)}\``,
+        `\`${ownLine(namespace, 'restore', backup, name, option)}\``,
     );
   }
   const headless = shards.find(({ serving }) => !serving);

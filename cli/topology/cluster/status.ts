@@ -2,6 +2,7 @@ import { CommandError } from '../../errors';
 import { ReadErrors } from '../../kube';
 import {
   CONFIG_DIR,
+  canRollBack,
   checkHealth,
   type Diagnosis,
   type InstalledRelease,
@@ -71,6 +72,10 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
   });
   const status: ClusterObserved = {
     ...observed,
+    canRollBack:
+      manager.state === 'removed-shard'
+        ? await canRollBack(release.kubectl, release.name)
+        : observed.canRollBack,
     members,
     shards,
     slotsToMove: shards.reduce(

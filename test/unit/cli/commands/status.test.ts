@@ -452,7 +452,7 @@ test.each<[string, Faults, object]>([
 });
 
 test.each([
-  [{}, 'cdk8s-redis-ha rollback'],
+  [{}, 'Next: kubectl -n shop apply -f PREVIOUS_MANIFESTS'],
   [{ managedFields: [{ manager: 'argocd-controller' }] }, 'git revert'],
   [{ managedFields: [{ manager: 'helm-controller' }] }, 'git revert'],
   [{ annotations: { 'meta.helm.sh/release-name': 'shop' } }, 'helm rollback'],

@@ -1,0 +1,30 @@
+// Whether `history` and `rollback` can work, for advice that would name them. Only `apply` records
+// revisions, so a release that was installed with kubectl has none.
+
+import { type Kubectl, unless } from '../kube';
+
+/** The label of a revision's ConfigMap. Its value is the name of the release. */
+export const HISTORY_LABEL = 'cdk8s-redis-ha/history';
+
+/** Whether the release has a revision for `history` to show. */
+export async function hasHistory(kubectl: Kubectl, release: string): Promise<boolean> {
+  return (await readRevisions(kubectl, release)).length > 0;
+}
+
+/** Whether the history has a revision that worked, and that differs from the newest one. */
+export async function canRollBack(kubectl: Kubectl, release: string): Promise<boolean> {
+  const [newest, ...earlier] = await readRevisions(kubectl, release);
+  return earlier.some(
+    (revision) =>
+      revision.finished === 'true' && revision['manifests.json'] !== newest['manifests.json'],
+  );
+}
+
+/** The data of each revision's ConfigMap, newest first. Empty if they cannot be read. */
+async function readRevisions(kubectl: Kubectl, release: string) {
+  const selector = `--selector=${HISTORY_LABEL}=${release}`;
+  const configMaps = (await kubectl.list('configmaps', selector).catch(unless())) ?? [];
+  return configMaps
+    .map(({ data }) => data ?? {})
+    .sort((left, right) => Number(right.number) - Number(left.number));
+}
