@@ -68,7 +68,7 @@ start_cluster() {
   stop_cluster
   "$cluster" up || return
   # The cluster has one build of each line, which stands in for the pinned patch release.
-  for image in $(node tools/run.js tools/testing/images.ts | grep -v redis_exporter); do
+  for image in $(npx tsx tools/testing/images.ts | grep -v redis_exporter); do
     "$cluster" alias "${image%.*}" "$image" || return
   done
   export CLUSTER_EXEC="$cluster exec env TEST_KUBECONFIG=$("$cluster" exec printenv KUBECONFIG)"

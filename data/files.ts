@@ -1,8 +1,27 @@
-// What tools/package/embed.ts has copied from the repository, so that no file is read at run time.
+// Read from the repository, so that an edited script takes effect without a build. The package and
+// the bundles contain the values instead (tools/package/embed.ts), and read no files.
 
-import embedded from './generated/files.json';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
 
-export const PACKAGE = embedded.PACKAGE;
+const root = join(__dirname, '..');
+
+const SCRIPT_OR_TEMPLATE = /\.(sh|awk|conf|cfg|acl|env|lua|txt)$/;
+
+function readScriptsAndTemplates(): Record<string, string> {
+  const paths = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => SCRIPT_OR_TEMPLATE.test(path))
+    .map((path) => path.replaceAll(sep, '/'))
+    .sort();
+  return Object.fromEntries(
+    paths.map((path) => [path, readFileSync(join(root, 'lib', path), 'utf8')]),
+  );
+}
+
+const { version, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+/** Fields of package.json. */
+export const PACKAGE: { version: string; repository: { url: string } } = { version, repository };
 
 /** The scripts and templates, by their path in lib/. */
-export const FILES: { readonly [path: string]: string | undefined } = embedded.FILES;
+export const FILES: { readonly [path: string]: string | undefined } = readScriptsAndTemplates();

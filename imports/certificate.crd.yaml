@@ -1,4 +1,4 @@
-# The part of cert-manager's resource Certificate that this library sets, in our own words. `npm run import -- crds` makes
+# The part of cert-manager's resource Certificate that this library sets, in our own words. `cdk8s import` makes
 # cert-manager.io.ts from it. What is not here can be set by a JSON patch on `redis.certificate`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

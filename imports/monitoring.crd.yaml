@@ -1,4 +1,4 @@
-# The parts of the Prometheus Operator's resources ServiceMonitor and PrometheusRule that this library sets, in our own words. `npm run import -- crds`
+# The parts of the Prometheus Operator's resources ServiceMonitor and PrometheusRule that this library sets, in our own words. `cdk8s import`
 # makes monitoring.coreos.com.ts from it. What is not here can be set by a JSON patch on `redis.serviceMonitor` or `redis.prometheusRule`.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

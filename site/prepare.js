@@ -54,5 +54,5 @@ write(
   'playground.md',
   withSettings({ title: 'Playground', layout: 'Playground', sidebar: false }, ''),
 );
-write('engine.js', bundle());
+write('engine.js', await bundle());
 cpSync(join(root, 'docs/pictures'), join(folder, 'docs/pictures'), { recursive: true });

@@ -1,19 +1,10 @@
 // `npm run generate [-- STAGE...]`: writes all generated files, or those of some stages.
 
-import { embed } from './package/embed';
 import { fail, runOrExit, write } from './repository';
 
 /** In order: a stage reads only the source and what earlier stages wrote. */
 const STAGES: Record<string, () => unknown> = {
-  assembly: () =>
-    runOrExit(
-      'jsii/bin/jsii',
-      '--silence-warnings=reserved-word',
-      '--silence-warnings=JSII5019',
-      '--tsconfig=tsconfig.lib.json',
-      '--validate-tsconfig=minimal',
-      '--compress-assembly',
-    ),
+  assembly: () => import('./package/build-lib'),
   async props() {
     write('data/generated/props.json', (await import('./props/props-types')).renderPropsTypes());
   },
@@ -25,9 +16,10 @@ const STAGES: Record<string, () => unknown> = {
     write('lib/sentinel/monitoring/dashboard.json', sentinel());
     write('lib/cluster/monitoring/dashboard.json', cluster());
   },
-  async docs() {
+  async engines() {
     write('docs/reference/engines.md', (await import('./docs/engines')).renderEngines());
-    embed(); // the command line contains that page
+  },
+  async docs() {
     write('docs/reference/props.md', (await import('./docs/props')).renderProps());
     write('docs/reference/changes.md', (await import('./docs/changes')).renderChanges());
     write('docs/reference/cli.md', await (await import('./docs/cli')).renderCli());
@@ -41,7 +33,7 @@ async function generate(wanted: string[]) {
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown) fail(`There is no stage ${unknown}. Stages: ${names.join(', ')}`);
   for (const name of names.filter((each) => wanted.length === 0 || wanted.includes(each))) {
-    console.error(`Generating: ${name}`); // `npm pack --json` needs stdout for itself
+    console.error(`Generating: ${name}`);
     await STAGES[name]();
     // The source imports generated files, so the next stage must load it anew.
     for (const file of Object.keys(require.cache))

@@ -49,7 +49,7 @@ jobs:
       - run: npm run synth && npm run generate
       - name: Generated files are as committed
         run: git add --all && git diff --cached --exit-code
-      - run: node tools/run.js tools/package/compatibility.ts
+      - run: npx tsx tools/package/compatibility.ts
       - run: npm ci --no-audit && npm run build && npm run lint
         working-directory: site
 

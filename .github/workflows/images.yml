@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
         with: { node-version: 24, cache: npm }
       - run: npm ci
-      - run: node tools/run.js tools/testing/images.ts --behind
+      - run: npx tsx tools/testing/images.ts --behind
 
   newest:
     name: Tests

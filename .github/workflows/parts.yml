@@ -66,7 +66,7 @@ jobs:
       - name: Copy the servers from the official images
         if: matrix.needs == 'servers'
         run: |
-          exporter=$(node tools/run.js tools/testing/images.ts | grep redis_exporter)
+          exporter=$(npx tsx tools/testing/images.ts | grep redis_exporter)
           go install "github.com/oliver006/redis_exporter@${exporter##*:}"
           engines=$(tools/testing/image-engines.sh "$RUNNER_TEMP/engines" \
             redis:{7.0,8.0,8.2,8.6} valkey/valkey:{8.1,9.1} haproxy:3.2)

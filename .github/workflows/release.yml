@@ -59,7 +59,7 @@ jobs:
           name: packages
           path: languages
           if-no-files-found: error
-      - run: node tools/run.js tools/package/release-assets.ts "$RUNNER_TEMP/assets"
+      - run: npx tsx tools/package/release-assets.ts "$RUNNER_TEMP/assets"
       # The chart's links to the runbooks need the repository's address too.
       - run: npm run generate -- chart && helm package chart --destination "$RUNNER_TEMP/assets"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0

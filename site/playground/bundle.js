@@ -7,9 +7,8 @@ const require = createRequire(`${root}/`);
 const CHART_EXAMPLES = ['bitnami-redis', 'redis-ha'];
 
 /** The library, the importer and the examples, as one ES module for browsers. */
-export function bundle() {
-  require('./tools/run');
-  require('./tools/package/embed').embed();
+export async function bundle() {
+  require('tsx/cjs');
   const EXAMPLES = {
     values: Object.fromEntries(
       CHART_EXAMPLES.map((name) => [name, read(`site/playground/examples/${name}.yaml`)]),
@@ -21,8 +20,9 @@ export function bundle() {
       ]),
     ),
   };
-  const { outputFiles, metafile } = require('esbuild').buildSync({
+  const { outputFiles, metafile } = await require('esbuild').build({
     ...require('./tools/browser/options').BROWSER_OPTIONS,
+    plugins: [require('./tools/package/embed').embedFiles],
     absWorkingDir: root,
     entryPoints: ['site/playground/engine.cts'],
     define: { EXAMPLES: JSON.stringify(EXAMPLES) },

@@ -3,10 +3,10 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { cpus } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { kubectl } from '../cluster/command';
-import { FAULTS, throughProxy } from '../cluster/faults';
-import useTestCluster from '../cluster/kubeconfig';
-import { ClusterRelease, MEMBERS } from '../cluster/release';
+import { kubectl } from '../support/e2e/command';
+import { FAULTS, throughProxy } from '../support/e2e/faults';
+import useTestCluster from '../support/e2e/kubeconfig';
+import { ClusterRelease, MEMBERS } from '../support/e2e/release';
 import { findMaster } from '../support/load';
 import { asking } from '../support/load/topology';
 import { GIGABYTES, LARGE_RELEASE, rollingUpdate } from './large';

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { ClusterRelease } from '../cluster/release';
+import type { ClusterRelease } from '../support/e2e/release';
 import { findMaster } from '../support/load';
 import { asking, field } from '../support/load/topology';
 

@@ -1,4 +1,4 @@
-import { FAULTS } from '../cluster/faults';
+import { FAULTS } from '../support/e2e/faults';
 import { summarize } from '../support/load';
 
 /** The keys in Redis when all pods are deleted, or clients use the proxy. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { kubectl } from '../cluster/command';
-import type { TestRelease } from '../cluster/test-release';
+import { kubectl } from '../support/e2e/command';
+import type { TestRelease } from '../support/e2e/test-release';
 
 interface Sample {
   /** When the kubelet looked, in ms. */

@@ -6,12 +6,12 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { ShardedRelease } from '../cluster/sharded-release';
-import { requireEngine } from '../servers/engines';
-import { until } from '../servers/poll';
-import { LocalShards } from '../servers/shards';
+import type { ShardedRelease } from '../support/e2e/sharded-release';
 import { type Address, askingCluster, type Credentials, shardsSettled } from '../support/load';
 import { asking, field } from '../support/load/topology';
+import { requireEngine } from '../support/servers/engines';
+import { until } from '../support/servers/poll';
+import { LocalShards } from '../support/servers/shards';
 
 export const THROUGHPUT_SIZES = [3, 6];
 export const THROUGHPUT_CPU = '50m';

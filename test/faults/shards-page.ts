@@ -1,4 +1,4 @@
-import { FAULTS } from '../cluster/faults';
+import { FAULTS } from '../support/e2e/faults';
 import { capitalized, downtimeCells, engineTitle, KEYS, type Result, table } from './page';
 import { THROUGHPUT_CPU } from './scale';
 

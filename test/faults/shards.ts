@@ -1,7 +1,7 @@
 import { strictEqual } from 'node:assert';
 import type { RedisClusterProps } from '../../lib';
-import { FAULTS, type Fault } from '../cluster/faults';
-import { ShardedRelease } from '../cluster/sharded-release';
+import { FAULTS, type Fault } from '../support/e2e/faults';
+import { ShardedRelease } from '../support/e2e/sharded-release';
 import { type Load, OldKeys, shardsSettled } from '../support/load';
 import { KEYS } from './page';
 import { atRest } from './rest';

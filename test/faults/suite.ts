@@ -1,6 +1,6 @@
 import { Engine } from '../../lib';
-import { FAULTS, type Fault } from '../cluster/faults';
-import type { TestRelease } from '../cluster/test-release';
+import { FAULTS, type Fault } from '../support/e2e/faults';
+import type { TestRelease } from '../support/e2e/test-release';
 import type { Address, Credentials, LoadOptions } from '../support/load';
 import { asking, field } from '../support/load/topology';
 import type { Figures, Result } from './page';

@@ -1,6 +1,6 @@
 // Turns the paths of pages in docstrings and messages into links, for a page in docs/reference/.
 
-import { readPages } from '../package/embed';
+import { PAGES } from '../../data/pages';
 import { read } from '../repository';
 
 export const anchor = (title: string) =>
@@ -21,8 +21,6 @@ export const linked = (text: string) =>
     /docs\/(([\w/-]+\.md)(?:#([\w-]+))?)/g,
     (_, target, page, id) => `[${findHeading(page, id)}](../${target})`,
   );
-
-const PAGES = readPages();
 
 /** Replaces each command that prints a page with the page's path. */
 export const withPaths = (text: string) =>

@@ -1,4 +1,4 @@
-// `KUBECONFIG=... npm run import -- kubernetes`, for a new kind or a newer Kubernetes: writes
+// `npx tsx tools/import/kubernetes.ts`, for a new kind or a newer Kubernetes: writes
 // imports/k8s.ts and imports/k8s.schema.json from the schema of a running API server. It uses the
 // generator of `cdk8s import`, which itself would import all kinds, and knows no enums.
 
@@ -79,7 +79,7 @@ function renderTypes(source: Record<string, Schema>) {
   return generator.render().replaceAll(/[ \t]+$/gm, '');
 }
 
-export function importKubernetes() {
+function importKubernetes() {
   const { kubernetes, definitions } = readOpenApi();
   write(
     'imports/k8s.ts',
@@ -98,3 +98,5 @@ ${renderTypes(definitions)}`,
   const schemas = collectSchemas(definitions, Object.values(kinds));
   write('imports/k8s.schema.json', toJson({ kubernetes, kinds, definitions: schemas }));
 }
+
+importKubernetes();

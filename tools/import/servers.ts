@@ -1,8 +1,8 @@
-// `npm run import -- servers`: records the directives, commands and ACL
+// `npx tsx tools/import/servers.ts`: records the directives, commands and ACL
 // categories of each engine line, by probing the real servers in TEST_ENGINES.
 //
 // A line that is in the table but not in TEST_ENGINES keeps its entries, so adding a line takes
-// only the binary of that line: TEST_ENGINES=redis-8.8=/folder npm run import -- servers
+// only the binary of that line: TEST_ENGINES=redis-8.8=/folder npx tsx tools/import/servers.ts
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -160,7 +160,7 @@ function groupByLines(lines: Map<string, Entries>) {
   return [...groups.keys()].sort().map((key) => groups.get(key));
 }
 
-export async function importServers() {
+async function importServers() {
   const lines = readCommitted();
   for (const entry of (process.env.TEST_ENGINES ?? '').split(',').filter(Boolean)) {
     const [line, from] = entry.split('=').map((part) => part.trim());
@@ -176,3 +176,5 @@ export async function importServers() {
   }
   write('data/generated/servers.json', `${JSON.stringify(groupByLines(lines), undefined, 2)}\n`);
 }
+
+void importServers();

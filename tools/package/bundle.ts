@@ -2,14 +2,16 @@
 
 import fs from 'node:fs';
 import path from 'node:path';
-import { buildSync } from 'esbuild';
+import { build } from 'esbuild';
 import { root } from '../repository';
+import { embedFiles } from './embed';
 
-export function bundle(outfile: string) {
-  const { outputFiles, metafile } = buildSync({
+export async function bundle(outfile: string) {
+  const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: ['cli/main.ts'],
     bundle: true,
+    plugins: [embedFiles],
     platform: 'node',
     target: 'node20',
     minify: true,
@@ -17,6 +19,7 @@ export function bundle(outfile: string) {
     metafile: true,
     write: false,
   });
+  fs.mkdirSync(path.dirname(outfile), { recursive: true });
   fs.writeFileSync(outfile, outputFiles[0].text + notices(Object.keys(metafile.inputs)));
   fs.chmodSync(outfile, 0o755);
 }

@@ -1,5 +1,5 @@
 // Fails if the public API has changed in a way that breaks the users of the baseline: the assembly
-// of the last release, in api/. It needs `npm run generate -- assembly`. With --accept, it makes the
+// of the last release, in api/. It needs `npm run build`. With --accept, it makes the
 // present API the baseline instead.
 
 import { spawnSync } from 'node:child_process';

@@ -1,29 +1,23 @@
-// Copies the scripts and templates of lib/, the version, and the pages that the command `docs` prints
-// into JSON files, which Git ignores. tools/run.js does this before it runs anything.
+// Two modules of data/ read files of the repository. What we publish has their values instead.
 
-import { readdirSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
-import { repository, version } from '../../package.json';
-import { read, root, write } from '../repository';
+import { basename } from 'node:path';
+import type { Plugin } from 'esbuild';
+import * as files from '../../data/files';
+import * as pages from '../../data/pages';
 
-export function embed() {
-  const entries = readdirSync(join(root, 'lib'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(sh|awk|conf|cfg|acl|env|lua|txt)$/.test(name))
-    .map((name) => name.replaceAll(sep, '/'))
-    .sort()
-    .map((name) => [name, read(`lib/${name}`)]);
-  const files = { PACKAGE: { version, repository }, FILES: Object.fromEntries(entries) };
-  write('data/generated/files.json', JSON.stringify(files));
-  write('data/generated/docs.json', JSON.stringify(readPages()));
+const MODULES: Record<string, object> = { 'files.ts': files, 'pages.ts': pages };
+
+/** JavaScript with the same exports as a module of data/, such as `files.ts`. */
+export function embeddedModule(name: string): string {
+  return `module.exports = ${JSON.stringify({ ...MODULES[name] })};\n`;
 }
 
-export function readPages() {
-  const guides = readdirSync(join(root, 'docs/how-to')).map((name) => `how-to/${name}`);
-  const pages = ['runbooks/README.md', 'runbooks/alerts.md', ...guides, 'reference/engines.md'];
-  return Object.fromEntries(
-    pages.map((path) => [
-      basename(path, '.md').replace('README', 'troubleshooting'),
-      { path, text: read(`docs/${path}`) },
-    ]),
-  );
-}
+/** Makes esbuild bundle those values. */
+export const embedFiles: Plugin = {
+  name: 'embed-files',
+  setup(build) {
+    build.onLoad({ filter: /[\\/]data[\\/](files|pages)\.ts$/ }, ({ path }) => ({
+      contents: embeddedModule(basename(path)),
+    }));
+  },
+};

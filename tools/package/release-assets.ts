@@ -22,7 +22,7 @@ const SHAPES = {
 
 const [directory] = process.argv.slice(2);
 if (directory === undefined)
-  throw new Error('usage: node tools/run.js tools/package/release-assets.ts DIRECTORY');
+  throw new Error('usage: npx tsx tools/package/release-assets.ts DIRECTORY');
 
 const assets = {
   // As .js, Node would take it for an ES module below a package.json with "type": "module".

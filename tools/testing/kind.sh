@@ -19,7 +19,7 @@ as_root() {
 
 up() {
   local images node pulls=()
-  images=$(node "$(dirname "$self")/../run.js" "$(dirname "$self")/images.ts")
+  images=$(cd "$(dirname "$self")" && npx tsx images.ts)
   kind create cluster --name "$name" --wait 5m --config=- << 'YAML'
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4

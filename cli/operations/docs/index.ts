@@ -1,10 +1,7 @@
 import { posix } from 'node:path';
-import pages from '../../../data/generated/docs.json';
+import { PAGES } from '../../../data/pages';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
-
-/** The Markdown of each page, by its name in a topic. */
-const PAGES: { readonly [name: string]: { readonly path: string; readonly text: string } } = pages;
 
 export const listTopics = () =>
   Object.entries(PAGES).map(([name, { text }]) => [name, text.slice(2, text.indexOf('\n'))]);

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { run } from '../../../cli';
 import type { Json } from '../../support';
-import { FakeCluster, isReady } from './cluster';
-import { failed, fakeKubectl, forbidden } from './kubectl';
+import { FakeCluster, isReady } from '../../support/cli/cluster';
+import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 
 const SLOTS = 16384;
 const MIB = 2 ** 20;

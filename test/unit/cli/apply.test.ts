@@ -6,9 +6,9 @@ import { run } from '../../../cli';
 import { Session } from '../../../cli/session';
 import { Terminal } from '../../../cli/terminal';
 import type { Json } from '../../support';
-import { FakeCluster, managed } from './cluster';
-import { type Call, failed, fakeKubectl, forbidden } from './kubectl';
-import { CTRL_C, ENTER, inTerminal } from './terminal';
+import { FakeCluster, managed } from '../../support/cli/cluster';
+import { type Call, failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
+import { CTRL_C, ENTER, inTerminal } from '../../support/cli/terminal';
 
 let cluster: FakeCluster;
 let calls: Call[];

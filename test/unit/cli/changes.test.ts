@@ -22,8 +22,8 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
-import { SCENARIOS } from '../../servers/change-scenarios';
 import { type Json, render } from '../../support';
+import { SCENARIOS } from '../../support/servers/change-scenarios';
 
 const TABLE = listRows(sentinel);
 

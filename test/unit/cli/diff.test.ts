@@ -6,7 +6,7 @@ import { parseAllDocuments } from 'yaml';
 import { run } from '../../../cli';
 import { renderReleaseFiles } from '../../../cli/operations/synth';
 import type { Json } from '../../support';
-import { failed, fakeKubectl, forbidden } from './kubectl';
+import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -45,9 +45,9 @@ test('synth replaces its earlier output', async () => {
 test.each([
   ['synth -', 'name: late', 'name: late-headless'],
   ['import - --chart bitnami/redis@20.1.0', 'fullnameOverride: late', 'name: late'],
-])('%s waits for a slow command that writes to standard input', (command, input, output) => {
+])('%s waits for a slow command that writes to standard input', async (command, input, output) => {
   const program = join(folder, 'main.js');
-  bundle(program);
+  await bundle(program);
   // The padding exceeds the pipe's buffer, so the pause begins only once the program is reading.
   const writer = `yes '#' | head -n 100000; sleep 0.2; echo '${input}'`;
   const line = `(${writer}) | "$0" "$1" ${command}`;

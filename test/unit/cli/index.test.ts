@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { run } from '../../../cli';
 import { version } from '../../../package.json';
-import { failed, fakeKubectl, forbidden } from './kubectl';
+import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
 
 /** The help of a command and of all below it, by their words. */
 async function helps(words: string[] = []): Promise<[string[], string][]> {

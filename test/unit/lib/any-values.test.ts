@@ -2,8 +2,8 @@ import { Lazy } from 'cdk8s';
 import fc from 'fast-check';
 import { STRUCTS } from '../../../data/props';
 import { Engine, type k8s, type RedisProps } from '../../../lib';
-import { faults } from '../../manifests/schema';
 import { refusal, render } from '../../support';
+import { faults } from '../manifests/schema';
 
 // Values of the wrong shape, from JavaScript, `any`, or YAML that is read at run time. refused.txt
 // shows the refusals.

@@ -13,8 +13,8 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
-import { faults } from '../../manifests/schema';
 import type { Json } from '../../support';
+import { faults } from '../manifests/schema';
 import { Network, podSpec } from './network/network';
 
 // Three apps as users of cdk8s-plus write them. `npm run lint` checks them, so they have no casts.

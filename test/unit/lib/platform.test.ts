@@ -1,6 +1,6 @@
 import { BackupStore, ExternalRedis, Peer, type RedisProps } from '../../../lib';
-import { faults } from '../../manifests/schema';
 import { type Json, refusal, render } from '../../support';
+import { faults } from '../manifests/schema';
 
 // What platform teams set on every pod of a release.
 

@@ -14,7 +14,7 @@ import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
 import { BackupStore, Redis } from '../../../../lib';
 import type { Json } from '../../../support';
-import { statefulSet } from '../cluster';
+import { statefulSet } from '../../../support/cli/cluster';
 import {
   type Answer,
   type Call,
@@ -24,9 +24,9 @@ import {
   forbidden,
   type Script,
   skipWaits,
-} from '../kubectl';
-import { createTar } from '../tar';
-import { CTRL_C, DOWN, ENTER, inTerminal } from '../terminal';
+} from '../../../support/cli/kubectl';
+import { createTar } from '../../../support/cli/tar';
+import { CTRL_C, DOWN, ENTER, inTerminal } from '../../../support/cli/terminal';
 
 // backup, restore and promote with a scripted cluster. test/servers/operations.test.ts runs their
 // scripts, and test/cluster the whole commands.

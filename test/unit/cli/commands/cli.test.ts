@@ -1,7 +1,7 @@
 import { run } from '../../../../cli';
-import { cluster, type Faults } from '../cluster';
-import { fakeKubectl, forbidden } from '../kubectl';
-import { inTerminal } from '../terminal';
+import { cluster, type Faults } from '../../../support/cli/cluster';
+import { fakeKubectl, forbidden } from '../../../support/cli/kubectl';
+import { inTerminal } from '../../../support/cli/terminal';
 
 const never = new Promise(() => {});
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
-import pages from '../../../../data/generated/docs.json';
+import { PAGES } from '../../../../data/pages';
 
 const root = join(__dirname, '../../../..');
 
@@ -15,7 +15,7 @@ const code = ['cli', 'lib']
   .replaceAll(/^\s*(\/\/|\/?\*).*/gm, '');
 
 test('every topic that a message names exists', async () => {
-  const sections = new RegExp(`['\`]((?:${Object.keys(pages).join('|')})/[\\w-]+)['\`]`, 'g');
+  const sections = new RegExp(`['\`]((?:${Object.keys(PAGES).join('|')})/[\\w-]+)['\`]`, 'g');
   const topics = [sections, /guide\('(.*?)'\)/g, /-ha docs ([\w/-]+)/g].flatMap((pattern) =>
     [...code.matchAll(pattern)].map(([, topic]) => topic),
   );

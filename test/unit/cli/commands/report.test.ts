@@ -8,8 +8,8 @@ import { isOwnContainer } from '../../../../cli/operations/report';
 import { sentinel } from '../../../../cli/topology/sentinel';
 import { BackupStore } from '../../../../lib';
 import { render } from '../../../support';
-import { cluster } from '../cluster';
-import { fakeKubectl, forbidden } from '../kubectl';
+import { cluster } from '../../../support/cli/cluster';
+import { fakeKubectl, forbidden } from '../../../support/cli/kubectl';
 
 const folder = mkdtempSync(join(tmpdir(), 'report-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -11,9 +11,9 @@ import { Kubectl } from '../../../../cli/kube';
 import { HEADER_BYTES, parseHeader } from '../../../../cli/operations/backup/header';
 import { BackupStore, RedisCluster } from '../../../../lib';
 import type { Json } from '../../../support';
-import { type Answer, type Call, failed, skipWaits } from '../kubectl';
-import { ShardedCluster } from '../sharded-cluster';
-import { createTar } from '../tar';
+import { type Answer, type Call, failed, skipWaits } from '../../../support/cli/kubectl';
+import { ShardedCluster } from '../../../support/cli/sharded-cluster';
+import { createTar } from '../../../support/cli/tar';
 
 // backup download and restore with scripted shards. test/servers/shards-backup.test.ts runs their
 // scripts.

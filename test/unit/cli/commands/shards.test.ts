@@ -10,9 +10,9 @@ import { readUndrained } from '../../../../cli/topology/cluster/scaling';
 import type { ClusterStatus } from '../../../../cli/topology/cluster/status';
 import { planSwitchover, switchOver } from '../../../../cli/topology/cluster/switchover';
 import type { Json } from '../../../support';
-import { cluster } from '../cluster';
-import { duringQuestion, fakeKubectl, skipWaits } from '../kubectl';
-import { ShardedCluster } from '../sharded-cluster';
+import { cluster } from '../../../support/cli/cluster';
+import { duringQuestion, fakeKubectl, skipWaits } from '../../../support/cli/kubectl';
+import { ShardedCluster } from '../../../support/cli/sharded-cluster';
 
 async function readStatus(): Promise<ClusterStatus & { code?: number }> {
   const { output = '', code } = await run(['status', '-o', 'json']);

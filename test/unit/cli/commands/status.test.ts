@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
-import { Authority } from '../../../servers/certificates';
-import { answer, cluster, type Faults, statefulSet } from '../cluster';
-import { failed, fakeKubectl, forbidden } from '../kubectl';
-import { inTerminal } from '../terminal';
+import { answer, cluster, type Faults, statefulSet } from '../../../support/cli/cluster';
+import { failed, fakeKubectl, forbidden } from '../../../support/cli/kubectl';
+import { inTerminal } from '../../../support/cli/terminal';
+import { Authority } from '../../../support/servers/certificates';
 
 const kubectl = (broken?: Faults) => fakeKubectl(cluster(broken));
 

@@ -2,9 +2,16 @@ import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
 import { findRelease } from '../../../../cli/release';
 import { switchOver } from '../../../../cli/topology/sentinel/switchover';
-import { answer, cluster, type Faults, statefulSet } from '../cluster';
-import { type Call, duringQuestion, failed, fakeKubectl, forbidden, type Script } from '../kubectl';
-import { CTRL_C, inTerminal } from '../terminal';
+import { answer, cluster, type Faults, statefulSet } from '../../../support/cli/cluster';
+import {
+  type Call,
+  duringQuestion,
+  failed,
+  fakeKubectl,
+  forbidden,
+  type Script,
+} from '../../../support/cli/kubectl';
+import { CTRL_C, inTerminal } from '../../../support/cli/terminal';
 
 const isChange = ({ line }: Call) => /^delete(?!.*--dry-run)|CONFIG SET/.test(line);
 

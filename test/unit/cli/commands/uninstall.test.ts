@@ -1,9 +1,15 @@
 import { run } from '../../../../cli';
 import { BackupStore, ClaimRetention, type RedisProps, RedisStorage, Tls } from '../../../../lib';
 import { type Json, render } from '../../../support';
-import { labels, statefulSet } from '../cluster';
-import { failed, fakeKubectl, forbidden, isSelected, type Script } from '../kubectl';
-import { ENTER, inTerminal } from '../terminal';
+import { labels, statefulSet } from '../../../support/cli/cluster';
+import {
+  failed,
+  fakeKubectl,
+  forbidden,
+  isSelected,
+  type Script,
+} from '../../../support/cli/kubectl';
+import { ENTER, inTerminal } from '../../../support/cli/terminal';
 
 const object = (kind: string, name: string, more: Json = {}) => ({
   kind,

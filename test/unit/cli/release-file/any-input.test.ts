@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { run } from '../../../../cli';
-import { PLACES } from '../release-files';
+import { PLACES } from '../../../support/cli/release-files';
 
 const folder = mkdtempSync(join(tmpdir(), 'any-input-'));
 const file = join(folder, 'input.yaml');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { splitPath } from '../../../../cli/release-file';
 import { CLASSES, ENUMS, STRUCTS } from '../../../../data/props';
-import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
+import { CLUSTER_PLACES, findProblems, PLACES } from '../../../support/cli/release-files';
 
 const TYPES = [...Object.keys(CLASSES), ...Object.keys(ENUMS), ...Object.keys(STRUCTS)];
 const TYPESCRIPT = new RegExp(

@@ -2,7 +2,7 @@ import Ajv from 'ajv';
 import { parse } from 'yaml';
 import { ENUMS } from '../../../../data/props';
 import schema from '../../../../release.schema.json';
-import { CLUSTER_PLACES, findProblems, PLACES } from '../release-files';
+import { CLUSTER_PLACES, findProblems, PLACES } from '../../../support/cli/release-files';
 
 const inSchema = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
 

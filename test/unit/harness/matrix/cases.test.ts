@@ -7,7 +7,7 @@ import {
   SIMPLEST,
   shrink,
   synthesize,
-} from '../../../matrix/cases';
+} from '../../../support/matrix/cases';
 
 // The synth side of the matrix. test/servers/matrix.test.ts and the soak run the cases.
 

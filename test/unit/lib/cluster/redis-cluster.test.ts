@@ -9,9 +9,9 @@ import {
   type RedisClusterProps,
   Tls,
 } from '../../../../lib';
-import { faults } from '../../../manifests/schema';
 import { createChart, type Json } from '../../../support';
 import { findUnmetTimings, shellCode } from '../../../support/scripts';
+import { faults } from '../../manifests/schema';
 
 function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => void) {
   const chart = createChart('shop');

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 
 const APP = `
-  require('./tools/run');
+  require('tsx/cjs');
   const { App, Chart } = require('cdk8s');
   const { Auth, Redis, RedisCluster } = require('./lib');
   const app = new App();

@@ -1,6 +1,6 @@
 import type { App } from 'cdk8s';
-import { type Place, reaches } from '../../../manifests/reachability';
 import type { Json } from '../../../support';
+import { type Place, reaches } from '../../manifests/reachability';
 
 const PORTS = [53, 443, 6379, 6380, 8405, 9121, 26379];
 

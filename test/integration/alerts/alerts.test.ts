@@ -1,0 +1,285 @@
+import { type MaxmemoryPolicy, Tls } from '../../../lib';
+import { render } from '../../support';
+import { type Named, type State, type Stretch, timeline } from './model';
+import { expectAlerts, promtool } from './promtool';
+
+// The alerts of a release as it is written, evaluated by promtool over series that a release makes.
+
+const SCRAPE_SECONDS = 30;
+const MINUTE = 60 / SCRAPE_SECONDS;
+const redis: Named = { name: 'redis', namespace: 'shop', members: 3 };
+
+const props = {
+  proxy: {},
+  tls: Tls.certManager({ issuerRef: { name: 'ca' } }),
+  metrics: { alerts: { format: 'ConfigMap' as never } },
+};
+
+function renderRules(policy = 'noeviction'): string {
+  const rendered = render(
+    { ...props, maxmemoryPolicy: policy as MaxmemoryPolicy },
+    'redis',
+    'shop',
+  );
+  return rendered.object('ConfigMap', 'redis-alerts').data['shop-redis.rules.yaml'];
+}
+
+const rules = renderRules();
+const cache = renderRules('allkeys-lru');
+
+const well: State = {};
+const of = (endpoint: string) =>
+  `{namespace="shop",job="redis-metrics",endpoint="http-${endpoint}"`;
+const always = (state: State): Stretch[] => [
+  [5 * MINUTE, well],
+  [30 * MINUTE, state],
+];
+
+test('promtool accepts the rules', () => {
+  expect(promtool({ 'rules.yaml': rules }, 'check', 'rules', 'rules.yaml')).toMatch(
+    /SUCCESS: \d+ rules found/,
+  );
+});
+
+describe('nothing fires in', () => {
+  const without = (gone: number, master: number, epoch: number): State => ({
+    gone: [gone],
+    masters: [master],
+    epoch,
+  });
+
+  test.each<[string, Stretch[]]>([
+    ['an hour in which all is well', [[60 * MINUTE, well]]],
+    [
+      'a planned hand-over',
+      [
+        [10 * MINUTE, well],
+        [1, without(0, 1, 2)],
+        [50 * MINUTE, { masters: [1], epoch: 2 }],
+      ],
+    ],
+    [
+      'a rolling update, which takes two hand-overs, and another one',
+      [0, 2].flatMap((epoch): Stretch[] => [
+        [5 * MINUTE, { epoch: epoch + 1 }],
+        [2, without(2, 0, epoch + 1)],
+        [1, { epoch: epoch + 1 }],
+        [2, without(1, 0, epoch + 1)],
+        [1, { epoch: epoch + 1 }],
+        [2, without(0, 1, epoch + 2)],
+        [10 * MINUTE, { masters: [1], epoch: epoch + 2 }],
+        [2, without(1, 0, epoch + 3)],
+      ]),
+    ],
+    [
+      'a crash of the master, whose exporter still says that it is master until the next scrape',
+      [
+        [10 * MINUTE, well],
+        [1, { masters: [0, 1], epoch: 2 }],
+        [1, { masters: [1], silent: [0], epoch: 2 }],
+        [50 * MINUTE, { masters: [1], epoch: 2 }],
+      ],
+    ],
+    [
+      'a cold start, which takes a minute',
+      [
+        [10 * MINUTE, well],
+        [1 * MINUTE, { masters: [], silent: [0, 1, 2] }],
+        [50 * MINUTE, well],
+      ],
+    ],
+  ])('%s', (_, stretches) => {
+    expectAlerts(rules, SCRAPE_SECONDS, timeline(redis, ...stretches), []);
+    expectAlerts(cache, SCRAPE_SECONDS, timeline(redis, ...stretches), []);
+  });
+
+  test('a release whose neighbors, in the same namespace or of the same name, are down', () => {
+    const down: Stretch[] = always({ masters: [], gone: [0, 1, 2] });
+    const series = [
+      ...timeline(redis, [70 * MINUTE, well]),
+      ...timeline({ ...redis, name: 'other' }, ...down),
+      ...timeline({ ...redis, namespace: 'blog' }, ...down),
+    ];
+    expectAlerts(rules, SCRAPE_SECONDS, series, []);
+  });
+});
+
+// Each alert by a state that lasts; other alerts have the same cause.
+const causes: [alerts: string[], what: string, state: State, rules?: string][] = [
+  [
+    ['RedisDown', 'RedisProxyWithoutMaster', 'RedisReplicaDown'],
+    'no Redis server is responding',
+    { masters: [], silent: [0, 1, 2] },
+  ],
+  [['RedisNoMaster', 'RedisProxyWithoutMaster'], 'no member is master', { masters: [] }],
+  [
+    ['RedisSeveralMasters'],
+    'two members are master',
+    { masters: [0, 1], differ: { redis_connected_slave_lag_seconds: 0 } },
+  ],
+  [
+    ['RedisQuorumUnreachable'],
+    'no Sentinel can reach a majority',
+    { differ: { redis_sentinel_master_ckquorum_status: 0 } },
+  ],
+  [['RedisReplicaDown', 'RedisSentinelMissing'], 'a pod is gone', { gone: [2] }],
+  [
+    ['RedisQuorumUnreachable', 'RedisReplicaDown', 'RedisSentinelMissing', 'RedisWritesBlocked'],
+    'two pods are gone, and the master is alone',
+    { gone: [1, 2] },
+  ],
+  [
+    ['RedisGhostSentinel'],
+    'a sentinel too many is known',
+    { differ: { redis_sentinel_master_sentinels: 4 } },
+  ],
+  [
+    ['RedisGhostReplica'],
+    'a replica too many is known',
+    { differ: { redis_sentinel_master_slaves: 3 } },
+  ],
+  [
+    ['RedisSentinelTilt'],
+    'a sentinel stays in tilt',
+    { differ: { [`redis_sentinel_tilt${of('sentinel')},pod="redis-1"`]: 1 } },
+  ],
+  [
+    ['RedisReplicaDisconnected'],
+    'a replica does not reach the master',
+    { differ: { redis_master_link_up: 0 } },
+  ],
+  [
+    ['RedisReplicaLags'],
+    'one replica is behind',
+    {
+      differ: {
+        [`redis_connected_slave_lag_seconds${of('metrics')},pod="redis-0",` +
+          'instance="10.1.0.0:9121",slave_ip="10.0.0.1"']: 9,
+      },
+    },
+  ],
+  [
+    ['RedisReplicaLags', 'RedisWritesBlocked'],
+    'all replicas are behind',
+    { differ: { redis_connected_slave_lag_seconds: 9 } },
+  ],
+  [
+    ['RedisStandbyLags'],
+    'a standby gets nothing',
+    { differ: { redis_connected_slave_offset_bytes: 5 } },
+  ],
+  [
+    ['RedisBackupFails'],
+    'the newest backup has failed',
+    { differ: { kube_job_status_start_time: 4 } },
+  ],
+  [['RedisBackupSuspect'], 'a backup has lost most keys', { differ: { redis_backup_suspect: 1 } }],
+  [
+    ['RedisFullSyncLoop'],
+    'a replica copies all data again and again',
+    { differ: { redis_replica_resyncs_full: 1 } },
+  ],
+  [
+    ['RedisPersistenceFails'],
+    'the append-only file cannot be written',
+    { differ: { redis_aof_last_write_status: 0 } },
+  ],
+  [
+    ['RedisPersistenceFails'],
+    'a rewrite fails',
+    { differ: { redis_aof_last_bgrewrite_status: 0 } },
+  ],
+  [['RedisPersistenceFails'], 'a snapshot fails', { differ: { redis_rdb_last_bgsave_status: 0 } }],
+  [
+    ['RedisMemoryNearLimit'],
+    'the memory is nearly full',
+    { differ: { redis_memory_used_bytes: 4.6e8 } },
+  ],
+  [
+    ['RedisEvictsKeys'],
+    'a cache evicts all that it has within an hour',
+    { differ: { redis_evicted_keys_total: 50 } },
+    cache,
+  ],
+  [
+    ['RedisConnectionsRejected'],
+    'there are too many clients',
+    { differ: { redis_rejected_connections_total: 3 } },
+  ],
+  [
+    ['RedisConnectionsRejected'],
+    'there is hardly room for another client',
+    { differ: { redis_connected_clients: 9100 } },
+  ],
+  [
+    ['RedisVolumeNearFull'],
+    'a volume is nearly full',
+    { differ: { kubelet_volume_stats_available_bytes: 5e8 } },
+  ],
+  [
+    ['RedisPasswordsRefused'],
+    'a client has a wrong password',
+    { differ: { redis_acl_access_denied_auth_total: 3 } },
+  ],
+  [['RedisExporterDown'], 'an exporter does not answer', { unseen: [1] }],
+  [
+    ['RedisCertificateExpires'],
+    'a certificate is not renewed',
+    { differ: { certmanager_certificate_renewal_timestamp_seconds: -1e5 } },
+  ],
+  [
+    ['RedisProxyWithoutMaster'],
+    'the proxies lead to no master',
+    { differ: { haproxy_backend_active_servers: 0 } },
+  ],
+  [
+    ['RedisWritesRefused'],
+    'writes fail because the memory is full',
+    {
+      differ: {
+        [`redis_errors_total${of('metrics')},pod="redis-0",instance="10.1.0.0:9121",err="OOM"`]: 2,
+      },
+    },
+  ],
+];
+
+test.each<[string, State['differ']]>([
+  ['has not succeeded', { kube_cronjob_status_last_successful_time: 1 }],
+  ['has not started', { kube_cronjob_next_schedule_time: 4 }],
+  ['is suspended', { kube_cronjob_spec_suspend: 1 }],
+])('RedisBackupTooOld: after two hours, a backup %s', (_, differ) => {
+  expectAlerts(rules, SCRAPE_SECONDS, timeline(redis, [130 * MINUTE, { differ }]), [
+    'RedisBackupTooOld',
+  ]);
+});
+
+test.each(causes)('%j: %s', (alerts, _, state, of = rules) => {
+  expectAlerts(of, SCRAPE_SECONDS, timeline(redis, ...always(state)), alerts);
+});
+
+test('["RedisSentinelsDisagree"]: the sentinels name two masters', () => {
+  const one = timeline(redis, [30 * MINUTE, well]);
+  const other = timeline(redis, [30 * MINUTE, { masters: [1] }]).filter(({ series }) =>
+    /^redis_sentinel_master_status.*redis-2/.test(series),
+  );
+  expectAlerts(rules, SCRAPE_SECONDS, [...one, ...other], ['RedisSentinelsDisagree']);
+});
+
+test('["RedisFailoversFlap"]: the master changes every five minutes', () => {
+  const changes = Array.from(
+    { length: 10 },
+    (_, epoch): Stretch => [5 * MINUTE, { masters: [epoch % 2], epoch }],
+  );
+  expectAlerts(rules, SCRAPE_SECONDS, timeline(redis, ...changes), ['RedisFailoversFlap']);
+});
+
+test('every alert is fired by a test', () => {
+  const all = [...`${rules}${cache}`.matchAll(/alert: (\w+)/g)].map(([, name]) => name);
+  const fired = [
+    ...causes.flatMap(([alerts]) => alerts),
+    'RedisBackupTooOld',
+    'RedisSentinelsDisagree',
+    'RedisFailoversFlap',
+  ];
+  expect([...new Set(all)].filter((name) => !fired.includes(name))).toEqual([]);
+});

@@ -1,0 +1,205 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { App } from 'cdk8s';
+import { parse } from 'yaml';
+import { readReleases } from '../../../cli/release-file';
+import { EnvStyle, type Redis } from '../../../lib';
+import type { Json } from '../../support';
+import {
+  CHART,
+  comparable,
+  expectSame,
+  HELMS,
+  helm,
+  synth,
+  template,
+  withChart,
+} from '../../support/chart/helm';
+import { faults } from '../../unit/manifests/schema';
+
+// What Helm users expect of any chart.
+
+const SUBCHART = '{ name: cdk8s-redis-ha, version: "*"';
+const parent = withChart('charts/cdk8s-redis-ha', {
+  'Chart.yaml': `{ apiVersion: v2, name: shop, version: 1.0.0, dependencies: [
+    ${SUBCHART}, alias: cache, condition: cache.enabled }, ${SUBCHART}, alias: queue } ] }`,
+  'values.yaml': 'cache: { auth: { acl: {} }, members: 5, redisConfig: { timeout: 9 } }',
+  'templates/env.yaml': `{{- with .Values.connect }}
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: {{ include "redisha.name" $.Subcharts.queue }}-client }
+env: {{- include "redisha.env" (set . "chart" $.Subcharts.queue) | nindent 2 }}
+{{- end }}`,
+  'earlier.yaml': '{ auth: { acl: {} }, members: 5, proxy: {}, labels: { a: b, c: d } }',
+});
+
+describe.each(HELMS)('%s', (program) => {
+  const inParent = (values: Json) => template(values, { chart: parent, program });
+
+  test.each([CHART, parent])('lint --strict passes: %#', async (chart) => {
+    const { stdout, error } = await helm(['lint', '--strict', chart], '', program);
+    expect(error ?? stdout).toMatch(/^(?!.*(WARNING|ERROR|Fail:)).* 0 chart\(s\) failed/s);
+  });
+
+  test('without a cluster, the output has no Secret and is the same each time', async () => {
+    const words = ['template', 'redis', CHART, '--set=auth.acl.internalKey=own'];
+    const [first, second] = await Promise.all([0, 1].map(() => helm(words, '', program)));
+    expect(first).toEqual(second);
+    expect(first.stdout).toMatch(/^(?!.*^kind: Secret$).*^kind: StatefulSet$/ms);
+  });
+
+  test('null in a later values file unsets a key', async () => {
+    const later = {
+      auth: { acl: null, none: {} },
+      members: null,
+      proxy: null,
+      labels: { a: null },
+    };
+    const flags = ['--skip-tests', `--values=${join(parent, 'earlier.yaml')}`];
+    const { objects } = await template(later, { flags, program });
+    const expected = synth({ auth: { none: {} }, labels: { c: 'd' } }).objects;
+    expect(comparable(objects)).toEqual(comparable(expected));
+  });
+
+  test('two subcharts are two releases, with the global settings', async () => {
+    const { objects } = await inParent({
+      global: { imageRegistry: 'example.com', imagePullSecrets: ['one', { name: 'two' }], x: 1 },
+      cache: { auth: { acl: null, none: {} }, redisConfig: null },
+      queue: { fullnameOverride: 'jobs' },
+    });
+    const shared = { imageRegistry: 'example.com', pod: { imagePullSecrets: ['one', 'two'] } };
+    const expected = [
+      { ...shared, name: 'redis-cache', auth: { none: {} }, members: 5 },
+      { ...shared, name: 'jobs' },
+    ].flatMap((values) => synth(values).objects);
+    expect(comparable(objects)).toEqual(comparable(expected));
+  });
+
+  test('a disabled subchart renders nothing, with or without a condition', async () => {
+    const off = { enabled: false };
+    expect(await inParent({ cache: off, queue: off })).toEqual({ objects: [] });
+  });
+});
+
+const USERS = { auth: { acl: { users: [{ name: 'shop' }, { name: 'report', secret: 'own' }] } } };
+const TLS = { tls: { fromSecret: 'certificate' } };
+const RELEASES: Json[] = [
+  {},
+  { auth: { none: {} }, ...TLS },
+  { passwordlessDiscovery: true, ...TLS, proxy: { tls: 'originate' } },
+  { ...USERS, passwordlessDiscovery: true },
+];
+
+test.concurrent.each(
+  RELEASES.flatMap((release) => Object.values(EnvStyle).map((style) => [style, release])),
+)('a parent gets the variables that connect() gives: %s, %j', async (style, release) => {
+  const connect = { style, prefix: 'MY_', user: release.auth?.acl && 'report' };
+  const queue = { proxy: {}, ...release };
+  const { objects } = await template({ connect, queue }, { chart: parent });
+  const file = JSON.stringify({ ...queue, name: 'redis-queue', namespace: 'shop' });
+  const [{ redis }] = readReleases(file, 'values.yaml', new App());
+  expect(objects?.find(({ metadata }) => metadata.name === 'redis-queue-client').env).toEqual(
+    (redis as Redis).connection.env(connect),
+  );
+});
+
+test('a parent cannot connect as a user that does not exist', async () => {
+  const { refusal } = await template(
+    { connect: { user: 'shpo' }, queue: USERS },
+    { chart: parent },
+  );
+  expect(refusal).toMatch(/no such user/);
+});
+
+test("the objects of `helm test` are valid, and run the library's verification", async () => {
+  const values = { ...TLS, proxy: { tls: 'originate' }, placement: { priorityClassName: 'high' } };
+  const { objects = [] } = await template(values, { flags: [] });
+  const hooks = objects.filter(({ metadata }) => metadata.annotations?.['helm.sh/hook']);
+  const [configMap, policy, pod] = ['ConfigMap', 'NetworkPolicy', 'Pod'].map((kind) =>
+    hooks.find((each) => each.kind === kind),
+  );
+  expect([configMap, policy].flatMap(faults)).toEqual([]);
+
+  const library: Json = comparable(synth({ ...values, verification: {} }).objects);
+  const spec = JSON.stringify(library['Job redis-verification'].spec.template.spec);
+  expect(configMap.data).toEqual(library['ConfigMap redis-verification'].data);
+  // The test must end before Helm's default timeout.
+  expect(pod.spec).toEqual(
+    JSON.parse(spec.replace('redis-verification', 'redis-test').replace('"300"', '"240"')),
+  );
+});
+
+test("the notes say how to connect, and have the library's warnings", async () => {
+  const values = {
+    auth: { none: {} },
+    engine: { redis: '7.0' },
+    services: { client: { type: 'NodePort' } },
+    redisConfig: { 'enable-debug-command': 'local' },
+  };
+  const words = ['install', 'cache', CHART, '-n', 'shop', '--dry-run=client', '-f-'];
+  const { stdout, error } = await helm(words, JSON.stringify(values));
+  const notes = error ?? stdout.slice(stdout.indexOf('\nNOTES:'));
+  expect(notes).toContain('cache.shop.svc:26379');
+  expect(notes.match(/^WARNING: .*/gm)).toEqual([
+    expect.stringContaining('end of life'),
+    expect.stringContaining('crash the server'),
+    expect.stringContaining('no password'),
+  ]);
+});
+
+const allowing = (...allowFrom: object[]) => ({ networkPolicy: { allowFrom } });
+
+test.each<[Json, RegExp]>([
+  [{}, /proxy\.enabled.*kv:6379.*READONLY.*namespace shop.*networkPolicy\.allowFrom/s],
+  [{ proxy: {} }, /writes.*kv-master\.shop\.svc:6379.*kv:6379.*READONLY/s],
+  [{ members: 1 }, /writes.*kv\.shop\.svc:6379(?!.*READONLY)/s],
+  [allowing({ podsIn: 'billing' }, { addresses: '192.0.2.0/24' }), /billing.*192\.0\.2\.0/s],
+  [allowing({ podsAnywhere: { app: 'till' } }), /till.*any namespace/],
+  [allowing(), /No client/],
+  [{ networkPolicy: { enabled: false } }, /Anyone/],
+])('the notes say which Service takes writes, and who may connect: %j', async (values, facts) => {
+  const words = ['install', 'kv', CHART, '-n', 'shop', '--dry-run=client', '-f-'];
+  const { stdout, error } = await helm(words, JSON.stringify(values));
+  expect(error ?? stdout.slice(stdout.indexOf('\nNOTES:'))).toMatch(facts);
+});
+
+test('the notes warn of the same key patterns as the library', async () => {
+  const users = ['*:a', 'GET', 'gets', 'co*', 'shop:*', '*'].map((pattern, index) => ({
+    name: `user${index}`,
+    keys: [pattern],
+  }));
+  const values = JSON.stringify({ auth: { acl: { users } } });
+  const [{ redis }] = readReleases(values, 'values.yaml');
+  const expected = redis.warnings.map((text) => `WARNING: ${text}`);
+  const { stdout } = await helm(['install', 'redis', CHART, '--dry-run=client', '-f-'], values);
+  expect(stdout.match(/^WARNING: .*/gm)).toEqual(expected);
+});
+
+describe('values.yaml', () => {
+  const text = readFileSync(join(CHART, 'values.yaml'), 'utf8');
+
+  test("has the library's defaults", () => {
+    const { global: _, ...defaults } = parse(text);
+    expect(synth(defaults)).toEqual(synth({}));
+  });
+
+  test.each(HELMS)('%s: its examples work together', async (program) => {
+    const uncommented = text.replace(/(?<=^\w+:) \{\}$|(?<=^ +)# |^# (?= |\w+:$)/gm, '');
+    const { global, ...examples } = parse(uncommented);
+    expect(Object.keys(examples)).toContain('tls');
+    // The example of `storage` overrides the global storage class.
+    const release = { imageRegistry: global.imageRegistry, ...examples };
+    expect(await expectSame(release, program)).toBe('equal');
+
+    const values = { global, cache: { enabled: false }, queue: { ...examples, name: 'redis' } };
+    const { objects } = await template(values, { chart: parent, program });
+    expect(comparable(objects)).toEqual(comparable(synth(release).objects));
+  });
+
+  test.each(HELMS)('%s: a copy of it works with --set', async (program) => {
+    // Helm can't set anything below a key whose value is null.
+    const flags = ['--skip-tests', '--set=proxy.enabled=true'];
+    const { objects } = await template(parse(text), { flags, program });
+    expect(comparable(objects)).toEqual(comparable(synth({ proxy: {} }).objects));
+  });
+});

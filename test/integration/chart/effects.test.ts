@@ -1,0 +1,104 @@
+import { isDeepStrictEqual } from 'node:util';
+import { CHART_KEYS, CHOICES, elementType, TYPES } from '../../../data/chart';
+import type { Json } from '../../support';
+import { expectSame, synth, template } from '../../support/chart/helm';
+import { findSamples } from '../../support/samples';
+
+// Every key that the chart accepts has an effect. For each key, this finds a release that synth
+// renders differently without it. A chart that dropped the key could not equal synth there.
+
+const balanced = { type: 'LoadBalancer' };
+
+/** Releases with what some keys need beside them. */
+const RELEASES: Json[] = [
+  {},
+  {
+    members: 5,
+    tls: { fromSecret: { secret: 'tls' } },
+    failover: { minReplicasToWrite: 1, allowMinorityWrites: true },
+    pod: { serviceAccountName: 'redis' },
+    proxy: {},
+    metrics: { sentinel: true },
+    services: { client: balanced, master: balanced, replicas: balanced },
+  },
+  { engine: { redis: { version: '7.0' } }, storage: { emptyDir: { sizeLimit: '900Mi' } } },
+];
+
+interface Key {
+  readonly path: readonly string[];
+  readonly samples: readonly unknown[];
+}
+
+/** The innermost keys of a type. A choice without settings is one, too. */
+function listKeys(type: string): Key[] {
+  const fields = Object.entries(TYPES[type]);
+  if (fields.length === 0) return [{ path: [], samples: [{}] }];
+  return fields.flatMap(([name, field]) =>
+    elementType(field) in TYPES
+      ? listKeys(elementType(field)).map((key) => ({ ...key, path: [name, ...key.path] }))
+      : { path: [name], samples: findSamples(type, name, field) ?? [] },
+  );
+}
+
+/** A copy of `base` with a value at a path, and with the required fields along that path. */
+function withValue(written: string, base: Json, path: readonly string[], value: unknown): Json {
+  if (path.length === 0) return value;
+  const type = elementType(written);
+  if (written.includes('[]')) return [withValue(type, undefined, path, value)];
+  const [name, ...rest] = path;
+  const siblings = CHOICES.includes(type) ? {} : { ...fillRequired(type), ...base };
+  return { ...siblings, [name]: withValue(TYPES[type][name], base?.[name], rest, value) };
+}
+
+function fillRequired(type: string): Json {
+  const entries = listKeys(type).flatMap(({ path: [name, ...rest], samples }) => {
+    const field = TYPES[type][name];
+    return field.endsWith('!') ? [[name, withValue(field, undefined, rest, samples[0])]] : [];
+  });
+  // Of a field's keys, the first one makes its value.
+  return Object.fromEntries(entries.reverse());
+}
+
+function findValuesThatNeed({ path, samples }: Key): Json {
+  for (const release of RELEASES) {
+    const set = (value: unknown) => withValue('RedisProps', release, path, value);
+    const without = synth(set(undefined));
+    for (const values of samples.map(set)) {
+      const { objects } = synth(values);
+      if (objects && !isDeepStrictEqual(objects, without.objects)) return values;
+    }
+  }
+  throw new Error('synth refuses or ignores this key: see test/support/samples.ts, and RELEASES');
+}
+
+test('services.client.nodePort is refused, because the Service has two ports', async () => {
+  const client = { ...balanced, nodePort: 30379 };
+  expect(await expectSame({ services: { client } })).toBe('refused');
+});
+
+const keys = listKeys('RedisProps')
+  .map((key) => [key.path.join('.'), key] as const)
+  .filter(([path]) => path !== 'services.client.nodePort');
+
+test.concurrent.each(keys)('%s has the same effect as in synth', async (_, key) => {
+  expect(await expectSame(findValuesThatNeed(key))).toBe('equal');
+});
+
+/** For each key that only the chart has, a value that changes the outcome. */
+const OWN_SAMPLES: Json = {
+  adopt: {},
+  enabled: false,
+  fullnameOverride: 'other',
+  nameOverride: 'other',
+  global: { imageRegistry: 'example.com' },
+  kind: 'RedisCluster',
+  namespace: 'other',
+};
+
+// `confirmRevision` needs an installed release, which upgrades.test.ts has.
+const ownKeys = Object.keys(CHART_KEYS).filter((key) => key !== 'confirmRevision');
+
+test.concurrent.each(ownKeys)('%s has an effect', async (key) => {
+  const render = (values: Json) => template(values, { flags: ['--namespace=shop'] });
+  expect(await render({ [key]: OWN_SAMPLES[key] })).not.toEqual(await render({}));
+});

@@ -1,0 +1,174 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { App, Chart, JsonPatch, Yaml } from 'cdk8s';
+import { parse, parseAllDocuments } from 'yaml';
+import { STRUCTS } from '../../../data/props';
+import { Redis } from '../../../lib';
+import { parseBytes } from '../../../lib/core';
+import { type Json, Rendered, render } from '../../support';
+import { notRun } from '../../support/not-run';
+import { read, root } from '../../support/releases';
+import { Network, podSpec } from '../../unit/lib/network/network';
+import { reaches } from '../../unit/manifests/reachability';
+
+// The recipes of docs/how-to/, with the real tools.
+
+const folder = mkdtempSync(join(tmpdir(), 'tools-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const releases = join(__dirname, 'every-prop.yaml');
+const parseObjects = (text: string): Json[] =>
+  parseAllDocuments(text, { version: '1.1' })
+    .map((document) => document.toJS())
+    .filter((object) => object !== null);
+const byName = (objects: readonly Json[]) =>
+  Object.fromEntries(
+    objects.map((each) => [`${each.kind} ${each.metadata.namespace}/${each.metadata.name}`, each]),
+  );
+
+function write(file: string, text: string): void {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), text);
+}
+
+const run = (program: string, ...args: string[]) =>
+  execFileSync(program, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 });
+
+/** The code block of a how-to page that contains a text. */
+function recipe(page: string, language: string, text: string): string {
+  const markdown = readFileSync(join(root, 'docs', 'how-to', page), 'utf8');
+  const blocks = [...markdown.matchAll(/^```(\w+)\n(.*?)^```$/gms)];
+  const found = blocks.find(([, each, code]) => each === language && code.includes(text));
+  if (!found) throw new Error(`${page} has no ${language} block with ${text}`);
+  return found[2];
+}
+
+function withTool(tool: string, tests: () => void): void {
+  if (spawnSync(tool, ['version']).status === 0) describe(tool, tests);
+  else notRun(`${tool} is not in PATH`);
+}
+
+let plain: string;
+let expected: Json;
+beforeAll(() => {
+  write(
+    'main.js',
+    `require(${JSON.stringify(require.resolve('tsx/cjs'))});
+const { App } = require(${JSON.stringify(require.resolve('cdk8s'))});
+const { readReleases } = require(${JSON.stringify(join(root, 'cli', 'release-file'))});
+const file = ${JSON.stringify(releases)};
+const app = new App();
+readReleases(require('node:fs').readFileSync(file, 'utf8'), file, app);
+app.synth();`,
+  );
+  run(process.execPath, 'main.js');
+  const { files, objects } = read('plain', join(folder, 'dist'));
+  plain = [...files.values()].join('---\n');
+  expected = byName(objects);
+});
+
+test('the releases of these tests set every prop', () => {
+  const keys = parseObjects(readFileSync(releases, 'utf8')).flatMap(Object.keys);
+  expect(Object.keys(STRUCTS.RedisProps).filter((prop) => !keys.includes(prop))).toEqual([]);
+  expect(plain).toContain('{{ $value');
+});
+
+withTool('helm', () => {
+  test('the small cache requests at most 256Mi, and has the size and host of the guide', () => {
+    const values = recipe('install-with-helm.md', 'yaml', 'cache.yaml');
+    write('cache.yaml', values);
+    const text = run('helm', 'template', 'kv', join(root, 'chart'), '--values=cache.yaml');
+    const objects = parseObjects(text);
+    const requests: number[] = objects
+      .filter(({ spec }) => spec?.replicas)
+      .flatMap((workload) => Array(workload.spec.replicas).fill(podSpec(workload)))
+      .flatMap(({ containers }) => containers)
+      .map(({ resources }) => parseBytes(resources.requests.memory));
+    expect(requests.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(parseBytes('256Mi'));
+    expect(text).toContain(`maxmemory ${/holds (\d+) MiB/.exec(values)?.[1]}mb`);
+    expect(objects.map(({ metadata }) => metadata.name)).toContain('kv-master');
+  });
+
+  const expectSameObjects = (chart: string) =>
+    expect(byName(parseObjects(run('helm', 'template', chart)))).toEqual(expected);
+
+  test('renders the same objects after cdk8s synth --format helm', () => {
+    const cdk8s = join(root, 'node_modules', '.bin', 'cdk8s');
+    const format = ['--format', 'helm', '--chart-version', '1.0.0', '--output', 'chart'];
+    run(cdk8s, 'synth', '--app', `"${process.execPath}" main.js`, '--no-check-upgrade', ...format);
+    expectSameObjects('./chart');
+  });
+
+  test('renders the same objects after synth --output into its templates', () => {
+    write('direct/Chart.yaml', '{ apiVersion: v2, name: direct, version: 1.0.0 }');
+    write('direct/templates/redis.yaml', '');
+    const cli = join(root, 'build', 'cli', 'main.js');
+    run(process.execPath, cli, 'synth', releases, '--output', 'direct/templates/redis.yaml');
+    expectSameObjects('./direct');
+  });
+});
+
+test('a directory named templates is not escaped outside of a Helm chart', () => {
+  const chart = new Chart(new App({ outdir: join(folder, 'templates') }), 'test');
+  const { objects } = new Rendered(new Redis(chart, 'redis', { metrics: { dashboard: {} } }));
+  expect(objects).toEqual(render({ metrics: { dashboard: {} } }).objects);
+});
+
+const withoutReadiness = (objects: Json[]) =>
+  podSpec(objects.find(({ kind }) => kind === 'StatefulSet'))
+    .containers.filter(({ readinessProbe }: Json) => !readinessProbe)
+    .map(({ name }: Json) => name);
+
+withTool('kustomize', () => {
+  function build(kustomization: string, manifests: string): Json[] {
+    write('base/kustomization.yaml', kustomization);
+    write('base/dist/redis.k8s.yaml', manifests);
+    return parseObjects(run('kustomize', 'build', 'base'));
+  }
+
+  test('builds the same objects', () => {
+    const built = build('resources: [dist/redis.k8s.yaml]', plain);
+    expect(byName(built)).toEqual(expected);
+  });
+
+  test('adds a readiness probe to every container', () => {
+    const patch = recipe('gitops.md', 'yaml', 'readinessProbe');
+    expect(withoutReadiness(build(patch, Yaml.stringify(...render().objects)))).toEqual([]);
+  });
+});
+
+test('a JSON patch adds a readiness probe to every container', () => {
+  const { redis, objects } = render();
+  expect(withoutReadiness(objects)).toContain('exporter');
+  const code = recipe('gitops.md', 'ts', 'readinessProbe').replace(/^import .*/, '');
+  new Function('redis', 'JsonPatch', code)(redis, JsonPatch);
+  const patched = new Rendered(redis);
+  expect(withoutReadiness(patched.objects)).toEqual([]);
+  const { readinessProbe, ports } = patched.container('exporter');
+  expect(readinessProbe.tcpSocket.port).toBe(ports[0].containerPort);
+});
+
+test.each(['169.254.7.127', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff'])(
+  'the policy for a service mesh allows the probes of Istio ambient from %s',
+  (address) => {
+    const { redis } = render({ proxy: {}, metrics: { sentinel: true } }, 'redis', 'shop');
+    const network = new Network(App.of(redis));
+    const own = network.objects.filter(({ kind }) => kind === 'NetworkPolicy');
+    const mesh = parse(recipe('restrict-the-network.md', 'yaml', '15008'));
+    const probed = ['redis', 'redis-proxy'].flatMap((name) =>
+      podSpec(network.workload(name)).containers.flatMap((container: Json) =>
+        [container.startupProbe, container.livenessProbe, container.readinessProbe]
+          .flatMap((probe) => (probe?.httpGet ?? probe?.tcpSocket)?.port ?? [])
+          .map((port) => container.ports.find((each: Json) => each.name === port).containerPort)
+          .map((port) => [network.pod(name), port]),
+      ),
+    );
+    const allowed = (policies: Json[]) =>
+      probed.filter(([pod, port]) => reaches(policies, { name: 'kubelet', address }, pod, port));
+    expect(probed.length).toBeGreaterThan(2);
+    expect(allowed(own)).toEqual([]);
+    expect(allowed([...own, mesh])).toEqual(probed);
+  },
+);

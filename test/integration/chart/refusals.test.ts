@@ -1,0 +1,104 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { parse } from 'yaml';
+import { CLASSES, ENUMS } from '../../../data/props';
+import type { Json } from '../../support';
+import { comparable, synth, template } from '../../support/chart/helm';
+import { sampleValues } from '../../support/chart/values';
+
+// Whatever synth refuses, the chart refuses.
+
+/** Stand-ins for the library's classes, whose factories return what a release file has. */
+const notation = Object.fromEntries(
+  Object.entries(CLASSES).map(([type, factories]) => {
+    const entries = Object.entries(factories).map(([factory, parameters]) => {
+      const write = (...given: Json[]) => {
+        const named = Object.keys(parameters).map((name, index) =>
+          ['props', 'peer'].includes(name) ? given[index] : { [name]: given[index] },
+        );
+        return { [factory]: Object.assign({}, ...named) };
+      };
+      return [factory, write];
+    });
+    return [type, Object.fromEntries(entries)];
+  }),
+);
+
+/** Where a value of a class goes, for the lines that make only that value. */
+const PLACES = {
+  Peer: '{ networkPolicy: { allowFrom: [$&] } }',
+  Tls: '{ tls: $& }',
+  RedisStorage: '{ storage: $& }',
+  BackupStore: "{ backup: { schedule: '@daily', to: $& } }",
+};
+
+/** A line of refused.txt as values, unless it is about something that only code can do. */
+function toValues(line: string): Json[] {
+  if (/^\w+: /.test(line)) return line.includes('---') ? [] : [parse(line.replaceAll('\\n', '\n'))];
+  const [, place = '$&'] =
+    Object.entries(PLACES).find(([type]) => line.startsWith(`${type}.`)) ?? [];
+  const code = line.replace(/.+/, place);
+  if (!code.startsWith('{')) return [];
+  const names = { ...ENUMS, ...notation };
+  const values = new Function(...Object.keys(names), `return ${code}`)(...Object.values(names));
+  return [JSON.parse(JSON.stringify(values))];
+}
+
+const examples = readFileSync(join(__dirname, '../../unit/lib/refused.txt'), 'utf8')
+  .split('\n')
+  .filter((line) => !line.startsWith('#'))
+  .flatMap((line) => toValues(line).map((values) => ({ line, values })));
+
+/** The chart may accept less than synth, but what it accepts must be the same release. */
+async function expectNoMore(values: Json): Promise<void> {
+  const { objects } = await template(values);
+  if (objects === undefined) return;
+  const library = synth(values);
+  expect(library.refusal).toBeUndefined();
+  expect(comparable(objects)).toEqual(comparable(library.objects));
+}
+
+test("nearly all of the library's examples are refused as values too", () => {
+  // The others lack a namespace, which Helm always has, or have a value that YAML can't express.
+  const refused = examples.filter(({ values }) => synth(values).refusal);
+  expect(refused.length).toBeGreaterThan(Math.max(300, examples.length - 10));
+});
+
+test.concurrent.each(examples)('$line', ({ values }) => expectNoMore(values));
+
+const ODD = [
+  ...['', ' ', 'a b', 'A', 'a..b', '-a', 'a\nb: c', '{{ .x }}', '"', '*', 'x'.repeat(70)],
+  ...['0', '1', '0s', '1ms', '1Ki', '0.5m', '1000', '9999Gi', 0, -1, 1.5, 70_000, false, {}, []],
+];
+
+/** The paths of everything in a value. */
+const listPaths = (value: Json, parent: string[] = []): string[][] =>
+  Object.keys(typeof value === 'object' ? value : {}).flatMap((key) => [
+    [...parent, key],
+    ...listPaths(value[key], [...parent, key]),
+  ]);
+
+const mutants = sampleValues(100)
+  .filter((values) => Object.keys(values).length > 0 && synth(values).objects)
+  .map((valid, seed) => {
+    const choice = fc.tuple(fc.constantFrom(...listPaths(valid)), fc.constantFrom<Json>(...ODD));
+    const [[path, odd]] = fc.sample(fc.noBias(choice), { seed, numRuns: 1 });
+    const values = JSON.parse(JSON.stringify(valid));
+    path.slice(0, -1).reduce((parent, key) => parent[key], values)[path[path.length - 1]] = odd;
+    return { values, title: `${path.join('.')} is ${JSON.stringify(odd)}` };
+  });
+
+test.concurrent.each(mutants)('valid values, except that $title', ({ values }) =>
+  expectNoMore(values),
+);
+
+test.concurrent.each([
+  [{ standby: {} }, /standby: the chart does not have .*`cdk8s-redis-ha apply`/],
+  [{ pod: { sidecars: [] } }, /pod\.sidecars: the chart does not have/],
+  [{ kind: 'RedisCluster' }, /kind: .*for shards/],
+  [{ architecture: 'replication' }, /architecture: unknown key.*another chart/],
+  [{ redisConfig: { requirepass: 'hunter2' } }, /^(?!.*hunter2).*use the auth setting/s],
+])('%j is refused by name, with the way to get it', async (values, message) => {
+  expect((await template(values)).refusal).toMatch(message);
+});

@@ -1,0 +1,156 @@
+import type { Json } from '../../support';
+import { templateOn } from '../../support/chart/api-server';
+import { HELMS, synth, withChart } from '../../support/chart/helm';
+import {
+  bitnami,
+  cloudPirates,
+  installed,
+  object,
+  officialValkey,
+  PASSWORD,
+  postgresql,
+  redisHa,
+  secret,
+} from '../../support/chart/old-charts';
+
+// An upgrade from another chart is refused for exactly the harm that it would do.
+
+const parentWith = (alias: string) =>
+  withChart('charts/cdk8s-redis-ha', {
+    'Chart.yaml': JSON.stringify({
+      apiVersion: 'v2',
+      name: 'shop',
+      version: '1.0.0',
+      dependencies: [{ name: 'cdk8s-redis-ha', version: '*', alias }],
+    }),
+  });
+
+const name = 'old';
+const SAME = { name, proxy: {} };
+const CONFIRMED = { confirmRevision: 1 };
+const STANDALONE = bitnami(name);
+const SENTINEL = bitnami(name, { sets: ['node'] });
+const VALKEY = bitnami(name, { engine: 'valkey', sets: ['primary'] });
+const OWN_SECRET = [...bitnami(name, { existingSecret: 'own' }), secret('own', 'password')];
+const CLAIM = object('PersistentVolumeClaim', 'data-old-1');
+
+const ours = (name: string) => installed(synth({ name, proxy: {} }).objects ?? []);
+const kept = (objects: Json[]) => installed(objects, {}, { 'helm.sh/resource-policy': 'keep' });
+const terminating = (each: Json) => ({
+  ...each,
+  metadata: { ...each.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },
+});
+const reading = (secret?: string, key?: string) => ({
+  ...SAME,
+  auth: { fromSecret: { secret, key } },
+});
+const writingTo = (name: string) => ({ services: { master: { name } } });
+
+type Case = [title: string, objects: Json[], values: Json, objections: string];
+
+const TOP_LEVEL: Case[] = [
+  ['Bitnami, with the same names', STANDALONE, SAME, 'empty'],
+  ['Bitnami, with other names', STANDALONE, { proxy: {} }, 'service password empty'],
+  ['Bitnami, without a proxy', STANDALONE, { name }, 'service empty'],
+  ['Bitnami, confirmed', STANDALONE, CONFIRMED, ''],
+  ['Bitnami, confirmed for another revision', STANDALONE, { ...SAME, confirmRevision: 7 }, 'empty'],
+  ['Bitnami with replicas', bitnami(name, { sets: ['master', 'replicas'] }), SAME, 'empty'],
+  ['Bitnami on another port', bitnami(name, { port: 7000 }), SAME, 'port empty'],
+  ['Sentinel, with another master name', SENTINEL, { name }, 'master-name empty'],
+  ['Sentinel, with its master name', SENTINEL, { name, masterName: 'mymaster' }, 'empty'],
+  ['a password that is removed', STANDALONE, { ...SAME, auth: { none: {} } }, 'password empty'],
+  ['a password that needs a user', STANDALONE, { ...SAME, auth: { acl: {} } }, 'password empty'],
+  ['a password that is added', bitnami(name, { auth: false }), SAME, 'password empty'],
+  ['no password', bitnami(name, { auth: false }), { ...SAME, auth: { none: {} } }, 'empty'],
+  ["the user's Secret, forgotten", OWN_SECRET, SAME, 'password empty'],
+  ["the user's Secret, named", OWN_SECRET, reading('own', 'password'), 'empty'],
+  ['the password in the values', OWN_SECRET, { ...SAME, auth: { password: PASSWORD } }, 'empty'],
+  ['a copy of the password', [...STANDALONE, secret('a', 'b')], reading('a', 'b'), 'empty'],
+  ['another password', [...STANDALONE, secret('a', 'b', 'c')], reading('a', 'b'), 'password empty'],
+  ['a Secret that Helm would delete', STANDALONE, reading(name), 'secret empty'],
+  ['a Secret that Helm keeps', kept(STANDALONE), reading(name), 'empty'],
+  ['a second attempt', [...STANDALONE, CLAIM], SAME, 'stale-volumes'],
+  ['a failed rollback', [...STANDALONE, ...ours(name), CLAIM], SAME, 'stale-volumes'],
+  ['bitnami/valkey', VALKEY, SAME, 'service password empty'],
+  [
+    'bitnami/valkey, with its Service and key',
+    VALKEY,
+    { ...reading(undefined, 'valkey-password'), ...writingTo('old-primary') },
+    'empty',
+  ],
+  [
+    'CloudPirates, with its Service for writes',
+    kept(cloudPirates(name)),
+    { ...reading(name), name: 'kv', ...writingTo(name) },
+    'empty',
+  ],
+  [
+    'CloudPirates with Sentinel',
+    cloudPirates(name, { hasSentinel: true }),
+    { proxy: {}, ...writingTo(name) },
+    'port master-name password empty',
+  ],
+  ['CloudPirates, even if confirmed', cloudPirates(name), { name, ...CONFIRMED }, 'name-taken'],
+  ['redis-ha', redisHa(name), SAME, 'service master-name password empty'],
+  ['official Valkey', officialValkey(name), SAME, 'read-only password empty'],
+  [
+    'official Valkey, as one member with its password',
+    kept(officialValkey(name)),
+    { ...reading('old-auth', 'default-password'), members: 1, proxy: null },
+    'empty',
+  ],
+  ['an ordinary upgrade', [...ours(name), CLAIM], SAME, ''],
+  ['a reinstall on kept PVCs', [CLAIM, secret(name, 'redis-password')], SAME, ''],
+  ['servers that an earlier swap kept', [...kept(bitnami('a')), ...ours(name)], SAME, ''],
+  ['another release', installed(STANDALONE, {}, { 'meta.helm.sh/release-name': 'a' }), {}, ''],
+  ['servers that are being deleted', STANDALONE.map(terminating), {}, ''],
+  ['no Redis', postgresql('db'), {}, ''],
+];
+
+const SAME_ALIAS: Case[] = [
+  ['Bitnami', [...STANDALONE, ...postgresql('db'), ...officialValkey('a')], SAME, 'empty'],
+  ['CloudPirates', cloudPirates(name), { name }, 'name-taken'],
+  ['CloudPirates, with other names', cloudPirates(name), {}, 'service password empty'],
+  ["a parent's other StatefulSet", postgresql('redis-postgresql'), {}, ''],
+  ['a subchart whose alias begins alike', redisHa(name), {}, ''],
+  [
+    "an upgrade beside another subchart's subchart",
+    [...installed(bitnami('a'), { 'app.kubernetes.io/name': 'a' }), ...ours(name)],
+    SAME,
+    '',
+  ],
+];
+
+const OTHER_ALIAS: Case[] = [
+  ['beside a subchart that stays', STANDALONE, {}, ''],
+  ['an upgrade beside it', [...bitnami('a'), ...ours(name), CLAIM], SAME, ''],
+  ['with the names of the old subchart', SENTINEL, SAME, 'master-name empty'],
+];
+
+describe.each<[string, string | undefined, Case[]]>([
+  ['as a release', undefined, TOP_LEVEL],
+  ['under the same alias', 'redis', SAME_ALIAS],
+  ['under another alias', 'kv', OTHER_ALIAS],
+])('%s', (_, alias, cases) => {
+  const chart = alias && parentWith(alias);
+
+  describe.each(HELMS)('%s', (program) => {
+    test.each(cases)('%s', async (_, objects, values, objections) => {
+      const all = alias ? { [alias]: values } : values;
+      const { refusal = '' } = await templateOn(objects, all, { program, chart });
+      expect(refusal.match(/(?<=\[)[a-z-]+(?=\])/g)?.join(' ') ?? refusal).toBe(objections);
+    });
+  });
+});
+
+describe.each(HELMS)('%s', (program) => {
+  test.each([
+    ['Bitnami', STANDALONE],
+    ['CloudPirates', cloudPirates(name)],
+  ])('%s: a refusal suggests the old name if and only if it can be taken', async (_, objects) => {
+    const { refusal = '' } = await templateOn(objects, { proxy: {} }, { program });
+    const withOldName = await templateOn(objects, { ...SAME, ...CONFIRMED }, { program });
+    expect(refusal).toContain('[service]');
+    expect(refusal.includes(`name: ${name} `)).toBe(withOldName.refusal === undefined);
+  });
+});

@@ -1,0 +1,151 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { diffFiles } from '../../../cli/operations/diff';
+import type { Json } from '../../support';
+import { CHART, synth, template, withChart } from '../../support/chart/helm';
+
+// `helm upgrade` finds the same rows of the table of changes as `diff`. Here the installed
+// StatefulSet comes from a value, and lookup.test.ts has the real `lookup`.
+
+const chart = withChart('.', {
+  'templates/probe.yaml': `{{- include "redisha.resolve" . }}
+{{- include "redisha.checkUpgrade" (list . .Values.global.installed) }}`,
+});
+const { rows } = JSON.parse(readFileSync(join(CHART, 'files/changes.json'), 'utf8'));
+
+async function upgrade(before: Json, after: Json): Promise<string> {
+  const installed = (await template(before)).objects?.find(({ kind }) => kind === 'StatefulSet');
+  return (await template({ ...after, global: { installed } }, { chart })).refusal ?? '';
+}
+
+const claim = (size: string, more = {}) => ({
+  storage: { persistentVolumeClaim: { size, ...more } },
+});
+const tls = (clientAuthentication: string, secret = 'tls') => ({
+  tls: { fromSecret: { secret, clientAuthentication } },
+});
+const users = (...list: object[]) => ({ auth: { acl: { users: list } } });
+const redis = (version: string) => ({ engine: { redis: version } });
+const custom = (family: string, version: string) => ({
+  engine: { fromImage: { image: `example.com/server:${version}`, family, version } },
+});
+const OPEN = { auth: { none: {} } };
+const CACHE = { storage: { emptyDir: {} } };
+const SINGLE = { ...CACHE, members: 1 };
+const SNAPSHOTS = { appendonly: false, save: '60 1' };
+const ORIGINATE = { ...tls('REQUIRED'), proxy: { tls: 'originate' } };
+
+/** Each pair is tried in both directions. */
+const PAIRS: [Json, Json][] = [
+  [{}, { redisConfig: { timeout: 30 }, proxy: {}, pod: { labels: { a: 'b' } } }],
+  [{}, OPEN],
+  [{}, { auth: { acl: {} } }],
+  [{}, { auth: { fromSecret: 'other' } }],
+  [users({ name: 'a', key: 'one' }), users({ name: 'a', key: 'two' }, { name: 'b', key: 'one' })],
+  [OPEN, { services: { client: { type: 'NodePort' } } }],
+  [{}, tls('NONE')],
+  [tls('NONE'), tls('NONE', 'other')],
+  [tls('NONE'), tls('OPTIONAL')],
+  [tls('OPTIONAL'), tls('REQUIRED')],
+  [tls('NONE'), tls('REQUIRED')],
+  [ORIGINATE, { ...tls('REQUIRED'), proxy: {} }],
+  [ORIGINATE, { ...tls('REQUIRED'), ...OPEN }],
+  [{}, { masterName: 'other' }],
+  [{}, { passwordlessDiscovery: true }],
+  [{}, { name: 'other' }],
+  [{}, { maxmemory: '200Mi' }],
+  [{}, { redisConfig: { databases: 4 } }],
+  [{ redisConfig: SNAPSHOTS }, { redisConfig: { ...SNAPSHOTS, databases: 32 } }],
+  [{}, { redisConfig: { 'rename-command FLUSHALL': '' } }],
+  [{}, { redisConfig: SNAPSHOTS }],
+  [{}, { redisConfig: { ...SNAPSHOTS, databases: 4 } }],
+  [{ members: 1 }, { members: 1, redisConfig: SNAPSHOTS }],
+  [{}, { redisConfig: { appendonly: false } }],
+  [CACHE, { ...CACHE, ...OPEN }],
+  [
+    { ...CACHE, members: 1 },
+    { ...CACHE, members: 1, labels: { a: 'b' } },
+  ],
+  [
+    { ...CACHE, members: 1 },
+    { ...CACHE, members: 1, auth: { fromSecret: 'other' } },
+  ],
+  [{}, redis('8.2.10')],
+  [{}, redis('8.6')],
+  [{}, redis('7.4')],
+  [{}, { engine: { valkey: '9.1' } }],
+  [redis('7.2'), { engine: { valkey: '8.1' } }],
+  [{}, custom('redis', '8.2.11')],
+  [{}, custom('redis', '7.4')],
+  [custom('redis', '7.2'), custom('valkey', '8.1')],
+  [{ modules: ['JSON'] }, { modules: ['BLOOM', 'JSON'] }],
+  [{ modules: ['JSON'] }, { redisConfig: { loadmodule: '/opt/rejson.so' } }],
+  [{}, { redisConfig: { loadmodule: '/opt/own.so an-argument' } }],
+  [{ proxy: {} }, { proxy: { image: 'example.com/haproxy:3.2' } }],
+  ...[
+    custom('redis', '8.2.11'),
+    { metrics: { image: 'example.com/exporter:v1.86.0' } },
+    { metrics: { args: ['--debug'] } },
+    { metrics: { serviceMonitor: { namespace: 'monitoring' } } },
+    { pod: { env: [{ name: 'TZ', value: 'UTC' }] } },
+    { pod: { volumes: [{ name: 'more', emptyDir: {} }] } },
+    { services: { master: { name: 'writes', type: 'NodePort', nodePort: 30379 } } },
+  ].map((more): [Json, Json] => [SINGLE, { ...SINGLE, ...more }]),
+  [{}, { members: 5 }],
+  [{}, { members: 5, masterName: 'other' }],
+  [claim('8Gi'), claim('16Gi')],
+  [claim('8Gi'), claim('8192Mi')],
+  [claim('8Gi'), claim('8Gi', { storageClassName: 'fast' })],
+  [{}, CACHE],
+  [{}, { pod: { securityContext: { runAsUser: 1001 } } }],
+];
+const CHANGES = PAIRS.flatMap(([one, other]) => [
+  [one, other],
+  [other, one],
+]);
+
+/** The rows that `helm upgrade` does not look for, and why. */
+const UNCHECKED = {
+  'the chart creates the keys, or refuses without them': 'new-secret',
+  'it does not know the size of the data': 'memory-below-data encodings',
+  'the API server refuses it': 'load-balancer-class',
+  'no values make this change':
+    'kind stop-deletes-volumes add-restore job ip-family missing-members selector ' +
+    'fewer-members-with-source add-source other-source end-migration end-standby',
+};
+const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
+
+function findRows(before: Json, after: Json): string[] {
+  const [old, next] = [before, after].map((values) => synth(values).objects ?? []);
+  const found = diffFiles(old, next).changes.plans.flatMap((plan) => plan.rows);
+  return found.map(({ id }) => id).filter((id) => id in rows && !unchecked.includes(id));
+}
+
+test.concurrent.each(CHANGES)('%j -> %j', async (before, after) => {
+  const found = [...(await upgrade(before, after)).matchAll(/^\* .* \[([\w-]+)\]\.$/gm)];
+  const [ids, expected] = [found.map(([, id]) => id), findRows(before, after)];
+  // The chart does not tell whether a change of the network widens access, so it refuses more.
+  const stricter = ids.includes('exposure') ? ['exposure'] : [];
+  // `diff` says more about a renamed release, which is refused anyway.
+  if (expected.includes('name')) expect(ids).toContain('name');
+  else expect(new Set(ids)).toEqual(new Set([...expected, ...stricter]));
+});
+
+test('every row with steps or an alternative has a pair here, or a reason not to', () => {
+  const found = CHANGES.flatMap(([before, after]) => findRows(before, after));
+  expect(new Set([...found, ...unchecked])).toEqual(new Set(Object.keys(rows)));
+});
+
+test('a change with steps passes only with the number of this revision', async () => {
+  const steps = await upgrade({}, OPEN);
+  expect(steps).toMatch(/--set confirmRevision=1\n.*kubectl -n shop delete pods -l /s);
+  expect(steps).not.toMatch(/@[A-Z_]+@/);
+  expect(await upgrade({}, { ...OPEN, confirmRevision: 1 })).toBe('');
+  expect(await upgrade({}, { ...OPEN, confirmRevision: 7 })).not.toBe('');
+});
+
+test('a change that is not possible cannot be confirmed', async () => {
+  const refusal = await upgrade({}, { ...CACHE, confirmRevision: 1 });
+  expect(refusal).toMatch(/other-volumes/);
+  expect(refusal).not.toMatch(/confirmRevision/);
+});

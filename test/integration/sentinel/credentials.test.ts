@@ -1,0 +1,118 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from 'node:tls';
+import { Tls } from '../../../lib';
+import { describeReport } from '../../support/load';
+import { Authority } from '../../support/servers/certificates';
+import { until } from '../../support/servers/poll';
+import { type LocalRelease, PASSWORD } from '../../support/servers/release';
+import { withRelease } from '../../support/servers/with-release';
+
+// Passwords and certificates that change while clients write.
+
+test('a password changes while clients write, by restarts alone', async () => {
+  await withRelease('redis-8.2', {}, async (release) => {
+    const secret = release.secrets.redis;
+    const restartAll = async () => {
+      for (const ordinal of [2, 1, 0]) {
+        await release.warmedUp(ordinal);
+        await release.restart(ordinal);
+        await release.settled();
+      }
+    };
+    const load = await release.load();
+    secret['redis-password-other'] = 'the new one';
+    await restartAll();
+    Object.assign(secret, { 'redis-password': 'the new one', 'redis-password-other': PASSWORD });
+    await restartAll();
+    release.client.password = 'the new one';
+    await load.steady();
+    const report = await load.finish();
+    expect(report.lost).toBe(0);
+    expect(release.elections).toBe(0);
+    delete secret['redis-password-other'];
+    await release.restart(0);
+    await release.settled();
+    await expect(release.ask(0, (redis) => redis.ping(), { password: PASSWORD })).rejects.toThrow();
+  });
+});
+
+test('a renewed certificate reaches Redis and Sentinel, and clients do not notice', async () => {
+  const authority = new Authority(mkdtempSync(join(tmpdir(), 'authority-')));
+  const certificate = (serial: number) => ({
+    ...authority.sign({ name: 'redis.shop.svc', serial }),
+  });
+  const props = {
+    redis: { tls: Tls.fromSecret('redis-tls') },
+    secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': certificate(1) },
+    client: { password: PASSWORD, tls: authority.client('redis.shop.svc') },
+  };
+  const serial = (release: LocalRelease, port: number, ordinal = 1) =>
+    new Promise<string>((resolve, reject) => {
+      const socket = connect(
+        { host: release.network.address(ordinal), port, ...props.client.tls },
+        () => {
+          resolve(socket.getPeerCertificate().serialNumber);
+          socket.destroy();
+        },
+      );
+      socket.on('error', reject);
+    });
+  await withRelease('valkey-9.1', props, async (release) => {
+    const load = await release.load();
+    expect(await serial(release, 6379)).toBe('01');
+    release.changeSecret('redis-tls', certificate(2));
+    // Redis reads it at its restart, which must not hide the renewal from Sentinel.
+    release.pod(1).container('redis').signal('KILL');
+    await until(
+      'both servers have the new certificate',
+      60,
+      async () => (await serial(release, 6379)) === '02' && (await serial(release, 26379)) === '02',
+    );
+    await until(
+      'so has a Redis that kept running',
+      60,
+      async () => (await serial(release, 6379, 0)) === '02',
+    );
+    await release.settled();
+    // One that does not fit its key stops nothing.
+    release.changeSecret('redis-tls', { ...certificate(3), 'tls.key': certificate(4)['tls.key'] });
+    await sleep(6000); // tls.sh has looked
+    expect(await serial(release, 26379)).toBe('02');
+    const report = await load.finish();
+    expect(report.lost).toBe(0);
+    expect(report.errorKinds).toEqual({});
+  });
+});
+
+test('a CA changes its key while clients write, in the three steps of the docs @soak', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'authority-'));
+  const [old, next] = ['old', 'next'].map((name) => ({
+    ...new Authority(folder, name).sign({ name: 'redis.shop.svc', serial: 1 }),
+  }));
+  const both = old['ca.crt'] + next['ca.crt'];
+  const tls = { ca: both, servername: 'redis.shop.svc' };
+  const secrets = { redis: { 'redis-password': PASSWORD }, 'redis-tls': old };
+  await withRelease(
+    'valkey-9.1',
+    { redis: { tls: Tls.fromSecret('redis-tls') }, secrets, client: { password: PASSWORD, tls } },
+    async (release) => {
+      const load = await release.load();
+      for (const files of [{ ...old, 'ca.crt': both }, { ...next, 'ca.crt': both }, next]) {
+        release.changeSecret('redis-tls', files);
+        for (const ordinal of [2, 1, 0]) {
+          await release.restart(ordinal);
+          await release.settled();
+        }
+      }
+      const report = await load.finish();
+      process.stderr.write(`figure: ${describeReport('another authority', report)}\n`);
+      expect(report.lost).toBe(0);
+      expect(
+        await release.ask(0, (redis) => redis.ping(), { tls: { ...tls, ca: next['ca.crt'] } }),
+      ).toBe('PONG');
+    },
+  );
+});

@@ -1,0 +1,225 @@
+import { Engine } from '../../../lib';
+import { textFile } from '../../../lib/core';
+import { render } from '../../support';
+import {
+  EMPTY,
+  HELD_BACK,
+  master,
+  NOW,
+  replica,
+  stage,
+  unlinked,
+  WITH_DATA,
+  when,
+} from '../../support/servers/stage';
+
+// What the scripts of a Sentinel release's members refuse to do. stage.ts explains the notation.
+
+const { files } = render({ engine: Engine.valkey('9.1') });
+
+const NAMED = 'SENTINEL GET-MASTER-ADDR';
+const HOLD_BACK = 'CONFIG SET replica-priority 0 replica-announced no';
+const NOTICE = 'sleep 1.2';
+const MASTER_DOWN = when('* SENTINEL MASTER', 'flags\ns_down,master');
+
+stage(files, 'init.sh', {
+  replies: { [`* ${NAMED}`]: 'self', '* INFO': unlinked({ ...HELD_BACK, ...EMPTY }) },
+  sleeps: 1,
+})
+  .unless('starts an empty master', ['server'], {
+    'a member has keys': when('peer INFO', unlinked(HELD_BACK)),
+    'a member is loading': when('peer INFO', unlinked({ ...HELD_BACK, ...EMPTY, loading: 1 })),
+    'a member is silent': when('peer INFO', null),
+    'a Sentinel disagrees': when(`peer:26379 ${NAMED}`, 'peer'),
+    'its own Sentinel is silent': when('self:26379', null),
+    'only its own Sentinel answers': { replies: { 'peer:26379': null, 'third:26379': null } },
+    'the Sentinels name a stranger': when(`* ${NAMED}`, 'stranger'),
+    'a Service is missing': { env: { MEMBERS: 'self peer $(REDIS_2_SERVICE_HOST)' } },
+    'another pod has the volume': { before: 'exec 5> lock; flock 5' },
+    'the AOF has stalled': { before: 'touch aof-stalled' },
+  })
+  .does('lets Sentinel forget a crashed process first', [NOTICE, 'server'], {
+    before: 'touch /run/redis/redis.conf',
+  })
+  .does('starts a master held back', ['replica-priority 0'], {
+    finally: 'cat /run/redis/redis.conf',
+  })
+  .does('hides the file with the password', ['600'], {
+    finally: 'stat -c %a /run/redis/redis.conf',
+  });
+
+const report = (address: string) => `id=3 addr=${address}:4000 fd=8 name=disk:complete:5 age=1`;
+
+stage(files, 'init.sh', {
+  before: WITH_DATA,
+  replies: { [`* ${NAMED}`]: 'self', '* INFO': null, '* CLIENT LIST': report('127.0.0.1') },
+  sleeps: 5,
+}).unless('restarts a master without the others', ['server'], {
+  'Sentinel may still promote one': { sleeps: 1 },
+  'only a client says that their disks have data': when('* CLIENT LIST', report('10.0.0.9')),
+});
+
+const follower = (changes = {}) => replica({ ...HELD_BACK, master_host: 'peer', ...changes });
+
+stage(files, 'reconcile.sh', {
+  replies: { 'self INFO': follower(), '* INFO': master() },
+  sleeps: 0,
+})
+  .unless('releases a replica', ['self CONFIG SET * replica-announced yes'], {
+    'it lacks writes': when('self INFO', follower({ slave_repl_offset: 99 })),
+    'it is writing its AOF': when('self INFO', follower({ aof_rewrite_in_progress: 1 })),
+    'it has yet to write its AOF': when('self INFO', follower({ aof_rewrite_scheduled: 1 })),
+    'it follows a stranger': when('self INFO', follower({ master_host: 'stranger' })),
+    'Sentinel takes its master for down': MASTER_DOWN,
+    'it is stopping': { before: 'touch /run/redis/stopping' },
+  })
+  .does('holds back a new master', [`self ${HOLD_BACK}`], when('self INFO', master()))
+  .does(
+    'marks a stalled AOF',
+    ['file /data/aof-stalled'],
+    when('self INFO', follower({ aof_last_bgrewrite_status: 'err', aof_rewrite_scheduled: 1 })),
+  )
+  .does('keeps the age of old data', ['file /data/last-write'], {
+    ...when('self INFO', unlinked()),
+    before: 'touch last-write',
+  });
+
+stage(render({ redisConfig: { appendonly: false, save: '900 1' } }).files, 'reconcile.sh', {
+  before: WITH_DATA,
+  sleeps: 0,
+}).does(
+  'keeps a former AOF until it has synced',
+  ['file /data/appendonlydir'],
+  when('self INFO', unlinked()),
+);
+
+stage(files, 'ready.sh', when('self INFO', replica())).unless('lets a rollout go on', ['exit 0'], {
+  'the member is loading': when('self INFO', master({ loading: 1 })),
+  'it has no link': when('self INFO', unlinked()),
+  'it is held back': when('self INFO', follower()),
+});
+
+const lagging = replica({ slave_repl_offset: 99 });
+
+stage(files, 'stop-redis.sh', {
+  before: 'touch /run/redis/redis.conf',
+  replies: { 'self INFO': master(), '* INFO': replica() },
+})
+  .does('keeps reconcile.sh from releasing it', ['file /run/redis/stopping'])
+  .does(
+    'lets Sentinel see a replica held back',
+    [`self ${HOLD_BACK}`, NOTICE],
+    when('self INFO', replica()),
+  )
+  .does(
+    'hands over if it was promoted meanwhile',
+    ['self CLIENT PAUSE'],
+    when('self INFO', { first: replica(), after: NOTICE, later: master() }),
+  )
+  .does(
+    'repeats a pause that timed out',
+    ['self CLIENT PAUSE', 'self CLIENT PAUSE'],
+    when('self CLIENT PAUSE', null),
+  )
+  .does(
+    'rejects writes before it ends the pause',
+    ['self CONFIG SET min-replicas-to-write 99', 'self CLIENT UNPAUSE'],
+    when('peer INFO', lagging),
+  )
+  .does('holds back a lagging replica', [`peer ${HOLD_BACK}`, NOTICE], when('peer INFO', lagging))
+  .does(
+    "holds back another master's replica",
+    [`peer ${HOLD_BACK}`],
+    when('peer INFO', replica({ master_host: 'third' })),
+  )
+  .does(
+    'holds back all if its disk alone has the last write',
+    [`peer ${HOLD_BACK}`],
+    when('self INFO', {
+      first: master(),
+      after: 'self CLIENT PAUSE',
+      later: master({ master_repl_offset: 101 }),
+    }),
+  );
+
+const seen = (host: string, age: number) => `ip\n${host}\nlast-ok-ping-reply\n${age}`;
+
+stage(files, 'failover.sh', {
+  replies: {
+    '* SENTINEL MASTER': seen('self', 10),
+    '* SENTINEL SENTINELS': 'last-hello-message\n10',
+  },
+  sleeps: 1,
+})
+  .does('has Sentinel read priorities every second', ['* SENTINEL DEBUG info-period 1000 '])
+  .unless('orders a failover', ['* SENTINEL FAILOVER'], {
+    'another member is the master': when('* SENTINEL MASTER', seen('peer', 10)),
+    'an election may have begun': when('* SENTINEL MASTER', seen('self', 4000)),
+    'its Sentinel is cut off': when('* SENTINEL SENTINELS', 'last-hello-message\n4000'),
+    'its Sentinel has just started': { sleeps: 0 },
+  });
+
+stage(files, 'step-down.sh', {
+  args: 'redis observer start self 6379 peer 6379',
+  replies: { 'self INFO': master(), [`* ${NAMED}`]: 'peer' },
+})
+  .does('holds back the old master first', [`self ${HOLD_BACK}`, 'self REPLICAOF'])
+  .unless('demotes a master', ['self REPLICAOF peer'], {
+    'it was elected again': when(`* ${NAMED}`, 'self'),
+  });
+
+stage(files, 'choose-copy.sh', {
+  replies: { ...MASTER_DOWN.replies, 'self INFO': unlinked(HELD_BACK), [`* ${NAMED}`]: 'peer' },
+})
+  .does('withdraws a copy that was not promoted', ['self EXEC', `self ${HOLD_BACK}`, 'exit 1'])
+  .unless('offers a copy', ['self CONFIG SET replica-priority 1'], {
+    'the master is up': when('* SENTINEL MASTER', 'flags\nmaster'),
+    'the Sentinels disagree': when(`third:26379 ${NAMED}`, 'third'),
+    'it has no keys': when('self INFO', unlinked(EMPTY)),
+  });
+
+stage(files, 'status.sh', {
+  replies: { 'peer INFO': null, '* INFO': unlinked(), [`* ${NAMED}`]: 'peer' },
+})
+  .does('warns of a copy that is down', ['WARNING*redis-2'], when('third INFO', null))
+  .unless('recommends a copy', ['*choose-copy.sh'], {
+    'the master runs': when('peer INFO', master()),
+    'a copy is loading': when('third INFO', unlinked({ loading: 1 })),
+    'no master is agreed on': when(`third:26379 ${NAMED}`, 'third'),
+  });
+
+stage(files, 'sentinel.sh', { finally: 'cat sentinel/sentinel.conf' })
+  .does('keeps its epoch', [`sentinel current-epoch ${NOW}`], {
+    before: `mkdir sentinel; echo sentinel current-epoch ${NOW} > sentinel/sentinel.conf`,
+  })
+  .does(
+    'asks the others before it guesses',
+    ['sentinel monitor * peer '],
+    when(`* ${NAMED}`, 'peer'),
+  );
+
+const LINKED = 'flags\nslave\nmaster-link-status\nok';
+
+stage(files, 'valkey.sh', {
+  replies: {
+    '* SENTINEL SENTINELS': 'flags\nsentinel,master_down',
+    '* SENTINEL REPLICAS': `${LINKED}\n${LINKED}`,
+    '* SENTINEL MASTER': 'flags\nmaster',
+  },
+  sleeps: 1,
+}).unless('resets Sentinel', ['* SENTINEL RESET'], {
+  'it would forget a replica': when('* SENTINEL REPLICAS', LINKED),
+  'the master is down': MASTER_DOWN,
+});
+
+stage({ ...files, 'tls.sh': textFile('sentinel/scripts', 'tls.sh') }, 'tls.sh', {
+  // The certificate changes with the clock.
+  before: 'mkdir /run/tls; cd /run/tls; touch ca.crt tls.key; ln -s /run/sleeps tls.crt',
+  sleeps: 2,
+}).unless('restarts Sentinel', ['self:26379 SHUTDOWN'], {
+  'Redis rejects the new certificate': when('self CONFIG SET', {
+    first: 'OK',
+    after: 'sleep',
+    later: 'ERR',
+  }),
+});

@@ -1,0 +1,364 @@
+import { BackupStore, ExternalRedis, type RedisProps } from '../../../lib';
+import { textFile } from '../../../lib/core';
+import { render } from '../../support';
+import {
+  EMPTY,
+  filesOf,
+  HELD_BACK,
+  master,
+  replica,
+  sentScript,
+  stage,
+  unlinked,
+  WITH_DATA,
+  when,
+} from '../../support/servers/stage';
+
+// What backups, restores, copies, migrations and standbys refuse to do. See stage.ts.
+
+const filesWith = (props: RedisProps) => filesOf(render(props).objects);
+const NAMED = 'SENTINEL GET-MASTER-ADDR';
+const MONITORED = { before: 'mkdir sentinel; echo sentinel monitor > sentinel/sentinel.conf' };
+const from = ExternalRedis.server({ host: 'source' });
+
+describe('backup and restore:', () => {
+  const to = BackupStore.volume('backups');
+  const files = filesWith({ backup: { schedule: '@daily', to }, restore: { from: to } });
+  const replies = { [`* ${NAMED}`]: 'self', '* PING': 'PONG', 'private INFO': replica() };
+
+  stage(files, 'backup.sh', {
+    env: { SYNC_TIMEOUT_SECONDS: '60' },
+    replies: { ...replies, 'private EXISTS': '0', 'self INFO': master(), '* INFO': replica() },
+  })
+    .does('stops counting as a replica before it saves', ['private REPLICAOF', 'private SAVE'])
+    .does(
+      "skips a replaced master's replica",
+      ['*copying third'],
+      when('peer INFO', replica({ master_host: 'old', slave_repl_offset: 200 })),
+    )
+    .does('opens no port', ['port 0'], {
+      finally: 'grep ^port /run/redis/private.conf | tail -n 1',
+    })
+    .unless('passes a file on', ['exit 0'], {
+      'saving fails': when('private SAVE', 'ERR'),
+      'the file lacks keys': when('private INFO', {
+        first: replica(),
+        after: 'private PING',
+        later: replica({ db0: 'keys=4' }),
+      }),
+    });
+
+  stage({ ...files, ...sentScript('backup', 'dump.sh') }, 'dump.sh', {
+    before: 'echo old > dump.rdb; echo new > next',
+    // The snapshot ends while the script waits.
+    stubs: 'SERVER=valkey-server; sleep() { record sleep; mv /data/next /data/dump.rdb; }',
+    replies: {
+      'self BGSAVE': 'Background saving started',
+      'self INFO': {
+        first: master({ rdb_bgsave_in_progress: 1 }),
+        after: 'sleep',
+        later: master(),
+      },
+      'self CONFIG GET save': 'save\n900 1',
+    },
+  })
+    .does("keeps the release's own snapshot", ['new', 'file /data/dump.rdb'])
+    .unless('prints a snapshot', ['exit 0'], { 'it is an old one': when('self INFO', master()) });
+
+  const old = 'shop.redis.abcdef01.2026-01-01T00-00-00Z.100-keys.rdb';
+  const store = `${files['store.sh']}
+    . /etc/redis/library.sh
+    rclone() { reply "rclone $*"; }
+    sync() { reply sync; }
+    sha256sum() { echo abcdef01; }`;
+  const dumped = (keys: number, ca = 'ca') =>
+    `echo ${keys} 0 | tee /backup/dump.rdb > /backup/loaded
+    mkdir /run/cluster; printf '${ca}' > /run/cluster/ca.crt`;
+  stage({ ...files, 'store.sh': store }, 'upload.sh', {
+    env: { NAMESPACE: 'shop', RELEASE: 'redis', STORE: '/data', RETENTION: '1' },
+    before: dumped(100),
+    replies: { 'rclone lsf': old },
+  })
+    .unless('stores a file', ['rclone copyto'], {
+      'its cluster is unknown': { before: dumped(100, '') },
+      'it cannot compare it with the last': when('rclone lsf', null),
+    })
+    .unless('deletes the old backup', ['rclone deletefile'], {
+      'the upload fails': when('rclone copyto', null),
+      'the new one is not on disk': when('sync', null),
+      'the new one has the same name': {
+        stubs: 'date() { [ "$1" = -u ] && echo 2026-01-01T00-00-00Z || now; }',
+      },
+      "only the release's name accepts a loss": {
+        before: dumped(1),
+        env: { RELEASE: 'accept-fewer-keys', POD_NAME: 'accept-fewer-keys-backup-1' },
+        ...when('rclone lsf', old.replace('redis', 'accept-fewer-keys')),
+      },
+    });
+
+  const waiting = unlinked({ ...HELD_BACK, ...EMPTY });
+  stage(files, 'init-from-backup.sh', {
+    env: { RESTORE: 'job' },
+    stubs: 'server() { mkdir -p appendonlydir; }',
+    replies: { ...replies, '* INFO': waiting },
+    sleeps: 0,
+  })
+    .unless('fetches the backup', ['private REPLICAOF'], {
+      'its disk has data': { before: WITH_DATA },
+      'the previous pod wrote until it left': { stubs: `flock() { ${WITH_DATA}; }` },
+      'a member has keys': when('peer INFO', unlinked(HELD_BACK)),
+      'a member is loading': when('peer INFO', unlinked({ ...HELD_BACK, ...EMPTY, loading: 1 })),
+      'a member is silent': when('peer INFO', null),
+      'another member is the master': when(`* ${NAMED}`, 'peer'),
+      'no master is agreed on': when(`* ${NAMED}`, null),
+    })
+    .unless('installs the AOF', ['file /data/appendonlydir'], {
+      'writing it failed': when('private INFO', replica({ aof_last_bgrewrite_status: 'err' })),
+    });
+
+  const REPLACE = 'self REPLICAOF helper';
+  const FREEZE = 'self CONFIG SET min-replicas-to-write 99';
+  stage({ ...files, ...sentScript('sentinel/operations', 'replace.sh') }, 'replace.sh', {
+    args: 'helper',
+    input: 'r',
+    replies: {
+      ...replies,
+      'self CONFIG GET': 'name\n1',
+      'self INFO': { first: master(), after: REPLACE, later: master({ master_replid: 'new' }) },
+      '* INFO': replica(),
+    },
+  })
+    .unless('replaces the data', [REPLACE], {
+      'another restore runs': { before: 'exec 5> /run/redis/restore.lock; flock 5' },
+      'the helper is unreachable': when('helper', null),
+      'writes do not stop': when(FREEZE, null),
+      'a replica lacks writes': when('peer INFO', replica({ slave_repl_offset: 99 })),
+      'a replica stays promotable': when('peer CONFIG SET', null),
+      'the master changed during the save': when(`* ${NAMED}`, {
+        first: 'self',
+        after: FREEZE,
+        later: 'peer',
+      }),
+    })
+    .unless('becomes the master again', ['self REPLICAOF NO ONE'], {
+      'Sentinel has promoted another': when(`* ${NAMED}`, {
+        first: 'self',
+        after: REPLACE,
+        later: 'peer',
+      }),
+    })
+    .unless('resumes writes', ['self CONFIG SET min-replicas-to-write 1 '], {
+      'it is stopping': { before: 'touch /run/redis/stopping' },
+    })
+    .unless('succeeds', ['exit 0'], {
+      'a disk lacks the data': when('peer INFO', replica({ aof_rewrite_in_progress: 1 })),
+    });
+});
+
+describe('copy:', () => {
+  stage(filesWith({ copy: { from } }), 'copy.sh', {
+    env: {
+      SOURCE_HOSTS: 'one two',
+      SOURCE_PORT: '26379',
+      SOURCE_MASTER_NAME: 'old',
+      SOURCE_OPTIONS: '',
+    },
+    replies: {
+      [`* ${NAMED}* old`]: 'source\n6379',
+      [`* ${NAMED}`]: 'self',
+      'self GET': '',
+      '* INFO keyspace': '# Keyspace',
+      'source *INFO': master({ run_id: 'def' }),
+      '* INFO': master(),
+      'source *EVAL': 'copy def end 0 0',
+    },
+  })
+    .does(
+      'starts over if the source has restarted',
+      ['* copy def 0 0 0'],
+      when('self GET', 'copy earlier 0 7 7'),
+    )
+    .unless('reads keys', ['source *EVAL'], {
+      "the source's Sentinels disagree": when('two:26379', 'stranger\n6379'),
+      'the progress is unreadable': when('self GET', 'LOADING'),
+    });
+});
+
+describe('migration:', () => {
+  const source = ExternalRedis.sentinel({ hosts: ['one', 'two'], masterName: 'old' });
+  const files = filesWith({ migration: { from: source }, masterName: 'old' });
+  const sentinels = {
+    [`one:26379 ${NAMED}`]: 'source\n6379',
+    '* CLIENT LIST': 'id=3 addr=one:4000 fd=8 name=sentinel-1-cmd age=1',
+    'one:26379 SENTINEL MASTER': 'quorum\n2',
+  };
+  const handsOver = (host: string, first = master()) => ({
+    first,
+    after: `${host} FAILOVER TO`,
+    later: replica(),
+  });
+
+  stage(files, 'init-from-source.sh', {
+    replies: { ...sentinels, 'source INFO': master() },
+    finally: 'cat /run/redis/redis.conf',
+    sleeps: 0,
+  })
+    .does("hides from the source's Sentinels", ['replica-priority 0', 'replica-announced no'])
+    .does('keeps data out of crash reports', ['crash-log-enabled no'])
+    .unless('copies the source', ['replicaof source'], {
+      'its Sentinel knows of a takeover': MONITORED,
+      'the others know of a takeover': { replies: { ...sentinels, [`* ${NAMED}`]: 'peer' } },
+      'the source is no master': when('source INFO', replica()),
+      "the source's Sentinels disagree": {
+        replies: { 'two:26379': 'stranger\n6379', 'source *INFO': master() },
+      },
+    });
+
+  stage(files, 'take-over.sh', {
+    replies: {
+      ...sentinels,
+      'source INFO': handsOver('source'),
+      'self INFO': replica(),
+      '* ROLE': 'slave\nsource\n6379\nconnected',
+      '* PING': 'PONG',
+    },
+  })
+    .does('keeps the source from being promoted', ['source CONFIG SET replica-priority 0'])
+    .does(
+      'demotes itself after a failed handover',
+      ['self REPLICAOF source', 'exit 1'],
+      when('source INFO', master()),
+    )
+    .unless('takes over', ['source FAILOVER TO self'], {
+      'it has done so before': MONITORED,
+      'a member is not in sync': when('peer ROLE', 'slave\nsource\n6379\nsync'),
+      'the passwords differ': when('self PING', 'WRONGPASS'),
+      'an old Sentinel stays active': when('one:26379 SENTINEL SET', 'NOPERM'),
+    });
+
+  const leading = (host: string) =>
+    handsOver('self', master({ slave0: `ip=${host},port=6379,state=online` }));
+  stage(files, 'go-back.sh', {
+    replies: { ...sentinels, 'self INFO': leading('source'), '* INFO': replica(HELD_BACK) },
+  })
+    .does('holds back the members', ['peer CONFIG SET replica-priority 0', 'peer REPLICAOF source'])
+    .unless('hands back', ['self FAILOVER TO'], {
+      'the only candidate is a backup': when('self INFO', leading('backup.invalid')),
+      'one of our Sentinels stays active': when('peer:26379 SENTINEL REMOVE', null),
+    });
+});
+
+describe('standby:', () => {
+  const files = filesWith({ standby: { from } });
+  const copy = (changes = {}) => unlinked({ master_host: 'source', ...changes });
+
+  stage(files, 'guard.sh', {
+    before: 'echo ours 100 > source-position',
+    replies: { 'source INFO': master(), '* INFO': copy() },
+    sleeps: 0,
+  }).unless('lets Redis connect', ['self CONFIG SET masteruser  masterauth'], {
+    'the primary is behind': when('source INFO', master({ master_repl_offset: 99 })),
+    'the primary branched off earlier': when(
+      'source INFO',
+      master({ master_replid: 'new', master_replid2: 'ours', second_repl_offset: 100 }),
+    ),
+    'the primary is loading': when('source INFO', master({ loading: 1 })),
+    'the primary has no master': when('source INFO', unlinked()),
+  });
+
+  const login = 'self CONFIG SET masteruser  masterauth';
+  const afterLogin = (first: string, later: string) => ({ first, after: login, later });
+  const recreated = master({ master_replid: 'new' });
+  stage(files, 'guard.sh', {
+    before: 'echo ours 100 > source-position',
+    replies: {
+      'self CONFIG GET masteruser': afterLogin('resumed', 'paused'),
+      'source INFO': afterLogin(recreated, master({ master_replid: 'newer' })),
+      '* INFO': copy(),
+    },
+    sleeps: 3,
+  }).unless('stays resumed when another member makes the primary change its ID', [login, login], {
+    'the primary has restarted': when(
+      'source INFO',
+      afterLogin(recreated, master({ master_replid: 'newer', run_id: 'def' })),
+    ),
+  });
+
+  const replies = { source: null, '* INFO': copy() };
+  stage(files, 'promote.sh', { replies })
+    .does(
+      'takes the newest copy',
+      ['third REPLICAOF NO ONE'],
+      when('third INFO', copy({ slave_repl_offset: 101 })),
+    )
+    .unless('chooses a copy', ['* REPLICAOF NO ONE'], {
+      'it is a dry run': { args: '--dry-run' },
+      'the histories differ': when('peer INFO', copy({ master_replid: 'other' })),
+      'all have restarted': {
+        replies: { ...replies, '* INFO': copy({ master_link_down_since_seconds: -1 }) },
+      },
+      'all are empty': { replies: { ...replies, '* INFO': copy(EMPTY) } },
+    });
+  stage(files, 'promote.sh', { replies, args: 'redis-0' }).unless('obeys', ['* REPLICAOF NO ONE'], {
+    'another member is the master': when('peer INFO', master()),
+    'the named copy is loading': when('self INFO', copy({ loading: 1 })),
+    'the named copy would erase keys': when('self INFO', copy(EMPTY)),
+  });
+});
+
+describe('adopt:', () => {
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+  const files = { ...filesWith({ backup }), 'adopt.sh': textFile('sentinel/jobs', 'adopt.sh') };
+  const MINIMUM = 'CONFIG GET min-replicas-to-write';
+  const FENCE = 'peer CONFIG SET min-replicas-to-write 1001';
+  const copy = (changes = {}) => `${replica(changes)}\naof_buffer_length:0`;
+  const onceFenced = (first: string, later: string | null) => ({ first, after: FENCE, later });
+  const copyBecomes = (later: string) => when('private INFO', onceFenced(copy(), later));
+
+  const tests = stage(files, 'adopt.sh', {
+    env: { OLD_SERVERS: 'peer third', ROOM: '2000', FENCE: '1000', LIFT_COMMAND: 'lift' },
+    stubs: 'server() { mkdir appendonlydir; }',
+    replies: {
+      'peer INFO': master(),
+      'third INFO': replica(),
+      'private INFO': copy(),
+      'private SHUTDOWN': '',
+      [`* ${MINIMUM}`]: onceFenced('1', '1001'),
+      '* CONFIG GET min-replicas-max-lag': '10',
+    },
+  })
+    .does('says how to lift the fence first', ['lift', FENCE, 'exit 0', 'file /data/appendonlydir'])
+    .unless('fences', [FENCE], {
+      'the volume has an AOF': { before: WITH_DATA },
+      'the volume has a snapshot': { before: 'touch dump.rdb' },
+      'a member has used the volume': MONITORED,
+      'a server is silent': when('third INFO', null),
+      'there are two masters': when('third INFO', master()),
+      'there is no master': when('peer INFO', replica()),
+      'CONFIG is disabled': when('third CONFIG', 'ERR unknown command'),
+      'the fence would have no effect': when('third CONFIG GET min-replicas-max-lag', '0'),
+      'the copy is not on the disk': when('private INFO', copy({ aof_rewrite_in_progress: 1 })),
+      'the disk is full': when('private INFO', copy({ aof_last_bgrewrite_status: 'err' })),
+      'the data does not fit': when('private INFO', copy({ used_memory: 3000 })),
+    });
+
+  for (const [obstacle, scene] of Object.entries({
+    'a server refuses the fence': when('third CONFIG SET', 'ERR'),
+    'a server loses its fence': when(`third ${MINIMUM}`, '1'),
+    'a second master appears': when('third INFO', onceFenced(replica(), master())),
+    'the last writes do not arrive': when(
+      'peer INFO',
+      onceFenced(master(), master({ master_repl_offset: 101 })),
+    ),
+    'the copy has another history': copyBecomes(copy({ master_replid: 'other' })),
+    'the copy syncs anew': copyBecomes(copy({ aof_rewrite_in_progress: 1 })),
+    'the copy skips a write': copyBecomes(copy({ unexpected_error_replies: 1 })),
+    'a write is not in the AOF': copyBecomes(`${replica()}\naof_buffer_length:9`),
+    'the copy does not shut down': when('private SHUTDOWN', 'ERR'),
+  }))
+    tests.does(
+      `fails and lifts the fence if ${obstacle}`,
+      [FENCE, 'peer CONFIG SET min-replicas-to-write 1$', 'exit 1'],
+      scene,
+    );
+});

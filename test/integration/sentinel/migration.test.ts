@@ -1,0 +1,284 @@
+import { join } from 'node:path';
+import type { Redis as Client } from 'ioredis';
+import { ExternalRedis } from '../../../lib';
+import { describeReport, type Load, openPlainWriter, type Writer } from '../../support/load';
+import { until } from '../../support/servers/poll';
+import type { LocalRelease } from '../../support/servers/release';
+import {
+  createWithSource,
+  makeWriteFail,
+  type SourceServers,
+  startReplicating,
+} from '../../support/servers/source-servers';
+import { withRelease } from '../../support/servers/with-release';
+
+let release: LocalRelease;
+let servers: SourceServers;
+
+async function start(engine: string, sourceEngine: string, withSentinels: boolean): Promise<void> {
+  ({ release, servers } = createWithSource(engine, sourceEngine, withSentinels));
+  await startReplicating(release, servers, { migration: { from: servers.source } });
+}
+
+async function end(): Promise<void> {
+  await servers?.close();
+  await release?.close();
+}
+
+/** Runs a script in the first member, and returns its output. */
+const run = async (script: string, ...args: string[]) =>
+  (await release.script(0, script, ...args)).output;
+
+/** All servers that say they are master: those of the source by address, members by number. */
+async function masters(): Promise<(string | number)[]> {
+  const roles = await Promise.all(
+    servers.hosts.map((host) => release.askAt(host, 6379, (redis) => redis.role())),
+  );
+  return [
+    ...servers.hosts.filter((_, index) => roles[index][0] === 'master'),
+    ...(await release.masters()),
+  ];
+}
+
+/** All writes are there, on the replicas too. */
+async function nothingLost(name: string, load: Load): Promise<void> {
+  await load.steady();
+  const report = await load.finish({ replicas: 2 });
+  process.stderr.write(`figure: ${describeReport(name, report)}\n`);
+  expect(report.lost).toBe(0);
+}
+
+describe('redis 8.2 migrates from a master with three sentinels', () => {
+  beforeAll(() => start('redis-8.2', 'redis-8.2', true));
+  afterAll(end);
+
+  const sentinels = () => servers.hosts.map((host) => ({ host, port: 26379 }));
+  /**
+   * Clients of a Service that leads to the sentinels of the source, and later to those of the
+   * release.
+   */
+  const clients = () =>
+    release.load({ sentinels: [...sentinels(), ...release.connection.sentinels] });
+  const askSentinel = async (host: string, ...question: string[]) =>
+    String(await release.askAt(host, 26379, (sentinel) => sentinel.call('SENTINEL', question)));
+  /** The three sentinels of a group, and no others, would replace a master that fails. */
+  const canFailOver = (host: string) =>
+    until(`three sentinels at ${host}`, 60, async () =>
+      (await askSentinel(host, 'CKQUORUM', 'redis')).startsWith('OK 3 usable'),
+    );
+
+  test('replicates from the next master too', async () => {
+    const [first, second] = servers.hosts;
+    // By default, sentinels look for new replicas every ten seconds.
+    const setInfoPeriod = (milliseconds: number) =>
+      Promise.all(
+        servers.hosts.map((host) =>
+          askSentinel(host, 'DEBUG', 'info-period', String(milliseconds)),
+        ),
+      );
+    await setInfoPeriod(500);
+    await until('five replicas', 60, async () =>
+      (await askSentinel(second, 'MASTER', 'redis')).includes('num-slaves,5'),
+    );
+    await until('a failover', 60, () => askSentinel(second, 'FAILOVER', 'redis'));
+    const roles = () =>
+      Promise.all([0, 1, 2].map((ordinal) => release.ask(ordinal, (redis) => redis.role())));
+    await until('another master', 60, async () =>
+      (await roles()).every(([, host, , state]) => host !== first && state === 'connected'),
+    );
+    await setInfoPeriod(10_000);
+    // What Sentinel does some ten seconds later.
+    const [, host, port] = (await roles())[0];
+    await release.askAt(first, 6379, (redis) =>
+      redis.call('REPLICAOF', String(host), Number(port)),
+    );
+    expect(await masters()).toHaveLength(1);
+  });
+
+  test('an error in the middle of the takeover changes nothing', async () => {
+    const load = await release.load({ sentinels: sentinels() });
+    const [master] = await masters();
+    release.pod(2).container('redis').signal('STOP');
+    expect(await run('take-over.sh')).toContain('nothing changed');
+    release.pod(2).container('redis').signal('CONT');
+    // The old master stops taking writes, and then cannot log in here.
+    const logInAs = (user: string) =>
+      release.askAt(String(master), 6379, (redis) => redis.config('SET', 'masteruser', user));
+    await logInAs('nobody');
+    expect(await run('take-over.sh')).toContain('nothing changed');
+    await logInAs('');
+    expect(await masters()).toEqual([master]);
+    await canFailOver(servers.hosts[0]);
+    await nothingLost('two errors', load);
+  });
+
+  test('takes over, goes back, and takes over again, without losing a write', async () => {
+    const load = await clients();
+    const before = await masters();
+    await run('take-over.sh');
+    expect(await masters()).toEqual([0]);
+    await load.steady();
+    await run('go-back.sh');
+    expect(await masters()).toEqual(before);
+    await load.steady();
+    await canFailOver(servers.hosts[0]);
+    await run('take-over.sh');
+    expect(await masters()).toEqual([0]);
+    await nothingLost('over, back, and over', load);
+  });
+
+  test('loses nothing when the pods get their normal scripts', async () => {
+    const load = await clients();
+    const { elections } = release;
+    release.apply({});
+    for (const ordinal of [2, 1, 0]) {
+      await release.restart(ordinal);
+      await release.settled();
+    }
+    await nothingLost('rolling update', load);
+    expect(release.elections).toBe(elections);
+    expect(await masters()).toHaveLength(1);
+    await canFailOver(release.network.address(1));
+  });
+});
+
+describe('valkey 9.1 migrates from redis 7.0 without sentinels', () => {
+  beforeAll(() => start('valkey-9.1', 'redis-7.0', false));
+  afterAll(end);
+
+  /** A client of a Service whose pods change: after an error it tries the other address. */
+  function connect(): Writer {
+    const writers = [servers.hosts[0], release.network.address(0)].map((host) =>
+      openPlainWriter({ host, port: 6379 }, release.connection),
+    );
+    const write = (key: string, value: string) =>
+      writers[0].write(key, value).catch((error) => {
+        writers.reverse();
+        throw error;
+      });
+    return { write, close: () => writers.map((writer) => writer.close()) };
+  }
+
+  const atSource = <T>(question: (redis: Client) => Promise<T>) =>
+    release.askAt(servers.hosts[0], 6379, question);
+  const configure = (...words: string[]) => release.ask(0, (redis) => redis.call('CONFIG', words));
+
+  test('does not take over with more data than maxmemory', async () => {
+    const [, limit] = (await configure('GET', 'maxmemory')) as string[];
+    await configure('SET', 'maxmemory', '100kb');
+    expect(await run('take-over.sh')).toMatch(/nothing changed.*maxmemory/);
+    expect(await masters()).toEqual(servers.hosts);
+    await configure('SET', 'maxmemory', limit);
+  });
+
+  test('a member that cannot run a write starts over instead of skipping it', async () => {
+    await makeWriteFail(release, 2, 'list');
+    await atSource((redis) => redis.lpush('list', 'item'));
+    await until('the write', 60, () => release.ask(2, (redis) => redis.lindex('list', 0)));
+  });
+
+  test('does not take over before a full sync has reached the disk', async () => {
+    await atSource((redis) => redis.set('slow', 1).then(() => redis.wait(3, 2000)));
+    // As after a full sync, the server writes a new append-only file.
+    await configure('SET', 'rdb-key-save-delay', '60000000', 'appendonly', 'no');
+    await configure('SET', 'appendonly', 'yes');
+    expect(await run('take-over.sh')).toMatch(/nothing changed.* to disk/);
+    await configure('SET', 'rdb-key-save-delay', '0', 'appendonly', 'no');
+    await configure('SET', 'appendonly', 'yes');
+    const container = release.pod(0).container('redis');
+    await until('a complete disk', 60, async () => {
+      const { output } = await container.exec(['sh', '-c', '. /etc/redis/disk.sh; disk_state']);
+      return output === 'complete\n';
+    });
+  });
+
+  test('takes over, goes back, and takes over again, without losing a write', async () => {
+    await atSource((redis) => redis.config('SET', 'replica-read-only', 'no'));
+    const load = await release.load({ connect });
+    await run('take-over.sh');
+    expect(await masters()).toEqual([0]);
+    await expect(atSource((redis) => redis.set('late', 1))).rejects.toThrow('READONLY');
+    await load.steady();
+    await run('go-back.sh');
+    expect(await masters()).toEqual(servers.hosts);
+    await load.steady();
+    await run('take-over.sh');
+    await load.steady();
+    // Somebody else's replica: go-back.sh must not guess which one was the old master.
+    const stranger = servers.addReplica(release.network.address(0));
+    const replicas = () => release.ask(0, (redis) => redis.info('replication'));
+    await until('a fourth replica', 60, async () => (await replicas()).includes(`ip=${stranger},`));
+    expect(await run('go-back.sh')).toMatch(new RegExp(`nothing changed.*${stranger} 6379`));
+    // The master stops taking writes, and then cannot log in at the source.
+    await release.ask(0, (redis) => redis.config('SET', 'masteruser', 'nobody'));
+    expect(await run('go-back.sh', servers.hosts[0], '6379')).toContain('could not hand over');
+    expect(await masters()).toEqual([0]);
+    await release.settled();
+    await nothingLost('redis 7.0 to valkey 9.1', load);
+  });
+
+  test('does not go back to a server that restarted, is too small, or skips writes', async () => {
+    // As after a restart, which also resets the count of skipped writes.
+    await atSource((redis) => redis.config('SET', 'replica-priority', '100'));
+    expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*restarted/);
+    await atSource((redis) => redis.config('SET', 'replica-priority', '0', 'maxmemory', '100kb'));
+    expect(await run('go-back.sh', servers.hosts[0], '6379')).toMatch(/nothing changed.*maxmemory/);
+    await atSource((redis) => redis.config('SET', 'maxmemory', '0'));
+
+    await release.ask(0, async (redis) => {
+      await redis.config('SET', 'masteruser', '');
+      await redis.call('HSETEX', 'hash', 'FIELDS', 1, 'field', 1); // Redis 7.0 lacks this command
+      await redis.set('later', 1);
+    });
+    await until('the later write', 60, () => atSource((redis) => redis.get('later')));
+    const reply = await run('go-back.sh', servers.hosts[0], '6379');
+    expect(reply).toMatch(/nothing changed.* has skipped 1 /);
+    expect(await masters()).toEqual([0]);
+  });
+});
+
+test('does not replicate from another release, whose old data could later win', async () => {
+  await withRelease('redis-8.2', { redis: { members: 1 } }, async (source) => {
+    const passwordSecret = { secret: 'redis', key: 'redis-password' };
+    const from = ExternalRedis.server({ host: source.network.address(0), passwordSecret });
+    // Replaces only the manifests: the new pod runs beside the source's, at another address.
+    source.apply({ members: 1, migration: { from } });
+    const { spec } = source.manifest('StatefulSet', 'redis').spec.template;
+    for (const { env } of spec.containers)
+      env?.push({ name: 'MEMBERS', value: source.network.address(1) });
+    const pod = source.run('redis-0', 1, spec, { data: join(source.folder, 'data-target') });
+    try {
+      const target = pod.container('redis');
+      await until('the refusal', 60, () => target.log.includes('cdk8s-redis-ha release'));
+      expect(await source.ask(0, (redis) => redis.info('stats'))).toContain('sync_full:0');
+      const { code, output } = await target.exec(['sh', '/etc/redis/take-over.sh']);
+      expect(output).toContain('cdk8s-redis-ha release');
+      expect(code).not.toBe(0);
+    } finally {
+      await pod.crash();
+    }
+  });
+});
+
+describe('a member that lags', () => {
+  beforeAll(() => start('redis-8.2', 'redis-8.2', false));
+  afterAll(end);
+
+  test("does not lead the Sentinels to the source's master", async () => {
+    release.network.throttle(2, 2);
+    await release.askAt(servers.hosts[0], 6379, (redis) => redis.set('large', 'x'.repeat(700_000)));
+    await servers.announce();
+    await run('take-over.sh');
+    await until('the replay of the announcement', 60, async () =>
+      String(await release.askSentinel(0, 'SENTINELS', 'redis')).includes(servers.hosts[0]),
+    );
+    expect(await release.named(0)).toBe(0);
+  });
+
+  test("prevents going back, because it would replay our Sentinels' announcements", async () => {
+    await release.ask(2, (redis) => redis.call('CLIENT', 'PAUSE', 20_000, 'WRITE'));
+    await release.ask(0, (redis) => redis.set('later', 1));
+    expect(await run('go-back.sh')).toMatch(/nothing changed: redis-2 .*lagging/);
+    expect(await masters()).toEqual([0]);
+  });
+});

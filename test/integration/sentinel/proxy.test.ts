@@ -1,0 +1,221 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { request as plainRequest } from 'node:http';
+import { request as encryptedRequest } from 'node:https';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis as Client } from 'ioredis';
+import { Auth, ClientAuthentication, ProxyTls, Tls } from '../../../lib';
+import { describeReport, openPlainWriter, type TlsOptions } from '../../support/load';
+import { notRun } from '../../support/not-run';
+import { Authority } from '../../support/servers/certificates';
+import { programFolder, requireEngine } from '../../support/servers/engines';
+import { expectHandover } from '../../support/servers/events';
+import type { Pod } from '../../support/servers/kubelet';
+import { until } from '../../support/servers/poll';
+import {
+  LocalRelease,
+  type LocalReleaseProps,
+  PASSWORD,
+  PROXY,
+} from '../../support/servers/release';
+
+/** The number of the standby's address. */
+const STANDBY = 110;
+
+interface Variant extends Omit<LocalReleaseProps, 'engine'> {
+  readonly name: string;
+  readonly engine: string;
+  /** How clients of the proxy encrypt. */
+  readonly tls?: TlsOptions;
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'proxy-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const serverName = 'redis.shop.svc';
+const authority = new Authority(folder);
+const certificate = authority.sign({ name: serverName, serial: 1 });
+const tls = authority.client(serverName);
+
+const VARIANTS: Variant[] = [
+  {
+    name: 'with one password, which has a line break at its end',
+    engine: 'redis-8.6',
+    redis: { proxy: {} },
+  },
+  {
+    name: 'with users, and TLS from the client to the member',
+    engine: 'valkey-9.1',
+    redis: {
+      proxy: {},
+      auth: Auth.acl({ users: [{ name: 'shop', keys: ['*'] }] }),
+      tls: Tls.fromSecret('redis-tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
+    },
+    secrets: {
+      redis: {
+        'internal-password': `${PASSWORD}1`,
+        'proxy-password': `${PASSWORD}2`,
+        'exporter-password': '3',
+        'shop-password': PASSWORD,
+      },
+      'redis-tls': { ...certificate },
+    },
+    client: { username: 'shop', password: PASSWORD, tls },
+    tls,
+  },
+  {
+    name: 'without a password, and TLS from the proxy to the member',
+    engine: 'valkey-9.1',
+    redis: {
+      proxy: { tls: ProxyTls.ORIGINATE },
+      auth: Auth.none(),
+      tls: Tls.fromSecret('redis-tls'),
+    },
+    secrets: { 'redis-tls': { ...certificate } },
+    client: { tls },
+  },
+];
+
+const programs = process.env.TEST_HAPROXY
+  ? dirname(process.env.TEST_HAPROXY)
+  : programFolder('haproxy');
+if (programs === undefined)
+  notRun('the proxy: install haproxy 3.2, or name the program by TEST_HAPROXY=/folder/haproxy');
+else {
+  test.each(VARIANTS)(
+    'proxy clients lose nothing when the master stops: $engine $name',
+    async ({ name, engine, tls: clientTls, ...props }) => {
+      const release = new LocalRelease({ engine: requireEngine(engine), programs, ...props });
+      const proxy = release.runProxy();
+      const host = release.proxyAddress;
+      try {
+        release.start();
+        await release.settled();
+        await until(
+          'the proxy is ready',
+          60,
+          async () => (await status(host, '/ready', props.client?.tls)) === 200,
+        );
+        expect(await status(host, '/alive', props.client?.tls)).toBe(200);
+        const connect = () =>
+          openPlainWriter({ host, port: 6379 }, { ...release.connection, tls: clientTls });
+        const load = await release.load({ writers: 2, connect });
+        await expectHandover(release);
+        await load.steady();
+        // The promoted replica leaves this port after two health checks.
+        await until('the replicas port leads to a replica', 60, async () => {
+          const [role] = await release.askAt(host, 6380, (redis) => redis.role(), {
+            tls: clientTls,
+          });
+          return role === 'slave';
+        });
+        const plain = await load.finish();
+        process.stderr.write(
+          `figure: ${engine}: ` +
+            `${describeReport(`the master stops, clients of the proxy ${name}`, plain)}\n`,
+        );
+        expect(plain.lost).toBe(0);
+        expect(plain.errorKinds).not.toHaveProperty('READONLY'); // no client was led to a replica
+      } catch (error) {
+        process.stderr.write(
+          `${engine} ${name} failed: ${error}\n${proxy.container('haproxy').log}\n` +
+            `${release.logs()}\n`,
+        );
+        throw error;
+      } finally {
+        await release.close();
+      }
+    },
+  );
+
+  describe('a standby behind the replicas port', () => {
+    let release: LocalRelease;
+    let standby: Pod;
+    afterEach(async () => {
+      await standby?.crash();
+      await release.close();
+    });
+
+    const linkOfStandby = async () =>
+      (await release.askAt(release.network.address(STANDBY), 6379, (redis) => redis.role()))[3];
+
+    /** Starts a primary, and a server that connects as a standby's member does. */
+    async function start(failover = {}): Promise<number> {
+      const redis = { proxy: {}, auth: Auth.none(), failover };
+      release = new LocalRelease({ engine: requireEngine('redis-8.2'), programs, redis });
+      release.runProxy();
+      release.start();
+      const command = [
+        ...['redis-server', '--dir', '/run', '--protected-mode', 'no', '--repl-rdb-channel', 'no'],
+        ...['--replicaof', release.proxyAddress, '6380'],
+        ...['--replica-announce-ip', 'redis-0.standby.invalid'],
+      ];
+      const containers = [{ name: 'redis', command }];
+      standby = release.run('standby', STANDBY, { containers, volumes: [] });
+      const master = await release.settled();
+      await until('the standby', 60, async () => (await linkOfStandby()) === 'connected');
+      return master;
+    }
+
+    test('does not let a master that is cut off accept writes', async () => {
+      const master = await start();
+      const others = [0, 1, 2].filter((each) => each !== master);
+      for (const number of [master, PROXY]) release.network.cut(number, others);
+      // Instead of waiting for timeouts. The standby then reconnects every second.
+      const dropReplicas = (redis: Client) => redis.call('CLIENT', 'KILL', 'TYPE', 'replica');
+      for (const ordinal of [master, ...others]) await release.ask(ordinal, dropReplicas);
+      for (const end = Date.now() + 7000; Date.now() < end; await sleep(200))
+        await expect(release.ask(master, (redis) => redis.set('lost', 1))).rejects.toThrow(
+          'NOREPLICAS',
+        );
+    });
+
+    test('stays connected to a master without replicas, if that accepts writes', async () => {
+      const master = await start({ allowMinorityWrites: true, minReplicasToWrite: 0 });
+      for (const ordinal of [0, 1, 2]) if (ordinal !== master) await release.crash(ordinal);
+      await until('the standby on the master', 60, async () =>
+        (await release.ask(master, (redis) => redis.info())).includes('invalid,port=6379,state=on'),
+      );
+      const syncs = async () =>
+        (await release.ask(master, (redis) => redis.info('stats'))).match(/^sync_.*/gm);
+      const before = await syncs();
+      await sleep(3000);
+      expect([await syncs(), await linkOfStandby()]).toEqual([before, 'connected']);
+    });
+  });
+
+  test('the liveness probe restarts the proxy before its certificate expires', async () => {
+    const secrets = {
+      'redis-tls': { ...authority.sign({ name: serverName, serial: 2, days: 0 }) },
+    };
+    const redis = { proxy: {}, auth: Auth.none(), tls: Tls.fromSecret('redis-tls') };
+    const release = new LocalRelease({
+      engine: requireEngine('valkey-9.1'),
+      programs,
+      redis,
+      secrets,
+    });
+    release.runProxy();
+    try {
+      const asked = () =>
+        status(release.proxyAddress, '/alive', { ...tls, rejectUnauthorized: false });
+      expect(await until('an answer', 60, asked)).toBe(503);
+    } finally {
+      await release.close();
+    }
+  });
+}
+
+/** What a probe gets, with the port for metrics encrypted or not. */
+function status(
+  host: string,
+  path: string,
+  tls?: TlsOptions & { rejectUnauthorized?: boolean },
+): Promise<number | undefined> {
+  const options = { host, port: 8405, path };
+  return new Promise((resolve, reject) => {
+    const request = tls ? encryptedRequest({ ...options, ...tls }) : plainRequest(options);
+    request.once('response', ({ statusCode }) => resolve(statusCode)).once('error', reject);
+    request.end();
+  });
+}

@@ -1,0 +1,369 @@
+import { Testing } from 'cdk8s';
+import { Auth, BackupStore, Engine, RedisCluster } from '../../../lib';
+import { createChart } from '../../support';
+import { requireEngine } from '../../support/servers/engines';
+import { until } from '../../support/servers/poll';
+import { LocalShards } from '../../support/servers/shards';
+import {
+  filesOf,
+  master,
+  replica,
+  type Scene,
+  sentScript,
+  stage,
+  unlinked,
+  WITH_DATA,
+  when,
+} from '../../support/servers/stage';
+
+// What the scripts of a RedisCluster refuse to do. stage.ts explains the notation.
+
+function filesFor(engine: Engine) {
+  const chart = createChart();
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+  new RedisCluster(chart, 'redis', { engine, backup });
+  return filesOf(Testing.synth(chart));
+}
+
+const files = filesFor(Engine.valkey('9.1'));
+const env = { POD_NAME: 'redis-shard0-0', MEMBERS: 'self peer', NODE_NAME: 'node' };
+const HOLD_BACK = 'CONFIG SET cluster-replica-no-failover yes';
+const RESTORING = { before: 'exec 5> /run/redis/restore.lock; flock 5' };
+const moving = (host: string) => when(`${host} CLUSTER GETSLOTMIGRATIONS`, 'state\nsnapshotting');
+
+// Lines of CLUSTER NODES. A node's ID is its address in capitals.
+const owner = (host: string, slots = '0-16383', flags = '') =>
+  `${host.toUpperCase()} ${host}:6379@16379 master${flags} - 0 0 1 connected ${slots}`.trim();
+const follower = (host: string, of: string, flags = '') =>
+  `${host.toUpperCase()} ${host}:6379@16379 slave${flags} ${of.toUpperCase()} 0 0 1 connected`;
+const view = (host: string, ...nodes: string[]) =>
+  nodes.join('\n').replace(` ${host}:6379@16379 `, '$&myself,');
+
+/** All these nodes see the same cluster. */
+function cluster(...nodes: string[]): Scene {
+  const hosts = nodes.map((node) => node.split(' ')[0].toLowerCase());
+  return {
+    replies: Object.fromEntries(
+      hosts.map((host) => [`${host} CLUSTER NODES`, view(host, ...nodes)]),
+    ),
+  };
+}
+
+const leading = {
+  ...cluster(owner('self'), follower('peer', 'self')).replies,
+  'self INFO': master(),
+  'peer INFO': replica(),
+  '* CLUSTER INFO': 'cluster_state:ok',
+};
+const own = (changes = {}) => replica({ master_host: 'peer', ...changes });
+const following = {
+  ...cluster(owner('peer'), follower('self', 'peer')).replies,
+  'self INFO': own(),
+  'peer INFO': master(),
+};
+const HELD_BACK_PEER = cluster(owner('self'), follower('peer', 'self', ',nofailover'));
+
+test('a new member is held back, and admits no replica and no application as admin', async () => {
+  const release = new LocalShards({
+    engine: requireEngine('valkey-9.1'),
+    redis: { auth: Auth.acl() },
+    secrets: {
+      redis: { 'internal-password': 'own', 'redis-password': 'a', 'exporter-password': 'e' },
+    },
+    client: { password: 'own' },
+  });
+  release.startManager = () => {}; // it would give the member a place
+  const call = (line: string) => {
+    const [command, ...words] = line.split(' ');
+    return release.ask(0, (redis) => redis.call(command, ...words), { commandTimeout: 60_000 });
+  };
+  try {
+    release.start(0);
+    await until('the server', 60, () => call('PING'));
+    expect(await call('CLUSTER NODES')).toMatch(
+      /^\w+ \S+:6379@16379\S* myself,master,nofailover - /,
+    );
+    await expect(call('AUTH replica own')).rejects.toThrow('WRONGPASS');
+    expect(await call('CONFIG GET masteruser')).toContain('replica');
+    expect(await call('CONFIG GET cluster-allow-replica-migration')).toContain('no');
+    for (const user of ['app', 'exporter'])
+      for (const command of ['RESET', 'FAILOVER', 'FORGET a', 'MEET a 1', 'DELSLOTS 1'])
+        expect(await call(`ACL DRYRUN ${user} CLUSTER ${command}`)).toMatch(/no permissions/);
+  } finally {
+    await release.close();
+  }
+}, 120_000);
+
+describe('members:', () => {
+  const RELEASE = 'self CONFIG SET cluster-replica-no-failover no';
+  const reconcile = (replies: Scene['replies'], scripts = files) =>
+    stage(scripts, 'reconcile.sh', {
+      env,
+      replies: { ...replies, 'self CONFIG GET': 'yes' },
+      sleeps: 1,
+    });
+
+  reconcile(following).unless('releases a replica', [RELEASE], {
+    'it lacks writes': when('self INFO', own({ slave_repl_offset: 99 })),
+    'it is writing its AOF': when('self INFO', own({ aof_rewrite_in_progress: 1 })),
+    'it calls an old address': {
+      replies: { 'self INFO': own({ master_host: 'old' }), 'old INFO': master() },
+    },
+    'its master moves slots': moving('peer'),
+    'it takes its master for dead': cluster(
+      owner('peer', '0-16383', ',fail'),
+      follower('self', 'peer'),
+    ),
+    'it is stopping': { before: 'touch /run/redis/stopping' },
+  });
+  reconcile(leading)
+    .unless('releases a master', [RELEASE], {
+      'it has not heard from the others': when('* CLUSTER INFO', 'cluster_state:fail'),
+      'it moves slots': moving('self'),
+      'it may be moving slots': when('self CLUSTER GETSLOTMIGRATIONS', null),
+      'a restore runs': RESTORING,
+      'it is a replica that has just loaded': cluster(owner('peer'), follower('self', 'peer')),
+    })
+    .unless('admits replicas', ['self ACL SETUSER replica on'], {
+      'it is a new node': cluster(owner('self', '')),
+    });
+  const tasks = (count: number) => `cluster_state:ok\ncluster_slot_migration_active_tasks:${count}`;
+  reconcile({ ...leading, '* CLUSTER INFO': tasks(0) }, filesFor(Engine.redis('8.12'))).unless(
+    'releases a master of Redis',
+    [RELEASE],
+    { 'it has a task': when('* CLUSTER INFO', tasks(1)) },
+  );
+
+  stage(files, 'ready.sh', { env, replies: following }).unless('lets a rollout go on', ['exit 0'], {
+    'the member is loading': when('self INFO', own({ loading: 1 })),
+    'it has no link': when('self INFO', unlinked()),
+  });
+
+  stage(files, 'stop.sh', { env, replies: leading })
+    .does('holds itself back for good', [
+      `self ${HOLD_BACK}`,
+      'sleep',
+      `self ${HOLD_BACK}`,
+      'file /run/redis/stopping',
+    ])
+    .does('holds back replicas that did not take over', [`peer ${HOLD_BACK}`])
+    .unless('hands over', ['peer CLUSTER FAILOVER$'], {
+      'it moves slots': moving('self'),
+      'the replica is held back': HELD_BACK_PEER,
+      'the replica has no link': when('peer INFO', unlinked()),
+      'the replica follows another': when('peer INFO', replica({ master_host: 'other' })),
+    });
+
+  const identity = `echo '${view('self', owner('self'))}' > nodes.conf`;
+  const stale = when('peer INFO', unlinked({ master_link_down_since_seconds: 600 }));
+  const start = { env, before: `${WITH_DATA}; ${identity}`, stubs: 'kill() { wait; false; }' };
+  stage(files, 'init.sh', { ...start, replies: { ...leading, 'peer INFO': unlinked() } })
+    .does('gives up its slots without its data', ['file /data/nodes.conf.old'], {
+      before: identity,
+    })
+    .does(
+      'waits for a silent replica',
+      ['peer CLUSTER FAILOVER', 'server'],
+      when('peer INFO', { first: null, after: 'sleep', later: unlinked() }),
+    )
+    .does('holds back a stale replica', [`peer ${HOLD_BACK}`, 'server'], stale)
+    .does('prefers the replica with the most writes', ['third CLUSTER FAILOVER'], {
+      env: { MEMBERS: 'self third peer' },
+      replies: {
+        'third CLUSTER NODES': view('third', owner('self'), follower('third', 'self')),
+        'third INFO': unlinked({ slave_repl_offset: 101 }),
+      },
+    })
+    .unless('lets a replica go first', ['peer CLUSTER FAILOVER', 'server'], {
+      'its own disk is newer': stale,
+    });
+
+  const [source, bystander] = [owner('source', '10-19'), owner('third', '20-16383')];
+  const target = owner('self', '0-14', ',nofailover').replace(' 1 connected', ' 2 connected');
+  const saved = view('self', target, owner('source', '15-19'), bystander);
+  stage(files, 'init.sh', {
+    ...start,
+    before: `${WITH_DATA}; echo '${saved}' > nodes.conf`,
+    replies: {
+      self: null,
+      'peer INFO': replica(),
+      ...cluster(owner('self', '0-9'), source, bystander).replies,
+    },
+    finally: 'cat nodes.conf',
+  }).unless('undoes a move', ['SOURCE * 10-19'], {
+    'a node is silent': when('third', null),
+    'a node knows of it': when('third CLUSTER NODES', view('third', target, source, bystander)),
+  });
+});
+
+describe('manager:', () => {
+  const first = [owner('self'), follower('peer', 'self')];
+  const second = [owner('target', ''), follower('spare', 'target')];
+  const manager = (replies: Scene['replies']) =>
+    stage(files, 'manager.sh', {
+      env: {
+        MEMBERS: 'self peer target spare',
+        SHARD_SIZE: '2',
+        SHARD_COUNT: '2',
+        RELEASE: 'redis',
+      },
+      replies: {
+        ...replies,
+        '* CONFIG GET': 'cluster-announce-human-nodename\npod/node/zone',
+        '* INFO': `# Memory\n${master()}`,
+        '* CLUSTER SLOT-STATS': '16383\nkey-count\n1',
+      },
+      sleeps: 0,
+    });
+  const MOVE = 'self CLUSTER MIGRATESLOTS';
+
+  manager(cluster(...first, ...second).replies)
+    .does('has the target sync every write, before and after', [
+      `spare ${HOLD_BACK} * appendfsync always`,
+      MOVE,
+      `spare ${HOLD_BACK}`,
+    ])
+    .unless('moves slots', [MOVE], {
+      "the target's replica stays promotable": when('spare CONFIG SET', null),
+      'the target is full': when('target INFO', master({ used_memory: 99_000 })),
+      'the functions were not copied': when('target FUNCTION RESTORE', 'ERR'),
+      'a move is under way': moving('target'),
+      'a member is held back': cluster(
+        first[0],
+        follower('peer', 'self', ',nofailover'),
+        ...second,
+      ),
+      'a member is taken for dead': when(
+        'self CLUSTER NODES',
+        view('self', first[0], follower('peer', 'self', ',fail?'), ...second),
+      ),
+      'the members disagree': when(
+        'spare CLUSTER NODES',
+        view('spare', owner('self', '0-9'), first[1], ...second),
+      ),
+    });
+
+  manager({ ...cluster(...first).replies, ...cluster(second[0]).replies, '* DBSIZE': '0' }).unless(
+    'meets a stranger',
+    ['self CLUSTER MEET target'],
+    {
+      'it has keys': when('target DBSIZE', '5'),
+      'it has slots': cluster(owner('target', '0-9')),
+    },
+  );
+
+  const half = [owner('self', '0-8191'), first[1]];
+  const orphaned = (flags: string) =>
+    cluster(...half, second[0], follower('spare', 'gone'), owner('gone', '8192-16383', flags));
+  manager({ ...orphaned(',fail').replies, '* DBSIZE': '5' }).unless(
+    'promotes the last copy',
+    ['spare CLUSTER FAILOVER TAKEOVER'],
+    {
+      'its master may be alive': orphaned(''),
+      'a member of its shard is silent': when('target', null),
+    },
+  );
+  manager({ ...orphaned(',fail').replies, '* DBSIZE': '0' }).unless(
+    'has a member follow another',
+    ['spare CLUSTER REPLICATE'],
+    {
+      'it has the last copy': when('spare DBSIZE', '5'),
+      'it may have the last copy': when('spare DBSIZE', 'LOADING'),
+      'both own slots': cluster(
+        ...half,
+        owner('target', '8192-9000'),
+        owner('spare', '9001-16383'),
+      ),
+    },
+  );
+  manager(cluster(...first, ...second, owner('gone', '')).replies).unless(
+    'forgets a node',
+    ['* CLUSTER FORGET GONE'],
+    { 'it owns slots': cluster(...half, ...second, owner('gone', '8192-16383')) },
+  );
+});
+
+describe('backup and restore:', () => {
+  stage(files, 'archive.sh', {
+    env: { ...env, SHARD_SIZE: '2' },
+    before: 'touch /backup/dump.rdb; echo 5 0 > /backup/loaded',
+    replies: leading,
+  }).unless('passes an archive on', ['exit 0'], {
+    'slots are moving': moving('self'),
+    'a shard has two masters': {
+      replies: { ...cluster(owner('peer')).replies, 'peer INFO': master() },
+    },
+    "a shard's backup fails": { stubs: 'sh() { false; }' },
+    'it lacks a file': { stubs: 'tar() { has "$*" shard0.rdb || command tar "$@"; }' },
+  });
+
+  stage({ ...files, ...sentScript('cluster/backup', 'gate.sh') }, 'gate.sh', {
+    env,
+    args: 'loader',
+    replies: {
+      ...leading,
+      'self ACL LIST': 'user default on nopass ~* +@all',
+      'self CONFIG GET': 'maxmemory\n1',
+      'self ACL DELUSER': '1',
+    },
+  })
+    .does(
+      'reopens after a failure',
+      ['self ACL DELUSER loader', 'exit 1'],
+      when(`self ${HOLD_BACK}`, null),
+    )
+    .unless('reports a closed gate', ['state=closed'], {
+      'another restore runs': RESTORING,
+      'it could not save the users': when('self ACL LIST', null),
+      'it is no master': when('self INFO', replica()),
+      'a user keeps its keys': when('self ACL SETUSER * resetkeys', 'ERR'),
+    });
+
+  const distribute = {
+    ...files,
+    ...sentScript('cluster/backup', 'distribute.sh', files['server.sh']),
+  };
+  const restore = {
+    env: {
+      ...env,
+      FILES: 'dump.rdb/0-16383',
+      TARGETS: 'self/0-16383',
+      REPLICAS: 'peer',
+      LOADER: 'loader',
+      LUA: 'lua',
+      CLAIM: 'no',
+      BYTES: '4',
+    },
+    replies: { ...leading, '* PING': 'PONG', '* EVAL': '0', 'self ACL WHOAMI': 'loader' },
+  };
+  stage(distribute, 'distribute.sh', { ...restore, args: 'check', input: 'data' }).unless(
+    'accepts a file',
+    ['exit 0'],
+    {
+      'part of it is missing': { input: 'da' },
+      'a master is unreachable': when('self PING', null),
+    },
+  );
+  stage(distribute, 'distribute.sh', { ...restore, args: 'replace' })
+    .does(
+      'waits for a lagging replica',
+      ['sleep', 'exit 0'],
+      when('peer INFO', {
+        first: replica({ slave_repl_offset: 99 }),
+        after: 'sleep',
+        later: replica(),
+      }),
+    )
+    .unless('erases a shard', ['self FUNCTION FLUSH'], {
+      'its master has changed': when('self INFO', replica()),
+      'the cluster is down': when('* CLUSTER INFO', 'cluster_state:fail'),
+    })
+    .unless('succeeds', ['exit 0'], {
+      'a master restarted meanwhile': when('self ACL WHOAMI', {
+        first: 'loader',
+        after: 'private EVAL',
+        later: 'WRONGPASS',
+      }),
+      'a function is rejected': when('self FUNCTION RESTORE', 'ERR'),
+    });
+});

@@ -1,0 +1,262 @@
+// The scripts of a RedisCluster's backup and restore. test/cluster has the whole commands.
+
+import { execFileSync, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Redis as Client } from 'ioredis';
+import { parseHeader } from '../../../cli/operations/backup/header';
+import { helperJob } from '../../../cli/operations/backup/helper';
+import { parseFields } from '../../../cli/release';
+import { distributeCommand, gateCommand, LOADER } from '../../../cli/topology/cluster/data';
+import { Auth, BackupStore, ClientAuthentication, type RedisClusterProps, Tls } from '../../../lib';
+import { askingCluster } from '../../support/load';
+import { notRun } from '../../support/not-run';
+import { Authority } from '../../support/servers/certificates';
+import { fill, picture } from '../../support/servers/copied-data';
+import { busybox, programFolder, requireEngine } from '../../support/servers/engines';
+import { startJob } from '../../support/servers/job';
+import type { Pod } from '../../support/servers/kubelet';
+import { until } from '../../support/servers/poll';
+import { LocalShards } from '../../support/servers/shards';
+import { JOB, PASSWORD, type WorkloadsProps } from '../../support/servers/workloads';
+
+const folder = mkdtempSync(join(tmpdir(), 'shards-backup-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const SLOTS = ['0-5460', '5461-10921', '10922-16383'];
+const LIBRARY = "#!lua name=shop\nredis.register_function('answer', function() return 42 end)";
+const PATIENT = { commandTimeout: 30_000, connectTimeout: 10_000 };
+
+let release: LocalShards;
+let helper: Pod | undefined;
+afterEach(async () => {
+  await helper?.crash();
+  await release.close();
+});
+
+function start(props: WorkloadsProps<RedisClusterProps>): Promise<number[]> {
+  release = new LocalShards(props);
+  release.start();
+  return release.settled(240);
+}
+
+/** Starts the helper pod, and returns a function that runs distribute.sh there. */
+async function startHelper(input: string) {
+  const { template } = release.manifest('StatefulSet', 'redis-shard0').spec;
+  const plan = { template, container: 'redis', scratch: 'data', server: { connects: true } };
+  const { spec } = JSON.parse(JSON.stringify(helperJob(release, 'helper', plan))).spec.template;
+  spec.containers[0].volumeMounts.push({ name: 'input', mountPath: '/run/input' });
+  helper = release.run('redis-helper-x7k2p', JOB, spec, { input });
+  const container = helper.container('helper');
+  await until('the helper', 60, async () => (await container.exec(['true'])).code === 0);
+  return (task: string, variables: Record<string, string>, file = '') =>
+    container.exec([
+      ...['sh', '-c', `"$@" < ${file ? `/run/input/${file}` : '/dev/null'}`, 'sh'],
+      ...distributeCommand(task, { BYTES: '', LOADER, CLAIM: 'no', REPLICAS: '', ...variables }),
+    ]);
+}
+
+/** Runs the work while gate.sh blocks the clients of these masters. */
+async function whileBlocked(masters: readonly number[], work: () => Promise<void>): Promise<void> {
+  const each = (script: string, ...words: string[]) =>
+    Promise.all(
+      masters.map((master) =>
+        release
+          .pod(master)
+          .container('redis')
+          .exec(['sh', '-c', `cd /run/redis; ${script}`, 'sh', ...words]),
+      ),
+    );
+  const dots = 'while [ -e alive ]; do printf .; sleep 0.5; done';
+  await each(`touch alive; { ${dots} | "$@"; echo ended; } > gate 2>&1 &`, ...gateCommand());
+  await each('until grep -q state=closed gate; do sleep 0.2; done');
+  await work();
+  await each('rm alive; until grep -q ended gate; do sleep 0.2; done');
+}
+
+const addresses = (numbers: readonly number[]) =>
+  numbers.map((number) => release.network.address(number)).join(' ');
+
+/** The keys of these members together. A TTL may end a little later than in the backup. */
+async function expectKeys(numbers: readonly number[], wanted: Record<string, unknown>) {
+  const read = async (redis: Client) => {
+    await redis.readonly();
+    return picture(redis, [0]);
+  };
+  const pictures = await Promise.all(numbers.map((each) => release.ask(each, read, PATIENT)));
+  const rounded = (keys: object) =>
+    Object.entries(keys)
+      .map(([key, [type, expiry, value]]) => {
+        const delay = expiry - (wanted[key] as number[])?.[1];
+        return JSON.stringify([key, type, delay >= 0 && delay < 10, value]);
+      })
+      .sort();
+  const [found, expected] = [pictures.flatMap(rounded), rounded(wanted)].map((all) => new Set(all));
+  const differing = [...found, ...expected].filter((key) => found.has(key) !== expected.has(key));
+  expect(differing.map((line) => line.slice(0, 200)).slice(0, 5)).toEqual([]);
+}
+
+/** Has a plain Redis 8.2 save three files, of which a Valkey cluster can take only the last. */
+async function writeFiles(): Promise<Record<string, unknown>> {
+  const path = join(folder, 'socket');
+  const program = join(requireEngine('redis-8.2').programs, 'redis-server');
+  const server = spawn(program, ['--port', '0', '--unixsocket', path, '--save', ''], {
+    cwd: folder,
+  });
+  const redis = new Client({ path, maxRetriesPerRequest: null }).on('error', () => {});
+  const save = async (name: string) => {
+    await redis.save();
+    writeFileSync(join(folder, name), readFileSync(join(folder, 'dump.rdb')));
+  };
+  try {
+    await fill(redis, false);
+    await redis.function('LOAD', LIBRARY);
+    // More than the members accept in one value, or send in one reply.
+    await redis.rpush('huge', ...Array.from({ length: 15 }, () => randomBytes(1e6)));
+    for (const key of ['{a}', 'b{a}{c}', '{}{a}', '{{a}}', '}{', 'é{ü}']) await redis.set(key, key);
+    await save('databases.rdb');
+    await redis.multi().select(3).flushdb().select(0).exec();
+    await redis.call('HSETEX', 'fleeting', 'EX', 9999, 'FIELDS', 1, 'field', 'value');
+    await save('field-times.rdb');
+    await redis.del('fleeting');
+    await save('good.rdb');
+    await redis.del('huge');
+    return await picture(redis);
+  } finally {
+    redis.disconnect();
+    server.kill('SIGKILL');
+  }
+}
+
+test('a Redis 8.2 file replaces the data of Valkey shards, whose users are blocked', async () => {
+  const authority = new Authority(folder);
+  const users = [{ name: 'shop', keys: ['shop\\?:*'], readableKeys: ['*'] }];
+  const masters = await start({
+    engine: requireEngine('valkey-9.1'),
+    redis: {
+      development: true,
+      membersPerShard: 1,
+      auth: Auth.acl({ users }),
+      tls: Tls.fromSecret('tls', { clientAuthentication: ClientAuthentication.REQUIRED }),
+      redisConfig: { 'rename-command FLUSHALL': '' },
+    },
+    secrets: {
+      redis: { 'internal-password': PASSWORD, 'shop-password': 'shop', 'exporter-password': 'e' },
+      tls: { ...authority.sign({ name: 'redis', serial: 1 }) },
+    },
+    client: { password: PASSWORD, tls: authority.client('redis') },
+  });
+  const wanted = await writeFiles();
+  await askingCluster(release.connection, (cluster) => cluster.set('old', 1));
+  const distribute = await startHelper(folder);
+  const variables = {
+    FILES: 'dump.rdb/0-16383',
+    TARGETS: masters.map((master, shard) => `${addresses([master])}/${SLOTS[shard]}`).join(' '),
+  };
+  const check = (file: string) =>
+    distribute('check', { ...variables, BYTES: `${statSync(join(folder, file)).size}` }, file);
+  expect(await check('databases.rdb')).toEqual({ code: 1, output: expect.stringMatching(/e 3/) });
+  expect(await check('field-times.rdb')).toMatchObject({ code: 1 });
+  const { keys, used_memory } = parseFields((await check('good.rdb')).output);
+  expect(Number(keys)).toBe(Object.keys(wanted).length + 1);
+  expect(Number(used_memory)).toBeGreaterThan(15e6);
+
+  const readOld = () => askingCluster(release.connection, (cluster) => cluster.get('old'));
+  expect(await distribute('replace', variables)).toMatchObject({ code: 1 });
+  expect(await readOld()).toBe('1');
+
+  const readSettings = () =>
+    release.ask(masters[0], async (redis) => [
+      await redis.acl('LIST'),
+      await redis.config('GET', '*max*'),
+    ]);
+  const settings = await readSettings();
+  await whileBlocked(masters, async () => {
+    for (const login of [{}, { username: 'shop', password: 'shop' }]) {
+      const read = release.ask(masters[0], (redis) => redis.get('b'), login);
+      await expect(read).rejects.toThrow('NOPERM');
+    }
+    expect(await distribute('replace', variables)).toMatchObject({ code: 0 });
+    // The manager leaves a cluster alone while a member is held back.
+    expect(await release.probe(masters[0])).toBe(false);
+  });
+  await release.settled();
+  expect(await readSettings()).toEqual(settings);
+  await askingCluster(release.connection, async (cluster) =>
+    expect([await cluster.llen('huge'), await cluster.del('huge')]).toEqual([15, 1]),
+  );
+  await expectKeys(masters, wanted);
+  for (const master of masters)
+    expect(await release.ask(master, (redis) => redis.fcall('answer', 0))).toBe(42);
+});
+
+async function restoreLostShard(): Promise<void> {
+  const backup = { schedule: '@daily', to: BackupStore.volume('backups'), retention: 1 };
+  const masters = await start({
+    engine: requireEngine('redis-8.6'),
+    redis: { auth: Auth.none(), backup },
+    programs: busybox(),
+  });
+  await askingCluster(release.connection, (cluster) =>
+    Promise.all(
+      Array.from({ length: 300 }, (_, key) =>
+        cluster.call('hsetex', `${key}`, 'EX', 9999, 'FIELDS', 1, '7', key),
+      ),
+    ),
+  );
+  const pictures = await Promise.all(
+    masters.map((master) => release.ask(master, (redis) => picture(redis, [0]), PATIENT)),
+  );
+  const store = mkdtempSync(join(folder, 'store-'));
+  const backUp = () => startJob(release, 'backup', { claims: { backups: store }, seconds: 180 });
+  const { message, log } = await backUp().ended;
+  expect(message ?? log).toContain('"keys":300');
+  const [file] = readdirSync(store);
+  const path = join(store, file);
+  expect(String(execFileSync('tar', ['-tf', path]))).toBe(
+    'shards.txt\nshard0.rdb\nshard1.rdb\nshard2.rdb\n',
+  );
+  const { parts = [], engine } = await parseHeader(file, readFileSync(path));
+  expect([engine?.family, parts.map(({ slots }) => slots)]).toEqual(['redis', SLOTS]);
+
+  const lost = release.shard(1);
+  await Promise.all(lost.map((number) => release.crash(number)));
+  for (const number of lost) await release.loseVolume(number);
+  release.start(...lost);
+  await release.reported('lost-shard', 180);
+  // A backup without that shard must not replace the last complete one.
+  expect(await backUp().ended).toMatchObject({ code: 1 });
+  expect(readdirSync(store)).toEqual([file]);
+
+  const [master] = (await release.masters()).filter((number) => lost.includes(number));
+  const distribute = await startHelper(store);
+  const variables = {
+    FILES: `shard1.rdb/${SLOTS[1]}`,
+    TARGETS: `${addresses([master])}/${SLOTS[1]}`,
+    CLAIM: 'yes',
+    MEMBERS: addresses(release.numbers),
+    REPLICAS: addresses(lost.filter((number) => number !== master)),
+  };
+  const archive = readFileSync(path);
+  writeFileSync(join(store, 'cut.tar'), archive.subarray(0, archive.indexOf('shard1.rdb\0') + 600));
+  expect(await distribute('check', variables, 'cut.tar')).toMatchObject({ code: 1 });
+  expect(await distribute('check', variables, file)).toMatchObject({ code: 0 });
+  await whileBlocked([master], async () => {
+    expect(await distribute('replace', variables)).toMatchObject({ code: 0 });
+  });
+  await expectKeys(await release.settled(), Object.assign({}, ...pictures));
+  for (const number of lost) await expectKeys([number], pictures[1]);
+
+  // Nor must one during which a slot has moved.
+  await release.manager.stop();
+  const job = backUp();
+  await until('the first file', 60, () => job.log().includes('shard0.rdb'), job.log, 20);
+  await release.ask(master, (redis) => redis.call('CLUSTER', 'MIGRATION', 'IMPORT', 5460, 5460));
+  expect(await job.ended).toMatchObject({ code: 1, log: expect.stringContaining('have moved') });
+  expect(readdirSync(store)).toEqual([file, 'cut.tar'].sort());
+}
+
+if (programFolder('rclone') === undefined) notRun('a lost shard: install rclone 1.65 or newer');
+else test('a lost shard comes back from a backup, and no backup lacks it', restoreLostShard);

@@ -1,0 +1,75 @@
+// Runs the real .ci/run in a repository of its own, where npm and the machine's setup are stubs.
+
+import { execSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { root } from '../../../tools/repository';
+import { writeFiles } from '../../support/servers/kubelet';
+
+const folder = mkdtempSync(join(tmpdir(), 'gate-'));
+const log = join(folder, 'steps');
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const STEP = `#!/bin/sh
+echo "$*" >> ${log}
+[ "$(wc -l < ${log})" -ne "$FAULTY_STEP" ] || eval "$FAULT"
+case $* in
+  *--list) printf 'one -\\ntwo servers\\nthree cluster\\n' ;;
+  *) echo '5 passed, 0 failed' ;;
+esac
+`;
+const SETUP = ['install_programs', 'install_servers', 'start_cluster', 'with_node22'];
+
+cpSync(join(root, '.ci'), join(folder, '.ci'), { recursive: true });
+const machine = SETUP.map((name) => `${name}() { step ${name}; }\n`).join('');
+writeFiles(
+  folder,
+  {
+    'bin/step': STEP,
+    'bin/npm': '#!/bin/sh\nexec step npm "$@"\n',
+    'bin/node': '#!/bin/sh\nexec step node "$@"\n',
+    '.ci/machine.sh': `${machine}stop_cluster() { true; }\n`,
+  },
+  0o755,
+);
+execSync('git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a', {
+  cwd: folder,
+});
+
+function runGate(faultyStep = 0, FAULT = '') {
+  writeFileSync(log, '');
+  const PATH = `${folder}/bin:${process.env.PATH}`;
+  const { status, stdout } = spawnSync('bash', [join(folder, '.ci/run')], {
+    env: { ...process.env, PATH, FAULT, FAULTY_STEP: String(faultyStep) },
+    encoding: 'utf8',
+  });
+  const failed = Number(/\n\d+ passed, (\d+) failed\n$/.exec(stdout)?.[1]);
+  return { status, failed, steps: readFileSync(log, 'utf8').trim().split('\n') };
+}
+
+const green = runGate();
+
+test('passes if every step does, and runs every part', () => {
+  expect(green).toMatchObject({ status: 0, failed: 0 });
+  expect(green.steps.filter((step) => / (one|two|three)$/.test(step))).toHaveLength(3);
+});
+
+test("begins with the README's two commands, word for word", () => {
+  const commands = readFileSync(join(root, 'README.md'), 'utf8').match(/^npm ci && [^#\n]*/gm);
+  expect(green.steps.slice(0, 4)).toEqual(commands?.flatMap((each) => each.trim().split(' && ')));
+});
+
+test.each(green.steps.map((step, index) => [index + 1, step] as const))(
+  'fails if step %i fails: %s',
+  (number) => expect(runGate(number, 'exit 1')).toMatchObject({ status: 1, failed: 1 }),
+);
+
+test.each([
+  ['report failures, but exit with 0', 'echo 3 passed, 2 failed; exit 0', 2],
+  ['report no failure, but exit with 1', 'echo 3 passed, 0 failed; exit 1', 1],
+  ['report nothing', 'exit 0', 1],
+  ['leave a file in the checkout', 'touch stray', 1],
+])('fails if the last tests %s', (_, fault, failed) => {
+  expect(runGate(green.steps.length, fault)).toMatchObject({ status: 1, failed });
+});

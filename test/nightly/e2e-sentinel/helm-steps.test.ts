@@ -1,0 +1,25 @@
+import { helmSession } from '../../support/e2e/helm-session';
+
+// The steps that a refused `helm upgrade` prints work on a release that Helm owns.
+
+const { command, step, upgrade, followSteps } = helmSession();
+
+async function expectData(): Promise<void> {
+  await upgrade({}, '--wait');
+  expect(await command('cli', '--', 'GET', 'greeting')).toContain('hello');
+}
+
+step('a release of five', async () => {
+  await upgrade({ development: true, members: 5 }, '--wait');
+  await command('cli', '--', 'SET', 'greeting', 'hello');
+});
+
+step('fewer members', async () => {
+  await followSteps({ members: 3 });
+  await expectData();
+});
+
+step('ACL users and another master name, which restart all pods', async () => {
+  await followSteps({ auth: { acl: {} }, masterName: 'other' });
+  await expectData();
+});

@@ -1,0 +1,30 @@
+import { JsonPatch } from 'cdk8s';
+import { Engine } from '../../../lib';
+import { installedSuite } from '../../support/e2e/suite';
+import { findMaster, readBack } from '../../support/load';
+
+const { release, scenario, survives } = installedSuite(Engine.valkey('9.1'), {});
+
+survives('forced');
+
+scenario(
+  'a release that its code scales to nothing comes back with all data and the same master',
+  async () => {
+    const master = await release.settled();
+    const load = await release.load();
+    await load.steady();
+    await release.apply({}, ({ statefulSet }) =>
+      statefulSet.addJsonPatch(JsonPatch.replace('/spec/replicas', 0)),
+    );
+    await release.kubectl(
+      'wait --for=delete pod -l app.kubernetes.io/component=database --timeout=90s',
+    );
+    await load.stop();
+    await release.apply({});
+    await release.rolledOut();
+    expect(await release.settled()).toBe(master);
+    expect(
+      (await readBack(load.ledger, await findMaster(release.connection), release.connection)).lost,
+    ).toBe(0);
+  },
+);

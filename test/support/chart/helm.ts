@@ -1,0 +1,98 @@
+import { execFile } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { App } from 'cdk8s';
+import { parseAllDocuments } from 'yaml';
+import { readReleases, YamlFileError } from '../../../cli/release-file';
+import type { Json } from '..';
+
+export const CHART = join(__dirname, '../../../chart');
+
+jest.setTimeout(60_000);
+
+/** The programs of the Helm versions to test. Most tests use only the first. */
+export const HELMS = (process.env.TEST_HELMS ?? 'helm').split(',');
+
+/** What a renderer makes of some values. */
+export interface Outcome {
+  readonly objects?: Json[];
+  readonly refusal?: string;
+}
+
+/** Runs Helm, whatever its exit code. */
+export const helm = (words: readonly string[], input = '', program = HELMS[0]) =>
+  new Promise<{ stdout: string; error?: string }>((resolve) => {
+    // Helm would leave a cache in ~/.kube for each API server.
+    const env = { ...process.env, KUBECACHEDIR: '/dev/null' };
+    const child = execFile(program, words, { env, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+      resolve({ stdout, error: error ? `${stderr || error.message}` : undefined }),
+    );
+    child.stdin?.on('error', () => undefined).end(input);
+  });
+
+/**
+ * Runs `helm template` for the Helm release `redis`.
+ *
+ * @throws if a template crashes instead of refusing the values
+ */
+export async function template(
+  values: Json,
+  { chart = CHART, flags = ['--skip-tests'], program = HELMS[0] } = {},
+): Promise<Outcome> {
+  const words = ['template', 'redis', chart, `--namespace=${values.namespace ?? 'shop'}`];
+  const { stdout, error } = await helm(
+    [...words, ...flags, '-f-'],
+    JSON.stringify(values),
+    program,
+  );
+  if (error && !/execution error at|meet the specifications/.test(error)) throw new Error(error);
+  if (error) return { refusal: error };
+  const documents = parseAllDocuments(stdout, { version: '1.1' });
+  return { objects: documents.map((each) => each.toJS()).filter(Boolean) };
+}
+
+/** Reads values as a release file. */
+export function synth(values: Json): Outcome {
+  const app = new App();
+  try {
+    readReleases(JSON.stringify({ namespace: 'shop', ...values }), 'values.yaml', app);
+    return { objects: app.charts.flatMap((chart) => chart.toJson()) };
+  } catch (error) {
+    if (error instanceof YamlFileError) return { refusal: error.message };
+    throw error;
+  }
+}
+
+/** Objects by kind and name, without the annotation that the chart adds for its next upgrade. */
+export function comparable(objects: Json[] = []): object {
+  const entries = JSON.parse(JSON.stringify(objects)).map((object: Json) => {
+    const { kind, metadata } = object;
+    delete metadata.annotations?.['cdk8s-redis-ha/chart'];
+    if (Object.keys(metadata.annotations ?? {}).length === 0) delete metadata.annotations;
+    return [`${kind} ${metadata.name}`, object];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Fails unless both refuse the values, or both render the same objects. */
+export async function expectSame(values: Json, program?: string): Promise<'equal' | 'refused'> {
+  const [library, chart] = [synth(values), await template(values, { program })];
+  const verdict = ({ refusal }: Outcome, other: Outcome) =>
+    other.refusal ? undefined : refusal && `${refusal}\n${JSON.stringify(values)}`;
+  expect({ library: verdict(library, chart), chart: verdict(chart, library) }).toEqual({});
+  expect(comparable(chart.objects)).toEqual(comparable(library.objects));
+  return library.refusal ? 'refused' : 'equal';
+}
+
+/** Writes files to a folder that lasts for this test file, with a copy of the chart in it. */
+export function withChart(chartPath: string, files: { readonly [path: string]: string }): string {
+  const folder = mkdtempSync(join(tmpdir(), 'chart-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  cpSync(CHART, join(folder, chartPath), { recursive: true });
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return folder;
+}

@@ -1,0 +1,491 @@
+import { createHash } from 'node:crypto';
+import { findProblems, listPasswords } from '../../../cli/release';
+import { RELEASE_LABEL } from '../../../lib/internal';
+import type { Json } from '..';
+import { type Answer, type Call, failed, isSelected, type Script } from './kubectl';
+
+const KINDS = ['configmaps', 'services', 'statefulsets.apps', 'deployments.apps', 'jobs.batch'];
+const KNOWN = [
+  ...KINDS,
+  'cronjobs.batch',
+  'networkpolicies.networking.k8s.io',
+  'poddisruptionbudgets.policy',
+];
+const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
+
+const hash = (text: string) => createHash('sha256').update(text).digest('hex');
+const isKind = (word: string, { kind }: Json) => {
+  const singular = kind.toLowerCase();
+  const plural = singular.replace(/y$/, 'ie').replace(/ss$/, 'sse');
+  return [singular, `${plural}s`].includes(word.split('.')[0]);
+};
+const parseOrdinal = ({ metadata }: Json) => Number(/\d+$/.exec(metadata.name)?.[0]);
+export const isReady = (pod: Json) =>
+  pod?.status.conditions[0]?.status === 'True' && !pod.metadata.deletionTimestamp;
+
+/**
+ * An API server, a StatefulSet controller and the members of a release `redis`, as far as the
+ * CLI can tell. Time passes only in `tick`. What would damage a release is added to `violations`.
+ */
+export class FakeCluster {
+  objects: Json[] = [];
+  master = 'redis-0';
+  canExpand = false;
+  lostPod?: string;
+  /** Its containers run, but its server never starts. */
+  haltedPod?: string;
+  /** Still ready, although its node has just failed. */
+  silentPod?: string;
+  /** Its disk is full. */
+  fullPod?: string;
+  /** Why the release could not fail over, although all members are ready. */
+  obstacle?: string;
+  /** Why every switchover fails. */
+  switchoverError?: string;
+  /** Why every backup fails. */
+  backupError?: string;
+  /** The names of the pods that were created, in order. */
+  readonly created: string[] = [];
+  /** Matches the permissions that `auth can-i` denies. */
+  denied = /^$/;
+  /** The settings that `CONFIG SET` has changed, by pod UID and name. */
+  readonly settings = new Map<string, string>();
+  readonly violations: string[] = [];
+  /** The calls that have changed something. */
+  readonly writes: string[] = [];
+  /** What the members' probes print, by ordinal, instead of a healthy answer. */
+  answers: Faults['answers'] = {};
+  /** Answers that come first, by a pattern of the command line. */
+  first: Faults['first'] = {};
+  private uids = 0;
+
+  constructor() {
+    this.add('Namespace', 'shop');
+    const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
+    this.add('StorageClass', 'standard').metadata.annotations = annotations;
+    for (const name of ['a', 'b', 'c', 'd', 'e'])
+      this.add('Node', name, { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+  }
+
+  all = (kind: string): Json[] => this.objects.filter((each) => each.kind === kind);
+
+  find = (kind: string, name: string): Json =>
+    this.all(kind).find(({ metadata }) => metadata.name === name);
+
+  remove(...objects: Json[]): void {
+    this.objects = this.objects.filter((each) => !objects.includes(each));
+  }
+
+  add(kind: string, name: string, rest: Json = {}): Json {
+    const labels = { [RELEASE_LABEL]: 'redis', ...rest.metadata?.labels };
+    const creationTimestamp = new Date(Date.now() + this.uids).toISOString();
+    const metadata = {
+      uid: `${this.uids++}`,
+      creationTimestamp,
+      ...rest.metadata,
+      name,
+      namespace: 'shop',
+      labels,
+    };
+    this.objects.push({ ...rest, kind, metadata });
+    return this.objects.at(-1);
+  }
+
+  /** The release's status, for tests that read it too often to probe the members. */
+  get state() {
+    const members = Array.from({ length: this.set.spec.replicas }, (_, ordinal) => {
+      const name = `redis-${ordinal}`;
+      const ready = isReady(this.find('Pod', name));
+      const role = !ready ? undefined : name === this.master ? 'master' : 'replica';
+      const pod = name === this.lostPod ? 'its node b is not responding' : 'Running';
+      const probed = (ready || name === this.haltedPod) && name !== this.silentPod;
+      const persistenceFails = name === this.fullPod;
+      return {
+        name,
+        pod,
+        state: name === this.lostPod ? 'node-lost' : 'running',
+        ready,
+        probed,
+        role,
+        connected: ready,
+        promotable: ready,
+        persistenceFails,
+        hasOldPassword: ready && !this.isCompatible(this.find('Pod', name)),
+      };
+    });
+    const down = members.find(({ ready }) => !ready);
+    const observed: Json = {
+      name: 'redis',
+      namespace: 'shop',
+      members,
+      missingSecrets: [],
+      smallClaims: [],
+    };
+    return {
+      ...(observed as object),
+      master: this.master,
+      members,
+      unhealthy: down ? `${down.name} is not ready` : this.obstacle,
+      problems: findProblems(observed, { blocking: [], replication: () => [], features: [] }),
+    };
+  }
+
+  /** A user's two passwords, as the Secret has them now. */
+  readPasswords(spec: Json, user: string): (string | undefined)[] {
+    const { secret = '', key } = listPasswords(spec).get(user) ?? {};
+    const data = this.find('Secret', secret)?.data ?? {};
+    return [data[String(key)], data[`${key}-other`]];
+  }
+
+  /** Whether a pod and one that starts now accept each other's password. */
+  private isCompatible({ spec, passwords: { default: own } }: Json): boolean {
+    const now = this.readPasswords(spec, 'default');
+    return (
+      own === undefined || now[0] === undefined || (own.includes(now[0]) && now.includes(own[0]))
+    );
+  }
+
+  private get set(): Json {
+    return this.find('StatefulSet', 'redis');
+  }
+
+  tick(): void {
+    const isLeaving = ({ metadata }: Json) => metadata.deletionTimestamp;
+    this.remove(...this.all('Pod').filter(isLeaving));
+    for (const claim of this.all('PersistentVolumeClaim').filter(isLeaving))
+      if (!this.find('Pod', claim.metadata.name.replace('data-', ''))) this.remove(claim);
+    for (const pod of this.all('Pod')) this.start(pod);
+    for (const set of this.all('StatefulSet')) this.reconcile(set);
+  }
+
+  podsOf = ({ metadata }: Json) =>
+    this.all('Pod').filter((pod) => pod.metadata.name.startsWith(`${metadata.name}-`));
+
+  private reconcile(set: Json): void {
+    const { template, replicas } = set.spec;
+    const revision = hash(JSON.stringify(template));
+    if (!this.find('ControllerRevision', revision))
+      this.add('ControllerRevision', revision, { data: { spec: { template } } });
+    const isDone = (pod: Json) =>
+      isReady(pod) && pod.metadata.labels['controller-revision-hash'] === revision;
+    for (const pod of this.podsOf(set)) if (parseOrdinal(pod) >= replicas) this.stop(pod);
+    const pods = Array.from({ length: replicas }, (_, ordinal) =>
+      this.ensurePod(set, ordinal, revision),
+    );
+    const next = pods.reverse().find((pod) => !isDone(pod));
+    if (isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
+    const currentRevision = next ? (set.status?.currentRevision ?? revision) : revision;
+    const observedGeneration = set.metadata.generation;
+    set.status = { observedGeneration, currentRevision, updateRevision: revision };
+  }
+
+  private ensurePod(set: Json, ordinal: number, revision: string): Json {
+    const name = `${set.metadata.name}-${ordinal}`;
+    const { template, volumeClaimTemplates } = set.spec;
+    if (this.find('Pod', name)) return this.find('Pod', name);
+    if (!this.find('PersistentVolumeClaim', `data-${name}`)) {
+      const spec = { ...volumeClaimTemplates[0].spec, storageClassName: 'standard' };
+      this.add('PersistentVolumeClaim', `data-${name}`, { spec, status: { phase: 'Bound' } });
+    }
+    this.created.push(name);
+    const users = [...listPasswords(template.spec).keys()];
+    return this.add('Pod', name, {
+      passwords: Object.fromEntries(
+        users.map((user) => [user, this.readPasswords(template.spec, user)]),
+      ),
+      metadata: { labels: { 'controller-revision-hash': revision } },
+      spec: { ...template.spec, nodeName: 'a' },
+      status: { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False' }] },
+    });
+  }
+
+  private start(pod: Json): void {
+    if (pod.spec.containers[0].image.endsWith('.99')) {
+      const waiting = { reason: 'ImagePullBackOff', message: 'no such image' };
+      pod.status.containerStatuses = [{ name: 'redis', state: { waiting } }];
+      return;
+    }
+    const isRejected = this.all('Pod').some(
+      (each) => isReady(each) && this.memberPassword(each) !== this.memberPassword(pod),
+    );
+    const ready = !isRejected && ![this.lostPod, this.haltedPod].includes(pod.metadata.name);
+    // A pod needs two ticks, so that a caller can act too early.
+    const status = ready && pod.status.phase === 'Running' ? 'True' : 'False';
+    pod.status = { phase: 'Running', conditions: [{ type: 'Ready', status }] };
+  }
+
+  /** The password with which a member logs in to the others. */
+  private memberPassword({ spec }: Json): string {
+    const sources = spec.volumes.find(({ name }: Json) => name === 'auth')?.projected.sources;
+    if (sources === undefined) return '';
+    const isOwn = ({ path }: Json) => path === 'default';
+    const { secret } = sources.find((each: Json) => each.secret.items.some(isOwn));
+    return this.find('Secret', secret.name).data[secret.items.find(isOwn).key];
+  }
+
+  private stop(pod: Json): void {
+    pod.metadata.deletionTimestamp = 'now';
+    if (pod.metadata.name === this.master)
+      this.master = this.all('Pod').find(isReady)?.metadata.name ?? this.master;
+  }
+
+  protected delete(object: Json, _isOrphaning = false): void {
+    const { kind, metadata } = object;
+    if (kind === 'Pod') this.stop(object);
+    else if (kind !== 'PersistentVolumeClaim') this.remove(object);
+    else {
+      const pod = `redis-${parseOrdinal(object)}`;
+      const others = this.state.members.filter(({ name }) => name !== pod);
+      const isDoomed = (each: Json) => each !== object && each.metadata.deletionTimestamp;
+      const isSurplus = parseOrdinal(object) >= this.set.spec.replicas;
+      if (pod === this.master || others.some(({ ready }) => !ready))
+        this.violations.push(`${metadata.name} was deleted while it was needed`);
+      if (!isSurplus && this.all(kind).some(isDoomed))
+        this.violations.push('two PVCs are being deleted');
+      metadata.deletionTimestamp = 'now';
+    }
+  }
+
+  private apply(item: Json): Json {
+    const old = this.find(item.kind, item.metadata.name);
+    const claims = (each: Json) => JSON.stringify(each.spec?.volumeClaimTemplates);
+    if (old && claims(old) !== claims(item)) throw failed('StatefulSet "redis" is invalid: spec');
+    if (old?.kind === 'StatefulSet' && item.spec.replicas < old.spec.replicas)
+      this.violations.push('the apply has removed members');
+    this.remove(old);
+    const metadata = { ...item.metadata, generation: (old?.metadata.generation ?? 0) + 1 };
+    const added = this.add(item.kind, metadata.name, { ...item, metadata, status: old?.status });
+    added.metadata.labels = { ...metadata.labels };
+    return added;
+  }
+
+  private runBackup(name: string): void {
+    const cronJob = this.find('CronJob', 'redis-backup');
+    const type = this.backupError ? 'Failed' : 'Complete';
+    this.add('Job', name, {
+      metadata: { labels: { 'app.kubernetes.io/component': 'backup' } },
+      spec: cronJob.spec.jobTemplate.spec,
+      status: { conditions: [{ type, status: 'True' }], succeeded: this.backupError ? 0 : 1 },
+    });
+    if (!this.backupError) cronJob.status = { lastSuccessfulTime: '2026-12-24T02:00:10Z' };
+  }
+
+  private backupPod(): Json {
+    const result = { file: 'shop.redis.3f9a1c2e.2026-12-24T02-00-10Z.0-keys.rdb', bytes: 88 };
+    const terminated = {
+      exitCode: this.backupError ? 1 : 0,
+      message: this.backupError ?? JSON.stringify(result),
+    };
+    const phase = this.backupError ? 'Failed' : 'Succeeded';
+    return { status: { phase, containerStatuses: [{ state: { terminated } }] } };
+  }
+
+  /** As `kubectl rollout restart` does. */
+  restart(): void {
+    this.set.spec.template = JSON.parse(JSON.stringify(this.set.spec.template));
+    this.set.spec.template.metadata.annotations[RESTARTED] = 'now';
+    for (let tick = 0; tick < 30; tick++) this.tick();
+  }
+
+  /** An apply keeps the fields that no manifest has set. */
+  private keepRestart({ kind, spec }: Json): void {
+    const time = kind === 'StatefulSet' && this.set?.spec.template.metadata.annotations[RESTARTED];
+    if (time) spec.template.metadata.annotations[RESTARTED] = time;
+  }
+
+  /** Answers a call of kubectl. */
+  readonly kubectl = (call: Call): Answer => {
+    const { args, line, input } = call;
+    for (const [pattern, reply] of Object.entries(this.first ?? {}))
+      if (new RegExp(pattern).test(line)) return typeof reply === 'function' ? reply(call) : reply;
+    const [verb, ...words] = args.filter((each) => !each.startsWith('--'));
+    const isDry = args.includes('--dry-run=server');
+    const given = input === '' ? undefined : JSON.parse(input);
+    if (verb === 'apply') for (const item of given.items) this.keepRestart(item);
+    const flag = (name: string) => args.find((each) => each.startsWith(name))?.slice(name.length);
+    const ofKinds = (kinds: string) =>
+      this.objects.filter((each) => kinds.split(',').some((kind) => isKind(kind, each)));
+    const named = (kind: string, name: string) =>
+      ofKinds(kind.replace(/^pvc$/, 'persistentvolumeclaim')).find((o) => o.metadata.name === name);
+
+    if (verb === 'api-resources') return KNOWN.join('\n');
+    if (verb === 'auth') return this.denied.test(line) ? Object.assign(failed(''), NO) : 'yes';
+    if (verb === 'get' && given)
+      return given.items.flatMap(
+        ({ kind, metadata }: Json) => this.find(kind, metadata.name) ?? [],
+      );
+    if (verb === 'get' && words[1]) return named(words[0], words[1]);
+    if (flag('--selector=job-name=')) return [this.backupPod()];
+    if (verb === 'get') return ofKinds(words[0]).filter((each) => isSelected(call, each));
+    if (line.includes('sha256sum'))
+      return named('pod', words[0])
+        .passwords[String(args.at(-1))].map((each?: string) => hash(atob(each ?? '')))
+        .join('\n');
+    if (verb === 'logs') return '';
+    if (line.includes('has_master')) return `${parseOrdinal(named('pod', this.master)) + 1}\n`;
+    if (verb === 'exec' && args.includes('-c') && !args.includes('redis')) {
+      const ordinal = parseOrdinal(named('pod', words[0]));
+      return this.answers?.[ordinal] ?? answer(ordinal);
+    }
+    const setting = (name: string) => `${named('pod', words[0])?.metadata.uid} ${name}`;
+    if (line.endsWith('INFO')) return `role:${words[0] === this.master ? 'master' : 'slave'}`;
+    const [, access, directive, value] = /CONFIG (GET|SET) (\S+) ?(.*)/.exec(line) ?? [];
+    if (access === 'GET') return this.settings.get(setting(directive)) ?? '';
+    if (access === 'SET') this.settings.set(setting(directive), value);
+    if (line.startsWith('patch pvc') && !this.canExpand)
+      return failed('Error from server (Forbidden): the storageclass must support resize');
+    if (isDry) return given?.items ?? '';
+
+    this.writes.push(line);
+    if (verb === 'apply') {
+      const manager = flag('--field-manager=') ?? 'kubectl';
+      const items = given.items.map((item: Json) =>
+        args.includes('--server-side') ? managed(item, manager) : recorded(item),
+      );
+      return items.map((item: Json) => this.apply(item));
+    }
+    if (verb === 'exec') return 'OK';
+    if (verb === 'replace' && given.items) return given.items.map((item: Json) => this.apply(item));
+    if (verb === 'scale') named(words[0], words[1]).spec.replicas = Number(flag('--replicas='));
+    else if (verb === 'set') {
+      const { metadata, spec } = named(...(words[1].split('/') as [string, string]));
+      const [name, value] = words[2].split('=');
+      spec.template.spec.containers[0].env.find((each: Json) => each.name === name).value = value;
+      metadata.generation++;
+    } else if (line.startsWith('create job')) this.runBackup(words[1]);
+    else if (verb === 'annotate') {
+      const [, key, value] = /^(.*?)(?:=(.*)|-)$/.exec(String(words.at(-1))) ?? [];
+      for (const each of words.slice(0, -1))
+        named('pvc', each.split('/')[1]).metadata.annotations = { [key]: value };
+    } else if (verb === 'patch') {
+      const object = named(words[0], words[1]);
+      for (const [field, value] of Object.entries<object>(JSON.parse(flag('--patch=') as string)))
+        object[field] = { ...object[field], ...value };
+    } else if (verb === 'delete') {
+      const references = words[0].includes('/') ? words : [words.join('/')];
+      const targets = flag('--selector=')
+        ? ofKinds(words[0])
+        : references.flatMap((each) => named(...(each.split('/') as [string, string])) ?? []);
+      for (const each of targets) this.delete(each, args.includes('--cascade=orphan'));
+      if (!args.includes('--wait=false')) this.tick();
+    } else if (given) this.apply(given);
+    else this.add('Namespace', words[1]);
+    return '';
+  };
+}
+
+/** `kubectl auth can-i` answers on standard output, and fails. */
+const NO = { stdout: 'no\n' };
+
+/** An object as a server-side apply stores it. */
+export function managed(item: Json, manager: string): Json {
+  const fieldsV1 = { 'f:metadata': { 'f:labels': { [`f:${RELEASE_LABEL}`]: {} } } };
+  const managedFields = [{ manager, operation: 'Apply', fieldsV1 }];
+  return { ...item, metadata: { ...item.metadata, managedFields } };
+}
+
+/** An object as a client-side apply stores it. */
+function recorded(item: Json): Json {
+  const annotations = {
+    ...item.metadata.annotations,
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(item),
+  };
+  return { ...item, metadata: { ...item.metadata, annotations } };
+}
+
+export const labels = {
+  'cdk8s-redis-ha/release': 'redis',
+  'app.kubernetes.io/instance': 'redis',
+};
+
+/** A StatefulSet with no more than the command line needs to know it as a release. */
+export function statefulSet(namespace = 'shop', spec: Json = {}, descriptor: object = {}) {
+  const group = { name: 'redis', members: 3 };
+  const text = JSON.stringify({ version: 1, topology: 'sentinel', group, ...descriptor });
+  const metadata = { annotations: { 'cdk8s-redis-ha/descriptor': text } };
+  return {
+    metadata: { name: 'redis', namespace, labels },
+    spec: { replicas: 3, ...spec, template: { metadata, ...spec.template } },
+  };
+}
+
+const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+
+/** What is wrong with a running release, or special about it. */
+export interface Faults {
+  readonly pods?: Json;
+  /** What the members answer, by their ordinals. An error stands for a kubectl that fails. */
+  readonly answers?: { readonly [ordinal: number]: string | Error };
+  readonly nodes?: Error;
+  readonly statefulSets?: Json[];
+  /** The status of the CronJob for backups. */
+  readonly backups?: Json;
+  /** A Job with its status, and that of its pod. */
+  readonly job?: { readonly component: string; readonly status: Json; readonly pod?: Json };
+  readonly nodeIsLost?: boolean;
+  /** Fields of the StatefulSet's spec, and its status. */
+  readonly spec?: Json;
+  readonly status?: Json;
+  /** The revisions of the pods. */
+  readonly revisions?: readonly string[];
+  /** Answers that come first, by a pattern of the command line. */
+  readonly first?: { readonly [pattern: string]: Answer | ((call: Call) => Answer) };
+}
+
+/** What a member's probe prints. */
+export function answer(
+  ordinal: number,
+  { master = 0, link = 'up', used = 10, keys = 7 } = {},
+): string {
+  const role = ordinal === master ? 'role:master' : `role:slave\r\nmaster_link_status:${link}`;
+  const replicas = [0, 1, 2]
+    .filter((each) => each !== master)
+    .map((each, index) => `slave${index}:ip=${addresses[each]},port=6379,offset=90`);
+  const info = [
+    '# Server',
+    'redis_version:8.2.99',
+    role,
+    ...replicas,
+    'master_repl_offset:100',
+    `used_memory:${used}`,
+    'maxmemory:100',
+    'connected_clients:5',
+    `db0:keys=${keys},expires=1`,
+  ];
+  const sentinel = ['name', 'redis', 'ip', addresses[master], 'role-reported-time', '7200000'];
+  return `=== members\n${addresses.join(' ')}\n=== info\n${info.join('\r\n')}
+=== sentinel\n${sentinel.join('\n')}
+=== quorum\nOK 3 usable Sentinels\n=== volume\n/dev/sda 1000 100 900 10% /data\n=== certificate\n`;
+}
+
+/** The kubectl of a cluster with a running release of three members. */
+export function cluster(faults: Faults = {}): Script {
+  const { pods = {}, revisions = [], backups, job, nodes, spec, status } = faults;
+  const fake = new FakeCluster();
+  fake.answers = faults.answers;
+  fake.first = { ...(nodes && { '^get nodes': nodes }), ...faults.first };
+  for (const set of faults.statefulSets ?? [{ ...statefulSet('shop', spec), status }])
+    fake.objects.push({ kind: 'StatefulSet', ...set });
+  fake.add('Node', 'node-0', {
+    metadata: { labels: { 'topology.kubernetes.io/zone': 'north' } },
+    status: { conditions: [{ type: 'Ready', status: faults.nodeIsLost ? 'Unknown' : 'True' }] },
+  });
+  addresses.forEach((clusterIP, ordinal) => {
+    fake.add('Service', `redis-${ordinal}`, { spec: { clusterIP } });
+    fake.add('Pod', `redis-${ordinal}`, {
+      metadata: { labels: { 'controller-revision-hash': revisions[ordinal] } },
+      spec: { nodeName: `node-${ordinal}` },
+      status: {
+        phase: 'Running',
+        containerStatuses: [{ restartCount: ordinal, state: {} }],
+        conditions: [{ type: 'Ready', status: 'True' }],
+        ...pods[ordinal],
+      },
+    });
+  });
+  const metadata = { labels: { 'app.kubernetes.io/component': job?.component, 'job-name': 'job' } };
+  if (backups) fake.add('CronJob', 'backup', { spec: {}, status: backups });
+  if (job) fake.add('Job', 'job', { metadata, status: job.status });
+  if (job?.pod) fake.add('Pod', 'job', { metadata, status: job.pod });
+  return fake.kubectl;
+}

@@ -1,0 +1,103 @@
+import { rejects } from 'node:assert';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type LoadOptions, openPlainWriter } from '../load';
+import { asking } from '../load/topology';
+import { run } from './command';
+import type { ClusterRelease } from './release';
+import type { TestRelease } from './test-release';
+
+/** What a report under load has after a planned stop of the master. */
+export const HANDOVER = { isMasterNew: true, lost: 0, elections: 0 };
+
+/** The same after a crash, with a witness. */
+const RECOVERY = { isMasterNew: true, lostConfirmed: 0 };
+
+/** Something that happens to a release while clients write. */
+export interface Fault {
+  /** As the published table says it. */
+  readonly event: string;
+  inject(release: TestRelease, master: string): Promise<unknown>;
+  /** What proves that it happened, and what the release promises. */
+  readonly outcome: { isMasterNew?: boolean; lost?: number; lostConfirmed?: number };
+}
+
+const deleted: Fault = {
+  event: "the master's pod is deleted",
+  inject: (release, master) => release.deletePods([master]),
+  outcome: HANDOVER,
+};
+
+const cutOff = (seconds: number): Fault => ({
+  event: `the master's node is cut off for ${seconds} s`,
+  inject: async (release, master) => {
+    const node = await release.field(`pod/${master}`, '.spec.nodeName');
+    const address = { host: await release.address(master), port: 6379 };
+    const ping = () => asking(address, release.connection, (redis) => redis.ping());
+    await plug('CLUSTER_CUT_NODE', node);
+    try {
+      await Promise.all([sleep(seconds * 1000), rejects(ping, `${node} is still reachable`)]);
+    } finally {
+      await plug('CLUSTER_JOIN_NODE', node);
+    }
+  },
+  outcome: RECOVERY,
+});
+
+export const FAULTS = {
+  deleted,
+  killed: {
+    event: "the master's Redis is killed",
+    inject: (release, master) => release.signal(master, 'kill -KILL $pid'),
+    outcome: RECOVERY,
+  },
+  forced: {
+    event: "the master's pod is force-deleted",
+    inject: (release, master) => release.deletePods([master], '--force'),
+    outcome: RECOVERY,
+  },
+  rollout: {
+    event: 'rolling update',
+    inject: async (release) => {
+      await release.kubectl('rollout restart statefulset');
+      await release.rolledOut();
+    },
+    outcome: HANDOVER,
+  },
+  hangs: {
+    event: 'the master hangs for 12 s',
+    inject: (release, master) =>
+      release.signal(master, 'kill -STOP $pid', 'sleep 12', 'kill -CONT $pid'),
+    outcome: RECOVERY,
+  },
+  unplugged: cutOff(10),
+  // The node returns while the failover is under way, or just before it.
+  blip: { ...cutOff(5), outcome: { lostConfirmed: 0 } },
+  all: {
+    event: 'all pods are deleted at once',
+    inject: (release) => release.deletePods(release.members),
+    outcome: { isMasterNew: true, lost: 0 },
+  },
+  'all-forced': {
+    event: 'all pods are force-deleted at once',
+    inject: (release) => release.deletePods(release.members, '--force'),
+    outcome: RECOVERY,
+  },
+  proxy: { ...deleted, event: `${deleted.event} (clients use the proxy)` },
+} satisfies Record<string, Fault>;
+
+/**
+ * Kubernetes can't unplug a node. These variables have the commands that do it on this cluster; the
+ * name of the node follows.
+ */
+export async function plug(variable: string, node: string): Promise<void> {
+  const command = process.env[variable];
+  if (command === undefined)
+    throw new Error(`${variable} is not set: the command that cuts a node off, or joins it again`);
+  await run('sh', ['-c', `${command} ${node}`]);
+}
+
+/** Clients that don't speak Sentinel, and connect to the proxy. */
+export async function throughProxy(release: ClusterRelease): Promise<Pick<LoadOptions, 'connect'>> {
+  const address = { host: await release.address('redis-master'), port: 6379 };
+  return { connect: () => openPlainWriter(address, release.connection) };
+}

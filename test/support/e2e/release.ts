@@ -1,0 +1,90 @@
+import { Redis as Client } from 'ioredis';
+import { Redis, type RedisProps } from '../../../lib';
+import { createChart } from '..';
+import { type ConnectionOptions, field, settled } from '../load';
+import { asking } from '../load/topology';
+import { until } from '../servers/poll';
+import { PASSWORD, TestRelease } from './test-release';
+
+export const MEMBERS = ['redis-0', 'redis-1', 'redis-2'];
+
+/** A release with Sentinel on the cluster that TEST_KUBECONFIG names. */
+export class ClusterRelease extends TestRelease<RedisProps> {
+  readonly members = MEMBERS;
+  /** The addresses of the members' Services, and how to log in. */
+  connection: ConnectionOptions = {
+    sentinels: [],
+    masterName: 'redis',
+    password: PASSWORD,
+    sentinelPassword: PASSWORD,
+  };
+  private objects: object[] = [];
+
+  async apply(props: RedisProps, patch?: (redis: Redis) => void): Promise<void> {
+    const chart = createChart();
+    const redis = new Redis(chart, 'redis', { engine: this.engine, ...props });
+    patch?.(redis);
+    this.objects = chart.toJson();
+    await this.applyObjects(this.objects);
+    await this.findSentinels();
+  }
+
+  /** Reads the addresses and the password of a release that something else has installed. */
+  async locate(key = 'redis-password', login: Partial<ConnectionOptions> = {}): Promise<void> {
+    const password = atob(await this.field('secret/redis', `.data.${key}`)).trimEnd();
+    this.connection = { ...this.connection, password, sentinelPassword: password, ...login };
+    await this.findSentinels();
+  }
+
+  private async findSentinels(): Promise<void> {
+    const sentinels = await Promise.all(
+      MEMBERS.map(async (member) => ({ host: await this.address(member), port: 26379 })),
+    );
+    this.connection = { ...this.connection, sentinels };
+  }
+
+  /**
+   * Also counts how often a Sentinel found a quorum for an election. It listens to their events,
+   * because a deleted pod takes its log along.
+   */
+  override async underLoad(...args: Parameters<TestRelease['underLoad']>) {
+    const master = MEMBERS.indexOf(await this.settled());
+    const {
+      sentinels,
+      sentinelUsername: username,
+      sentinelPassword: password,
+      tls,
+    } = this.connection;
+    const options = { username, password, tls, connectTimeout: 1000, retryStrategy: () => 250 };
+    await until("the master's Sentinel is past WARM_UP_SECONDS", 60, async () => {
+      const info = await asking(sentinels[master], options, (redis) => redis.info('server'));
+      return Number(field(info, 'uptime_in_seconds')) > 5;
+    });
+    let elections = 0;
+    const listeners = sentinels.map((address) =>
+      new Client({ ...address, ...options })
+        .on('error', () => undefined) // it connects and subscribes again
+        .on('message', () => elections++),
+    );
+    try {
+      await Promise.all(listeners.map((listener) => listener.subscribe('+odown')));
+      return { ...(await super.underLoad(...args)), elections };
+    } finally {
+      for (const listener of listeners) listener.disconnect();
+    }
+  }
+
+  /** Deletes all objects of the release. The volumes stay. */
+  async remove(): Promise<void> {
+    await this.kubectl('delete -f -', ...this.objects);
+    await this.kubectl(
+      'wait --for=delete pod -l app.kubernetes.io/component=database --timeout=300s',
+    );
+  }
+
+  /** Waits until the release could lose its master now, and returns the pod of the master. */
+  async settled(seconds = 180): Promise<string> {
+    const { host } = await settled(this.connection, seconds * 1000);
+    return MEMBERS[this.connection.sentinels.findIndex((sentinel) => sentinel.host === host)];
+  }
+}

@@ -1,0 +1,173 @@
+import type { Chart } from 'cdk8s';
+import type { Redis as Client } from 'ioredis';
+import { Redis, type RedisProps } from '../../../lib';
+import type { ConnectionOptions, Load, LoadOptions } from '../load';
+import type { Pod } from './kubelet';
+import { until } from './poll';
+import { LocalWorkloads, type WorkloadsProps } from './workloads';
+
+export { JOB, PASSWORD } from './workloads';
+
+/** The number of the proxy's address. */
+export const PROXY = 100;
+
+export type LocalReleaseProps = WorkloadsProps<RedisProps>;
+
+/** A Sentinel release on this machine. */
+export class LocalRelease extends LocalWorkloads<RedisProps> {
+  protected define(chart: Chart, props: RedisProps): void {
+    new Redis(chart, this.name, { masterName: 'redis', ...props });
+  }
+
+  get members(): number {
+    return this.numbers.length;
+  }
+
+  get masterName(): string {
+    return /sentinel monitor (\S+)/.exec(JSON.stringify(this.manifests))?.[1] ?? 'redis';
+  }
+
+  /** How often a Sentinel has found the master down by quorum. An ordered failover skips that. */
+  get elections(): number {
+    return this.logsOf('sentinel').join('').split(' +odown ').length - 1;
+  }
+
+  /** Waits until a member's failover.sh trusts its new Sentinel, and would order a failover. */
+  async warmedUp(ordinal: number): Promise<void> {
+    const isLocked = ['sh', '-c', '. /etc/redis/library.sh; ! flock -n "$ORDER_LOCK" true'];
+    const sentinel = this.pod(ordinal).container('sentinel');
+    await until(
+      'failover.sh',
+      60,
+      async () => (await sentinel.exec(isLocked)).code === 0,
+      undefined,
+      500,
+    );
+  }
+
+  /** Starts one proxy. Its program is HAProxy, from `props.programs`. */
+  runProxy(): Pod {
+    return this.deploy('proxy', PROXY);
+  }
+
+  get proxyAddress(): string {
+    return this.network.address(PROXY);
+  }
+
+  /** Writes values of 1 kB in one pipeline, and returns how many were acknowledged. */
+  burst(ordinal: number, count: number): Promise<number> {
+    const write = async (redis: Client) => {
+      const pipeline = redis.pipeline();
+      for (let key = 0; key < count; key++) pipeline.set(`burst:${key}`, 'x'.repeat(1000));
+      return ((await pipeline.exec()) ?? []).filter(([, reply]) => reply === 'OK').length;
+    };
+    return this.ask(ordinal, write, { commandTimeout: 10_000 });
+  }
+
+  /** The ordinal of the master that a sentinel names. */
+  async named(ordinal: number): Promise<number> {
+    return this.findOrdinal(
+      (
+        (await this.askSentinel(ordinal, 'GET-MASTER-ADDR-BY-NAME', this.masterName)) as string[]
+      )[0],
+    );
+  }
+
+  askSentinel(ordinal: number, ...question: string[]): Promise<unknown> {
+    return this.askAt(this.network.address(ordinal), 26379, (sentinel) =>
+      sentinel.call('SENTINEL', ...question),
+    );
+  }
+
+  /**
+   * Waits until all running members are one healthy release that could lose its master now, and
+   * returns the master.
+   */
+  async settled(seconds = 60): Promise<number> {
+    const up = this.running;
+    const seen: string[] = [];
+    const inspect = async () => {
+      seen.length = 0;
+      const named = await Promise.all(up.map((ordinal) => this.named(ordinal)));
+      seen.push(`the sentinels name ${named}`);
+      const [master] = named;
+      if (named.some((other) => other !== master)) return undefined;
+      const infos = await Promise.all(
+        up.map((ordinal) => this.ask(ordinal, (redis) => redis.info())),
+      );
+      for (const [index, info] of infos.entries()) {
+        const follows =
+          info.includes(`master_host:${this.network.address(master)}\r`) &&
+          info.includes('master_link_status:up');
+        // A server that the release has replaced is one more.
+        const replicas = Number(/connected_slaves:(\d+)/.exec(info)?.[1]);
+        // After a short cut, TCP sends the replicas' reports again only seconds later. Until they
+        // come, the master may still begin to refuse writes.
+        const reporting = !/,lag=([2-9]|\d\d)/.test(info);
+        const fine =
+          up[index] === master
+            ? info.includes('role:master') && replicas >= up.length - 1 && reporting
+            : follows;
+        if (!fine || !info.includes('slave_priority:100') === (up[index] !== master))
+          seen.push(`redis-${up[index]}: ${/role:[\s\S]*?slave_priority.*/.exec(info)?.[0]}`);
+      }
+      if (seen.length > 1) return undefined;
+      // All sentinels, because any of them may lead the next failover.
+      const replicas = await Promise.all(
+        up.map((ordinal) => this.askSentinel(ordinal, 'REPLICAS', this.masterName)),
+      );
+      const ready = replicas.map(
+        (list) =>
+          (list as string[][]).filter(
+            (fields) =>
+              fieldValue(fields, 'flags') === 'slave' &&
+              fieldValue(fields, 'slave-priority') === '100',
+          ).length,
+      );
+      seen.push(`the sentinels could promote ${ready}`);
+      // Valkey: valkey.sh is about to reset such a Sentinel, which then relearns the others.
+      const peers = await Promise.all(
+        up.map((ordinal) => this.askSentinel(ordinal, 'SENTINELS', this.masterName)),
+      );
+      const isComplete = (list: unknown) => (list as unknown[]).length >= up.length - 1;
+      const hasStaleVotes = up.length === this.members && String(peers).includes('master_down');
+      seen.push(
+        `their peers are ${peers.map((list) =>
+          (list as string[][]).map((each) => fieldValue(each, 'flags')).join(' '),
+        )}`,
+      );
+      if (hasStaleVotes || !peers.every(isComplete)) return undefined;
+      return ready.every((count) => count === up.length - 1) ? { master } : undefined;
+    };
+    const what = 'one master, and replicas in sync that Sentinel can promote';
+    const describe = () => `${seen.join('\n')}\n${this.logs()}`;
+    return (await until(what, seconds, inspect, describe, 250)).master;
+  }
+
+  get connection(): ConnectionOptions {
+    const { username, password, tls } = this.client;
+    return {
+      sentinels: Array.from({ length: this.members }, (_, ordinal) => ({
+        host: this.network.address(ordinal),
+        port: 26379,
+      })),
+      masterName: this.masterName,
+      ...{ username, password, tls, sentinelUsername: username, sentinelPassword: password },
+    };
+  }
+
+  load(options: Partial<LoadOptions> = {}): Promise<Load> {
+    return this.startLoad({ ...this.connection, ...options });
+  }
+
+  private findOrdinal(address: string): number {
+    return Array.from({ length: this.members }, (_, ordinal) =>
+      this.network.address(ordinal),
+    ).indexOf(address);
+  }
+}
+
+/** The value of a field in an answer of Sentinel: names and values take turns. */
+function fieldValue(fields: string[], name: string): string {
+  return fields[fields.indexOf(name) + 1];
+}

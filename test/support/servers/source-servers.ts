@@ -1,0 +1,153 @@
+import { ExternalRedis, type RedisProps } from '../../../lib';
+import { type InstalledEngine, installedEngine } from './engines';
+import type { Pod } from './kubelet';
+import { until } from './poll';
+import { LocalRelease, PASSWORD } from './release';
+
+const passwordSecret = { secret: 'redis', key: 'redis-password' };
+const password = JSON.stringify(PASSWORD); // as a conf file has it
+
+/** Servers outside the release: a master alone, or with two replicas and three Sentinels. */
+export class SourceServers {
+  readonly hosts: string[];
+  /** The source of a migration. */
+  readonly source: ExternalRedis;
+  /** The source of a standby. */
+  readonly replicas: ExternalRedis;
+  private readonly pods: Pod[];
+  /** Starts one more server as a replica of a host, and returns its address. */
+  readonly addReplica: (host: string) => string;
+
+  constructor(
+    private readonly release: LocalRelease,
+    { name, programs }: InstalledEngine,
+    withSentinels: boolean,
+  ) {
+    const numbers = withSentinels ? [100, 101, 102] : [100];
+    this.hosts = numbers.map((number) => release.network.address(number));
+    const [master, replica] = this.hosts;
+    this.replicas = ExternalRedis.server({ host: replica ?? master, passwordSecret });
+    this.source = withSentinels
+      ? ExternalRedis.sentinel({
+          hosts: ['198.18.0.0', master],
+          masterName: 'redis',
+          passwordSecret,
+        })
+      : ExternalRedis.server({ host: master, passwordSecret });
+    const server = `${programs}/${name.split('-')[0]}-server`;
+    const container = (kind: string, conf: string, option = '') => ({
+      name: kind,
+      command: [
+        'sh',
+        '-c',
+        `printf %s "$CONF" > /run/server.conf; exec ${server} /run/server.conf ${option}`,
+      ],
+      volumeMounts: [{ name: 'data', mountPath: '/data' }],
+      env: [
+        { name: 'CONF', value: `requirepass ${password}\nprotected-mode no\ndir /data\n${conf}` },
+      ],
+    });
+    this.pods = this.hosts.map((host, index) => {
+      const containers = [container('redis', redisConf(index === 0 ? undefined : master))];
+      if (withSentinels)
+        containers.push(container('sentinel', sentinelConf(host, master), '--sentinel'));
+      return release.run(`source-${index}`, numbers[index], {
+        containers,
+        volumes: [{ name: 'data' }],
+      });
+    });
+    this.addReplica = (host) => {
+      const containers = [container('redis', `${redisConf(host)}replica-priority 0\n`)];
+      this.pods.push(release.run('stranger', 110, { containers, volumes: [{ name: 'data' }] }));
+      return release.network.address(110);
+    };
+  }
+
+  get logs(): string {
+    return this.pods.map((pod) => pod.container('redis').log).join('\n');
+  }
+
+  /** Runs a command beside each server. */
+  async exec(command: string[]): Promise<void> {
+    await Promise.all(this.pods.map((pod) => pod.container('redis').exec(command)));
+  }
+
+  async crash(number: number): Promise<void> {
+    await this.pods[number].crash();
+  }
+
+  /** Restarts the master, which is then empty unless the test has saved a snapshot. */
+  async recreate(): Promise<void> {
+    const container = this.pods[0].container('redis');
+    const before = container.restarts;
+    container.signal('KILL');
+    await until('the end of the source', 60, () => container.restarts > before);
+  }
+
+  /** Publishes what a Sentinel of the source announces, here after nine failovers. */
+  announce(): Promise<unknown> {
+    const [host] = this.hosts;
+    const hello = `${host},26379,${'a'.repeat(40)},9,redis,${host},6379,9`;
+    return this.release.askAt(host, 6379, (redis) => redis.publish('__sentinel__:hello', hello));
+  }
+
+  signal(signal: 'STOP' | 'CONT'): void {
+    this.pods[0].container('redis').signal(signal);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.pods.map((pod) => pod.crash()));
+  }
+}
+
+/** Starts the source's servers, beside a release that has not started yet. */
+export function createWithSource(
+  engineName: string,
+  sourceName: string,
+  withSentinels: boolean,
+  programs?: string,
+) {
+  const [engine, sourceEngine] = [engineName, sourceName].map((name) => {
+    const found = installedEngine(name);
+    if (found === undefined)
+      throw new Error(`${name} is not here: TEST_ENGINES="${name}=/folder" names its programs`);
+    return found;
+  });
+  const release = new LocalRelease({ engine, programs });
+  return { release, servers: new SourceServers(release, sourceEngine, withSentinels) };
+}
+
+export async function startReplicating(
+  release: LocalRelease,
+  servers: SourceServers,
+  props: RedisProps,
+): Promise<void> {
+  release.apply(props);
+  release.start();
+  const isReady = () => release.pods.every((pod) => pod?.container('redis').started);
+  await until('all members replicate', 60, isReady, () => `${servers.logs}\n${release.logs()}`);
+}
+
+/** Gives a member a key of another type than the source has, so that a write to the list fails. */
+export function makeWriteFail(release: LocalRelease, ordinal: number, list: string) {
+  return release.ask(ordinal, async (redis) => {
+    await redis.config('SET', 'replica-read-only', 'no');
+    await redis.set(list, 'text');
+    await redis.config('SET', 'replica-read-only', 'yes');
+  });
+}
+
+function redisConf(master?: string): string {
+  const replica = master === undefined ? '' : `masterauth ${password}\nreplicaof ${master} 6379\n`;
+  return `save ""\nrepl-diskless-sync-delay 0\n${replica}`;
+}
+
+/** With short timeouts, so that a Sentinel that was not suspended would soon start a failover. */
+function sentinelConf(host: string, master: string): string {
+  return `sentinel announce-ip ${host}
+sentinel monitor redis ${master} 6379 2
+sentinel auth-pass redis ${password}
+sentinel down-after-milliseconds redis 1000
+sentinel failover-timeout redis 7000
+`;
+}

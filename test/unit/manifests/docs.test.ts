@@ -1,0 +1,158 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Testing } from 'cdk8s';
+import { readReleases } from '../../../cli/release-file';
+import { MaxmemoryPolicy, RedisCluster, Tls } from '../../../lib';
+import { LINES } from '../../../lib/server/engine/versions';
+import { scripts } from '../../../package.json';
+import { PROGRAMS } from '../../nightly/clients/programs';
+import { createChart, render } from '../../support';
+import { markdown, read, root } from '../../support/releases';
+
+// Files, commands and names in the documentation must exist.
+
+const text = (file: string) => readFileSync(join(root, file), 'utf8');
+
+test.each(markdown)('%s: every link within the repository has a target', (file) => {
+  const links = [...text(file).matchAll(/\]\((?!https?:)([^)#]*)(#[^)]*)?\)/g)]
+    .map(([, target]) => target)
+    .filter((target) => target !== '')
+    // On GitHub, this leads to the repository's releases, whatever its address.
+    .filter((target) => join(dirname(file), target) !== '../../releases');
+  expect(links.filter((target) => !existsSync(join(root, dirname(file), target)))).toEqual([]);
+});
+
+/** The anchors of a page as GitHub makes them of its headings, and those that it sets itself. */
+function anchors(file: string): Set<string> {
+  const page = text(file).replaceAll(/^```.*?^```/gms, '');
+  const headings = [...page.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+    heading
+      .replaceAll(/<[^>]*>|\]\([^)]*\)/g, '')
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+  return new Set([
+    ...headings,
+    ...[...page.matchAll(/\b(?:id|name)="([^"]*)"/g)].map(([, name]) => name),
+  ]);
+}
+
+test.each(markdown)('%s: every link to a heading has one', (file) => {
+  const links = [...text(file).matchAll(/\]\((?!https?:)([^)#]*)#([^)]*)\)/g)].map(
+    ([, target, anchor]) => ({ target, anchor }),
+  );
+  const page = (target: string) => (target === '' ? file : join(dirname(file), target));
+  expect(
+    links.filter(
+      ({ target, anchor }) => page(target).endsWith('.md') && !anchors(page(target)).has(anchor),
+    ),
+  ).toEqual([]);
+});
+
+/** YAML blocks other than manifests, and files that a comment on their first line names. */
+const releaseFiles = markdown.flatMap((file) =>
+  [...text(file).matchAll(/^( *)```yaml\n(.*?)^ *```$/gms)]
+    .map(([, indent, block]) => block.replaceAll(new RegExp(`^${indent}`, 'gm'), ''))
+    .filter((block) => !/^(apiVersion:|# \S+\.ya?ml\n)/.test(block))
+    .map((block, index) => ({ file, number: index + 1, block })),
+);
+
+test.each(releaseFiles)('$file: release file $number is valid', ({ file, block }) => {
+  expect(readReleases(block, file)).toHaveLength(1);
+});
+
+test('choose-an-engine.md has the support date of every version', () => {
+  const rows = text('docs/explanation/choose-an-engine.md').matchAll(
+    /^\| \**(Redis|Valkey) ([\d., ]*\d).* \| (.*) \|$/gm,
+  );
+  const documented = [...rows].flatMap(([, family, versions, support]) =>
+    versions.split(', ').map((version) => ({
+      version: `${family.toLowerCase()} ${version}`,
+      support: /\d{4}-\d\d-\d\d|^Ended$/.exec(support)?.[0].toLowerCase(),
+    })),
+  );
+  expect(documented).toEqual(
+    LINES.map(({ family, major, minor, support }) => ({
+      version: `${family} ${major}.${minor}`,
+      support,
+    })),
+  );
+});
+
+const workflows = readdirSync(join(root, '.github/workflows')).map((file) =>
+  join('.github/workflows', file),
+);
+
+test.each([...markdown, ...workflows])('%s: every npm script that it names exists', (file) => {
+  const named = [...text(file).matchAll(/npm run ([a-z:]+)/g)].map(([, name]) => name);
+  expect(named.filter((name) => !(name in scripts))).toEqual([]);
+});
+
+test.each(workflows)(
+  '%s: every file that it runs or reads exists, and every action is pinned by hash',
+  (file) => {
+    const workflow = text(file);
+    const named = [...workflow.matchAll(/(?<![\w/])((?:tools|test|\.ci)\/[\w./-]+)/g)].map(
+      ([, path]) => path,
+    );
+    expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+    const actions = [...workflow.matchAll(/uses: (.*)/g)].map(([, action]) => action);
+    expect(
+      actions.filter((action) => !/^[\w-]+\/[\w-]+@[\da-f]{40} # v|^\.\//.test(action)),
+    ).toEqual([]);
+  },
+);
+
+test('every alert has a runbook, and every runbook an alert', () => {
+  const metrics = { alerts: {} };
+  const all = [
+    render({ metrics, proxy: {}, tls: Tls.fromSecret('redis-tls') }, 'redis', 'shop'),
+    render({ metrics, maxmemoryPolicy: MaxmemoryPolicy.ALLKEYS_LRU }, 'redis', 'shop'),
+  ];
+  const chart = createChart('shop');
+  new RedisCluster(chart, 'cache', { metrics });
+  const objects = [...all.flatMap((each) => each.objects), ...Testing.synth(chart)];
+  const alerts = [...JSON.stringify(objects).matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name);
+  const runbooks = [...text('docs/runbooks/alerts.md').matchAll(/^## (\w+)$/gm)].map(
+    ([, name]) => name,
+  );
+  expect(runbooks).toEqual([...new Set(alerts)].sort());
+  const index = text('docs/runbooks/README.md');
+  expect(runbooks.filter((name) => !index.includes(`(alerts.md#${name.toLowerCase()})`))).toEqual(
+    [],
+  );
+});
+
+test.each(PROGRAMS)(
+  'the table of frameworks has the address and the user with which $name is tested',
+  ({ user, proxy }) => {
+    const rights = Object.entries(user).map(
+      ([prop, list]) =>
+        `${prop}: ${JSON.stringify(list).replaceAll('"', "'").replaceAll(',', ', ')}`,
+    );
+    expect(text('docs/how-to/connect-an-app.md')).toContain(
+      `| ${proxy ? 'proxy' : 'Sentinel'} | \`${rights.join(', ')}\``,
+    );
+  },
+);
+
+describe('docs/reference/objects-and-names.md', () => {
+  const page = text('docs/reference/objects-and-names.md');
+  const { objects } = read('main', join(root, 'dist'));
+
+  // The page has an example for the hash at the end of a ConfigMap's name.
+  const named = objects.map(({ kind, metadata }) => [
+    kind,
+    metadata.name.replace(/-[0-9a-f]{8}$/, '-1a2b3c4d'),
+  ]);
+
+  test.each(named)('has the %s %s', (kind, name) => {
+    expect(page).toMatch(new RegExp(`^\\| ${kind}.*\\\`${name}\\\``, 'm'));
+  });
+
+  test('has every key of the ConfigMap', () => {
+    const [configMap] = objects.filter(({ kind }) => kind === 'ConfigMap');
+    expect(Object.keys(configMap.data).filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
+  });
+});

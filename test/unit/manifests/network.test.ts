@@ -1,0 +1,249 @@
+import { all, type Manifest, type Synthesized } from '../../support/releases';
+import { type Place, reaches } from './reachability';
+
+// The possible connections, computed from the YAML of every example, are exactly those that its
+// features need.
+
+const apps = all();
+const HOME = 'where-it-is-applied';
+
+// biome-ignore lint/suspicious/noExplicitAny: a part of a manifest
+type Json = any;
+
+/** The pods that a workload would have. */
+function pods(workload: Manifest, prefix: string): Place[] {
+  const { template, replicas = 1 } = workload.spec; // a Job has one
+  const ports = template.spec.containers.flatMap((container: Json) => container.ports ?? []);
+  return Array.from({ length: replicas }, (_, ordinal) => ({
+    name: `${prefix}${workload.metadata.name}-${ordinal}`,
+    namespace: workload.metadata.namespace ?? HOME,
+    labels: {
+      ...template.metadata.labels,
+      'statefulset.kubernetes.io/pod-name': `${workload.metadata.name}-${ordinal}`,
+    },
+    address: `10.244.0.${10 + ordinal}`,
+    ports: Object.fromEntries(ports.map(({ name, containerPort }: Json) => [name, containerPort])),
+  }));
+}
+
+/** Whether an object belongs to the release, and not to an application. */
+const isOwn = ({ metadata }: Manifest) => metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
+
+/** The parts of a synthesized app that decide about connections. */
+function describeNetwork(app: Synthesized) {
+  const ofKind = (kind: string) => app.objects.filter((object) => object.kind === kind);
+  const sets = ofKind('StatefulSet');
+  const [set] = sets;
+  const home = set.metadata.namespace ?? HOME;
+  const members = sets.flatMap((each) => pods(each, ''));
+  const [member] = members;
+  const ports = Object.entries(member.ports as Record<string, number>);
+  const numbers = (areMetrics: boolean) =>
+    ports.filter(([name]) => name.startsWith('http-') === areMetrics).map(([, port]) => port);
+  const component = (name: string) =>
+    ofKind('Deployment')
+      .filter(isOwn)
+      .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === name)
+      .flatMap((deployment) => pods(deployment, ''));
+  return {
+    release: member.labels?.['cdk8s-redis-ha/release'],
+    home,
+    members,
+    metrics: numbers(true),
+    servicePorts: numbers(false),
+    // The cluster bus has no password, so it is only for members.
+    clientPorts: numbers(false).filter((port) => port !== 16379),
+    proxies: component('proxy'),
+    managers: component('manager'),
+    jobs: ofKind('Job').flatMap((job) => pods(job, '')),
+    users: ofKind('Deployment')
+      .filter((deployment) => !isOwn(deployment))
+      .flatMap((deployment) => pods(deployment, 'app ')),
+    policies: ofKind('NetworkPolicy').map(
+      (policy): Manifest => ({ ...policy, metadata: { ...policy.metadata, namespace: home } }),
+    ),
+  };
+}
+
+/** Strangers: their place alone gives them no right to connect. */
+function others(home: string, member: Place): Record<string, Place> {
+  const instance = { ...member.labels, 'app.kubernetes.io/instance': 'another' };
+  return {
+    neighbour: {
+      name: 'a pod of the namespace',
+      namespace: home,
+      labels: { app: 'neighbour' },
+      address: '10.244.1.1',
+    },
+    sibling: {
+      name: "another release's member",
+      namespace: home,
+      labels: instance,
+      address: '10.244.1.2',
+    },
+    client: {
+      name: 'a pod of the namespace with a label',
+      namespace: home,
+      labels: { 'orders.example.org/redis-client': 'yes' },
+      address: '10.244.1.7',
+    },
+    reports: {
+      name: 'a pod of the namespace reports',
+      namespace: 'reports',
+      labels: { app: 'nightly' },
+      address: '10.244.1.8',
+    },
+    stranger: {
+      name: 'a pod of another namespace',
+      namespace: 'elsewhere',
+      labels: { app: 'neighbour' },
+      address: '10.244.1.3',
+    },
+    namesake: {
+      name: "a namesake's member",
+      namespace: 'elsewhere',
+      labels: member.labels,
+      address: '10.244.1.4',
+    },
+    prometheus: {
+      name: 'Prometheus',
+      namespace: 'monitoring',
+      labels: { 'app.kubernetes.io/name': 'prometheus' },
+      address: '10.244.1.5',
+    },
+    coreDns: {
+      name: 'CoreDNS',
+      namespace: 'kube-system',
+      labels: { 'k8s-app': 'kube-dns' },
+      address: '10.244.1.6',
+    },
+    nodeDns: { name: "the node's DNS cache", address: '169.254.20.10' },
+    cloudDns: { name: "the cloud's resolver", address: '10.0.0.2' },
+    apiServer: { name: 'the API server', address: '10.96.0.1' },
+    metadata: { name: "the cloud's metadata", address: '169.254.169.254' },
+    internet: { name: 'the internet', address: '203.0.113.9' },
+    user: { name: 'a client outside', address: '192.0.2.7' },
+    internet6: { name: 'the internet over IPv6', address: '2001:db8::9' },
+  };
+}
+
+const protocols = ['TCP', 'UDP'];
+
+/** Each possible connection from or to a pod of the release, as `FROM -> TO PROTOCOL/PORT`. */
+function connections(network: ReturnType<typeof describeNetwork>, everybody: Place[]): string[] {
+  const { policies, members, proxies, managers, jobs, servicePorts, metrics } = network;
+  const ports = [53, 80, 443, 5353, 6380, 6443, 8080, 8405, 16379, ...servicePorts, ...metrics];
+  const pairs = everybody.flatMap((other) =>
+    [...members, ...proxies, ...managers, ...jobs].flatMap((member) => [
+      [member, other] as const,
+      [other, member] as const,
+    ]),
+  );
+  return [...new Set(pairs)].flatMap(([from, to]) =>
+    from === to
+      ? []
+      : protocols.flatMap((protocol) =>
+          [...new Set(ports)]
+            .filter((port) => reaches(policies, from, to, port, protocol))
+            .map((port) => `${from.name} -> ${to.name} ${protocol}/${port}`),
+        ),
+  );
+}
+
+const sorted = (lines: string[]) => [...new Set(lines)].sort();
+
+/**
+ * The examples that name their clients, with these clients; in the others every pod of the
+ * namespace may connect.
+ */
+const named: Record<string, (places: Record<string, Place>, users: Place[]) => Place[]> = {
+  'next-to-an-app': (_, users) => users,
+  'through-a-proxy': (_, users) => users,
+  production: ({ client, reports }) => [client, reports],
+};
+
+describe.each(apps.map((app): [string, Synthesized] => [app.name, app]))('%s', (name, app) => {
+  const network = describeNetwork(app);
+  const { home, members, proxies, jobs, users, servicePorts, metrics, policies } = network;
+  const { release, managers, clientPorts } = network;
+  const places = others(home, members[0]);
+  const { neighbour, sibling, client, prometheus, user } = places;
+  const clients = named[name]?.(places, users) ?? [neighbour, sibling, client, ...users];
+
+  test('every release has its policy', () => {
+    const names = [
+      release,
+      ...(proxies.length > 0 ? [`${release}-proxy`] : []),
+      ...(managers.length > 0 ? [`${release}-manager`] : []),
+      ...(jobs.length > 0 ? [`${release}-verification`] : []),
+    ];
+    expect(policies.map((policy) => policy.metadata.name)).toEqual(names);
+  });
+
+  test('the possible connections are those that the features need', () => {
+    const lines = (from: Place[], to: Place[], ports: number[], spoken = ['TCP']) =>
+      from.flatMap((one) =>
+        to.flatMap((other) =>
+          one === other
+            ? []
+            : spoken.flatMap((protocol) =>
+                ports.map((port) => `${one.name} -> ${other.name} ${protocol}/${port}`),
+              ),
+        ),
+      );
+    const needs = [
+      ...lines(members, members, servicePorts), // replication, Sentinel, scripts
+      ...lines([...clients, ...managers], members, clientPorts),
+      ...lines([prometheus], members, metrics),
+      ...lines(clients, proxies, [6379, 6380]),
+      ...lines(proxies, members, servicePorts),
+      ...lines([prometheus], proxies, [8405]),
+      ...lines(jobs, members, [...servicePorts, ...metrics]),
+      ...lines(jobs, proxies, [6379, 6380, 8405]),
+    ];
+    expect(
+      sorted(
+        connections(network, [
+          ...members,
+          ...proxies,
+          ...managers,
+          ...jobs,
+          ...users,
+          ...Object.values(places),
+        ]),
+      ),
+    ).toEqual(sorted(needs));
+  });
+
+  test('the port of every Service is open to some client', () => {
+    for (const service of app.objects.filter(({ kind }) => kind === 'Service')) {
+      for (const { targetPort } of service.spec.ports) {
+        const target =
+          service.spec.selector['app.kubernetes.io/component'] === 'proxy'
+            ? proxies[0]
+            : members[0];
+        const port = target.ports?.[targetPort] as number;
+        const callers =
+          targetPort === 'tcp-bus' ? members.slice(1) : [...clients, prometheus, user];
+        expect(callers.some((client) => reaches(policies, client, target, port))).toBe(true);
+      }
+    }
+  });
+});
+
+test('the check itself fails when a policy is too narrow, or too wide', () => {
+  const network = describeNetwork(apps[0]);
+  const [policy] = network.policies;
+  const count = (spec: object) =>
+    connections(
+      { ...network, policies: [{ ...policy, spec: { ...policy.spec, ...spec } }] },
+      network.members,
+    ).length;
+  const right = count({});
+  expect(right).toBeGreaterThan(0);
+  // Pods of the namespace: members are among them.
+  expect(count({ ingress: policy.spec.ingress.slice(1) })).toBe(right);
+  expect(count({ ingress: [] })).toBe(0);
+  expect(count({ egress: policy.spec.egress.slice(1) })).toBeLessThan(right);
+  expect(count({ ingress: [{}], egress: [{}] })).toBeGreaterThan(right);
+});

@@ -1,0 +1,74 @@
+import { all, titled } from '../../support/releases';
+import { allContainers, findPodSpec, violations } from './pod-security';
+
+// Pod Security `restricted`, in every example, by the text of the standard;
+// test/cluster/admission.ts asks a real API server.
+
+// biome-ignore lint/suspicious/noExplicitAny: a pod of a manifest
+type Json = any;
+
+const objects = titled(all());
+const isOwn = (object: Json) => object.metadata.labels?.['cdk8s-redis-ha/release'] !== undefined;
+const isApplication = (object: Json) => object.kind === 'Deployment' && !isOwn(object);
+const pods = objects.flatMap(([title, object]): [string, Json][] => {
+  const pod = findPodSpec(object);
+  return pod && isOwn(object) ? [[title, pod]] : [];
+});
+const applications = objects.flatMap(([title, object]): [string, Json][] =>
+  isApplication(object) ? [[title, findPodSpec(object)]] : [],
+);
+const guests = objects.flatMap(([title, object]): [string, Json][] =>
+  allContainers(findPodSpec(object) ?? {})
+    .filter(({ name }) => /^wait-for-/.test(name))
+    .map((container): [string, Json] => [`${title} / ${container.name}`, container]),
+);
+
+describe('the pods of a release', () => {
+  test.each(pods)('%s is admitted', (_, pod) => {
+    expect(violations(pod)).toEqual([]);
+  });
+
+  test.each(pods)('%s: a read-only root file system, no token', (_, pod) => {
+    const writable = allContainers(pod).filter(
+      ({ securityContext }) => securityContext?.readOnlyRootFilesystem !== true,
+    );
+    expect(writable.map(({ name }) => name)).toEqual([]);
+    expect(pod.automountServiceAccountToken).toBe(false);
+    const projected = (pod.volumes ?? []).flatMap(
+      (volume: Json) => volume.projected?.sources ?? [],
+    );
+    expect(projected.filter((source: object) => 'serviceAccountToken' in source)).toEqual([]);
+  });
+});
+
+describe('the applications in the examples, which people copy', () => {
+  test.each(applications)('%s is admitted, has no token, and has requests and probes', (_, pod) => {
+    expect(violations(pod)).toEqual([]);
+    expect(pod.automountServiceAccountToken).toBe(false);
+    for (const container of pod.containers)
+      expect(container).toMatchObject({
+        livenessProbe: expect.anything(),
+        readinessProbe: expect.anything(),
+        resources: {
+          requests: { cpu: expect.anything(), memory: expect.anything() },
+          limits: { memory: expect.anything() },
+        },
+        securityContext: { readOnlyRootFilesystem: true },
+      });
+  });
+});
+
+describe("the containers that a release puts into others' pods", () => {
+  test('there are some', () => {
+    expect(guests.length).toBeGreaterThan(0);
+  });
+
+  test.each(guests)('%s is admitted, with any settings of the pod', (_, container) => {
+    expect(violations({ containers: [container] })).toEqual([]);
+    expect(container.securityContext.readOnlyRootFilesystem).toBe(true);
+    expect(container.resources).toMatchObject({
+      requests: { cpu: expect.anything(), memory: expect.anything() },
+      limits: { memory: expect.anything() },
+    });
+  });
+});

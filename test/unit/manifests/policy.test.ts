@@ -1,0 +1,218 @@
+import { all, type Manifest, titled } from '../../support/releases';
+
+// Rules that every release must keep, in every example. They check the manifests, not the code that
+// makes them.
+
+const apps = all();
+const objects = titled(apps);
+const sets = objects.filter(([, object]) => object.kind === 'StatefulSet');
+/** The StatefulSets, and the Deployments of the proxies and the manager. */
+const workloads = objects.filter(
+  ([, { kind, metadata }]) =>
+    ['StatefulSet', 'Deployment'].includes(kind) &&
+    metadata.labels?.['cdk8s-redis-ha/release'] !== undefined,
+);
+
+// biome-ignore lint/suspicious/noExplicitAny: a container of a manifest
+type Container = any;
+
+const containers: [string, Container, Manifest][] = workloads.flatMap(([title, set]) => {
+  const { initContainers = [], containers } = set.spec.template.spec;
+  return [...initContainers, ...containers].map(
+    (container: Container): [string, Container, Manifest] => [
+      `${title} / ${container.name}`,
+      container,
+      set,
+    ],
+  );
+});
+// The manager is a shell loop whose every command has a timeout, so it has no liveness probe.
+const lasting = containers.filter(
+  ([, container, set]) =>
+    set.spec.template.spec.containers.includes(container) && container.name !== 'manager',
+);
+
+describe('the required settings of a container', () => {
+  test.each(containers)('%s: requests and limits for CPU and memory', (_, { resources }) => {
+    expect(Object.keys(resources?.requests ?? {}).sort()).toEqual(['cpu', 'memory']);
+    expect(resources.limits).toHaveProperty('memory');
+  });
+
+  test.each(lasting)(
+    '%s: a liveness probe, and redis and haproxy a readiness probe for the whole pod',
+    (_, container) => {
+      expect(container.livenessProbe).toBeDefined();
+      // An exporter in trouble must not take a healthy redis out of its Services. That of redis
+      // asks Sentinel, too.
+      expect(container.readinessProbe === undefined).toBe(
+        !['redis', 'haproxy'].includes(container.name),
+      );
+    },
+  );
+
+  test.each(containers)(
+    '%s: an image with a tag or digest, and no pull for a pinned one',
+    (_, { image, imagePullPolicy }) => {
+      expect(image).toMatch(/(:[\w.-]+|@sha256:[0-9a-f]{64})$/);
+      expect(image).not.toMatch(/:latest$/);
+      expect([undefined, 'IfNotPresent']).toContain(imagePullPolicy);
+    },
+  );
+
+  test.each(containers)('%s: mounts only volumes that exist', (_, container, set) => {
+    const { volumes } = set.spec.template.spec;
+    const claims = (set.spec.volumeClaimTemplates ?? []).map((claim: Manifest) => claim.metadata);
+    const names = [...volumes, ...claims].map(({ name }) => name);
+    for (const mount of container.volumeMounts ?? []) expect(names).toContain(mount.name);
+  });
+});
+
+describe('secrets', () => {
+  test.each(workloads)(
+    '%s: the servers get passwords as files, and no process gets one in its arguments',
+    (_, set) => {
+      const { initContainers = [], containers } = set.spec.template.spec;
+      const all = [...initContainers, ...containers];
+      const servers = all.filter(({ name }) => ['redis', 'sentinel', 'manager'].includes(name));
+      const fromSecrets = servers.flatMap((container) =>
+        (container.env ?? []).filter((entry: Container) => entry.valueFrom?.secretKeyRef),
+      );
+      expect(fromSecrets).toEqual([]);
+      expect(all.flatMap((container) => container.envFrom ?? [])).toEqual([]);
+      expect(JSON.stringify(all.map(({ command, args }) => [command, args]))).not.toMatch(
+        /pass=|--pass|-a /i,
+      );
+    },
+  );
+
+  test.each(objects.filter(([, { kind }]) => kind === 'ConfigMap'))(
+    '%s: no line of a conf file sets a password',
+    (_, { data }) => {
+      for (const [name, text] of Object.entries<string>(data)) {
+        if (name.endsWith('.conf'))
+          expect(text).not.toMatch(/^\s*(requirepass|masterauth|sentinel auth-pass|user)\b/m);
+      }
+    },
+  );
+});
+
+describe('metadata', () => {
+  test.each(objects.filter(([, { metadata }]) => metadata.labels?.['cdk8s-redis-ha/release']))(
+    '%s: the common labels',
+    (_, { metadata }) => {
+      expect(Object.keys(metadata.labels ?? {})).toEqual(
+        expect.arrayContaining(
+          ['component', 'instance', 'name', 'version'].map(
+            (suffix) => `app.kubernetes.io/${suffix}`,
+          ),
+        ),
+      );
+    },
+  );
+
+  test.each(objects.filter(([title]) => !/Deployment (?!redis-proxy|cache-manager)/.test(title)))(
+    '%s: belongs to the release',
+    (_, { metadata }) => {
+      expect(metadata.labels).toHaveProperty(['cdk8s-redis-ha/release']);
+    },
+  );
+
+  test.each(workloads)(
+    '%s: its selector matches its pods and holds nothing that an upgrade changes',
+    (_, set) => {
+      const { matchLabels } = set.spec.selector;
+      expect(set.spec.template.metadata.labels).toMatchObject(matchLabels);
+      expect(matchLabels).not.toHaveProperty('app.kubernetes.io/version');
+    },
+  );
+
+  test.each(apps.map((app): [string, Manifest[]] => [app.name, [...app.objects]]))(
+    '%s: no two objects of one kind and name',
+    (_, all) => {
+      const names = all.map(
+        ({ kind, metadata }) => `${kind} ${metadata.namespace ?? ''}/${metadata.name}`,
+      );
+      expect([...new Set(names)]).toEqual(names);
+    },
+  );
+
+  test.each(apps.map((app): [string, Manifest[]] => [app.name, [...app.objects]]))(
+    '%s: names fit into a DNS label',
+    (_, all) => {
+      for (const { metadata } of all)
+        expect(metadata.name).toMatch(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/);
+    },
+  );
+});
+
+describe('how the objects fit together', () => {
+  const services = apps.flatMap((app) =>
+    app.objects
+      .filter(({ kind }) => kind === 'Service')
+      .map((service): [string, Manifest, Manifest[]] => [
+        `${app.name}: Service ${service.metadata.name}`,
+        service,
+        [...app.objects],
+      ]),
+  );
+
+  test.each(services)(
+    '%s: selects pods of the release and names ports that they have',
+    (_, service, all) => {
+      const { 'statefulset.kubernetes.io/pod-name': pod, ...labels } = service.spec.selector;
+      const selected = all.filter(({ spec }) =>
+        Object.entries(labels).every(
+          ([key, value]) => spec?.template?.metadata?.labels?.[key] === value,
+        ),
+      );
+      const kind = labels['app.kubernetes.io/component'] === 'proxy' ? 'Deployment' : 'StatefulSet';
+      expect([...new Set(selected.map((each) => each.kind))]).toEqual([kind]);
+      const [set] = selected;
+      if (pod !== undefined)
+        expect(selected.map(({ metadata }) => metadata.name)).toContain(pod.replace(/-\d+$/, ''));
+      if (pod !== undefined) expect(service.metadata.name).toBe(pod);
+      const ports = set.spec.template.spec.containers.flatMap(
+        (container: Container) => container.ports ?? [],
+      );
+      for (const { targetPort, port } of service.spec.ports) {
+        const target = targetPort ?? port;
+        expect(
+          ports.some((own: Container) => own.name === target || own.containerPort === target),
+        ).toBe(true);
+      }
+    },
+  );
+
+  test.each(services)(
+    '%s: ports named for service meshes, with an application protocol',
+    (_, service) => {
+      for (const { name, appProtocol } of service.spec.ports) {
+        expect(name).toMatch(/^(tcp|http)-/);
+        // The name is API, and stays the same when metrics are encrypted.
+        expect(appProtocol.replace('https', 'http')).toBe(name.split('-')[0]);
+      }
+    },
+  );
+
+  test.each(sets)(
+    '%s: one Service per member, a headless one, a budget if there is more than one',
+    (title, set) => {
+      const siblings = apps.find(({ name }) => title.startsWith(`${name}: `))?.objects ?? [];
+      const { 'app.kubernetes.io/component': component, 'cdk8s-redis-ha/release': release } =
+        set.spec.selector.matchLabels;
+      const own = siblings.filter(
+        ({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === component,
+      );
+      const names = (kind: string) =>
+        own.filter((object) => object.kind === kind).map(({ metadata }) => metadata.name);
+      const members = Array.from(
+        { length: set.spec.replicas },
+        (_, ordinal) => `${set.metadata.name}-${ordinal}`,
+      );
+      expect(names('Service')).toEqual(
+        expect.arrayContaining([...members, set.spec.serviceName, release]),
+      );
+      expect(names('PodDisruptionBudget')).toEqual(members.length > 1 ? names('StatefulSet') : []);
+    },
+  );
+});

@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import Ajv from 'ajv';
+import { parse } from 'yaml';
+import { run } from '../../../cli';
+import { readReleases } from '../../../cli/release-file';
+import schema from '../../../release.schema.json';
+import { refusal } from '../../support';
+import { all, examples, root } from '../../support/releases';
+
+const validate = new Ajv({ allowUnionTypes: true, keywords: ['errorMessage'] }).compile(schema);
+
+/** What an editor underlines. */
+function faults(text: string) {
+  validate(parse(text));
+  return validate.errors;
+}
+
+const apps = new Map(all().map(({ name, files }) => [name, [...files.values()].join()]));
+
+// Each example is an app in TypeScript and a release file. An app may have more objects, of an
+// application beside the release.
+
+test.each(examples)('%s: the release file makes the bytes of the app', async (name) => {
+  const { output: made = '' } = await run(['synth', join(root, 'examples', name, 'release.yaml')]);
+  // A release file names its client by a label of its own, connect() by that of cdk8s-plus.
+  const app = (apps.get(name) ?? '').replaceAll(/cdk8s.io\/metadata.addr: shop-\w+/g, 'app: shop');
+  expect(made).toContain('kind: StatefulSet');
+  expect(app.slice(0, made.length)).toBe(made);
+  expect(app.slice(made.length)).not.toContain('cdk8s-redis-ha/release');
+});
+
+test.each(examples)('%s: release.schema.json has all of the release file', (name) => {
+  expect(faults(readFileSync(join(root, 'examples', name, 'release.yaml'), 'utf8'))).toBeNull();
+});
+
+const page = readFileSync(join(root, 'docs', 'how-to', 'write-a-release-file.md'), 'utf8');
+
+test('the release file in the how-to is a release', () => {
+  const text = /^```yaml\n(.*?)^```$/ms.exec(page)?.[1] ?? '';
+  expect(readReleases(text, 'release.yaml')).toHaveLength(1);
+  expect(faults(text)).toBeNull();
+});
+
+test('the refusals in the how-to are real ones, shortened', () => {
+  const shown = [...page.matchAll(/^release.yaml:\d+:\d+: (.*)$/gm)].map(([, message]) =>
+    message.split('...'),
+  );
+  const text = 'memers: 3\nstorage: { persistentVolumeClaim: { size: 8GB } }';
+  const said = refusal(() => readReleases(text, 'release.yaml')).split('\n');
+  expect(shown).toHaveLength(said.length);
+  for (const [index, parts] of shown.entries())
+    for (const part of parts) expect(said[index]).toContain(part);
+});
