@@ -2,9 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { filterKind, without } from '../kube';
-import { RenderedRelease } from '../release';
+import { RenderedRelease, type SecretKey } from '../release';
 import type { Action, Change } from './topology';
 
+/** The permission to run commands in pods, as arguments for `kubectl auth can-i`. */
 export const EXEC = 'create pods --subresource=exec';
 
 export const kubectlAction = (...args: string[]): Action => ({ kind: 'kubectl', args });
@@ -15,6 +16,7 @@ export const execAction = (pod: string, command: readonly string[]) =>
 /** The steps of a change after which old and new pods cannot work together. */
 export const RESTART = ['create-secrets', 'restart-all', 'update-clients'] as const;
 
+// Groups of props that several rows name, in the notation of `Row.props`.
 export const CONTAINER_PROPS =
   '{cpuRequest,cpuLimit,memoryRequest,memoryLimit,ephemeralStorageRequest,ephemeralStorageLimit}';
 export const PLACEMENT_PROPS =
@@ -29,7 +31,7 @@ export const differs = ({ before, after }: Change, setting: Setting) =>
 
 /** Whether a setting is on before and after a change. */
 export const keeps = ({ before, after }: Change, setting: Setting) =>
-  [before, after].every(setting);
+  Boolean(setting(before) && setting(after));
 
 export const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'StatefulSet');
 
@@ -37,25 +39,40 @@ export const listSets = ({ objects }: RenderedRelease) => filterKind(objects, 'S
 export const removedGroups = ({ before, after }: Change) =>
   without(listSets(before), listSets(after)).map((set) => new RenderedRelease(set, before.objects));
 
-/** A server needs headroom for client buffers and the replication backlog. */
+/**
+ * The factor by which `maxmemory` must exceed the data, to leave room for client buffers and the
+ * replication backlog.
+ */
 export const HEADROOM = 1.1;
 
+/** Whether the data fits into the memory that a change leaves for it. */
+export type MemoryFit = 'unchanged' | 'fits' | 'unknown' | 'full';
+
 /** Where the passwords of applications are, each as a title and a text. */
-export function describeLogins(release: RenderedRelease, internalUsers: readonly string[]) {
-  return [...release.passwords].flatMap(([user, { secret, key }]) => {
-    const place = `in the Secret ${secret}, key ${key}`;
-    if (release.descriptor.auth === 'password')
-      return user === 'default' ? [['Password', place]] : [];
-    return internalUsers.includes(user) ? [] : [['User', `${user}, password ${place}`]];
-  });
+export function describeLogins(
+  release: RenderedRelease,
+  internalUsers: readonly string[],
+): string[][] {
+  const describePlace = ({ secret, key }: SecretKey) => `in the Secret ${secret}, key ${key}`;
+  if (release.descriptor.auth === 'password') {
+    const password = release.passwords.get('default');
+    return password ? [['Password', describePlace(password)]] : [];
+  }
+  return [...release.passwords]
+    .filter(([user]) => !internalUsers.includes(user))
+    .map(([user, password]) => ['User', `${user}, password ${describePlace(password)}`]);
 }
 
-/** The API server returns null for some fields that are not set. */
-const podTemplate = ({ statefulSet }: RenderedRelease) =>
-  JSON.parse(JSON.stringify(statefulSet.spec.template, (_, value) => value ?? undefined));
+/** The members' pod template, without the nulls that the API server returns for unset fields. */
+function podTemplate({ statefulSet }: RenderedRelease): unknown {
+  const omitNull = (_key: string, value: unknown) => value ?? undefined;
+  return JSON.parse(JSON.stringify(statefulSet.spec.template, omitNull));
+}
 
 export const replacesPods = (change: Change) => differs(change, podTemplate);
 
 export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 'none';
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;
+
+/** `migration` or `standby` if the release replicates from another server, else undefined. */
 export const source = ({ descriptor }: RenderedRelease) => descriptor.source;

@@ -305,10 +305,12 @@ export type Row<StepId extends string = string> = {
   /** For the reference page: whether it restarts no member. */
   readonly keepsMembers?: boolean;
   /**
-   * Whether a change is of this kind. A string means yes and gives details. Rows without `when` are
-   * the ordinary case, which `diff` does not comment on.
+   * Whether a change is of this kind. Rows without `when` are the ordinary case, which `diff` does
+   * not comment on.
    */
-  readonly when?: (change: Change) => boolean | string | undefined;
+  readonly when?: (change: Change) => boolean;
+  /** The details of a change of this kind, such as `3 -> 5`, which `diff` adds to the title. */
+  readonly describe?: (change: Change) => string;
   /** The steps besides `apply` and `wait`, which every change has. */
   readonly steps?: readonly StepId[];
   /** What to do instead of a change that is impossible. */

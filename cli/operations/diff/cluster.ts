@@ -1,4 +1,4 @@
-// The objects on the cluster before and after an apply.
+// Reads the objects that are on the cluster, and what an apply would make of them.
 
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
@@ -6,6 +6,7 @@ import {
   firstSets,
   type Kubectl,
   type KubeObject,
+  type Pair,
   pairObjects,
   releaseName,
   without,
@@ -14,7 +15,7 @@ import {
 import { kindsOn, releaseSelector } from '../../release';
 import { sizeChange, withImmutableFields } from './immutable';
 
-const MANAGERS = '--show-managed-fields';
+const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
 /**
  * These releases' live objects, plus other owners' objects with the same names.
@@ -27,33 +28,36 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
   const lists = firstSets(manifests).map((set) =>
     kubectl
       .in(set.metadata.namespace)
-      .list(kinds, releaseSelector(String(releaseName(set))), MANAGERS),
+      .list(kinds, releaseSelector(String(releaseName(set))), SHOW_MANAGED_FIELDS),
   );
-  const installed: KubeObject[] = (await Promise.all(lists)).flat();
+  const labeled: KubeObject[] = (await Promise.all(lists)).flat();
   // Objects in other namespaces, and those of other owners, which kubectl finds by name.
-  const others = without(manifests, installed);
-  installed.push(
-    ...(await kubectl.in(undefined).send(others, 'get', '--ignore-not-found', MANAGERS)),
-  );
-
-  // Synth finds such a conflict only among the releases that it renders together.
-  for (const { before, after } of pairObjects(installed, manifests)) {
-    const [owner, { name }] = [releaseName(before), before.metadata];
-    // Not even a migration can take over a chart's StatefulSet.
-    if (owner === undefined && before.kind === 'StatefulSet')
-      throw new CommandError(
-        `another tool created the StatefulSet ${name}; choose another name (import does so ` +
-          `with --names new), and see ${guide('move-a-running-redis')}`,
-        2,
-      );
-    if (owner !== undefined && owner !== releaseName(after))
-      throw new CommandError(
-        `the ${before.kind} ${name} belongs to the release ${owner}, and ${releaseName(after)} ` +
-          'would replace it; choose another name',
-        2,
-      );
-  }
+  const named = await kubectl
+    .in(undefined)
+    .send(without(manifests, labeled), 'get', '--ignore-not-found', SHOW_MANAGED_FIELDS);
+  const installed = [...labeled, ...named];
+  for (const pair of pairObjects(installed, manifests)) checkOwner(pair);
   return installed;
+}
+
+/** @throws CommandError if the manifest must not replace the installed object */
+function checkOwner({ before, after }: Pair): void {
+  const owner = releaseName(before);
+  const { name } = before.metadata;
+  // Not even a migration can take over a chart's StatefulSet.
+  if (owner === undefined && before.kind === 'StatefulSet')
+    throw new CommandError(
+      `another tool created the StatefulSet ${name}; choose another name (import does so ` +
+        `with --names new), and see ${guide('move-a-running-redis')}`,
+      2,
+    );
+  // Synth finds such a conflict only among the releases that it renders together.
+  if (owner !== undefined && owner !== releaseName(after))
+    throw new CommandError(
+      `the ${before.kind} ${name} belongs to the release ${owner}, and ${releaseName(after)} ` +
+        'would replace it; choose another name',
+      2,
+    );
 }
 
 /** The manifests after a server-side dry run, which gives them the defaults of live objects. */
@@ -63,18 +67,22 @@ export async function dryRun(
   manifests: readonly KubeObject[],
 ): Promise<KubeObject[]> {
   const pairs = pairObjects(installed, manifests);
-  // If the API server rejects one change, kubectl prints no objects at all.
-  const accepted = manifests.map((each) =>
-    withImmutableFields(each, pairs.find(({ after }) => after === each)?.before ?? each),
-  );
-  // If a new StatefulSet lacks a field that an apply would keep, such as the annotation from
-  // `kubectl rollout restart`, it replaces the pods.
+  // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
+  // the installed values of immutable fields, and the result gets the new values back.
+  const accepted = manifests.map((manifest) => {
+    const live = pairs.find(({ after }) => after === manifest)?.before;
+    return withImmutableFields(manifest, live ?? manifest);
+  });
+  // A resize recreates the StatefulSet. It then lacks the fields that an apply would keep, such as
+  // the annotation from `kubectl rollout restart`, and that alone replaces the pods.
   const replaced = pairs
-    .filter(({ before, after }) => sizeChange(before, after))
+    .filter(({ before, after }) => sizeChange(before, after) !== 0)
     .map(({ before }) => before);
   const stored = await write(kubectl.in(undefined), installed, accepted, {
     isDryRun: true,
     replaced,
   });
-  return pairObjects(manifests, stored).map((pair) => withImmutableFields(pair.after, pair.before));
+  return pairObjects(manifests, stored).map(({ before: manifest, after: result }) =>
+    withImmutableFields(result, manifest),
+  );
 }

@@ -1,4 +1,5 @@
-// The two comparisons of `diff`, with the risks that no verdict covers.
+// `diff` compares manifests with an earlier file, or with the cluster. Besides the changes, it finds
+// risks that the table of changes does not cover, such as a release that a GitOps sync would delete.
 
 import { guide } from '../../command';
 import {
@@ -10,6 +11,7 @@ import {
   objectNames,
   pairObjects,
   releaseName,
+  type StatefulSet,
   unless,
 } from '../../kube';
 import {
@@ -26,9 +28,15 @@ import { type Changes, compare, type Plan, restartsAll } from './plan';
 import { compareWithRunning, type Installed } from './running';
 import { keptServiceFields } from './takeover';
 
-export function diffFiles(old: readonly KubeObject[], next: readonly KubeObject[]) {
-  const changes = compare(old, next);
-  return { changes, risks: [...removedReleases(changes), ...possibleMoves(changes)] };
+export interface Comparison {
+  readonly changes: Changes;
+  /** One paragraph for each risk. */
+  readonly risks: string[];
+}
+
+export function diffFiles(before: readonly KubeObject[], after: readonly KubeObject[]): Comparison {
+  const changes = compare(before, after);
+  return { changes, risks: [...removalRisks(changes), ...namespaceRisks(changes)] };
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
@@ -36,93 +44,128 @@ export async function diffCluster(
   kubectl: Kubectl,
   manifests: readonly KubeObject[],
   allowsNew: boolean,
-) {
+): Promise<Comparison> {
   const before = await readInstalled(kubectl, manifests);
   const after = await dryRun(kubectl, before, manifests);
-  const installed = await readUnsettled(kubectl, before, after);
-  const changes = await compareWithRunning(kubectl, installed, before, after);
-  const fresh = installed.filter(
-    ({ release: { statefulSet } }) =>
-      firstSets(after).includes(statefulSet) &&
-      !changes.plans.some(({ change }) => change.after.statefulSet === statefulSet),
-  );
+  const unsettled = await readUnsettledGroups(kubectl, before, after);
+  const changes = await compareWithRunning(kubectl, unsettled, before, after);
+
+  const isNewRelease = ({ release: { statefulSet } }: Installed) =>
+    firstSets(after).includes(statefulSet) &&
+    !changes.plans.some(({ change }) => change.after.statefulSet === statefulSet);
+  const newReleases = unsettled.filter(isNewRelease);
+  const pruning = await pruningRisks(kubectl, before, after);
+  const lockouts = await Promise.all(changes.plans.map((plan) => lockoutRisks(kubectl, plan)));
+  const renames = allowsNew ? [] : await renameRisks(kubectl, newReleases, after);
   const risks = [
-    ...removedReleases(changes),
-    ...(await droppedReleases(kubectl, before, after)),
+    ...removalRisks(changes),
+    ...pruning,
     ...keptServiceFields(before, manifests),
-    ...fresh.flatMap(reusedClaims),
-    ...(await Promise.all(changes.plans.map((plan) => findLockouts(kubectl, plan)))).flat(),
-    ...(allowsNew ? [] : await possibleRenames(kubectl, fresh, after)),
+    ...newReleases.flatMap(reusedClaimRisks),
+    ...lockouts.flat(),
+    ...renames,
   ];
   return { changes, risks };
 }
 
-/** The problems of a running release that would keep the first new pod from joining it. */
-async function findLockouts(kubectl: Kubectl, plan: Plan): Promise<string[]> {
-  const { before, after } = plan.change;
-  if (!replacesPods(plan.change) || before.statefulSet.status === undefined) return [];
-  const installed = await findRelease(kubectl.in(before.namespace), before.name);
-  const { problems = [] } = (await readStatus(installed).catch(unless('forbidden'))) ?? {};
-  const isLockout = ({ risk, subject }: Problem) =>
-    risk === 'secret'
-      ? after.secrets.some(({ secret }) => secret === subject)
-      : (risk === 'password' || risk === 'address') && !restartsAll(plan);
-  return problems
-    .filter(isLockout)
-    .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
-}
-
 /** The groups whose StatefulSet does not show what is running: it is missing, or rolling out. */
-async function readUnsettled(kubectl: Kubectl, before: KubeObject[], after: KubeObject[]) {
-  const releases = filterKind(after, 'StatefulSet').map(async (each): Promise<Installed[]> => {
-    const set = pairObjects(filterKind(before, 'StatefulSet'), [each]).at(0)?.before;
-    // After a rollback, both revisions are the old one while newer pods still run.
-    const { currentRevision, updateRevision, replicas, updatedReplicas } = set?.status ?? {};
-    if (set && currentRevision === updateRevision && replicas === updatedReplicas) return [];
-    const release = new RenderedRelease(each, after);
+async function readUnsettledGroups(
+  kubectl: Kubectl,
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): Promise<Installed[]> {
+  const liveSets = filterKind(before, 'StatefulSet');
+  const groups = filterKind(after, 'StatefulSet').map(async (manifest): Promise<Installed[]> => {
+    const set = pairObjects(liveSets, [manifest]).at(0)?.before;
+    if (set && isRolledOut(set)) return [];
+    const release = new RenderedRelease(manifest, after);
     const objects = await kubectl
       .in(release.namespace)
       .list(['pods', 'persistentvolumeclaims'], releaseSelector(release.name));
     return [{ release, set, objects }];
   });
-  return (await Promise.all(releases)).flat();
+  return (await Promise.all(groups)).flat();
 }
 
-const removedReleases = ({ left, plans }: Changes) =>
-  otherReleases(
-    left,
-    plans.map(({ change }) => change.before.statefulSet),
-  ).map((set) => `The release ${releaseName(set)} is removed. A sync with pruning deletes it.`);
+function isRolledOut({ status }: StatefulSet): boolean {
+  const { currentRevision, updateRevision, replicas, updatedReplicas } = status ?? {};
+  // After a rollback, both revisions are the old one while newer pods still run.
+  return currentRevision === updateRevision && replicas === updatedReplicas;
+}
+
+/** The problems of a running release that would keep the first new pod from joining it. */
+async function lockoutRisks(kubectl: Kubectl, plan: Plan): Promise<string[]> {
+  const { before } = plan.change;
+  const isOnCluster = before.statefulSet.status !== undefined;
+  if (!replacesPods(plan.change) || !isOnCluster) return [];
+  const installed = await findRelease(kubectl.in(before.namespace), before.name);
+  const status = await readStatus(installed).catch(unless('forbidden'));
+  return (status?.problems ?? [])
+    .filter((problem) => locksOutNewPods(problem, plan))
+    .map(({ what, page }) => `The rollout would not finish, because ${what}. See ${guide(page)}.`);
+}
+
+function locksOutNewPods({ risk, subject }: Problem, plan: Plan): boolean {
+  switch (risk) {
+    case 'secret':
+      return plan.change.after.secrets.some(({ secret }) => secret === subject);
+    case 'password':
+    case 'address':
+      return !restartsAll(plan);
+    default:
+      return false;
+  }
+}
 
 /** One StatefulSet for each release that only the first list has. */
-const otherReleases = (objects: readonly KubeObject[], known: readonly KubeObject[]) =>
-  firstSets(objects).filter((set) => !firstSets(known).some((each) => isSameRelease(each, set)));
+function releasesOnlyIn(objects: readonly KubeObject[], known: readonly KubeObject[]) {
+  const isKnown = (set: StatefulSet) => firstSets(known).some((other) => isSameRelease(other, set));
+  return firstSets(objects).filter((set) => !isKnown(set));
+}
+
+function removalRisks({ left, plans }: Changes): string[] {
+  const planned = plans.map(({ change }) => change.before.statefulSet);
+  return releasesOnlyIn(left, planned).map(
+    (set) => `The release ${releaseName(set)} is removed. A sync with pruning deletes it.`,
+  );
+}
 
 /** Manifests without a namespace may be installed in any, so the files can't rule out a move. */
-const possibleMoves = ({ plans }: Changes) =>
-  plans.flatMap(({ change: { before, after } }) =>
-    !before.namespace === !after.namespace
-      ? []
-      : `Only one file sets the namespace of ${after.name} ` +
-        `(${before.namespace || after.namespace}). In another namespace, the release would ` +
-        'start empty, and a sync with pruning deletes the old one. Add --namespace with the ' +
-        'namespace that the other file is applied to.',
-  );
+function namespaceRisks({ plans }: Changes): string[] {
+  return plans.flatMap(({ change: { before, after } }) => {
+    const namespaces = [before.namespace, after.namespace].filter(Boolean);
+    if (namespaces.length !== 1) return [];
+    return (
+      `Only one file sets the namespace of ${after.name} (${namespaces[0]}). In another ` +
+      'namespace, the release would start empty, and a sync with pruning deletes the old one. ' +
+      'Add --namespace with the namespace that the other file is applied to.'
+    );
+  });
+}
 
-/** Undefined without the permission. */
+/** The StatefulSets of all releases on the cluster. Undefined if the user may not list them. */
 const findAllSets = (kubectl: Kubectl) =>
   findStatefulSets(kubectl.in(undefined), '--all-namespaces').catch(unless('forbidden'));
 
+/** The StatefulSets of all releases in the same namespaces as these. */
+async function findNeighboringSets(kubectl: Kubectl, sets: readonly StatefulSet[]) {
+  const namespaces = new Set(sets.map(({ metadata }) => metadata.namespace));
+  const lists = [...namespaces].map((namespace) => findStatefulSets(kubectl.in(namespace)));
+  return (await Promise.all(lists)).flat();
+}
+
 /** The releases that are not in the file, but that a tool syncs together with one that is. */
-async function droppedReleases(kubectl: Kubectl, before: KubeObject[], after: KubeObject[]) {
+async function pruningRisks(
+  kubectl: Kubectl,
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): Promise<string[]> {
   const synced = filterKind(before, 'StatefulSet').filter(findSyncUnit);
   if (synced.length === 0) return [];
-  const namespaces = [...new Set(synced.map(({ metadata }) => metadata.namespace))];
-  const all =
-    (await findAllSets(kubectl)) ??
-    (await Promise.all(namespaces.map((each) => findStatefulSets(kubectl.in(each))))).flat();
-  return otherReleases(all, after)
-    .filter((set) => synced.some((each) => findSyncUnit(each) === findSyncUnit(set)))
+  const syncUnits = synced.map(findSyncUnit);
+  const visible = (await findAllSets(kubectl)) ?? (await findNeighboringSets(kubectl, synced));
+  return releasesOnlyIn(visible, after)
+    .filter((set) => syncUnits.includes(findSyncUnit(set)))
     .map(
       (set) =>
         `The release ${releaseName(set)} in ${set.metadata.namespace} belongs to ` +
@@ -131,27 +174,32 @@ async function droppedReleases(kubectl: Kubectl, before: KubeObject[], after: Ku
     );
 }
 
-function reusedClaims({ release, objects }: Installed): string[] {
-  const names = objectNames(release.filterAllClaims(objects));
-  if (names === '') return [];
+function reusedClaimRisks({ release, objects }: Installed): string[] {
+  const claims = release.filterAllClaims(objects);
+  if (claims.length === 0) return [];
   return [
-    `An earlier install of ${release.name} left ${names}. With other settings than it had, ` +
-      `their data can be lost: see ${guide('operate/uninstall')}.`,
+    `An earlier install of ${release.name} left ${objectNames(claims)}. With other settings than ` +
+      `it had, their data can be lost: see ${guide('operate/uninstall')}.`,
   ];
 }
 
 /** Nothing links a renamed release to its old name, so any release outside the file may be it. */
-async function possibleRenames(kubectl: Kubectl, fresh: readonly Installed[], after: KubeObject[]) {
-  if (fresh.length === 0) return [];
-  const all = await findAllSets(kubectl);
-  const others = all && otherReleases(all, after);
-  if (others?.length === 0) return [];
-  const names = others?.map((set) => `${set.metadata.namespace}/${releaseName(set)}`).join(', ');
-  const known = names ? ` (the cluster has ${names})` : '';
-  return fresh.map(
-    ({ release }) =>
-      `${release.name} is not installed in ${release.namespace}, and would start empty. If it ` +
-      `is a renamed or moved release${known}, a sync with pruning deletes the old one. If it ` +
-      'is new, add --allow-new.',
-  );
+async function renameRisks(
+  kubectl: Kubectl,
+  newReleases: readonly Installed[],
+  after: readonly KubeObject[],
+): Promise<string[]> {
+  if (newReleases.length === 0) return [];
+  const allSets = await findAllSets(kubectl);
+  if (allSets === undefined) return newReleases.map(({ release }) => describeRename(release, ''));
+
+  const candidates = releasesOnlyIn(allSets, after);
+  if (candidates.length === 0) return [];
+  const names = candidates.map((set) => `${set.metadata.namespace}/${releaseName(set)}`);
+  const hint = ` (the cluster has ${names.join(', ')})`;
+  return newReleases.map(({ release }) => describeRename(release, hint));
 }
+
+const describeRename = ({ name, namespace }: RenderedRelease, hint: string) =>
+  `${name} is not installed in ${namespace}, and would start empty. If it is a renamed or moved ` +
+  `release${hint}, a sync with pruning deletes the old one. If it is new, add --allow-new.`;

@@ -1,9 +1,10 @@
-// What an apply does to each object, regardless of the verdict.
+// Describes what an apply does to each object, whether or not the change is safe.
 
 import { isDeepStrictEqual } from 'node:util';
 import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
 import { isVersioned, type KubeObject, objectTitle, type Pair, podNames } from '../../kube';
-import { changedFiles, describe, differences } from './differences';
+import { describeFileChanges } from './config-files';
+import { type Difference, describeDifference, differences } from './differences';
 import { immutableChanges, pickFields, withImmutableFields } from './immutable';
 
 /** A line of the output, and the lines below it. */
@@ -14,96 +15,124 @@ export interface Effect {
   readonly replaces?: readonly string[];
 }
 
-const hasPods = (object: KubeObject) =>
+const isWorkload = (object: KubeObject) =>
   object.kind === 'StatefulSet' || object.kind === 'Deployment';
 
-const files = (object?: KubeObject) => (object?.kind === 'ConfigMap' ? object.data : undefined);
-
-/** The pods that an apply replaces, adds or removes. */
+/**
+ * The pods that an apply replaces, adds or removes.
+ *
+ * @param pairs all objects of the apply, among them the ConfigMaps that the pods mount
+ */
 export function podEffects({ before, after }: Pair, pairs: readonly Pair[]): Effect[] {
-  if (!hasPods(before) || !hasPods(after)) return [];
-  const isReplaced = differences(before.spec.template, after.spec.template).length > 0;
-  const details = describeAll(before.spec.template, after.spec.template, pairs);
-  const [from, to] = [before, after].map(({ spec }) => spec.replicas ?? 1);
-  const title = objectTitle(after);
-  if (after.kind === 'Deployment')
-    return [
-      ...(isReplaced ? [{ what: `replaced: the pods of ${title}`, details }] : []),
-      ...(from === to ? [] : [{ what: `scaled: ${title}, ${from} -> ${to}` }]),
-    ];
+  if (!isWorkload(before) || !isWorkload(after)) return [];
+  const templateChanges = differences(before.spec.template, after.spec.template);
+  const isReplaced = templateChanges.length > 0;
+  const details = describeAll(templateChanges, pairs);
+  const from = before.spec.replicas ?? 1;
+  const to = after.spec.replicas ?? 1;
+
+  const effects: Effect[] = [];
+  if (after.kind === 'Deployment') {
+    const title = objectTitle(after);
+    if (isReplaced) effects.push({ what: `replaced: the pods of ${title}`, details });
+    if (from !== to) effects.push({ what: `scaled: ${title}, ${from} -> ${to}` });
+    return effects;
+  }
   const { name } = after.metadata;
-  const effects = (verb: string, pods: string[], rest?: Partial<Effect>) =>
-    pods.length === 0 ? [] : [{ what: `${verb}: ${pods.join(', ')}`, ...rest }];
-  const replaces = isReplaced ? podNames(name, 0, Math.min(from, to)) : [];
-  return [
-    ...effects('replaced', replaces, { details, replaces }),
-    ...effects('added', podNames(name, from, to)),
-    ...effects('removed', podNames(name, to, from)),
-  ];
+  const kept = podNames(name, 0, Math.min(from, to));
+  const added = podNames(name, from, to);
+  const removed = podNames(name, to, from);
+  if (isReplaced && kept.length > 0) effects.push(replacement(kept, details));
+  if (added.length > 0) effects.push({ what: `added: ${added.join(', ')}` });
+  if (removed.length > 0) effects.push({ what: `removed: ${removed.join(', ')}` });
+  return effects;
+}
+
+function replacement(members: readonly string[], details: Effect['details']): Effect {
+  return { what: `replaced: ${members.join(', ')}`, details, replaces: members };
 }
 
 /** Lists the members that are replaced for the same reasons together. */
 export function joinReplacements(effects: readonly Effect[]): Effect[] {
-  return effects.flatMap((effect) => {
-    if (effect.replaces === undefined) return effect;
-    const alike = effects.filter(
-      ({ replaces, details }) => replaces && isDeepStrictEqual(details, effect.details),
-    );
-    const replaces = alike.flatMap((each) => each.replaces ?? []);
-    return alike[0] === effect
-      ? { ...effect, what: `replaced: ${replaces.join(', ')}`, replaces }
-      : [];
-  });
+  const joined: Effect[] = [];
+  for (const effect of effects) {
+    if (effect.replaces === undefined) {
+      joined.push(effect);
+      continue;
+    }
+    const hasSameReasons = ({ replaces, details }: Effect) =>
+      replaces !== undefined && isDeepStrictEqual(details, effect.details);
+    if (joined.some(hasSameReasons)) continue;
+    const members = effects.filter(hasSameReasons).flatMap(({ replaces = [] }) => replaces);
+    joined.push(replacement(members, effect.details));
+  }
+  return joined;
 }
 
 /** An object's changes that do not replace pods. */
 export function objectEffects(pair: Pair, pairs: readonly Pair[]): Effect[] {
   const { before, after } = pair;
-  const details = [
-    ...immutableChanges(pair).flatMap((each) =>
-      describeAll(each.before, each.after, pairs, each.path),
-    ),
-    ...describeAll(remainder(before), remainder(withImmutableFields(after, before)), pairs),
-    // A versioned ConfigMap is reported with the pods that mount it.
-    ...(isVersioned(after) ? [] : changedFiles(files(before), files(after))),
-  ];
+  const immutable = immutableChanges(pair).flatMap((change) => describeAll([change], pairs));
+  const mutableChanges = differences(
+    remainingFields(before),
+    remainingFields(withImmutableFields(after, before)),
+  );
+  // A versioned ConfigMap is reported with the pods that mount it.
+  const files = isVersioned(after) ? [] : describeConfigMap(pair);
+  const details = [...immutable, ...describeAll(mutableChanges, pairs), ...files];
   return details.length === 0 ? [] : [{ what: objectTitle(after), details }];
 }
 
-/** These repeat what the image, the files and other fields show. */
-const DERIVED = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATION];
+/** The fields that only repeat what the image, the files and other fields show. */
+const DERIVED_FIELDS = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATION];
 
 /** One line per difference. A ConfigMap's new name is replaced with the changes to its files. */
-function describeAll(before: unknown, after: unknown, pairs: readonly Pair[], path = ''): string[] {
-  const lines = differences(before, after, path).flatMap((each) => {
-    if (DERIVED.some((field) => each.path.endsWith(field))) return [];
-    const configMap = pairs.find(
-      (pair) =>
-        each.path.endsWith('.configMap.name') &&
-        pair.before.metadata.name === each.before &&
-        pair.after.metadata.name === each.after,
-    );
-    const changed = changedFiles(files(configMap?.before), files(configMap?.after));
-    return changed.length > 0 ? changed : [describe(each)];
-  });
+function describeAll(changes: readonly Difference[], pairs: readonly Pair[]): string[] {
+  const lines = changes
+    .filter(({ path }) => !DERIVED_FIELDS.some((field) => path.endsWith(field)))
+    .flatMap((change) => {
+      const configMap = findRenamedConfigMap(change, pairs);
+      const fileChanges = configMap ? describeConfigMap(configMap) : [];
+      return fileChanges.length > 0 ? fileChanges : [describeDifference(change)];
+    });
   return [...new Set(lines)];
 }
 
-/** The labels and annotations that Kubernetes and deployment tools add to the manifests' own. */
+/** The old and the new ConfigMap, if the difference is in the name of one that a pod mounts. */
+function findRenamedConfigMap(change: Difference, pairs: readonly Pair[]): Pair | undefined {
+  if (!change.path.endsWith('.configMap.name')) return undefined;
+  return pairs.find(
+    ({ before, after }) =>
+      before.metadata.name === change.before && after.metadata.name === change.after,
+  );
+}
+
+function describeConfigMap({ before, after }: Pair): string[] {
+  if (before.kind !== 'ConfigMap' || after.kind !== 'ConfigMap') return [];
+  return describeFileChanges(before.data, after.data);
+}
+
+/** The labels and annotations that Kubernetes and deployment tools add to those of a manifest. */
 const TOOL_KEYS = [
-  /^((kubectl|deployment)\.kubernetes\.io|argocd\.argoproj\.io|meta\.helm\.sh)\//,
-  /^\w+\.toolkit\.fluxcd\.io\/|\/managed-by$/,
+  /^(kubectl|deployment)\.kubernetes\.io\//, // deployment.kubernetes.io/revision
+  /^argocd\.argoproj\.io\//, // argocd.argoproj.io/tracking-id
+  /^meta\.helm\.sh\//, // meta.helm.sh/release-name
+  /^\w+\.toolkit\.fluxcd\.io\//, // kustomize.toolkit.fluxcd.io/name
+  /\/managed-by$/, // app.kubernetes.io/managed-by
 ];
 
-/** An object without its pod template, files and server-managed fields. */
-function remainder(object: KubeObject): object {
-  const isOwn = (key: string) => !TOOL_KEYS.some((pattern) => pattern.test(key));
-  return {
-    ...pickFields(object, (name) => !/^(apiVersion|kind|metadata|status|data)$/.test(name)),
-    labels: pickFields(object.metadata.labels, isOwn),
-    annotations: pickFields(object.metadata.annotations, isOwn),
-    ...(hasPods(object) && {
-      spec: pickFields(object.spec, (name) => !/^(template|replicas)$/.test(name)),
-    }),
+const isFromManifest = (key: string) => !TOOL_KEYS.some((pattern) => pattern.test(key));
+
+const omitFields = (fields: object, names: readonly string[]) =>
+  pickFields(fields, (name) => !names.includes(name));
+
+/** An object without its pods and files, which are described separately, and its server state. */
+function remainingFields(object: KubeObject): object {
+  const fields = {
+    ...omitFields(object, ['apiVersion', 'kind', 'metadata', 'status', 'data']),
+    labels: pickFields(object.metadata.labels, isFromManifest),
+    annotations: pickFields(object.metadata.annotations, isFromManifest),
   };
+  if (!isWorkload(object)) return fields;
+  return { ...fields, spec: omitFields(object.spec, ['template', 'replicas']) };
 }

@@ -1,82 +1,121 @@
-// Who can reach a release. A NetworkPolicy or a Service changes at once, but a pod's authentication
-// changes only when the pod is replaced.
+// Finds the changes that expose a release for a while. A NetworkPolicy or a Service changes at
+// once, but a pod's authentication changes only when the pod is replaced.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
+import type { NetworkPolicyIngressRule, NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
 import { RELEASE_LABEL } from '../../../lib/internal';
 import { filterKind, type KubeObject, objectTitle, pairObjects, without } from '../../kube';
 import type { RenderedRelease } from '../../release';
-import { type Change, hasAuth, hasTls } from '../../topology';
+import { type Change, hasAuth, hasTls, type Topology } from '../../topology';
 
-/** The objects that would expose pods with weaker authentication than their own file has. */
-export function findExposures({ before, after, topology }: Change): string[] {
-  const requirements = (release: RenderedRelease) => [
-    hasAuth(release),
-    hasTls(release),
-    release.clientAuthentication === 'yes',
-    ...topology.accessRequirements(release),
-  ];
-  const isLaxer = (one: RenderedRelease, other: RenderedRelease) =>
-    requirements(other).some((isRequired, index) => isRequired && !requirements(one)[index]);
-  const widens = (old: KubeObject, next: KubeObject) => {
-    const [known, wanted] = [old, next].map((each) => clients(each, topology.servers));
-    return (
-      wanted.some((peer) => !known.some((each) => covers(each, peer))) ||
-      (isExternal(next) && !isDeepStrictEqual(reach(old), reach(next)))
-    );
-  };
-
-  const left = without(before.objects, after.objects);
-  const policies = filterKind(after.objects, 'NetworkPolicy');
-  const opened = [
-    ...without(after.objects, before.objects).filter(isExternal),
-    ...(policies.length === 0 ? filterKind(left, 'NetworkPolicy') : []),
-    ...pairObjects(before.objects, after.objects)
-      .filter((pair) => widens(pair.before, pair.after))
-      .map((pair) => pair.after),
-  ];
-  // An object that the file no longer has stays until after the rollout.
-  const stillOpen = left.filter(
-    (each) =>
-      isExternal(each) || (policies.length > 0 && policies.every((policy) => widens(policy, each))),
-  );
-  return [
-    ...(isLaxer(before, after) ? opened : []),
-    ...(isLaxer(after, before) ? stillOpen : []),
-  ].map(objectTitle);
+/** The titles of the objects that would let clients reach pods that are less protected. */
+export function findExposures(change: Change): string[] {
+  const { before, after, topology } = change;
+  const exposingOldPods = isLessProtected(before, after, topology) ? newlyOpened(change) : [];
+  const exposingNewPods = isLessProtected(after, before, topology) ? stillOpen(change) : [];
+  return [...exposingOldPods, ...exposingNewPods].map(objectTitle);
 }
 
-const isExternal = (object: KubeObject) =>
-  object.kind === 'Service' &&
-  ((object.spec.type ?? 'ClusterIP') !== 'ClusterIP' || object.spec.externalIPs !== undefined);
+/** Whether a release has each protection. The order is the same for all releases of a topology. */
+const listProtections = (release: RenderedRelease, topology: Topology) => [
+  hasAuth(release),
+  hasTls(release),
+  release.clientAuthentication === 'yes',
+  ...topology.accessRequirements(release),
+];
 
-/** What decides who can connect to a Service. Annotations make a load balancer internal. */
-function reach(object: KubeObject): unknown {
+/** Whether a release lacks a protection that the reference has. */
+function isLessProtected(
+  release: RenderedRelease,
+  reference: RenderedRelease,
+  topology: Topology,
+): boolean {
+  const actual = listProtections(release, topology);
+  const expected = listProtections(reference, topology);
+  return expected.some((isExpected, index) => isExpected && !actual[index]);
+}
+
+/** The objects whose addition, removal or change admits more clients. */
+function newlyOpened({ before, after, topology }: Change): KubeObject[] {
+  const added = without(after.objects, before.objects);
+  const removed = without(before.objects, after.objects);
+  const removedProtection = after.find('NetworkPolicy') ? [] : filterKind(removed, 'NetworkPolicy');
+  const widened = pairObjects(before.objects, after.objects)
+    .filter((pair) => admitsMore(pair.after, pair.before, topology))
+    .map((pair) => pair.after);
+  return [...added.filter(isExternalService), ...removedProtection, ...widened];
+}
+
+/** The removed objects that admit more clients. They are deleted only after the rollout. */
+function stillOpen({ before, after, topology }: Change): KubeObject[] {
+  const policies = filterKind(after.objects, 'NetworkPolicy');
+  const admitsMoreThanPolicies = (object: KubeObject) =>
+    policies.length > 0 && policies.every((policy) => admitsMore(object, policy, topology));
+  return without(before.objects, after.objects).filter(
+    (object) => isExternalService(object) || admitsMoreThanPolicies(object),
+  );
+}
+
+/** Whether a Service or a NetworkPolicy may admit a client that the reference does not. */
+function admitsMore(object: KubeObject, reference: KubeObject, topology: Topology): boolean {
+  if (isExternalService(object))
+    return !isDeepStrictEqual(accessSettings(object), accessSettings(reference));
+  const knownPeers = allowedPeers(reference, topology);
+  const isKnown = (peer: NetworkPolicyPeer) => knownPeers.some((known) => covers(known, peer));
+  return !allowedPeers(object, topology).every(isKnown);
+}
+
+function isExternalService(object: KubeObject): boolean {
+  if (object.kind !== 'Service') return false;
+  const type = object.spec.type ?? 'ClusterIP';
+  return type !== 'ClusterIP' || object.spec.externalIPs !== undefined;
+}
+
+/**
+ * The annotations that can make a load balancer internal, such as
+ * `service.beta.kubernetes.io/aws-load-balancer-internal`.
+ */
+const LOAD_BALANCER_ANNOTATION = /load-?balancer|\blb\b|metallb/i;
+
+/** The settings that decide who can connect to a Service. */
+function accessSettings(object: KubeObject): object | undefined {
   if (object.kind !== 'Service') return undefined;
   const { type, externalIPs, loadBalancerClass, loadBalancerSourceRanges } = object.spec;
   const annotations = Object.entries(object.metadata.annotations ?? {})
-    .filter(([name]) => /load-?balancer|\blb\b|metallb/i.test(name))
+    .filter(([name]) => LOAD_BALANCER_ANNOTATION.test(name))
     .sort();
-  return [type, externalIPs, loadBalancerClass, loadBalancerSourceRanges, annotations];
+  return { type, externalIPs, loadBalancerClass, loadBalancerSourceRanges, annotations };
 }
 
+/** What a rule without `from` allows. */
+const ANY_PEER: NetworkPolicyPeer = {};
+
 /** The peers that a NetworkPolicy lets connect to the servers, except the release's own pods. */
-function clients(object: KubeObject, servers: object): NetworkPolicyPeer[] {
+function allowedPeers(object: KubeObject, topology: Topology): NetworkPolicyPeer[] {
   if (object.kind !== 'NetworkPolicy') return [];
   return (object.spec.ingress ?? [])
-    .filter(({ ports }) => ports?.some(({ port }) => Object.values(servers).includes(port)) ?? true)
-    .flatMap(({ from }) => (from?.length ? from : [{}]))
+    .filter((rule) => opensServerPort(rule, topology))
+    .flatMap(({ from }) => (from?.length ? from : [ANY_PEER]))
     .filter(({ podSelector }) => !podSelector?.matchLabels?.[RELEASE_LABEL]);
 }
 
-/** Whether a peer certainly includes another one. */
-function covers(
-  { podSelector: { matchLabels = {}, matchExpressions } = {}, ...place }: NetworkPolicyPeer,
-  { podSelector = {}, ...other }: NetworkPolicyPeer,
-): boolean {
-  return (
-    isDeepStrictEqual(place, other) &&
-    (!matchExpressions || isDeepStrictEqual(matchExpressions, podSelector.matchExpressions)) &&
-    Object.entries(matchLabels).every(([key, value]) => podSelector.matchLabels?.[key] === value)
+function opensServerPort({ ports }: NetworkPolicyIngressRule, { servers }: Topology): boolean {
+  // A rule without ports opens all of them.
+  if (!ports) return true;
+  const serverPorts: unknown[] = Object.values(servers);
+  return ports.some(({ port }) => serverPorts.includes(port));
+}
+
+/** Whether the outer peer certainly includes every client of the inner one. */
+function covers(outer: NetworkPolicyPeer, inner: NetworkPolicyPeer): boolean {
+  // The scope is the namespace selector or the IP block.
+  const { podSelector: outerPods = {}, ...outerScope } = outer;
+  const { podSelector: innerPods = {}, ...innerScope } = inner;
+  if (!isDeepStrictEqual(outerScope, innerScope)) return false;
+  const { matchLabels = {}, matchExpressions } = outerPods;
+  if (matchExpressions && !isDeepStrictEqual(matchExpressions, innerPods.matchExpressions))
+    return false;
+  return Object.entries(matchLabels).every(
+    ([key, value]) => innerPods.matchLabels?.[key] === value,
   );
 }

@@ -1,66 +1,101 @@
-// Properties of a change that both the table's rows and their steps need.
+// Facts about a change, from which the table of changes chooses its rows and their steps.
 
 import { filterKind, type KubeObject, pairObjects } from '../../kube';
 import { isSameKey, type RenderedRelease, type SecretKey } from '../../release';
-import { type Change, HEADROOM } from '../../topology';
-import { immutableChanges } from './immutable';
+import type { Change } from '../../topology';
+import { immutableChanges, sizeChange } from './immutable';
 
-/** The objects of one kind that a change keeps. */
-export const keptObjects = <Kind extends KubeObject['kind']>(change: Change, kind: Kind) =>
+/** The objects of one kind that exist both before and after a change. */
+const keptObjects = <Kind extends KubeObject['kind']>(change: Change, kind: Kind) =>
   pairObjects(filterKind(change.before.objects, kind), filterKind(change.after.objects, kind));
 
-/**
- * Whether a replaced replica resumes from its snapshot without a full sync. It then never receives
- * the writes of an updated master that its old pod could not apply.
- */
-export const resumes = ({ before, after }: Change) =>
-  before.isDurable &&
-  after.members > 1 &&
-  ![before, after].some(({ conf }) => conf.persistence === 'aof');
-
-/** The paths of the changes to objects of a kind that the API server rejects. */
-export const rejectedFields = (change: Change, kind: KubeObject['kind']) =>
+/** The paths of the immutable fields that change in the objects of one kind. */
+const rejectedPaths = (change: Change, kind: KubeObject['kind']) =>
   keptObjects(change, kind)
     .flatMap(immutableChanges)
     .map(({ path }) => path);
 
+const isInClaimTemplate = (path: string) => path.startsWith('volumeClaimTemplates');
+
+export const enlargesVolumes = ({ before, after }: Change) =>
+  sizeChange(before.statefulSet, after.statefulSet) > 0;
+
+/** Whether the PVC template changes in any other way than to a larger size. */
+export function needsNewVolumes(change: Change): boolean {
+  const isLargerSize = (path: string) =>
+    path.endsWith('.requests.storage') && enlargesVolumes(change);
+  return rejectedPaths(change, 'StatefulSet').some(
+    (path) => isInClaimTemplate(path) && !isLargerSize(path),
+  );
+}
+
+/** Whether a workload's selector changes, or another immutable field outside its PVC template. */
+export function changesSelector(change: Change): boolean {
+  const paths = [...rejectedPaths(change, 'StatefulSet'), ...rejectedPaths(change, 'Deployment')];
+  return paths.some((path) => !isInClaimTemplate(path));
+}
+
+/** The Jobs that must be recreated, because an immutable field changes. */
 export const changedJobs = (change: Change) =>
   keptObjects(change, 'Job')
     .filter((pair) => immutableChanges(pair).length > 0)
     .map(({ after }) => after);
 
-/** The load balancers whose class changes, which requires recreating the Service. */
+/** The load balancers that must be recreated, because their class changes. */
 export const reclassedServices = (change: Change) =>
   keptObjects(change, 'Service')
     .filter(
       ({ before, after }) =>
-        [before, after].every(({ spec }) => spec.type === 'LoadBalancer') &&
+        before.spec.type === 'LoadBalancer' &&
+        after.spec.type === 'LoadBalancer' &&
         before.spec.loadBalancerClass !== after.spec.loadBalancerClass,
     )
     .map(({ after }) => after);
 
-/** The existing users' passwords that move to another Secret or key. */
-export function movedPasswords({ before, after }: Change): { from: SecretKey; to: SecretKey }[] {
-  if (before.descriptor.auth !== after.descriptor.auth) return [];
-  return [...after.passwords].flatMap(([user, to]) => {
-    const from = before.passwords.get(user);
-    return from === undefined || user === 'members' || isSameKey(from, to) ? [] : [{ from, to }];
+export function changesPrimaryIpFamily(change: Change): boolean {
+  return keptObjects(change, 'Service').some(({ before, after }) => {
+    const oldFamily = before.spec.ipFamilies?.[0] ?? 'IPv4';
+    const newFamily = after.spec.ipFamilies?.[0];
+    return newFamily !== undefined && newFamily !== oldFamily;
   });
 }
 
-/** The users that take over the old key of a user whose password moves, and so is copied. */
-export const reusedPasswords = (change: Change) =>
-  [...change.after.passwords]
-    .filter(([, key]) => movedPasswords(change).some(({ from }) => isSameKey(from, key)))
+interface PasswordMove {
+  readonly from: SecretKey;
+  readonly to: SecretKey;
+}
+
+/** The existing users' passwords that move to another Secret or key. */
+export function movedPasswords({ before, after }: Change): PasswordMove[] {
+  if (before.descriptor.auth !== after.descriptor.auth) return [];
+  const moves: PasswordMove[] = [];
+  for (const [user, to] of after.passwords) {
+    // This user shares the password of `default`.
+    if (user === 'members') continue;
+    const from = before.passwords.get(user);
+    if (from !== undefined && !isSameKey(from, to)) moves.push({ from, to });
+  }
+  return moves;
+}
+
+/** The users that get a key that another user has left, and that still holds that one's password. */
+export function reusedPasswords(change: Change): string[] {
+  const vacatedKeys = movedPasswords(change).map(({ from }) => from);
+  return [...change.after.passwords]
+    .filter(([, key]) => includesKey(vacatedKeys, key))
     .map(([user]) => user);
+}
 
 /** The keys that only the new pods need, unless the cluster is known to have them. */
 export function missingSecrets(change: Change): SecretKey[] {
   const { before, after, live } = change;
-  const moved = movedPasswords(change).map(({ to }) => to);
-  const known = [...before.secrets, ...moved, ...(live.secrets ?? [])];
-  return after.secrets.filter((key) => !known.some((each) => isSameKey(each, key)));
+  const copied = movedPasswords(change).map(({ to }) => to);
+  const available = [...before.secrets, ...copied, ...(live.secrets ?? [])];
+  return after.secrets.filter((key) => !includesKey(available, key));
 }
+
+const includesKey = (keys: readonly SecretKey[], wanted: SecretKey) =>
+  keys.some((key) => isSameKey(key, wanted));
 
 /** The limits up to which a server stores a value compactly, with the default of all engines. */
 const COMPACT_LIMITS = {
@@ -73,60 +108,67 @@ const COMPACT_LIMITS = {
   'zset-max-listpack-value': 64,
 };
 
-/** The directives whose change makes the same data take more memory once a server reloads it. */
-export function loosenedEncodings({ before, after }: Change): string[] {
-  const lowered = Object.entries(COMPACT_LIMITS).flatMap(([name, preset]) => {
-    const [old, next] = [before, after].map(
-      ({ conf }) => conf.number(name, name.replace('listpack', 'ziplist')) ?? preset,
-    );
-    return next < old ? [name] : [];
-  });
-  const depth = 'list-compress-depth';
-  const [old, next] = [before, after].map(({ conf }) => conf.number(depth) || Infinity);
-  return next > old ? [...lowered, depth] : lowered;
+function compactLimit({ conf }: RenderedRelease, directive: string): number | undefined {
+  const legacyName = directive.replace('listpack', 'ziplist');
+  return conf.number(directive, legacyName);
 }
 
-const DISABLABLE_WRITES = /^FLUSH(ALL|DB)\b/i;
+/** How many nodes at each end of a list stay uncompressed. The default, 0, means all of them. */
+const uncompressedDepth = ({ conf }: RenderedRelease) =>
+  conf.number('list-compress-depth') || Infinity;
+
+/** The directives whose change makes the same data take more memory once a server reloads it. */
+export function lessCompactEncodings({ before, after }: Change): string[] {
+  const directives: string[] = [];
+  for (const [directive, defaultLimit] of Object.entries(COMPACT_LIMITS)) {
+    const oldLimit = compactLimit(before, directive) ?? defaultLimit;
+    const newLimit = compactLimit(after, directive) ?? defaultLimit;
+    if (newLimit < oldLimit) directives.push(directive);
+  }
+  if (uncompressedDepth(after) > uncompressedDepth(before)) directives.push('list-compress-depth');
+  return directives;
+}
+
+/**
+ * Whether a replaced replica continues from its snapshot, instead of copying all data from the
+ * master. If its old pod could not apply a write of an updated master, that write stays lost.
+ */
+export function skipsFullSync({ before, after }: Change): boolean {
+  const usesAof = before.conf.persistence === 'aof' || after.conf.persistence === 'aof';
+  return before.isDurable && after.members > 1 && !usesAof;
+}
+
+/** The write commands that can be disabled. Matches `FLUSHALL` in `rename-command FLUSHALL ""`. */
+const FLUSH_COMMAND = /^FLUSH(ALL|DB)\b/i;
+
+function disabledWriteCommands({ conf }: RenderedRelease): string[] {
+  return conf
+    .values('rename-command')
+    .map((value) => FLUSH_COMMAND.exec(value)?.[0].toUpperCase())
+    .filter((command) => command !== undefined);
+}
 
 /** The write commands that some members would accept, and that others could not replay. */
 export function toggledCommands(change: Change): string[] {
-  const [old, next] = [change.before, change.after]
-    .map(({ conf }) =>
-      conf.values('rename-command').flatMap((each) => DISABLABLE_WRITES.exec(each)?.[0] ?? []),
-    )
-    .map((names) => names.map((name) => name.toUpperCase()));
-  // No file holds a command that was disabled, but an old replica skips it.
-  const enabled = resumes(change) ? old.filter((each) => !next.includes(each)) : [];
-  return [...next.filter((each) => !old.includes(each)), ...enabled];
+  const disabledBefore = disabledWriteCommands(change.before);
+  const disabledAfter = disabledWriteCommands(change.after);
+  const newlyDisabled = disabledAfter.filter((command) => !disabledBefore.includes(command));
+  const newlyEnabled = disabledBefore.filter((command) => !disabledAfter.includes(command));
+  // A replica that is not updated yet skips a newly enabled command. That is harmless if a full
+  // sync repairs its data when its pod is replaced.
+  return skipsFullSync(change) ? [...newlyDisabled, ...newlyEnabled] : newlyDisabled;
+}
+
+/** Reads `bloom.so` from a line such as `loadmodule /modules/bloom.so CAPACITY 100`. */
+function moduleFiles({ conf }: RenderedRelease): string[] {
+  return conf.values('loadmodule').map((value) => {
+    const [path] = value.split(' ');
+    return path.slice(path.lastIndexOf('/') + 1);
+  });
 }
 
 /** The file names of the modules that only the first release loads. */
-export function modulesOnlyIn(release: RenderedRelease, other: RenderedRelease): string {
-  const [own, others] = [release, other].map(({ conf }) =>
-    conf.values('loadmodule').map((value) => value.split(' ')[0].replace(/.*\//, '')),
-  );
-  return own.filter((file) => !others.includes(file)).join(', ');
-}
-
-const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
-
-/** A server allocates it only once it has a replica. */
-const backlog = ({ conf, members }: RenderedRelease) =>
-  members > 1 ? (conf.number('repl-backlog-size') ?? 0) : 0;
-
-const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
-
-/** Whether the data fits, if a change leaves it less room. Describes it for that outcome only. */
-export function checkMemory({ before, after, live }: Change, outcome: 'fits' | 'unknown' | 'full') {
-  // The backlog counts toward `maxmemory`, so a larger one displaces data as it fills.
-  const more = Math.max(backlog(after) - backlog(before), 0);
-  const room = maxmemory(after) - more;
-  if (room >= maxmemory(before)) return false;
-  const limit =
-    mebibytes(maxmemory(after)) + (more ? `, with ${mebibytes(more)} more backlog` : '');
-  const used = live.usedMemory;
-  if (used === undefined)
-    return outcome === 'unknown' && `maxmemory ${mebibytes(maxmemory(before))} -> ${limit}`;
-  const actual = used * HEADROOM <= room ? 'fits' : 'full';
-  return outcome === actual && `${mebibytes(used)} in use, maxmemory ${limit}`;
+export function modulesOnlyIn(first: RenderedRelease, second: RenderedRelease): string[] {
+  const loadedBySecond = moduleFiles(second);
+  return moduleFiles(first).filter((file) => !loadedBySecond.includes(file));
 }

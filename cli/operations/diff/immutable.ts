@@ -1,4 +1,6 @@
-import { bytes, filterKind, type KubeObject, lastApplied, type Pair } from '../../kube';
+// The fields that the API server does not let an apply change.
+
+import { bytes, type KubeObject, lastApplied, type Pair } from '../../kube';
 import { requestedSize } from '../../release';
 import { type Difference, differences } from './differences';
 
@@ -24,41 +26,64 @@ const MUTABLE_FIELDS = new Map([
 
 function isImmutable({ kind }: KubeObject, field: string): boolean {
   if (kind === 'Deployment') return field === 'selector';
-  return MUTABLE_FIELDS.get(kind)?.includes(field) === false;
+  const mutableFields = MUTABLE_FIELDS.get(kind);
+  return mutableFields !== undefined && !mutableFields.includes(field);
 }
 
 export const pickFields = (fields: object | undefined, isKept: (name: string) => boolean) =>
   Object.fromEntries(Object.entries(fields ?? {}).filter(([name]) => isKept(name)));
 
-const specFields = (object: KubeObject, immutable: boolean) =>
-  pickFields(
-    'spec' in object ? object.spec : {},
-    (name) => isImmutable(object, name) === immutable,
-  );
+const specOf = (object: KubeObject) => ('spec' in object ? object.spec : {});
+
+const mutableSpec = (object: KubeObject) =>
+  pickFields(specOf(object), (field) => !isImmutable(object, field));
+
+const immutableSpec = (object: KubeObject) =>
+  pickFields(specOf(object), (field) => isImmutable(object, field));
+
+/** NaN unless the object is a StatefulSet with a PVC template. */
+function volumeBytes(object: KubeObject): number {
+  if (object.kind !== 'StatefulSet') return Number.NaN;
+  return bytes(requestedSize(object.spec.volumeClaimTemplates?.[0]));
+}
 
 /** By how many bytes a StatefulSet's volumes grow or shrink. Either needs a new StatefulSet. */
 export function sizeChange(before: KubeObject, after: KubeObject): number {
-  const [old, next] = filterKind([before, after], 'StatefulSet').map(({ spec }) =>
-    bytes(requestedSize(spec.volumeClaimTemplates?.[0])),
-  );
-  return next - old || 0;
+  const growth = volumeBytes(after) - volumeBytes(before);
+  return Number.isNaN(growth) ? 0 : growth;
 }
 
-/** Copies another object's immutable fields onto an object. */
-export function withImmutableFields<T extends KubeObject>(object: T, other: T): T {
+/** A copy of an object that has the immutable fields of `source`. */
+export function withImmutableFields<T extends KubeObject>(object: T, source: T): T {
   if (!('spec' in object)) return object;
-  return { ...object, spec: { ...specFields(object, false), ...specFields(other, true) } };
+  return { ...object, spec: { ...mutableSpec(object), ...immutableSpec(source) } };
 }
 
 /** The changes to an object that the API server rejects. */
 export function immutableChanges({ before, after }: Pair): Difference[] {
-  // The API server adds defaults and labels to a Job, and a status to a PVC template.
-  const record = after.kind === 'Job' && lastApplied(before);
-  const applied: KubeObject = record ? JSON.parse(record) : before;
-  return differences(specFields(applied, true), specFields(after, true)).filter((each) => {
-    const isQuantity = /\.(requests|limits)\.[\w-]+$|\.sizeLimit$/.test(each.path);
-    if (isQuantity && bytes(each.before) === bytes(each.after)) return false;
-    if (after.kind === 'Job') return applied.metadata.uid === undefined || each.after !== undefined;
-    return !each.path.endsWith('.status');
-  });
+  if (after.kind === 'Job') return jobChanges(before, after);
+  // The API server adds a status to a PVC template.
+  return compareImmutableFields(before, after).filter(({ path }) => !path.endsWith('.status'));
 }
+
+/** The API server adds defaults and labels to a Job, which are not changes. */
+function jobChanges(before: KubeObject, after: KubeObject): Difference[] {
+  const record = lastApplied(before);
+  const applied: KubeObject = record ? JSON.parse(record) : before;
+  const changes = compareImmutableFields(applied, after);
+  const isFromServer = applied.metadata.uid !== undefined;
+  // Without the applied manifest, a removed field looks the same as one that the server has added.
+  return isFromServer ? changes.filter((change) => change.after !== undefined) : changes;
+}
+
+function compareImmutableFields(before: KubeObject, after: KubeObject): Difference[] {
+  const changes = differences(immutableSpec(before), immutableSpec(after));
+  return changes.filter((change) => !isSameQuantity(change));
+}
+
+/** The path of a quantity, such as `resources.requests.storage` or `emptyDir.sizeLimit`. */
+const QUANTITY_PATH = /\.(requests|limits)\.[\w-]+$|\.sizeLimit$/;
+
+/** Whether only the notation differs, as in `1Gi` and `1024Mi`. */
+const isSameQuantity = ({ path, before, after }: Difference) =>
+  QUANTITY_PATH.test(path) && bytes(before) === bytes(after);

@@ -1,3 +1,5 @@
+// Looks up a change in the table of changes, for its verdict and its steps.
+
 import {
   declared,
   isOfRelease,
@@ -15,23 +17,36 @@ import { listRows } from './table';
 
 const WORST_FIRST = ['impossible', 'steps', 'rolls'] as const;
 
+/** `rolls` means that an apply with its rolling update is enough, and `steps` that it is not. */
 export type Verdict = (typeof WORST_FIRST)[number];
 
-export const rowVerdict = ({ instead, steps }: Row): Verdict =>
-  instead ? 'impossible' : steps ? 'steps' : 'rolls';
+export function rowVerdict({ instead, steps }: Row): Verdict {
+  if (instead) return 'impossible';
+  return steps ? 'steps' : 'rolls';
+}
 
 const rank = (verdict: Verdict) => WORST_FIRST.indexOf(verdict);
 
 /** A row that applies to a change. */
 interface Match extends Row {
+  /** What the row's `describe` says about the change. */
   readonly detail?: string;
 }
 
+function matchRows(rows: readonly Row[], change: Change): Match[] {
+  return rows
+    .filter((row) => row.when?.(change))
+    .map((row) => ({ ...row, detail: row.describe?.(change) }));
+}
+
 /** Each row once, worst first. */
-const joinRows = (rows: readonly Match[]) =>
-  rows
-    .filter(({ id }, index) => rows.findIndex((other) => other.id === id) === index)
-    .sort((one, other) => rank(rowVerdict(one)) - rank(rowVerdict(other)));
+function joinRows(rows: readonly Match[]): Match[] {
+  const unique: Match[] = [];
+  for (const row of rows) {
+    if (!unique.some(({ id }) => id === row.id)) unique.push(row);
+  }
+  return unique.sort((a, b) => rank(rowVerdict(a)) - rank(rowVerdict(b)));
+}
 
 /** What it takes to make a change to one installed release. */
 export interface Plan {
@@ -67,83 +82,95 @@ export interface Changes {
  */
 export function compare(installed: readonly KubeObject[], after: readonly KubeObject[]): Changes {
   const before = declared(installed);
-  const own = before.filter(isOfRelease);
-  const pairs = pairObjects(own, after);
-  const plans = planReleases(own, after);
-  const deleted = plans
-    .flatMap(({ steps }) => steps.flatMap(({ actions }) => actions))
-    .flatMap((each) => (each.kind === 'kubectl' && each.args[0] === 'delete' ? each.args : []));
+  const managed = before.filter(isOfRelease);
+  const foreign = without(before, managed);
+  const pairs = pairObjects(managed, after);
+  const plans = planReleases(managed, after);
   return {
     plans,
     pods: joinReplacements(pairs.flatMap((pair) => podEffects(pair, pairs))),
     objects: pairs.flatMap((pair) => objectEffects(pair, pairs)),
     added: without(after, before),
-    taken: pairObjects(without(before, own), after).map((pair) => pair.after),
-    left: without(own, after).filter((each) => !deleted.includes(objectReference(each))),
+    taken: pairObjects(foreign, after).map((pair) => pair.after),
+    left: without(managed, after).filter((object) => !isDeletedByStep(object, plans)),
   };
 }
 
+function isDeletedByStep(object: KubeObject, plans: readonly Plan[]): boolean {
+  const actions = plans.flatMap((plan) => plan.steps).flatMap((step) => step.actions);
+  return actions.some(
+    (action) =>
+      action.kind === 'kubectl' &&
+      action.args[0] === 'delete' &&
+      action.args.includes(objectReference(object)),
+  );
+}
+
+const findSameRelease = (releases: readonly RenderedRelease[], wanted: RenderedRelease) =>
+  releases.find(({ statefulSet }) => isSameRelease(statefulSet, wanted.statefulSet));
+
 /** The plan for each release that exists before and after. */
 function planReleases(before: readonly KubeObject[], after: readonly KubeObject[]): Plan[] {
-  const [old, next] = [before, after].map(listReleases);
-  const find = (all: RenderedRelease[], { statefulSet }: RenderedRelease) =>
-    all.find((each) => isSameRelease(each.statefulSet, statefulSet));
-  // A release that appears while another one disappears was renamed.
-  const gone = old.filter((each) => !find(next, each));
-  const fresh = next.filter((each) => !find(old, each));
-  return next.flatMap((release) => {
-    const earlier = find(old, release) ?? gone.at(fresh.indexOf(release));
+  const oldReleases = listReleases(before);
+  const newReleases = listReleases(after);
+  const removed = oldReleases.filter((release) => !findSameRelease(newReleases, release));
+  const added = newReleases.filter((release) => !findSameRelease(oldReleases, release));
+  return newReleases.flatMap((release) => {
+    // A release that is added while another one is removed counts as renamed.
+    const earlier = findSameRelease(oldReleases, release) ?? removed.at(added.indexOf(release));
     if (earlier === undefined) return [];
     const topology = selectTopology(release.descriptor);
     return planChange({ before: earlier, after: release, topology, live: {} });
   });
 }
 
-/** The change as each group that stays sees it. */
+/** One change for each replica group that exists before and after, or else the whole change. */
 export function splitByGroup(change: Change): Change[] {
-  const old = change.before.groups;
+  const oldGroups = change.before.groups;
   const changes = change.after.groups.flatMap((after) =>
-    old
-      .filter(({ group }) => group === after.group)
+    oldGroups
+      .filter((before) => before.group === after.group)
       .map((before) => ({ ...change, before, after })),
   );
   return changes.length > 0 ? changes : [change];
 }
 
-/** After these changes the release is a new one, so no other row applies to it. */
-const REPLACEMENTS = ['name', 'kind'];
+/** The rows of changes that make the release a new one, so that no other row applies to it. */
+const REPLACEMENT_ROWS = ['name', 'kind'];
 
 export function planChange(change: Change): Plan {
   const table = listRows(change.topology);
-  const match = (rows: Row[], each: Change) =>
-    rows.flatMap((row): Match[] => {
-      const answer = row.when?.(each);
-      return answer ? [{ ...row, detail: answer === true ? undefined : answer }] : [];
-    });
-  const [replacement] = match(
-    table.filter(({ id }) => REPLACEMENTS.includes(id)),
-    change,
-  );
+  const replacementRows = table.filter(({ id }) => REPLACEMENT_ROWS.includes(id));
+  const [replacement] = matchRows(replacementRows, change);
   if (replacement) return { change, verdict: 'impossible', rows: [replacement], steps: [] };
 
-  const groups = splitByGroup(change).map((each) => ({ each, found: match(table, each) }));
-  const rows = joinRows(groups.flatMap(({ found }) => found));
+  const groups = splitByGroup(change).map((groupChange) => ({
+    change: groupChange,
+    rows: matchRows(table, groupChange),
+  }));
+  const rows = joinRows(groups.flatMap((group) => group.rows));
   const verdict = rows.length > 0 ? rowVerdict(rows[0]) : 'rolls';
   if (verdict === 'impossible') return { change, verdict, rows, steps: [] };
-  const steps = groups.flatMap(({ each, found }) =>
-    resolveSteps([...found.flatMap((row) => row.steps ?? []), 'apply', 'wait'], each),
-  );
+
+  const steps = groups.flatMap((group) => {
+    const stepIds = group.rows.flatMap((row) => row.steps ?? []);
+    return resolveSteps([...stepIds, 'apply', 'wait'], group.change);
+  });
   return { change, verdict, rows, steps: joinSteps(change.topology, steps) };
 }
 
+/** Orders plans by their verdicts, and then puts the one with more steps first. */
+const worstFirst = (a: Plan, b: Plan) =>
+  rank(a.verdict) - rank(b.verdict) || b.steps.length - a.steps.length;
+
 /** The plan for a release whose pods run several revisions, given the plan for each of them. */
-export function mergePlans(plans: Plan[]): Plan {
-  plans.sort((a, b) => rank(a.verdict) - rank(b.verdict) || b.steps.length - a.steps.length);
-  const [worst] = plans;
+export function mergePlans(plans: readonly Plan[]): Plan {
+  const sorted = [...plans].sort(worstFirst);
+  const [worst] = sorted;
   if (worst.verdict === 'impossible') return worst;
-  const all = plans.flatMap((plan) => plan.steps);
-  const steps = listSteps(worst.change.topology).flatMap(
-    ([id]) => all.find((step) => step.id === id) ?? [],
-  );
-  return { ...worst, rows: joinRows(plans.flatMap((plan) => plan.rows)), steps };
+  const allSteps = sorted.flatMap((plan) => plan.steps);
+  const steps = listSteps(worst.change.topology)
+    .map(([id]) => allSteps.find((step) => step.id === id))
+    .filter((step) => step !== undefined);
+  return { ...worst, rows: joinRows(sorted.flatMap((plan) => plan.rows)), steps };
 }

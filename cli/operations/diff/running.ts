@@ -1,3 +1,6 @@
+// Compares manifests with what actually runs. A StatefulSet shows only the intent of the last apply,
+// which would hide unfinished steps, and make reverting a stuck apply look like a downgrade.
+
 import {
   bytes,
   filterKind,
@@ -13,11 +16,18 @@ import {
   unless,
   without,
 } from '../../kube';
-import { Member, type RenderedRelease, releaseSelector, requestedSize } from '../../release';
+import {
+  Member,
+  type RenderedRelease,
+  releaseSelector,
+  requestedSize,
+  type SecretKey,
+} from '../../release';
 import type { Change, LiveState } from '../../topology';
 import type { Effect } from './effects';
-import { checkMemory, missingSecrets } from './findings';
-import { type Changes, compare, mergePlans, planChange, splitByGroup } from './plan';
+import { missingSecrets } from './findings';
+import { memoryFit } from './memory';
+import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
 
 /** What is on the cluster for one replica group of a file. */
 export interface Installed {
@@ -29,42 +39,70 @@ export interface Installed {
   readonly objects: readonly KubeObject[];
 }
 
+type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
+
 /** Whether the controller has seen a workload's latest spec. */
-export const isObserved = (
-  workload?: Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>,
-) => Number(workload?.status?.observedGeneration) >= Number(workload?.metadata.generation);
+export function isObserved(workload?: Workload): boolean {
+  const observed = workload?.status?.observedGeneration;
+  const latest = workload?.metadata.generation;
+  return observed !== undefined && latest !== undefined && observed >= latest;
+}
 
 /**
- * Compares against the running pods and the PVCs. The StatefulSet shows only the last apply's
- * intent, which would hide unfinished steps and make reverting a stuck apply look like a downgrade.
- * If several revisions are running, the change needs the steps of all of them.
+ * Compares against the running pods and the PVCs. If several revisions are running, the change
+ * needs the steps of all of them.
  */
 export async function compareWithRunning(
   kubectl: Kubectl,
-  releases: readonly Installed[],
+  groups: readonly Installed[],
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Promise<Changes> {
-  const revisions = await Promise.all(releases.map((each) => runningSets(kubectl, each, after)));
-  const length = Math.max(1, ...revisions.map((sets) => sets.length));
-  const candidates = Array.from({ length }, (_, round) => {
-    const sets = revisions.flatMap((each) => each[round] ?? each[0] ?? []);
-    return compare([...sets, ...without(before, sets)], after);
-  }).sort((one, other) => other.pods.length - one.pods.length);
-  const plans = candidates[0].plans.map(async (_, index) => {
-    const alternatives = candidates.map(async (candidate) => {
-      const { change } = candidate.plans[index];
-      return planChange({ ...change, live: await readLiveState(kubectl, change) });
-    });
-    return mergePlans(await Promise.all(alternatives));
+  const setsByGroup = await Promise.all(groups.map((group) => runningSets(kubectl, group, after)));
+  const comparisons = compareEachRevision(setsByGroup, before, after);
+  // The output describes the comparison with the most effects on pods.
+  const [largest] = comparisons.sort((a, b) => b.pods.length - a.pods.length);
+  const plans = await Promise.all(
+    largest.plans.map((_, releaseIndex) => {
+      const changes = comparisons.map((comparison) => comparison.plans[releaseIndex].change);
+      return planForAllRevisions(kubectl, changes);
+    }),
+  );
+  const repairs = groups.flatMap((group) => repairEffects(group, before, after));
+  return { ...largest, pods: [...repairs, ...largest.pods], plans };
+}
+
+/**
+ * One comparison for each running revision, and at least one.
+ *
+ * @param setsByGroup for each group, one StatefulSet per running revision
+ */
+function compareEachRevision(
+  setsByGroup: readonly StatefulSet[][],
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): Changes[] {
+  const revisionCount = Math.max(1, ...setsByGroup.map((sets) => sets.length));
+  return Array.from({ length: revisionCount }, (_, revision) => {
+    // A group with fewer revisions than the others takes part with its first one.
+    const running = setsByGroup
+      .filter((sets) => sets.length > 0)
+      .map((sets) => sets[revision] ?? sets[0]);
+    return compare([...running, ...without(before, running)], after);
   });
-  const repairs = releases.flatMap((each) => findRepair(each, before, after));
-  const [changes] = candidates;
-  return { ...changes, pods: [...repairs, ...changes.pods], plans: await Promise.all(plans) };
+}
+
+/** @param changes the change to one release, from each of its running revisions */
+async function planForAllRevisions(kubectl: Kubectl, changes: readonly Change[]): Promise<Plan> {
+  const plans = changes.map(async (change) => {
+    const live = await readLiveState(kubectl.in(change.after.namespace), change);
+    return planChange({ ...change, live });
+  });
+  return mergePlans(await Promise.all(plans));
 }
 
 /** The pods that an unfinished update has left unready, and how they change now. */
-function findRepair(
+function repairEffects(
   { release, set, objects }: Installed,
   before: readonly KubeObject[],
   after: readonly KubeObject[],
@@ -73,87 +111,118 @@ function findRepair(
   const pods = release.filterPods(objects);
   const stuck = pods.filter((pod) => !isReady(pod) && podRevision(pod) === updateRevision);
   // A StatefulSet that was just recreated has only one revision, even if its pods have others.
-  const isUpdating = [currentRevision, ...pods.map(podRevision)].some(
-    (each) => each !== updateRevision,
-  );
+  const isUpdating =
+    currentRevision !== updateRevision || pods.some((pod) => podRevision(pod) !== updateRevision);
   if (!isUpdating || stuck.length === 0) return [];
+  const what = `repaired: ${objectNames(stuck)}, where an earlier update is stuck`;
   return compare(before, after)
     .pods.filter(({ replaces }) => replaces?.includes(stuck[0].metadata.name))
-    .map(({ details }) => ({
-      what: `repaired: ${objectNames(stuck)}, where an earlier update is stuck`,
-      details,
-    }));
+    .map(({ details }) => ({ what, details }));
 }
 
 /** Reads what the manifests leave open about a change, as far as the user's permissions allow. */
-async function readLiveState(cluster: Kubectl, change: Change): Promise<LiveState> {
-  const kubectl = cluster.in(change.after.namespace);
-  const pods = splitByGroup(change).flatMap((each) =>
-    checkMemory(each, 'unknown') ? each.before.memberNames : [],
-  );
+async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveState> {
+  const usedMemory = await readUsedMemory(kubectl, change);
+  const secrets = await filterExistingKeys(kubectl, missingSecrets(change));
+  const topologyState = await change.topology.readLiveState?.(kubectl, change);
+  return { usedMemory, secrets, ...topologyState };
+}
+
+/** The memory in use in the fullest member, among the groups that are left with less. */
+async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number | undefined> {
+  const pods = splitByGroup(change)
+    .filter((groupChange) => memoryFit(groupChange) === 'unknown')
+    .flatMap(({ before }) => before.memberNames);
   const infos = await Promise.all(
     pods.map((pod) => new Member(kubectl, pod, { seconds: 10 }).info().catch(unless())),
   );
-  // A member that is loading or syncing has only part of the data.
-  const sizes = infos.flatMap((info) =>
-    info?.get('loading') === '0' && (info.role === 'master' || info.isConnected)
-      ? info.usedMemory
-      : [],
-  );
-  const secrets = [];
-  for (const wanted of missingSecrets(change)) {
-    const keys = await kubectl.secretKeys(wanted.secret).catch(unless());
-    if (keys && (wanted.key === undefined || keys.includes(wanted.key))) secrets.push(wanted);
-  }
-  const usedMemory = sizes.length > 0 ? Math.max(...sizes) : undefined;
-  return { usedMemory, secrets, ...(await change.topology.readLiveState?.(kubectl, change)) };
+  const sizes = infos
+    .filter((info) => info !== undefined)
+    // A member that is loading or syncing has only part of the data.
+    .filter((info) => info.get('loading') === '0' && (info.role === 'master' || info.isConnected))
+    .map((info) => info.usedMemory);
+  return sizes.length > 0 ? Math.max(...sizes) : undefined;
 }
 
-/** For each running revision, the StatefulSet that would describe it. */
-async function runningSets(kubectl: Kubectl, installed: Installed, after: readonly KubeObject[]) {
+async function filterExistingKeys(kubectl: Kubectl, keys: readonly SecretKey[]) {
+  const existing: SecretKey[] = [];
+  for (const wanted of keys) {
+    const storedKeys = await kubectl.secretKeys(wanted.secret).catch(unless());
+    if (!storedKeys) continue;
+    if (wanted.key === undefined || storedKeys.includes(wanted.key)) existing.push(wanted);
+  }
+  return existing;
+}
+
+/** For each running revision of a group, the StatefulSet that would describe it. */
+async function runningSets(
+  kubectl: Kubectl,
+  installed: Installed,
+  after: readonly KubeObject[],
+): Promise<StatefulSet[]> {
   const { release, set, objects } = installed;
   const pods = release.filterPods(objects);
+  // If the cluster has no StatefulSet, the result of the dry run stands in for it.
   const base =
     set ?? pairObjects(filterKind(after, 'StatefulSet'), [release.statefulSet])[0].before;
-  const kept = release.filterClaims(objects);
-  const claims = kept.filter((claim) => release.usesClaim(claim));
-  // Without the StatefulSet, only the PVCs show that the file has dropped its claim template.
-  const lost = set || kept.length === 0 ? undefined : [{ ...kept[0], metadata: { name: 'data' } }];
-  const claimTemplates = (base.spec.volumeClaimTemplates ?? lost)?.map((template) => {
-    const [storage = ''] = [template, ...claims]
-      .map(requestedSize)
-      .sort((a, b) => bytes(a) - bytes(b));
-    return { ...template, spec: { ...template.spec, resources: { requests: { storage } } } };
-  });
+  const claimTemplates = runningClaimTemplates(installed, base);
   const replicas = set?.spec.replicas ?? Math.max(pods.length, release.members);
-  const templates = await runningTemplates(kubectl.in(release.namespace), installed, pods);
-  return templates.map((template): StatefulSet => {
+  const templates = await runningPodTemplates(kubectl.in(release.namespace), installed, pods);
+  return templates.map((template) => {
     const hasEmptyDir = template.spec.volumes?.some(({ name }) => name === 'data');
     const volumeClaimTemplates = hasEmptyDir && !set ? undefined : claimTemplates;
     return { ...base, spec: { ...base.spec, replicas, template, volumeClaimTemplates } };
   });
 }
 
-async function runningTemplates(
+/** The PVC templates, with the size of the smallest PVC, so that an unfinished expansion shows. */
+function runningClaimTemplates({ release, set, objects }: Installed, base: StatefulSet) {
+  const claims = release.filterClaims(objects);
+  const usedClaims = claims.filter((claim) => release.usesClaim(claim));
+  // Without the StatefulSet, only the PVCs show that there was a template that the file has dropped.
+  const inferredTemplates =
+    !set && claims.length > 0 ? [{ ...claims[0], metadata: { name: 'data' } }] : undefined;
+  const templates = base.spec.volumeClaimTemplates ?? inferredTemplates;
+  return templates?.map((template) => {
+    const sizes = [template, ...usedClaims].map(requestedSize);
+    const [smallest = ''] = sizes.sort((a, b) => bytes(a) - bytes(b));
+    const resources = { requests: { storage: smallest } };
+    return { ...template, spec: { ...template.spec, resources } };
+  });
+}
+
+async function runningPodTemplates(
   kubectl: Kubectl,
   { release, set }: Installed,
   pods: readonly Pod[],
 ): Promise<PodTemplate[]> {
-  const { currentRevision, updateRevision } = set?.status ?? {};
-  const hasRun = (pod: Pod) =>
-    !pod.metadata.deletionTimestamp &&
-    pod.status.phase === 'Running' &&
-    (set === undefined ||
-      (podRevision(pod) === currentRevision && currentRevision !== updateRevision));
-  const names = pods.filter((pod) => isReady(pod) || hasRun(pod)).map(podRevision);
-  // A single-member release has no ready pod left if the new one cannot start.
-  const isPending = pods.length > 0 && pods.every(({ status }) => status.phase === 'Pending');
-  if (isPending && currentRevision) names.push(currentRevision);
+  const names = runningRevisionNames(pods, set);
   const declared = set ? [set.spec.template] : [];
-  if (names.every((name) => name === updateRevision && isObserved(set))) return declared;
-  const templates = (await kubectl.list('controllerrevisions.apps', releaseSelector(release.name)))
+  const isDeclared = (name?: string) => name === set?.status?.updateRevision && isObserved(set);
+  if (names.every(isDeclared)) return declared;
+  const revisions = await kubectl.list('controllerrevisions.apps', releaseSelector(release.name));
+  const templates = revisions
     .filter(({ metadata }) => names.includes(metadata.name))
-    // The template of a revision also has a field `$patch`.
-    .map(({ data: { spec } }) => ({ metadata: spec.template.metadata, spec: spec.template.spec }));
+    .map(({ data }) => data.spec.template)
+    // This drops the field `$patch`, which the template of a ControllerRevision also has.
+    .map(({ metadata, spec }) => ({ metadata, spec }));
   return templates.length > 0 ? templates : declared;
+}
+
+/** The names of the ControllerRevisions that have served, or still serve, the group's data. */
+function runningRevisionNames(pods: readonly Pod[], set?: StatefulSet): (string | undefined)[] {
+  const currentRevision = set?.status?.currentRevision;
+  // A single-member release has no ready pod left if the new one cannot start.
+  const areAllPending = pods.length > 0 && pods.every(({ status }) => status.phase === 'Pending');
+  const names = pods.filter((pod) => hasServed(pod, set)).map(podRevision);
+  return areAllPending && currentRevision ? [...names, currentRevision] : names;
+}
+
+/** Whether a pod is ready, or presumably was: it is running, and predates the unfinished update. */
+function hasServed(pod: Pod, set?: StatefulSet): boolean {
+  if (isReady(pod)) return true;
+  if (pod.metadata.deletionTimestamp || pod.status.phase !== 'Running') return false;
+  if (set === undefined) return true;
+  const { currentRevision, updateRevision } = set.status ?? {};
+  return currentRevision !== updateRevision && podRevision(pod) === currentRevision;
 }

@@ -1,6 +1,9 @@
+// The steps that the rows of the table of changes can ask for. `diff` prints them, and `apply`
+// performs them.
+
 import { guide } from '../../command';
 import { filterKind, objectReference, podNames } from '../../kube';
-import { claimName, cliCommand, requestedSize } from '../../release';
+import { claimName, cliCommand, type RenderedRelease, requestedSize } from '../../release';
 import {
   type Action,
   type Change,
@@ -29,6 +32,44 @@ const deleteAction = (references: string[]) =>
 /** The patch that makes a PVC request a size. */
 export const resizePatch = (storage?: string) =>
   `--patch=${JSON.stringify({ spec: { resources: { requests: { storage } } } })}`;
+
+/** A label selector for the members of all groups: the labels that their selectors share. */
+function selectAllMembers({ objects }: RenderedRelease): string {
+  const selectors = filterKind(objects, 'StatefulSet').map(({ spec }) =>
+    Object.entries(spec.selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`),
+  );
+  const isShared = (label: string) => selectors.every((selector) => selector.includes(label));
+  return selectors[0].filter(isShared).join(',');
+}
+
+function applyActions({ before, after }: Change): Action[] {
+  const endsMigration = source(before) === 'migration' && !source(after);
+  if (!endsMigration) return [{ kind: 'apply' }];
+  // A client-side apply would merge the selectors of the Services that a migration takes over.
+  // It must still follow, to record the last-applied configuration for later removals.
+  return [{ kind: 'apply', serverSide: true }, { kind: 'apply' }];
+}
+
+function deleteSnapshotActions({ after }: Change): Action[] {
+  if (!after.claimTemplate) return [];
+  const pods = podNames(after.group, 0, after.replicas);
+  return pods.map((pod) => execAction(pod, ['rm', '-f', '/data/dump.rdb']));
+}
+
+function deleteMemberActions(change: Change): Action[] {
+  const hasClaims = change.before.claimTemplate !== undefined;
+  const references = removedMembers(change).flatMap((pod) =>
+    hasClaims ? [`service/${pod}`, `pvc/${claimName(pod)}`] : [`service/${pod}`],
+  );
+  return [deleteAction(references)];
+}
+
+function deleteGroupAction({ group, memberNames, objects }: RenderedRelease): Action {
+  const names = [group, ...memberNames];
+  const groupObjects = objects.filter(({ metadata }) => names.includes(metadata.name));
+  const claims = memberNames.map((pod) => `pvc/${claimName(pod)}`);
+  return deleteAction([...groupObjects.map(objectReference), ...claims]);
+}
 
 /** The steps that leave the release as it is, in execution order. */
 const PREPARATION = {
@@ -86,7 +127,7 @@ const PREPARATION = {
   },
 } satisfies Record<string, StepType>;
 
-/** The steps that change it, in execution order. */
+/** The steps that change the release, in execution order. */
 export const ROLLOUT = {
   switchover: {
     text: 'Make member 0 the master, unless it already is.',
@@ -120,7 +161,7 @@ export const ROLLOUT = {
         change.after.group,
         `--replicas=${change.after.members}`,
       ),
-      // This waits until they are gone.
+      // Unlike `kubectl scale`, this waits until the pods are gone.
       deleteAction(removedMembers(change).map((pod) => `pod/${pod}`)),
     ],
   },
@@ -162,26 +203,15 @@ export const ROLLOUT = {
   },
   apply: {
     text: 'Apply the manifests.',
-    // A client-side apply would merge the selectors of the Services that a migration takes over.
-    // It must still follow, to record the last-applied configuration for later removals.
-    actions: ({ before, after }) =>
-      source(before) === 'migration' && !source(after)
-        ? [{ kind: 'apply', serverSide: true }, { kind: 'apply' }]
-        : [{ kind: 'apply' }],
+    actions: applyActions,
   },
   'restart-all': {
     text: 'Delete all pods at once.',
     title: 'Stopping all pods',
     needs: ['delete pods'],
-    actions: ({ after }) => {
-      const selectors = filterKind(after.objects, 'StatefulSet').map(({ spec }) =>
-        Object.entries(spec.selector.matchLabels ?? {}).map((label) => label.join('=')),
-      );
-      const selector = selectors[0].filter((label) =>
-        selectors.every((all) => all.includes(label)),
-      );
-      return [kubectlAction('delete', 'pods', `--selector=${selector}`)];
-    },
+    actions: ({ after }) => [
+      kubectlAction('delete', 'pods', `--selector=${selectAllMembers(after)}`),
+    ],
   },
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
   wait: {
@@ -196,33 +226,15 @@ export const ROLLOUT = {
       'load outdated data.',
     title: 'Deleting the old snapshots',
     needs: [EXEC],
-    actions: ({ after }) =>
-      podNames(after.group, 0, after.claimTemplate ? after.replicas : 0).map((pod) =>
-        execAction(pod, ['rm', '-f', '/data/dump.rdb']),
-      ),
+    actions: deleteSnapshotActions,
   },
   'delete-members': {
     text: 'Delete the Services of the removed members, and their PVCs unless you need them.',
-    actions: (change) => [
-      deleteAction(
-        removedMembers(change).flatMap((pod) => [
-          `service/${pod}`,
-          ...(change.before.claimTemplate ? [`pvc/${claimName(pod)}`] : []),
-        ]),
-      ),
-    ],
+    actions: deleteMemberActions,
   },
   'delete-groups': {
     text: 'Delete the removed StatefulSets with their other objects and their PVCs.',
-    actions: (change) =>
-      removedGroups(change).map(({ group, memberNames, objects }) =>
-        deleteAction([
-          ...objects
-            .filter(({ metadata }) => [group, ...memberNames].includes(metadata.name))
-            .map(objectReference),
-          ...memberNames.map((pod) => `pvc/${claimName(pod)}`),
-        ]),
-      ),
+    actions: (change) => removedGroups(change).map(deleteGroupAction),
   },
 } satisfies Record<string, StepType>;
 
@@ -234,21 +246,30 @@ export const listSteps = ({ changeSteps }: Topology): [string, StepType][] =>
 
 /** Resolves these steps for a change, deduplicated and in execution order. */
 export function resolveSteps(ids: readonly string[], change: Change): Step[] {
-  return listSteps(change.topology)
-    .filter(([id, { isNeeded }]) => ids.includes(id) && (isNeeded?.(change) ?? true))
-    .flatMap(([id, type]) => {
-      const actions = type.actions?.(change);
-      return actions?.length === 0 ? [] : [{ ...type, id, actions: actions ?? [] }];
-    });
+  const steps: Step[] = [];
+  for (const [id, type] of listSteps(change.topology)) {
+    if (!ids.includes(id)) continue;
+    if (type.isNeeded && !type.isNeeded(change)) continue;
+    const isManual = type.actions === undefined;
+    const actions = type.actions?.(change) ?? [];
+    if (isManual || actions.length > 0) steps.push({ ...type, id, actions });
+  }
+  return steps;
 }
 
 /** Joins the steps of several groups: each step once, with the actions of all groups. */
 export function joinSteps(topology: Topology, steps: readonly Step[]): Step[] {
-  return listSteps(topology).flatMap(([id]) => {
-    const alike = steps.filter((step) => step.id === id);
-    const actions = new Map(
-      alike.flatMap((step) => step.actions).map((each) => [JSON.stringify(each), each]),
-    );
-    return alike.length === 0 ? [] : [{ ...alike[0], actions: [...actions.values()] }];
-  });
+  const joined: Step[] = [];
+  for (const [id] of listSteps(topology)) {
+    const occurrences = steps.filter((step) => step.id === id);
+    if (occurrences.length === 0) continue;
+    const actions = occurrences.flatMap((step) => step.actions);
+    joined.push({ ...occurrences[0], actions: withoutDuplicates(actions) });
+  }
+  return joined;
+}
+
+function withoutDuplicates(actions: readonly Action[]): Action[] {
+  const byContent = new Map(actions.map((action) => [JSON.stringify(action), action]));
+  return [...byContent.values()];
 }

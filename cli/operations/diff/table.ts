@@ -1,6 +1,7 @@
 // The table of changes: what it takes to change each prop of an installed release. It drives
-// `diff`, `apply` and docs/reference/changes.md, and test/servers/changes.test.ts exercises its
-// rows. A row with `instead` is impossible, one with `steps` needs those, and any other rolls.
+// `diff`, `apply` and docs/reference/changes.md, and the tests apply its rows to real servers.
+// A change is impossible if its row has `instead`, and needs more than an apply if it has `steps`.
+// For any other row, a rolling update is enough.
 
 import { POD_SPEC_FIELDS } from '../../../lib/internal';
 import { guide } from '../../command';
@@ -20,81 +21,95 @@ import {
   source,
   type Topology,
 } from '../../topology';
+import { describeEngines, losesCommands, losesHincrbyfloat, readsOldData } from './engines';
 import { findExposures } from './exposure';
 import {
   changedJobs,
-  checkMemory,
-  keptObjects,
-  loosenedEncodings,
+  changesPrimaryIpFamily,
+  changesSelector,
+  enlargesVolumes,
+  lessCompactEncodings,
   missingSecrets,
   modulesOnlyIn,
   movedPasswords,
+  needsNewVolumes,
   reclassedServices,
-  rejectedFields,
-  resumes,
   reusedPasswords,
+  skipsFullSync,
   toggledCommands,
 } from './findings';
-import { sizeChange } from './immutable';
+import { describeMemoryChange, memoryFit } from './memory';
 import type { StepId } from './steps';
 
-const DEFAULT_SIZE =
+const DEFAULT_SIZE_NOTE =
   'If `storage` is not set, changing the memory limit can also change the volume size. To ' +
   'prevent that, set the size explicitly.';
 
-const MEMORY = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
+const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
 const databases = ({ conf }: RenderedRelease) => conf.number('databases') ?? 16;
-const restores = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
-const isExpansion = ({ before, after }: Change) =>
-  sizeChange(before.statefulSet, after.statefulSet) > 0;
+const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
-const readsOldData = ({ before, after }: Change) => after.engine.canRead(before.engine);
+const describeMemberCounts = ({ before, after }: Change) => `${before.members} -> ${after.members}`;
 
-/** Valkey began as Redis 7.2, so the versions of both families are comparable. */
-function losesCommands({ before: { engine: old }, after: { engine: next } }: Change): boolean {
-  const [from, to] = [old, next].map(({ version }) => {
-    const [major, minor = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
-    return major * 1000 + minor;
-  });
-  return to < from || (old.family === 'valkey' && next.family === 'redis');
-}
+/** Whether the master accepts writes only while every replica is connected. */
+const requiresAllReplicas = ({ members, minReplicas }: RenderedRelease) =>
+  members > 1 && minReplicas === members - 1;
 
-const isRedis8 = ({ engine }: RenderedRelease) =>
-  engine.family === 'redis' && Number.parseInt(engine.version, 10) >= 8;
+/** Whether `tls-auth-clients` changes from one value to another. */
+const changesClientAuthentication = ({ before, after }: Change, from: string, to: string) =>
+  before.clientAuthentication === from && after.clientAuthentication === to;
 
-const engines = ({ before, after }: Change) =>
-  [before, after].map(({ engine }) => `${engine.family} ${engine.version}`).join(' -> ');
-
-const clientAuthentication = ({ before, after }: Change) =>
-  `${before.clientAuthentication} ${after.clientAuthentication}`;
-
+/** Whether a row that applies to the change asks for this step. */
 const needsStep = (change: Change, step: StepId): boolean =>
   listRows(change.topology).some((row) => row.steps?.includes(step) && row.when?.(change));
 
 /**
+ * Whether a new pod would replay old writes that it can no longer apply correctly.
+ *
  * Once the append-only file is off, a new pod loads the dump.rdb of its last full sync, and replays
- * all writes since then from the master's backlog. Without a database, it applies that database's
- * writes to another one, including FLUSHDB.
+ * all writes since then from the master's backlog. If it lacks one of the databases, it applies
+ * that database's writes to another one, including FLUSHDB.
  */
-const replaysWrongly = (change: Change): boolean =>
-  change.before.isDurable &&
-  change.before.conf.persistence === 'aof' &&
-  change.after.conf.persistence !== 'aof' &&
-  change.after.members > 1 &&
-  needsStep(change, 'drop-history');
+function replaysWrongly(change: Change): boolean {
+  const { before, after } = change;
+  const turnsAofOff =
+    before.isDurable && before.conf.persistence === 'aof' && after.conf.persistence !== 'aof';
+  return turnsAofOff && after.members > 1 && needsStep(change, 'drop-history');
+}
+
+/** The parts of a change that cannot share a rollout with each other. */
+function listExclusiveParts(change: Change): string[] {
+  const { before, after } = change;
+  const isStopped = !keeps(change, ({ replicas }) => replicas);
+  const relaxesAntiAffinity = before.antiAffinityKey && !after.antiAffinityKey;
+
+  const parts: string[] = [];
+  if (after.members !== before.members) parts.push('members');
+  if (changesPersistence(change)) parts.push('persistence');
+  if (differs(change, source)) parts.push('migration or standby');
+  if (needsStep(change, 'restart-all')) parts.push('a restart of all pods');
+  if (replaysWrongly(change)) parts.push('fewer databases or commands');
+  if (changesPersistence(change) && isStopped) parts.push('a stopped release');
+  if (after.members > before.members && relaxesAntiAffinity) parts.push('anti-affinity');
+  return parts;
+}
+
+/** Whether the manifests lack a pod or a Service for one of the configured members. */
+function lacksMembers({ after }: Change): boolean {
+  const hasPatchedReplicas = after.replicas !== 0 && after.replicas !== after.members;
+  return hasPatchedReplicas || after.memberNames.some((member) => !after.hasService(member));
+}
 
 /** Whether there is a moment when no member runs, so that only the volumes have the data. */
 export function stopsAll(change: Change): boolean {
-  const { members, replicas, statefulSet } = change.after;
-  // Only a patch sets `maxUnavailable`.
-  const atOnce = statefulSet.spec.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1;
-  return (
-    change.before.replicas > 0 &&
-    ((replacesPods(change) && (members === 1 || atOnce !== 1)) ||
-      replicas === 0 ||
-      needsStep(change, 'restart-all'))
-  );
+  const { before, after } = change;
+  if (before.replicas === 0) return false;
+  if (after.replicas === 0) return true;
+  // Only a JSON patch sets `maxUnavailable`. Any value but 1 may cover all pods.
+  const maxUnavailable = after.statefulSet.spec.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1;
+  const replacesAllAtOnce = after.members === 1 || maxUnavailable !== 1;
+  return (replacesPods(change) && replacesAllAtOnce) || needsStep(change, 'restart-all');
 }
 
 const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
@@ -153,9 +168,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'master rejects writes for as long as any pod is being replaced.',
     when: (change) =>
       replacesPods(change) &&
-      [change.before, change.after].some(
-        ({ members, minReplicas }) => members > 1 && minReplicas === members - 1,
-      ),
+      (requiresAllReplicas(change.before) || requiresAllReplicas(change.after)),
   },
 
   // Authentication
@@ -177,7 +190,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     why:
       'The change replaces the password that members use to log in to each other, so a rolling ' +
       'update stops at the first pod.',
-    when: (change) => keeps(change, hasAuth) && differs(change, (each) => each.descriptor.auth),
+    when: (change) =>
+      keeps(change, hasAuth) && differs(change, ({ descriptor }) => descriptor.auth),
   },
   {
     id: 'password-source',
@@ -203,7 +217,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     instead:
       "First move the previous user to a new Secret key. Then change that user's password: " +
       `${guide('rotate-passwords')}. After that, the other user can use the old key.`,
-    when: (change) => reusedPasswords(change).join(', '),
+    when: (change) => reusedPasswords(change).length > 0,
+    describe: (change) => reusedPasswords(change).join(', '),
   },
   {
     id: 'new-secret',
@@ -231,7 +246,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     instead:
       'First apply the change that restricts access, and wait for its rollout. Then apply the ' +
       'other change.',
-    when: (change) => findExposures(change).join(', '),
+    when: (change) => findExposures(change).length > 0,
+    describe: (change) => findExposures(change).join(', '),
   },
 
   // TLS
@@ -254,7 +270,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     ],
     steps: ['check-ca', 'create-secrets'],
     why: 'Members reject a certificate from a CA that they do not trust.',
-    when: (change) => keeps(change, hasTls) && differs(change, (each) => each.certificateSource),
+    when: (change) =>
+      keeps(change, hasTls) && differs(change, (release) => release.certificateSource),
   },
   {
     id: 'client-auth-optional',
@@ -268,7 +285,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['tls.{fromSecret,certManager}.clientAuthentication'],
     steps: ['client-certificates'],
     why: 'New pods reject clients without a certificate.',
-    when: (change) => clientAuthentication(change) === 'optional yes',
+    when: (change) => changesClientAuthentication(change, 'optional', 'yes'),
   },
   {
     id: 'client-auth-switch',
@@ -279,7 +296,9 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'Members that require a client certificate reject members that do not present one, so a ' +
       'rolling update cannot finish. To avoid downtime, roll out `optional` first, then the ' +
       'final value. You need the following steps only if you skip `optional`.',
-    when: (change) => ['no yes', 'yes no'].includes(clientAuthentication(change)),
+    when: (change) =>
+      changesClientAuthentication(change, 'no', 'yes') ||
+      changesClientAuthentication(change, 'yes', 'no'),
   },
 
   // Names
@@ -310,26 +329,29 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
   {
     id: 'memory-fits',
     title: 'Leave less memory for data, which still fits',
-    props: MEMORY,
+    props: MEMORY_PROPS,
     why: 'Memory usage is at least 10% below the new `maxmemory`.',
     background: 'A lower memory limit leaves less, and so does a larger replication backlog.',
-    when: (change) => checkMemory(change, 'fits'),
+    when: (change) => memoryFit(change) === 'fits',
+    describe: describeMemoryChange,
   },
   {
     id: 'memory-unknown',
     title: 'Leave less memory for data of unknown size',
-    props: MEMORY,
+    props: MEMORY_PROPS,
     steps: ['check-memory'],
     why: 'The manifests do not show how much data there is, so you must check that it still fits.',
-    when: (change) => checkMemory(change, 'unknown'),
+    when: (change) => memoryFit(change) === 'unknown',
+    describe: describeMemoryChange,
   },
   {
     id: 'memory-below-data',
     title: 'Leave less memory than the data needs',
-    props: MEMORY,
+    props: MEMORY_PROPS,
     why: 'The new master rejects writes or evicts keys, or the new pods are OOM-killed.',
     instead: 'Delete keys first, or choose a limit that leaves 10% of `maxmemory` free.',
-    when: (change) => checkMemory(change, 'full'),
+    when: (change) => memoryFit(change) === 'full',
+    describe: describeMemoryChange,
   },
   {
     id: 'encodings',
@@ -340,14 +362,16 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'If you lower a limit such as `hash-max-listpack-entries`, the same data can take several ' +
       'times more memory in the new pods. Above `maxmemory`, the new master evicts keys or ' +
       'rejects writes.',
-    when: (change) => loosenedEncodings(change).join(', '),
+    when: (change) => lessCompactEncodings(change).length > 0,
+    describe: (change) => lessCompactEncodings(change).join(', '),
   },
   {
     id: 'add-module',
     title: 'Add a module',
     props: ['modules', 'redisConfig'],
     why: "Do not use the module's commands until the rollout has finished.",
-    when: ({ before, after }) => modulesOnlyIn(after, before),
+    when: ({ before, after }) => modulesOnlyIn(after, before).length > 0,
+    describe: ({ before, after }) => modulesOnlyIn(after, before).join(', '),
   },
   {
     id: 'remove-module',
@@ -357,7 +381,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       "A server without the module cannot load the module's data, and the manifests do not show " +
       'whether such data exists.',
     instead: `Keep the module. Alternatively, delete the keys that use it, then ${dataTransfer}`,
-    when: ({ before, after }) => modulesOnlyIn(before, after),
+    when: ({ before, after }) => modulesOnlyIn(before, after).length > 0,
+    describe: ({ before, after }) => modulesOnlyIn(before, after).join(', '),
   },
   {
     id: 'fewer-databases',
@@ -365,8 +390,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['redisConfig'],
     steps: ['empty-databases', 'drop-history'],
     why: 'A server cannot load data for a database that no longer exists.',
-    when: ({ before, after }) =>
-      databases(after) < databases(before) && `${databases(before)} -> ${databases(after)}`,
+    when: ({ before, after }) => databases(after) < databases(before),
+    describe: ({ before, after }) => `${databases(before)} -> ${databases(after)}`,
   },
   {
     id: 'more-databases',
@@ -376,7 +401,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     why:
       'A replica that still has the old setting puts writes for an added database into the wrong ' +
       'database. Without an append-only file, it keeps that wrong data after its pod is replaced.',
-    when: (change) => resumes(change) && databases(change.after) > databases(change.before),
+    when: (change) => skipsFullSync(change) && databases(change.after) > databases(change.before),
   },
   {
     id: 'disable-command',
@@ -386,7 +411,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     why:
       'A server cannot replay or replicate a disabled command, such as FLUSHALL. With only ' +
       'snapshots, enabling such a command again needs the same steps.',
-    when: (change) => toggledCommands(change).join(', '),
+    when: (change) => toggledCommands(change).length > 0,
+    describe: (change) => toggledCommands(change).join(', '),
   },
   {
     id: 'persistence',
@@ -466,7 +492,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'This applies when you downgrade to an earlier minor or major version, or move ' +
       'from Valkey to Redis, and the new engine can read the data. The new engine may also need ' +
       'more memory for the same data.',
-    when: (change) => readsOldData(change) && losesCommands(change) && engines(change),
+    when: (change) => readsOldData(change) && losesCommands(change),
+    describe: describeEngines,
   },
   {
     id: 'engine-hincrbyfloat',
@@ -479,11 +506,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     background:
       'A move away from Redis 8 always needs these steps. An upgrade to ' +
       'Redis 8 needs them only if you use snapshots instead of the default append-only file.',
-    when: (change) =>
-      readsOldData(change) &&
-      differs(change, isRedis8) &&
-      (isRedis8(change.before) || resumes(change)) &&
-      engines(change),
+    when: (change) => readsOldData(change) && losesHincrbyfloat(change),
+    describe: describeEngines,
   },
   {
     id: 'engine-upgrade',
@@ -492,8 +516,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     why:
       'Take a backup first. Once the master runs the new engine there is no rollback, because ' +
       'the old engine cannot read the new format.',
-    when: (change) =>
-      readsOldData(change) && !change.before.engine.canRead(change.after.engine) && engines(change),
+    when: (change) => readsOldData(change) && !change.before.engine.canRead(change.after.engine),
+    describe: describeEngines,
   },
   {
     id: 'engine-unreadable',
@@ -504,7 +528,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'This applies to a downgrade to an older data format, ' +
       'and to a move from Redis 7.4 or newer to Valkey.',
     instead: `To change the engine, ${dataTransfer} To undo an upgrade, see ${guide('operate/roll-back')}.`,
-    when: (change) => !readsOldData(change) && engines(change),
+    when: (change) => !readsOldData(change),
+    describe: describeEngines,
   },
 
   // Members
@@ -517,8 +542,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'Writes can pause for several seconds. When you scale up from one member, leave room in ' +
       '`maxmemory` for the replication ' +
       'backlog (`repl-backlog-size` in the new manifests).',
-    when: ({ before, after }) =>
-      after.members > before.members && `${before.members} -> ${after.members}`,
+    when: ({ before, after }) => after.members > before.members,
+    describe: describeMemberCounts,
   },
   {
     id: 'fewer-members',
@@ -527,8 +552,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     steps: ['switchover', 'lower-min-replicas', 'scale-down', 'delete-members'],
     why: 'The master must stop expecting the removed replicas first, or it would reject writes.',
     background: 'Even with these steps, writes pause once for several seconds.',
-    when: ({ before, after }) =>
-      after.members < before.members && `${before.members} -> ${after.members}`,
+    when: ({ before, after }) => after.members < before.members,
+    describe: describeMemberCounts,
   },
   {
     id: 'combined',
@@ -543,32 +568,19 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'earlier rollout. If the release is scaled to zero, start it before you change its ' +
       'persistence.',
     instead: 'Make one change at a time, and wait for each rollout.',
-    when: (change) => {
-      const parts = Object.entries({
-        members: differs(change, (each) => each.members),
-        persistence: changesPersistence(change),
-        'migration or standby': differs(change, source),
-        'a restart of all pods': needsStep(change, 'restart-all'),
-        'fewer databases or commands': replaysWrongly(change),
-        'a stopped release': changesPersistence(change) && !keeps(change, (each) => each.replicas),
-        'anti-affinity':
-          change.after.members > change.before.members &&
-          change.before.antiAffinityKey &&
-          !change.after.antiAffinityKey,
-      }).flatMap(([part, isChanged]) => (isChanged ? [part] : []));
-      return parts.length > 1 && parts.join(', ');
-    },
+    when: (change) => listExclusiveParts(change).length > 1,
+    describe: (change) => listExclusiveParts(change).join(', '),
   },
 
   // Storage
   {
     id: 'larger-volumes',
     title: 'Enlarge the volumes',
-    props: ['storage.persistentVolumeClaim.size', ...MEMORY],
+    props: ['storage.persistentVolumeClaim.size', ...MEMORY_PROPS],
     steps: ['expand-volumes', 'orphan-pods'],
     why: 'The StatefulSet must be recreated, because its PVC template is immutable.',
-    background: DEFAULT_SIZE,
-    when: isExpansion,
+    background: DEFAULT_SIZE_NOTE,
+    when: enlargesVolumes,
   },
   {
     id: 'other-volumes',
@@ -576,17 +588,12 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: [
       'storage.persistentVolumeClaim.{size,storageClassName,accessModes}',
       'storage.emptyDir',
-      ...MEMORY,
+      ...MEMORY_PROPS,
     ],
     why: 'The API server rejects these changes to a StatefulSet and to its PVCs.',
-    background: DEFAULT_SIZE,
+    background: DEFAULT_SIZE_NOTE,
     instead: `Set the old value in \`storage\`, or ${dataTransfer}`,
-    when: (change) =>
-      rejectedFields(change, 'StatefulSet').some(
-        (path) =>
-          path.startsWith('volumeClaimTemplates') &&
-          !(path.endsWith('.requests.storage') && isExpansion(change)),
-      ),
+    when: needsNewVolumes,
   },
   {
     id: 'file-owner',
@@ -612,14 +619,14 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     instead:
       'Restore into a second release, or delete the StatefulSet and its PVCs first: ' +
       `${guide('back-up/restore-into-a-new-release')}.`,
-    when: ({ before, after }) => restores(after) && !restores(before),
+    when: ({ before, after }) => hasRestore(after) && !hasRestore(before),
   },
   {
     id: 'remove-restore',
     title: 'Remove `restore`',
     props: ['restore'],
     why: 'Do this once the restore has completed.',
-    when: ({ before, after }) => restores(before) && !restores(after),
+    when: ({ before, after }) => hasRestore(before) && !hasRestore(after),
   },
 
   // Other immutable fields
@@ -639,7 +646,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     steps: ['delete-jobs'],
     why: 'The pod template of a Job is immutable.',
     background: 'Engine, authentication and TLS changes also alter the template.',
-    when: (change) => objectNames(changedJobs(change)),
+    when: (change) => changedJobs(change).length > 0,
+    describe: (change) => objectNames(changedJobs(change)),
   },
   {
     id: 'load-balancer-class',
@@ -657,11 +665,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'The primary family of a Service is immutable, and members connect to each other by ' +
       'their Service IPs.',
     instead: `Add the new family as the secondary one, or ${dataTransfer}`,
-    when: (change) =>
-      keptObjects(change, 'Service').some(({ before, after }) => {
-        const family = after.spec.ipFamilies?.[0];
-        return family !== undefined && family !== (before.spec.ipFamilies?.[0] ?? 'IPv4');
-      }),
+    when: changesPrimaryIpFamily,
   },
   {
     id: 'missing-members',
@@ -674,9 +678,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     instead:
       'To scale, change the `members` setting. Keep all objects of a release in one file, so ' +
       'that no Service is missing.',
-    when: ({ after }) =>
-      ![0, after.members].includes(after.replicas) ||
-      !after.memberNames.every((member) => after.hasService(member)),
+    when: lacksMembers,
   },
   {
     id: 'selector',
@@ -686,10 +688,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'These fields are immutable. No setting changes them, but a JSON patch or a tool that adds ' +
       'labels can.',
     instead: `Keep the old value, or ${dataTransfer}`,
-    when: (change) =>
-      [...rejectedFields(change, 'StatefulSet'), ...rejectedFields(change, 'Deployment')].some(
-        (path) => !path.startsWith('volumeClaimTemplates'),
-      ),
+    when: changesSelector,
   },
 ];
 

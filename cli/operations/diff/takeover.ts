@@ -1,3 +1,5 @@
+// Warns about Services of another owner, such as a Helm chart, that the manifests take over.
+
 import type { ServiceSpec } from 'kubernetes-types/core/v1';
 import { filterKind, isOfRelease, type KubeObject, pairObjects } from '../../kube';
 
@@ -12,6 +14,17 @@ const DEFAULTS: [keyof ServiceSpec, unknown][] = [
 const listPorts = ({ ports = [] }: ServiceSpec) =>
   ports.map(({ port, protocol = 'TCP' }) => `port: ${port}/${protocol}`);
 
+/** The settings of a live Service that are not defaults, and that the manifest does not replace. */
+function listKeptSettings(live: ServiceSpec, manifest: ServiceSpec): string[] {
+  const fields: string[] = [];
+  for (const [field, defaultValue] of DEFAULTS) {
+    const value = live[field] ?? defaultValue;
+    if (value !== defaultValue && manifest[field] === undefined) fields.push(`${field}: ${value}`);
+  }
+  const ports = listPorts(live).filter((port) => !listPorts(manifest).includes(port));
+  return [...fields, ...ports];
+}
+
 /**
  * Describes the settings that another owner's Services keep when the manifests take them over. Even
  * a forced server-side apply leaves the fields that a manifest does not set.
@@ -22,15 +35,9 @@ export function keptServiceFields(
   installed: readonly KubeObject[],
   manifests: readonly KubeObject[],
 ): string[] {
-  const foreign = filterKind(installed, 'Service').filter((each) => !isOfRelease(each));
+  const foreign = filterKind(installed, 'Service').filter((service) => !isOfRelease(service));
   return pairObjects(foreign, filterKind(manifests, 'Service')).flatMap(({ before, after }) => {
-    const [live, wanted] = [before.spec ?? {}, after.spec];
-    const kept = [
-      ...DEFAULTS.filter(
-        ([key, usual]) => wanted[key] === undefined && (live[key] ?? usual) !== usual,
-      ).map(([key]) => `${key}: ${live[key]}`),
-      ...listPorts(live).filter((port) => !listPorts(wanted).includes(port)),
-    ];
+    const kept = listKeptSettings(before.spec ?? {}, after.spec);
     if (kept.length === 0) return [];
     return (
       `The Service ${after.metadata.name} would keep settings that are not in the file ` +

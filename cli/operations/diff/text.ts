@@ -1,11 +1,14 @@
+// Formats the output of `diff`, and the parts of it that `apply` shows too.
+
 import { kubectlLine, ownLine } from '../../command';
 import { filterKind, type KubeObject, objectReference, objectTitle, SERVER_SIDE } from '../../kube';
 import { findManager, type RenderedRelease, type SecretKey } from '../../release';
 import { wrapped } from '../../terminal';
-import { type Action, replacesPods } from '../../topology';
+import { type Action, type Change, replacesPods } from '../../topology';
 import type { Effect } from './effects';
 import { isDirectory, type Manifests } from './manifest-file';
 import { type Changes, type Plan, restartsAll } from './plan';
+import type { Step } from './steps';
 import { stopsAll } from './table';
 
 /** The file with the new state, for the commands that apply it. */
@@ -27,9 +30,11 @@ export function describeInput(file: string, { manifests, others, sources }: Mani
   };
 }
 
-/** Wraps text, indenting its later lines by `hanging`. */
-const indented = (text: string, indent: number, hanging = indent) =>
-  wrapped(text, 80, ' '.repeat(hanging)).slice(hanging - indent);
+/** Wraps text, indenting its first line by `indent` and its later lines by `hanging`. */
+function indented(text: string, indent: number, hanging = indent): string {
+  const evenlyIndented = wrapped(text, 80, ' '.repeat(hanging));
+  return evenlyIndented.slice(hanging - indent);
+}
 
 export const numberedStep = (text: string, index: number) =>
   indented(`${index + 1}. ${text}`, 2, 5);
@@ -37,10 +42,11 @@ export const numberedStep = (text: string, index: number) =>
 /** Joins the paragraphs that are not empty. */
 const paragraphs = (...texts: string[]) => texts.filter(Boolean).join('\n\n');
 
+/** A title with its lines. Empty without lines, so that `paragraphs` leaves it out. */
 const section = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? '' : [title, ...lines].join('\n');
 
-const titles = (objects: readonly KubeObject[]) =>
+const objectLines = (objects: readonly KubeObject[]) =>
   objects.length === 0 ? [] : [indented(objects.map(objectTitle).join(', '), 2)];
 
 const effectLines = ({ what, details = [] }: Effect) => [
@@ -52,10 +58,11 @@ const formatEffects = ({ pods, objects, added, taken }: Changes) =>
   paragraphs(
     section('Pods:', pods.flatMap(effectLines)),
     section('Other changes:', objects.flatMap(effectLines)),
-    section('New:', titles(added)),
-    section('Taken from another owner:', titles(taken)),
+    section('New:', objectLines(added)),
+    section('Taken from another owner:', objectLines(taken)),
   );
 
+/** Whether a plain apply is enough for every release. */
 export const onlyRolls = ({ plans }: Changes) => plans.every(({ verdict }) => verdict === 'rolls');
 
 /** What changes, for `apply`, which lists the cost and the steps itself. */
@@ -71,23 +78,32 @@ export const RESTART_SECONDS = 20;
  * @param handovers how often the master may change; by default, once for each pod that it replaces
  */
 export function formatCost(plan: Plan, handovers?: number): string {
-  const { change } = plan;
-  const { before, after } = change;
-  const count = handovers ?? (replacesPods(change) ? Math.min(before.members, after.members) : 0);
-  const say = (text: string) => indented(`Cost: ${text}.`, 0, 6);
-  if (before.replicas === 0) return '';
-  if (after.replicas === 0) return say('the release is down until you start it again');
-  if (stopsAll(change) || restartsAll(plan))
-    return say(`about ${RESTART_SECONDS} s of downtime, plus the time to load the data`);
-  if (count === 0) return say('none; no ready member restarts');
-  if (after.descriptor.source) return say('the members restart one at a time');
-  const isLong = before.members !== after.members || after.minReplicas === after.members - 1;
-  return say(describePauses(count, isLong));
+  const wasStopped = plan.change.before.replicas === 0;
+  if (wasStopped) return '';
+  const cost = describeCost(plan, handovers ?? countReplacedMembers(plan.change));
+  return indented(`Cost: ${cost}.`, 0, 6);
 }
 
-export const describePauses = (count: number, isLong = false) =>
-  `writes pause ${count === 1 ? 'once' : `up to ${count} times`}, for ` +
-  (isLong ? 'several seconds' : 'about a second');
+const countReplacedMembers = (change: Change) =>
+  replacesPods(change) ? Math.min(change.before.members, change.after.members) : 0;
+
+function describeCost(plan: Plan, handovers: number): string {
+  const { before, after } = plan.change;
+  if (after.replicas === 0) return 'the release is down until you start it again';
+  if (stopsAll(plan.change) || restartsAll(plan))
+    return `about ${RESTART_SECONDS} s of downtime, plus the time to load the data`;
+  if (handovers === 0) return 'none; no ready member restarts';
+  if (after.descriptor.source) return 'the members restart one at a time';
+  const isScaled = before.members !== after.members;
+  const requiresAllReplicas = after.minReplicas === after.members - 1;
+  return describePauses(handovers, isScaled || requiresAllReplicas);
+}
+
+export function describePauses(count: number, isLong = false): string {
+  const frequency = count === 1 ? 'once' : `up to ${count} times`;
+  const duration = isLong ? 'several seconds' : 'about a second';
+  return `writes pause ${frequency}, for ${duration}`;
+}
 
 const TAKEOVER_ADVICE =
   'Apply with --server-side --force-conflicts, then again without these flags. A client-side ' +
@@ -100,32 +116,35 @@ const TAKEOVER_ADVICE =
  * @param risks paragraphs on data that the change could lose, beyond the verdicts
  */
 export function formatDiff(changes: Changes, input: Input, risks: readonly string[]): string {
-  const { plans, taken } = changes;
-  // Don't suggest deleting objects if the change is impossible.
-  const left = plans.some(({ verdict }) => verdict === 'impossible') ? [] : changes.left;
-  const effects = paragraphs(
-    formatEffects(changes) + (taken.length > 0 ? `\n${indented(TAKEOVER_ADVICE, 2)}` : ''),
-    section(
-      'Left behind, because an apply deletes nothing:',
-      left.map(
-        (each) => `  ${kubectlLine(each.metadata.namespace, 'delete', objectReference(each))}`,
-      ),
-    ),
-  );
+  const unfinishedUpdates = changes.plans
+    .filter(isUpdating)
+    .map(({ change }) => `An update of ${change.before.name} has not finished.`);
   const text = paragraphs(
-    ...plans
-      .filter(isUpdating)
-      .map(({ change }) => `An update of ${change.before.name} has not finished.`),
-    // The verdict comes last, where it stays on the screen.
-    ...(!effects && onlyRolls(changes)
-      ? ['No change for any release.']
-      : [
-          effects,
-          ...plans.flatMap((plan) => [formatReasons(plan), formatNext(plan, input, risks)]),
-        ]),
+    ...unfinishedUpdates,
+    formatChanges(changes, input, risks),
     ...risks.map((risk) => indented(risk, 0)),
   );
   return `${text}\n`;
+}
+
+function formatChanges(changes: Changes, input: Input, risks: readonly string[]): string {
+  const takeoverAdvice = changes.taken.length > 0 ? `\n${indented(TAKEOVER_ADVICE, 2)}` : '';
+  const effects = paragraphs(formatEffects(changes) + takeoverAdvice, formatLeftovers(changes));
+  if (effects === '' && onlyRolls(changes)) return 'No change for any release.';
+  const verdicts = changes.plans.map((plan) =>
+    paragraphs(formatReasons(plan), formatInstructions(plan, input, risks)),
+  );
+  // The verdicts come last, where they stay on the screen.
+  return paragraphs(effects, ...verdicts);
+}
+
+function formatLeftovers({ plans, left }: Changes): string {
+  // Don't suggest deleting objects if the change is impossible.
+  if (plans.some(({ verdict }) => verdict === 'impossible')) return '';
+  const commands = left.map(
+    (object) => `  ${kubectlLine(object.metadata.namespace, 'delete', objectReference(object))}`,
+  );
+  return section('Left behind, because an apply deletes nothing:', commands);
 }
 
 function isUpdating({ change }: Plan): boolean {
@@ -139,38 +158,47 @@ const describeRelease = ({ name, namespace }: RenderedRelease) =>
 
 /** The rows that apply. Of an impossible change, only those that make it so. */
 function formatReasons({ change, verdict, rows }: Plan): string {
-  const isImpossible = verdict === 'impossible';
-  const lines = rows
-    .filter(({ instead }) => !isImpossible || instead)
-    .flatMap(({ title, detail, why, instead }) => [
-      indented(`${title}${detail ? ` (${detail})` : ''}:`, 2),
-      indented(instead ? `${why}\n${instead}` : why, 4),
-    ]);
-  const subject = describeRelease(change.before);
-  return section(isImpossible ? `This change to ${subject} is not possible.` : 'Note:', lines);
+  if (verdict !== 'impossible') return section('Note:', rows.flatMap(rowLines));
+  const obstacles = rows.filter(({ instead }) => instead);
+  const title = `This change to ${describeRelease(change.before)} is not possible.`;
+  return section(title, obstacles.flatMap(rowLines));
 }
 
-function formatNext(plan: Plan, input: Input, risks: readonly string[]): string {
+function rowLines({ title, detail, why, instead }: Plan['rows'][number]): string[] {
+  const heading = detail ? `${title} (${detail}):` : `${title}:`;
+  const explanation = instead ? `${why}\n${instead}` : why;
+  return [indented(heading, 2), indented(explanation, 4)];
+}
+
+/** What the change costs, and how to make it. */
+function formatInstructions(plan: Plan, input: Input, risks: readonly string[]): string {
   const { verdict, steps, change } = plan;
   if (verdict === 'impossible') return '';
+  const cost = formatCost(plan);
   const subject = describeRelease(change.before);
   const apply = adviseApply(plan, input);
-  if (verdict === 'rolls' && risks.length > 0) return formatCost(plan);
-  const alternative = apply === undefined ? '' : ` Or run:\n  ${apply}`;
-  const enough = `For ${subject}, kubectl apply or a GitOps sync is enough.${alternative}`;
-  if (verdict === 'rolls') return `${formatCost(plan)}\n${enough}`.trim();
-  const lines = steps.flatMap(({ text, actions }, index) => [
-    numberedStep(text, index),
-    ...actions.map((action) => `       ${formatAction(action, change.after, input)}`),
-  ]);
+  if (verdict === 'rolls') {
+    // Don't invite an apply that could lose data.
+    if (risks.length > 0) return cost;
+    const advice = `For ${subject}, kubectl apply or a GitOps sync is enough.`;
+    const alternative = apply === undefined ? '' : ` Or run:\n  ${apply}`;
+    return `${cost}\n${advice}${alternative}`.trim();
+  }
+  const stepLines = steps.flatMap((step, index) => formatStep(step, index, change.after, input));
+  const applyLines = apply === undefined ? [] : [`  ${apply}`];
   return paragraphs(
-    formatCost(plan),
-    section(`For ${subject}, kubectl apply is not enough. Do this instead:`, lines),
+    cost,
+    section(`For ${subject}, kubectl apply is not enough. Do this instead:`, stepLines),
     section(
       'Unless Argo CD, Flux or Helm manages the release, one command does all this:',
-      apply === undefined ? [] : [`  ${apply}`],
+      applyLines,
     ),
   );
+}
+
+function formatStep(step: Step, index: number, release: RenderedRelease, input: Input): string[] {
+  const commands = step.actions.map((action) => `       ${formatAction(action, release, input)}`);
+  return [numberedStep(step.text, index), ...commands];
 }
 
 /** The `apply` command for the input. Undefined if another tool is known to manage the release. */

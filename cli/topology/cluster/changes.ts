@@ -10,6 +10,7 @@ import {
   differs,
   HEADROOM,
   kubectlAction,
+  type MemoryFit,
   replacesPods,
 } from '../change';
 import type { Change, Row, StepType } from '../topology';
@@ -30,22 +31,42 @@ export const conversion = `restore a backup into a second release: ${guide('oper
 
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
+  const tlsNote = descriptor.tls ? ', with TLS' : '';
   return [
-    ['Cluster', `${name}.${namespace}.svc:6379${descriptor.tls ? ', with TLS' : ''}`],
+    ['Cluster', `${name}.${namespace}.svc:6379${tlsNote}`],
     ...describeLogins(release, ['default', 'replica', 'exporter']),
   ];
 }
 
-const fromTo = ({ before, after }: Change) => `${shardCount(before)} -> ${shardCount(after)}`;
+const describeShardCounts = ({ before, after }: Change) =>
+  `${shardCount(before)} -> ${shardCount(after)}`;
 
-/** Whether the slots of draining shards fit into the others. Describes it for that outcome only. */
-function checkRoom(change: Change, outcome: 'fits' | 'unknown' | 'full') {
-  if (!drains(change)) return false;
+const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
+
+/** Whether the data of the draining shards fits into the remaining ones. */
+function drainFit(change: Change): MemoryFit {
+  if (!drains(change)) return 'unchanged';
   const used = change.live.memoryAfterMove;
-  const limit = change.after.conf.number('maxmemory') || Infinity;
-  if (used === undefined) return outcome === 'unknown' && fromTo(change);
-  if (used * HEADROOM <= limit) return outcome === 'fits' && fromTo(change);
-  return outcome === 'full' && `about ${size(used)} in the fullest, maxmemory ${size(limit)}`;
+  if (used === undefined) return 'unknown';
+  return used * HEADROOM <= maxmemory(change.after) ? 'fits' : 'full';
+}
+
+function describeFullestShard({ after, live: { memoryAfterMove = 0 } }: Change): string {
+  return `about ${size(memoryAfterMove)} in the fullest, maxmemory ${size(maxmemory(after))}`;
+}
+
+function scalesAndReplaces(change: Change): boolean {
+  const movesSlots = differs(change, shardCount) || removesSlots(change);
+  const resizesVolumes = differs(change, ({ claimTemplate }) =>
+    bytes(requestedSize(claimTemplate)),
+  );
+  return movesSlots && (replacesPods(change) || resizesVolumes);
+}
+
+/** Whether the manager is missing, or its list of members does not match the StatefulSets. */
+function lacksShardsOrManager({ after }: Change): boolean {
+  const listedMembers = managerVariable(after, 'MEMBERS')?.split(' ');
+  return listedMembers?.length !== allShards(after) * after.members;
 }
 
 export const changeSteps: { readonly [id: string]: StepType } = {
@@ -78,7 +99,8 @@ export const revisedRows: { readonly [id: string]: Partial<Row> } = {
     props: ['membersPerShard'],
     background: 'All shards do this at the same time.',
   },
-  // A stopping master hands over by itself, and the manager would undo a switchover.
+  // Unlike the shared row, this has no `switchover` step: a master that stops hands over by itself,
+  // and the manager would undo an earlier switchover.
   'fewer-members': {
     props: ['membersPerShard'],
     steps: ['scale-down', 'delete-members'],
@@ -113,7 +135,8 @@ export const changeRows: readonly Row[] = [
     why:
       'The manager moves slots to the new shards, and is ready when it has finished. While a ' +
       'shard receives slots, it has no automatic failover.',
-    when: (change) => shardCount(change.after) > shardCount(change.before) && fromTo(change),
+    when: (change) => shardCount(change.after) > shardCount(change.before),
+    describe: describeShardCounts,
   },
   {
     id: 'drain-fits',
@@ -123,7 +146,8 @@ export const changeRows: readonly Row[] = [
     why:
       'The manager moves their slots to the remaining shards, and is ready when it has finished. ' +
       'While a shard receives slots, it has no automatic failover.',
-    when: (change) => checkRoom(change, 'fits'),
+    when: (change) => drainFit(change) === 'fits',
+    describe: describeShardCounts,
   },
   {
     id: 'drain-unknown',
@@ -131,7 +155,8 @@ export const changeRows: readonly Row[] = [
     props: ['shards', 'drainingShards'],
     steps: ['check-room'],
     why: 'The manifests do not show how much data there is, so you must check that it still fits.',
-    when: (change) => checkRoom(change, 'unknown'),
+    when: (change) => drainFit(change) === 'unknown',
+    describe: describeShardCounts,
   },
   {
     id: 'drain-no-room',
@@ -139,7 +164,8 @@ export const changeRows: readonly Row[] = [
     props: ['shards', 'drainingShards'],
     why: 'The remaining shards would evict keys, or the manager would stop when they are nearly full.',
     instead: 'First raise the memory of the members or delete keys. Or keep more shards.',
-    when: (change) => checkRoom(change, 'full'),
+    when: (change) => drainFit(change) === 'full',
+    describe: describeFullestShard,
   },
   {
     id: 'remove-slots',
@@ -174,9 +200,7 @@ export const changeRows: readonly Row[] = [
     instead:
       'Make one change at a time, and wait for each to finish. To add memory during a drain, ' +
       'keep the leaving shards in `drainingShards`.',
-    when: (change) =>
-      (differs(change, shardCount) || removesSlots(change)) &&
-      (replacesPods(change) || differs(change, (each) => bytes(requestedSize(each.claimTemplate)))),
+    when: scalesAndReplaces,
   },
   {
     id: 'much-fewer-members',
@@ -192,7 +216,6 @@ export const changeRows: readonly Row[] = [
     props: [],
     why: 'The manager has a fixed list of all shards, and drains only the highest-numbered ones.',
     instead: 'To scale, change the `shards` setting. Keep all objects of a release in one file.',
-    when: ({ after }) =>
-      managerVariable(after, 'MEMBERS')?.split(' ').length !== allShards(after) * after.members,
+    when: lacksShardsOrManager,
   },
 ];

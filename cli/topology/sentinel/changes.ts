@@ -19,13 +19,15 @@ import {
 import type { Row, StepType } from '../topology';
 import { SENTINEL_PORT } from './status';
 
-const masterName = ({ pod, objects }: RenderedRelease) =>
-  new Conf(findConfigFiles(pod, objects)?.['sentinel.conf'])
-    .values('sentinel')
-    .find((value) => value.startsWith('monitor '))
-    ?.split(' ')[1];
+/** Reads the name from a line such as `sentinel monitor mymaster 10.0.0.1 6379 2`. */
+function masterName({ pod, objects }: RenderedRelease): string | undefined {
+  const conf = new Conf(findConfigFiles(pod, objects)?.['sentinel.conf']);
+  const monitor = conf.values('sentinel').find((value) => value.startsWith('monitor '));
+  return monitor?.split(' ')[1];
+}
 
-const hasOpenDiscovery = ({ passwords }: RenderedRelease) => passwords.has('members');
+/** The user `members` exists only if Sentinel's default user needs no password. */
+const hasPasswordlessDiscovery = ({ passwords }: RenderedRelease) => passwords.has('members');
 
 const findProxy = (release: RenderedRelease) => release.find('Deployment')?.spec.template;
 
@@ -33,12 +35,19 @@ const findProxy = (release: RenderedRelease) => release.find('Deployment')?.spec
 const originatesTls = (release: RenderedRelease) =>
   findProxy(release)?.metadata.annotations?.[ORIGINATES_TLS_ANNOTATION] !== undefined;
 
-/** Whether the first release's proxy presents a certificate that is all the second one asks for. */
-const unlocks = (one: RenderedRelease, other: RenderedRelease) =>
-  originatesTls(one) && hasAuth(one) && !hasAuth(other) && other.clientAuthentication === 'yes';
+/**
+ * Whether the proxy of one revision would let anyone into the members of another. That proxy relies
+ * on the members to ask for a password, but they ask only for the certificate that it presents.
+ */
+function proxyExposesMembers(ofProxy: RenderedRelease, ofMembers: RenderedRelease): boolean {
+  const reliesOnPassword = originatesTls(ofProxy) && hasAuth(ofProxy);
+  const requiresOnlyCertificate = !hasAuth(ofMembers) && ofMembers.clientAuthentication === 'yes';
+  return reliesOnPassword && requiresOnlyCertificate;
+}
 
+/** Whether Sentinel requires a password, and whether the proxy's clients need TLS too. */
 export const accessRequirements = (release: RenderedRelease) => [
-  hasAuth(release) && !hasOpenDiscovery(release),
+  hasAuth(release) && !hasPasswordlessDiscovery(release),
   hasTls(release) && !originatesTls(release),
 ];
 
@@ -47,8 +56,9 @@ const INTERNAL_USERS = ['default', 'members', 'exporter', 'proxy'];
 
 export function describeConnection(release: RenderedRelease): string[][] {
   const { name, namespace, descriptor } = release;
+  const tlsNote = descriptor.tls ? ', with TLS' : '';
   return [
-    ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${descriptor.tls ? ', with TLS' : ''}`],
+    ['Sentinel', `${name}.${namespace}.svc:${SENTINEL_PORT}${tlsNote}`],
     ['Master name', String(masterName(release))],
     ...describeLogins(release, INTERNAL_USERS),
   ];
@@ -113,7 +123,7 @@ export const changeRows: readonly Row[] = [
     why:
       'The change replaces the user that members use to log in to Sentinel. Clients must also ' +
       'start or stop sending a password to Sentinel.',
-    when: (change) => keeps(change, hasAuth) && differs(change, hasOpenDiscovery),
+    when: (change) => keeps(change, hasAuth) && differs(change, hasPasswordlessDiscovery),
   },
   {
     id: 'proxy',
@@ -133,7 +143,8 @@ export const changeRows: readonly Row[] = [
       'Proxies and members are replaced independently. In between, anyone could use the proxy to ' +
       'reach members that require only a certificate.',
     instead: 'Make one change at a time, and wait for each rollout.',
-    when: ({ before, after }) => unlocks(before, after) || unlocks(after, before),
+    when: ({ before, after }) =>
+      proxyExposesMembers(before, after) || proxyExposesMembers(after, before),
   },
   {
     id: 'proxy-tls',

@@ -1,0 +1,40 @@
+// What a change of the engine means for the data and the commands of a running release.
+
+import type { RenderedRelease } from '../../release';
+import { type Change, differs } from '../../topology';
+import { skipsFullSync } from './findings';
+
+export const readsOldData = ({ before, after }: Change) => after.engine.canRead(before.engine);
+
+function parseVersion({ engine }: RenderedRelease): { major: number; minor: number } {
+  const [major, minor = 0] = engine.version.split('.').map((part) => Number.parseInt(part, 10));
+  return { major, minor };
+}
+
+/** Whether the new engine may lack commands that the old one has. */
+export function losesCommands({ before, after }: Change): boolean {
+  if (before.engine.family === 'valkey' && after.engine.family === 'redis') return true;
+  // Valkey began as Redis 7.2, so the versions of both families are comparable.
+  const from = parseVersion(before);
+  const to = parseVersion(after);
+  return to.major === from.major ? to.minor < from.minor : to.major < from.major;
+}
+
+const isRedis8 = (release: RenderedRelease) =>
+  release.engine.family === 'redis' && parseVersion(release).major >= 8;
+
+/**
+ * Whether HINCRBYFLOAT writes can be lost, because older engines skip those of a Redis 8 master.
+ * In an upgrade, a full sync repairs each such replica when its pod is replaced.
+ */
+export function losesHincrbyfloat(change: Change): boolean {
+  if (!differs(change, isRedis8)) return false;
+  const leavesRedis8 = isRedis8(change.before);
+  return leavesRedis8 || skipsFullSync(change);
+}
+
+const describeEngine = ({ engine }: RenderedRelease) => `${engine.family} ${engine.version}`;
+
+/** `redis 8.2.1 -> valkey 9.1.0` */
+export const describeEngines = ({ before, after }: Change) =>
+  `${describeEngine(before)} -> ${describeEngine(after)}`;

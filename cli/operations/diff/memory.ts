@@ -1,0 +1,38 @@
+// Whether the data of a running release still fits after a change to its memory.
+
+import type { RenderedRelease } from '../../release';
+import { type Change, HEADROOM, type MemoryFit } from '../../topology';
+
+const maxmemory = ({ conf }: RenderedRelease) => conf.number('maxmemory') || Infinity;
+
+/** The size of the replication backlog, which a server allocates only once it has a replica. */
+function backlogSize({ conf, members }: RenderedRelease): number {
+  if (members <= 1) return 0;
+  return conf.number('repl-backlog-size') ?? 0;
+}
+
+const backlogGrowth = ({ before, after }: Change) =>
+  Math.max(backlogSize(after) - backlogSize(before), 0);
+
+/** Whether the data fits. A change that leaves it at least as much room counts as `unchanged`. */
+export function memoryFit(change: Change): MemoryFit {
+  const { before, after, live } = change;
+  // The backlog counts toward `maxmemory`, so a larger one displaces data as it fills.
+  const room = maxmemory(after) - backlogGrowth(change);
+  if (room >= maxmemory(before)) return 'unchanged';
+  if (live.usedMemory === undefined) return 'unknown';
+  return live.usedMemory * HEADROOM <= room ? 'fits' : 'full';
+}
+
+const mebibytes = (size: number) => `${Math.round(size / 2 ** 20)} MiB`;
+
+/** The new limit, next to the memory in use if that is known, and to the old limit otherwise. */
+export function describeMemoryChange(change: Change): string {
+  const { before, after, live } = change;
+  const growth = backlogGrowth(change);
+  const backlogNote = growth > 0 ? `, with ${mebibytes(growth)} more backlog` : '';
+  const newLimit = mebibytes(maxmemory(after)) + backlogNote;
+  if (live.usedMemory === undefined)
+    return `maxmemory ${mebibytes(maxmemory(before))} -> ${newLimit}`;
+  return `${mebibytes(live.usedMemory)} in use, maxmemory ${newLimit}`;
+}
