@@ -25,6 +25,7 @@ export type Pod = Stored<core.Pod, 'spec' | 'status'>;
 export type Node = Stored<core.Node>;
 export type Claim = Stored<core.PersistentVolumeClaim, 'spec'>;
 export type StatefulSet = Stored<apps.StatefulSet> & Replicated;
+export type Deployment = Stored<apps.Deployment, 'status'> & Replicated;
 export type Job = Stored<batch.Job, 'spec' | 'status'>;
 export type CronJob = Stored<batch.CronJob> & {
   spec: { jobTemplate: { spec: { template: PodTemplate } } };
@@ -43,7 +44,7 @@ export interface Resources {
   persistentvolumeclaims: Claim;
   storageclasses: Stored<storage.StorageClass>;
   'statefulsets.apps': StatefulSet;
-  'deployments.apps': Stored<apps.Deployment, 'status'> & Replicated;
+  'deployments.apps': Deployment;
   'daemonsets.apps': Stored<apps.DaemonSet>;
   'controllerrevisions.apps': Stored<apps.ControllerRevision> & { data: Replicated };
   'jobs.batch': Job;

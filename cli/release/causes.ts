@@ -55,7 +55,11 @@ const isUnready = (pod: Pod) => !pod.metadata.deletionTimestamp && !isReady(pod)
  *
  * @param isWaiting whether it has yet to start its server, so that only the last line still holds
  */
-export async function readLogTail(kubectl: Kubectl, pod: Pod, isWaiting: boolean) {
+export async function readLogTail(
+  kubectl: Kubectl,
+  pod: Pod,
+  { isWaiting }: { isWaiting: boolean },
+) {
   if (!isUnready(pod)) return undefined;
   const { name, uid } = pod.metadata;
   const failing = containerStatuses(pod).filter(({ ready }) => !ready);

@@ -89,7 +89,9 @@ export async function observe(
         ? await errors.attempt(name, kubectl.exec(name, probeCommand(sections), options))
         : undefined;
     const probe = output === undefined ? undefined : new MemberProbe(output);
-    const logTail = await readLogTail(kubectl, pod, probe?.section('started') === 'no');
+    const logTail = await readLogTail(kubectl, pod, {
+      isWaiting: probe?.section('started') === 'no',
+    });
     return { name, statefulSet, pod, node, probe, logTail };
   };
   const byGroup = await mapInBatches(groups, (group) =>

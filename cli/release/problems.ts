@@ -1,3 +1,5 @@
+// Turns what was observed about a release into the problems that `status` lists.
+
 import { kubectlLine, ownLine } from '../command';
 import { counted } from '../terminal';
 import { parseBackupName } from './backups';
@@ -5,60 +7,65 @@ import { printPasswordCommand } from './member';
 import type { MemberStatus, Observed, Problem, Usage } from './status';
 
 const TWO_WEEKS_MS = 14 * 24 * 3_600_000;
-const RESTORE_JOB = 'back-up/restore-into-a-new-release';
+const RESTORE_JOB_PAGE = 'back-up/restore-into-a-new-release';
+const RECOVER_PASSWORD_PAGE = 'rotate-passwords/recover-a-password';
 
-export type Check = [applies: boolean, what: string, page: string, rest?: Partial<Problem>];
-
-/** What a topology checks in addition. */
+/** The problems that only a topology can find. */
 export interface TopologyChecks {
   /** Causes that explain all other symptoms. */
-  readonly blocking: readonly Check[];
+  readonly blocking: readonly Problem[];
   /** @param expected how many members should be up */
-  replication(expected: number): readonly Check[];
-  readonly features: readonly Check[];
+  replication(expected: number): readonly Problem[];
+  readonly features: readonly Problem[];
 }
 
 /** A release's problems, worst first. Anything that could not be read is not reported as one. */
 export function findProblems(status: Observed, topology: TopologyChecks): Problem[] {
-  const { update, missingSecrets } = status;
-  const stopped = 'operate/stop-and-start-a-release';
-  if (status.members.length === 0) return [{ what: 'the release is scaled to 0', page: stopped }];
-  const down = status.members.filter(({ state, ready }) => state !== 'running' || !ready);
-  // Omit symptoms whose cause is known. An update takes one pod of each group down at a time.
-  const isExplained = (member: MemberStatus) =>
-    missingSecrets.length > 0
-      ? member.state === 'starting'
-      : update !== undefined &&
-        down.includes(member) &&
-        member.state !== 'node-lost' &&
-        (member.name === update.stuckAt ||
-          down.filter(({ group }) => group === member.group).length === 1);
-  const members = status.members.filter((each) => !isExplained(each));
-  const checks = [...checkCauses(status), ...checkRestore(status), ...topology.blocking];
+  if (status.members.length === 0)
+    return [{ what: 'the release is scaled to 0', page: 'operate/stop-and-start-a-release' }];
+
+  const causes = [
+    ...checkSecrets(status),
+    ...checkPassword(status),
+    ...checkUpdate(status),
+    ...checkClaims(status),
+    ...checkRestore(status),
+    ...topology.blocking,
+  ];
   // A release that is waiting for its backup is expected to have no master.
-  const isBlocked = status.waitsForBackup || topology.blocking.some(([applies]) => applies);
-  if (!isBlocked && members.length > 0)
-    checks.push(
-      ...topology
-        .replication(members.length)
-        .map(
-          ([applies, what, page, rest]): Check => [
-            applies,
-            what,
-            page,
-            { risk: 'failover', ...rest },
-          ],
-        ),
-      ...checkPods(members),
-      ...members.flatMap(checkMember),
-      checkReadiness(members),
-      ...topology.features,
-      ...checkUpkeep(status),
-    );
-  return checks.flatMap(([applies, what, page, rest]) =>
-    applies ? [{ what, page, ...rest }] : [],
-  );
+  if (status.waitsForBackup || topology.blocking.length > 0) return causes;
+  const members = status.members.filter((member) => !isDownForKnownReason(member, status));
+  if (members.length === 0) return causes;
+
+  return [
+    ...causes,
+    ...topology.replication(members.length).map(withFailoverRisk),
+    ...checkPods(members),
+    ...members.flatMap((member) => [...checkServer(member), ...checkCapacity(member)]),
+    ...checkReadiness(members),
+    ...topology.features,
+    ...checkCertificate(status),
+    ...checkLostKeys(status),
+    ...checkBackups(status),
+  ];
 }
+
+function withFailoverRisk({ what, page, ...details }: Problem): Problem {
+  return { what, page, risk: 'failover', ...details };
+}
+
+/** Whether a missing Secret or an update explains a member's symptoms, so that they are omitted. */
+function isDownForKnownReason(member: MemberStatus, status: Observed): boolean {
+  const { members, update, missingSecrets } = status;
+  if (missingSecrets.length > 0) return member.state === 'starting';
+  if (update === undefined || !isDown(member) || member.state === 'node-lost') return false;
+  if (member.name === update.stuckAt) return true;
+  // An update takes down one pod of each group at a time.
+  const downInGroup = members.filter(isDown).filter(({ group }) => group === member.group);
+  return downInGroup.length === 1;
+}
+
+const isDown = ({ state, ready }: MemberStatus) => state !== 'running' || !ready;
 
 /** The command that undoes the last change. `rollback` knows only the changes of `apply`. */
 export function adviseRollback({ name, namespace, managedBy, canRollBack }: Observed): string {
@@ -77,205 +84,276 @@ function adviseRestore({ name, namespace, hasSource }: Observed, backup: string)
 export const adviseApply = ({ namespace, managedBy }: Observed) =>
   managedBy === undefined ? ownLine(namespace, 'apply', 'FILE') : undefined;
 
-function checkCauses(status: Observed): Check[] {
-  const { namespace, members, update, missingSecrets, smallClaims } = status;
-  const stuck = members.find((each) => each.name === update?.stuckAt);
-  const outdated = members.find(({ hasOldPassword }) => hasOldPassword);
-  const [claim] = smallClaims;
-  return [
-    ...missingSecrets.map(
-      ({ secret, keys }): Check => [
-        true,
-        `the Secret ${secret} ${keys ? `has no key ${keys.join(' or ')}` : 'does not exist'}, ` +
-          'and no pod can start without it',
-        members.some(({ role }) => role)
-          ? 'rotate-passwords/recover-a-password'
-          : 'secure-a-release',
-        { risk: 'secret', subject: secret },
-      ],
-    ),
-    [
-      outdated !== undefined,
-      'the password in the Secret was replaced in one step, so the next pod that starts cannot ' +
-        `join. Put the old one back, which ${outdated?.name} still has`,
-      'rotate-passwords/recover-a-password',
-      {
-        risk: 'password',
-        next: kubectlLine(namespace, ...printPasswordCommand(String(outdated?.name), 'default')),
-      },
-    ],
-    [
-      stuck !== undefined,
-      `the update is stuck at ${stuck?.name}: ` +
-        `${stuck?.state === 'running' ? 'it is not becoming ready' : stuck?.pod}`,
-      'troubleshooting/an-update-went-wrong',
-      {
-        logTail: stuck?.logTail,
-        risk: stuck?.state === 'node-lost' ? 'node' : 'member',
-        subject: stuck?.name,
-        next: outdated ? undefined : adviseRollback(status),
-      },
-    ],
-    [
-      claim !== undefined,
-      `the release requests volumes of ${claim?.wanted}, but ` +
-        `${smallClaims.map((each) => `${each.name} has ${each.capacity}`).join(', ')}`,
-      'operate/change-the-size',
-      { next: adviseApply(status) },
-    ],
-  ];
-}
-
-function checkRestore({ name, restore, waitsForBackup }: Observed): Check[] {
-  return [
-    [
-      restore?.state === 'under way',
-      `the restore has not finished yet: ${restore?.reason ?? 'its Job is running'}`,
-      RESTORE_JOB,
-    ],
-    [restore?.state === 'failed', `the restore failed: ${restore?.reason}`, RESTORE_JOB],
-    [
-      waitsForBackup && restore?.state !== 'under way',
-      'Redis is waiting for a backup, but no Job is providing one: check the restore setting, ' +
-        `delete the Job ${name}-restore, and apply again`,
-      RESTORE_JOB,
-    ],
-  ];
-}
-
-/** Pods that do not run for the same reason are one problem. */
-function checkPods(members: readonly MemberStatus[]): Check[] {
-  const down = members.filter(({ state }) => state !== 'running');
-  return [...new Set(down.map(({ pod }) => pod))].map((reason) => {
-    const alike = down.filter(({ pod }) => pod === reason);
-    const [{ name, state, logTail }] = alike;
-    const names = alike.map((each) => each.name).join(', ');
-    return [
-      true,
-      `${names} ${alike.length > 1 ? 'are' : 'is'} not running: ${reason}`,
-      `troubleshooting/${state === 'node-lost' ? 'a-node-is-lost' : 'pods-do-not-start'}`,
-      { logTail, risk: state === 'node-lost' ? 'node' : 'member', subject: name },
-    ];
+function checkSecrets({ members, missingSecrets }: Observed): Problem[] {
+  // A running member still has the passwords that it started with.
+  const isRecoverable = members.some(({ role }) => role !== undefined);
+  return missingSecrets.map(({ secret, keys }) => {
+    const fault = keys ? `has no key ${keys.join(' or ')}` : 'does not exist';
+    return {
+      what: `the Secret ${secret} ${fault}, and no pod can start without it`,
+      page: isRecoverable ? RECOVER_PASSWORD_PAGE : 'secure-a-release',
+      risk: 'secret',
+      subject: secret,
+    };
   });
 }
 
-/** Members that are unready for no reason that `checkMember` finds are one problem. */
-function checkReadiness(members: readonly MemberStatus[]): Check {
-  const names = members
-    .filter(({ state, ready, connected }) => state === 'running' && !ready && connected !== false)
-    .filter(({ probed, role }) => !probed || role !== undefined)
-    .map(({ name }) => name);
-  const [is, gets] = names.length > 1 ? ['are', 'get'] : ['is', 'gets'];
+function checkPassword({ namespace, members }: Observed): Problem[] {
+  const outdated = members.find(({ hasOldPassword }) => hasOldPassword);
+  if (outdated === undefined) return [];
   return [
-    names.length > 0,
-    `${names.join(', ')} ${is} not ready yet, and ${gets} no traffic`,
-    'troubleshooting/pods-are-running-but-not-ready',
-    { risk: 'member', subject: names[0] },
+    {
+      what:
+        'the password in the Secret was replaced in one step, so the next pod that starts cannot ' +
+        `join. Put the old one back, which ${outdated.name} still has`,
+      page: RECOVER_PASSWORD_PAGE,
+      risk: 'password',
+      next: kubectlLine(namespace, ...printPasswordCommand(outdated.name, 'default')),
+    },
   ];
 }
 
-function checkMember(member: MemberStatus): Check[] {
-  const { name, state, role, connected, error, memory, logTail } = member;
-  const full = (usage: Usage | undefined, limit: number) =>
-    usage !== undefined && usage.limit > 0 && usage.used > limit * usage.limit;
-  const silent = member.probed && role === undefined;
-  const down = { risk: 'member', subject: name } as const;
+function checkUpdate(status: Observed): Problem[] {
+  const { members, update } = status;
+  const stuck = members.find(({ name }) => name === update?.stuckAt);
+  if (stuck === undefined) return [];
+  const reason = stuck.state === 'running' ? 'it is not becoming ready' : stuck.pod;
+  // Going back to the last revision does not bring back a replaced password.
+  const isPasswordReplaced = members.some(({ hasOldPassword }) => hasOldPassword);
   return [
-    [
-      member.moved,
-      `the Service ${name} no longer has the address that the pods use`,
-      'troubleshooting/a-service-was-deleted',
-      { risk: 'address' },
-    ],
-    [
-      state === 'running' && silent,
-      `Redis in ${name} ${error ? `returns ${error}` : 'is not responding'}`,
-      `alerts/${error?.includes('clients') ? 'RedisConnectionsRejected' : 'RedisDown'}`,
-      { ...down, logTail },
-    ],
-    [
-      connected === false,
-      `${name} is not connected to the master`,
-      'alerts/RedisReplicaDisconnected',
-      down,
-    ],
-    [
-      member.persistenceFails === true,
-      `${name} can't write its data to disk`,
-      'alerts/RedisPersistenceFails',
-      { risk: 'disk' },
-    ],
-    [
-      full(member.volume, 0.85),
-      `the volume of ${name} is nearly full`,
-      'alerts/RedisVolumeNearFull',
-    ],
-    [
-      !member.evicts && full(memory, 0.95),
-      full(memory, 1)
-        ? `the memory of ${name} is full${role === 'master' ? ': writes are rejected' : ''}`
-        : `the memory of ${name} is nearly full`,
-      'alerts/RedisMemoryNearLimit',
-    ],
-    [
-      full(member.clients, 0.9),
-      `${name} is close to maxclients`,
-      'alerts/RedisConnectionsRejected',
-    ],
+    {
+      what: `the update is stuck at ${stuck.name}: ${reason}`,
+      page: 'troubleshooting/an-update-went-wrong',
+      logTail: stuck.logTail,
+      risk: stuck.state === 'node-lost' ? 'node' : 'member',
+      subject: stuck.name,
+      next: isPasswordReplaced ? undefined : adviseRollback(status),
+    },
   ];
+}
+
+function checkClaims(status: Observed): Problem[] {
+  const { smallClaims } = status;
+  if (smallClaims.length === 0) return [];
+  const capacities = smallClaims.map(({ name, capacity }) => `${name} has ${capacity}`).join(', ');
+  return [
+    {
+      what: `the release requests volumes of ${smallClaims[0].wanted}, but ${capacities}`,
+      page: 'operate/change-the-size',
+      next: adviseApply(status),
+    },
+  ];
+}
+
+function checkRestore({ name, restore, waitsForBackup }: Observed): Problem[] {
+  const page = RESTORE_JOB_PAGE;
+  if (restore?.state === 'under way') {
+    const reason = restore.reason ?? 'its Job is running';
+    return [{ what: `the restore has not finished yet: ${reason}`, page }];
+  }
+  const problems: Problem[] = [];
+  if (restore?.state === 'failed')
+    problems.push({ what: `the restore failed: ${restore.reason}`, page });
+  if (waitsForBackup) {
+    problems.push({
+      what:
+        'Redis is waiting for a backup, but no Job is providing one: check the restore setting, ' +
+        `delete the Job ${name}-restore, and apply again`,
+      page,
+    });
+  }
+  return problems;
+}
+
+/** Pods that do not run for the same reason are one problem. */
+function checkPods(members: readonly MemberStatus[]): Problem[] {
+  const stopped = members.filter(({ state }) => state !== 'running');
+  const reasons = new Set(stopped.map((member) => member.pod));
+  return [...reasons].map((reason) => {
+    const affected = stopped.filter((member) => member.pod === reason);
+    const names = affected.map(({ name }) => name).join(', ');
+    const verb = affected.length > 1 ? 'are' : 'is';
+    const [first] = affected;
+    const isNodeLost = first.state === 'node-lost';
+    return {
+      what: `${names} ${verb} not running: ${reason}`,
+      page: isNodeLost ? 'troubleshooting/a-node-is-lost' : 'troubleshooting/pods-do-not-start',
+      logTail: first.logTail,
+      risk: isNodeLost ? 'node' : 'member',
+      subject: first.name,
+    };
+  });
+}
+
+/** Members that are unready for no reason that `checkServer` finds are one problem. */
+function checkReadiness(members: readonly MemberStatus[]): Problem[] {
+  const names = members
+    .filter(({ state, ready }) => state === 'running' && !ready)
+    .filter((member) => !isSilent(member) && member.connected !== false)
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  const what =
+    names.length === 1
+      ? `${names[0]} is not ready yet, and gets no traffic`
+      : `${names.join(', ')} are not ready yet, and get no traffic`;
+  const page = 'troubleshooting/pods-are-running-but-not-ready';
+  return [{ what, page, risk: 'member', subject: names[0] }];
+}
+
+/** Whether kubectl reached the pod, but the server in it did not answer INFO. */
+const isSilent = ({ probed, role }: MemberStatus) => probed && role === undefined;
+
+function checkServer(member: MemberStatus): Problem[] {
+  const { name, error } = member;
+  const problems: Problem[] = [];
+  if (member.moved) {
+    problems.push({
+      what: `the Service ${name} no longer has the address that the pods use`,
+      page: 'troubleshooting/a-service-was-deleted',
+      risk: 'address',
+    });
+  }
+  if (member.state === 'running' && isSilent(member)) {
+    const symptom = error ? `returns ${error}` : 'is not responding';
+    const hasTooManyClients = error?.includes('clients');
+    problems.push({
+      what: `Redis in ${name} ${symptom}`,
+      page: hasTooManyClients ? 'alerts/RedisConnectionsRejected' : 'alerts/RedisDown',
+      risk: 'member',
+      subject: name,
+      logTail: member.logTail,
+    });
+  }
+  if (member.connected === false) {
+    problems.push({
+      what: `${name} is not connected to the master`,
+      page: 'alerts/RedisReplicaDisconnected',
+      risk: 'member',
+      subject: name,
+    });
+  }
+  if (member.persistenceFails) {
+    problems.push({
+      what: `${name} can't write its data to disk`,
+      page: 'alerts/RedisPersistenceFails',
+      risk: 'disk',
+    });
+  }
+  return problems;
+}
+
+function checkCapacity(member: MemberStatus): Problem[] {
+  const { name } = member;
+  const problems: Problem[] = [];
+  if (exceeds(member.volume, 0.85)) {
+    problems.push({
+      what: `the volume of ${name} is nearly full`,
+      page: 'alerts/RedisVolumeNearFull',
+    });
+  }
+  if (!member.evicts && exceeds(member.memory, 0.95))
+    problems.push({ what: describeFullMemory(member), page: 'alerts/RedisMemoryNearLimit' });
+  if (exceeds(member.clients, 0.9)) {
+    problems.push({
+      what: `${name} is close to maxclients`,
+      page: 'alerts/RedisConnectionsRejected',
+    });
+  }
+  return problems;
+}
+
+/** Whether more than this fraction of the limit is used. A limit of 0 means no limit. */
+function exceeds(usage: Usage | undefined, fraction: number): boolean {
+  return usage !== undefined && usage.limit > 0 && usage.used > fraction * usage.limit;
+}
+
+function describeFullMemory({ name, role, memory }: MemberStatus): string {
+  if (!exceeds(memory, 1)) return `the memory of ${name} is nearly full`;
+  if (role === 'master') return `the memory of ${name} is full: writes are rejected`;
+  return `the memory of ${name} is full`;
 }
 
 /** The keys of each group's fullest member, added up. Undefined if a whole group is silent. */
 export function countKeys(members: readonly MemberStatus[]): number | undefined {
-  const groups = new Set(members.map(({ group }) => group));
-  const counts = [...groups].map((name) =>
-    Math.max(...members.map(({ group, keys = -1 }) => (group === name ? keys : -1))),
-  );
-  return counts.includes(-1) ? undefined : counts.reduce((sum, each) => sum + each, 0);
+  let total = 0;
+  for (const group of new Set(members.map((member) => member.group))) {
+    const counts = members
+      .filter((member) => member.group === group)
+      .map(({ keys }) => keys)
+      .filter((keys) => keys !== undefined);
+    if (counts.length === 0) return undefined;
+    total += Math.max(...counts);
+  }
+  return total;
 }
 
-function checkUpkeep(status: Observed): Check[] {
-  const { name, namespace, members, certificateEnds, backups } = status;
-  const backup = backups?.job;
-  const good = parseBackupName(backups?.result?.lastGood ?? '');
-  const keys = countKeys(members) ?? Number(backups?.result?.keys);
-  const undeleted = backups?.result?.undeleted ?? 0;
-  const isEmpty = members.every((each) => each.keys === 0);
+function checkCertificate({ certificateEnds }: Observed): Problem[] {
+  if (certificateEnds === undefined) return [];
+  const expiresSoon = Date.parse(certificateEnds) - Date.now() < TWO_WEEKS_MS;
+  if (!expiresSoon) return [];
+  const day = certificateEnds.slice(0, 10);
   return [
-    [
-      certificateEnds !== undefined && Date.parse(certificateEnds) - Date.now() < TWO_WEEKS_MS,
-      `the certificate or its CA expires on ${certificateEnds?.slice(0, 10)}`,
-      'alerts/RedisCertificateExpires',
-    ],
-    [
-      isEmpty && !good && !!backups?.last && !backups.isBeforeRestore && backups.result?.keys !== 0,
-      'the release has no keys, but it has a backup',
-      'back-up/restore',
-      { next: adviseRestore(status, 'latest') },
-    ],
-    [
-      good !== undefined && !backups?.isBeforeRestore && 2 * keys < good.keys,
-      `most keys are gone: the release has ${counted(keys, 'key')}, and the backup ${good?.id} ` +
-        `has ${good?.keys}. If you deleted them on purpose, run backup create --accept-fewer-keys`,
-      'back-up/suspect-backups',
-      { next: adviseRestore(status, String(good?.id)) },
-    ],
-    [
-      backup?.state === 'failed',
-      `the last backup failed: ${backup?.reason}`,
-      'alerts/RedisBackupFails',
-      { next: ownLine(namespace, 'backup', 'create', name) },
-    ],
-    [
-      backup?.state === 'under way' && backup.reason !== undefined,
-      `the current backup has not succeeded yet: ${backup?.reason}`,
-      'alerts/RedisBackupFails',
-    ],
-    [
-      undeleted > 0,
-      `the last backup could not delete ${counted(undeleted, 'old backup')}, so the store grows`,
-      'back-up/create-list-and-download-backups',
-    ],
-    [backups?.suspended === true, 'the backups are suspended', 'alerts/RedisBackupTooOld'],
+    { what: `the certificate or its CA expires on ${day}`, page: 'alerts/RedisCertificateExpires' },
   ];
+}
+
+/** Compares the release's keys with those in its backups. */
+function checkLostKeys(status: Observed): Problem[] {
+  const { members, backups } = status;
+  if (backups === undefined || backups.isBeforeRestore) return [];
+  // Only a suspect backup, which has lost most keys, names the last good one.
+  const lastGood = parseBackupName(backups.result?.lastGood ?? '');
+  if (lastGood === undefined) {
+    const isEmpty = members.every(({ keys }) => keys === 0);
+    const backupMayHaveKeys = Boolean(backups.last) && backups.result?.keys !== 0;
+    if (!isEmpty || !backupMayHaveKeys) return [];
+    return [
+      {
+        what: 'the release has no keys, but it has a backup',
+        page: 'back-up/restore',
+        next: adviseRestore(status, 'latest'),
+      },
+    ];
+  }
+  const keys = countKeys(members) ?? backups.result?.keys;
+  if (keys === undefined || keys >= lastGood.keys / 2) return [];
+  return [
+    {
+      what:
+        `most keys are gone: the release has ${counted(keys, 'key')}, and the backup ` +
+        `${lastGood.id} has ${lastGood.keys}. If you deleted them on purpose, run backup create ` +
+        '--accept-fewer-keys',
+      page: 'back-up/suspect-backups',
+      next: adviseRestore(status, lastGood.id),
+    },
+  ];
+}
+
+function checkBackups({ name, namespace, backups }: Observed): Problem[] {
+  if (backups === undefined) return [];
+  const { job, result, suspended } = backups;
+  const problems: Problem[] = [];
+  if (job?.state === 'failed') {
+    problems.push({
+      what: `the last backup failed: ${job.reason}`,
+      page: 'alerts/RedisBackupFails',
+      next: ownLine(namespace, 'backup', 'create', name),
+    });
+  }
+  if (job?.state === 'under way' && job.reason !== undefined) {
+    problems.push({
+      what: `the current backup has not succeeded yet: ${job.reason}`,
+      page: 'alerts/RedisBackupFails',
+    });
+  }
+  if (result?.undeleted) {
+    const undeleted = counted(result.undeleted, 'old backup');
+    problems.push({
+      what: `the last backup could not delete ${undeleted}, so the store grows`,
+      page: 'back-up/create-list-and-download-backups',
+    });
+  }
+  if (suspended)
+    problems.push({ what: 'the backups are suspended', page: 'alerts/RedisBackupTooOld' });
+  return problems;
 }

@@ -1,32 +1,43 @@
-import { type Descriptor, type InstalledRelease, tooNew } from '../release';
+import {
+  type Descriptor,
+  type InstalledGroup,
+  type InstalledRelease,
+  type ReleaseStatus,
+  tooNew,
+} from '../release';
 import { cluster } from './cluster';
 import { sentinel } from './sentinel';
 import type { Topology } from './topology';
 
 export * from './change';
-// A backup is read before it is clear whether the release's topology can take it.
+// Shared code needs the format of an archive, because it reads a backup's header before it asks
+// whether the release's topology can restore that backup.
 export { formatIndex, parseIndex } from './cluster';
 export type * from './topology';
 
-const TOPOLOGIES: { readonly [name: string]: Topology | undefined } = { sentinel, cluster };
+const TOPOLOGIES: { readonly [name: string]: Topology } = { sentinel, cluster };
 
 /** @throws CommandError for a topology that is newer than this command line */
 export function selectTopology({ topology, group }: Descriptor): Topology {
-  const selected = TOPOLOGIES[topology];
+  const selected: Topology | undefined = TOPOLOGIES[topology];
   if (selected === undefined) throw tooNew(`${group.name} has the topology ${topology}`);
   return selected;
 }
 
-/** The `groupSuffix` of any topology, for volumes that have outlived their descriptor. */
-export const GROUP_SUFFIX = `(${Object.values(TOPOLOGIES)
-  .map((each) => each?.groupSuffix)
-  .join('|')})`;
+const groupSuffixes = Object.values(TOPOLOGIES).map(({ groupSuffix }) => groupSuffix);
+
+/**
+ * A regular expression that matches the `groupSuffix` of any topology. It finds the PVCs of an
+ * uninstalled release, which no longer has a descriptor that names its topology.
+ */
+export const GROUP_SUFFIX = `(${groupSuffixes.join('|')})`;
 
 /** The group that the option --shard names. Undefined without the option. */
-export const selectShard = (release: InstalledRelease, shard: unknown) =>
-  shard === undefined
-    ? undefined
-    : selectTopology(release.descriptor).selectGroup(release, String(shard));
+export function selectShard(release: InstalledRelease, shard: unknown): InstalledGroup | undefined {
+  if (shard === undefined) return undefined;
+  return selectTopology(release.descriptor).selectGroup(release, String(shard));
+}
 
-export const readStatus = (release: InstalledRelease) =>
-  selectTopology(release.descriptor).readStatus(release);
+export function readStatus(release: InstalledRelease): Promise<ReleaseStatus> {
+  return selectTopology(release.descriptor).readStatus(release);
+}

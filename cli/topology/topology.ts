@@ -1,3 +1,5 @@
+// The interface between the commands and a topology, and the types that it uses.
+
 import type { ExecOptions, Kubectl, Pod } from '../kube';
 import type {
   Descriptor,
@@ -12,7 +14,19 @@ import type {
 import type { Progress, Steps } from '../terminal';
 
 /** A line at the top of `status`. It is left out if it has no text. */
-export type SummaryLine = readonly [title: string, text: string | false | undefined];
+export type SummaryLine = readonly [title: string, text: string | undefined];
+
+/** What a topology adds to the output of `status`. */
+export interface Summary {
+  /** The MASTER column of `status --all-namespaces`. */
+  readonly master: string;
+  /** The lines about the masters and failover. */
+  readonly roles: readonly SummaryLine[];
+  /** The lines about optional features, such as the proxy. */
+  readonly features: readonly SummaryLine[];
+  /** Replaces the table of the members. Its first row has the titles. */
+  readonly table?: readonly string[][];
+}
 
 /** A move of the master role. If both pods are the same, there is nothing to move. */
 export interface SwitchoverPlan {
@@ -38,7 +52,7 @@ export interface SwitchoverResult {
   readonly problems: readonly Problem[];
 }
 
-/** What one member has of the data. */
+/** One member's copy of the data. */
 export interface Copy {
   readonly pod: string;
   readonly state: string;
@@ -76,7 +90,7 @@ export interface ArchivePart {
   readonly file: string;
   /** The used memory of the server that wrote it, in bytes. */
   readonly memory: number;
-  /** The slots that it stands for: `0-99,200`. */
+  /** The slots whose keys it has: `0-99,200`. */
   readonly slots: string;
 }
 
@@ -95,7 +109,7 @@ export interface BackupHeader {
   /** The used memory of the fullest server that wrote it, in bytes. */
   readonly memory?: number;
   readonly engine?: { readonly family: string; readonly version: string };
-  /** Whether it begins an append-only file, whose later writes are elsewhere. */
+  /** Whether it is the base of an append-only file, and so lacks the later writes. */
   readonly isAofBase?: boolean;
   /** Undefined for a plain RDB file. */
   readonly parts?: readonly ArchivePart[];
@@ -111,7 +125,7 @@ export type RestoreScope = readonly string[] | undefined;
 
 /** What the helper pod needs in order to load a backup. */
 export interface HelperServer {
-  /** Whether it connects to the members, rather than they to it. */
+  /** True if the helper connects to the members, and false if they connect to the helper. */
   readonly connects: boolean;
   /** As a Kubernetes quantity. Undefined for the memory of a member. */
   readonly memory?: string;
@@ -120,9 +134,9 @@ export interface HelperServer {
 export interface RestorePlan {
   /** What is replaced: `all data of redis`. */
   readonly subject: string;
-  /** The masters whose data that is. */
+  /** The masters whose data is replaced. */
   readonly masters: readonly MemberStatus[];
-  /** What is saved first. Empty if there is nothing to lose. */
+  /** The snapshots that save the current data first. Empty if there is nothing to lose. */
   readonly sources: readonly BackupSource[];
   /** What clients can't do meanwhile: `Writes`. */
   readonly stops: string;
@@ -136,7 +150,7 @@ export interface RestorePlan {
    * used_memory=BYTES for the fullest master.
    */
   readonly loadCommand: readonly string[];
-  /** Two plans with the same layout need the same test load. */
+  /** Says which master gets which keys. If it changes, the test load must be repeated. */
   readonly layout?: string;
   replace(replacement: Replacement, steps: Steps): Promise<void>;
 }
@@ -169,21 +183,14 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   /** The group that the option --shard names. */
   selectGroup(release: InstalledRelease, option: string): InstalledGroup;
   /**
-   * Refuses arguments of redis-cli for which it matters which master gets them. Returns a warning
-   * for a prompt.
+   * Checks the arguments of redis-cli when the user has not chosen a group. Throws for a command
+   * whose result depends on which master gets it. Returns the warning to show above a prompt.
    */
   checkForAnyMaster?(words: readonly string[]): string;
 
   /** Reads a release's status, as far as the user's permissions allow. */
   readStatus(release: InstalledRelease): Promise<Status>;
-  summarize(status: Status): {
-    /** The MASTER column of `status --all-namespaces`. */
-    readonly master: string;
-    readonly roles: readonly SummaryLine[];
-    readonly features: readonly SummaryLine[];
-    /** Replaces the table of the members. Its first row has the titles. */
-    readonly table?: readonly string[][];
-  };
+  summarize(status: Status): Summary;
 
   /** The master of a replica group, if the topology has agreed on one. */
   electedMaster(status: Status, group: string): string | undefined;
@@ -222,7 +229,7 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
     steps: Steps,
   ): Promise<string | undefined>;
 
-  /** That of its backups' file names. */
+  /** The file name extension of its backups. */
   readonly backupExtension: 'rdb' | 'tar';
   /** The snapshots that together have all data. */
   backupSources(status: Status): readonly BackupSource[];
@@ -246,17 +253,17 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
 
   /** Its rows in the table of changes. */
   readonly changeRows: readonly Row[];
-  /** What it says differently in shared rows, by their IDs. */
+  /** Its overrides for the rows that all topologies share, by row ID. */
   readonly revisedRows?: { readonly [id: string]: Partial<Row> };
   /** How to get the data into a new release, as the end of a sentence that begins "Or". */
   readonly dataTransfer: string;
-  /** The same for data that comes from a release of another kind. */
+  /** Like `dataTransfer`, for data that comes from a release of another topology. */
   readonly conversion: string;
-  /** Reads what only its own rows need to know of the running release. */
+  /** Reads the facts about the running release that only its `changeRows` need. */
   readLiveState?(kubectl: Kubectl, change: Change): Promise<LiveState>;
   /** What the release still has to do once its pods are ready. Absent if there is never any. */
   readPending?(kubectl: Kubectl, release: string): Promise<Pending | undefined>;
-  /** The further steps that they need, in execution order. They run before any shared change. */
+  /** The steps that its `changeRows` need, in execution order. They run before shared steps. */
   readonly changeSteps: { readonly [id: string]: StepType };
   /** For each way in that the topology adds: whether it is as well protected as the members. */
   accessRequirements(release: RenderedRelease): boolean[];
@@ -341,6 +348,6 @@ export interface StepType {
   readonly title?: string;
   /** The required permissions, as arguments for `kubectl auth can-i`. */
   readonly needs?: readonly string[];
-  /** Set if the step gives the release a master of its own, in place of such a source. */
+  /** The kind of external source that the release stops replicating from in this step. */
   readonly endsSource?: Descriptor['source'];
 }

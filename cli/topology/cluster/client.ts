@@ -1,15 +1,32 @@
 import { CommandError } from '../../errors';
 
 /** Commands and options that seem to be about all keys, but see only those of one server. */
-const ALL_KEYS =
-  /^(DBSIZE|FLUSHALL|FLUSHDB|KEYS|SCAN|--(scan|rdb|bigkeys|memkeys|hotkeys|keystats))$/i;
+const KEYSPACE_COMMANDS = [
+  'dbsize',
+  'flushall',
+  'flushdb',
+  'keys',
+  'scan',
+  '--scan',
+  '--rdb',
+  '--bigkeys',
+  '--memkeys',
+  '--hotkeys',
+  '--keystats',
+];
 
+/**
+ * Checks the arguments of redis-cli when the user has not chosen a shard.
+ *
+ * @returns the warning to show above a prompt
+ * @throws CommandError for a command that would silently miss the keys of the other shards
+ */
 export function checkForAnyMaster(words: readonly string[]): string {
-  // After an option, any word may be the command.
-  const partial = words
-    .slice(0, words[0]?.startsWith('-') ? undefined : 1)
-    .find((word) => ALL_KEYS.test(word));
-  if (partial)
-    throw new CommandError(`${partial} reaches only one shard; add --all-masters or --shard`);
+  // The command is the first word. After an option, it may be any word.
+  const startsWithOption = words[0]?.startsWith('-');
+  const candidates = startsWithOption ? words : words.slice(0, 1);
+  const command = candidates.find((word) => KEYSPACE_COMMANDS.includes(word.toLowerCase()));
+  if (command)
+    throw new CommandError(`${command} reaches only one shard; add --all-masters or --shard`);
   return 'Commands without a key, such as SCAN, reach only one shard.';
 }

@@ -1,4 +1,8 @@
-import { PassThrough } from 'node:stream';
+// Backup and restore for a cluster. To restore, a helper pod loads one RDB file at a time, and sends
+// each key to the master of its slot. So the backup's shards need not be those of the release, and
+// a plain RDB file is a backup of all slots.
+
+import { EventEmitter, once } from 'node:events';
 import { textFile } from '../../../lib/internal';
 import { ownLine } from '../../command';
 import { CommandError } from '../../errors';
@@ -10,47 +14,22 @@ import {
   shellCommand,
 } from '../../release';
 import { counted, type Steps } from '../../terminal';
+import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
 import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
-import { SLOT_COUNT, type SlotRange } from './nodes';
 import type { ClusterMember, ShardStatus } from './observed';
+import { ALL_SLOTS, formatSlots, listSlots, parseSlots, subtractSlots } from './slots';
 import { type ClusterStatus, isMoving, readStatus } from './status';
 
-// A helper pod loads one RDB file at a time, and sends each key to the master of its slot. So the
-// backup's shards need not be those of the release, and a plain RDB file is a backup of all slots.
-
-const HEARTBEAT_MS = 3000;
+/** How long the members get to become ready after a restore. */
 const SETTLE_SECONDS = 120;
 const MEBIBYTE = 2 ** 20;
-/** The user that exists while clients are blocked. */
+/** The ACL user that the helper logs in as. It exists only while all others are blocked. */
 export const LOADER = 'cdk8s-redis-ha:restore';
 
-const ALL_SLOTS = Array.from({ length: SLOT_COUNT }, (_, slot) => slot);
-
-const listSlots = (ranges: readonly SlotRange[]) =>
-  ranges.flatMap(([first, last]) => ALL_SLOTS.slice(first, last + 1));
-
-const parseSlots = (text: string) =>
-  listSlots(
-    text
-      .split(',')
-      .map((range) => range.split('-').map(Number))
-      .map(([first, last = first]) => [first, last]),
-  );
-
-/** Writes ascending slots as CLUSTER NODES does, but with commas: `0-99,200`. */
-function formatSlots(slots: readonly number[]): string {
-  const firsts = slots.filter((slot, index) => slots[index - 1] !== slot - 1);
-  const lasts = slots.filter((slot, index) => slots[index + 1] !== slot + 1);
-  return firsts.map((first, index) => [...new Set([first, lasts[index]])].join('-')).join();
+/** For a shard that is known to have a master. */
+function findMaster({ members }: ClusterStatus, { master }: ShardStatus): ClusterMember {
+  return members.find(({ name }) => name === master) as ClusterMember;
 }
-
-const without = (slots: readonly number[], others: readonly number[]) => {
-  const excluded = new Set(others);
-  return slots.filter((slot) => !excluded.has(slot));
-};
-
-const findMaster = ({ members }: ClusterStatus, { master }: ShardStatus) =>
-  members.find(({ name }) => name === master) as ClusterMember;
 
 function toSource(status: ClusterStatus, shard: ShardStatus, pod = shard.master): BackupSource {
   const memory = findMaster(status, shard).memory?.used ?? 0;
@@ -68,43 +47,58 @@ export function backupSources(status: ClusterStatus): BackupSource[] {
   const owners = status.shards.filter(({ slots }) => slots);
   if (status.straySlots !== 0 || owners.some(({ serving }) => !serving))
     throw new CommandError('some slots have no master; run status to see why');
-  return owners.map((shard) =>
-    toSource(status, shard, shard.replicas.find(({ inSync }) => inSync)?.name),
-  );
+  return owners.map((shard) => {
+    const replica = shard.replicas.find(({ inSync }) => inSync);
+    return toSource(status, shard, replica?.name);
+  });
 }
 
 /** Keys that moved from one shard to another during the copy would be in both files, or in none. */
-export async function checkCopied(release: InstalledRelease, sources: readonly BackupSource[]) {
-  const layout = (all: readonly BackupSource[]) => all.map(({ part }) => part?.slots).join(' ');
-  const after = await readStatus(release)
+export async function checkCopied(
+  release: InstalledRelease,
+  sources: readonly BackupSource[],
+): Promise<void> {
+  const currentSources = await readStatus(release)
     .then(backupSources)
     .catch(() => []);
-  if (layout(after) !== layout(sources))
+  if (slotLayout(currentSources) !== slotLayout(sources))
     throw new CommandError('slots moved or a master changed, so no file was written; try again');
 }
 
-const inScope = ({ shards }: ClusterStatus, scope: RestoreScope) =>
-  shards.filter(({ group }) => scope?.includes(group) ?? true);
+function slotLayout(sources: readonly BackupSource[]): string {
+  return sources.map(({ part }) => part?.slots).join(' ');
+}
 
-const isLost = ({ manager, straySlots }: ClusterStatus) =>
-  manager.state === 'lost-shard' && Boolean(straySlots);
+function shardsInScope({ shards }: ClusterStatus, scope: RestoreScope): readonly ShardStatus[] {
+  if (scope === undefined) return shards;
+  return shards.filter(({ group }) => scope.includes(group));
+}
 
-export function findRestoreObstacle(status: ClusterStatus, scope: RestoreScope) {
+/** Whether a shard has lost all its volumes, so that its slots have no owner. */
+function hasLostShard({ manager, straySlots }: ClusterStatus): boolean {
+  return manager.state === 'lost-shard' && Boolean(straySlots);
+}
+
+export function findRestoreObstacle(
+  status: ClusterStatus,
+  scope: RestoreScope,
+): string | undefined {
   const { name, namespace, manager, shards } = status;
-  if (!isLost(status))
+  if (!hasLostShard(status))
     return manager.state === 'ready' ? status.unhealthy : `the manager says: ${manager.text}`;
-  const chosen = inScope(status, scope);
-  if (chosen.some(({ slots }) => slots)) {
+
+  const includesIntactShard = shardsInScope(status, scope).some(({ slots }) => slots);
+  if (includesIntactShard) {
     const lost = shards.filter(({ slots, draining }) => !slots && !draining);
-    const option = `--shard=${lost.map(({ shard }) => shard)}`;
+    const numbers = lost.map(({ shard }) => shard).join(',');
     const backup = status.backups ? 'latest' : 'FILE';
+    const command = ownLine(namespace, 'restore', backup, name, `--shard=${numbers}`);
     throw new CommandError(
-      `nothing was changed: ${manager.text}. Restore only what is lost first: ` +
-        `\`${ownLine(namespace, 'restore', backup, name, option)}\``,
+      `nothing was changed: ${manager.text}. Restore only what is lost first: \`${command}\``,
     );
   }
-  const headless = shards.find(({ serving }) => !serving);
-  return headless && `shard ${headless.shard} has no master`;
+  const masterless = shards.find(({ serving }) => !serving);
+  return masterless ? `shard ${masterless.shard} has no master` : undefined;
 }
 
 /** A shard, and the slots whose keys it gets. */
@@ -113,17 +107,26 @@ interface Target {
   readonly slots: readonly number[];
 }
 
-/** The cluster does not know which of several lost shards had which slots, nor does it matter. */
 function findTargets(status: ClusterStatus, scope: RestoreScope): Target[] {
-  const chosen = inScope(status, scope);
-  const lost = without(ALL_SLOTS, listSlots(status.shards.flatMap(({ ranges }) => ranges)));
-  const start = (index: number) => Math.floor((index * lost.length) / chosen.length);
-  return chosen
-    .map((shard, index) => ({
-      shard,
-      slots: isLost(status) ? lost.slice(start(index), start(index + 1)) : listSlots(shard.ranges),
-    }))
-    .filter(({ slots }) => slots.length > 0);
+  const shards = shardsInScope(status, scope);
+  const targets = hasLostShard(status)
+    ? divideLostSlots(status, shards)
+    : shards.map((shard) => ({ shard, slots: listSlots(shard.ranges) }));
+  return targets.filter(({ slots }) => slots.length > 0);
+}
+
+/**
+ * Divides the slots without an owner evenly. The cluster does not know which of several lost shards
+ * had which slots, nor does it matter.
+ */
+function divideLostSlots(status: ClusterStatus, shards: readonly ShardStatus[]): Target[] {
+  const owned = listSlots(status.shards.flatMap(({ ranges }) => ranges));
+  const lost = subtractSlots(ALL_SLOTS, owned);
+  const start = (index: number) => Math.floor((index * lost.length) / shards.length);
+  return shards.map((shard, index) => ({
+    shard,
+    slots: lost.slice(start(index), start(index + 1)),
+  }));
 }
 
 /**
@@ -133,47 +136,53 @@ function findTargets(status: ClusterStatus, scope: RestoreScope): Target[] {
  */
 function selectFiles({ name, parts }: BackupFile, wanted: readonly number[]): string[] {
   const files = parts ?? [{ file: 'dump.rdb', slots: formatSlots(ALL_SLOTS) }];
-  const missing = without(
-    wanted,
-    files.flatMap(({ slots }) => parseSlots(slots)),
-  );
-  if (missing.length > 0)
+  const available = files.flatMap(({ slots }) => parseSlots(slots));
+  const missing = subtractSlots(wanted, available);
+  if (missing.length > 0) {
+    const names = files.map(({ file }) => file).join(', ');
     throw new CommandError(
-      `nothing was changed: ${name} has only ${files.map(({ file }) => file).join(', ')}, and ` +
-        `lacks the slots ${formatSlots(missing)}. To restore only some shards, add --shard`,
+      `nothing was changed: ${name} has only ${names}, and lacks the slots ` +
+        `${formatSlots(missing)}. To restore only some shards, add --shard`,
     );
+  }
+  const wantedSet = new Set(wanted);
   return files
-    .filter(({ slots }) => without(wanted, parseSlots(slots)).length < wanted.length)
+    .filter(({ slots }) => parseSlots(slots).some((slot) => wantedSet.has(slot)))
     .map(({ file, slots }) => `${file}/${slots}`);
 }
 
-/** Why a file may not load, and the engine to choose. */
-function explainUnreadable(
-  { descriptor: { engine: ours } }: InstalledRelease,
-  backup?: BackupFile,
-) {
-  const theirs = backup?.engine;
-  const isNewer =
-    theirs?.version.localeCompare(`${ours.version}.999`, 'en', { numeric: true }) === 1;
-  if (theirs === undefined || (theirs.family === ours.family && !isNewer))
-    return "it is damaged, or this release can't read it";
-  const features =
-    theirs.family === 'redis' && ours.family === 'valkey'
+/** What the helper says, before the server's own error, if the backup fails to load. */
+function explainUnreadable({ descriptor }: InstalledRelease, backup?: BackupFile): string {
+  const damaged = "it is damaged, or this release can't read it";
+  const reader = descriptor.engine;
+  const writer = backup?.engine;
+  if (writer === undefined) return damaged;
+  // The release's version may be just `8.6`, which must not count as older than 8.6.2.
+  const latestPatch = `${reader.version}.999`;
+  const isNewer = writer.version.localeCompare(latestPatch, 'en', { numeric: true }) > 0;
+  if (writer.family === reader.family && !isNewer) return damaged;
+
+  const examples =
+    writer.family === 'redis' && reader.family === 'valkey'
       ? ', such as hash fields with a TTL, vector sets or the types of modules'
       : '';
   return (
-    `${theirs.family} ${theirs.version} wrote it, and it has data that ${ours.family} ` +
-    `${ours.version} can't read${features}. Install the cluster with the newest ` +
-    `${theirs.family} as its engine, and restore into that. The server says`
+    `${writer.family} ${writer.version} wrote it, and it has data that ${reader.family} ` +
+    `${reader.version} can't read${examples}. Install the cluster with the newest ` +
+    `${writer.family} as its engine, and restore into that. The server says`
   );
 }
 
-/** A file may be larger than a member, as when a release grows into shards. */
-function helperMemory({ memory: room }: ClusterMember, backup?: BackupFile): string | undefined {
+/**
+ * The helper's memory, if it needs more than a member has. A file may be larger than a member, as
+ * when a release grows into shards.
+ */
+function helperMemory(master: ClusterMember, backup?: BackupFile): string | undefined {
   const needed = backup?.memory ?? 0;
-  return room?.limit && needed > room.limit
-    ? `${Math.ceil((1.25 * needed) / MEBIBYTE) + 64}Mi`
-    : undefined;
+  const limit = master.memory?.limit;
+  if (!limit || needed <= limit) return undefined;
+  const withHeadroom = Math.ceil((1.25 * needed) / MEBIBYTE) + 64;
+  return `${withHeadroom}Mi`;
 }
 
 export function planRestore(
@@ -182,89 +191,127 @@ export function planRestore(
   scope: RestoreScope,
   backup: BackupFile | undefined,
 ): RestorePlan {
-  const lost = isLost(status);
-  if (backup === undefined && !lost)
+  const isLost = hasLostShard(status);
+  if (backup === undefined && !isLost)
     throw new CommandError(`"empty" is for a lost shard, and ${release.name} has none`);
   const targets = findTargets(status, scope);
   if (targets.length === 0) throw new CommandError(`${scope?.join(', ')} has no slots`);
-  const wanted = targets.flatMap(({ slots }) => slots).sort((one, other) => one - other);
-  const files = backup ? selectFiles(backup, wanted) : [];
+  const wantedSlots = targets.flatMap(({ slots }) => slots).sort((a, b) => a - b);
+  const files = backup ? selectFiles(backup, wantedSlots) : [];
   const masters = targets.map(({ shard }) => findMaster(status, shard));
-  const addresses = (members: readonly ClusterMember[]) =>
-    members.map(({ address }) => address).join(' ');
-  const replicas = status.members.filter(
-    (member) => !masters.includes(member) && masters.some(({ group }) => group === member.group),
-  );
-  const variables = {
-    FILES: files.join(' '),
-    TARGETS: targets
-      .map(({ slots }, index) => `${masters[index].address}/${formatSlots(slots)}`)
-      .join(' '),
-  };
-  const replace = distributeCommand('replace', {
+
+  const variables = { FILES: files.join(' '), TARGETS: formatTargets(status, targets) };
+  const isPlainRdb = backup !== undefined && backup.parts === undefined;
+  const loadCommand = distributeCommand('check', {
+    ...variables,
+    BYTES: isPlainRdb ? String(backup.bytes) : '',
+    UNREADABLE: explainUnreadable(release, backup),
+  });
+  const replaceCommand = distributeCommand('replace', {
     ...variables,
     LOADER,
-    CLAIM: lost ? 'yes' : 'no',
-    MEMBERS: addresses(status.members),
-    REPLICAS: addresses(replicas),
+    CLAIM: isLost ? 'yes' : 'no',
+    MEMBERS: formatAddresses(status.members),
+    REPLICAS: formatAddresses(listReplicas(status, masters)),
   });
-  const shards = `shard ${targets.map(({ shard }) => shard.shard).join(', ')}`;
-  const notes = [
-    lost && `The ${counted(wanted.length, 'lost slot')} go to ${shards}.`,
-    lost && 'If an old volume can still be recovered, do that instead: afterwards it is too late.',
-    scope && 'The other shards keep their data, and keep serving.',
-    files.length > 1 && "The backup's shards were copied one after another, not at one moment.",
-  ];
+
+  const numbers = targets.map(({ shard }) => shard.shard).join(', ');
+  const notes: string[] = [];
+  if (isLost) {
+    notes.push(
+      `The ${counted(wantedSlots.length, 'lost slot')} go to shard ${numbers}.`,
+      'If an old volume can still be recovered, do that instead: afterwards it is too late.',
+    );
+  }
+  if (scope) notes.push('The other shards keep their data, and keep serving.');
+  if (files.length > 1)
+    notes.push("The backup's shards were copied one after another, not at one moment.");
+
+  const data = scope ? `the data of shard ${numbers}` : 'all data';
   return {
-    subject: `${scope ? `the data of ${shards}` : 'all data'} of ${release.name}`,
+    subject: `${data} of ${release.name}`,
     masters,
-    // Not from replicas, which may lack the last writes.
-    sources: lost ? [] : targets.map(({ shard }) => toSource(status, shard)),
+    // The current data is saved from the masters, because replicas may lack the last writes.
+    sources: isLost ? [] : targets.map(({ shard }) => toSource(status, shard)),
     stops: 'Reads and writes',
     keysPerSecond: 30_000,
-    notes: notes.filter((note) => typeof note === 'string'),
+    notes,
     server: { connects: true, memory: helperMemory(masters[0], backup) },
-    loadCommand: distributeCommand('check', {
-      ...variables,
-      BYTES: backup && !backup.parts ? String(backup.bytes) : '',
-      UNREADABLE: explainUnreadable(release, backup),
-    }),
+    loadCommand,
     layout: targets.map(({ slots }) => formatSlots(slots)).join(' '),
-    replace: (replacement, steps) => replaceData(release, masters, replace, replacement, steps),
+    replace: (replacement, steps) =>
+      replaceData(release, masters, replaceCommand, replacement, steps),
   };
 }
 
-// These scripts are not in the ConfigMap.
-export const gateCommand = () =>
-  shellCommand(textFile('cluster/backup', 'gate.sh'), 'gate.sh', LOADER);
+/** Each master's address and its slots, such as `10.0.0.7/0-99,200 10.0.0.8/100-199`. */
+function formatTargets(status: ClusterStatus, targets: readonly Target[]): string {
+  const entries = targets.map(({ shard, slots }) => {
+    const { address } = findMaster(status, shard);
+    return `${address}/${formatSlots(slots)}`;
+  });
+  return entries.join(' ');
+}
 
-export function distributeCommand(task: string, variables: { readonly [name: string]: string }) {
-  const all = { ...variables, LUA: textFile('cluster/backup', 'distribute.lua') };
+function formatAddresses(members: readonly ClusterMember[]): string {
+  return members.map(({ address }) => address).join(' ');
+}
+
+function listReplicas(
+  { members }: ClusterStatus,
+  masters: readonly ClusterMember[],
+): ClusterMember[] {
+  const groups = masters.map(({ group }) => group);
+  return members.filter((member) => groups.includes(member.group) && !masters.includes(member));
+}
+
+// The next two commands carry the text of their scripts, which are not in the ConfigMap.
+
+export function gateCommand(): string[] {
+  return shellCommand(textFile('cluster/backup', 'gate.sh'), 'gate.sh', LOADER);
+}
+
+export function distributeCommand(
+  task: string,
+  variables: { readonly [name: string]: string },
+): string[] {
+  const environment = { ...variables, LUA: textFile('cluster/backup', 'distribute.lua') };
   const scripts = [textFile('backup', 'server.sh'), textFile('cluster/backup', 'distribute.sh')];
   return [
     'env',
-    ...Object.entries(all).map(([name, value]) => `${name}=${value}`),
+    ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
     ...shellCommand(scripts.join('\n'), 'distribute.sh', task),
   ];
 }
 
+/** A running gate.sh, which keeps the clients of one master away from its keys. */
+interface Gate {
+  /** Resolves once the clients are blocked. */
+  readonly closed: Promise<unknown>;
+  /** Rejects when the script ends, and the clients are no longer blocked. */
+  readonly lost: Promise<never>;
+  open(): Promise<void>;
+}
+
 /** Blocks a master's clients until `open` is called, or this process ends. */
-function closeGate({ kubectl }: InstalledRelease, pod: string) {
-  const input = new PassThrough();
-  const heartbeat = setInterval(() => input.write('.'), HEARTBEAT_MS);
-  let onLine!: (line: string) => void;
-  const closed = new Promise<void>((resolve) => {
-    onLine = (line) => parseFields(line).state === 'closed' && resolve();
+function closeGate({ kubectl }: InstalledRelease, pod: string): Gate {
+  const heartbeat = startHeartbeat();
+  const states = new EventEmitter();
+  const closed = once(states, 'closed');
+  const ended = kubectl.exec(pod, gateCommand(), {
+    input: heartbeat.input,
+    seconds: Infinity,
+    onLine: (line) => states.emit(parseFields(line).state ?? ''),
   });
-  const ended = kubectl.exec(pod, gateCommand(), { input, seconds: Infinity, onLine });
-  const lost = ended.then(() => Promise.reject(new CommandError(`${pod} has stopped`)));
-  lost.catch(() => {}); // it may fail while nothing awaits it
-  const open = () => {
-    clearInterval(heartbeat);
-    input.end();
-    return ended.catch(() => {});
+  return {
+    closed,
+    lost: rejectWhenEnded(ended, `${pod} has stopped`),
+    async open() {
+      heartbeat.stop();
+      heartbeat.input.end();
+      await ended.catch(() => {});
+    },
   };
-  return { closed, lost, open };
 }
 
 /** Blocks the clients and saves the current data, and only then has the helper replace it. */
@@ -282,18 +329,18 @@ async function replaceData(
 
   // What a failure means changes with each step.
   const saved = savedTo === undefined ? '' : ` The previous data is in ${savedTo}.`;
-  const partly = `Clients may now see only a part of the keys: run the restore again.${saved}`;
+  const partialData = `Clients may now see only a part of the keys: run the restore again.${saved}`;
   let explain = (reason: string) => `nothing was changed: ${reason}`;
   try {
     await steps.step(
-      `Blocking clients${savedTo === undefined ? '' : ' and saving the current data'}`,
+      savedTo === undefined ? 'Blocking clients' : 'Blocking clients and saving the current data',
       async (progress) => {
         await whileClosed(Promise.all(gates.map(({ closed }) => closed)));
         await whileClosed(save(progress));
       },
       'Interrupted. Nothing was changed, and clients are served again.',
     );
-    explain = (reason) => `the restore did not finish (${reason}). ${partly}`;
+    explain = (reason) => `the restore did not finish (${reason}). ${partialData}`;
     await steps.step(
       'Replacing the data',
       (progress) => {
@@ -304,7 +351,7 @@ async function replaceData(
         const options = { container: 'helper', seconds: Infinity, signal: abort.signal, onLine };
         return whileClosed(release.kubectl.exec(helper.pod, command, options));
       },
-      `Interrupted. ${partly}`,
+      `Interrupted. ${partialData}`,
     );
   } catch (error) {
     throw error instanceof CommandError ? new CommandError(explain(error.message)) : error;

@@ -1,4 +1,5 @@
-import { parseFields, shellCommand } from '../../release';
+import type { ExecOptions, Pod } from '../../kube';
+import { type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Topology } from '../topology';
 import {
   changeRows,
@@ -18,7 +19,11 @@ import { planSwitchover, switchOver } from './switchover';
 
 export { formatIndex, parseIndex } from './archive';
 
-/** A shard serves while it receives slots, although it is not ready. A new member is no master. */
+/**
+ * Prints the role in which a member can serve clients, if any. The pod's readiness can't tell: a
+ * shard that receives slots serves while it is not ready. A new member starts as a master without
+ * slots or replicas, which does not count.
+ */
 const ROLE = `state=$(read_state "$LOCALHOST")
 if is_linked "$state"; then
   echo role=replica
@@ -26,6 +31,15 @@ elif is_master "$state" && { has "$state" serving:1 || has "$state" followed:1 |
 then
   echo role=master
 fi`;
+
+async function readRole(
+  { kubectl }: InstalledRelease,
+  pod: Pod,
+  options: ExecOptions,
+): Promise<'master' | 'replica' | undefined> {
+  const { role } = parseFields(await kubectl.exec(pod.metadata.name, shellCommand(ROLE), options));
+  return role === 'master' || role === 'replica' ? role : undefined;
+}
 
 /** Shards that share the slots, and a manager that brings them to the declared layout. */
 export const cluster: Topology<ClusterStatus> = {
@@ -38,11 +52,8 @@ export const cluster: Topology<ClusterStatus> = {
   checkForAnyMaster,
   readStatus,
   summarize,
-  electedMaster: ({ shards }, group) => shards.find((each) => each.group === group)?.master,
-  readRole: async ({ kubectl }, { metadata }, options) => {
-    const { role } = parseFields(await kubectl.exec(metadata.name, shellCommand(ROLE), options));
-    return role === 'master' || role === 'replica' ? role : undefined;
-  },
+  electedMaster: ({ shards }, group) => shards.find((shard) => shard.group === group)?.master,
+  readRole,
   planSwitchover,
   switchOver,
   planPromotion,

@@ -1,4 +1,13 @@
-import { COMPONENT_LABEL, filterKind, podState, type ReadErrors } from '../../kube';
+// The manager is the pod that joins the members into a cluster and moves slots between the shards.
+// This file reads its state.
+
+import {
+  COMPONENT_LABEL,
+  type Deployment,
+  filterKind,
+  podState,
+  type ReadErrors,
+} from '../../kube';
 import { type InstalledRelease, readLogTail } from '../../release';
 import { printable } from '../../text';
 
@@ -24,53 +33,73 @@ export interface ManagerStatus {
    * `unknown` if it could not be asked. It reports all other states itself.
    */
   readonly state: 'ready' | 'down' | 'unknown' | (typeof WORKING)[number] | BlockedState;
-  /** The same for people, with the shards and pods that it concerns. */
+  /** The state in words, with the shards and pods that it concerns. */
   readonly text: string;
   readonly logTail?: readonly string[];
   /** The number of shards that share the slots. Undefined without the Deployment. */
   readonly shardCount?: number;
 }
 
-export const isWorking = ({ state }: ManagerStatus) => WORKING.some((each) => each === state);
+/** Where the manager writes `STATE: TEXT`. The file is empty when there is nothing left to do. */
+const REPORT_FILE = '/run/redis/problem';
 
-export const isBlocked = (
+const UNKNOWN: ManagerStatus = { state: 'unknown', text: 'not seen' };
+
+export function isWorking(manager: ManagerStatus): boolean {
+  return WORKING.some((state) => state === manager.state);
+}
+
+export function isBlocked(
   manager: ManagerStatus,
-): manager is ManagerStatus & { state: BlockedState } =>
-  BLOCKED.some((each) => each === manager.state);
+): manager is ManagerStatus & { state: BlockedState } {
+  return BLOCKED.some((state) => state === manager.state);
+}
+
+/** Whether a Deployment has a pod of its latest revision. An older pod knows an older layout. */
+export function runsCurrentRevision({ metadata, status }: Deployment): boolean {
+  return status?.observedGeneration === metadata.generation && Boolean(status?.updatedReplicas);
+}
 
 export async function readManager(
   { kubectl, selector }: InstalledRelease,
   errors: ReadErrors,
 ): Promise<ManagerStatus> {
   const subject = 'the manager';
-  const unknown = { state: 'unknown', text: 'not seen' } as const;
   const all = await errors.attempt(subject, kubectl.list(['deployments.apps', 'pods'], selector));
-  if (all === undefined) return unknown;
+  if (all === undefined) return UNKNOWN;
   const objects = all.filter(({ metadata }) => metadata.labels?.[COMPONENT_LABEL] === 'manager');
-  const [deployment] = filterKind(objects, 'Deployment');
-  if (!deployment?.spec.replicas)
-    return { state: 'down', text: `its Deployment ${deployment ? 'is scaled to 0' : 'is gone'}` };
+  const deployment = filterKind(objects, 'Deployment').at(0);
+  if (deployment === undefined) return { state: 'down', text: 'its Deployment is gone' };
+  if (!deployment.spec.replicas) return { state: 'down', text: 'its Deployment is scaled to 0' };
 
-  const { metadata, spec, status } = deployment;
-  const variables = spec.template.spec.containers.flatMap(({ env = [] }) => env);
-  const shardCount = Number(variables.find(({ name }) => name === 'SHARD_COUNT')?.value);
-  const pod = filterKind(objects, 'Pod').find((each) => !each.metadata.deletionTimestamp);
+  const shardCount = readShardCount(deployment);
+  const pod = filterKind(objects, 'Pod').find(({ metadata }) => !metadata.deletionTimestamp);
   const { state, pod: reason } = podState(pod);
-  // The pod of an earlier revision reports on an earlier layout.
-  const isCurrent = status.observedGeneration === metadata.generation && status.updatedReplicas;
-  if (pod === undefined || state === 'starting' || !isCurrent)
+  if (pod === undefined || state === 'starting' || !runsCurrentRevision(deployment))
     return { state: 'starting', text: 'the manager is starting', shardCount };
   if (state !== 'running') {
-    const logTail = await readLogTail(kubectl, pod, false);
+    const logTail = await readLogTail(kubectl, pod, { isWaiting: false });
     return { state: 'down', text: reason, logTail, shardCount };
   }
 
   const options = { container: 'manager', seconds: 15 };
-  const read = kubectl.exec(pod.metadata.name, ['cat', '/run/redis/problem'], options);
-  const line = (await errors.attempt(subject, read))?.trim();
-  if (line === undefined) return { ...unknown, shardCount };
-  if (line === '') return { state: 'ready', text: 'ready', shardCount };
-  const reported = [...WORKING, ...BLOCKED].find((each) => line.startsWith(`${each}:`));
-  const text = printable(reported ? line.slice(reported.length + 1).trim() : line);
-  return { state: reported ?? 'unknown', text, shardCount };
+  const read = kubectl.exec(pod.metadata.name, ['cat', REPORT_FILE], options);
+  const report = await errors.attempt(subject, read);
+  if (report === undefined) return { ...UNKNOWN, shardCount };
+  return { ...parseReport(report.trim()), shardCount };
+}
+
+function readShardCount(deployment: Deployment): number {
+  const variables = deployment.spec.template.spec.containers.flatMap(({ env = [] }) => env);
+  return Number(variables.find(({ name }) => name === 'SHARD_COUNT')?.value);
+}
+
+function parseReport(line: string): ManagerStatus {
+  if (line === '') return { state: 'ready', text: 'ready' };
+  for (const state of [...WORKING, ...BLOCKED]) {
+    const prefix = `${state}:`;
+    if (line.startsWith(prefix))
+      return { state, text: printable(line.slice(prefix.length).trim()) };
+  }
+  return { state: 'unknown', text: printable(line) };
 }

@@ -1,3 +1,5 @@
+// Parses and compares the replies to CLUSTER NODES.
+
 export const SLOT_COUNT = 16384;
 
 /** Consecutive slots, including both ends. */
@@ -17,45 +19,60 @@ export interface ClusterNode {
 /** What one member knows of the cluster. Empty if its reply was an error. */
 export type View = readonly ClusterNode[];
 
+/** A line that begins with a node ID: `07c3…8f0a 10.0.0.7:6379@16379 myself,master - 0 0 …`. */
+const NODE_LINE = /^[0-9a-f]{40} .*/gm;
+
+/** What follows the address in `10.0.0.7:6379@16379,hostname`. */
+const PORTS_AND_HOSTNAME = /:\d+@.*/;
+
 export function parseNodes(reply: string): View {
-  return (reply.match(/^[0-9a-f]{40} .*/gm) ?? [])
-    .map((line): ClusterNode => {
-      const [id, endpoint, flags, follows, , , , , ...slots] = line.trim().split(' ');
-      return {
-        id,
-        address: endpoint.replace(/:\d+@.*/, ''),
-        flags: flags.split(','),
-        follows: follows === '-' ? undefined : follows,
-        ranges: slots
-          .filter((each) => /^\d/.test(each))
-          .map((each) => each.split('-').map(Number))
-          .map(([first, last = first]) => [first, last]),
-      };
-    })
-    .filter(({ flags }) => !flags.includes('handshake'));
+  const lines = reply.match(NODE_LINE) ?? [];
+  return lines.map(parseNode).filter(({ flags }) => !flags.includes('handshake'));
+}
+
+function parseNode(line: string): ClusterNode {
+  const fields = line.trim().split(' ');
+  const [id, endpoint, flags, master, _ping, _pong, _epoch, _link, ...slots] = fields;
+  // A slot that is being moved has an additional entry in brackets: `[93->-07c3…8f0a]`.
+  const ownedSlots = slots.filter((entry) => /^\d/.test(entry));
+  return {
+    id,
+    address: endpoint.replace(PORTS_AND_HOSTNAME, ''),
+    flags: flags.split(','),
+    follows: master === '-' ? undefined : master,
+    ranges: ownedSlots.map(parseRange),
+  };
+}
+
+/** Parses `0-99`, or a single slot such as `200`. */
+export function parseRange(text: string): SlotRange {
+  const [first, last = first] = text.split('-').map(Number);
+  return [first, last];
 }
 
 export const findSelf = (view: View) => view.find(({ flags }) => flags.includes('myself'));
 
-export const countSlots = (ranges: readonly SlotRange[]) =>
-  ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+export function countSlots(ranges: readonly SlotRange[]): number {
+  let count = 0;
+  for (const [first, last] of ranges) count += last - first + 1;
+  return count;
+}
 
-/** Equal for two views that give each slot to the same node. */
-export const describeOwners = (view: View) =>
-  view
-    .filter(({ ranges }) => ranges.length > 0)
-    .map(({ id, ranges }) => `${id} ${ranges}`)
-    .sort()
-    .join();
+/** A string that is equal for two views if they give each slot to the same node. */
+export function ownershipKey(view: View): string {
+  const owners = view.filter(({ ranges }) => ranges.length > 0);
+  const entries = owners.map(({ id, ranges }) => `${id} ${ranges}`);
+  return entries.sort().join();
+}
 
 /** The most common of the views that know the most slots. A new member knows none. */
 export function chooseView(views: readonly View[]): View {
-  const owners = views.map(describeOwners);
+  const keys = views.map(ownershipKey);
   const ranked = views.map((view, index) => ({
     view,
     slots: countSlots(view.flatMap(({ ranges }) => ranges)),
-    votes: owners.filter((each) => each === owners[index]).length,
+    votes: keys.filter((key) => key === keys[index]).length,
   }));
-  ranked.sort((one, other) => other.slots - one.slots || other.votes - one.votes);
+  ranked.sort((a, b) => b.slots - a.slots || b.votes - a.votes);
   return ranked[0]?.view ?? [];
 }

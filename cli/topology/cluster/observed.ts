@@ -11,7 +11,7 @@ export interface ClusterMember extends MemberStatus {
   readonly moving?: boolean;
   /** For a replica that has lost its master: when that was, in ISO 8601. */
   readonly disconnectedAt?: string;
-  /** Whether it has other owners for some slots than most members. */
+  /** Whether it disagrees with most members on who owns some slots. */
   readonly disagrees?: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface ShardStatus {
   readonly master?: string;
   /** Whether that pod responds as a master: to kubectl, or else to the other members. */
   readonly serving: boolean;
-  /** These three are the master's. */
+  /** `node`, `keys` and `memory` are those of the master. */
   readonly node?: string;
   readonly keys?: number;
   readonly memory?: Usage;
@@ -41,7 +41,7 @@ export interface ShardStatus {
 }
 
 export interface ClusterObserved extends Observed<ClusterMember> {
-  /** By their numbers. */
+  /** Sorted by number. */
   readonly shards: readonly ShardStatus[];
   /** How many slots have yet to move until each shard has its share. */
   readonly slotsToMove: number;

@@ -1,108 +1,109 @@
 import { kubectlLine, ownLine } from '../../command';
-import {
-  adviseApply,
-  adviseRollback,
-  type Check,
-  findProblems,
-  isHidden,
-  type Problem,
-} from '../../release';
+import { adviseApply, adviseRollback, findProblems, isHidden, type Problem } from '../../release';
 import { counted } from '../../terminal';
 import { type BlockedState, isBlocked } from './manager';
-import type { ClusterObserved, ShardStatus } from './observed';
+import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';
 
 const NO_MASTER_PAGE = 'operate-shards/a-shard-has-no-master';
 const MANAGER_PAGE = 'operate-shards/the-manager-is-not-ready';
 
+/** @param isMoving whether slots are moving, and all members respond */
 export function findClusterProblems(status: ClusterObserved, isMoving: boolean): Problem[] {
-  const { manager, members, shards, straySlots = 0, update } = status;
+  const members = isMoving ? status.members.map(countAsReady) : status.members;
+  const memberProblems = findProblems(
+    { ...status, members },
+    {
+      blocking: [],
+      replication: () => checkReplication(status, isMoving),
+      features: checkManagerRuns(status),
+    },
+  );
+  return [...checkManagerBlocked(status), ...memberProblems];
+}
+
+/** The pods of a shard that receives slots are not ready, but they serve. */
+function countAsReady(member: ClusterMember): ClusterMember {
+  return member.role === undefined ? member : { ...member, ready: true };
+}
+
+function checkReplication(status: ClusterObserved, isMoving: boolean): Problem[] {
+  if (isHidden(status)) return [];
+  const { shards, update } = status;
+  const outages = [
+    ...shards.flatMap((shard) => checkMaster(status, shard)),
+    ...checkStraySlots(status),
+  ];
+  // During a move or an update, it is normal that slots change owners and replicas are held back.
+  if (isMoving || update !== undefined) return outages;
+  return [...outages, ...checkAgreement(status), ...shards.flatMap(checkReplicas)];
+}
+
+function checkMaster({ name, namespace, members }: ClusterObserved, shard: ShardStatus): Problem[] {
+  if (shard.serving || !shard.slots) return [];
+  const what = `shard ${shard.shard} has no master, so commands for its ${shard.slots} slots fail`;
+
+  const replicas = members.filter(({ group, role }) => group === shard.group && role === 'replica');
+  const areAllHeldBack = replicas.length > 0 && replicas.every(({ heldBack }) => heldBack);
+  if (shard.master === undefined || !areAllHeldBack) return [{ what, page: NO_MASTER_PAGE }];
+  return [
+    {
+      what:
+        `${what}. It waits for ${shard.master}, which may have data that no replica has. ` +
+        'If that pod cannot come back, promote a replica',
+      page: NO_MASTER_PAGE,
+      next: ownLine(namespace, 'promote', name, '--shard', String(shard.shard)),
+    },
+  ];
+}
+
+function checkStraySlots({ straySlots, manager }: ClusterObserved): Problem[] {
+  if (!straySlots || isBlocked(manager)) return [];
+  const what = `no shard owns ${counted(straySlots, 'slot')}, so commands for their keys fail`;
+  return [{ what, page: MANAGER_PAGE }];
+}
+
+function checkAgreement({ members, manager }: ClusterObserved): Problem[] {
   const dissenters = members.filter(({ disagrees }) => disagrees).map(({ name }) => name);
-  // These change the owners of slots, and hold members back.
-  const isChanging = isMoving || update !== undefined;
-  const replication: Check[] = [
-    ...shards.map((shard) => checkMaster(status, shard)),
-    [
-      straySlots > 0 && !isBlocked(manager),
-      `no shard owns ${counted(straySlots, 'slot')}, so commands for their keys fail`,
-      MANAGER_PAGE,
-    ],
-    [
-      dissenters.length > 0 && !isChanging && !isBlocked(manager),
-      `the owners of some slots are different in the view of ${dissenters.join(', ')}`,
-      MANAGER_PAGE,
-    ],
-    ...shards.map(
-      ({ shard, serving, slots, replicas }): Check => [
-        serving && !!slots && !isChanging && replicas.length > 0 && !replicas.some(isInSync),
-        `shard ${shard} has no replica that can take over right now`,
-        'alerts/RedisShardReplicaMissing',
-      ],
-    ),
-  ];
-  // A shard that receives slots is not ready, but serves.
-  const expected = members.map((each) => (isMoving && each.role ? { ...each, ready: true } : each));
+  if (dissenters.length === 0 || isBlocked(manager)) return [];
+  const what = `the owners of some slots are different in the view of ${dissenters.join(', ')}`;
+  return [{ what, page: MANAGER_PAGE }];
+}
+
+function checkReplicas({ shard, serving, slots, replicas }: ShardStatus): Problem[] {
+  if (!serving || !slots || replicas.length === 0) return [];
+  if (replicas.some(({ inSync }) => inSync)) return [];
+  const what = `shard ${shard} has no replica that can take over right now`;
+  return [{ what, page: 'alerts/RedisShardReplicaMissing' }];
+}
+
+function checkManagerRuns({ manager }: ClusterObserved): Problem[] {
+  if (manager.state !== 'down') return [];
   return [
-    ...findManagerProblem(status),
-    ...findProblems(
-      { ...status, members: expected },
-      {
-        blocking: [],
-        replication: () => (isHidden(status) ? [] : replication),
-        features: [
-          [
-            manager.state === 'down',
-            `the manager is not running: ${manager.text}. Failover still works, but no slot moves ` +
-              'and no new member joins',
-            MANAGER_PAGE,
-            { logTail: manager.logTail },
-          ],
-        ],
-      },
-    ),
+    {
+      what:
+        `the manager is not running: ${manager.text}. Failover still works, but no slot moves ` +
+        'and no new member joins',
+      page: MANAGER_PAGE,
+      logTail: manager.logTail,
+    },
   ];
 }
 
-const isInSync = ({ inSync }: { inSync: boolean }) => inSync;
-
-function checkMaster({ name, namespace, members }: ClusterObserved, shard: ShardStatus): Check {
-  const own = members.filter(({ group }) => group === shard.group);
-  const master = own.find((each) => each.name === shard.master);
-  const replicas = own.filter(({ role }) => role === 'replica');
-  const waits = master && replicas.length > 0 && replicas.every(({ heldBack }) => heldBack);
-  const promote = ownLine(namespace, 'promote', name, '--shard', String(shard.shard));
-  return [
-    !shard.serving && !!shard.slots,
-    `shard ${shard.shard} has no master, so commands for its ${shard.slots} slots fail` +
-      (waits
-        ? `. It waits for ${master.name}, which may have data that no replica has. ` +
-          'If that pod cannot come back, promote a replica'
-        : ''),
-    NO_MASTER_PAGE,
-    { next: waits ? promote : undefined },
-  ];
-}
-
-function findManagerProblem(status: ClusterObserved): Problem[] {
+function checkManagerBlocked(status: ClusterObserved): Problem[] {
   const { name, namespace, manager, shards, backups } = status;
   if (!isBlocked(manager)) return [];
   const log = kubectlLine(namespace, 'logs', `deployment/${name}-manager`);
-  const lost = shards
+  const lostShards = shards
     .filter(({ slots, draining }) => slots === 0 && !draining)
     .map(({ shard }) => shard);
+  const backup = backups ? 'latest' : 'FILE';
   const remedies: Record<BlockedState, Partial<Problem>> = {
     foreign: { risk: 'failover' },
     'lost-shard': {
       risk: 'failover',
       page: 'operate-shards/restore-a-lost-shard',
       what: `${manager.text}. Restore a backup, or "empty" to go on without those keys`,
-      next: ownLine(
-        namespace,
-        'restore',
-        backups ? 'latest' : 'FILE',
-        name,
-        '--shard',
-        lost.join(),
-      ),
+      next: ownLine(namespace, 'restore', backup, name, '--shard', lostShards.join(',')),
     },
     'removed-shard': {
       what: `${manager.text}. Put it back, and drain it first`,
@@ -120,28 +121,63 @@ function findManagerProblem(status: ClusterObserved): Problem[] {
   return [{ what: manager.text, page: MANAGER_PAGE, ...remedies[manager.state] }];
 }
 
-/** The nodes and zones whose failure the cluster would not get over by itself. */
+/** Warns of each node and zone whose failure the cluster could not recover from by itself. */
 export function findPlacementWarnings({ members, shards }: ClusterObserved): string[] {
-  const voters = shards.filter(({ slots }) => slots);
-  return (['node', 'zone'] as const).flatMap((level) =>
-    [...new Set(members.flatMap((member) => member[level] ?? []))].flatMap((place) => {
-      const inside = members.filter((member) => member[level] === place);
-      // A cluster in one zone has chosen that, and a zone with one node would repeat its warning.
-      const isTrivial =
-        inside.length === members.length || inside.every(({ node }) => node === inside[0].node);
-      if (level === 'zone' && isTrivial) return [];
-      const isInside = (pod?: string) => inside.some(({ name }) => name === pod);
-      const masters = voters.filter(({ master }) => isInside(master));
-      const whole = masters
-        .filter(({ replicas }) => replicas.length > 0 && replicas.every((it) => isInside(it.name)))
-        .map(({ shard }) => `shard ${shard}`);
-      return [
-        masters.length > 0 &&
-          2 * masters.length >= voters.length &&
-          `the ${level} ${place} has ${masters.length} of ${voters.length} masters; if it fails, ` +
-            'the others are too few to elect new ones, and all shards stop',
-        whole.length > 0 && `the ${level} ${place} has all members of ${whole.join(', ')}`,
-      ].filter((each) => each !== false);
-    }),
+  const warnings: string[] = [];
+  for (const [node, inNode] of groupByLocation(members, 'node')) {
+    warnings.push(...checkFailureDomain(`the node ${node}`, inNode, shards));
+  }
+  for (const [zone, inZone] of groupByLocation(members, 'zone')) {
+    // A cluster in one zone has chosen that, and a zone with one node would repeat its warning.
+    const isOnlyZone = inZone.length === members.length;
+    const hasOneNode = inZone.every(({ node }) => node === inZone[0].node);
+    if (isOnlyZone || hasOneNode) continue;
+    warnings.push(...checkFailureDomain(`the zone ${zone}`, inZone, shards));
+  }
+  return warnings;
+}
+
+function groupByLocation(
+  members: readonly ClusterMember[],
+  level: 'node' | 'zone',
+): Map<string, ClusterMember[]> {
+  const groups = new Map<string, ClusterMember[]>();
+  for (const member of members) {
+    const location = member[level];
+    if (location === undefined) continue;
+    const neighbors = groups.get(location) ?? [];
+    groups.set(location, [...neighbors, member]);
+  }
+  return groups;
+}
+
+/**
+ * @param domain a node or a zone, such as `the node worker-1`
+ * @param members the members that fail with it
+ */
+function checkFailureDomain(
+  domain: string,
+  members: readonly ClusterMember[],
+  shards: readonly ShardStatus[],
+): string[] {
+  const isInside = (pod?: string) => members.some(({ name }) => name === pod);
+  // Only the masters that own slots vote in an election.
+  const voting = shards.filter(({ slots }) => slots);
+  const losingMaster = voting.filter(({ master }) => isInside(master));
+  const losingAll = losingMaster.filter(
+    ({ replicas }) => replicas.length > 0 && replicas.every(({ name }) => isInside(name)),
   );
+
+  const warnings: string[] = [];
+  if (losingMaster.length > 0 && losingMaster.length >= voting.length / 2) {
+    warnings.push(
+      `${domain} has ${losingMaster.length} of ${voting.length} masters; if it fails, ` +
+        'the others are too few to elect new ones, and all shards stop',
+    );
+  }
+  if (losingAll.length > 0) {
+    const names = losingAll.map(({ shard }) => `shard ${shard}`).join(', ');
+    warnings.push(`${domain} has all members of ${names}`);
+  }
+  return warnings;
 }

@@ -2,9 +2,11 @@ import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
 import { waitFor } from '../../wait';
-import type { PromotionOptions, PromotionPlan } from '../topology';
-import { type ClusterStatus, findShard, readStatus } from './status';
+import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
+import type { ClusterMember } from './observed';
+import { type ClusterStatus, findShard, findShardOfPod, readStatus } from './status';
 
+/** How long the other shards get to agree on the new master. */
 const AGREE_SECONDS = 60;
 
 /** FORCE asks the other masters for their votes. TAKEOVER needs none, for when most are gone. */
@@ -16,7 +18,7 @@ done
 die 'the server did not take over; see its log'`;
 
 export async function planPromotion(
-  _: InstalledRelease,
+  _release: InstalledRelease,
   status: ClusterStatus,
   { to, group, twoMasters }: PromotionOptions,
 ): Promise<PromotionPlan> {
@@ -26,51 +28,59 @@ export async function planPromotion(
   const { master } = shard;
   const members = status.members.filter((member) => member.group === shard.group);
   if (master !== undefined && shard.serving) {
-    if ((to ?? master) === master) return { kind: 'has-master', master };
+    if (to === undefined || to === master) return { kind: 'has-master', master };
     throw new CommandError(`${master} is the master; switchover moves it without data loss`);
   }
 
-  const replicas = members.filter(({ role }) => role === 'replica');
-  const filled = replicas.filter(({ keys }) => keys);
-  const candidates = (filled.length > 0 ? filled : replicas).map(({ name }) => name);
-  if (candidates.length === 0 || !shard.slots)
-    throw new CommandError(
-      `shard ${shard.shard} has no ${shard.slots ? 'running replica' : 'slots'}; see status`,
-    );
+  if (!shard.slots) throw new CommandError(`shard ${shard.shard} has no slots; see status`);
+  const candidates = listCandidates(members);
+  if (candidates.length === 0)
+    throw new CommandError(`shard ${shard.shard} has no running replica; see status`);
   if (to !== undefined && !candidates.includes(to))
     throw new CommandError(
       `${to} has no running copy to promote; choose ${candidates.join(' or ')}`,
     );
+  const lostMaster = master ?? 'the last master';
   return {
     kind: 'promote',
-    copies: members.map(({ name, role, keys, disconnectedAt }) => ({
-      pod: name,
-      state: name === master ? 'last master' : (role ?? 'down'),
-      keys,
-      asOf: disconnectedAt,
-    })),
+    copies: members.map((member) => toCopy(member, master)),
     notes: [
-      `WARNING: whatever only ${master ?? 'the last master'} has is lost for good. If slots were ` +
-        'moving to this shard, that can include old keys. If it can come back, wait for it.',
+      `WARNING: whatever only ${lostMaster} has is lost for good. If slots were moving to this ` +
+        'shard, that can include old keys. If it can come back, wait for it.',
     ],
     candidates,
     next: to,
   };
 }
 
+/** The running replicas that have keys, or all running replicas if none has any. */
+function listCandidates(members: readonly ClusterMember[]): string[] {
+  const replicas = members.filter(({ role }) => role === 'replica');
+  const withKeys = replicas.filter(({ keys }) => keys);
+  const candidates = withKeys.length > 0 ? withKeys : replicas;
+  return candidates.map(({ name }) => name);
+}
+
+function toCopy({ name, role, keys, disconnectedAt }: ClusterMember, master?: string): Copy {
+  const state = name === master ? 'last master' : (role ?? 'down');
+  return { pod: name, state, keys, asOf: disconnectedAt };
+}
+
 export async function promote(
   release: InstalledRelease,
-  _: ClusterStatus,
+  _status: ClusterStatus,
   { to }: PromotionOptions & { to: string },
   steps: Steps,
 ): Promise<undefined> {
-  const read = () => readStatus(release);
   await steps.step(`Promoting ${to}`, async () => {
     // The master may have come back while the user was deciding.
-    await planPromotion(release, await read(), { to, twoMasters: false });
+    await planPromotion(release, await readStatus(release), { to, twoMasters: false });
     await release.kubectl.exec(to, shellCommand(PROMOTE), { seconds: 120 });
-    const isAgreed = async () => findShard(await read(), undefined, to).master === to;
-    if (!(await waitFor(AGREE_SECONDS, isAgreed)))
+    const isAgreed = await waitFor(AGREE_SECONDS, async () => {
+      const { master } = findShardOfPod(await readStatus(release), to);
+      return master === to;
+    });
+    if (!isAgreed)
       throw new CommandError(`the other shards do not take ${to} for the master; see status`, 2);
   });
 }

@@ -5,26 +5,30 @@ import {
   canRollBack,
   checkHealth,
   type Diagnosis,
+  type InstalledGroup,
   type InstalledRelease,
+  type MemberProbe,
+  type MemberStatus,
   observe,
 } from '../../release';
 import { counted } from '../../terminal';
 import { isWorking, readManager } from './manager';
 import {
-  type ClusterNode,
   chooseView,
   countSlots,
-  describeOwners,
   findSelf,
+  ownershipKey,
   parseNodes,
   SLOT_COUNT,
   type View,
 } from './nodes';
 import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';
 import { findClusterProblems, findPlacementWarnings } from './problems';
+import { shardNumber, shardStatus } from './shard';
 
 export type ClusterStatus = ClusterObserved & Diagnosis;
 
+/** What the probe reads besides the shared sections. */
 const SECTIONS = {
   moving: `(. ${CONFIG_DIR}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
   nodes: 'query CLUSTER NODES',
@@ -33,8 +37,8 @@ const SECTIONS = {
 export async function readStatus(release: InstalledRelease): Promise<ClusterStatus> {
   const status = await readOnce(release);
   // Members are asked at slightly different times, and a failover may have come in between.
-  const isTorn = status.members.some(({ disagrees }) => disagrees) && !isMoving(status);
-  return isTorn ? readOnce(release) : status;
+  const isInconsistent = status.members.some(({ disagrees }) => disagrees) && !isMoving(status);
+  return isInconsistent ? readOnce(release) : status;
 }
 
 async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
@@ -43,34 +47,24 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
     observe(release, errors, SECTIONS),
     readManager(release, errors),
   ]);
-  const views = probes.map((probe) => parseNodes(probe?.section('nodes') ?? ''));
-  const view = chooseView(views.filter((each) => each.length > 0));
+  const views = probes.map(readView);
+  const commonView = chooseView(views.filter((view) => view.length > 0));
   const links = probes.flatMap((probe) => probe?.info.replicas ?? []);
-  const members = observed.members.map((member, index): ClusterMember => {
-    const self = findSelf(views[index]);
-    const owners = describeOwners(views[index]);
-    const downFor = Number(probes[index]?.info.get('master_link_down_since_seconds'));
-    return {
-      ...member,
-      lag: links.find(({ host }) => host === member.address)?.lag,
-      id: self?.id,
-      heldBack: self?.flags.includes('nofailover'),
-      moving: self && probes[index]?.section('moving') === 'yes',
-      disconnectedAt:
-        downFor >= 0
-          ? `${new Date(Date.now() - downFor * 1000).toISOString().slice(0, 19)}Z`
-          : undefined,
-      disagrees: self && owners !== '' && owners !== describeOwners(view),
-    };
+  const members = observed.members.map((member, index) => {
+    const link = links.find(({ host }) => host === member.address);
+    return toClusterMember({ ...member, lag: link?.lag }, probes[index], commonView);
   });
-  // Members that are new say that there are no slots, whatever the silent ones own.
-  const isKnown = describeOwners(view) !== '' || members.every(({ id }) => id);
-  const shards = release.groups.map(({ statefulSet: { metadata } }) => {
-    const own = members.filter(({ group }) => group === metadata.name);
-    const shard = shardStatus(metadata.name, own, view, manager.shardCount);
-    return isKnown ? shard : { ...shard, slots: undefined };
+
+  // A new member sees no slots at all. That proves nothing while other members are silent.
+  const areSlotsKnown = hasSlots(commonView) || members.every(({ id }) => id !== undefined);
+  const shards = release.groups.map(({ statefulSet }) => {
+    const { name } = statefulSet.metadata;
+    const inShard = members.filter(({ group }) => group === name);
+    const shard = shardStatus(name, inShard, commonView, manager.shardCount);
+    return areSlotsKnown ? shard : { ...shard, slots: undefined };
   });
-  const status: ClusterObserved = {
+  const ownedSlots = countSlots(shards.flatMap(({ ranges }) => ranges));
+  return diagnose({
     ...observed,
     canRollBack:
       manager.state === 'removed-shard'
@@ -78,15 +72,55 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
         : observed.canRollBack,
     members,
     shards,
-    slotsToMove: shards.reduce(
-      (sum, { slots = 0, share = slots }) => sum + Math.max(0, slots - share),
-      0,
-    ),
-    straySlots: isKnown
-      ? SLOT_COUNT - countSlots(shards.flatMap(({ ranges }) => ranges))
-      : undefined,
+    slotsToMove: countSlotsToMove(shards),
+    straySlots: areSlotsKnown ? SLOT_COUNT - ownedSlots : undefined,
     manager,
+  });
+}
+
+const readView = (probe: MemberProbe | undefined) => parseNodes(probe?.section('nodes') ?? '');
+
+const hasSlots = (view: View) => view.some(({ ranges }) => ranges.length > 0);
+
+function toClusterMember(
+  member: MemberStatus,
+  probe: MemberProbe | undefined,
+  commonView: View,
+): ClusterMember {
+  const view = readView(probe);
+  const self = findSelf(view);
+  const disconnectedAt = probe && findDisconnectionTime(probe);
+  if (self === undefined) return { ...member, disconnectedAt };
+  return {
+    ...member,
+    id: self.id,
+    heldBack: self.flags.includes('nofailover'),
+    moving: probe?.section('moving') === 'yes',
+    disconnectedAt,
+    disagrees: hasSlots(view) && ownershipKey(view) !== ownershipKey(commonView),
   };
+}
+
+/** When a replica lost its master, such as `2026-12-24T02:00:10Z`. */
+function findDisconnectionTime({ info }: MemberProbe): string | undefined {
+  // The field is absent while the replica is connected, and -1 if it never was.
+  const seconds = Number(info.get('master_link_down_since_seconds'));
+  if (Number.isNaN(seconds) || seconds < 0) return undefined;
+  const time = new Date(Date.now() - seconds * 1000);
+  return time.toISOString().replace(/\.\d+Z$/, 'Z');
+}
+
+/** Adds up the slots that the shards have beyond their shares. */
+function countSlotsToMove(shards: readonly ShardStatus[]): number {
+  let surplus = 0;
+  for (const { slots, share } of shards) {
+    if (slots !== undefined && share !== undefined && slots > share) surplus += slots - share;
+  }
+  return surplus;
+}
+
+function diagnose(status: ClusterObserved): ClusterStatus {
+  const { manager } = status;
   return {
     ...status,
     warnings: [...status.warnings, ...findPlacementWarnings(status)],
@@ -94,103 +128,64 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
     underWay: isWorking(manager) ? manager.text : undefined,
     unhealthy: isOnlyMoving(status)
       ? 'slots are moving'
-      : checkHealth(status, failoverObstacle(status)),
+      : checkHealth(status, findFailoverObstacle(status)),
   };
 }
 
-/** Whether a move is running, or the next one is about to. */
-export const isMoving = ({ shards, members, manager, slotsToMove }: ClusterObserved) =>
-  shards.some(({ moving }) => moving) ||
-  manager.state === 'moving' ||
-  (manager.state === 'waiting' && slotsToMove > 0 && members.every(({ role }) => role));
+/** Why some shard could not replace its master right now. Undefined if each could. */
+function findFailoverObstacle({
+  shards,
+  members,
+  straySlots,
+}: ClusterObserved): string | undefined {
+  const masterless = shards.find(({ serving }) => !serving);
+  if (masterless) return `shard ${masterless.shard} has no master`;
+  if (straySlots) return `no shard owns ${counted(straySlots, 'slot')}`;
+  const behind = shards.flatMap(({ replicas }) => replicas).find(({ inSync }) => !inSync);
+  if (behind) return `${behind.name} is not in sync`;
+  if (members.some(({ disagrees }) => disagrees))
+    return 'the members disagree on who owns the slots';
+  return undefined;
+}
+
+/** Whether a move of slots is running, or the next one is about to. */
+export function isMoving(status: ClusterObserved): boolean {
+  const { shards, manager, slotsToMove } = status;
+  if (manager.state === 'moving' || shards.some(({ moving }) => moving)) return true;
+  return manager.state === 'waiting' && slotsToMove > 0 && allMembersRespond(status);
+}
 
 /** Whether a move explains why members are held back, and no failure is more urgent. */
-export const isOnlyMoving = (status: ClusterObserved) =>
-  isMoving(status) && status.members.every(({ role }) => role);
+export function isOnlyMoving(status: ClusterObserved): boolean {
+  return isMoving(status) && allMembersRespond(status);
+}
+
+function allMembersRespond({ members }: ClusterObserved): boolean {
+  return members.every(({ role }) => role !== undefined);
+}
 
 /**
- * The shard of a group, or else of a pod.
+ * The shard that the user has named, by its group or else by one of its pods.
  *
  * @throws CommandError if neither names one
  */
-export function findShard(
-  { name, shards, members }: ClusterObserved,
-  group?: string,
-  pod?: string,
-) {
+export function findShard(status: ClusterObserved, group?: string, pod?: string): ShardStatus {
+  const { name, shards, members } = status;
   const wanted = group ?? members.find((member) => member.name === pod)?.group;
-  const shard = shards.find((each) => each.group === wanted);
-  if (shard !== undefined) return shard;
-  throw new CommandError(
-    pod === undefined
-      ? `choose a shard of ${name} with --shard, from 0 to ${shards.at(-1)?.shard}; see status`
-      : `${pod} is not a member of ${name}; status lists them`,
-  );
+  const found = shards.find((shard) => shard.group === wanted);
+  if (found !== undefined) return found;
+  if (pod !== undefined)
+    throw new CommandError(`${pod} is not a member of ${name}; status lists them`);
+  const last = shards.at(-1)?.shard;
+  throw new CommandError(`choose a shard of ${name} with --shard, from 0 to ${last}; see status`);
 }
 
-/** The name of a shard's StatefulSet ends with its number. */
-const shardNumber = (group: string) => Number(/\d+$/.exec(group)?.[0]);
+export function findShardOfPod(status: ClusterObserved, pod: string): ShardStatus {
+  return findShard(status, undefined, pod);
+}
 
-export function selectGroup({ name, groups }: InstalledRelease, shard: string) {
+export function selectGroup({ name, groups }: InstalledRelease, shard: string): InstalledGroup {
   const numbers = groups.map(({ statefulSet }) => String(shardNumber(statefulSet.metadata.name)));
   if (numbers.includes(shard)) return groups[numbers.indexOf(shard)];
   throw new CommandError(`${name} has no shard ${shard}; its shards are ${numbers.join(', ')}`);
-}
-
-function shardStatus(
-  group: string,
-  members: readonly ClusterMember[],
-  view: View,
-  shardCount?: number,
-): ShardStatus {
-  const shard = shardNumber(group);
-  // A member that has lost its volume has the address of its former self, but not its ID.
-  const findMember = (node: ClusterNode) =>
-    members.find(({ id, address }) => (id ? id === node.id : address === node.address));
-  const nodes = view.filter(findMember);
-  const isFollowed = ({ id }: ClusterNode) => nodes.some(({ follows }) => follows === id);
-  const owners = view.filter(
-    (node) => node.ranges.length > 0 && (nodes.includes(node) || isFollowed(node)),
-  );
-  const [leader] =
-    owners.length > 0 ? owners : nodes.filter((node) => members.length === 1 || isFollowed(node));
-  const master = leader && findMember(leader);
-  const isHidden = master && !master.probed && ['running', 'node-lost'].includes(master.state);
-  const ranges = owners.flatMap((node) => node.ranges);
-  const firstSlot = (each: number, count: number) =>
-    Math.floor((Math.min(each, count) * SLOT_COUNT) / count);
-  return {
-    shard,
-    group,
-    draining: shardCount !== undefined && shard >= shardCount,
-    slots: countSlots(ranges),
-    ranges,
-    share: shardCount && firstSlot(shard + 1, shardCount) - firstSlot(shard, shardCount),
-    moving: members.some(({ moving }) => moving),
-    master: master?.name,
-    serving: isHidden
-      ? !leader.flags.some((flag) => flag.startsWith('fail'))
-      : master?.role === 'master',
-    node: master?.node,
-    keys: master?.keys,
-    memory: master?.memory,
-    replicas: members
-      .filter((member) => member !== master)
-      .map(({ name, lag, connected, heldBack }) => ({
-        name,
-        lag,
-        inSync: connected === true && heldBack === false,
-      })),
-  };
-}
-
-function failoverObstacle({ shards, members, straySlots }: ClusterObserved): string | undefined {
-  const headless = shards.find(({ serving }) => !serving);
-  const behind = shards.flatMap(({ replicas }) => replicas).find(({ inSync }) => !inSync);
-  return [
-    headless && `shard ${headless.shard} has no master`,
-    straySlots && `no shard owns ${counted(straySlots, 'slot')}`,
-    behind && `${behind.name} is not in sync`,
-    members.some(({ disagrees }) => disagrees) && 'the members disagree on who owns the slots',
-  ].find((each): each is string => Boolean(each));
 }

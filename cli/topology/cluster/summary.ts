@@ -1,55 +1,62 @@
 import { countKeys, formatUsage, isHidden } from '../../release';
 import { counted, size } from '../../terminal';
-import type { Topology } from '../topology';
+import type { Summary } from '../topology';
 import { isBlocked, type ManagerStatus } from './manager';
-import type { ShardStatus } from './observed';
+import type { ClusterMember, ShardStatus } from './observed';
 import { type ClusterStatus, isOnlyMoving } from './status';
 
-export function summarize(status: ClusterStatus): ReturnType<Topology['summarize']> {
-  const { shards, members, manager, slotsToMove, unhealthy } = status;
+export function summarize(status: ClusterStatus): Summary {
+  const { shards, manager } = status;
   const serving = shards.filter((shard) => shard.serving).length;
-  const draining = shards.filter((shard) => shard.draining).length;
-  const keys = countKeys(members);
-  const moving = shards.filter((shard) => shard.moving);
-  const list = (preposition: string, all: ShardStatus[]) =>
-    all.length > 0 ? ` ${preposition} shard ${all.map(({ shard }) => shard).join(', ')}` : '';
-  const gives = ({ slots = 0, share = 0 }: ShardStatus) => slots > share;
-  // A source that is down to its share does neither, but it is still deleting the moved keys.
-  const takes = ({ slots = 0, share = 0 }: ShardStatus) => slots < share;
-  const route = list('from', moving.filter(gives)) + list('to', moving.filter(takes));
-  const isSeen = !isHidden(status);
   return {
-    master: isSeen ? `${serving} of ${counted(shards.length, 'shard')}` : 'not seen',
+    master: isHidden(status) ? 'not seen' : `${serving} of ${counted(shards.length, 'shard')}`,
     roles: [
-      [
-        'shards',
-        [
-          shards.length,
-          draining > 0 && `${draining} of them draining`,
-          keys !== undefined && `with ${counted(keys, 'key')}`,
-        ]
-          .filter(Boolean)
-          .join(', '),
-      ],
-      ['slots', slotsToMove > 0 && `${slotsToMove} left to move${route && `, now${route}`}`],
-      [
-        'failover',
-        isSeen &&
-          members.length > shards.length &&
-          (isOnlyMoving(status)
-            ? 'off in a shard while it receives slots'
-            : unhealthy
-              ? `at risk: ${unhealthy}`
-              : 'ready in every shard'),
-      ],
+      ['shards', describeShards(status)],
+      ['slots', describeMove(status)],
+      ['failover', describeFailover(status)],
       ['manager', describeManager(manager)],
     ],
     features: [],
     table: [
       ['SHARD', 'SLOTS', 'KEYS', 'MEMORY', 'MASTER', 'NODE', 'REPLICAS', 'LAG'],
-      ...shards.map((shard) => formatShard(status, shard)),
+      ...shards.map((shard) => formatRow(status, shard)),
     ],
   };
+}
+
+/** For example `4, 1 of them draining, with 120 keys`. */
+function describeShards({ shards, members }: ClusterStatus): string {
+  const parts = [String(shards.length)];
+  const draining = shards.filter((shard) => shard.draining).length;
+  if (draining > 0) parts.push(`${draining} of them draining`);
+  const keys = countKeys(members);
+  if (keys !== undefined) parts.push(`with ${counted(keys, 'key')}`);
+  return parts.join(', ');
+}
+
+/** For example `4096 left to move, now from shard 0 to shard 3`. */
+function describeMove({ shards, slotsToMove }: ClusterStatus): string | undefined {
+  if (slotsToMove === 0) return undefined;
+  // A source that is down to its share is in neither list. It is only deleting the moved keys.
+  const moving = shards.filter((shard) => shard.moving);
+  const sources = moving.filter(({ slots = 0, share = 0 }) => slots > share);
+  const targets = moving.filter(({ slots = 0, share = 0 }) => slots < share);
+  const route: string[] = [];
+  if (sources.length > 0) route.push(`from shard ${listNumbers(sources)}`);
+  if (targets.length > 0) route.push(`to shard ${listNumbers(targets)}`);
+
+  const left = `${slotsToMove} left to move`;
+  return route.length === 0 ? left : `${left}, now ${route.join(' ')}`;
+}
+
+const listNumbers = (shards: readonly ShardStatus[]) => shards.map(({ shard }) => shard).join(', ');
+
+function describeFailover(status: ClusterStatus): string | undefined {
+  const hasReplicas = status.members.length > status.shards.length;
+  if (isHidden(status) || !hasReplicas) return undefined;
+  if (isOnlyMoving(status)) return 'off in a shard while it receives slots';
+  if (status.unhealthy) return `at risk: ${status.unhealthy}`;
+  return 'ready in every shard';
 }
 
 function describeManager(manager: ManagerStatus): string {
@@ -58,30 +65,47 @@ function describeManager(manager: ManagerStatus): string {
   return manager.state === 'waiting' ? `waiting: ${manager.text}` : manager.text;
 }
 
-function formatShard({ members, slotsToMove }: ClusterStatus, shard: ShardStatus): string[] {
-  const { slots = '?', share, master = slots === '?' ? '?' : 'none', replicas } = shard;
-  const lags = replicas.flatMap(({ lag }) => lag ?? []);
-  const describe = (pod: string) => {
-    const { state, probed, role, connected, heldBack } =
-      members.find(({ name }) => name === pod) ?? {};
-    const condition = [
-      state !== 'running' && 'down',
-      !probed && 'not seen',
-      !role && 'not responding',
-      pod !== master && role === 'master' && 'not joined',
-      connected === false && 'not connected',
-      pod !== master && heldBack && 'held back',
-    ].find(Boolean);
-    return state && condition ? `${pod} (${condition})` : pod;
-  };
+function formatRow(status: ClusterStatus, shard: ShardStatus): string[] {
+  const replicas = shard.replicas.map(({ name }) => formatPod(status, shard, name));
+  const lags = shard.replicas.map(({ lag }) => lag).filter((lag) => lag !== undefined);
   return [
-    `${shard.shard}${shard.draining ? ' (draining)' : ''}`,
-    slotsToMove > 0 && slots !== share ? `${slots} -> ${share}` : String(slots),
+    shard.draining ? `${shard.shard} (draining)` : String(shard.shard),
+    formatSlotCount(status, shard),
     String(shard.keys ?? ''),
     formatUsage(shard.memory) ?? '',
-    describe(master),
+    formatMaster(status, shard),
     shard.node ?? '',
-    replicas.map(({ name }) => describe(name)).join(', '),
+    replicas.join(', '),
     lags.length > 0 ? size(Math.max(...lags)) : '',
   ];
+}
+
+/** For example `5461`, or `5461 -> 4096` during a move. */
+function formatSlotCount({ slotsToMove }: ClusterStatus, { slots, share }: ShardStatus): string {
+  const current = String(slots ?? '?');
+  return slotsToMove > 0 && slots !== share ? `${current} -> ${share}` : current;
+}
+
+function formatMaster(status: ClusterStatus, shard: ShardStatus): string {
+  if (shard.master !== undefined) return formatPod(status, shard, shard.master);
+  return shard.slots === undefined ? '?' : 'none';
+}
+
+/** For example `cache-shard0-1 (held back)`. */
+function formatPod({ members }: ClusterStatus, shard: ShardStatus, pod: string): string {
+  const member = members.find(({ name }) => name === pod);
+  const condition = member && describeCondition(member, shard);
+  return condition ? `${pod} (${condition})` : pod;
+}
+
+/** Undefined for a member that is fine. */
+function describeCondition(member: ClusterMember, shard: ShardStatus): string | undefined {
+  const shouldBeReplica = member.name !== shard.master;
+  if (member.state !== 'running') return 'down';
+  if (!member.probed) return 'not seen';
+  if (member.role === undefined) return 'not responding';
+  if (shouldBeReplica && member.role === 'master') return 'not joined';
+  if (member.connected === false) return 'not connected';
+  if (shouldBeReplica && member.heldBack) return 'held back';
+  return undefined;
 }

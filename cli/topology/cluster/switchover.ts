@@ -12,15 +12,17 @@ import {
 } from '../../release';
 import { type Progress, SILENT, type Steps } from '../../terminal';
 import { waitFor } from '../../wait';
+import { chooseNextMaster } from '../next-master';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
-import { type ClusterStatus, findShard, isMoving, readStatus } from './status';
+import { type ClusterStatus, findShard, findShardOfPod, isMoving, readStatus } from './status';
 
 /** A server keeps the votes of its last election for four node timeouts. */
 const QUIET_NODE_TIMEOUTS = 5;
 
 /**
- * Runs in the next master's pod. The old master pauses writes from the order until the replica
- * has them all and is elected. The servers give up after 5 seconds.
+ * Runs in the next master's pod, and prints the write pause. The old master pauses writes from the
+ * CLUSTER FAILOVER until the replica has caught up and is elected. The servers give up after 5
+ * seconds; this script then prints nothing.
  */
 const FAIL_OVER = `clock() { read -r up _ < /proc/uptime; echo "\${up%.*}\${up#*.}"; }
 begin=$(clock)
@@ -30,6 +32,9 @@ until is_master "$(local_info)"; do
   [ $(($(clock) - begin)) -lt 700 ] || exit 0
 done
 echo "pause_ms=$((($(clock) - begin) * 10))"`;
+
+/** The age of a connection in CLIENT LIST: the 42 in `id=7 name= age=42 idle=0`. */
+const CLIENT_AGE = /(?<= age=)\d+/g;
 
 export function planSwitchover(
   status: ClusterStatus,
@@ -47,67 +52,88 @@ export function planSwitchover(
     throw new CommandError('slots are moving; try again when they have moved', 2);
 
   const eligible = replicas.filter(({ inSync }) => inSync).map(({ name }) => name);
-  const to = eligible.find((name) => wanted === undefined || name === wanted);
-  const choices = eligible.length > 0 ? `choose ${eligible.join(' or ')}` : 'no replica is in sync';
-  if (to === undefined)
-    throw new CommandError(
-      `${wanted ?? 'no member'} can't be the next master of shard ${shard}; ${choices}`,
-    );
+  const to = chooseNextMaster(eligible, wanted, `the next master of shard ${shard}`);
   if (!slots) throw new CommandError(`shard ${shard} has no slots, so it holds no elections`);
-  if (!force) checkPreflight(status, listBlockers(status));
-  if (status.update && !force)
-    throw new CommandError('an update is under way; see status, or add --force', 2);
+  if (!force) {
+    checkPreflight(status, listBlockers(status));
+    if (status.update)
+      throw new CommandError('an update is under way; see status, or add --force', 2);
+  }
   const note = 'The manager may move the master back, to spread the masters over zones and nodes.';
   return { from: master, to, force, note };
 }
 
 export async function switchOver(
   release: InstalledRelease,
-  { from, to, force, afterHandover }: SwitchoverPlan,
+  plan: SwitchoverPlan,
   steps: Steps = SILENT,
 ): Promise<SwitchoverResult> {
-  const { kubectl } = release;
-  const read = async () => readStatus(await findRelease(kubectl, release.name));
+  const { from, to, afterHandover } = plan;
   let pauseMilliseconds: number | undefined;
-  if (from !== to)
-    pauseMilliseconds = await steps.step('Handing over', async (progress) => {
-      await waitUntilQuiet(new Member(kubectl, from, { seconds: 15 }), progress);
-      // Meanwhile, the manager may have moved the master.
-      const current = planSwitchover(await read(), to, force).from;
-      if (current === to) return undefined;
-      if (current !== from)
-        throw new CommandError('the master has just changed; nothing was changed');
-      const { pause_ms } = parseFields(await kubectl.exec(to, shellCommand(FAIL_OVER)));
-      if (pause_ms === undefined)
-        throw new CommandError(`${to} did not catch up or was not elected in time; see status`, 2);
-      return Number(pause_ms);
-    });
+  if (from !== to) {
+    pauseMilliseconds = await steps.step('Handing over', (progress) =>
+      handOver(release, plan, progress),
+    );
+  }
   await afterHandover?.();
-  const status = await waitForMembers(read, steps);
-  const { master } = findShard(status, undefined, to);
-  const miss = master === to ? undefined : `${master} has taken over from ${to} since`;
+  const status = await waitForMembers(() => readCurrentStatus(release), steps);
+  const { master } = findShardOfPod(status, to);
+  const wrongMaster = master === to ? undefined : `${master} has taken over from ${to} since`;
   return {
     master,
     pauseMilliseconds,
-    problem: status.unhealthy ?? miss,
+    problem: status.unhealthy ?? wrongMaster,
     problems: status.problems,
   };
 }
 
+/** Looks the release up again, because its StatefulSets may have changed. */
+async function readCurrentStatus({ kubectl, name }: InstalledRelease): Promise<ClusterStatus> {
+  return readStatus(await findRelease(kubectl, name));
+}
+
+/** Returns the write pause in milliseconds, or undefined if the master had moved already. */
+async function handOver(
+  release: InstalledRelease,
+  { from, to, force }: SwitchoverPlan,
+  progress: Progress,
+): Promise<number | undefined> {
+  const { kubectl } = release;
+  await waitUntilQuiet(new Member(kubectl, from, { seconds: 15 }), progress);
+
+  // Meanwhile, the manager may have moved the master.
+  const currentMaster = planSwitchover(await readCurrentStatus(release), to, force).from;
+  if (currentMaster === to) return undefined;
+  if (currentMaster !== from)
+    throw new CommandError('the master has just changed; nothing was changed');
+
+  const { pause_ms } = parseFields(await kubectl.exec(to, shellCommand(FAIL_OVER)));
+  if (pause_ms === undefined)
+    throw new CommandError(`${to} did not catch up or was not elected in time; see status`, 2);
+  return Number(pause_ms);
+}
+
 /**
- * A master that becomes a replica soon after its election can "win" the next one with its old
- * votes, and the other shards then ignore it. Its replicas connected after that election, so the
- * age of their connections tells how long ago it was at least.
+ * Waits until the shard's last election is long enough ago. A master that becomes a replica soon
+ * after its election can "win" the next one with its old votes, and the other shards then ignore it.
  */
 async function waitUntilQuiet(master: Member, progress: Progress): Promise<void> {
-  const timeout = /\d+$/.exec(await master.send('CONFIG', 'GET', 'cluster-node-timeout'));
-  const seconds = Math.ceil((QUIET_NODE_TIMEOUTS * Number(timeout?.[0] ?? 0)) / 1000);
+  // The reply is the directive's name and its value in milliseconds, or else an error.
+  const reply = await master.send('CONFIG', 'GET', 'cluster-node-timeout');
+  const nodeTimeout = /\d+$/.exec(reply)?.[0];
+  const seconds = Math.ceil((QUIET_NODE_TIMEOUTS * Number(nodeTimeout ?? 0)) / 1000);
   const isQuiet = await waitFor(2 * seconds, async () => {
-    const clients = await master.send('CLIENT', 'LIST', 'TYPE', 'replica');
-    const age = Math.max(0, ...(clients.match(/(?<= age=)\d+/g) ?? []).map(Number));
+    const age = await readOldestReplicaAge(master);
     if (age < seconds) progress(`waiting for ${seconds} seconds without an election`);
-    return timeout !== null && age >= seconds;
+    return nodeTimeout !== undefined && age >= seconds;
   });
   if (!isQuiet)
     throw new CommandError(`${master.pod} keeps losing its replicas; nothing was changed`, 2);
+}
+
+/** In seconds. The replicas connected after the master's election, so that is at least as old. */
+async function readOldestReplicaAge(master: Member): Promise<number> {
+  const clients = await master.send('CLIENT', 'LIST', 'TYPE', 'replica');
+  const ages = clients.match(CLIENT_AGE) ?? [];
+  return Math.max(0, ...ages.map(Number));
 }

@@ -1,48 +1,62 @@
+// Backup and restore for a release with Sentinel.
+
 import { EventEmitter, once } from 'node:events';
-import { PassThrough } from 'node:stream';
 import { textFile } from '../../../lib/internal';
 import { guide } from '../../command';
 import { CommandError } from '../../errors';
 import { checkProbed, type InstalledRelease, parseFields, shellCommand } from '../../release';
 import type { Steps } from '../../terminal';
-import type { BackupFile, Replacement, RestorePlan, RestoreScope } from '../topology';
+import { rejectWhenEnded, startHeartbeat } from '../heartbeat';
+import type { BackupFile, BackupSource, Replacement, RestorePlan, RestoreScope } from '../topology';
+import type { SentinelMember } from './observed';
 import { runningMaster, type SentinelStatus } from './status';
 
-const HEARTBEAT_MS = 3000;
-
 /**
- * Sentinel treats any client that syncs from its master as a replica, permanently. In a larger
- * release the snapshot comes from a replica.
+ * Sentinel takes any client that syncs from the master for a replica, and remembers it until it is
+ * reset. That matters with one member. With more, the snapshot comes from a replica.
  */
 const FORGET_CLIENT = `forget_client() { sentinel RESET "$MASTER_NAME" > /dev/null; }
 [ "$MEMBER_COUNT" != 1 ] || trap forget_client EXIT`;
 
-// These scripts are not in the ConfigMap.
-export const dumpCommand = () =>
-  shellCommand(`${FORGET_CLIENT}\n${textFile('backup', 'dump.sh')}`, 'dump.sh');
-export const loadCommand = (bytes: number) =>
-  shellCommand(
-    `${textFile('backup', 'server.sh')}\n${textFile('backup', 'load.sh')}`,
-    'load.sh',
-    String(bytes),
-  );
-export const replaceCommand = (source: string) =>
-  shellCommand(textFile('sentinel/operations', 'replace.sh'), 'replace.sh', source);
+// The next three commands carry the text of their scripts, which are not in the ConfigMap.
 
-/** Prefers an in-sync replica, which spares the master a fork. */
-export function backupSources(status: SentinelStatus) {
-  const master = runningMaster(status);
-  const [source = master] = status.members
-    .filter(
-      ({ connected, lag }) => connected && (status.replicatesFrom || (master && lag !== undefined)),
-    )
-    .sort((one, other) => (one.lag ?? 0) - (other.lag ?? 0));
+export function dumpCommand(): string[] {
+  const scripts = [FORGET_CLIENT, textFile('backup', 'dump.sh')];
+  return shellCommand(scripts.join('\n'), 'dump.sh');
+}
+
+export function loadCommand(bytes: number): string[] {
+  const scripts = [textFile('backup', 'server.sh'), textFile('backup', 'load.sh')];
+  return shellCommand(scripts.join('\n'), 'load.sh', String(bytes));
+}
+
+export function replaceCommand(source: string): string[] {
+  return shellCommand(textFile('sentinel/operations', 'replace.sh'), 'replace.sh', source);
+}
+
+/** Prefers the replica with the least lag, which spares the master a fork. */
+export function backupSources(status: SentinelStatus): BackupSource[] {
+  const replicas = listSyncedReplicas(status).sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0));
+  const source = replicas.at(0) ?? runningMaster(status);
   if (source !== undefined) return [{ pod: source.name, command: dumpCommand() }];
   checkProbed(status);
   throw new CommandError('no member is the master or in sync with it; run status to see why');
 }
 
-export function findRestoreObstacle({ name, replicatesFrom, unhealthy }: SentinelStatus) {
+/** The replicas that are connected to the release's master, or to its external source. */
+function listSyncedReplicas(status: SentinelStatus): SentinelMember[] {
+  const connected = status.members.filter((member) => member.connected);
+  if (status.replicatesFrom) return connected;
+  if (runningMaster(status) === undefined) return [];
+  // The master reports a lag only for its own replicas.
+  return connected.filter(({ lag }) => lag !== undefined);
+}
+
+export function findRestoreObstacle({
+  name,
+  replicatesFrom,
+  unhealthy,
+}: SentinelStatus): string | undefined {
   if (replicatesFrom)
     throw new CommandError(
       `${name} replicates from ${replicatesFrom.source}, which would overwrite a restore`,
@@ -54,7 +68,7 @@ export function findRestoreObstacle({ name, replicatesFrom, unhealthy }: Sentine
 export function planRestore(
   release: InstalledRelease,
   status: SentinelStatus,
-  _: RestoreScope,
+  _scope: RestoreScope,
   backup: BackupFile | undefined,
 ): RestorePlan {
   if (backup === undefined)
@@ -77,24 +91,25 @@ export function planRestore(
   };
 }
 
-/** Stops writes and saves the current data, and only then has the master sync from the source. */
+/** Stops writes and saves the current data, and only then has the master sync from the helper. */
 async function replaceData(
   { kubectl }: InstalledRelease,
   { master }: SentinelStatus,
   { helper, save, savedTo }: Replacement,
   steps: Steps,
 ): Promise<void> {
-  const input = new PassThrough();
-  const heartbeat = setInterval(() => input.write('.'), HEARTBEAT_MS);
+  const heartbeat = startHeartbeat();
+  const { input } = heartbeat;
+  // The script prints state=frozen when writes have stopped, and state=replaced after the sync.
   const states = new EventEmitter();
-  const [frozen, replaced] = [once(states, 'frozen'), once(states, 'replaced')];
+  const frozen = once(states, 'frozen');
+  const replaced = once(states, 'replaced');
   const ended = kubectl.exec(String(master), replaceCommand(helper.address), {
     input,
     seconds: Infinity,
     onLine: (line) => states.emit(parseFields(line).state ?? ''),
   });
-  const lost = ended.then(() => Promise.reject(new CommandError('the connection was lost')));
-  lost.catch(() => {}); // it may fail while nothing awaits it
+  const lost = rejectWhenEnded(ended, 'the connection was lost');
 
   // What a failure means changes with each step.
   const saved = `The previous data is in ${savedTo}`;
@@ -109,8 +124,8 @@ async function replaceData(
       'Interrupted. Nothing was changed, and writes have resumed.',
     );
     explain = (reason) => `the restore did not finish (${reason}); run it again. ${saved}`;
-    input.write('r');
-    clearInterval(heartbeat);
+    input.write('r'); // tells the script to replace the data
+    heartbeat.stop();
     await steps.step(
       'Replacing the data',
       () => Promise.race([replaced, lost]),
@@ -126,7 +141,7 @@ async function replaceData(
   } catch (error) {
     throw error instanceof CommandError ? new CommandError(explain(error.message)) : error;
   } finally {
-    clearInterval(heartbeat);
+    heartbeat.stop();
     input.end();
   }
 }

@@ -1,6 +1,6 @@
 import { CommandError } from '../../errors';
-import { isReady } from '../../kube';
-import { shellCommand } from '../../release';
+import { type ExecOptions, isReady, type Pod } from '../../kube';
+import { type InstalledRelease, shellCommand } from '../../release';
 import type { Topology } from '../topology';
 import {
   accessRequirements,
@@ -20,6 +20,18 @@ import { planSwitchover, switchOver } from './switchover';
 const FIND_MASTER = `has_master() { master=$(current_master) && [ -n "$master" ]; }
 if retry 3 has_master; then list_members | grep -nxF "$master" | cut -d : -f 1; fi`;
 
+async function readRole(
+  { kubectl, pods }: InstalledRelease,
+  pod: Pod,
+  options: ExecOptions,
+): Promise<'master' | 'replica' | undefined> {
+  if (!isReady(pod)) return undefined;
+  const { name } = pod.metadata;
+  const position = Number(await kubectl.exec(name, shellCommand(FIND_MASTER), options));
+  const master = pods[position - 1];
+  return name === master ? 'master' : 'replica';
+}
+
 /** One master and its replicas, with a Sentinel beside each. */
 export const sentinel: Topology<SentinelStatus> = {
   servers: { redis: 6379, sentinel: SENTINEL_PORT },
@@ -33,12 +45,7 @@ export const sentinel: Topology<SentinelStatus> = {
   readStatus,
   summarize,
   electedMaster: ({ master }) => master,
-  readRole: async ({ kubectl, pods }, pod, options) => {
-    if (!isReady(pod)) return undefined;
-    const { name } = pod.metadata;
-    const position = Number(await kubectl.exec(name, shellCommand(FIND_MASTER), options));
-    return pods[position - 1] === name ? 'master' : 'replica';
-  },
+  readRole,
   planSwitchover,
   switchOver,
   planPromotion,

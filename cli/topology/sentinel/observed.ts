@@ -11,7 +11,7 @@ export interface SentinelMember extends MemberStatus {
   readonly disk?: string;
   /** How many replicated writes it could not run since it started. */
   readonly skippedWrites?: number;
-  /** Whether a standby's member refuses the primary's history, which is not its own. */
+  /** In a standby: whether it has stopped replicating, because a sync would overwrite its data. */
   readonly paused?: boolean;
 }
 

@@ -1,121 +1,179 @@
 import { ownLine } from '../../command';
-import { type Check, findProblems, isHidden, type Problem, scriptCommand } from '../../release';
-import type { SentinelObserved } from './observed';
+import { findProblems, isHidden, type Problem, scriptCommand } from '../../release';
+import type { SentinelMember, SentinelObserved } from './observed';
 
-const STANDBY = 'keep-a-standby';
+const STANDBY_PAGE = 'keep-a-standby';
 
 export function findSentinelProblems(status: SentinelObserved): Problem[] {
-  const { replicatesFrom, proxies } = status;
-  if (replicatesFrom)
+  if (status.replicatesFrom) {
+    const { source } = status.replicatesFrom;
     return findProblems(status, {
       blocking: [],
-      replication: () => checkSource(status),
+      replication: () => [...checkSourceLink(status, source), ...checkCopiedData(status)],
       features: [],
     });
+  }
   return findProblems(status, {
-    blocking: [checkLostVolume(status)],
-    replication: (expected) => (isHidden(status) ? [] : checkFailover(status, expected)),
-    features: [
-      [
-        proxies !== undefined && proxies.ready < proxies.wanted,
-        `${proxies?.ready} of ${proxies?.wanted} proxies are ready`,
-        'alerts/RedisProxyWithoutMaster',
-      ],
-    ],
+    blocking: checkLostVolume(status),
+    replication: (expected) => {
+      if (isHidden(status)) return [];
+      return [...checkMaster(status), ...checkFailover(status, expected)];
+    },
+    features: checkProxies(status),
   });
 }
 
 /** The master waits because its volume lacks the data, and Sentinel has no replica to promote. */
-function checkLostVolume({ name: release, namespace, master, members }: SentinelObserved): Check {
+function checkLostVolume({
+  name: release,
+  namespace,
+  master,
+  members,
+}: SentinelObserved): Problem[] {
   const disk = members.find(({ name }) => name === master)?.disk;
+  if (disk !== 'empty' && disk !== 'incomplete') return [];
   const copies = members.filter(({ keys }) => keys).map(({ name }) => name);
+  if (copies.length === 0) return [];
+  const mayRecover = members.some(({ state, priority }) => state !== 'running' || priority);
+  if (mayRecover) return [];
+
+  const run =
+    disk === 'empty' ? 'Run' : 'If you just changed appendonly, undo that. Otherwise, run';
   return [
-    (disk === 'empty' || disk === 'incomplete') &&
-      copies.length > 0 &&
-      members.every(({ state, priority }) => state === 'running' && !priority),
-    `the last master, ${master}, cannot start because its volume is ${disk}. ` +
-      (disk === 'incomplete'
-        ? 'If you just changed appendonly, undo that. Otherwise, run'
-        : 'Run') +
-      ` the promote command to continue with the data of ${copies.join(' or ')}`,
-    'troubleshooting/the-master-is-lost-for-good',
-    { next: ownLine(namespace, 'promote', release) },
+    {
+      what:
+        `the last master, ${master}, cannot start because its volume is ${disk}. ` +
+        `${run} the promote command to continue with the data of ${copies.join(' or ')}`,
+      page: 'troubleshooting/the-master-is-lost-for-good',
+      next: ownLine(namespace, 'promote', release),
+    },
   ];
 }
 
-function checkSource({ members, namespace, replicatesFrom }: SentinelObserved): Check[] {
-  const paused = members.filter((each) => each.paused).map(({ name }) => name);
-  const resume = scriptCommand('resume.sh').join(' ');
-  const skipping = members.find(({ skippedWrites }) => skippedWrites);
-  // A full cache is at its limit by design. `checkMember` reports the memory of all others.
-  const small = members.find(
-    ({ evicts, memory }) => evicts && memory?.limit && memory.used > 1.1 * memory.limit,
-  );
+/** For a standby or a migration: whether it still replicates from its source. */
+function checkSourceLink({ members, namespace }: SentinelObserved, source: string): Problem[] {
+  const paused = members.filter((member) => member.paused).map(({ name }) => name);
+  if (paused.length > 0) {
+    const resume = scriptCommand('resume.sh').join(' ');
+    return [
+      {
+        what:
+          `replication is paused in ${paused.join(', ')}: the history of ${source} does not ` +
+          'continue their data. To keep that data, run the promote command. To overwrite it, ' +
+          `run: kubectl -n ${namespace} exec ${paused[0]} -c redis -- ${resume}`,
+        page: `${STANDBY_PAGE}/resume-a-paused-standby`,
+      },
+    ];
+  }
+  const isConnected = members.some(({ connected }) => connected);
+  const hasData = members.some(({ keys }) => keys);
+  if (isConnected || !hasData) return [];
   return [
-    [
-      paused.length > 0,
-      `replication is paused in ${paused.join(', ')}: the history of ${replicatesFrom?.source} ` +
-        'does not continue their data. To keep that data, run the promote command. To overwrite ' +
-        `it, run: kubectl -n ${namespace} exec ${paused[0]} -c redis -- ${resume}`,
-      `${STANDBY}/resume-a-paused-standby`,
-    ],
-    [
-      paused.length === 0 &&
-        members.every(({ connected }) => !connected) &&
-        members.some(({ keys }) => keys),
-      `no member is replicating from ${replicatesFrom?.source}`,
-      `${STANDBY}/fail-over-to-the-standby`,
-    ],
-    [
-      skipping !== undefined,
-      `${skipping?.name} has skipped ${skipping?.skippedWrites} writes, which its log names: ` +
+    {
+      what: `no member is replicating from ${source}`,
+      page: `${STANDBY_PAGE}/fail-over-to-the-standby`,
+    },
+  ];
+}
+
+/** For a standby or a migration: whether it could take over with all of its source's data. */
+function checkCopiedData({ members }: SentinelObserved): Problem[] {
+  const problems: Problem[] = [];
+  const incomplete = members.find(({ skippedWrites }) => skippedWrites);
+  if (incomplete) {
+    problems.push({
+      what:
+        `${incomplete.name} has skipped ${incomplete.skippedWrites} writes, which its log names: ` +
         'match the engine, modules and redisConfig of the source. With appendonly off, a restart ' +
         'does not recover these writes: also replace its PVC while the source is running',
-      `${STANDBY}/set-up-a-standby`,
-    ],
-    [
-      small !== undefined,
-      `${small?.name} has more data than its maxmemory, and would evict keys as master`,
-      'choose-sizes',
-    ],
-  ];
+      page: `${STANDBY_PAGE}/set-up-a-standby`,
+    });
+  }
+  const overfull = members.find(isOverfullCache);
+  if (overfull) {
+    problems.push({
+      what: `${overfull.name} has more data than its maxmemory, and would evict keys as master`,
+      page: 'choose-sizes',
+    });
+  }
+  return problems;
+}
+
+/**
+ * A cache is normally at its limit, so only one that is well above it counts. `findProblems`
+ * reports the memory of members that do not evict.
+ */
+function isOverfullCache({ evicts, memory }: SentinelMember): boolean {
+  if (!evicts || !memory?.limit) return false;
+  return memory.used > 1.1 * memory.limit;
+}
+
+function checkMaster({ members, master }: SentinelObserved): Problem[] {
+  const problems: Problem[] = [];
+  const actingMasters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
+  if (master === undefined) {
+    problems.push({
+      what: 'the Sentinels have no majority for any master',
+      page: 'alerts/RedisNoMaster',
+    });
+  } else if (!actingMasters.includes(master)) {
+    problems.push({
+      what: `the Sentinels report ${master}, which is not responding as master`,
+      page: 'alerts/RedisNoMaster',
+    });
+  }
+  // The scripts stop writes by requiring more replicas than the release has.
+  const requiredReplicas = members.find(({ name }) => name === master)?.minReplicas ?? 0;
+  if (requiredReplicas >= members.length) {
+    problems.push({
+      what: `${master} rejects all writes, as it does during a restore or a planned stop`,
+      page: 'troubleshooting/clients-cannot-connect-or-write',
+    });
+  }
+  if (actingMasters.length > 1) {
+    problems.push({
+      what: `${actingMasters.join(' and ')} are masters`,
+      page: 'alerts/RedisSeveralMasters',
+    });
+  }
+  return problems;
 }
 
 /** @param expected how many members should be up */
 function checkFailover(
   { members, master, sentinels }: SentinelObserved,
   expected: number,
-): Check[] {
-  const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
-  const several = members.length > 1;
-  const needed = members.find(({ name }) => name === master)?.minReplicas ?? 0;
+): Problem[] {
+  if (members.length === 1) return [];
+  const problems: Problem[] = [];
+  if (sentinels.canFailOver <= members.length / 2) {
+    problems.push({
+      what: 'the Sentinels cannot fail over right now',
+      page: 'alerts/RedisQuorumUnreachable',
+    });
+  }
+  const hasActingMaster = members.some(({ role }) => role === 'master');
+  if (hasActingMaster && !members.some(({ promotable }) => promotable)) {
+    problems.push({
+      what: 'no replica can be promoted right now',
+      page: 'alerts/RedisReplicaDown',
+    });
+  }
+  if (master !== undefined && sentinels.agree < expected) {
+    problems.push({
+      what: `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
+      page: 'alerts/RedisSentinelMissing',
+    });
+  }
+  return problems;
+}
+
+function checkProxies({ proxies }: SentinelObserved): Problem[] {
+  if (proxies === undefined || proxies.ready >= proxies.wanted) return [];
   return [
-    [master === undefined, 'the Sentinels have no majority for any master', 'alerts/RedisNoMaster'],
-    [
-      master !== undefined && !masters.includes(master),
-      `the Sentinels report ${master}, which is not responding as master`,
-      'alerts/RedisNoMaster',
-    ],
-    [
-      needed >= members.length,
-      `${master} rejects all writes, as it does during a restore or a planned stop`,
-      'troubleshooting/clients-cannot-connect-or-write',
-    ],
-    [masters.length > 1, `${masters.join(' and ')} are masters`, 'alerts/RedisSeveralMasters'],
-    [
-      several && sentinels.canFailOver <= members.length / 2,
-      'the Sentinels cannot fail over right now',
-      'alerts/RedisQuorumUnreachable',
-    ],
-    [
-      several && masters.length > 0 && !members.some(({ promotable }) => promotable),
-      'no replica can be promoted right now',
-      'alerts/RedisReplicaDown',
-    ],
-    [
-      several && master !== undefined && sentinels.agree < expected,
-      `${sentinels.agree} of ${members.length} Sentinels agree on the master`,
-      'alerts/RedisSentinelMissing',
-    ],
+    {
+      what: `${proxies.ready} of ${proxies.wanted} proxies are ready`,
+      page: 'alerts/RedisProxyWithoutMaster',
+    },
   ];
 }

@@ -5,7 +5,11 @@ import { waitFor } from '../../wait';
 import type { Copy, PromotionOptions, PromotionPlan } from '../topology';
 import { readStatus, type SentinelStatus } from './status';
 
+/** How long the Sentinels get to agree on the new master. */
 const AGREE_SECONDS = 120;
+
+/** A line of a script's output such as `newest=2`. */
+const FIELD_LINE = /^\w+=.*/gm;
 
 export async function planPromotion(
   release: InstalledRelease,
@@ -13,31 +17,41 @@ export async function planPromotion(
   options: PromotionOptions,
 ): Promise<PromotionPlan> {
   checkProbed(status);
-  const { members, replicatesFrom } = status;
   const { to } = options;
-  // After an aborted failover, a member can call itself master although no Sentinel names it.
-  const master = members.find(
-    ({ name, role }) => role === 'master' && (replicatesFrom || name === status.master),
-  )?.name;
-  if (master !== undefined && (to ?? master) === master) return { kind: 'has-master', master };
-  if (master !== undefined)
+  const master = findActingMaster(status);
+  if (master !== undefined) {
+    if (to === undefined || to === master) return { kind: 'has-master', master };
     throw new CommandError(`${master} is the master; switchover moves it without data loss`);
+  }
 
-  // Only a standby that is completely empty may promote an empty member.
-  const running = members.filter(({ role }) => role);
-  const filled = running.filter(({ keys }) => keys);
-  const eligible = (replicatesFrom && !filled.length ? running : filled).map(({ name }) => name);
+  const eligible = listEligible(status);
   if (eligible.length === 0)
     throw new CommandError('no running member has keys; run status to see why');
   if (to !== undefined && !eligible.includes(to))
     throw new CommandError(`${to} has no running copy to promote; choose ${eligible.join(' or ')}`);
 
-  const report = replicatesFrom
+  const { copies, notes, next } = status.replicatesFrom
     ? await compareStandbyCopies(release, eligible[0], options)
     : await compareSurvivingCopies(release, eligible[0]);
-  const stale = report.copies.filter(({ state }) => state === 'stale').map(({ pod }) => pod);
+  const stale = copies.filter(({ state }) => state === 'stale').map(({ pod }) => pod);
   const candidates = eligible.filter((pod) => !stale.includes(pod));
-  return { kind: 'promote', ...report, candidates, next: to ?? report.next };
+  return { kind: 'promote', copies, notes, candidates, next: to ?? next };
+}
+
+function findActingMaster({ members, master, replicatesFrom }: SentinelStatus): string | undefined {
+  const masters = members.filter(({ role }) => role === 'master').map(({ name }) => name);
+  if (replicatesFrom) return masters.at(0);
+  // After an aborted failover, a member can call itself master although no Sentinel names it.
+  return masters.find((name) => name === master);
+}
+
+/** The running members that have keys. A standby without any keys may promote an empty member. */
+function listEligible({ members, replicatesFrom }: SentinelStatus): string[] {
+  const running = members.filter(({ role }) => role !== undefined);
+  const withKeys = running.filter(({ keys }) => keys);
+  const isEmptyStandby = replicatesFrom !== undefined && withKeys.length === 0;
+  const eligible = isEmptyStandby ? running : withKeys;
+  return eligible.map(({ name }) => name);
 }
 
 export async function promote(
@@ -50,22 +64,30 @@ export async function promote(
   const command = replicatesFrom ? standbyCommand(options) : scriptCommand('choose-copy.sh');
   await steps.step(`Promoting ${to}`, async () => {
     await release.kubectl.exec(to, command, { seconds: 300 });
-    if (!(await waitFor(AGREE_SECONDS, async () => (await readStatus(release)).master === to)))
+    const isAgreed = await waitFor(AGREE_SECONDS, async () => {
+      const { master } = await readStatus(release);
+      return master === to;
+    });
+    if (!isAgreed)
       throw new CommandError(`${to} is promoted, but too few Sentinels report it; see status`, 2);
   });
-  return (
-    replicatesFrom && 'Remove "standby" from the release file and apply it: that adds the Services.'
-  );
+  if (!replicatesFrom) return undefined;
+  return 'Remove "standby" from the release file and apply it: that adds the Services.';
 }
 
 interface Comparison {
   readonly copies: readonly Copy[];
   readonly notes: readonly string[];
+  /** The pod that the script would promote. */
   readonly next?: string;
 }
 
-const standbyCommand = ({ to, twoMasters }: PromotionOptions) =>
-  scriptCommand('promote.sh', ...(twoMasters ? ['--two-masters'] : []), ...(to ? [to] : []));
+function standbyCommand({ to, twoMasters }: PromotionOptions): string[] {
+  const args: string[] = [];
+  if (twoMasters) args.push('--two-masters');
+  if (to) args.push(to);
+  return scriptCommand('promote.sh', ...args);
+}
 
 async function compareStandbyCopies(
   { kubectl, name, descriptor }: InstalledRelease,
@@ -77,18 +99,20 @@ async function compareStandbyCopies(
       `${name} is a migration, not a standby; apply it without "migration" to take over`,
     );
   const output = await kubectl.exec(pod, [...standbyCommand(options), '--dry-run']);
-  const lines = output.split('\n');
-  return {
-    // A line such as `pod=redis-0 state=synced keys=7` has several fields.
-    copies: lines
-      .filter((line) => parseFields(line).pod)
-      .map((line) => parseFields(line.replaceAll(' ', '\n')))
-      .map(({ pod: member, state, keys, as_of }) => toCopy([member, state, keys, as_of])),
-    notes: lines
-      .flatMap((line) => parseFields(line).warning ?? [])
-      .map((text) => `WARNING: ${text}`),
-    next: parseFields(output).choice,
-  };
+  const copies: Copy[] = [];
+  const notes: string[] = [];
+  for (const line of output.split('\n')) {
+    const fields = parseFields(line);
+    if (fields.pod) copies.push(parseStandbyCopy(line));
+    if (fields.warning !== undefined) notes.push(`WARNING: ${fields.warning}`);
+  }
+  return { copies, notes, next: parseFields(output).choice };
+}
+
+/** Parses a line such as `pod=redis-0 state=synced keys=7 as_of=2026-12-24T02:00:10Z`. */
+function parseStandbyCopy(line: string): Copy {
+  const { pod, state, keys, as_of } = parseFields(line.replaceAll(' ', '\n'));
+  return toCopy([pod, state, keys, as_of]);
 }
 
 async function compareSurvivingCopies(
@@ -100,22 +124,20 @@ async function compareSurvivingCopies(
   const output = await kubectl.exec(pod, scriptCommand('status.sh', '--fields'));
   const { wait, newest } = parseFields(output);
   if (wait) throw new CommandError(`${wait}: nothing was changed; wait, then see status`);
-  // After its header, the table has a row for each member. Notes for the user come next.
-  const [, ...lines] = output
-    .replaceAll(/^\w+=.*/gm, '')
-    .trim()
-    .split(/\n+/);
-  const tie = Number(newest) > 1 ? ['TIE: no copy is clearly newest. Compare KEYS.'] : [];
-  return {
-    copies: lines.slice(0, pods.length).map((row) => toCopy(row.split(/ +/))),
-    notes: [...lines.slice(pods.length), ...tie],
-  };
+
+  // Besides the fields, the output has a header, a row for each member, and notes for the user.
+  const text = output.replaceAll(FIELD_LINE, '').trim();
+  const [_header, ...lines] = text.split(/\n+/);
+  const rows = lines.slice(0, pods.length);
+  const notes = lines.slice(pods.length);
+  // `newest` counts the copies whose last writes are too close to tell which is the newest.
+  if (Number(newest) > 1) notes.push('TIE: no copy is clearly newest. Compare KEYS.');
+  return { copies: rows.map((row) => toCopy(row.split(/ +/))), notes };
 }
 
 /** The scripts print a dash for what they do not know. */
 function toCopy(columns: readonly (string | undefined)[]): Copy {
-  const [pod = '', state = '', keys, asOf, disk] = columns.map((it) =>
-    it === '-' ? undefined : it,
-  );
+  const values = columns.map((column) => (column === '-' ? undefined : column));
+  const [pod = '', state = '', keys, asOf, disk] = values;
   return { pod, state, keys: keys === undefined ? undefined : Number(keys), asOf, disk };
 }

@@ -6,6 +6,7 @@ import {
   Info,
   type InstalledRelease,
   type MemberProbe,
+  type MemberStatus,
   observe,
 } from '../../release';
 import type { SentinelMember, SentinelObserved } from './observed';
@@ -15,7 +16,10 @@ export const SENTINEL_PORT = 26379;
 
 export type SentinelStatus = SentinelObserved & Diagnosis;
 
-/** What the probe reads in addition. While pods are replaced, only some may have a source. */
+/**
+ * What the probe reads besides the shared sections. Only a standby or a migration has source.sh and
+ * guard.sh. Each pod is tested for them, because during an update only some pods may have them.
+ */
 export const SENTINEL_SECTIONS = {
   sentinel: `query -p ${SENTINEL_PORT} SENTINEL MASTER "$MASTER_NAME"`,
   quorum: `query -p ${SENTINEL_PORT} SENTINEL CKQUORUM "$MASTER_NAME"`,
@@ -26,81 +30,117 @@ export const SENTINEL_SECTIONS = {
   login: `[ ! -e ${CONFIG_DIR}/guard.sh ] || query CONFIG GET masteruser | tail -n 1`,
 };
 
+/** A probe for each member, in pod order. Undefined for a member that could not be probed. */
+type Probes = readonly (MemberProbe | undefined)[];
+
+/** The master that a majority of Sentinels report. */
+interface Election {
+  /** The master's position among the members. */
+  readonly ordinal: number;
+  /** The probes of the members whose Sentinels report it. */
+  readonly voters: readonly MemberProbe[];
+}
+
 export async function readStatus(release: InstalledRelease): Promise<SentinelStatus> {
   const errors = new ReadErrors();
-  const [{ observed, probes }, [proxy] = []] = await Promise.all([
+  const [{ observed, probes }, deployments] = await Promise.all([
     // While Redis is crash-looping, its Sentinel still has a vote.
     observe(release, errors, SENTINEL_SECTIONS, 'sentinel'),
     errors.attempt('the proxies', release.kubectl.list('deployments.apps', release.selector)),
   ]);
+  const proxy = deployments?.at(0);
   const answered = probes.filter((probe) => probe !== undefined);
   const addresses = answered[0]?.addresses ?? [];
-  const votes = (address: string) =>
-    answered.filter((probe) => masterField(probe, 'ip') === address);
-  const elected = addresses.findIndex((address) => votes(address).length > probes.length / 2);
-  const agreeing = elected < 0 ? [] : votes(addresses[elected]);
-  const members = observed.members.map((member, ordinal): SentinelMember => {
-    const probe = probes[ordinal];
-    const link = probes[elected]?.info.replicas.find(({ host }) => host === addresses[ordinal]);
-    return { ...member, ...(probe && replicationStatus(probe, link?.lag)) };
+  const election = findElection(addresses, answered, probes.length);
+  const voters = election?.voters ?? [];
+  const masterProbe = election && probes[election.ordinal];
+  const members = observed.members.map((member, ordinal) => {
+    const link = masterProbe?.info.replicas.find(({ host }) => host === addresses[ordinal]);
+    return toSentinelMember(member, probes[ordinal], link?.lag);
   });
   const status: SentinelObserved = {
     ...observed,
     members,
-    master: members[elected]?.name,
-    masterFor: Math.max(
-      ...agreeing.map((probe) => Number(masterField(probe, 'role-reported-time') ?? 0) / 1000),
-      0,
-    ),
-    sentinels: {
-      agree: agreeing.length,
-      canFailOver: answered.filter((probe) => probe.section('quorum').startsWith('OK ')).length,
-    },
-    replicatesFrom: elected < 0 ? externalSource(answered) : undefined,
-    standbyLags: members.flatMap(({ lag: own = 0 }, ordinal) =>
-      (probes[ordinal]?.info.replicas ?? [])
-        .filter(({ host }) => host.endsWith('.standby.invalid'))
-        .map(({ lag }) => lag + own),
-    ),
+    master: election && members[election.ordinal]?.name,
+    masterFor: Math.max(0, ...voters.map(secondsAsMaster)),
+    sentinels: { agree: voters.length, canFailOver: answered.filter(hasQuorum).length },
+    replicatesFrom: election ? undefined : findExternalSource(answered),
+    standbyLags: listStandbyLags(members, probes),
     proxies: proxy && { ready: proxy.status.readyReplicas ?? 0, wanted: proxy.spec.replicas },
     warnings: [...observed.warnings, ...new Set(answered.flatMap(sourceWarnings))],
   };
   return {
     ...status,
     problems: findSentinelProblems(status),
-    unhealthy: checkHealth(status, failoverObstacle(status)),
+    unhealthy: checkHealth(status, findFailoverObstacle(status)),
   };
 }
 
-/** The elected master, if it responds as one. */
-export const runningMaster = ({ master, members }: SentinelObserved) =>
-  members.find(({ name, role }) => name === master && role === 'master');
+function findElection(
+  addresses: readonly string[],
+  answered: readonly MemberProbe[],
+  memberCount: number,
+): Election | undefined {
+  for (const [ordinal, address] of addresses.entries()) {
+    const voters = answered.filter((probe) => masterField(probe, 'ip') === address);
+    if (voters.length > memberCount / 2) return { ordinal, voters };
+  }
+  return undefined;
+}
 
-function failoverObstacle(status: SentinelObserved): string | undefined {
-  const { members, sentinels } = status;
-  const master = runningMaster(status);
-  if (master === undefined) return 'there is no master';
-  if (members.length === 1) return undefined;
-  const behind = members.find((each) => each !== master && (!each.connected || each.heldBack));
-  if (behind) return `${behind.name} is not in sync`;
-  if (!members.some(({ promotable }) => promotable)) return 'no replica can be promoted';
-  const isAgreed = Math.min(sentinels.agree, sentinels.canFailOver) === members.length;
-  return isAgreed ? undefined : 'not all Sentinels are ready for a failover';
+/** How long this member's Sentinel has seen the master in that role. */
+function secondsAsMaster(probe: MemberProbe): number {
+  return Number(masterField(probe, 'role-reported-time') ?? 0) / 1000;
+}
+
+function hasQuorum(probe: MemberProbe): boolean {
+  return probe.section('quorum').startsWith('OK ');
 }
 
 /** A field of SENTINEL MASTER, in whose reply names and values alternate. */
 function masterField(probe: MemberProbe, name: string): string | undefined {
   const lines = probe.section('sentinel').split(/\r?\n/);
-  return lines.find((_, index) => index % 2 === 1 && lines[index - 1] === name);
+  for (let index = 0; index < lines.length; index += 2) {
+    if (lines[index] === name) return lines[index + 1];
+  }
+  return undefined;
 }
 
-function replicationStatus(probe: MemberProbe, lag?: number): Partial<SentinelMember> {
+/** The elected master, if it responds as one. */
+export function runningMaster({ master, members }: SentinelObserved): SentinelMember | undefined {
+  return members.find(({ name, role }) => name === master && role === 'master');
+}
+
+/** Why the Sentinels could not replace the master right now. Undefined if they could. */
+function findFailoverObstacle(status: SentinelObserved): string | undefined {
+  const { members, sentinels } = status;
+  const master = runningMaster(status);
+  if (master === undefined) return 'there is no master';
+  if (members.length === 1) return undefined;
+  const replicas = members.filter((member) => member !== master);
+  const behind = replicas.find(({ connected, heldBack }) => !connected || heldBack);
+  if (behind) return `${behind.name} is not in sync`;
+  if (!members.some(({ promotable }) => promotable)) return 'no replica can be promoted';
+  if (sentinels.agree < members.length || sentinels.canFailOver < members.length)
+    return 'not all Sentinels are ready for a failover';
+  return undefined;
+}
+
+/** @param lag the member's lag as the release's own master reports it */
+function toSentinelMember(
+  member: MemberStatus,
+  probe: MemberProbe | undefined,
+  lag: number | undefined,
+): SentinelMember {
+  if (probe === undefined) return member;
   const { info } = probe;
-  if (info.role !== 'replica') return { disk: probe.section('disk').split(' ')[0] || undefined };
-  const sourceOffset = new Info(probe.section('source')).get('master_repl_offset');
-  const behindSource = Math.max(0, Number(sourceOffset) - info.number('slave_repl_offset'));
+  if (info.role !== 'replica') {
+    const [disk] = probe.section('disk').split(' ');
+    return { ...member, disk: disk || undefined };
+  }
   return {
-    lag: lag ?? (sourceOffset === undefined ? undefined : behindSource),
+    ...member,
+    lag: lag ?? lagBehindSource(probe),
     priority: info.number('slave_priority'),
     promotable: info.get('slave_priority') !== '0',
     heldBack: info.get('replica_announced') === '0',
@@ -109,24 +149,48 @@ function replicationStatus(probe: MemberProbe, lag?: number): Partial<SentinelMe
   };
 }
 
+/** In bytes. Undefined if the member has no external source, or the source did not respond. */
+function lagBehindSource(probe: MemberProbe): number | undefined {
+  const sourceOffset = new Info(probe.section('source')).get('master_repl_offset');
+  if (sourceOffset === undefined) return undefined;
+  return Math.max(0, Number(sourceOffset) - probe.info.number('slave_repl_offset'));
+}
+
+/** A standby's member may replicate from one of our replicas, whose lag then adds to its own. */
+function listStandbyLags(members: readonly SentinelMember[], probes: Probes): number[] {
+  return members.flatMap((member, ordinal) => {
+    const replicas = probes[ordinal]?.info.replicas ?? [];
+    const standbys = replicas.filter(({ host }) => host.endsWith('.standby.invalid'));
+    return standbys.map((standby) => standby.lag + (member.lag ?? 0));
+  });
+}
+
 /** The external server that a release without its own master replicates from. */
-function externalSource(probes: readonly MemberProbe[]): SentinelObserved['replicatesFrom'] {
-  const infos = probes.map(({ info }) => info).filter(({ role }) => role);
+function findExternalSource(probes: readonly MemberProbe[]): SentinelObserved['replicatesFrom'] {
+  const infos = probes.map(({ info }) => info).filter(({ role }) => role !== undefined);
   const host = infos[0]?.get('master_host');
-  if (!host || probes.some(({ addresses }) => addresses.includes(host))) return undefined;
+  if (!host) return undefined;
+  const isMember = probes.some(({ addresses }) => addresses.includes(host));
+  if (isMember) return undefined;
   return {
     source: `${host}:${infos[0].get('master_port')}`,
     heard: Math.max(...infos.map((info) => info.number('master_last_io_seconds_ago'))),
   };
 }
 
-/** A replica skips commands that it does not know, and can't load a newer data format. */
+/** Warns of a source that is newer than the member, which skips commands that it does not know. */
 function sourceWarnings(probe: MemberProbe): string[] {
-  const [own, source] = [probe.info, new Info(probe.section('source'))].map(({ engine }) =>
-    engine?.replace(/\.\d+$/, ''),
-  );
-  if (!own || !source || own.split(' ')[0] !== source.split(' ')[0]) return [];
-  return own.localeCompare(source, 'en', { numeric: true }) < 0
-    ? [`the source runs ${source}, and ${own} may skip its writes: upgrade this release`]
-    : [];
+  const local = minorVersion(probe.info);
+  const source = minorVersion(new Info(probe.section('source')));
+  if (!local || !source) return [];
+  const [localFamily] = local.split(' ');
+  const [sourceFamily] = source.split(' ');
+  const isOlder = local.localeCompare(source, 'en', { numeric: true }) < 0;
+  if (localFamily !== sourceFamily || !isOlder) return [];
+  return [`the source runs ${source}, and ${local} may skip its writes: upgrade this release`];
+}
+
+/** A server's engine without the patch version, such as `redis 8.6`. */
+function minorVersion({ engine }: Info): string | undefined {
+  return engine?.replace(/\.\d+$/, '');
 }

@@ -1,43 +1,57 @@
 import { isHidden } from '../../release';
 import { counted, duration, size } from '../../terminal';
-import type { Topology } from '../topology';
+import type { Summary, SummaryLine } from '../topology';
+import type { SentinelMember } from './observed';
 import type { SentinelStatus } from './status';
 
-export function summarize(status: SentinelStatus): ReturnType<Topology['summarize']> {
-  const { master, members, sentinels, replicatesFrom, proxies, standbyLags } = status;
-  // The Sentinels' word counts unless the pod is down, or known to have another role.
-  const leader = members.find(
-    ({ name, state, probed, role }) =>
-      name === master && state === 'running' && (!probed || role === 'master'),
-  );
-  const { source, heard = 0 } = replicatesFrom ?? {};
-  const contact = heard < 0 ? 'not connected' : `heard ${counted(heard, 'second')} ago`;
-  const since = `for at least ${duration(status.masterFor)}`;
+export function summarize(status: SentinelStatus): Summary {
+  const master = findLiveMaster(status);
   return {
-    master: source ? 'standby' : (leader?.name ?? 'none'),
-    roles: [
-      source
-        ? ['source', `${source}, ${contact}`]
-        : ['master', leader ? `${master}, ${since}` : describeMissingMaster(status)],
-      [
-        'failover',
-        leader &&
-          members.length > 1 &&
-          (status.unhealthy
-            ? `at risk: ${status.unhealthy}`
-            : `ready, with ${sentinels.agree} Sentinels`),
-      ],
-    ],
+    master: status.replicatesFrom ? 'standby' : (master?.name ?? 'none'),
+    roles: [masterOrSourceLine(status, master), ['failover', master && describeFailover(status)]],
     features: [
-      ['proxies', proxies && `${proxies.ready} of ${proxies.wanted} ready`],
-      [
-        'standby',
-        standbyLags.length > 0 &&
-          `${standbyLags.length} of its members connected, ` +
-            `at most ${size(Math.max(...standbyLags))} behind the master`,
-      ],
+      ['proxies', describeProxies(status)],
+      ['standby', describeStandby(status)],
     ],
   };
+}
+
+/** The master that the Sentinels report, unless its pod is down or is known to be no master. */
+function findLiveMaster({ master, members }: SentinelStatus): SentinelMember | undefined {
+  const member = members.find(({ name }) => name === master);
+  if (member?.state !== 'running') return undefined;
+  if (member.probed && member.role !== 'master') return undefined;
+  return member;
+}
+
+function masterOrSourceLine(
+  status: SentinelStatus,
+  master: SentinelMember | undefined,
+): SummaryLine {
+  if (status.replicatesFrom) {
+    const { source, heard } = status.replicatesFrom;
+    const contact = heard < 0 ? 'not connected' : `heard ${counted(heard, 'second')} ago`;
+    return ['source', `${source}, ${contact}`];
+  }
+  if (master === undefined) return ['master', describeMissingMaster(status)];
+  return ['master', `${master.name}, for at least ${duration(status.masterFor)}`];
+}
+
+function describeFailover({ members, unhealthy, sentinels }: SentinelStatus): string | undefined {
+  if (members.length === 1) return undefined;
+  if (unhealthy) return `at risk: ${unhealthy}`;
+  return `ready, with ${sentinels.agree} Sentinels`;
+}
+
+function describeProxies({ proxies }: SentinelStatus): string | undefined {
+  if (proxies === undefined) return undefined;
+  return `${proxies.ready} of ${proxies.wanted} ready`;
+}
+
+function describeStandby({ standbyLags }: SentinelStatus): string | undefined {
+  if (standbyLags.length === 0) return undefined;
+  const largestLag = size(Math.max(...standbyLags));
+  return `${standbyLags.length} of its members connected, at most ${largestLag} behind the master`;
 }
 
 function describeMissingMaster(status: SentinelStatus): string {

@@ -12,11 +12,17 @@ import {
   waitForMembers,
 } from '../../release';
 import { SILENT, type Steps, size } from '../../terminal';
+import { chooseNextMaster } from '../next-master';
 import type { SwitchoverPlan, SwitchoverResult } from '../topology';
 import { readStatus, type SentinelStatus } from './status';
 
 /** A replica that is further behind may not catch up within the promised pause. */
 const MAX_LAG_BYTES = 16 * 2 ** 20;
+
+/** Sentinel prefers the replica with the lowest `replica-priority`, but never promotes 0. */
+const LOWEST_PRIORITY = 1;
+/** What the next master gets, unless another replica's priority is as low. */
+const PREFERRED_PRIORITY = 10;
 
 /**
  * Runs in the next master's pod. Probes the old master until it stops accepting writes, then all
@@ -49,13 +55,32 @@ export function planSwitchover(
   wanted: string | undefined,
   force: boolean,
 ): SwitchoverPlan {
-  const { members, master, replicatesFrom, sentinels } = status;
   // An interrupted run may have handed over already.
-  if (master !== undefined && master === wanted) return { from: master, to: master, force };
+  if (wanted !== undefined && wanted === status.master) return { from: wanted, to: wanted, force };
+  const from = requireMovableMaster(status);
+  const eligible = status.members
+    .filter(({ state, connected, promotable }) => state === 'running' && connected && promotable)
+    .map(({ name }) => name);
+  const to = chooseNextMaster(eligible, wanted, 'the next master');
+  if (!force) {
+    checkPreflight(status, listBlockers(status));
+    const risk = findRisk(status);
+    if (risk)
+      throw new CommandError(
+        `writes could stop for more than a second, because ${risk}; see status, or add --force`,
+        2,
+      );
+  }
+  return { from, to, force, deletesPod: true };
+}
+
+/** @throws CommandError if there is no master, or the Sentinels could not replace it */
+function requireMovableMaster(status: SentinelStatus): string {
+  const { members, master, replicatesFrom, sentinels } = status;
   if (members.length === 1) throw new CommandError('a release with one member has no other master');
-  const hidden = findProbeError(status);
-  if (master === undefined && hidden)
-    throw new CommandError(`cannot ask ${hidden.subject}: ${hidden.message}`);
+  const probeError = findProbeError(status);
+  if (master === undefined && probeError)
+    throw new CommandError(`cannot ask ${probeError.subject}: ${probeError.message}`);
   if (replicatesFrom)
     throw new CommandError(
       `this release replicates from ${replicatesFrom.source} and has no master; ` +
@@ -65,33 +90,20 @@ export function planSwitchover(
     throw new CommandError('found no master to hand over from; run status to see why');
   if (sentinels.canFailOver <= members.length / 2)
     throw new CommandError('the Sentinels cannot elect a new master right now');
-
-  const eligible = members
-    .filter(({ state, connected, promotable }) => state === 'running' && connected && promotable)
-    .map(({ name }) => name);
-  const to = eligible.find((name) => wanted === undefined || name === wanted);
-  const choices = eligible.length > 0 ? `choose ${eligible.join(' or ')}` : 'no replica is in sync';
-  if (to === undefined)
-    throw new CommandError(`${wanted ?? 'no member'} can't be the next master; ${choices}`);
-  if (!force) checkPreflight(status, listBlockers(status));
-  const risk = findRisk(status);
-  if (risk && !force)
-    throw new CommandError(
-      `writes could stop for more than a second, because ${risk}; see status, or add --force`,
-      2,
-    );
-  return { from: master, to, force, deletesPod: true };
+  return master;
 }
 
-/** Why the handover could be slow, or the old master not return as the replica that is needed. */
-function findRisk({ members, update }: SentinelStatus) {
-  const behind = members.find(({ lag = 0 }) => lag > MAX_LAG_BYTES);
-  return [
-    update && 'an update is under way',
-    behind && `${behind.name} is ${size(behind.lag ?? 0)} behind the master`,
-    members.some(({ minReplicas = 0 }) => minReplicas > members.length - 2) &&
-      'minReplicasToWrite makes the new master wait for the old one',
-  ].find(Boolean);
+/** Why writes could stop for longer than usual. Undefined if there is no known reason. */
+function findRisk({ members, update }: SentinelStatus): string | undefined {
+  if (update) return 'an update is under way';
+  for (const { name, lag = 0 } of members) {
+    if (lag > MAX_LAG_BYTES) return `${name} is ${size(lag)} behind the master`;
+  }
+  // While the old master restarts, the new one has all the other members as its replicas.
+  const remainingReplicas = members.length - 2;
+  if (members.some(({ minReplicas = 0 }) => minReplicas > remainingReplicas))
+    return 'minReplicasToWrite makes the new master wait for the old one';
+  return undefined;
 }
 
 export async function switchOver(
@@ -116,9 +128,8 @@ export async function switchOver(
     );
   }
   const { master, unhealthy, problems } = await waitForMembers(read, steps);
-  const miss = master === to ? undefined : `Sentinel did not choose ${to}`;
-  const problem = unhealthy ?? miss;
-  return { master, pauseMilliseconds, problem, problems };
+  const wrongMaster = master === to ? undefined : `Sentinel did not choose ${to}`;
+  return { master, pauseMilliseconds, problem: unhealthy ?? wrongMaster, problems };
 }
 
 /**
@@ -131,26 +142,37 @@ async function whilePreferred<T>(
   pod: string,
   work: () => Promise<T>,
 ): Promise<T> {
-  const lower = members.flatMap(({ name, priority }) =>
-    name !== pod && priority ? [priority - 1] : [],
-  );
-  const preferred = Math.max(1, Math.min(10, ...lower));
+  const preferred = choosePreferredPriority(members.filter(({ name }) => name !== pod));
   const original = members.find(({ name }) => name === pod)?.priority;
   const reset = shellCommand(RESET_PRIORITY, 'sh', String(preferred), String(original));
-  const cancel = kubectl.runAtExit('exec', pod, '--container=redis', '--', ...reset);
+  const cancelResetAtExit = kubectl.runAtExit('exec', pod, '--container=redis', '--', ...reset);
   try {
     await new Member(kubectl, pod).configure('replica-priority', preferred);
     return await work();
   } finally {
     await kubectl.exec(pod, reset, { seconds: 15 }).catch(unless());
-    cancel();
+    cancelResetAtExit();
   }
 }
 
-/** Deletes the master's pod, which hands over. Returns the write pause in ms. */
-async function stopMaster({ kubectl }: InstalledRelease, master: string, next: string) {
+/** A priority that is lower than those of all these members, if there is one. */
+function choosePreferredPriority(rivals: SentinelStatus['members']): number {
+  let preferred = PREFERRED_PRIORITY;
+  for (const { priority } of rivals) {
+    if (priority) preferred = Math.min(preferred, priority - 1);
+  }
+  return Math.max(preferred, LOWEST_PRIORITY);
+}
+
+/** Deletes the master's pod, which hands over. Returns the write pause in milliseconds. */
+async function stopMaster(
+  { kubectl }: InstalledRelease,
+  master: string,
+  next: string,
+): Promise<number> {
   const abort = new AbortController();
   let pause: string | undefined;
+  // The pod is deleted once the measurement has started. A failure of either ends both.
   await new Promise((resolve, reject) => {
     const onLine = (line: string) => {
       const { state, pause_ms } = parseFields(line);

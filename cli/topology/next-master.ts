@@ -1,0 +1,21 @@
+import { CommandError } from '../errors';
+
+/**
+ * Chooses the next master for a switchover: the pod that the user wants, or else the first one.
+ *
+ * @param eligible the replicas that can take over
+ * @param role what the error calls the role, such as `the next master`
+ * @throws CommandError if the wanted pod is not eligible, or none is
+ */
+export function chooseNextMaster(
+  eligible: readonly string[],
+  wanted: string | undefined,
+  role: string,
+): string {
+  if (wanted === undefined && eligible.length > 0) return eligible[0];
+  if (wanted !== undefined && eligible.includes(wanted)) return wanted;
+
+  const subject = wanted ?? 'no member';
+  const hint = eligible.length > 0 ? `choose ${eligible.join(' or ')}` : 'no replica is in sync';
+  throw new CommandError(`${subject} can't be ${role}; ${hint}`);
+}
